@@ -1,4 +1,4 @@
-import { type JournalState, journalState, latestIn } from '#journal/public.ts';
+import { isUnder, type JournalState, journalState, latestIn, subjectsAfter } from '#journal/public.ts';
 import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Mandate, Viewer } from '#kit/context/viewer.ts';
@@ -36,17 +36,20 @@ export function createMenuReader(read: Pick<Ctx, 'db'>, log: Log): MenuReader {
     key: string,
     state: JournalState,
   ): Promise<MenuPages> => {
-    const versions = sources.map(
-      ({ dependsOn }) => dependsOn && (latestIn(state, [...dependsOn, 'people/mandate'])?.hash ?? ''),
-    );
     const forMandate = async (mandate: Mandate): Promise<MandateWorkspace[]> => {
       const under = await underMandate(ctx, person, mandate);
       return Promise.all(
         sources.map((source, rank) => {
-          const [version, load] = [versions[rank], () => readSource(source, under)];
-          return typeof version === 'string'
-            ? parts.get(`${key} ${mandate.id} ${rank}`, version, load)
-            : load();
+          const load = (): Promise<MandateWorkspace> => readSource(source, under);
+          if (!source.dependsOn) return load();
+          const kinds = [...source.dependsOn, 'people/mandate'];
+          const version = `${state.series} ${latestIn(state, kinds)?.seq ?? 0}`;
+          return parts.get(`${key} ${mandate.id} ${rank}`, version, load, async (before) => {
+            const [series, since = '0'] = before.version.split(' ');
+            if (!source.isUnchangedBy || series !== state.series) return load();
+            const subjects = (await subjectsAfter(ctx, BigInt(since))).filter((one) => isUnder(one, kinds));
+            return (await source.isUnchangedBy(subjects, under.ctx, under.viewer)) ? before.value : load();
+          });
         }),
       );
     };

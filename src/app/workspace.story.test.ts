@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { saveForm } from '../../test/harness/actor-steps.ts';
+import { anotherFile, fills } from '../../test/harness/funding-steps.ts';
 import { beginImport } from '../../test/harness/import-steps.ts';
 import { listened } from '../../test/harness/leak-reading.ts';
 import { roleMandates } from '../../test/harness/role-mandates.ts';
@@ -107,5 +108,15 @@ story(
     const afterWrite = (await sentFor(lead, '/reglages')).join('\n');
     assert.match(afterWrite, /\bregister"?\./);
     assert.doesNotMatch(afterWrite, /\b(label|funding|council)"?\./);
+
+    const file = await anotherFile(world, { until: 'proposed' });
+    const applicant = await world.enter('mandate/beneficiary-1');
+    const manager = await world.enter('mandate/fund-manager');
+    const readsFundingTasks = async (visitor: Visitor) =>
+      (await sentFor(visitor, '/mon-compte')).some((one) => /funding"?\."?draft/.test(one));
+    for (const visitor of [lead, applicant]) await readsFundingTasks(visitor);
+    await fills(manager, `${file}/refus`, { act: 'Décision 1', reasons: 'Hors délai.' });
+    assert.equal(await readsFundingTasks(lead), false, 'the application is another organisation’s');
+    assert.ok(await readsFundingTasks(applicant));
   },
 );

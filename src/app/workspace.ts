@@ -4,6 +4,7 @@ import { workspace as council } from '#council/overview/workspace.page.ts';
 import { workspace as events } from '#events/editing/overview.page.tsx';
 import { workspace as evidence } from '#evidence/editing/overview.page.tsx';
 import { workspace as funding } from '#funding/overview/workspace.page.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { linkScope, scopedPath, scopeKindOfMandate } from '#kit/context/scope.ts';
 import type { Mandate, Viewer } from '#kit/context/viewer.ts';
@@ -62,7 +63,18 @@ export async function underMandate(base: Ctx, person: Viewer, mandate: Mandate):
   };
 }
 
-export async function readSource(
+const readsOfPage = memoize((_pageRead: object) => new Map<string, Promise<MandateWorkspace>>());
+
+/** Read once for a page, which may show the tasks both in its menu and in its body. */
+export function readSource(source: WorkspaceSource, under: UnderMandate): Promise<MandateWorkspace> {
+  const reads = under.ctx.pageRead && readsOfPage(under.ctx.pageRead);
+  const key = `${under.mandate.id} ${sources.indexOf(source)}`;
+  const read = reads?.get(key) ?? loadSource(source, under);
+  reads?.set(key, read);
+  return read;
+}
+
+async function loadSource(
   source: WorkspaceSource,
   { mandate, ctx, viewer, prefixed }: UnderMandate,
 ): Promise<MandateWorkspace> {

@@ -114,10 +114,14 @@ async function stateAfter(db: ReadDb, before: JournalState | null): Promise<Jour
   };
 }
 
+/** Whether a subject is one of these, or below one. */
+export function isUnder(subject: string, subjects: readonly string[]): boolean {
+  return subjects.some((one) => `${subject}/`.startsWith(`${one}/`));
+}
+
 /** The latest row under one of these subjects, each a `module` or a `module/kind`. */
 export function latestIn({ byKind }: JournalState, subjects: readonly string[]): LatestEntry | null {
-  const isWanted = (kind: string): boolean => subjects.some((one) => `${kind}/`.startsWith(`${one}/`));
-  return latestOf([...byKind].flatMap(([kind, entry]) => (isWanted(kind) ? entry : [])));
+  return latestOf([...byKind].flatMap(([kind, entry]) => (isUnder(kind, subjects) ? entry : [])));
 }
 
 function latestOf(entries: readonly LatestEntry[]): LatestEntry | null {

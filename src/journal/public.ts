@@ -9,6 +9,7 @@ export {
 export { entryHash, type Json, madePrivate, withholdsAuthor } from './chain.rules.ts';
 export {
   isInTransaction,
+  isUnder,
   type JournalState,
   journalState,
   keysWrittenAfter,

@@ -60,7 +60,7 @@ async function computeRun(ctx: Reader, { owner, content }: RuleSet): Promise<Cur
     );
     return { ...own, measures: { ...own.measures, ...Object.fromEntries(named) } };
   });
-  const actors = new Map(companies.map(({ id, slug, name, siren }) => [id, { slug, name, siren }]));
+  const actors = new Map(companies.map((one) => [one.id, one]));
   const run = runSelection(withFieldLabels(content, fields), measured);
   return { ...run, contenders: contendersOf(run), actors, sharedSirens };
 }
@@ -109,14 +109,14 @@ function regionOf({ communeCode }: Company): string | null {
   return [...((department && placeOf(department)?.regions) || [])][0] ?? null;
 }
 
-async function companiesOf({ db }: Reader, owner: Owner): Promise<readonly Company[]> {
+async function companiesOf(ctx: Reader, owner: Owner): Promise<readonly Company[]> {
   const read = async (id: string): Promise<readonly Company[]> => {
-    const territory = await findScope({ db }, 'territory', id);
-    return territory ? companiesWithConfidentialFacts({ db, territory }) : [];
+    const territory = await findScope(ctx, 'territory', id);
+    return territory ? companiesWithConfidentialFacts({ ...ctx, territory }) : [];
   };
   if (owner.kind === 'territory') return read(owner.id);
   const lists: (readonly Company[])[] = [];
-  for (const { id, kind } of await listOrganisations({ db }))
+  for (const { id, kind } of await listOrganisations(ctx))
     if (kind === 'territory') lists.push(await read(id));
   const { compare } = new Intl.Collator('fr');
   return lists.flat().sort((a, b) => compare(a.name, b.name));

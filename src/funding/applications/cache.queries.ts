@@ -44,8 +44,22 @@ const readAll = cached({
 });
 
 /** Every application as committed now. Null inside a transaction, whose own writes are not in the journal yet. */
-export async function cachedApplications({ db }: Db): Promise<CachedApplications | null> {
-  return isInTransaction({ db }) ? null : readAll({ db });
+export async function cachedApplications(ctx: Db): Promise<CachedApplications | null> {
+  return isInTransaction(ctx) ? null : readAll(ctx);
+}
+
+/** Whether all these subjects are applications that another organisation filed, and that no amendment could have moved. */
+export async function areOthers(
+  { db }: Db,
+  subjects: readonly string[],
+  organisationId: string,
+): Promise<boolean> {
+  const ids = subjects.map((one) => /^funding\/application\/([^/]+)$/.exec(one)?.[1] ?? '');
+  if (!ids.every(isId)) return false;
+  const { rows } =
+    await sql`select from funding.application as a where ${among('id', ids)} and organisation_id <> ${organisationId}
+    and not exists (select from funding.amendment_decision where application_id = a.id)`.execute(db);
+  return rows.length === ids.length;
 }
 
 /** Reads these applications again. */

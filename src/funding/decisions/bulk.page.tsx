@@ -55,7 +55,9 @@ interface Selection {
   /** The selected applications that this person may decide, including those that somebody has just decided. */
   readonly lines: readonly Line[];
   readonly open: readonly Application[];
+  /** The first ones, with their causes. */
   readonly leftOut: readonly ShownRow[];
+  readonly leftOutCount: number;
   readonly templates: readonly LetterTemplate[];
   readonly deMinimisWarning: VNode | null;
 }
@@ -70,10 +72,21 @@ interface Previewed extends Preview {
 
 type Refusal = Objection<keyof typeof bulkRefusals | FieldRefusal>;
 
-function whyLeftOut(hand: ActionContext, application: Application): Said | null {
+/** Selecting a whole list leaves out every application that was ever decided. */
+const leftOutShown = 50;
+
+function mayDecide(hand: ActionContext, application: Application): boolean {
+  return (
+    isOpenTo(application, 'refuse') &&
+    !isInterested(hand, application) &&
+    manages(hand, application.call.envelope)
+  );
+}
+
+function whyLeftOut(hand: ActionContext, application: Application): Said {
   if (isInterested(hand, application)) return conflictOfInterest(application.organisationName);
   if (!manages(hand, application.call.envelope)) return bulkWords.notManaged;
-  return isOpenTo(application, 'refuse') ? null : faultText([whyClosed(application, 'refuse')]);
+  return faultText([whyClosed(application, 'refuse')]);
 }
 
 /** The list's filters choose the rows once. The form then carries them, so one that is submitted meanwhile is not decided unseen. */
@@ -85,12 +98,12 @@ async function loadSelection(visit: Visit, kind: LetterKind): Promise<Selection>
     visit.request.method === 'POST'
       ? decodeLines((await visit.form()).text('lines'), await ownApplications(hand))
       : (await selectedRows(asked, list)).map((application) => ({ application, proposalId: '', cents: 0n }));
-  const rows = lines.map(({ application }) => ({ application, fault: whyLeftOut(hand, application) }));
-  const managesAny = (who: ActionContext): boolean =>
-    rows.some((one) => manages(who, one.application.call.envelope));
+  const selected = lines.map((one) => one.application);
+  const managesAny = (who: ActionContext): boolean => selected.some((one) => manages(who, one.call.envelope));
   // The request then runs under the person's other mandate.
   if (!managesAny(hand) && withAnyMandate(hand, managesAny)) throw new Stop('FORBIDDEN');
-  const open = rows.filter((one) => !one.fault).map((one) => one.application);
+  const byRight = Map.groupBy(selected, (one) => mayDecide(hand, one));
+  const [open = [], others = []] = [byRight.get(true), byRight.get(false)];
   return {
     kind,
     query: asked.url.search,
@@ -98,7 +111,10 @@ async function loadSelection(visit: Visit, kind: LetterKind): Promise<Selection>
     lines: lines.filter((one) => mayTake(hand, one.application, 'award')),
     open,
     deMinimisWarning: kind === 'award' ? await selectionNotice(visit, open) : null,
-    leftOut: rows.filter((one) => one.fault),
+    leftOut: others
+      .slice(0, leftOutShown)
+      .map((application) => ({ application, fault: whyLeftOut(hand, application) })),
+    leftOutCount: others.length,
     templates: await offeredTemplates(visit.ctx, hand),
   };
 }
@@ -188,7 +204,7 @@ function buttonsOf(kind: LetterKind, preview: Previewed | null, lang: Lang): But
 function bulkPage(visit: Visit, selection: Selection, preview: Previewed | null): ActPage {
   const { lang } = visit;
   const w = inLang(bulkWords, lang);
-  const { kind, open, leftOut } = selection;
+  const { kind, open, leftOut, leftOutCount } = selection;
   const obstacle = obstacleOf(open.length);
   const lines = preview?.lines ?? open.map((application) => ({ application, proposalId: '', cents: 0n }));
   return {
@@ -200,7 +216,12 @@ function bulkPage(visit: Visit, selection: Selection, preview: Previewed | null)
         {selection.deMinimisWarning}
         <UnansweredNotice visit={visit} applications={open} />
         <MailNotice visit={visit} forNews />
-        <Rows visit={visit} caption={w.leftOut(leftOut.length)} rows={leftOut} />
+        <Rows
+          visit={visit}
+          caption={w.leftOut(leftOutCount)}
+          {...(leftOutCount > leftOutShown && { note: w.firstShown(leftOutShown) })}
+          rows={leftOut}
+        />
         {preview && <PreviewSection visit={visit} preview={preview} />}
         {!preview && !obstacle && <Rows visit={visit} caption={w.selected(open.length)} rows={lines} />}
       </>

@@ -62,6 +62,8 @@ story(
       'dépasse le montant demandé',
       '300 030 €',
     );
+    const again = await manager.get(`${action}?${new URLSearchParams({ ...fields, selection: 'tout' })}`);
+    says(again, 200, w.leftOut.fr(498), w.firstShown.fr(50));
     const after = await applicationsById(world.ctx, [...ids, ...sameUnit, late]);
     const undecided = after.filter((one) => !one.decision);
     assert.deepEqual(

@@ -20,6 +20,10 @@ export const bulkWords = {
       counted(count, 'fr', 'dossier exclu de la sélection', 'dossiers exclus de la sélection'),
     en: (count: number) => `${counted(count, 'en', 'application')} left out of the selection`,
   },
+  firstShown: {
+    fr: (count: number) => `Seuls les ${count} premiers sont affichés.`,
+    en: (count: number) => `Only the first ${count} are shown.`,
+  },
   notManaged: { fr: 'Vous ne gérez pas cette enveloppe.', en: 'You do not manage this budget.' },
   rate: { fr: 'Taux appliqué au montant demandé', en: 'Rate applied to the amount requested' },
   rateHint: {

@@ -1,10 +1,11 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { present } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Task, WorkspaceSource } from '#kit/http/workspace.ts';
-import { cachedApplications } from '../applications/cache.queries.ts';
+import { areOthers, cachedApplications } from '../applications/cache.queries.ts';
 import { duesOf, hasLapsed } from '../applications/deadlines.rules.ts';
 import { stepTitles } from '../applications/messages.ts';
 import { readOrders } from '../applications/orders.queries.ts';
@@ -143,7 +144,7 @@ function holderTasks(application: Application): Task[] {
 }
 
 /** What the manager has to do about amendments, recoveries and insolvency. */
-function followUpTasks({ today }: ActionContext, application: Application): Task[] {
+function followUpTasks(application: Application, today: string): Task[] {
   const path = applicationPath(application.id);
   const [recovery, deadlines] = [openRecovery(application), insolvencyDeadlines(application)];
   const tasks: Task[] = [];
@@ -162,20 +163,25 @@ function followUpTasks({ today }: ActionContext, application: Application): Task
   return tasks;
 }
 
-function examinationTasks(hand: ActionContext, application: Application): Task[] {
-  const late = duesOf(application, hand.today).find(
-    (one) => one.stage === 'late' && one.what !== 'agreement',
-  );
-  const tasks = late ? [task(applicationPath(application.id), taskWords.late, application, late.day)] : [];
-  if (!manages(hand, application.call.envelope)) return tasks;
+function examinationTasks(hand: ActionContext, application: Application): readonly Task[] {
+  return (manages(hand, application.call.envelope) ? managerTasks : lateTasks)(application, hand.today);
+}
+
+const lateTasks = memoize((application: Application, today: string): readonly Task[] => {
+  const late = duesOf(application, today).find((one) => one.stage === 'late' && one.what !== 'agreement');
+  return late ? [task(applicationPath(application.id), taskWords.late, application, late.day)] : [];
+});
+
+const managerTasks = memoize((application: Application, today: string): readonly Task[] => {
+  const tasks = [...lateTasks(application, today)];
   if (stateOf(application) === 'filed') tasks.push(stepTask(application, 'propose'));
   if (isOpenTo(application, 'reviewCopy')) tasks.push(stepTask(application, 'reviewCopy'));
-  tasks.push(...followUpTasks(hand, application));
+  tasks.push(...followUpTasks(application, today));
   const report = waitingReport(application);
   if (report && isOpenTo(application, 'review'))
     tasks.push(stepTask(application, 'review', trancheDue(application, report.trancheId)));
   return tasks;
-}
+});
 
 async function envelopeTasks(
   hand: ActionContext,
@@ -292,6 +298,9 @@ async function statementTasks({ ctx, viewer }: ActionContext): Promise<Task[]> {
 
 export const workspace: WorkspaceSource = {
   dependsOn: ['funding', 'council/deliberation', 'council/sitting'],
+  isUnchangedBy: async (subjects, ctx, viewer) =>
+    may(viewer, fundingPermissions, 'funding.apply') &&
+    areOthers(ctx, subjects, viewer.acting?.organisationId ?? ''),
   tools: fundingTools,
   figures: fundingFigures,
   decisions: fundingDecisions,

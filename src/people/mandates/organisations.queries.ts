@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely';
+import { cached } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope, ScopeKind } from '#kit/context/scope.ts';
 import type { OrganisationKind } from '../core/roles.rules.ts';
@@ -39,9 +40,22 @@ export function mainOrganisation(ctx: Reader, kind: ScopeKind): Promise<Scope | 
   return scopeWhere(ctx, kind, sql`m.kind is not null`);
 }
 
-export function findScope(ctx: Reader, kind: ScopeKind, organisationId: string): Promise<Scope | null> {
+export async function findScope(
+  ctx: Reader & Pick<Ctx, 'pageRead'>,
+  kind: ScopeKind,
+  organisationId: string,
+): Promise<Scope | null> {
+  // Only a page has already read the journal's position, which a cached read needs.
+  const known = ctx.pageRead && (await keptScope(ctx, kind, organisationId));
+  return known ?? readScope(ctx, kind, organisationId);
+}
+
+function readScope(ctx: Reader, kind: ScopeKind, organisationId: string): Promise<Scope | null> {
   return scopeWhere(ctx, kind, sql`o.id = ${organisationId}`);
 }
+
+/** A scope never changes. One that was not found may have been created since. */
+const keptScope = cached({ dependsOn: ['people/organisation'], limit: 256, load: readScope });
 
 export function findScopeBySlug(ctx: Reader, kind: ScopeKind, slug: string): Promise<Scope | null> {
   return scopeWhere(ctx, kind, sql`o.slug = ${slug}`);

@@ -175,6 +175,9 @@ interface Row {
   readonly aliases: readonly string[];
 }
 
+/** A write to these may change whether an actor asked to leave. */
+export const leavingTables = ['correction_answer', 'correction_undone'];
+
 /**
  * Everybody the register knows, withdrawn ones too, with what each is recognised by; who was merged is another address and other
  * names of who stands for it. Lists go on writing a name that an actor denies, so it still tells who is meant; a SIREN that it denies is

@@ -37,6 +37,7 @@ const named = (actors: readonly KnownActor[]) => actors.slice(0, 5).map((one) =>
  * Nothing is merged on less: a double is seen and undone, a wrong merge spoils both.
  */
 export class ActorIndex {
+  readonly #byId = new Map<string, KnownActor>();
   readonly #bySlug = new Map<string, KnownActor>();
   readonly #bySiren = new Map<string, KnownActor[]>();
   readonly #byName = new Map<string, KnownActor[]>();
@@ -46,9 +47,21 @@ export class ActorIndex {
   }
 
   add(actor: KnownActor): void {
+    this.#byId.set(actor.id, actor);
     for (const slug of [actor.slug, ...actor.aliases]) this.#bySlug.set(slug, actor);
     for (const siren of actor.sirens) push(this.#bySiren, siren, actor);
     for (const key of new Set(actor.names.map(nameKey))) push(this.#byName, key, actor);
+  }
+
+  /** Puts `fresh` in the place of the actors with these ids. Not for use after `learn`. */
+  replace(ids: Iterable<string>, fresh: readonly KnownActor[]): void {
+    for (const actor of [...ids].flatMap((id) => this.#byId.get(id) ?? [])) {
+      this.#byId.delete(actor.id);
+      for (const slug of [actor.slug, ...actor.aliases]) this.#bySlug.delete(slug);
+      for (const siren of actor.sirens) pull(this.#bySiren, siren, actor);
+      for (const name of actor.names) pull(this.#byName, nameKey(name), actor);
+    }
+    for (const actor of fresh) this.add(actor);
   }
 
   /** Another name or number was learnt on the way through the list. */
@@ -142,4 +155,10 @@ function push(map: Map<string, KnownActor[]>, key: string, actor: KnownActor): v
   const known = map.get(key);
   if (known === undefined) map.set(key, [actor]);
   else if (!known.includes(actor)) known.push(actor);
+}
+
+function pull(map: Map<string, KnownActor[]>, key: string, actor: KnownActor): void {
+  const others = map.get(key)?.filter((one) => one !== actor) ?? [];
+  if (others.length > 0) map.set(key, others);
+  else map.delete(key);
 }

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { prepared } from '#kit/db/connection.ts';
+import { keptDuringEdits } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Domain } from '../core/vocabulary.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
@@ -63,10 +64,10 @@ export async function subdomainWords(ctx: Reader): Promise<ReadonlyMap<string, s
 }
 
 /** The names of those that stand, by the codes that filters give them. */
-export async function subdomainNames(ctx: Reader): Promise<ReadonlyMap<string, Said>> {
+export const subdomainNames = keptDuringEdits(async (ctx): Promise<ReadonlyMap<string, Said>> => {
   const standing = await subdomains(ctx);
   return new Map(standing.map(({ code, nameFr, nameEn }) => [code, { fr: nameFr, en: nameEn }]));
-}
+});
 
 /** What communes and the territory’s own fields are called, where filters are said without the list they ask for. */
 export async function facetNames(ctx: Reader): Promise<FacetNames> {

@@ -34,9 +34,10 @@ async function readView(
   request: Omit<GraphRequest, 'notices'>,
 ): Promise<GraphView> {
   const { links, total } = await actorLinks(ctx, filters);
-  const whole = actorGraph(links, request);
+  const whole = actorGraph(links, request, nodesMax);
   const shown = cutGraph(whole, nodesMax);
-  const everybody = request.around === null ? whole : actorGraph(links, { ...request, around: null });
+  const everybody =
+    request.around === null ? whole : actorGraph(links, { ...request, around: null }, nodesMax);
   const centres = new Map(
     [...everybody.nodes.slice(0, nodesMax), ...shown.nodes].map((one) => [one.slug, one]),
   );

@@ -67,7 +67,7 @@ export interface GraphEdge {
 }
 
 export interface ActorGraph {
-  /** Most linked first. */
+  /** Most linked first, at least as far as `actorGraph` was asked to rank them. */
   readonly nodes: readonly GraphNode[];
   readonly edges: readonly GraphEdge[];
   /** Links of these types, around that actor if there is one, that do not hold at that moment. */
@@ -80,7 +80,11 @@ export interface ActorGraph {
  * The graph that a request draws: the links of its types that hold at its moment and, around somebody, those between them and their
  * neighbours only.
  */
-export function actorGraph(links: readonly ActorLink[], request: Omit<GraphRequest, 'notices'>): ActorGraph {
+export function actorGraph(
+  links: readonly ActorLink[],
+  request: Omit<GraphRequest, 'notices'>,
+  ranked = Infinity,
+): ActorGraph {
   const { types, moment, around } = request;
   const holding: GraphEdge[] = [];
   const outside: ActorLink[] = [];
@@ -95,7 +99,7 @@ export function actorGraph(links: readonly ActorLink[], request: Omit<GraphReque
     near === null
       ? holding
       : holding.filter(({ link }) => near.has(link.from.slug) && near.has(link.to.slug));
-  const nodes = nodesOf(edges);
+  const nodes = nodesOf(edges, ranked);
   const touches = ({ from, to }: ActorLink) => near === null || from.slug === around || to.slug === around;
   return {
     nodes,
@@ -112,7 +116,7 @@ function neighboursOf(edges: readonly GraphEdge[], middle: string): ReadonlySet<
   return new Set(touching.flatMap(({ link }) => [link.from.slug, link.to.slug]));
 }
 
-function nodesOf(edges: readonly GraphEdge[]): GraphNode[] {
+function nodesOf(edges: readonly GraphEdge[], ranked: number): GraphNode[] {
   const nodes = new Map<string, LinkEnd & { degree: number }>();
   const count = ({ slug, name, kind, asked }: LinkEnd): void => {
     const node = nodes.get(slug);
@@ -123,7 +127,11 @@ function nodesOf(edges: readonly GraphEdge[]): GraphNode[] {
     count(link.from);
     count(link.to);
   }
-  return [...nodes.values()].sort((a, b) => b.degree - a.degree || (a.slug < b.slug ? -1 : 1));
+  const all = [...nodes.values()];
+  const least = new Uint32Array(all.map((one) => one.degree)).sort()[all.length - ranked] ?? 0;
+  const first = all.filter((one) => one.degree >= least);
+  first.sort((a, b) => b.degree - a.degree || (a.slug < b.slug ? -1 : 1));
+  return first.concat(all.filter((one) => one.degree < least));
 }
 
 /** The part of a graph that a drawing can hold: the centre and the most linked, with the links between them. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readFacts } from '../../../test/harness/facts-file.ts';
-import type { KnownActor } from '../actors/name-index.rules.ts';
+import { ActorIndex, type KnownActor } from '../actors/name-index.rules.ts';
 import { countOnce } from '../figure-data/count-once.rules.ts';
 import type { Company, FactReport, FactType } from '../figure-data/fact.rules.ts';
 import { isSameThing, SameThingIndex } from '../figure-data/same-thing.rules.ts';
@@ -205,7 +205,11 @@ async function plan(text: string, companies: readonly Company[] = []): Promise<F
   assert.deepEqual(questions, []);
   const actors = [actor('Exemple', '552032534'), actor('Example'), actor('Fund A')];
   const list = { ...source, readOn: today, mark: 'S' } as const;
-  return planFacts({ table, source: list, confidential: false }, { actors, companies }, today);
+  return planFacts(
+    { table, source: list, confidential: false },
+    { index: new ActorIndex(actors), companies },
+    today,
+  );
 }
 
 const lines = ({ facts }: FactsPlan): string[] =>

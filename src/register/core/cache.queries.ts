@@ -11,6 +11,24 @@ import { among, preparedIfFew } from '#kit/db/parameters.ts';
 import { registerChanges } from './changes.queries.ts';
 import { cacheKey, type Reader, territoriesCached } from './territory.queries.ts';
 
+/** What an edit or a new link writes. Each row either marks its actors as changed, or changes nothing that was there before. */
+const editTables = [
+  'actor',
+  'field_value',
+  'value_withdrawal',
+  'value_choice',
+  'relation',
+  'relation_withdrawal',
+  'source',
+  'change',
+];
+
+/** The ids of the actors that may have changed, in any territory and any state. */
+interface Changed extends ReadonlySet<string> {
+  /** Nothing was written but `editTables`: they were edited, linked, archived or restored. */
+  readonly isEditOnly: boolean;
+}
+
 interface ActorRead<Args extends readonly unknown[], Value> {
   /** A write to one of these tables, or a journal row on one of these subjects, concerns every actor. */
   readonly reloadOn?: readonly string[];
@@ -20,8 +38,7 @@ interface ActorRead<Args extends readonly unknown[], Value> {
   /** How many arguments are kept for each territory; 4 by default. */
   readonly limit?: number;
   load(ctx: Reader, ...args: Args): Promise<Value>;
-  /** `changed` has the ids of the actors that may have changed, in any territory and any state. */
-  update(before: Value, changed: ReadonlySet<string>, ctx: Reader, ...args: Args): Promise<Value>;
+  update(before: Value, changed: Changed, ctx: Reader, ...args: Args): Promise<Value>;
 }
 
 /** A read of a territory's register that is loaded once, then updated from the actors that changed. */
@@ -44,26 +61,22 @@ export function cachedByActor<Args extends readonly unknown[], Value>(
     return cache.get(JSON.stringify(args), `${series} ${step}`, load, ({ value, version }) => {
       const [lastSeries, lastStep] = version.split(' ');
       const isNew = (at = 0): boolean => at > Number(lastStep);
-      if (lastSeries !== series || [...tables].some(([table, at]) => isNew(at) && reloads(table)))
-        return load();
+      const written = [...tables].flatMap(([table, at]) => (isNew(at) ? table : []));
+      if (lastSeries !== series || written.some(reloads)) return load();
       const changed = new Set<string>();
       for (const [id, at] of actors) if (isNew(at)) changed.add(id);
-      return read.update(value, changed, ctx, ...args);
+      const isEditOnly = written.every((table) => editTables.includes(table));
+      return read.update(value, Object.assign(changed, { isEditOnly }), ctx, ...args);
     });
   };
 }
 
-/** What an edit or a new link writes. Each row either marks its actors as changed, or changes nothing that was there before. */
-const editTables = [
-  'actor',
-  'field_value',
-  'value_withdrawal',
-  'value_choice',
-  'relation',
-  'relation_withdrawal',
-  'source',
-  'change',
-];
+/** A read that no edit of an actor and no link can change, such as the territory's own columns. Its tables must be sealed. */
+export function keptDuringEdits<Value>(
+  load: (ctx: Reader) => Promise<Value>,
+): (ctx: Reader) => Promise<Value> {
+  return cachedByActor({ reloadUnless: editTables, load, update: async (before) => before });
+}
 
 interface FewActorsRead<Args extends readonly unknown[], Value> {
   /** A query for their ids, listed or not. */
@@ -128,6 +141,12 @@ export interface RowsOptions<Row> {
   readonly reloadOn?: readonly string[];
   /** The other actors whose rows hold something of these. */
   readonly dependents?: (ctx: Reader, ids: readonly string[]) => Promise<readonly string[]>;
+  /** For rows that edits and links seldom change: the ids to read again after those, dependents included. `held` are the changed actors that have a row. */
+  readonly afterEdits?: (
+    ctx: Reader,
+    ids: readonly string[],
+    held: readonly string[],
+  ) => Promise<readonly string[]>;
 }
 
 /**
@@ -138,13 +157,22 @@ export function cachedRows<Row extends { readonly id: string }, Args extends rea
   read: (ctx: Reader, those: Those, ...args: Args) => Promise<readonly Row[]>,
   options: RowsOptions<NoInfer<Row>> = {},
 ): (ctx: Reader, ...args: Args) => Promise<readonly Row[]> {
-  const { compare = (a, b) => compareTexts(a.id, b.id), reloadOn = [] } = options;
+  const { compare = (a, b) => compareTexts(a.id, b.id), reloadOn = [], dependents, afterEdits } = options;
+  const toRead = async (ctx: Reader, rows: readonly Row[], changed: Changed): Promise<readonly string[]> => {
+    const ids = [...changed];
+    if (!afterEdits || !changed.isEditOnly) return [...ids, ...((await dependents?.(ctx, ids)) ?? [])];
+    return afterEdits(
+      ctx,
+      ids,
+      rows.filter((row) => changed.has(row.id)).map((row) => row.id),
+    );
+  };
   return cachedByActor<Args, readonly Row[]>({
     reloadOn,
     load: async (ctx, ...args) => (await read(ctx, thoseActors(), ...args)).toSorted(compare),
     update: async (rows, changed, ctx, ...args) => {
-      if (changed.size === 0) return rows;
-      const ids = new Set([...changed, ...((await options.dependents?.(ctx, [...changed])) ?? [])]);
+      const ids = new Set(changed.size === 0 ? [] : await toRead(ctx, rows, changed));
+      if (ids.size === 0) return rows;
       return replaceRows(rows, (row) => ids.has(row.id), await read(ctx, thoseActors(ids), ...args), compare);
     },
   });

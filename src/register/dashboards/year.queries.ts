@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
-import { activeIn, createdIn } from '../actors/active-years.rules.ts';
+import { keptByArguments } from '../core/last-change.queries.ts';
+import { countIn, type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { publicFigureRows } from '../figure-data/cache.queries.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
@@ -8,8 +9,7 @@ import { totalledIndicators } from '../figures/indicators.queries.ts';
 import { compareYears, type FigureTotal, noTotal, type YearComparison } from '../figures/totals.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
-import { passingRows } from '../search/passing-rows.queries.ts';
-import { dashboardNumbers } from './numbers.queries.ts';
+import { figureTotals } from './numbers.queries.ts';
 
 export interface RegisterTotal {
   readonly type: TotalledType;
@@ -24,34 +24,52 @@ export interface RegisterTotal {
   readonly change: YearComparison | null;
 }
 
-export interface RegisterYear {
-  readonly listed: number;
-  /** Without those known to have started after the year or closed before it. */
-  readonly companies: readonly { readonly kind: string; readonly domains: readonly string[] }[];
-  /** Those of `companies` that have a founding date. */
+/** Counts of companies, without those known to have started after the year or closed before it. */
+interface YearCompanies {
+  readonly total: number;
+  readonly byKind: ReadonlyMap<string, number>;
+  readonly byDomain: ReadonlyMap<string, number>;
+  readonly withDomain: number;
+  /** Those that have a founding date. */
   readonly dated: number;
   readonly created: number;
+}
+
+export interface RegisterYear {
+  readonly listed: number;
+  readonly companies: YearCompanies;
   readonly totals: readonly RegisterTotal[];
 }
 
 const companyKinds = ['startup', 'sme', 'large_company'];
 
+function countCompanies(rows: readonly ListedRow[], year: number): YearCompanies {
+  const counts = { total: 0, withDomain: 0, dated: 0, created: 0 };
+  const [byKind, byDomain] = [new Map<string, number>(), new Map<string, number>()];
+  for (const { kind, domains, activeFrom, activeUntil } of rows) {
+    if (!companyKinds.includes(kind)) continue;
+    const from = activeFrom === null ? null : Number.parseInt(activeFrom, 10);
+    if (from === year) counts.created += 1;
+    if ((from ?? year) > year || (activeUntil !== null && Number.parseInt(activeUntil, 10) < year)) continue;
+    counts.total += 1;
+    if (from !== null) counts.dated += 1;
+    if (domains.length > 0) counts.withDomain += 1;
+    countIn(byKind, kind);
+    for (const domain of domains) countIn(byDomain, domain);
+  }
+  return { ...counts, byKind, byDomain };
+}
+
 /** A year of the register. It holds confidential values: the caller applies the secrecy rules. */
-export async function registerYear(ctx: Reader, year: number): Promise<RegisterYear> {
-  const filters = { ...everyActor, kind: companyKinds };
-  const { total: listed, totals } = await dashboardNumbers(ctx, everyActor);
-  const { spans } = await dashboardNumbers(ctx, filters);
-  const companies = (await passingRows(ctx, filters)).filter(
-    ({ activeFrom, activeUntil }) =>
-      Number(activeFrom?.slice(0, 4) ?? year) <= year && Number(activeUntil?.slice(0, 4) ?? year) >= year,
-  );
+export const registerYear: (ctx: Reader, year: number) => Promise<RegisterYear> = keptByArguments(readYear);
+
+async function readYear(ctx: Reader, year: number): Promise<RegisterYear> {
+  const [rows, totals] = [await listedRows(ctx), await figureTotals(ctx, everyActor)];
   const figures = [...(await withConfidentialFacts(ctx, year))];
   const actors = await publicFigureRows(ctx);
   return {
-    listed,
-    companies,
-    dated: activeIn(spans, year).active,
-    created: createdIn(spans, year).created,
+    listed: rows.length,
+    companies: countCompanies(rows, year),
     totals: (await totalledIndicators(ctx)).flatMap((indicator) => {
       const { type, code } = indicator;
       if (type === null) return [];

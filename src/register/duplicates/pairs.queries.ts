@@ -204,7 +204,7 @@ export async function tellPair(ctx: Reader, slugs: readonly [string, string]): P
   const readings = [await actorReadings(ctx, slugs[0]), await actorReadings(ctx, slugs[1])] as const;
   const read = await profilesPrint(ctx.db, ids);
   const [said] = await pairsSaid(ctx.db, [ids[0] ?? '', ids[1] ?? '']);
-  const verdict = standingVerdict(said, pairPrint(await duplicateActors(ctx, ids)));
+  const verdict = said ? standingVerdict(said, pairPrint(await duplicateActors(ctx, ids))) : 'open';
   const { pairs } = await foundPairs(ctx);
   return {
     sides: [sideOf(first, readings[0], readings[1]), sideOf(second, readings[1], readings[0])],

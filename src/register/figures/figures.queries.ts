@@ -1,4 +1,5 @@
 import { sql } from 'kysely';
+import { memoize } from '#kit/base/memoize.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { inBatches } from '#kit/formats/csv-stream.ts';
@@ -7,7 +8,7 @@ import { listedActor } from '../actors/lookup.queries.ts';
 import type { ActorName, Mark } from '../core/actor.rules.ts';
 import { cachedForActors, idsOfSlugs } from '../core/cache.queries.ts';
 import { actorOwner, type Reader } from '../core/territory.queries.ts';
-import { publicFigureRows } from '../figure-data/cache.queries.ts';
+import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { type Audience, readFigures, repeatsConfidentialFact } from '../figure-data/figures.queries.ts';
@@ -164,10 +165,12 @@ export interface ActorWithFigures extends ActorName {
   readonly years: readonly YearFigures[];
 }
 
+const figuresById = memoize((rows: readonly FiguresRow[]) => new Map(rows.map((one) => [one.id, one])));
+
 /** The actors that pass the filters, by name, each with its public figures: what totals, comparisons and files are made from. */
 export async function listedFigures(ctx: Reader, filters: ActorFilters): Promise<ActorWithFigures[]> {
   const [rows, figures] = await Promise.all([passingRows(ctx, filters), publicFigureRows(ctx)]);
-  const read = new Map(figures.map((one) => [one.id, one]));
+  const read = figuresById(figures);
   return rows.map(({ id, slug, name }) => ({ slug, name, years: read.get(id)?.years ?? [] }));
 }
 

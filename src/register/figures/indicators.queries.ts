@@ -1,9 +1,8 @@
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import type { FactSource } from '../core/actor.rules.ts';
-import { cachedByActor } from '../core/cache.queries.ts';
-import { keptUntilAct } from '../core/last-change.queries.ts';
-import { owned, ownedActor, type Reader } from '../core/territory.queries.ts';
+import { cachedByActor, keptDuringEdits } from '../core/cache.queries.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
 import { indicatorTables } from '../figure-data/cache.queries.ts';
 import { indicatorType } from '../figure-data/figures.queries.ts';
 import type { FigureKind, Measure } from '../model/indicator.rules.ts';
@@ -65,9 +64,10 @@ function indicatorOf(row: IndicatorRow): TypedIndicator {
 }
 
 /** The ids of the territory's indicators that have a standing figure, and so cannot be withdrawn. */
-export const usedIndicators = keptUntilAct(async (ctx): Promise<string[]> => {
+export const usedIndicators = keptDuringEdits(async (ctx): Promise<string[]> => {
   const { rows } = await sql<{ id: string }>`
-    select distinct indicator_id as id from register.standing_figure where ${ownedActor(ctx, 'actor_id')}`.execute(
+    select id from register.indicator as i where ${owned(ctx)}
+      and (select true from register.standing_figure where indicator_id = i.id limit 1) order by id`.execute(
     ctx.db,
   );
   return rows.map((row) => row.id);

@@ -4,6 +4,7 @@ import type { Choices } from '#kit/imports/target.ts';
 import { caseBytes } from '../../../test/harness/cases.ts';
 import { readFacts } from '../../../test/harness/facts-file.ts';
 import { odsOf, xlsxOf } from '../../../test/harness/table-forms.ts';
+import { ActorIndex } from '../actors/name-index.rules.ts';
 import { planFacts } from './facts-plan.rules.ts';
 
 const actors = Object.entries({
@@ -40,7 +41,7 @@ async function read(file: string | Uint8Array, answer?: (choices: Choices) => Ch
     );
   const { facts, faults } = planFacts(
     { table, source, confidential: false },
-    { actors, companies: [] },
+    { index: new ActorIndex(actors), companies: [] },
     source.readOn,
   );
   const lines = facts.map(({ content: one, outcome }) =>

@@ -2,7 +2,7 @@ import { splitCurrency } from '#kit/base/currency.ts';
 import { decimalMarkOf } from '#kit/base/decimal.ts';
 import { parseSiren, parseSiret } from '#kit/base/siren.ts';
 import { dateOrderOf } from '#kit/dates/parse-date.ts';
-import { ActorIndex, type KnownActor } from '../actors/name-index.rules.ts';
+import type { ActorIndex, KnownActor } from '../actors/name-index.rules.ts';
 import {
   type Conventions,
   type FactFaultCode,
@@ -224,11 +224,10 @@ function linked(index: ActorIndex, content: FactContent): FactContent {
 /** What importing the file would do to the register as it is. */
 export function planFacts(
   { table, source: list, confidential }: FactsDraft,
-  register: { readonly actors: readonly KnownActor[]; readonly companies: readonly Company[] },
+  { index, companies }: { readonly index: ActorIndex; readonly companies: readonly Company[] },
   today: string,
 ): FactsPlan {
   const { columns } = table;
-  const index = new ActorIndex(register.actors);
   const conventions = conventionsOf(table);
   const places = new Map<string, number>(columns.map((one, at) => [one.name, at]));
   const read: Omit<PlannedFact, 'outcome' | 'replaces'>[] = [];
@@ -273,7 +272,8 @@ export function planFacts(
         read.push({ line, actor, source, content: linked(index, fact.value) });
     }
   }
-  const stored = new Map(register.companies.map((one) => [one.id, one.facts]));
+  const named = new Set(read.map((one) => one.actor.id));
+  const stored = new Map(companies.filter((one) => named.has(one.id)).map((one) => [one.id, one.facts]));
   const held = new Map<string, HeldFacts>();
   // Confidential rows first: a public copy of one, anywhere in the file, is then skipped.
   const ordered = read.toSorted((a, b) => Number(b.content.confidential) - Number(a.content.confidential));

@@ -1,7 +1,9 @@
 import { sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
-import { knownActors } from '../actors/lookup.queries.ts';
+import { knownActors, leavingTables } from '../actors/lookup.queries.ts';
+import { ActorIndex } from '../actors/name-index.rules.ts';
 import { companiesWithConfidentialFacts } from '../company-facts/facts.queries.ts';
+import { cachedByActor, thoseActors } from '../core/cache.queries.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { type FactsDraft, type FactsPlan, planFacts } from './facts-plan.rules.ts';
@@ -27,6 +29,16 @@ export async function listFactImports(ctx: Reader): Promise<FactsImport[]> {
   return rows;
 }
 
+/** Shared by all readers, so never call its `add` or `learn`. */
+export const actorIndex = cachedByActor({
+  reloadOn: leavingTables,
+  load: async (ctx): Promise<ActorIndex> => new ActorIndex(await knownActors(ctx)),
+  update: async (index, changed, ctx) => {
+    index.replace(changed, await knownActors(ctx, thoseActors(changed)));
+    return index;
+  },
+});
+
 export type PlannedImport = FactsImport & FactsDraft & { readonly plan: FactsPlan };
 
 /** An import of the territory, with what its file would add to the register today. */
@@ -39,6 +51,6 @@ export const plannedImport: (ctx: Reader, id: string, today: string) => Promise<
       from register.company_fact_import as i where i.id = ${id}::uuid and ${owned(ctx, 'i')}`.execute(ctx.db);
     const [draft] = rows;
     if (draft === undefined) return null;
-    const register = { actors: await knownActors(ctx), companies: await companiesWithConfidentialFacts(ctx) };
+    const register = { index: await actorIndex(ctx), companies: await companiesWithConfidentialFacts(ctx) };
     return { ...draft, plan: planFacts(draft, register, today) };
   });

@@ -1,4 +1,4 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
 import { type Contact, readContacts } from '../contacts/queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -33,12 +33,9 @@ export async function readIntroductions(ctx: Reader): Promise<Introduction[]> {
   return rows;
 }
 
-export async function countWaitingIntroductions(ctx: Reader): Promise<number> {
-  const { rows } = await sql<{ count: number }>`
-    select count(*)::int from register.introduction where state = 'waiting' and ${owned(ctx)}`.execute(
-    ctx.db,
-  );
-  return rows[0]?.count ?? 0;
+/** An SQL value. */
+export function waitingIntroductionCount(ctx: Reader): RawBuilder<number> {
+  return sql`(select count(*)::int from register.introduction where state = 'waiting' and ${owned(ctx)})`;
 }
 
 export type Recipient = Contact & { readonly email: string };

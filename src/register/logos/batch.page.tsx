@@ -8,7 +8,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { requireLogoEditor } from './actions.ts';
 import { moveBatch, startBatch } from './batch.actions.ts';
 import { findBatch, namedActors } from './batch.queries.ts';
-import { fileMatcher } from './file-names.rules.ts';
+import { matchFiles } from './file-names.rules.ts';
 import { batchRefusals, batchWords, logoWords } from './messages.ts';
 import { batchFilesMax, logoLimits, pngAddress, type StoredLogo } from './rules.ts';
 
@@ -49,12 +49,12 @@ export const batchForm: ActScreens = actScreens({
         hidden: { act: 'undo' },
         button: { label: w.undo, kind: 'secondary' },
       };
-    const match = fileMatcher(actors);
+    const matches = matchFiles(actors, JSON.stringify(batch.files.map((one) => one.path)));
     const values: Record<string, string> = {};
     const questions = batch.files.flatMap((file, rank): Question[] => {
       const name = `file-${rank}`;
       if ('fault' in file) return [{ kind: 'note', name, label: w.refused(file.path, file.fault[lang]) }];
-      const [first, ...others] = match(file.path);
+      const [first, ...others] = matches[rank] ?? [];
       const isSure = first && others.length === 0 && !Object.values(values).includes(first.id);
       if (isSure) values[name] = first.id;
       const choices = (first ? [first, ...others] : actors).map((one) => ({

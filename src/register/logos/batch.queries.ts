@@ -1,6 +1,8 @@
 import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
+import { cachedRows, type Those } from '../core/cache.queries.ts';
+import { byName } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { NamedActor } from './file-names.rules.ts';
 import type { StoredLogo } from './rules.ts';
@@ -30,9 +32,13 @@ export async function findBatch(ctx: Reader, id: string): Promise<LogoBatch | nu
   return rows[0] ?? null;
 }
 
-export async function namedActors(ctx: Reader): Promise<NamedActor[]> {
-  const { rows } = await sql<NamedActor>`
-    select id, slug, name, to_jsonb(other_names) as "otherNames", siren from register.actor
-    where state = 'listed' and ${owned(ctx)} order by sort_name`.execute(ctx.db);
-  return rows;
-}
+/** The listed actors, by name. */
+export const namedActors = cachedRows(
+  async (ctx: Reader, those: Those): Promise<(NamedActor & { sortName: string })[]> => {
+    const { rows } = await sql<NamedActor & { sortName: string }>`
+      select id, slug, name, sort_name as "sortName", to_jsonb(other_names) as "otherNames", siren from register.actor
+      where state = 'listed' and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
+    return rows;
+  },
+  { compare: byName },
+);

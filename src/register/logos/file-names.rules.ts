@@ -1,3 +1,4 @@
+import { memoize } from '#kit/base/memoize.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 
 export interface NamedActor {
@@ -23,19 +24,25 @@ export function isIgnored(path: string): boolean {
   return /\/$|(^|\/)(__MACOSX\/|\.[^/]*$|thumbs\.db$|desktop\.ini$)/i.test(path);
 }
 
-/** Gives the organisations that a file's name may mean: by SIREN first, then by name. */
-export function fileMatcher(actors: readonly NamedActor[]): (path: string) => NamedActor[] {
-  const keyed = actors.map((actor) => ({ actor, names: [actor.name, ...actor.otherNames].map(keysOf) }));
-  return (path) => {
-    const stem = path.replace(/^.*\//s, '').replace(/\.[a-z]+$/i, '');
-    const siren = /(?<!\d)\d{3}[ ._-]?\d{3}[ ._-]?\d{3}(?=\d{5}(?!\d)|(?!\d))/.exec(stem)?.[0] ?? '';
-    const keys = keysOf(stem.replace(siren, ''));
-    const byName = keys.map((key, rank) =>
-      keyed
-        .filter(({ names }) => key !== '' && names.some((one) => one[rank] === key))
-        .map((one) => one.actor),
-    );
-    const bySiren = actors.filter((actor) => actor.siren === siren.replace(/\D/g, ''));
-    return [bySiren, ...byName].find((some) => some.length > 0) ?? [];
-  };
+/** Each key begins with its rank: the SIREN first, then those of `keysOf`. */
+function rankedKeys(siren: string, name: string): string[] {
+  return [siren, ...keysOf(name)].flatMap((key, rank) => (key === '' ? [] : `${rank}${key}`));
 }
+
+function keysOfFile(path: string): string[] {
+  const stem = path.replace(/^.*\//s, '').replace(/\.[a-z]+$/i, '');
+  const siren = /(?<!\d)\d{3}[ ._-]?\d{3}[ ._-]?\d{3}(?=\d{5}(?!\d)|(?!\d))/.exec(stem)?.[0] ?? '';
+  return rankedKeys(siren.replace(/\D/g, ''), stem.replace(siren, ''));
+}
+
+const keysOfActor = memoize(({ siren, name, otherNames }: NamedActor): string[] => [
+  ...new Set([name, ...otherNames].flatMap((one) => rankedKeys(siren ?? '', one))),
+]);
+
+/** For each file of `paths`, a JSON array, the organisations that its name may mean: by SIREN first, then by name. */
+export const matchFiles = memoize((actors: readonly NamedActor[], paths: string): NamedActor[][] => {
+  const files = (JSON.parse(paths) as string[]).map(keysOfFile);
+  const byKey = new Map<string, NamedActor[]>(files.flat().map((key) => [key, []]));
+  for (const actor of actors) for (const key of keysOfActor(actor)) byKey.get(key)?.push(actor);
+  return files.map((keys) => keys.map((key) => byKey.get(key) ?? []).find((some) => some.length > 0) ?? []);
+});

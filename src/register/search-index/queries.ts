@@ -38,7 +38,10 @@ const cachedIndex = cachedByActor({
   }),
   update: async ({ index }, changed, ctx): Promise<Searchable> => {
     index.put(await readChanged(ctx, thoseActors(changed)));
-    return { index: isWorn(index) ? await readWhole(ctx) : index, ownFields: await subdomainNames(ctx) };
+    return {
+      index: isWorn(index) ? await readWhole(ctx) : index,
+      ownFields: await subdomainNames(ctx),
+    };
   },
 });
 

@@ -49,10 +49,9 @@ export interface ActorCounts {
   readonly own: readonly OwnFacet[];
 }
 
-/** Every count of a list, each facet under all the others. */
-export async function countActors(ctx: Reader, filters: ActorFilters): Promise<ActorCounts> {
-  const own = await countOwnFacets(ctx, filters);
-  return readCounts(await matchedActors(ctx, filters), filters, own);
+/** Every count of a list, each facet under all the others, but for the territory's own facets, which go through every actor. */
+export async function countActors(ctx: Reader, filters: ActorFilters): Promise<Omit<ActorCounts, 'own'>> {
+  return readCounts(await matchedActors(ctx, filters), filters, []);
 }
 
 /** It searches too, so call it before `matchedActors`, whose result holds only until the next search. */
@@ -106,7 +105,8 @@ export interface Looking {
 /** Reads the filters of an address, the same for the list and for every picture. */
 export async function readLooking(ctx: Reader, params: URLSearchParams): Promise<Looking> {
   const asked = readFilters(params);
-  const counts = await countActors(ctx, asked.request.filters);
+  const own = await countOwnFacets(ctx, asked.request.filters);
+  const counts = { ...(await countActors(ctx, asked.request.filters)), own };
   return {
     request: { ...asked.request, filters: withoutValues(asked.request.filters, counts.ignored), page: 1 },
     counts,

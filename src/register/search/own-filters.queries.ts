@@ -1,8 +1,7 @@
 import { sql } from 'kysely';
 import { memoize } from '#kit/base/memoize.ts';
 import { ownKinds } from '../actors/own-kinds.queries.ts';
-import { cachedRows } from '../core/cache.queries.ts';
-import { keptUntilAct } from '../core/last-change.queries.ts';
+import { cachedRows, keptDuringEdits } from '../core/cache.queries.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { isOrdered, meets } from '../fields/condition.rules.ts';
@@ -63,7 +62,12 @@ const stageField: Field = {
 };
 
 /** The directory is the same for everybody, so it filters on public columns only, even for the team. */
-export const publicFields: (ctx: Reader) => Promise<Field[]> = keptUntilAct(async (ctx) => {
+export async function publicFields(ctx: Reader): Promise<Field[]> {
+  const { kinds, others } = await definedFields(ctx);
+  return [...kinds, ...(stagesOf(await publicFigureRows(ctx)).length > 0 ? [stageField] : []), ...others];
+}
+
+const definedFields = keptDuringEdits(async (ctx): Promise<{ kinds: Field[]; others: Field[] }> => {
   const choices = await ownKinds(ctx);
   const kind = {
     ...shippedField('kind'),
@@ -80,12 +84,10 @@ export const publicFields: (ctx: Reader) => Promise<Field[]> = keptUntilAct(asyn
     label: { fr: 'Adhésion', en: 'Membership' },
     choices: [{ code: year, label: { fr: `Adhérent ${year}`, en: `${year} member` }, parent: null }],
   }));
-  return [
-    ...(choices.length > 0 ? [kind] : []),
-    ...(stagesOf(await publicFigureRows(ctx)).length > 0 ? [stageField] : []),
-    ...members,
-    ...(await ownFields(ctx)).filter((field) => field.public),
-  ];
+  return {
+    kinds: choices.length > 0 ? [kind] : [],
+    others: [...members, ...(await ownFields(ctx)).filter((field) => field.public)],
+  };
 });
 
 interface FieldFilter {

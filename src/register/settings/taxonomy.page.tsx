@@ -20,7 +20,7 @@ import { addSubdomain, withdrawSubdomain } from './taxonomy.actions.ts';
 import { taxonomyRefusals, taxonomyWords } from './taxonomy.messages.ts';
 import { KindTable, taxonomyPath as path } from './terms.page.tsx';
 
-type Props = { visit: Visit; counts: ActorCounts };
+type Props = { visit: Visit; counts: Pick<ActorCounts, 'facets'> };
 
 /** The layers, what each holds, and how many actors are filed in it. */
 export function LayerTable({ visit, counts }: Props) {

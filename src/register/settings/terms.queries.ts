@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import { ownKinds } from '../actors/own-kinds.queries.ts';
 import { subdomains } from '../actors/subdomains.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
@@ -19,7 +20,15 @@ export async function findTerm(ctx: Reader, id: string): Promise<Term | null> {
   const field = (await actorFields(ctx)).find(({ key }) => key === (sector ? 'domains' : 'kind'));
   const choice = field?.choices.find((one) => one.code === code);
   if (!field || !choice) return null;
-  const actors = (await storedActors(ctx, 'all')).filter((actor) =>
+  const bearers = sector
+    ? sql<{
+        id: string;
+      }>`select id from register.actor where subdomains <> '{}' and ${choice.code} = any(subdomains)`
+    : sql<{
+        id: string;
+      }>`select actor_id as id from register.standing_own_value where field = 'kind' and value = to_jsonb(${choice.code}::text)`;
+  const { rows } = await bearers.execute(ctx.db);
+  const actors = (await storedActors(ctx, { ids: rows.map((row) => row.id) })).filter((actor) =>
     valueList(field.read(actor)).includes(choice.code),
   );
   return { ...choice, id, field, actors };

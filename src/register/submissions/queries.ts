@@ -1,8 +1,10 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
+import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import { ownHost } from '#sirene/public.ts';
-import { knownActors } from '../actors/lookup.queries.ts';
+import { knownActors, leavingTables } from '../actors/lookup.queries.ts';
 import { type KnownActor, nameKey } from '../actors/name-index.rules.ts';
+import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Field } from '../fields/field.rules.ts';
@@ -39,10 +41,9 @@ export async function readSubmissions(ctx: Reader): Promise<Submission[]> {
   return rows;
 }
 
-export async function countWaitingSubmissions(ctx: Reader): Promise<number> {
-  const { rows } = await sql<{ count: number }>`
-    select count(*)::int from register.submission where state = 'waiting' and ${owned(ctx)}`.execute(ctx.db);
-  return rows[0]?.count ?? 0;
+/** An SQL value. */
+export function waitingSubmissionCount(ctx: Reader): RawBuilder<number> {
+  return sql`(select count(*)::int from register.submission where state = 'waiting' and ${owned(ctx)})`;
 }
 
 export async function submissionFields(ctx: Reader): Promise<Field[]> {
@@ -67,6 +68,29 @@ function keysOf(names: readonly string[], sirens: readonly string[], website: st
 /** A first word that more profiles than this share, such as « Laboratoire », tells nothing. */
 const namesakesMax = 3;
 
+type KeyedActor = KnownActor & { readonly keys: readonly string[] };
+
+const keyedActors = cachedRows(
+  async (ctx: Reader, those: Those): Promise<KeyedActor[]> => {
+    const { rows } = await sql<{ id: string; website: string }>`
+      select id, website from register.actor where website is not null and ${owned(ctx)} and ${those('id')}`.execute(
+      ctx.db,
+    );
+    const websites = new Map(rows.map((row) => [row.id, row.website]));
+    return (await knownActors(ctx, those))
+      .filter((one) => one.state === 'listed' || one.state === 'archived')
+      .map((one) => ({
+        ...one,
+        keys: [...new Set(keysOf(one.names, one.sirens, websites.get(one.id) ?? null))],
+      }));
+  },
+  { reloadOn: leavingTables, compare: (a, b) => compareTexts(a.slug, b.slug) },
+);
+
+function keysOfSubmission({ company, profile: { siren, website } }: Submission): string[] {
+  return keysOf([company], siren ? [String(siren)] : [], website ? String(website) : null);
+}
+
 /** For each submission that waits, the listed or archived profiles with the same name, first word, SIREN or website. */
 export async function likelyDuplicates(
   ctx: Reader,
@@ -74,27 +98,15 @@ export async function likelyDuplicates(
 ): Promise<Map<string, KnownActor[]>> {
   const waiting = submissions.filter((one) => one.state === 'waiting');
   if (waiting.length === 0) return new Map();
-  const { rows } = await sql<{ id: string; website: string }>`
-    select id, website from register.actor where website is not null and ${owned(ctx)}`.execute(ctx.db);
-  const websites = new Map(rows.map((row) => [row.id, row.website]));
-  const entries = (await knownActors(ctx))
-    .filter((one) => one.state === 'listed' || one.state === 'archived')
-    .flatMap((actor) =>
-      [...new Set(keysOf(actor.names, actor.sirens, websites.get(actor.id) ?? null))].map((key) => ({
-        key,
-        actor,
-      })),
-    );
-  const byKey = Map.groupBy(entries, (one) => one.key);
+  const byKey = new Map<string, KnownActor[]>(waiting.flatMap(keysOfSubmission).map((key) => [key, []]));
+  for (const actor of await keyedActors(ctx)) for (const key of actor.keys) byKey.get(key)?.push(actor);
   return new Map(
-    waiting.map(({ id, company, profile: { siren, website } }) => {
-      const found = keysOf([company], siren ? [String(siren)] : [], website ? String(website) : null).flatMap(
-        (key) => {
-          const same = byKey.get(key) ?? [];
-          return key.startsWith('word ') && same.length > namesakesMax ? [] : same;
-        },
-      );
-      return [id, [...new Set(found.map((one) => one.actor))]];
+    waiting.map((submission) => {
+      const found = keysOfSubmission(submission).flatMap((key) => {
+        const same = byKey.get(key) ?? [];
+        return key.startsWith('word ') && same.length > namesakesMax ? [] : same;
+      });
+      return [submission.id, [...new Set(found)]];
     }),
   );
 }

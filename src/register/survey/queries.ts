@@ -106,11 +106,14 @@ export function participation(invitations: readonly Invitation[]): Participation
 
 /** By campaign, how many listed organisations have an answer that waits. */
 export async function countWaitingAnswers(ctx: Reader): Promise<Map<string, number>> {
-  const { rows } = await sql<{ id: string; count: number }>`
-    select i.campaign_id as id, count(distinct a.id)::int
-    from register.survey_answer as r join register.survey_invitation as i on i.id = r.invitation_id ${withProfile}
-    where r.state = 'waiting' and a.state = 'listed' and ${owned(ctx, 'a')} group by 1`.execute(ctx.db);
+  const { rows } = await waitingAnswerCounts(ctx).execute(ctx.db);
   return new Map(rows.map(({ id, count }) => [id, count]));
+}
+
+export function waitingAnswerCounts(ctx: Reader): RawBuilder<{ id: string; count: number }> {
+  return sql`select i.campaign_id as id, count(distinct a.id)::int
+    from register.survey_answer as r join register.survey_invitation as i on i.id = r.invitation_id ${withProfile}
+    where r.state = 'waiting' and a.state = 'listed' and ${owned(ctx, 'a')} group by 1`;
 }
 
 export interface SurveyLink extends Invited {

@@ -31,15 +31,23 @@ export async function isClaimConfirmed(db: ReadDb, claimId: string): Promise<boo
   return rows.length > 0;
 }
 
-async function claimantsWhere(ctx: Reader, now: Date, condition: RawBuilder<boolean>): Promise<Claimant[]> {
-  const { rows } = await sql<Claimant>`
+function selectClaimants(ctx: Reader, now: Date, condition: RawBuilder<boolean>): RawBuilder<Claimant> {
+  return sql`
     select c.id, a.slug, a.name, contact.email, c.lang, c.expires_at as "expiresAt", ${state} as state
     from register.claim as c join register.claim_contact as contact on contact.claim_id = c.id
     join register.actor as a on a.id = register.survivor(c.actor_id)
     where ${condition} and ${owned(ctx, 'a')} and a.state = 'listed' and c.expires_at > ${now}::timestamptz
       and not exists (select from register.correction as k where k.claim_id = c.id)
-    order by c.at desc, c.id desc`.execute(ctx.db);
-  return rows;
+    order by c.at desc, c.id desc`;
+}
+
+async function claimantsWhere(ctx: Reader, now: Date, condition: RawBuilder<boolean>): Promise<Claimant[]> {
+  return (await selectClaimants(ctx, now, condition).execute(ctx.db)).rows;
+}
+
+/** An SQL value. */
+export function unconfirmedClaimantCount(ctx: Reader, now: Date): RawBuilder<number> {
+  return sql`(select count(*)::int from (${selectClaimants(ctx, now, sql`${state} = 'unconfirmed'`)}) as claimant)`;
 }
 
 /** The territory's claimants, latest first. */

@@ -4,6 +4,8 @@ import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { separateProfile } from '../../../test/harness/merge-steps.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
+import { knownActors as everyKnownActor } from '../actors/lookup.queries.ts';
+import { subdomainNames } from '../actors/subdomains.queries.ts';
 import { graphView } from '../charts/graph.queries.ts';
 import { communeMap } from '../charts/map.queries.ts';
 import {
@@ -14,18 +16,25 @@ import {
 import { listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { dashboardNumbers } from '../dashboards/numbers.queries.ts';
+import { registerYear } from '../dashboards/year.queries.ts';
 import { listDuplicates } from '../duplicates/pairs.queries.ts';
+import { publicFigureRows } from '../figure-data/cache.queries.ts';
 import { portraitFigures } from '../figures/figures.queries.ts';
+import { usedIndicators } from '../figures/indicators.queries.ts';
+import { actorIndex } from '../imports/facts.queries.ts';
 import { actorLinks } from '../links/links.queries.ts';
+import { namedActors } from '../logos/batch.queries.ts';
 import { matchQueue, matchTotals } from '../matching/queue.queries.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { knownActors } from '../reconciliation/queries.ts';
 import { sortableFigures } from '../search/figure-filters.queries.ts';
 import { countActors } from '../search/filters.queries.ts';
 import { listActors, pageSize } from '../search/list.queries.ts';
+import { publicFields } from '../search/own-filters.queries.ts';
 import { linkCounts } from '../search-index/queries.ts';
 import { perimeter } from '../settings/inclusion.queries.ts';
 import { listedSources } from '../sources/queries.ts';
+import { likelyDuplicates, type Submission } from '../submissions/queries.ts';
 import type { GridRow } from '../table/grid.rules.ts';
 import { columnValues } from '../table/rows.queries.ts';
 import { listStale } from '../updates/review.queries.ts';
@@ -41,6 +50,26 @@ const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
   listedSources,
   matchTotals,
   sortableFigures,
+  publicFigureRows,
+  usedIndicators,
+  subdomainNames,
+  namedActors,
+  publicFields: async (ctx) => (await publicFields(ctx)).map(({ key, choices }) => [key, choices]),
+  year: (ctx) => registerYear(ctx, 2024),
+  actorIndex: async (ctx) => {
+    const [index, known] = [await actorIndex(ctx), await everyKnownActor(ctx)];
+    return [
+      index.slugs(),
+      known.flatMap(({ slug, names }) => [slug, ...names].map((one) => new Set(index.named(one)))),
+    ];
+  },
+  likelyDuplicates: async (ctx) =>
+    likelyDuplicates(
+      ctx,
+      (await listedRows(ctx)).map(
+        ({ id, name }) => ({ id, company: name, profile: {}, state: 'waiting' }) as Submission,
+      ),
+    ),
   portraits: async (ctx) =>
     portraitFigures(
       ctx,
@@ -155,6 +184,26 @@ story(
       await step('an archive', send(`/acteurs/${archived}/archiver`, /archiver$/, { reason: 'Essai' }));
       await step('an archive undone', send('/territoire/archives', new RegExp(`${archived}/restaurer`)));
     }
+
+    const { slug: funded, facts } = pick(
+      (await companiesWithPublicFacts({ db })).filter((one) =>
+        one.facts.round.some(({ parties }) => parties[0]?.slug),
+      ),
+    );
+    const investor = facts.round.find(({ parties }) => parties[0]?.slug)?.parties[0]?.slug;
+    await step(
+      'an investor renamed',
+      saveForm(lead, `/acteurs/${investor}/modifier`, { name: 'Fonds fictif' }),
+    );
+    await step(
+      'a funded company archived',
+      send(`/acteurs/${funded}/archiver`, /archiver$/, { reason: 'Essai' }),
+    );
+    await step('and restored', send('/territoire/archives', new RegExp(`${funded}/restaurer`)));
+    await step(
+      'an own kind',
+      saveForm(lead, '/territoire/taxonomie/types/nouveau', { nameFr: 'Deeptech', kind: 'startup' }),
+    );
 
     const linked = { filters: everyActor, sort: 'linked', page: 1 } as const;
     const linksOf = async (extent: 'page' | 'all') =>

@@ -18,11 +18,9 @@ import { registerPermissions } from '../core/permissions.ts';
 import { settingsWords } from '../core/settings.messages.ts';
 import { findingsPath } from '../discovery/finding.rules.ts';
 import { discoveryWords } from '../discovery/messages.ts';
-import { countWaitingFindings } from '../discovery/queries.ts';
 import { downloadWords } from '../download/messages.ts';
 import { editWords } from '../editing/messages.ts';
 import { introductionWords } from '../introductions/messages.ts';
-import { countWaitingIntroductions } from '../introductions/queries.ts';
 import { logoWords } from '../logos/messages.ts';
 import { countMatchStates } from '../matching/queue.queries.ts';
 import { memberWords } from '../memberships/messages.ts';
@@ -30,15 +28,12 @@ import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { mapSettingsWords } from '../settings/map.messages.ts';
 import { taxonomyWords } from '../settings/taxonomy.messages.ts';
 import { submissionWords } from '../submissions/messages.ts';
-import { countWaitingSubmissions } from '../submissions/queries.ts';
 import { campaignPath } from '../survey/campaign.rules.ts';
 import { campaignWords } from '../survey/messages.ts';
-import { countWaitingAnswers } from '../survey/queries.ts';
 import { claimantWords } from '../updates/claimants.messages.ts';
-import { listClaimants } from '../updates/claimants.queries.ts';
 import { keptProposals } from '../updates/proposals.queries.ts';
 import { countStale } from '../updates/review.queries.ts';
-import { countListed, countRequests, draftImports, listedName } from './queries.ts';
+import { countInbox, countListed, countRequests, draftImports, listedName } from './queries.ts';
 
 const tools: readonly Tool[] = [
   shortcut('/acteurs/nouveau', editWords.add),
@@ -165,15 +160,15 @@ export const workspace: WorkspaceSource = {
   tasks: async (ctx, viewer) => {
     if (!ctx.territory || !may(viewer, registerPermissions, 'actor.edit')) return [];
     // Asked at once, so that the caches share one look at the journal.
-    const [drafts, requests, news, staleByKind, matches] = await Promise.all([
+    const [drafts, requests, news, staleByKind, matches, inbox] = await Promise.all([
       draftImports(ctx, ctx.territory.id),
       countRequests(ctx),
       keptProposals(ctx),
       countStale(ctx, civilDay(ctx.now())),
       countMatchStates(ctx),
+      countInbox(ctx, ctx.now()),
     ]);
     const proposals = news.proposals.filter((one) => one.state !== 'later');
-    const claimants = (await listClaimants(ctx, ctx.now())).filter((one) => one.state === 'unconfirmed');
     const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
     return [
       ...drafts.map(({ id, title }) => ({
@@ -185,10 +180,10 @@ export const workspace: WorkspaceSource = {
         fr: 'Répondre aux corrections demandées',
         en: 'Reply to correction requests',
       }),
-      ...queue('/territoire/liens-personnels', claimants.length, claimantWords.task),
-      ...queue('/territoire/demandes', await countWaitingSubmissions(ctx), submissionWords.task),
-      ...queue('/territoire/mises-en-relation', await countWaitingIntroductions(ctx), introductionWords.task),
-      ...[...(await countWaitingAnswers(ctx))].flatMap(([id, count]) =>
+      ...queue('/territoire/liens-personnels', inbox.claimants, claimantWords.task),
+      ...queue('/territoire/demandes', inbox.submissions, submissionWords.task),
+      ...queue('/territoire/mises-en-relation', inbox.introductions, introductionWords.task),
+      ...inbox.answers.flatMap(({ id, count }) =>
         queue(campaignPath({ id }, 'reponses'), count, campaignWords.task),
       ),
       ...queue('/territoire/logos', requests.logos, logoWords.queue),
@@ -201,7 +196,7 @@ export const workspace: WorkspaceSource = {
         fr: 'Examiner les changements du répertoire Sirene',
         en: 'Review changes in the Sirene register',
       }),
-      ...queue(findingsPath, await countWaitingFindings(ctx), discoveryWords.task),
+      ...queue(findingsPath, inbox.findings, discoveryWords.task),
       ...queue('/acteurs/a-revoir', stale, { fr: 'Revoir les fiches anciennes', en: 'Review old profiles' }),
     ];
   },

@@ -1,13 +1,19 @@
 import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
-import { isId } from '#kit/base/ids.ts';
+import { present } from '#kit/base/result.ts';
+import { prepared } from '#kit/db/connection.ts';
 import { waitingRequests } from '../company-facts/requests.queries.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { cachedForActors } from '../core/cache.queries.ts';
 import { listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader, territoriesCached } from '../core/territory.queries.ts';
+import { countWaitingFindings } from '../discovery/queries.ts';
 import { listImports } from '../imports/queries.ts';
+import { waitingIntroductionCount } from '../introductions/queries.ts';
 import { waitingLogos } from '../logos/queries.ts';
+import { waitingSubmissionCount } from '../submissions/queries.ts';
+import { waitingAnswerCounts } from '../survey/queries.ts';
+import { unconfirmedClaimantCount } from '../updates/claimants.queries.ts';
 import { countWaiting } from '../updates/corrections.queries.ts';
 
 interface Listed {
@@ -37,6 +43,26 @@ export const countRequests = cachedForActors({
   }),
 });
 
+interface Inbox {
+  readonly claimants: number;
+  readonly submissions: number;
+  readonly introductions: number;
+  /** For each survey. */
+  readonly answers: readonly { readonly id: string; readonly count: number }[];
+  readonly findings: number;
+}
+
+/** What else waits for the team. One statement, because the side menu reads it again after every write. */
+export async function countInbox(ctx: Reader, now: Date): Promise<Inbox> {
+  const { rows } = await sql<Omit<Inbox, 'findings'> & { hasFindings: boolean }>`${prepared}
+    select ${unconfirmedClaimantCount(ctx, now)} as claimants, ${waitingSubmissionCount(ctx)} as submissions,
+      ${waitingIntroductionCount(ctx)} as introductions,
+      (select coalesce(json_agg(one order by id), '[]') from (${waitingAnswerCounts(ctx)}) as one) as answers,
+      exists (select from register.finding where ${owned(ctx)}) as "hasFindings"`.execute(ctx.db);
+  const { hasFindings, ...counts } = present(rows[0], 'a select without a table has one row');
+  return { ...counts, findings: hasFindings ? await countWaitingFindings(ctx) : 0 };
+}
+
 /** The imports that were begun and not applied. */
 export const draftImports = cached({
   dependsOn: ['register/import'],
@@ -49,9 +75,5 @@ export const draftImports = cached({
 
 /** Null for an actor that is not, or no longer, in this territory's directory. */
 export async function listedName(ctx: Reader, id: string): Promise<ActorName | null> {
-  if (!isId(id)) return null;
-  const { rows } = await sql<ActorName>`
-    select a.slug, a.name from register.actor as a
-    where a.id = ${id} and a.state = 'listed' and ${owned(ctx, 'a')}`.execute(ctx.db);
-  return rows[0] ?? null;
+  return (await listedRows(ctx)).find((row) => row.id === id) ?? null;
 }

@@ -28,10 +28,25 @@ export interface YearData {
   readonly commitments: readonly TerritoryCommitment[];
 }
 
-export async function readYear(ctx: Ctx, territoryId: string, year: number): Promise<YearData> {
+/** A reader of the territory's years. What they have in common is read once. */
+export async function yearReader(
+  ctx: Ctx,
+  territoryId: string,
+): Promise<(year: number) => Promise<YearData>> {
+  const cohorts = (await listCohorts(ctx)).filter((one) => one.owner.id === territoryId);
+  const goals = await followGoals(ctx);
+  return (year) => readYear(ctx, territoryId, year, cohorts, goals);
+}
+
+async function readYear(
+  ctx: Ctx,
+  territoryId: string,
+  year: number,
+  cohorts: Awaited<ReturnType<typeof listCohorts>>,
+  goals: YearData['goals'],
+): Promise<YearData> {
   const today = civilDay(ctx.now());
   const until = today < `${year}-12-31` ? today : `${year}-12-31`;
-  const cohorts = (await listCohorts(ctx)).filter((one) => one.owner.id === territoryId);
   const cohort = cohorts.find((one) => one.asOf.startsWith(`${year}-`));
   const earlier = cohorts.find((one) => one.asOf < `${year}-01-01`);
   return {
@@ -44,7 +59,7 @@ export async function readYear(ctx: Ctx, territoryId: string, year: number): Pro
     survey: await surveyResults(ctx, year),
     cohort: cohort ? await findCohort(ctx, cohort.slug) : null,
     earlierCohort: earlier ? await findCohort(ctx, earlier.slug) : null,
-    goals: await followGoals(ctx),
+    goals,
     commitments: await territoryCommitments(ctx, territoryId, until),
   };
 }

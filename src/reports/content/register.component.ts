@@ -10,39 +10,36 @@ import { releaseSum, sumOf } from './secrecy.rules.ts';
 
 /** For last year's column, a directory that is mostly undated cannot tell which companies existed. */
 export function companyMeasures({ register, today }: YearData, isLastYear: boolean): Measure[] {
-  const { companies, dated, created } = register;
-  const isMostlyUndated = dated * 2 < companies.length;
-  if (companies.length === 0 || (isLastYear && isMostlyUndated)) return [];
+  const { total, dated, created, byKind: ofKind, byDomain, withDomain } = register.companies;
+  const isMostlyUndated = dated * 2 < total;
+  if (total === 0 || (isLastYear && isMostlyUndated)) return [];
   const measure = measuresFrom('companies', {
     perimeter: w.companyKinds,
     source: w.directory,
-    coverage: both((lang) => w.dated[lang](w.outOf[lang](dated, companies.length))),
+    coverage: both((lang) => w.dated[lang](w.outOf[lang](dated, total))),
     day: today,
   });
-  const count = (keeps: (company: (typeof companies)[number]) => boolean): number =>
-    companies.filter(keeps).length;
   const byKind = Object.entries(kinds).map(([code, label]) => ({
     label,
-    value: count((one) => one.kind === code),
+    value: ofKind.get(code) ?? 0,
   }));
   const bySector = Object.entries(domains).map(([code, label]) => ({
     label,
-    value: count((one) => one.domains.includes(code)),
+    value: byDomain.get(code) ?? 0,
   }));
-  const withSector = count((one) => one.domains.length > 0);
   const isCreatedKnown = created > 0 || !isMostlyUndated;
-  const datedShare = both((lang) => w.datedShare[lang](w.outOf[lang](dated, companies.length)));
+  const datedShare = both((lang) => w.datedShare[lang](w.outOf[lang](dated, total)));
   return [
-    measure('companies', figure(companies.length)),
+    measure('companies', figure(total)),
     {
       ...measure('created', figure(isCreatedKnown ? created : null)),
-      basis: isCreatedKnown && dated < companies.length ? datedShare : undefined,
+      basis: isCreatedKnown && dated < total ? datedShare : undefined,
     },
     measure('kinds', countChart(byKind)),
     measure(
       'sectors',
       countChart(bySector),
-      both((lang) => w.withSector[lang](w.outOf[lang](withSector, companies.length))),
+      both((lang) => w.withSector[lang](w.outOf[lang](withDomain, total))),
     ),
   ];
 }

@@ -19,7 +19,7 @@ import {
   memberMeasures,
 } from './activity.component.ts';
 import { publishedFingerprints, sectionsOf } from './assembly.rules.ts';
-import { readYear } from './queries.ts';
+import { yearReader } from './queries.ts';
 import { companyMeasures, totalMeasures } from './register.component.ts';
 import { surveyMeasures } from './survey.component.ts';
 
@@ -28,8 +28,9 @@ export async function draftContent(ctx: Ctx, draft: Draft, editions: readonly Ed
   const { year, settings } = draft;
   const territory = found(await findOrganisation(ctx, found(ctx.territory).slug));
   const reports = editions.map((one) => one.content);
+  const readYear = await yearReader(ctx, territory.id);
   const measuresOf = async (wanted: number): Promise<Measure[]> => {
-    const data = await readYear(ctx, territory.id, wanted);
+    const data = await readYear(wanted);
     const earlier = publishedFingerprints(reports, wanted);
     return [
       ...companyMeasures(data, wanted < year),

@@ -77,7 +77,7 @@ export async function searchOtherTerritories(ctx: Ctx, q: string): Promise<Terri
   if (!isRoot(state, ctx.territory)) return [];
   const found: TerritoryResults[] = [];
   for (const territory of state.territories.filter((one) => one.id !== ctx.territory?.id)) {
-    const { total, match } = await countActors({ db: ctx.db, territory }, { ...everyActor, q });
+    const { total, match } = await countActors({ ...ctx, territory }, { ...everyActor, q });
     if (total > 0 && match === 'exact')
       found.push({ name: territory.name, searchPath: sitePath(state, territory, '/recherche'), total });
   }

@@ -132,20 +132,20 @@ const companies = ['startup', 'sme', 'large_company'] as const;
 
 /** The count, or null: the register counts nothing of the kind, or nobody is listed there. No zero stands for what is not known. */
 export async function registerCount(
-  { db }: Pick<Ctx, 'db'>,
+  reader: Pick<Ctx, 'db'>,
   candidatureId: string,
   evidence: string,
 ): Promise<RegisterCount | null> {
   const counted = isCounted(evidence) && countedAs[evidence];
-  const owner = await db
+  const owner = await reader.db
     .withTables<LabelTables>()
     .selectFrom('label.candidature')
     .select('organisation_id')
     .where('id', '=', candidatureId)
     .executeTakeFirstOrThrow();
-  const territory = await findScope({ db }, 'territory', owner.organisation_id);
+  const territory = await findScope(reader, 'territory', owner.organisation_id);
   if (!counted || !territory) return null;
-  const ctx = { db, territory };
+  const ctx = { ...reader, territory };
   if (counted === 'actors') {
     const { total } = await countActors(ctx, everyActor);
     const path = scopedPath('territory', territory, '/acteurs');
