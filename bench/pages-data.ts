@@ -60,12 +60,24 @@ async function journalled(ctx: Ctx, work: (tx: Tx) => Promise<unknown>): Promise
   });
 }
 
-/** A candidature that waits for its decision. Through forms, its committee would sit only days after being convened. */
+/**
+ * A candidature that waits for its decision, and a labelled one with a commitment. Through forms, a committee would sit only days
+ * after being convened, and an audit would open only a year after the label.
+ */
 async function addAdvised(ctx: Ctx): Promise<void> {
-  await addJury({ ctx }, [[2, 2]]);
-  await journalled(ctx, (tx) =>
-    sql`update label.candidature set state = 'advised' where slug = ${dossierSlug(2)}`.execute(tx),
-  );
+  await addJury({ ctx }, [
+    [2, 2],
+    [3, 2],
+  ]);
+  await journalled(ctx, async (tx) => {
+    await sql`update label.candidature set state = 'advised' where slug = ${dossierSlug(2)}`.execute(tx);
+    await sql`update label.candidature set state = 'labelled_trial' where slug = ${dossierSlug(3)}`.execute(
+      tx,
+    );
+    await sql`insert into evidence.commitment (id, subject, rank, wording_fr, owner, kind, mark, added_at, added_by)
+      select gen_random_uuid(), 'label/candidature/' || id, 1, 'Ouvrir un lieu', 'La métropole', 'cash', 'S', now(), 'bench'
+      from label.candidature where slug = ${dossierSlug(3)}`.execute(tx);
+  });
 }
 
 async function addUnits(ctx: Ctx, path: string, count: number): Promise<void> {

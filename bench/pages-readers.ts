@@ -33,6 +33,7 @@ const ownReaders: Readonly<Record<string, Reader>> = {
 /** Routes without an extension that answer a stream, a file or a redirection, never a page. */
 const notPages = [
   '/en-direct',
+  '/oembed',
   '/connexion/oidc',
   '/connexion/oidc/retour',
   '/sortie/oidc',
@@ -58,6 +59,7 @@ const notPages = [
   '/financements/dossiers/:id/avenants/:file',
   '/financements/dossiers/:id/recouvrements/:file',
   '/financements/nature/pieces/:id',
+  '/financements/brouillons/:id/pieces/:piece',
 ];
 
 /** Addresses and readers that cost more than the sample of their route. */
@@ -149,7 +151,7 @@ export function linksIn(html: string): string[] {
   return [...html.matchAll(/href="(?:http:\/\/localhost:\d+)?(\/[^"?#]*)/g)].map(([, link = '']) => link);
 }
 
-let written = 0;
+const writeCounts = new WeakMap<Site, number>();
 
 const towns = ['Meylan', 'Grenoble', 'Voiron'];
 
@@ -158,7 +160,13 @@ const towns = ['Meylan', 'Grenoble', 'Voiron'];
  * and year. No page is read after them. Gives the milliseconds that the edit took.
  */
 export async function write(as: Site): Promise<number> {
-  written += 1;
+  return (await beginWrite(as))();
+}
+
+/** All of `write` but the edit, which the returned function makes. */
+export async function beginWrite(as: Site): Promise<() => Promise<number>> {
+  const written = (writeCounts.get(as) ?? 0) + 1;
+  writeCounts.set(as, written);
   const post = async (role: Role, path: string, fields: Record<string, string>): Promise<number> => {
     const body = new URLSearchParams({ ...fields, once: randomUUID() });
     const began = performance.now();
@@ -179,11 +187,12 @@ export async function write(as: Site): Promise<number> {
     ...{ type: 'partner_of', to: `actor-${100 + (written % 97)}`, from: '2020' },
     ...{ title: 'Bench', publisher: 'Bench', url: 'https://example.org/', readOn: today, mark: 'P' },
   });
-  return post('territory_lead', edited, {
-    ...fields,
-    name: `${fields['name']?.slice(0, 80)} Nova${written.toString(36)}`,
-    kind: 'startup',
-    commune: towns.find((town, rank) => rank >= written % 2 && town !== fields['commune']) ?? '',
-    active_from: `${2005 + (written % 19)}`,
-  });
+  return () =>
+    post('territory_lead', edited, {
+      ...fields,
+      name: `${fields['name']?.slice(0, 80)} Nova${written.toString(36)}`,
+      kind: 'startup',
+      commune: towns.find((town, rank) => rank >= written % 2 && town !== fields['commune']) ?? '',
+      active_from: `${2005 + (written % 19)}`,
+    });
 }

@@ -4,8 +4,6 @@ import { randomUUID } from 'node:crypto';
 import sharp from 'sharp';
 import { rehearsalIbans } from '#funding/example/example.ts';
 import { exampleId } from '#kit/base/ids.ts';
-import { addDays } from '#kit/dates/calendar.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { externalWords } from '#label/external/messages.ts';
 import { outsideVoteWords } from '#label/team/outside-vote.messages.ts';
 import { invitationWords } from '#register/survey/messages.ts';
@@ -25,6 +23,7 @@ import {
 } from '../test/harness/convocation-steps.ts';
 import { sendFacts } from '../test/harness/fact-steps.ts';
 import { rehearsalDesk, rehearsalFile } from '../test/harness/filed-candidature.ts';
+import { fills } from '../test/harness/funding-steps.ts';
 import { confirmImport, judgeList } from '../test/harness/import-steps.ts';
 import { dossierSlug } from '../test/harness/jury-rows.ts';
 import { entrust, place, seat, session } from '../test/harness/jury-steps.ts';
@@ -37,11 +36,24 @@ import { draftReport, publishReport } from '../test/harness/report-steps.ts';
 import { siteVisits, withVisit } from '../test/harness/site-visit-steps.ts';
 import { answerSurvey, askToBeListed, createSurvey, downloadLinks } from '../test/harness/survey-steps.ts';
 import type { SeenPage, Visitor } from '../test/harness/visitor.ts';
+import {
+  applying,
+  bulkDecision,
+  followUp,
+  inDays,
+  inOutreach,
+  pastAwards,
+  pastLabels,
+  simulation,
+} from './pages-programme-records.ts';
 import { linksIn, type Site } from './pages-readers.ts';
 
 type Steps = (site: Site) => Promise<SeenPage[]>;
 
-/** Each stage answers the addresses of its new records' pages, and of the pages that they link to. */
+/**
+ * Each stage answers the addresses of its new records' pages, and of the pages that they link to. Steps that fail are reported, and
+ * their pages are then among those not measured.
+ */
 export const recordStages = [
   [
     inRegister,
@@ -55,16 +67,19 @@ export const recordStages = [
     inAccounts,
     onSite,
   ],
-  [heldSitting, beforeJury, summaryFirst, fundCommittee],
-  [ownWords, sharedSiren],
-].map((stage: readonly Steps[]) => async (site: Site): Promise<string[]> => {
+  [heldSitting, beforeJury, summaryFirst, fundCommittee, inOutreach, pastLabels, applying],
+  [ownWords, sharedSiren, simulation, followUp, pastAwards, bulkDecision],
+].map((stage: readonly Steps[]) => async (site: Site, say: (line: string) => void): Promise<string[]> => {
   const pages: SeenPage[] = [];
-  for (const steps of stage)
-    pages.push(...(await steps(site)), await site('administrator').get('/boite-locale'));
+  for (const steps of stage) {
+    const made = await steps(site).catch((error: unknown) => {
+      say(`  records not made by ${steps.name}: ${String(error).slice(0, 400)}`);
+      return [];
+    });
+    pages.push(...made, await site('administrator').get('/boite-locale'));
+  }
   return pages.flatMap(({ path, body }) => [path, ...linksIn(body)]);
 });
-
-const inDays = (days: number): string => addDays(civilDay(new Date()), days);
 
 async function inSurvey(as: Site): Promise<SeenPage[]> {
   const [lead, company] = [as('territory_lead'), as('beneficiary')];
@@ -161,10 +176,11 @@ async function ownWords(as: Site): Promise<SeenPage[]> {
 async function sharedSiren(as: Site): Promise<SeenPage[]> {
   const other = as.world.visitor();
   await joinNew(as, other, { name: 'Littoral fictif', kind: 'territory' }, 'territory_lead');
-  const { actors } = JSON.parse((await as('territory_lead').get('/acteurs.json?q=soitec')).body) as {
-    actors: { siren: string }[];
-  };
-  await confirmImport(other, await judgeList(other, `Nom;Type;SIREN\nOcéane;Start-up;${actors[0]?.siren}\n`));
+  for (const [lead, name] of [
+    [as('territory_lead'), 'Alpha fictive'],
+    [other, 'Océane fictive'],
+  ] as const)
+    await confirmImport(lead, await judgeList(lead, `Nom;Type;SIREN\n${name};Start-up;732829320\n`));
   return [await writeRules(as('programme_office'), 'National', criteriaFields('turnover >= 5 M€'))];
 }
 
@@ -247,9 +263,12 @@ async function inLabel(as: Site): Promise<SeenPage[]> {
     'Message à l’équipe': 'Les axes ont changé.',
     'Date limite de réponse': inDays(7),
   });
+  await office.post(`${rehearsalDesk}/notes`, { note: 'Essai' });
+  await fills(office, `${rehearsalDesk}/dispenses`, { item: 'totem', reason: 'Essai', basis: 'Acte 1' });
+  const desk = [await office.get(rehearsalDesk), await office.get(`${rehearsalDesk}/dispenses`)];
   const seen = [link, letters, visit.team].map((path) => lead.get(path));
   const decision = await office.get(`/decisions/${dossierSlug(2)}`);
-  return [draft, reading, visit.page, request, decision, ...(await Promise.all(seen))];
+  return [draft, reading, visit.page, request, decision, ...desk, ...(await Promise.all(seen))];
 }
 
 /** The rehearsal candidature is proposed, put on the example's session and given to its experts. */
@@ -376,8 +395,10 @@ async function onSite(as: Site): Promise<SeenPage[]> {
     'Texte en français': 'Un forum.',
   });
   await addImage(lead, `${post.path}/images`);
-  await addImage(lead, '/territoire/pages/accueil/images/partners');
-  await addImage(office, '/site/pages/programme/images/en-tete');
+  const images = [
+    await addImage(lead, '/territoire/pages/accueil/images/partners'),
+    await addImage(office, '/site/pages/programme/images/en-tete'),
+  ];
   const source = await office.submit(
     await office.get('/programme/chiffres/sources/nouvelle'),
     'Enregistrer',
@@ -386,13 +407,14 @@ async function onSite(as: Site): Promise<SeenPage[]> {
       'Adresse web': 'https://example.org/bilan',
     },
   );
-  return [await lead.get(post.path), source];
+  return [await lead.get(post.path), source, ...images];
 }
 
-async function addImage(writer: Visitor, path: string): Promise<void> {
+async function addImage(writer: Visitor, path: string): Promise<SeenPage> {
   const image = sharp({ create: { width: 800, height: 600, channels: 3, background: 'teal' } });
   const body = new FormData();
   body.set('files', new File([await image.png().toBuffer()], 'salle.png'));
   body.set('altFr', 'Une salle');
   await (await writer.raw(path, { method: 'POST', body })).arrayBuffer();
+  return writer.get(path);
 }

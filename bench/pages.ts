@@ -6,7 +6,16 @@ import { startApp } from '../test/browser/start-app.ts';
 import { freshDatabase, type PostgresServer, postgresServer } from '../test/postgres/server.ts';
 import { median } from './load.ts';
 import { grow, type Size, type Store } from './pages-data.ts';
-import { alsoRead, findPages, type Page, pageRoutes, type Site, signIn, write } from './pages-readers.ts';
+import {
+  alsoRead,
+  beginWrite,
+  findPages,
+  type Page,
+  pageRoutes,
+  type Site,
+  signIn,
+  write,
+} from './pages-readers.ts';
 import { recordStages } from './pages-records.ts';
 import { ordinary, slowdown, time } from './pages-timing.ts';
 
@@ -47,7 +56,7 @@ export async function benchPages(say: Say): Promise<void> {
     const sites = await Promise.all(urls.map((url) => signIn(url, empty.url)));
     const [site] = sites as [Site];
     const setUpLink = /\/installation\/\S+/.exec(empty.output()) ?? [];
-    const { lines, missed } = await measureAll(sites, new RegExp(process.env['PAGES'] ?? ''), setUpLink);
+    const { lines, missed } = await measureAll(sites, new RegExp(process.env['PAGES'] ?? ''), setUpLink, say);
     const said = sizes.map(({ actors, awards }) => `${actors} actors and ${awards} awards`).join(', then ');
     say(
       `pages, ${server ? 'PostgreSQL' : 'embedded'}, ${said}: ${lines.length} pages, ${rounds > 1 ? `medians of ${rounds}, or ${rounds + extraRounds} near a target` : 'one sample without a write'}`,
@@ -87,7 +96,7 @@ async function fill(scratch: string, sizes: readonly Size[], server?: PostgresSe
   return stores;
 }
 
-/** A page at one size, in milliseconds. `list` is the actor list, asked just before each time. */
+/** A page at one size, in milliseconds. `list` is the actor list, asked within a few seconds of it. */
 interface Timing {
   readonly page: number[];
   readonly list: number[];
@@ -106,6 +115,7 @@ async function measureAll(
   sites: readonly Site[],
   wanted: RegExp,
   links: readonly string[],
+  say: Say,
 ): Promise<{ lines: Line[]; missed: Route[] }> {
   const example = await findPages(sites[0] as Site, pageRoutes(wanted), links);
   const pages = [...alsoRead.filter((one) => wanted.test(one.path)), ...example.pages.values()];
@@ -117,7 +127,9 @@ async function measureAll(
   for (const addRecords of recordStages) {
     if (missed.length === 0) break;
     const added = await Promise.all(
-      sites.map(async (site) => findPages(site, missed, [...(await addRecords(site)), ...example.links])),
+      sites.map(async (site) =>
+        findPages(site, missed, [...(await addRecords(site, say)), ...example.links]),
+      ),
     );
     const atEachSize = ({ path }: Route) => added.flatMap((one) => one.pages.get(path) ?? []);
     const readable = missed.map(atEachSize).filter((each) => each.length === sites.length);
@@ -127,44 +139,76 @@ async function measureAll(
   return { lines, missed };
 }
 
-/** Each page is given once for each site. */
+/** So many pages in a row share their samples of the actor list. One that is near a target gets its own. */
+const pagesPerList = 4;
+
+/** Each page is given once for each site. What is not timed runs on all sites at once; what is timed runs alone. */
 async function measure(sites: readonly Site[], pages: readonly (readonly Page[])[]): Promise<Line[]> {
-  for (const site of sites) for (let warm = 0; warm < 40; warm += 1) await time(site, actorList);
+  await Promise.all(sites.map((site) => timeList(site, 40)));
   const lines: Line[] = [];
-  for (const each of pages) {
-    const runs = each.map((page, size) => ({
-      page,
-      site: sites[size] as Site,
-      timing: { page: [], list: [], afterWrite: [], writes: [] } as Timing,
-    }));
-    for (const { page, site, timing } of runs) {
-      // PostgreSQL plans a statement anew for its first five runs.
-      for (let warm = 0; warm < 4; warm += 1) if ((await time(site, page)) > 200 && warm > 0) break;
-      await timeAfterWrite(site, page, timing);
-    }
+  let lists: number[][] = [];
+  for (const [rank, each] of pages.entries()) {
+    if (rank % pagesPerList === 0) lists = await timeLists(sites);
+    const runs = each.map(
+      (page, size): Run => ({
+        page,
+        site: sites[size] as Site,
+        timing: { page: [], list: [...(lists[size] ?? [])], afterWrite: [], writes: [] },
+      }),
+    );
+    await Promise.all(runs.map(warmUp));
+    await timeAfterWrite(runs);
     const line = { page: each[0] as Page, timings: runs.map((run) => run.timing) };
-    const sample = async (count: number, lists: number): Promise<void> => {
-      for (let round = 0; round < count; round += 1)
-        for (const { page, site, timing } of runs) {
-          if (round < lists) timing.list.push(await time(site, actorList));
-          // A page that takes seconds is asked only twice.
-          if ((rounds > 1 || round === 0) && (timing.page.length < 2 || median(timing.page) < 1000))
-            timing.page.push(await time(site, page));
-        }
-    };
-    await sample(Math.max(rounds, 3), 3);
-    if (rounds > 1 && rowOf(line).miss > nearTarget) await sample(extraRounds, extraRounds);
-    for (const [size, { page, site, timing }] of runs.entries())
-      if ((rowOf(line).afterWrite[size] ?? 0) > writeTarget(size))
-        for (let round = 0; round < extraWrites; round += 1) await timeAfterWrite(site, page, timing);
+    await sample(runs, rounds);
+    const isNear = rounds > 1 && rowOf(line).miss > nearTarget;
+    const missing = runs.filter((_run, size) => (rowOf(line).afterWrite[size] ?? 0) > writeTarget(size));
+    if (isNear || missing.length > 0)
+      for (const [size, list] of (await timeLists(sites)).entries()) runs[size]?.timing.list.push(...list);
+    if (isNear) await sample(runs, extraRounds);
+    for (let round = 0; round < extraWrites; round += 1) await timeAfterWrite(missing);
     lines.push(line);
   }
   return lines;
 }
 
-async function timeAfterWrite(site: Site, page: Page, timing: Timing): Promise<void> {
-  timing.writes.push(await write(site));
-  timing.afterWrite.push(await time(site, page));
+interface Run {
+  readonly page: Page;
+  readonly site: Site;
+  readonly timing: Timing;
+}
+
+/** PostgreSQL plans a statement anew for its first five runs. */
+async function warmUp({ page, site }: Run): Promise<void> {
+  for (let warm = 0; warm < 4; warm += 1) if ((await time(site, page)) > 200 && warm > 0) break;
+}
+
+async function timeList(site: Site, count: number): Promise<number[]> {
+  const taken: number[] = [];
+  while (taken.length < count) taken.push(await time(site, actorList));
+  return taken;
+}
+
+/** The list's own first request after a write is left out. */
+async function timeLists(sites: readonly Site[]): Promise<number[][]> {
+  await Promise.all(sites.map((site) => time(site, actorList)));
+  const lists: number[][] = [];
+  for (const site of sites) lists.push(await timeList(site, 3));
+  return lists;
+}
+
+async function sample(runs: readonly Run[], count: number): Promise<void> {
+  for (let round = 0; round < count; round += 1)
+    // A page that takes seconds is asked only twice.
+    for (const { page, site, timing } of runs)
+      if (timing.page.length < 2 || median(timing.page) < 1000) timing.page.push(await time(site, page));
+}
+
+async function timeAfterWrite(runs: readonly Run[]): Promise<void> {
+  const begun = await Promise.all(runs.map(async (run) => ({ ...run, edit: await beginWrite(run.site) })));
+  for (const { page, site, timing, edit } of begun) {
+    timing.writes.push(await edit());
+    timing.afterWrite.push(await time(site, page));
+  }
 }
 
 /** How many times the actor list the first request after a write may take, at the usual size and at the larger one. */
