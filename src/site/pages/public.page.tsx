@@ -11,10 +11,11 @@ import { canEdit } from '../core/scope.page.ts';
 import { identityOf, sitePath, siteSections, siteState } from '../core/site.queries.ts';
 import { hrefOf, langOf } from '../core/text.component.tsx';
 import { PageFigure, PageImg } from './image.component.tsx';
+import { LinkCards } from './items.component.tsx';
 import { accessibilityWords, pageWords } from './messages.ts';
 import { DraftNotice } from './outline.page.tsx';
 import { findPage } from './queries.ts';
-import { drawSections, LinkCards } from './sections.component.tsx';
+import { drawSections } from './sections.component.tsx';
 
 interface Props {
   readonly visit: Visit;
