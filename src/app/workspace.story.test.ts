@@ -27,6 +27,8 @@ story(
         const page = await visitor.get(path);
         assert.equal(page.status, 200, `${role}: ${path}`);
         assert.equal(textsOf(page, '.shell-menu [aria-current]').length, 1, `${role}: ${path}`);
+        for (const row of page.root.querySelectorAll('.shell-tabs ul'))
+          assert.ok(row.querySelectorAll('a').length <= 7, `${role}: ${path}`);
         for (const next of [...linksOf(page, '.shell-tabs'), ...linksOf(page, '.settings-list')])
           paths.add(next);
       }
@@ -73,10 +75,10 @@ story('a write shows at once in the counts, figures and recent activity of its t
   const profiles = async () => Number(textsOf(await lead.get('/mon-espace'), '.home-figures strong')[0]);
   const imports = async () => textsOf(await lead.get('/acteurs'), '.shell-tabs a[href="/acteurs/imports"]');
   const before = await profiles();
-  assert.deepEqual(await imports(), ['Imports']);
+  assert.deepEqual(await imports(), ['Imports et logos']);
   await beginImport(editor, 'Nom\nVentomer\n');
   await saveForm(editor, '/acteurs/nouveau', { name: 'Algolab', kind: 'startup' });
-  assert.deepEqual(await imports(), ['Imports 1 en attente']);
+  assert.deepEqual(await imports(), ['Imports et logos 1 en attente']);
   assert.equal(await profiles(), before + 1);
   assert.match((await lead.get('/mon-espace')).text, /Fiche créée · Algolab Contribut/);
   const office = await world.enter('mandate/programme-office');

@@ -14,6 +14,8 @@ export interface TabTool extends Link {
   readonly section: SectionName;
   /** Public pages at or below these paths open in the shell too. Pages below `path` that need a sign-in always do. */
   readonly covers: readonly string[];
+  /** Tabs with the same parent are shown as one tab, whose pages form a second row. */
+  readonly parent?: Said;
 }
 
 export interface SettingTool extends Link {
@@ -25,8 +27,17 @@ export interface SettingTool extends Link {
 /** Shortcuts and guides are listed on the first page. */
 export type Tool = TabTool | SettingTool | (Link & { readonly kind: 'shortcut' | 'guide' });
 
-export function tab(section: SectionName, path: string, label: Said, covers: readonly string[] = []): Tool {
+export function tab(
+  section: SectionName,
+  path: string,
+  label: Said,
+  covers: readonly string[] = [],
+): TabTool {
   return { kind: 'tab', section, path, label, covers };
+}
+
+export function tabGroup(parent: Said, tabs: readonly TabTool[]): TabTool[] {
+  return tabs.map((one) => ({ ...one, parent }));
 }
 
 export function setting(path: string, label: Said, about: Said): Tool {
@@ -107,5 +118,7 @@ export interface WorkspaceMenu {
   readonly entries: readonly MenuEntry[];
   /** The pages of the current section. */
   readonly tabs: readonly MenuLink[];
+  /** The pages of the current tab, when it is a group. */
+  readonly subTabs: readonly MenuLink[];
   readonly settings: readonly (SettingTool & Pick<MenuEntry, 'owner' | 'count'>)[];
 }

@@ -68,14 +68,21 @@ export function SectionTabs({ visit: { lang }, menu }: Props): VNode | null {
   if (menu.tabs.length < 2) return null;
   return (
     <nav class="shell-tabs" aria-label={menu.entries.find((one) => one.current)?.label[lang]}>
-      <ul>
-        {menu.tabs.map((tab) => (
-          <li key={tab.path}>
-            <MenuAnchor lang={lang} link={tab} owner={null} />
-          </li>
-        ))}
-      </ul>
+      <TabRow lang={lang} tabs={menu.tabs} />
+      {menu.subTabs.length > 0 && <TabRow lang={lang} tabs={menu.subTabs} />}
     </nav>
+  );
+}
+
+function TabRow({ lang, tabs }: { lang: Lang; tabs: readonly MenuLink[] }): VNode {
+  return (
+    <ul>
+      {tabs.map((tab) => (
+        <li key={tab.path}>
+          <MenuAnchor lang={lang} link={tab} owner={null} />
+        </li>
+      ))}
+    </ul>
   );
 }
 

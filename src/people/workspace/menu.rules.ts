@@ -4,6 +4,7 @@ import { frameWords } from '#kit/http/messages.ts';
 import type {
   MandateWorkspace,
   MenuEntry,
+  MenuLink,
   SettingTool,
   TabTool,
   WorkspaceMenu,
@@ -100,12 +101,27 @@ export function menuAt({ pages, taskCount }: MenuPages, place: Place): Workspace
       fixedEntry(settingsPath, frameWords.settings, total(settings), inSettings),
     ],
     settings,
-    tabs: tabs.map((one) => ({
-      path: one.path,
-      label: one.label,
-      count: one.count,
-      current: one === current,
-    })),
+    ...tabRows(tabs, current),
+  };
+}
+
+/** A group's tab leads to its first page, and counts what waits on all of them. */
+function tabRows(
+  pages: readonly MenuPage[],
+  current: MenuPage | undefined,
+): Pick<WorkspaceMenu, 'tabs' | 'subTabs'> {
+  const parentOf = (page: MenuPage): Said | undefined => (page.kind === 'tab' ? page.parent : undefined);
+  const groups = [...Map.groupBy(pages, (one) => parentOf(one) ?? one)];
+  const link = (label: Said, group: readonly MenuPage[]): MenuLink => ({
+    path: group[0]?.path ?? homePath,
+    label,
+    count: total(group),
+    current: group.some((one) => one === current),
+  });
+  const open = groups.find(([, group]) => group.some((one) => one === current))?.[1] ?? [];
+  return {
+    tabs: groups.map(([head, group]) => link('label' in head ? head.label : head, group)),
+    subTabs: open.length > 1 ? open.map((one) => link(one.label, [one])) : [],
   };
 }
 
