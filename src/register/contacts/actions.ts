@@ -16,6 +16,8 @@ import { plainText } from '../core/plain-text.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { type Contact, type ContactValues, type Note, readContacts } from './queries.ts';
 
+const deletedDays = 30;
+
 type Refusal = Objection<'ADDRESS_TAKEN' | 'ALREADY_DONE'>;
 type Done = Promise<Result<null, Refusal>>;
 type Row = ContactValues & Pick<Contact, 'id' | 'actorId'>;
@@ -25,6 +27,7 @@ function change(ctx: Ctx, event: string, once: string, work: (tx: Tx) => Promise
     allowed: those(registerPermissions, 'actor.edit'),
     once,
     events: { event, subject: 'register/contacts' },
+    constraints: { contact_address_once: 'ADDRESS_TAKEN' },
     work: async (tx) => {
       await holdValues(tx);
       const refusal = await work(tx);
@@ -35,7 +38,7 @@ function change(ctx: Ctx, event: string, once: string, work: (tx: Tx) => Promise
 
 async function writeContact(tx: Tx, { id, actorId, name, jobTitle, email, phone, main }: Row): Promise<void> {
   if (main)
-    await sql`update register.contact set main = false where main and actor_id in (
+    await sql`update register.contact set main = false where main and deleted_at is null and actor_id in (
       select id from register.actor where id = ${actorId} or survivor_id = ${actorId})`.execute(tx);
   await sql`insert into register.contact (id, actor_id, name, job_title, email, phone, main)
     values (${id}, ${actorId}, ${name}, ${jobTitle}, ${email}, ${phone}, ${main})
@@ -65,10 +68,49 @@ export function saveNote(ctx: Ctx, note: Omit<Note, 'slug' | 'actorName'>, once:
   });
 }
 
-/** The caller has read these ids in its own territory. A contact's notes go with it. */
-export function deleteRows(ctx: Ctx, kind: 'contact' | 'note', ids: readonly string[], once: string): Done {
-  return change(ctx, `${kind}.deleted`, once, async (tx) => {
-    await sql`delete from ${sql.id('register', kind)} where id = any(${ids}::uuid[])`.execute(tx);
+/**
+ * Hides rows that the caller has read in its own territory, and answers the deletion's id. A contact's notes are hidden with it, and
+ * its survey links stop working.
+ */
+export async function deleteRows(
+  ctx: Ctx,
+  kind: 'contact' | 'note',
+  ids: readonly string[],
+  once: string,
+): Promise<Result<string, Refusal>> {
+  const deletionId = newId(ctx.now());
+  const done = await change(ctx, `${kind}.deleted`, once, async (tx) => {
+    await sql`update ${sql.id('register', kind)} set deletion_id = ${deletionId}, deleted_at = ${ctx.now()}
+      where id = any(${ids}::uuid[]) and deleted_at is null`.execute(tx);
+    await sql`delete from register.survey_link where contact_id = any(${ids}::uuid[])`.execute(tx);
+    return null;
+  });
+  return done.ok ? ok(deletionId) : done;
+}
+
+/** Restores deleted contacts and notes of the caller's territory. A main contact that was chosen meanwhile stays the main one. */
+export function restoreRows(ctx: Ctx, ids: readonly string[], once: string): Done {
+  return change(ctx, 'contacts.restored', once, async (tx) => {
+    const chosen = sql`id = any(${ids}::uuid[]) and deleted_at is not null`;
+    const contacts = await sql`update register.contact as r set deletion_id = null, deleted_at = null,
+      main = main and not exists (select from register.contact
+        where actor_id = r.actor_id and main and (deleted_at is null or (${chosen} and id > r.id)))
+      where ${chosen} returning id`.execute(tx);
+    const notes =
+      await sql`update register.note set deletion_id = null, deleted_at = null where ${chosen} returning id`.execute(
+        tx,
+      );
+    return contacts.rows.length + notes.rows.length > 0 ? null : { field: null, code: 'ALREADY_DONE' };
+  });
+}
+
+/** Removes deleted contacts and notes of the caller's territory for good. */
+export function purgeRows(ctx: Ctx, ids: readonly string[], once: string): Done {
+  return change(ctx, 'contacts.purged', once, async (tx) => {
+    for (const table of ['note', 'contact'])
+      await sql`delete from ${sql.id('register', table)} where id = any(${ids}::uuid[]) and deleted_at is not null`.execute(
+        tx,
+      );
     return null;
   });
 }
@@ -126,9 +168,10 @@ export async function undoContacts(tx: Tx, changes: readonly ContactChange[]): P
     ).execute(tx);
 }
 
-/** Deletes the contacts and notes of organisations that left the directory long ago. */
+/** Removes the contacts and notes that were deleted a month ago, and those of organisations that left the directory long ago. */
 export async function eraseExpiredContacts(ctx: Ctx): Promise<void> {
-  const expired = sql`register.survivor(actor_id) in (select id from register.actor where state <> 'listed'
+  const expired = sql`deleted_at < ${ctx.now()}::timestamptz - make_interval(days => ${deletedDays})
+    or register.survivor(actor_id) in (select id from register.actor where state <> 'listed'
     and withdrawn_at < ${ctx.now()}::timestamptz - make_interval(years => ${contactRetentionYears}))`;
   await record<number, never>(
     ctx,

@@ -12,7 +12,7 @@ import { territoryLead } from '../../../test/harness/territories.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { claimantWords } from '../updates/claimants.messages.ts';
 import { eraseExpiredContacts, undoContacts, upsertContacts } from './actions.ts';
-import { contactWords as w } from './messages.ts';
+import { deletedWords, contactWords as w } from './messages.ts';
 import { readContacts, readNotes } from './queries.ts';
 
 const email = 'zqmark@exemple.invalid';
@@ -51,6 +51,7 @@ onPeople(
     assert.match((await lead.get('/acteurs/bioxa')).text, /Zoé zqmark.*Appel zqmark/s);
     await separateProfile(lead, 'algolab');
     assert.equal((await exported(lead, await lead.get(list)))[0]?.[w.organisation.fr], 'Algolab');
+    await lead.submit(await lead.get(`${list}/selection/suppression?selection=tout`), w.delete.fr);
     const administrator = await world.enter('mandate/administrator');
     const found = await administrator.get(`/donnees-personnelles?q=${email}`);
     await administrator.post(`${found.root.querySelector('tbody a')?.getAttribute('href')}/effacement`, {
@@ -103,3 +104,50 @@ onPeople(
     }
   },
 );
+
+onPeople('a deletion is undone, or restored from the bin, until it is made permanent', async (world) => {
+  const { lead, contact } = await start(world);
+  const bin = `${list}/corbeille`;
+  const counts = async () => [
+    (await readContacts(world.ctx, 'all')).length,
+    (await readNotes(world.ctx, 'all')).length,
+  ];
+  const deleteAll = async () =>
+    lead.submit(await lead.get(`${list}/selection/suppression?selection=tout`), w.delete.fr);
+  const restore = async (query: string) =>
+    lead.submit(await lead.get(`${bin}/selection/restauration?${query}`), deletedWords.restore.fr);
+  const notePath = `/acteurs/algolab/notes/${(await readNotes(world.ctx, 'all'))[0]?.id}`;
+  const profile = await lead.submit(await lead.get(notePath), w.delete.fr);
+  assert.doesNotMatch(profile.text, /Appel zqmark/);
+  assert.match((await lead.submit(profile, deletedWords.undo.fr)).text, /Appel zqmark/);
+
+  const deleted = await deleteAll();
+  assert.deepEqual(await counts(), [0, 0]);
+  const other = await territoryLead(world, 'Armor', 'lead@armor.invalid');
+  assert.doesNotMatch((await other.get(bin)).text, /zqmark/);
+  await lead.submit(deleted, deletedWords.undo.fr);
+  assert.deepEqual([await readContacts(world.ctx, 'all'), await counts()], [[contact], [1, 1]]);
+
+  await deleteAll();
+  await saveForm(lead, '/acteurs/algolab/contacts/nouveau', { email });
+  assert.equal((await restore('selection=tout')).status, 422, 'its address is taken');
+  const [second = assert.fail()] = await readContacts(world.ctx, 'all');
+  await saveForm(lead, `/acteurs/algolab/contacts/${second.id}`, { email: 'b.zqmark@exemple.invalid' });
+  await deleteAll();
+  await restore('selection=tout');
+  assert.deepEqual(
+    (await readContacts(world.ctx, 'all')).map((one) => one.main),
+    [true, false],
+  );
+
+  await deleteAll();
+  await lead.submit(await lead.get(`${bin}/selection/effacement?ligne=${second.id}`), deletedWords.purge.fr);
+  assert.deepEqual(await tablesWith(world, 'b.zqmark'), []);
+  const author = { kind: 'system', id: 'test', mandateId: null } as const;
+  world.at('2026-12-22T09:00:00Z');
+  await eraseExpiredContacts({ ...world.ctx, author });
+  assert.deepEqual(await tablesWith(world, 'zqmark'), ['register.contact', 'register.note']);
+  world.at('2026-12-24T09:00:00Z');
+  await eraseExpiredContacts({ ...world.ctx, author });
+  assert.deepEqual(await tablesWith(world, 'zqmark'), []);
+});

@@ -4,6 +4,7 @@ import type { Result } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import type { FormRefusal } from '#kit/forms/faults.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
@@ -140,7 +141,11 @@ export const noteForm: ActScreens = actScreens({
         : w.save,
     };
   },
-  act: async ({ ctx, viewer }, { actor, contacts, note }, { form, once }) => {
+  act: async (
+    { ctx, viewer },
+    { actor, contacts, note },
+    { form, once },
+  ): Promise<Result<string | null, FormRefusal<keyof typeof contactRefusals>>> => {
     if (note && form.text('act') === 'delete') return deleteRows(ctx, 'note', [note.id], once);
     const read = new FormReader(form);
     const contactIds = contacts.map((one) => one.id);
@@ -155,4 +160,6 @@ export const noteForm: ActScreens = actScreens({
     return row.ok ? saveNote(ctx, row.value, once) : row;
   },
   refusals: contactRefusals,
+  next: (deletionId, _, { actor }) =>
+    `/acteurs/${actor.slug}${deletionId ? `?suppression=${deletionId}#contacts-notes` : ''}`,
 });

@@ -12,8 +12,9 @@ import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { page } from '#kit/ui/page.tsx';
 import { deleteRows } from './actions.ts';
+import { deletedPath, deletionNotice } from './deleted.page.tsx';
 import { isTeam } from './forms.page.tsx';
-import { contactRefusals, contactWords } from './messages.ts';
+import { contactRefusals, contactWords, deletedWords } from './messages.ts';
 import { type Contact, contactName, readContacts } from './queries.ts';
 
 const path = '/territoire/contacts';
@@ -76,7 +77,13 @@ export const showContacts: Screen = async (visit) =>
   page(visit, {
     title: contactWords.title[visit.lang],
     heading: { lead: contactWords.private[visit.lang] },
-    body: await listView(visit, await contactList(visit)),
+    actions: [{ path: deletedPath, label: deletedWords.title[visit.lang] }],
+    body: (
+      <>
+        {await deletionNotice(visit)}
+        {await listView(visit, await contactList(visit))}
+      </>
+    ),
   });
 
 /** /territoire/contacts/selection/suppression */
@@ -105,4 +112,5 @@ export const deletionForm: ActScreens = actScreens({
     return deleteRows(ctx, 'contact', ids, once);
   },
   refusals: contactRefusals,
+  next: (deletionId: string) => `${path}?suppression=${deletionId}`,
 });

@@ -1,3 +1,5 @@
+import { counted } from '#kit/base/grammar.ts';
+
 export const contactWords = {
   title: { fr: 'Contacts', en: 'Contacts' },
   notes: { fr: 'Notes', en: 'Notes' },
@@ -28,14 +30,51 @@ export const contactWords = {
   delete: { fr: 'Supprimer', en: 'Delete' },
   deleteTitle: { fr: 'Supprimer des contacts', en: 'Delete contacts' },
   deleteLead: {
-    fr: 'Ces contacts et les notes qui les concernent seront supprimés définitivement.',
-    en: 'These contacts and the notes about them will be deleted permanently.',
+    fr: 'Ces contacts et les notes qui les concernent seront placés dans la corbeille pendant 30 jours.',
+    en: 'These contacts and the notes about them will be kept in the bin for 30 days.',
   },
   empty: { fr: 'Aucun contact', en: 'No contacts yet' },
   emptyHint: {
     fr: 'Ouvrez la fiche d’une organisation, puis cliquez sur « Ajouter un contact ».',
     en: 'Open an organisation’s profile, then press “Add a contact”.',
   },
+} as const;
+
+export const deletedWords = {
+  title: { fr: 'Corbeille', en: 'Bin' },
+  lead: {
+    fr: 'Les contacts et les notes supprimés sont conservés ici pendant 30 jours.',
+    en: 'Deleted contacts and notes are kept here for 30 days.',
+  },
+  item: { fr: 'élément', en: 'item' },
+  text: { fr: 'Contact ou note', en: 'Contact or note' },
+  kind: { fr: 'Type', en: 'Type' },
+  contact: { fr: 'Contact', en: 'Contact' },
+  note: { fr: 'Note', en: 'Note' },
+  deletedOn: { fr: 'Date de suppression', en: 'Deleted on' },
+  empty: { fr: 'La corbeille est vide', en: 'The bin is empty' },
+  emptyHint: {
+    fr: 'Les contacts et les notes que vous supprimez apparaissent ici.',
+    en: 'The contacts and notes that you delete appear here.',
+  },
+  restore: { fr: 'Restaurer', en: 'Restore' },
+  restoreLead: {
+    fr: 'Ces éléments seront de nouveau affichés sur leur fiche.',
+    en: 'These items will be shown on their profile again.',
+  },
+  purge: { fr: 'Supprimer définitivement', en: 'Delete permanently' },
+  purgeLead: {
+    fr: 'Ces éléments, et les notes liées à ces contacts, ne pourront plus être restaurés.',
+    en: 'You will not be able to restore these items, or the notes about these contacts.',
+  },
+  undo: { fr: 'Annuler', en: 'Undo' },
+  noteDeleted: { fr: 'Note supprimée.', en: 'Note deleted.' },
+  contactsDeleted: {
+    fr: (count: number) => `${counted(count, 'fr', 'contact supprimé', 'contacts supprimés')}.`,
+    en: (count: number) => `${counted(count, 'en', 'contact')} deleted.`,
+  },
+  restored: { fr: 'La suppression est annulée.', en: 'The deletion was undone.' },
+  purged: { fr: 'La sélection est supprimée définitivement.', en: 'The selection was deleted permanently.' },
 } as const;
 
 export const contactRefusals = {

@@ -33,6 +33,9 @@ type Actors = readonly string[] | 'all';
 
 const profile = sql`r.id, a.id as "actorId", a.slug, a.name as "actorName"`;
 
+/** A note is hidden while the contact that it is about is deleted. */
+const contactIsKept = sql`not exists (select from register.contact as c where c.id = r.contact_id and c.deleted_at is not null)`;
+
 function onProfiles(ctx: Reader, actorIds: Actors): RawBuilder<unknown> {
   const wanted =
     actorIds === 'all'
@@ -47,7 +50,7 @@ export async function readContacts(ctx: Reader, actorIds: Actors): Promise<Conta
   const { rows } = await sql<Contact>`
     select ${profile}, r.name, r.job_title as "jobTitle", r.email, r.phone, a.state = 'listed' as "isListed",
       r.main and row_number() over (partition by a.id order by r.main desc, r.actor_id = a.id desc, r.id) = 1 as main
-    from register.contact as r ${onProfiles(ctx, actorIds)}
+    from register.contact as r ${onProfiles(ctx, actorIds)} and r.deleted_at is null
     order by a.sort_name, a.id, main desc, r.name, r.id`.execute(ctx.db);
   return rows;
 }
@@ -56,8 +59,28 @@ export async function readContacts(ctx: Reader, actorIds: Actors): Promise<Conta
 export async function readNotes(ctx: Reader, actorIds: Actors): Promise<Note[]> {
   const { rows } = await sql<Note>`
     select ${profile}, r.noted_on::text as "notedOn", r.body, r.contact_id as "contactId", r.mandate_id as "mandateId"
-    from register.note as r ${onProfiles(ctx, actorIds)}
+    from register.note as r ${onProfiles(ctx, actorIds)} and r.deleted_at is null and ${contactIsKept}
     order by a.sort_name, a.id, r.noted_on desc, r.id desc`.execute(ctx.db);
+  return rows;
+}
+
+export interface DeletedRow extends OnProfile {
+  readonly kind: 'contact' | 'note';
+  /** A contact's name, or a note's text. */
+  readonly text: string;
+  readonly deletionId: string;
+  readonly deletedAt: Date;
+}
+
+/** Latest first. */
+export async function readDeleted(ctx: Reader): Promise<DeletedRow[]> {
+  const deletion = sql`r.deletion_id as "deletionId", r.deleted_at as "deletedAt"`;
+  const { rows } = await sql<DeletedRow>`
+    select ${profile}, 'contact' as kind, coalesce(r.name, r.email, r.phone) as text, ${deletion}
+    from register.contact as r ${onProfiles(ctx, 'all')} and r.deleted_at is not null
+    union all select ${profile}, 'note', r.body, ${deletion}
+    from register.note as r ${onProfiles(ctx, 'all')} and r.deleted_at is not null and ${contactIsKept}
+    order by "deletedAt" desc, id`.execute(ctx.db);
   return rows;
 }
 

@@ -2,6 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { registerPermissions } from '../core/permissions.ts';
+import { deletedList, deletedPath, deletedSelectionForm, showDeleted, undoForm } from './deleted.page.tsx';
 import { contactForm, noteForm } from './forms.page.tsx';
 import { contactList, deletionForm, showContacts } from './list.page.tsx';
 
@@ -11,6 +12,11 @@ export const contactRoutes: readonly Route[] = [
   at('GET', '/territoire/contacts', edit, showContacts),
   ...listRoutes('/territoire/contacts', { readers: edit, writers: edit, load: contactList }),
   ...form('/territoire/contacts/selection/suppression', edit, deletionForm),
+  at('POST', '/territoire/contacts/annulation', edit, undoForm.postOn(showContacts)),
+  at('GET', deletedPath, edit, showDeleted),
+  ...listRoutes(deletedPath, { readers: edit, load: deletedList }),
+  ...form(`${deletedPath}/selection/restauration`, edit, deletedSelectionForm('restore')),
+  ...form(`${deletedPath}/selection/effacement`, edit, deletedSelectionForm('purge')),
   ...form('/acteurs/:slug/contacts/nouveau', edit, contactForm),
   ...form('/acteurs/:slug/contacts/:id', edit, contactForm),
   ...form('/acteurs/:slug/notes/nouvelle', edit, noteForm),

@@ -6,6 +6,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { shownActor } from '../actors/values.queries.ts';
 import { whoDecided } from '../core/author.queries.ts';
+import { deletionNotice } from './deleted.page.tsx';
 import { isTeam } from './forms.page.tsx';
 import { contactWords } from './messages.ts';
 import { contactName, readContacts, readNotes } from './queries.ts';
@@ -28,6 +29,7 @@ export async function contactsSection(
     <section class="stack" aria-labelledby="contacts-notes">
       <h2 id="contacts-notes">{w.section}</h2>
       <p>{w.private}</p>
+      {await deletionNotice(visit, slug)}
       {contacts.length > 0 && (
         <DataTable
           id="contacts"

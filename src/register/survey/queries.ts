@@ -55,7 +55,8 @@ export async function readInvitations(
       i.sent_at as "sentAt", i.revoked_at is not null as "isRevoked",
       bool_or(i.id in (select invitation_id from register.survey_answer where state in ('waiting', 'accepted')))
         over (partition by a.id) as "hasAnswered"
-    from register.survey_invitation as i ${withProfile} left join register.contact as c on c.id = i.contact_id
+    from register.survey_invitation as i ${withProfile}
+    left join register.contact as c on c.id = i.contact_id and c.deleted_at is null
     where i.campaign_id = ${campaignId} and ${chosen} order by a.sort_name, a.id, c.email, i.id`.execute(db);
   return rows;
 }

@@ -2,6 +2,7 @@ const lists = [
   '/instruction',
   '/conseil/membres',
   '/territoire/contacts',
+  '/territoire/contacts/corbeille',
   '/territoire/adherents',
   '/mandats',
   '/financements/dossiers',
