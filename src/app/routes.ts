@@ -11,6 +11,7 @@ import { eventFiles } from '#events/editing/overview.page.tsx';
 import { eventRoutes } from '#events/routes.ts';
 import { evidenceRoutes } from '#evidence/routes.ts';
 import { fundingHandover } from '#funding/applications/handover.queries.ts';
+import { fundingFiles } from '#funding/overview/download.page.ts';
 import { whyVoteApprovesNothing } from '#funding/public.ts';
 import { fundingRoutes } from '#funding/routes.ts';
 import { checkpointRoutes } from '#journal/checkpoints/routes.ts';
@@ -86,7 +87,7 @@ export function routesWith(
     ...registerRoutes(
       online,
       [championSection, acceleratorSection],
-      [applicationFiles, eventFiles, reportFiles],
+      [applicationFiles, fundingFiles, eventFiles, reportFiles],
       ruleSetsUsing,
     ),
   ];

@@ -14,6 +14,7 @@ import { letterheadOf } from '#people/public.ts';
 import { pendingAmendment } from '../model/amendment.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import { isOpenTo, type Step, steps } from '../model/application-state.rules.ts';
+import type { DocumentFormat } from '../model/document.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { openClaim } from '../model/recovery.rules.ts';
@@ -73,17 +74,25 @@ export function DocumentLinks({ visit, path, name }: DocumentLinksProps): VNode 
   );
 }
 
-/** Answers the document that the parameter `file` names, such as `courrier-1.pdf`, under the letterhead of that day's manager. */
+/** Under the letterhead of the manager on the document's day. */
+export async function renderIssued(
+  { ctx }: Visit,
+  { call }: Application,
+  document: PdfDocument,
+  format: DocumentFormat,
+): Promise<Uint8Array> {
+  const issuer = managerOn(call.envelope, civilDay(document.at))?.organisationId ?? null;
+  return (format === 'pdf' ? renderPdf : renderDocx)(document, await letterheadOf(ctx, issuer, document.at));
+}
+
+/** Answers the document that the parameter `file` names, such as `courrier-1.pdf`. */
 export async function downloadNamed(
   visit: Visit,
-  { call }: Application,
+  application: Application,
   documents: ReadonlyMap<string, () => PdfDocument>,
 ): Promise<Response> {
-  const [file = '', name = '', format] = /^([\w-]+)\.(pdf|docx)$/.exec(visit.params['file'] ?? '') ?? [];
+  const [file = '', name = '', extension] = /^([\w-]+)\.(pdf|docx)$/.exec(visit.params['file'] ?? '') ?? [];
+  const format = extension === 'pdf' ? 'pdf' : 'docx';
   const document = found(documents.get(name))();
-  const issuer = managerOn(call.envelope, civilDay(document.at))?.organisationId ?? null;
-  const letterhead = await letterheadOf(visit.ctx, issuer, document.at);
-  return format === 'pdf'
-    ? download(await renderPdf(document, letterhead), file, mediaTypes.pdf)
-    : download(await renderDocx(document, letterhead), file, mediaTypes.docx);
+  return download(await renderIssued(visit, application, document, format), file, mediaTypes[format]);
 }

@@ -43,7 +43,7 @@ import { acceptedReports, awardTotals } from '../model/application-state.rules.t
 import { accountNumber, holderOf } from '../model/bank-account.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
 import { minutesPath } from '../model/committee.rules.ts';
-import type { DocumentFormat } from '../model/document.rules.ts';
+import { type DocumentFormat, documentFileNames } from '../model/document.rules.ts';
 import { applicationSubject, envelopePath, versionPath } from '../model/paths.rules.ts';
 import {
   isApplicant,
@@ -306,20 +306,13 @@ async function mayReadMinutes({ visit, reader, application: { call, decision } }
   );
 }
 
-const fileNames = {
-  award_letter: 'lettre-attribution',
-  refusal_letter: 'lettre-refus',
-  agreement: 'convention',
-  amendment: 'avenant',
-};
-
 /** GET /financements/dossiers/:id/documents/:piece/pdf, or /docx */
 export function downloadDocument(format: DocumentFormat): Screen {
   return async (visit) => {
     const { application, reader } = await readingOf(visit);
     const documents = reader === 'public' ? [] : await documentsOf(visit.ctx, application.id);
     const { id, kind, number, day } = found(documents.find((one) => one.id === visit.params['piece']));
-    const name = [fileNames[kind], number, day, application.id.slice(-6)].filter(Boolean).join('-');
+    const name = [documentFileNames[kind], number, day, application.id.slice(-6)].filter(Boolean).join('-');
     return download(await documentFile(visit.ctx, id, format), `${name}.${format}`, mediaTypes[format]);
   };
 }

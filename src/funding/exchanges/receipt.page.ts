@@ -1,29 +1,32 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { download } from '#kit/http/answers.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
-import { letterheadOf } from '#people/public.ts';
 import { draftWords, filingWords } from '../applications/drafts.messages.ts';
 import { receivedSaid } from '../applications/filing.component.tsx';
+import type { Reading } from '../applications/list.component.tsx';
+import { renderIssued } from '../applications/section.component.tsx';
 import { callWords } from '../calls/messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import { isImported } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { callCitation, documentSlots } from '../model/call.rules.ts';
-import { managerOn } from '../model/envelope.rules.ts';
 import { privateReading } from './exchanges.page.tsx';
 import { correctionsOf } from './queries.ts';
 
-/** GET /financements/dossiers/:id/recepisse.pdf: the application as it was submitted, before any correction. */
+/** GET /financements/dossiers/:id/recepisse.pdf */
 export const downloadReceipt: Screen = async (visit) => {
+  const reading = await privateReading(visit);
+  if (isImported(reading.application)) throw new Stop('NOT_FOUND');
+  return download(await receiptPdf(reading), `recepisse-${reading.application.id}.pdf`, 'application/pdf');
+};
+
+/** The application as it was submitted, before any correction. */
+export async function receiptPdf({ visit, application, pieces }: Reading): Promise<Uint8Array> {
   const { ctx, lang } = visit;
   const w = inLang(filingWords, lang);
-  const { application, pieces } = await privateReading(visit);
-  if (isImported(application)) throw new Stop('NOT_FOUND');
   const { id, call, filedAt } = application;
   const { title, beneficiary } = (await correctionsOf(ctx, id))[0]?.previous ?? application;
   const rows = documentSlots(call, pieces).flatMap(({ slot, text }) =>
@@ -58,7 +61,5 @@ export const downloadReceipt: Screen = async (visit) => {
     blocks,
     footer: w.receipt,
   };
-  const issuer = managerOn(call.envelope, civilDay(filedAt))?.organisationId ?? null;
-  const pdf = await renderPdf(document, await letterheadOf(ctx, issuer, filedAt));
-  return download(pdf, `recepisse-${id}.pdf`, 'application/pdf');
-};
+  return renderIssued(visit, application, document, 'pdf');
+}

@@ -9,6 +9,13 @@ export type DocumentContent = Omit<PdfDocument, 'at'>;
 export const documentFormats = ['pdf', 'docx'] as const;
 export type DocumentFormat = (typeof documentFormats)[number];
 
+export const documentFileNames: Readonly<Record<DocumentKind, string>> = {
+  award_letter: 'lettre-attribution',
+  refusal_letter: 'lettre-refus',
+  agreement: 'convention',
+  amendment: 'avenant',
+};
+
 export function documentPath(applicationId: string, documentId: string, format: DocumentFormat): string {
   return `${applicationPath(applicationId)}/documents/${documentId}/${format}`;
 }

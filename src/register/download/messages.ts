@@ -19,6 +19,7 @@ sources.csv : les sources des fiches et des chiffres
 logos/, imports/ : les logos affichés et les listes importées
 rapports/ : le PDF de chaque édition de vos rapports annuels
 candidatures/ : les pièces, le brouillon, les versions déposées et les décisions de vos candidatures au label
+financements/ : vos demandes de financement, avec leurs pièces, échanges, courriers et conventions
 
 Les fichiers CSV sont en UTF-8, séparés par des virgules. Une cellule vide est une valeur non connue.`,
     en: `organisations.xlsx: the directory, with your own columns, private ones too
@@ -34,6 +35,7 @@ sources.csv: the sources of profiles and figures
 logos/, imports/: the logos shown and the lists imported
 rapports/: the PDF of each edition of your annual reports
 candidatures/: the documents, draft, submitted versions and decisions of your label applications
+financements/: your funding applications, with their attachments, messages, letters and agreements
 
 CSV files are UTF-8, separated by commas. An empty cell is a value that is not known.`,
   },
