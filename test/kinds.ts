@@ -43,7 +43,7 @@ export const serverStories: Kind = {
 };
 
 /** The generated tests are long, and check rights and parameters, not drivers: one database is enough. */
-const onOneDatabase = /(leaks|bad-numbers)\.test\.ts$/;
+const onOneDatabase = /(leaks|bad-numbers|french-fallback)\.test\.ts$/;
 
 /** In the order they start: the long runs first, so that the short files fill both cores to the end. */
 const kinds: readonly Kind[] = [

@@ -17,6 +17,7 @@ import type { SiteFrame, Visit } from '#kit/http/visit.ts';
 import { withViewer } from '#kit/http/with-mandate.ts';
 import { type Log, refuseVisit, runScreen } from '#kit/ui/handle.ts';
 import { findScopeBySlug, mainOrganisation } from '#people/public.ts';
+import { frenchTextsOn } from '#site/public.ts';
 import type { MenuReader } from './workspace-menu.ts';
 
 export interface DispatchParts {
@@ -69,7 +70,8 @@ async function tryMandates(route: Route, request: Visit, parts: DispatchParts): 
     const scope = kind && (fixed ?? (await parts.findScope(kind, ownSlug(viewer.acting, kind))));
     const visit = kind && scope ? inScope(request, viewer, kind, scope) : withViewer(request, viewer);
     const [site, menu] = await Promise.all([parts.frame(visit), parts.menu(route, visit, request.viewer)]);
-    return runScreen(route, { ...visit, site: { ...site, menu } }, parts.log);
+    const frenchTexts = isEnglishPage(route, visit) ? await frenchTextsOn(visit.ctx, visit.path) : undefined;
+    return runScreen(route, { ...visit, site: { ...site, menu, frenchTexts } }, parts.log);
   };
   const [first = person, ...others] = candidates(route, person);
   let response = await attempt(first);
@@ -82,6 +84,13 @@ async function tryMandates(route: Route, request: Visit, parts: DispatchParts): 
     if (response.status === 404) response = next;
   }
   return response;
+}
+
+/** A public page or embed, as opposed to a file, a stream or an answer for programs. */
+function isEnglishPage({ method, gate, path }: Route, { lang }: Visit): boolean {
+  return (
+    lang === 'en' && method === 'GET' && gate.kind === 'public' && !/\.|^\/(api|en-direct|logos)\b/.test(path)
+  );
 }
 
 /** Looks scopes up once: an organisation keeps its slug, and the main one stays the main one. */

@@ -5,6 +5,7 @@ import type { Viewer } from '../context/viewer.ts';
 import type { MapLibrary } from './assets.ts';
 import type { BasemapStyle } from './basemap.ts';
 import type { Form } from './form.ts';
+import type { FrenchTexts } from './french-texts.ts';
 import type { OnlineMaps } from './online-maps.ts';
 import type { WorkspaceMenu } from './workspace.ts';
 
@@ -40,6 +41,8 @@ export interface SiteFrame {
   readonly previewPath?: string;
   /** Set on a signed-in person's working pages, which are drawn in the shell. */
   readonly menu?: WorkspaceMenu | undefined;
+  /** Set on public English pages: the texts to mark as French. */
+  readonly frenchTexts?: readonly FrenchTexts[] | undefined;
   readonly identity: SiteIdentity;
   /** Where messages go: to a mail server, to the demo's visible outbox, or nowhere. */
   readonly mail: 'smtp' | 'outbox' | 'none';

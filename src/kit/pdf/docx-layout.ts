@@ -320,7 +320,9 @@ function facts(rows: readonly PdfFact[]): Paragraph[] {
 function partsOf(block: PdfBlock, numberings: Numberings): Part[] {
   switch (block.kind) {
     case 'heading':
-      return [paragraph(block.text, { heading: headings[block.level - 1] ?? 'Heading3' })];
+      return [
+        paragraph(block.text, { heading: headings[block.level - 1] ?? 'Heading3' }, inLanguage(block.lang)),
+      ];
     case 'paragraph':
       return block.text
         .split(/\n{2,}/)

@@ -15,7 +15,12 @@ export interface PdfBar {
 }
 
 export type PdfBlock =
-  | { readonly kind: 'heading'; readonly level: 1 | 2 | 3; readonly text: string }
+  | {
+      readonly kind: 'heading';
+      readonly level: 1 | 2 | 3;
+      readonly text: string;
+      readonly lang?: Lang | undefined;
+    }
   /** `muted`: small and grey, for a source or a missing answer. `lang`: the text's, where it is not the document's. */
   | {
       readonly kind: 'paragraph';

@@ -86,7 +86,7 @@ function blocksData(blocks: readonly PdfBlock[], set: SetText): object[] {
   return blocks.flatMap((block): object | object[] => {
     switch (block.kind) {
       case 'heading':
-        return heading(block.text, block.level);
+        return heading(block.text, block.level).map((part) => ({ ...part, lang: block.lang }));
       case 'markdown':
         return markdownTree(block.text)
           .flatMap((node) => markdown(node, block.under ?? 1))

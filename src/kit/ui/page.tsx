@@ -4,6 +4,7 @@ import { inLang, type Said } from '../base/i18n.ts';
 import { assert } from '../base/result.ts';
 import { splitScope } from '../context/scope.ts';
 import { frameScriptPath } from '../http/embeds.ts';
+import { markFrench } from '../http/french-texts.ts';
 import { frameWords } from '../http/messages.ts';
 import { drawnVersion, isAnnounced } from '../http/stream.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
@@ -69,7 +70,7 @@ export interface PageOptions {
 /** A whole page: the only place that writes the frame around what a screen shows. */
 export function page(visit: Visit, options: PageOptions): Response {
   const markup = renderToString(<Document visit={visit} options={options} />);
-  const spaced = visit.lang === 'fr' ? frenchSpaces(markup) : markup;
+  const spaced = visit.lang === 'fr' ? frenchSpaces(markup) : withFrenchMarked(visit, markup);
   return new Response(`<!doctype html>${wholeArticles(spaced)}`, {
     status: options.status ?? 200,
     headers: {
@@ -78,6 +79,12 @@ export function page(visit: Visit, options: PageOptions): Response {
       ...options.headers,
     },
   });
+}
+
+function withFrenchMarked({ site, url }: Visit, markup: string): string {
+  return site.frenchTexts
+    ? markFrench(markup, site.frenchTexts, [...url.searchParams].flat().join(' '))
+    : markup;
 }
 
 function Document({ visit, options }: { visit: Visit; options: PageOptions }) {

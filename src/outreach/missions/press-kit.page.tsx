@@ -81,13 +81,15 @@ export function pressDocument(visit: Visit, known: PressFacts, territoryName?: s
     ]),
   ];
   const introduction = introductionBlocks(known.settings, lang);
+  const subtitle = mission?.name ?? cohort?.title ?? all.territory;
   const warnings = mission?.standing === 'rehearsal' ? [w.rehearsal] : [];
   return {
     standard: 'ua-1',
     lang,
     at,
     title: w.title,
-    subtitle: mission?.name[lang] ?? cohort?.title[lang] ?? w.territory,
+    subtitle: subtitle[lang],
+    subtitleLang: untranslated(subtitle, lang),
     meta: [],
     footer: [...warnings, worded(all.drawn, { day: civilDay(at) }, lang)].join(' '),
     blocks: mission
@@ -143,7 +145,12 @@ function territoryBlocks({ counts, totals }: PressFacts, day: string, lang: Lang
       ? [{ kind: 'table', caption: w.byKind, head: [w.kind, w.number], rows } as const]
       : []),
     ...totals.flatMap(({ indicator, total }) => [
-      heading(2, indicator.name[lang]),
+      {
+        kind: 'heading',
+        level: 2,
+        text: indicator.name[lang],
+        lang: untranslated(indicator.name, lang),
+      } as const,
       ...said(indicator.definition[lang], untranslated(indicator.definition, lang)),
       facts([
         [periodSaid(indicator.kind, String(total.year), lang), sumSaid(total.sum, indicator, lang)],

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { PdfText, readPdf } from '../../../test/harness/read-pdf.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { pressSettingsWords as w } from './messages.ts';
@@ -32,7 +33,12 @@ onPeople(
       kit.root.querySelectorAll('main tbody td:last-child').map((one) => one.text),
       ['1'],
     );
-    assert.match((await visitor.get('/en/territoire/presse.pdf')).body, /^%PDF/);
+    const french = async (path: string) => {
+      const pdf = readPdf(new Uint8Array(await (await visitor.raw(path)).arrayBuffer()));
+      const languages = [...pdf.objects.values()].map((one) => pdf.entry(one, 'Lang'));
+      return languages.filter((one) => one instanceof PdfText && one.text === 'fr').length;
+    };
+    assert.equal(await french('/en/territoire/presse.pdf'), 2, 'the introduction and the summary');
 
     const other = await territoryLead(world, 'Littoral', 'littoral@example.org');
     await saveForm(other, `/territoires/littoral${form}`, { introFr: 'Au bord de la mer.' });

@@ -27,7 +27,7 @@ function change(ctx: Ctx, event: string, once: string, work: (tx: Tx) => Promise
     allowed: those(registerPermissions, 'actor.edit'),
     once,
     events: { event, subject: 'register/contacts' },
-    constraints: { contact_address_once: 'ADDRESS_TAKEN' },
+    constraints: { contact_address_once: { field: null, code: 'ADDRESS_TAKEN' } },
     work: async (tx) => {
       await holdValues(tx);
       const refusal = await work(tx);

@@ -145,7 +145,7 @@ export const noteForm: ActScreens = actScreens({
     { ctx, viewer },
     { actor, contacts, note },
     { form, once },
-  ): Promise<Result<string | null, FormRefusal<keyof typeof contactRefusals>>> => {
+  ): Promise<Result<string | null, FormRefusal<FieldRefusal | keyof typeof contactRefusals>>> => {
     if (note && form.text('act') === 'delete') return deleteRows(ctx, 'note', [note.id], once);
     const read = new FormReader(form);
     const contactIds = contacts.map((one) => one.id);

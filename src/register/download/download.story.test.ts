@@ -1,12 +1,16 @@
 import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
+import { exampleId } from '#kit/base/ids.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { publishEvent } from '../../../test/harness/community-steps.ts';
 import { fileRehearsal } from '../../../test/harness/filed-candidature.ts';
+import { anotherFile, fills } from '../../../test/harness/funding-steps.ts';
 import { rowsIn } from '../../../test/harness/list-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
-import { story } from '../../../test/harness/world.ts';
+import { story, worldOn } from '../../../test/harness/world.ts';
 
 async function archive(lead: Visitor) {
   const response = await lead.raw('/territoire/donnees', { method: 'POST', body: new URLSearchParams() });
@@ -39,3 +43,41 @@ story('a lead downloads all the data of their territory, and no other’s', asyn
   const other = await archive(await territoryLead(world, 'Armor', 'lead@armor.invalid'));
   assert.doesNotMatch(JSON.stringify(other), /soitec|grenobl|fictive|Rappeler/i);
 });
+
+story(
+  'the download has the territory’s funding documents and events, and no other applicant’s',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const manager = await world.enter('mandate/fund-manager');
+    const [awarded = '', proposed = ''] = [
+      await anotherFile(world, { key: 'a', title: 'Salon attribué', until: 'proposed' }),
+      await anotherFile(world, { key: 'b', by: 2, title: 'Salon en attente', until: 'proposed' }),
+    ];
+    await fills(manager, `${awarded}/attribution`, { act: 'Décision 9', reasons: 'Bon projet.' });
+    await publishEvent(lead, {});
+    await sqlOn(world, 'set local session_replication_role = replica');
+    await sqlOn(
+      world,
+      'update funding.application set organisation_id = (select organisation_id from people.mandate where id = $1) where id = any($2::uuid[])',
+      [exampleId('mandate/territory-lead'), [awarded, proposed].map((one) => one.slice(-36))],
+    );
+    await sqlOn(world, 'set local session_replication_role = origin');
+    const files = await archive(
+      await worldOn(world.source, { example: true }).enter('mandate/territory-lead'),
+    );
+    const named = (pattern: RegExp) =>
+      Object.entries(files).flatMap(([name, text]) => (pattern.test(name) ? [text] : []));
+    const applications = named(/^financements\/.*demande\.json/).map((text) => JSON.parse(text));
+    assert.deepEqual(applications.map((one) => [one.title, one.terms !== null]).sort(), [
+      ['Salon attribué', true],
+      ['Salon en attente', false],
+    ]);
+    assert.deepEqual(
+      named(/^financements\/.*(recepisse|lettre-attribution|convention)[\d-]*\.pdf$/).map((text) =>
+        text.slice(0, 4),
+      ),
+      Array(4).fill('%PDF'),
+    );
+    assert.match(files['evenements.xlsx'] ?? '', /Café des start-up/);
+  },
+);

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -140,7 +140,9 @@ function Result({ visit, entry }: { readonly visit: Visit; readonly entry: Entry
   return (
     <li class="post-entry">
       <h3>
-        <a href={visit.href(entry.path)}>{entry.title[lang]}</a>
+        <a href={visit.href(entry.path)} lang={entry.summary ? undefined : untranslated(entry.title, lang)}>
+          {entry.title[lang]}
+        </a>
       </h3>
       {(entry.date || entry.flag) && (
         <p class="post-date">
@@ -152,7 +154,13 @@ function Result({ visit, entry }: { readonly visit: Visit; readonly entry: Entry
           )}
         </p>
       )}
-      <p>{entry.detail[lang]}</p>
+      {entry.summary?.[lang] ? (
+        <p>
+          {entry.detail[lang]} · <span lang={untranslated(entry.summary, lang)}>{entry.summary[lang]}</span>
+        </p>
+      ) : (
+        <p lang={entry.summary ? undefined : untranslated(entry.detail, lang)}>{entry.detail[lang]}</p>
+      )}
     </li>
   );
 }

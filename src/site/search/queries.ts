@@ -54,11 +54,8 @@ export function actorEntry({ slug, name, kind, ownKind, commune, summary }: Acto
   return {
     path: `/acteurs/${slug}`,
     title: { fr: name, en: name },
-    detail: inBoth((lang) =>
-      [(ownKind?.name ?? kinds[kind])[lang], commune, summary[lang] ?? summary.fr]
-        .filter(Boolean)
-        .join(' · '),
-    ),
+    detail: inBoth((lang) => [(ownKind?.name ?? kinds[kind])[lang], commune].filter(Boolean).join(' · ')),
+    summary: inBoth((lang) => summary[lang] ?? summary.fr ?? ''),
     text: '',
     date: null,
     flag: null,

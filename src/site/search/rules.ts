@@ -14,6 +14,8 @@ export interface Entry {
   readonly title: Said;
   /** Shown under the title. */
   readonly detail: Said;
+  /** Follows the detail; the French one where there is no translation. */
+  readonly summary?: Said | undefined;
   /** Searched too. It holds only what the page shows to whoever may open it. */
   readonly text: string;
   readonly date: PartialDate | null;

@@ -9,6 +9,7 @@ import { sitePath, siteSections, siteState } from '../core/site.queries.ts';
 import { listPosts } from '../posts/queries.ts';
 import { entriesOf, type SearchReader } from '../search/entries.queries.ts';
 import { actorEntry } from '../search/queries.ts';
+import { inBoth } from '../search/rules.ts';
 
 /** Sitemaps and previews show what a visitor without an account sees, whoever asks for them. */
 function visitor(ctx: Ctx): SearchReader {
@@ -79,7 +80,9 @@ export async function previewSubject(ctx: Ctx, path: string): Promise<PreviewSub
   if (section === 'acteurs') {
     const profile = await findActor(ctx, slug);
     if (!profile) return undefined;
-    return { ...actorEntry(profile.actor), picture: (await actorLogos(ctx, [slug])).get(slug)?.sha256 };
+    const entry = actorEntry(profile.actor);
+    const detail = inBoth((lang) => [entry.detail[lang], entry.summary?.[lang]].filter(Boolean).join(' · '));
+    return { ...entry, detail, picture: (await actorLogos(ctx, [slug])).get(slug)?.sha256 };
   }
   if (section === 'actualites') {
     const [post] = await listPosts(ctx, { slug });
