@@ -10,7 +10,8 @@ import {
   personFields,
   personOf,
 } from '#kit/imports/person-columns.ts';
-import type { ImportFile, PreviewRow } from '#kit/imports/short-import.tsx';
+import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
+import type { ImportFile } from '#kit/imports/short-import.tsx';
 import type { ImportTarget } from '#kit/imports/target.ts';
 import { isEmail } from '#people/public.ts';
 import { isActive, type RegistrationValues, withAttendance } from '../registrations/rules.ts';

@@ -1,4 +1,5 @@
-// The page of choices, for an import of a small file that has one target and no question of its own.
+// Reads and checks the choices made about a file.
+import { ok, type Result, refuse } from '../base/result.ts';
 import type { Form } from '../http/form.ts';
 import { sheetFaultSentence } from '../tables/messages.ts';
 import { lookAtSheets, type SheetHead } from '../tables/read-sheets.ts';
@@ -9,7 +10,7 @@ import { choiceFaultWords } from './messages.ts';
 import { headerOf, proposeColumns, sheetOf } from './propose.ts';
 import { type ChosenRow, readRows, rowFilter } from './rows.ts';
 import type { Choices, ImportTarget } from './target.ts';
-import { unknownValues, withValues } from './values.ts';
+import { type UnknownValue, unknownValues, withValues } from './values.ts';
 
 export interface FileChoices {
   readonly view: ChoiceView;
@@ -58,9 +59,8 @@ export async function readChoices(
       ? stored.columns
       : proposeColumns(target, sheet, headerLine);
   const chosen = { target: target.name, sheet: sheet.name, headerLine, columns, answers: {} };
-  const faults = choiceFaults(target, chosen);
-  const rows = await rowsOrFault(bytes, target, sheet, chosen, faults);
-  const unknown = unknownValues(target, chosen, rows);
+  const rows = await keptRows(() => readRows(bytes, target, sheet, headerLine), chosen);
+  const unknown = unknownValues(target, chosen, rows.ok ? rows.value : []);
   const choices = withValues(
     target,
     chosen,
@@ -68,33 +68,45 @@ export async function readChoices(
     made ? [made] : [],
     (one) => form?.values[valueField(one)],
   );
-  const unseen = form && unknown.find((one) => form.values[valueField(one)] === undefined);
-  if (unseen) faults.push({ field: valueField(unseen), sentence: choiceFaultWords.newValues });
-  if ((form?.text('filterColumn') || form?.text('filterValues')) && !columns.some((one) => one.keep))
-    faults.push({ field: 'filterValues', sentence: choiceFaultWords.FILTER_INCOMPLETE });
+  const faults = [
+    ...choiceFaults(target, chosen),
+    ...(rows.ok ? [] : rows.refusals),
+    ...(form ? unansweredFaults(form, choices, unknown) : []),
+  ];
   return { view: { target, sheet, choices, unknown }, sheets, faults };
 }
 
-async function rowsOrFault(
-  bytes: Uint8Array,
-  target: ImportTarget,
-  sheet: SheetHead,
+/** The rows that the choices keep, or why there are none. */
+export async function keptRows(
+  read: () => Promise<ChosenRow[]>,
   choices: Choices,
-  faults: ChoiceFault[],
-): Promise<ChosenRow[]> {
+): Promise<Result<ChosenRow[], ChoiceFault>> {
   try {
-    const rows = await readRows(bytes, target, sheet, choices.headerLine);
+    const rows = await read();
+    if (rows.length === 0) return refuse({ field: null, sentence: choiceFaultWords.NO_ROW_BELOW });
     const kept = rows.filter(rowFilter(choices.columns));
-    if (rows.length === 0) faults.push({ field: null, sentence: choiceFaultWords.NO_ROW_BELOW });
-    else if (kept.length === 0)
-      faults.push({ field: 'filterValues', sentence: choiceFaultWords.NO_ROW_KEPT });
-    return kept;
+    return kept.length > 0
+      ? ok(kept)
+      : refuse({ field: 'filterValues', sentence: choiceFaultWords.NO_ROW_KEPT });
   } catch (error) {
     if (!(error instanceof SheetFault)) throw error;
-    faults.push({
+    return refuse({
       field: null,
       sentence: { fr: sheetFaultSentence(error, 'fr'), en: sheetFaultSentence(error, 'en') },
     });
-    return [];
   }
+}
+
+/** What a sent form left open: half a filter, or unknown values that it did not show. */
+export function unansweredFaults(
+  form: Form,
+  { columns }: Choices,
+  unknown: readonly UnknownValue[],
+): ChoiceFault[] {
+  const faults: ChoiceFault[] = [];
+  if ((form.text('filterColumn') || form.text('filterValues')) && !columns.some((one) => one.keep))
+    faults.push({ field: 'filterValues', sentence: choiceFaultWords.FILTER_INCOMPLETE });
+  const unseen = unknown.find((one) => form.values[valueField(one)] === undefined);
+  if (unseen) faults.push({ field: valueField(unseen), sentence: choiceFaultWords.newValues });
+  return faults;
 }

@@ -2,6 +2,16 @@ import { counted } from '../base/grammar.ts';
 import type { Said } from '../base/i18n.ts';
 
 export const choiceWords = {
+  title: { fr: 'Les colonnes', en: 'Columns' },
+  lead: {
+    fr: 'Indiquez ce que contient chaque colonne. Les colonnes non importées restent dans le fichier.',
+    en: 'Choose what each column contains. Columns that are not imported stay in the file.',
+  },
+  howRead: { fr: 'Comment le fichier est lu', en: 'How the file is read' },
+  guessed: {
+    fr: 'Colonnes proposées d’après leurs titres : vérifiez-les.',
+    en: 'The columns were suggested from their headings. Please check them.',
+  },
   target: { fr: 'Contenu du fichier', en: 'What the file contains' },
   sheet: { fr: 'Feuille', en: 'Sheet' },
   hiddenSheet: { fr: (name: string) => `${name} (masquée)`, en: (name: string) => `${name} (hidden)` },
@@ -158,8 +168,6 @@ export const unreadRowWords = {
 
 export const storedImportWords = {
   file: shortImportWords.file,
-  line: shortImportWords.line,
-  name: shortImportWords.name,
   fileHint: {
     fr: 'Excel, ODS ou CSV. 2 Mo et 1 000 lignes au plus.',
     en: 'Excel, ODS or CSV. At most 2 MB and 1,000 rows.',
@@ -182,8 +190,6 @@ export const storedImportWords = {
     fr: (added: number, left: number) => `Lignes à importer : ${added}. Lignes ignorées : ${left}.`,
     en: (added: number, left: number) => `Rows to import: ${added}. Rows skipped: ${left}.`,
   },
-  leftOut: { fr: 'Lignes ignorées', en: 'Rows skipped' },
-  why: { fr: 'Motif', en: 'Reason' },
   abandon: { fr: 'Abandonner l’import', en: 'Discard the import' },
   done: {
     fr: (count: number) => `Import terminé : ${counted(count, 'fr', 'ligne importée', 'lignes importées')}.`,

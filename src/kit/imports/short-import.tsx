@@ -1,7 +1,6 @@
 // Imports a short list of people in two steps. The file travels in the preview's form, so no copy of it is stored.
 import { buffer } from 'node:stream/consumers';
 import { deflateSync, inflateSync } from 'node:zlib';
-import type { VNode } from 'preact';
 import { inLang, type Lang } from '../base/i18n.ts';
 import { sha256 } from '../base/ids.ts';
 import { ok, present, type Result, refuse } from '../base/result.ts';
@@ -21,13 +20,13 @@ import { sheetFaultSentence } from '../tables/messages.ts';
 import { lookAtSheets } from '../tables/read-sheets.ts';
 import { SheetFault } from '../tables/sheet.ts';
 import { tableExtensions, tableUpload } from '../tables/upload.ts';
-import { DataTable } from '../ui/data-table.tsx';
 import { Notice } from '../ui/notice.tsx';
 import { type Crumb, page } from '../ui/page.tsx';
 import { choiceFaults, columnName, sentColumns } from './answers.ts';
 import { whyUnread } from './cells.ts';
 import { choiceFaultWords, choiceWords, shortImportWords, unreadRowWords } from './messages.ts';
 import type { Cells } from './person-columns.ts';
+import { type PreviewRow, PreviewRows } from './preview-rows.tsx';
 import { headerOf, proposeColumns, sheetOf } from './propose.ts';
 import { readRows } from './rows.ts';
 import type { Choices, ImportTarget } from './target.ts';
@@ -35,15 +34,6 @@ import type { Choices, ImportTarget } from './target.ts';
 export interface FileRow {
   readonly line: number;
   readonly cells: Cells;
-}
-
-const outcomes = ['skipped', 'added', 'updated', 'unchanged'] as const;
-
-export interface PreviewRow {
-  readonly line: number;
-  readonly name: string;
-  readonly outcome: (typeof outcomes)[number];
-  readonly detail: string;
 }
 
 export interface ImportFile {
@@ -89,7 +79,6 @@ interface Draft<Thing> {
 const bytesMax = 10_000_000;
 /** A form may weigh 1 MB. */
 const packedMax = 900_000;
-const rowsShown = 200;
 
 function unpack(packed: string): Buffer {
   try {
@@ -204,41 +193,6 @@ function previewSpec<Thing>(target: ImportTarget, lang: Lang, draft: Draft<Thing
   };
 }
 
-function Outcome({
-  lang,
-  outcome,
-  all,
-}: {
-  lang: Lang;
-  outcome: PreviewRow['outcome'];
-  all: readonly PreviewRow[];
-}): VNode | null {
-  const w = inLang(shortImportWords, lang);
-  const rows = all.filter((one) => one.outcome === outcome);
-  if (rows.length === 0) return null;
-  // Every row that is left out is named.
-  const shown = outcome === 'skipped' ? rows : rows.slice(0, rowsShown);
-  const title = `${w.outcomes[outcome]} (${rows.length})`;
-  return (
-    <details open={outcome !== 'unchanged' && rows.length <= 20}>
-      <summary>{title}</summary>
-      <DataTable
-        id={outcome}
-        caption={title}
-        hideCaption
-        note={shown.length < rows.length ? w.firstRows(rowsShown) : undefined}
-        dense
-        rows={shown}
-        columns={[
-          { head: w.name, cell: (row) => row.name || '—' },
-          { head: w.line, cell: (row) => row.line },
-          { head: w.detail, cell: (row) => row.detail },
-        ]}
-      />
-    </details>
-  );
-}
-
 function previewPage<Thing>(
   { Form }: DeclaredForm<Draft<Thing>>,
   visit: Visit,
@@ -254,9 +208,7 @@ function previewPage<Thing>(
     body: (
       <>
         <Notice kind="info" text={shortImportWords.notYet[lang]} />
-        {outcomes.map((outcome) => (
-          <Outcome key={outcome} lang={lang} outcome={outcome} all={draft.preview} />
-        ))}
+        <PreviewRows lang={lang} rows={draft.preview} />
         <Form visit={visit} thing={draft} />
       </>
     ),

@@ -23,9 +23,10 @@ import { tableExtensions, tableUpload } from '../tables/upload.ts';
 import { DataTable } from '../ui/data-table.tsx';
 import { type Crumb, page } from '../ui/page.tsx';
 import { type ImportRow, importRows } from './cells.ts';
-import { ChoicesForm, ReadingForm } from './choices-form.tsx';
+import { choicesPage } from './choices-page.tsx';
 import { chosenRows, readChoices } from './choose.ts';
 import { importRefusals, storedImportWords } from './messages.ts';
+import { PreviewRows } from './preview-rows.tsx';
 import {
   addDraft,
   bytesOf,
@@ -118,21 +119,6 @@ interface Step<Event> {
 /** Sent with the button, so that what is imported is what was previewed. */
 function planHash({ items }: ImportPlan<unknown>): string {
   return sha256(JSON.stringify(items, (_, value) => (typeof value === 'bigint' ? `${value}` : value)));
-}
-
-function SkippedRows({ lang, rows }: { lang: Lang; rows: readonly SkippedRow[] }): VNode {
-  const w = inLang(storedImportWords, lang);
-  return (
-    <DataTable
-      caption={w.leftOut}
-      rows={rows}
-      columns={[
-        { head: w.line, cell: (one) => one.line },
-        { head: w.name, cell: (one) => one.name.slice(0, 150) || '—' },
-        { head: w.why, text: true, cell: (one) => one.reason[lang] },
-      ]}
-    />
-  );
 }
 
 interface Forms<Place, Source, Item> {
@@ -313,28 +299,13 @@ async function chooseColumns<Place, Source, Item, Event>(
     await change(spec, visit, open, { from: 'draft', to: 'draft', event: 'previewed', once: null, work });
     return redirect(visit, pathOf(spec, open));
   }
-  const typed = sent && {
-    filterColumn: sent.text('filterColumn'),
-    filterValues: sent.text('filterValues'),
-  };
-  return page(visit, {
-    title: storedImportWords.columns[visit.lang],
-    heading: { kicker: stored.file_name },
+  return choicesPage(visit, {
+    kicker: stored.file_name,
     crumbs: crumbs(spec, visit, open.place),
-    status: sent ? 422 : 200,
-    body: (
-      <>
-        <ReadingForm visit={visit} path={visit.path} view={view} targets={[target]} sheets={sheets} />
-        <ChoicesForm
-          visit={visit}
-          path={visit.path}
-          view={view}
-          faults={sent ? faults : []}
-          typed={typed}
-          questions={() => null}
-        />
-      </>
-    ),
+    view,
+    sheets,
+    faults: sent ? faults : [],
+    sent,
   });
 }
 
@@ -437,7 +408,15 @@ function importPage<Place, Source, Item, Event>(
       actions: [plan && { path: `${pathOf(spec, open)}/colonnes`, label: w.columns }],
       body: plan ? (
         <>
-          <SkippedRows lang={visit.lang} rows={plan.skipped} />
+          <PreviewRows
+            lang={visit.lang}
+            rows={plan.skipped.map(({ line, name, reason }) => ({
+              line,
+              name,
+              outcome: 'skipped',
+              detail: reason[visit.lang],
+            }))}
+          />
           {await spec.preview(visit, plan.items)}
           {plan.items.length > 0 && <confirmation.Form visit={visit} thing={{ ...open, plan }} />}
           <abandonment.Form visit={visit} thing={open} />

@@ -1,18 +1,16 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, type Result } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { redirect } from '#kit/http/answers.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type ChoiceFault, sentColumns, valueField } from '#kit/imports/answers.ts';
-import { ChoicesForm, type ChoiceView, ReadingForm } from '#kit/imports/choices-form.tsx';
-import { choiceFaultWords } from '#kit/imports/messages.ts';
-import { type ChosenRow, rowFilter } from '#kit/imports/rows.ts';
+import type { ChoiceView } from '#kit/imports/choices-form.tsx';
+import { choicesPage } from '#kit/imports/choices-page.tsx';
+import { keptRows, unansweredFaults } from '#kit/imports/choose.ts';
+import type { ChosenRow } from '#kit/imports/rows.ts';
 import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { unknownValues, withValues } from '#kit/imports/values.ts';
-import { sheetFaultSentence } from '#kit/tables/messages.ts';
-import { SheetFault } from '#kit/tables/sheet.ts';
-import { page } from '#kit/ui/page.tsx';
 import { inAMoment } from '../core/progress.page.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { mayImport } from '../model/import-row.rules.ts';
@@ -56,27 +54,13 @@ function likeliestTarget({ one, actors, earlier }: Draft): ImportTarget {
     : actors;
 }
 
-/** The rows that the choices keep, or why there are none. */
-export async function keptRows(
+export function keptRowsOf(
   { ctx }: Visit,
   one: ImportNow,
   target: ImportTarget,
   choices: Choices,
 ): Promise<Result<ChosenRow[], ChoiceFault>> {
-  try {
-    const rows = await rowsOfFile(ctx, one, target, choices);
-    if (rows.length === 0) return refuse({ field: null, sentence: choiceFaultWords.NO_ROW_BELOW });
-    const kept = rows.filter(rowFilter(choices.columns));
-    return kept.length > 0
-      ? ok(kept)
-      : refuse({ field: 'filterValues', sentence: choiceFaultWords.NO_ROW_KEPT });
-  } catch (error) {
-    if (!(error instanceof SheetFault)) throw error;
-    return refuse({
-      field: null,
-      sentence: { fr: sheetFaultSentence(error, 'fr'), en: sheetFaultSentence(error, 'en') },
-    });
-  }
+  return keptRows(() => rowsOfFile(ctx, one, target, choices), choices);
 }
 
 /** GET /acteurs/imports/:id/colonnes?contenu=&feuille=&entete=: every choice about a file, as made, remembered or suggested. */
@@ -103,7 +87,7 @@ export const showColumns: Screen = async (visit) => {
   const confidential = isConfidential ? 'yes' : '';
   const choices = isMade ? made : { ...proposed, answers: { ...proposed.answers, confidential } };
   const hasValues = choices.columns.some((column) => fieldOf(target, column)?.vocabulary);
-  const rows = hasValues || query.has('questions') ? await keptRows(visit, one, target, choices) : ok([]);
+  const rows = hasValues || query.has('questions') ? await keptRowsOf(visit, one, target, choices) : ok([]);
   const unknown = unknownValues(target, choices, rows.ok ? rows.value : []);
   const view = {
     target,
@@ -143,84 +127,62 @@ export const postColumns: Screen = async (visit) => {
     columns: sentColumns(target, sheet, proposed.headerLine, form),
     answers: answersOf(target, form),
   };
-  const rows = await keptRows(visit, one, target, sent);
+  const rows = await keptRowsOf(visit, one, target, sent);
   const unknown = unknownValues(target, sent, rows.ok ? rows.value : []);
   // A program that does not send `contenu` knows nothing of values: they are left out and reported, and nothing is created.
   const asksValues = form.text('contenu') !== '';
   const choices = asksValues
     ? withValues(target, sent, unknown, earlier, (value) => form.values[valueField(value)])
     : sent;
-  const faults = [...openQuestions(target, sheet, choices), ...(rows.ok ? [] : rows.refusals)];
-  if (
-    (form.text('filterColumn') || form.text('filterValues')) &&
-    !choices.columns.some((column) => column.keep)
-  )
-    faults.push({ field: 'filterValues', sentence: choiceFaultWords.FILTER_INCOMPLETE });
-  const unseen = unknown.find((value) => form.values[valueField(value)] === undefined);
-  if (asksValues && unseen) faults.push({ field: valueField(unseen), sentence: choiceFaultWords.newValues });
+  const faults = [
+    ...openQuestions(target, sheet, choices),
+    ...(rows.ok ? [] : rows.refusals),
+    ...unansweredFaults(form, choices, asksValues ? unknown : []),
+  ];
   if (faults.length === 0 && rows.ok) {
     const preview = target === factsTarget ? previewFacts : judgeImport;
     const done = await inAMoment(preview(visit.ctx, visit.viewer, one.id, choices, rows.value));
     if (done === 'later' || done.ok) return redirect(visit, `${importsPath}/${one.id}`);
     faults.push({ field: null, sentence: importStepsWords.NO_LONGER_A_DRAFT });
   }
-  const typed = {
-    filterColumn: form.text('filterColumn'),
-    filterValues: form.text('filterValues'),
-    reasonOf: form.text('reasonOf'),
-  };
-  return draw(visit, draft, { target, sheet, choices, unknown }, { faults, typed });
+  return draw(visit, draft, { target, sheet, choices, unknown }, { faults, sent: form });
 };
 
 interface Shown {
   readonly faults: readonly ChoiceFault[];
   readonly follows?: EarlierChoices;
   /** Set when the form was sent. */
-  readonly typed?: Form['values'];
+  readonly sent?: Form;
 }
 
 async function draw(
   visit: Visit,
   { one, actors }: Draft,
   view: ChoiceView,
-  { faults, follows, typed }: Shown,
+  { faults, follows, sent }: Shown,
 ): Promise<Response> {
   const { lang } = visit;
   const w = inLang(importStepsWords, lang);
   const i = inLang(importWords, lang);
-  const path = `${importsPath}/${one.id}/colonnes`;
   const Questions = view.target === factsTarget ? FactsQuestions : ActorsQuestions;
   const remembered = follows?.isSameSource ? w.remembered : w.rememberedHeadings;
-  return page(visit, {
-    title: w.columnsTitle,
-    heading: { kicker: `${i.number(one.number)}, ${one.source.title}`, lead: w.columnsLead },
-    status: typed ? 422 : 200,
+  return choicesPage(visit, {
+    kicker: `${i.number(one.number)}, ${one.source.title}`,
     crumbs: importCrumbs(visit, { path: `${importsPath}/${one.id}`, label: i.number(one.number) }),
-    body: (
+    view,
+    sheets: one.seen.sheets,
+    faults,
+    sent,
+    targets: [actors, factsTarget],
+    hidden: view.choices.answers['confidential'] ? { confidentiel: 'yes' } : {},
+    notes: (
       <>
         <SameFile visit={visit} before={await importOfFile(visit.ctx, one.territoryId, one.fileSha256)} />
-        <section class="stack" aria-labelledby="reading">
-          <h2 id="reading">{w.howRead}</h2>
-          <FileNotes visit={visit} seen={one.seen} />
-          <ReadingForm
-            visit={visit}
-            path={path}
-            hidden={view.choices.answers['confidential'] ? { confidentiel: 'yes' } : {}}
-            view={view}
-            targets={[actors, factsTarget]}
-            sheets={one.seen.sheets}
-          />
-        </section>
-        {!typed && <p>{follows ? remembered(i.on(formatDay(follows.at, lang))) : w.guessed}</p>}
-        <ChoicesForm
-          visit={visit}
-          path={path}
-          view={view}
-          faults={faults}
-          typed={typed}
-          questions={(field) => <Questions lang={lang} view={view} field={field} />}
-        />
+        <FileNotes visit={visit} seen={one.seen} />
       </>
     ),
+    origin: follows && remembered(i.on(formatDay(follows.at, lang))),
+    questions: (field) => <Questions lang={lang} view={view} field={field} />,
+    textFields: ['reasonOf'],
   });
 }

@@ -24,7 +24,7 @@ import { listedSources } from '../sources/queries.ts';
 import { openQuestions } from './choice-faults.messages.ts';
 import { earlierChoices } from './choices.queries.ts';
 import { proposeChoices } from './choices.rules.ts';
-import { keptRows } from './columns.page.tsx';
+import { keptRowsOf } from './columns.page.tsx';
 import { abandonForm } from './detail-forms.page.ts';
 import { applyFactsImport, previewFacts, undoFactsImport } from './facts.actions.ts';
 import { factImportWords, outcomeWords, rowFaultWords, templateText } from './facts.messages.ts';
@@ -88,7 +88,7 @@ async function firstPreview(visit: Visit, id: string, confidential: string): Pro
   const { ctx, viewer } = visit;
   const draft = found(await findImport(ctx.db, viewer.acting?.organisationId ?? '', id));
   const { sheet, choices: proposed } = proposeChoices(factsTarget, draft.seen.sheets);
-  const rows = await keptRows(visit, draft, factsTarget, proposed);
+  const rows = await keptRowsOf(visit, draft, factsTarget, proposed);
   const unknown = unknownValues(factsTarget, proposed, rows.ok ? rows.value : []);
   const choices = withValues(
     factsTarget,

@@ -1,11 +1,5 @@
 /** What is said where columns are chosen, where the difference is read, and after it was written. */
 export const importStepsWords = {
-  columnsTitle: { fr: 'Les colonnes', en: 'Columns' },
-  columnsLead: {
-    fr: 'Indiquez ce que contient chaque colonne. Les colonnes non importées restent dans le fichier.',
-    en: 'Choose what each column contains. Columns that are not imported stay in the file.',
-  },
-  howRead: { fr: 'Comment le fichier est lu', en: 'How the file is read' },
   storedAs: { fr: (value: string) => `, soit ${value}`, en: (value: string) => `, stored as ${value}` },
   remembered: {
     fr: (day: string) => `Colonnes reprises du dernier import de cette source, ${day}.`,
@@ -14,10 +8,6 @@ export const importStepsWords = {
   rememberedHeadings: {
     fr: (day: string) => `Colonnes reprises d’un fichier aux mêmes en-têtes, ${day}.`,
     en: (day: string) => `Columns taken from a file with the same headings, ${day}.`,
-  },
-  guessed: {
-    fr: 'Colonnes proposées d’après leurs titres : vérifiez-les.',
-    en: 'The columns were suggested from their headings. Please check them.',
   },
   defaultKind: {
     fr: 'Type d’acteur par défaut',
