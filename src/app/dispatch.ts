@@ -70,7 +70,7 @@ async function tryMandates(route: Route, request: Visit, parts: DispatchParts): 
     const scope = kind && (fixed ?? (await parts.findScope(kind, ownSlug(viewer.acting, kind))));
     const visit = kind && scope ? inScope(request, viewer, kind, scope) : withViewer(request, viewer);
     const [site, menu] = await Promise.all([parts.frame(visit), parts.menu(route, visit, request.viewer)]);
-    const frenchTexts = isEnglishPage(route, visit) ? await frenchTextsOn(visit.ctx, visit.path) : undefined;
+    const frenchTexts = await frenchTextsFor(route, visit, parts.log);
     return runScreen(route, { ...visit, site: { ...site, menu, frenchTexts } }, parts.log);
   };
   const [first = person, ...others] = candidates(route, person);
@@ -86,11 +86,23 @@ async function tryMandates(route: Route, request: Visit, parts: DispatchParts): 
   return response;
 }
 
-/** A public page or embed, as opposed to a file, a stream or an answer for programs. */
-function isEnglishPage({ method, gate, path }: Route, { lang }: Visit): boolean {
-  return (
-    lang === 'en' && method === 'GET' && gate.kind === 'public' && !/\.|^\/(api|en-direct|logos)\b/.test(path)
-  );
+/** For a public English page or embed, as opposed to a file, a stream or an answer for programs. */
+async function frenchTextsFor(
+  { method, gate, path }: Route,
+  visit: Visit,
+  log: Log,
+): Promise<SiteFrame['frenchTexts']> {
+  if (visit.lang !== 'en' || method !== 'GET' || gate.kind !== 'public') return undefined;
+  if (/\.|^\/(api|en-direct|logos)\b/.test(path)) return undefined;
+  // The page is still drawn without them.
+  return frenchTextsOn(visit.ctx, visit.path).catch((error: unknown) => {
+    log({
+      level: 'warn',
+      part: 'french-texts',
+      error: error instanceof Error ? error.message : String(error),
+    });
+    return undefined;
+  });
 }
 
 /** Looks scopes up once: an organisation keeps its slug, and the main one stays the main one. */

@@ -40,7 +40,12 @@ async function* applicationFiles(reading: Reading): AsyncGenerator<ZipEntry> {
   const { visit, application, pieces } = reading;
   const { ctx } = visit;
   yield { path: ['demande.json'], content: jsonText(applicantView(application)) };
-  const requests = await requestsOf(ctx, application.id);
+  const requests = (await requestsOf(ctx, application.id)).map(({ number, reason, state, turns }) => ({
+    number,
+    reason,
+    state,
+    messages: turns.map(({ kind, said, due, at }) => ({ kind, said, due, at })),
+  }));
   if (requests.length > 0) yield { path: ['echanges.json'], content: jsonText(requests) };
   if (!isImported(application)) yield { path: ['recepisse.pdf'], content: await receiptPdf(reading) };
   for (const [rank, { id, kind, day }] of (await documentsOf(ctx, application.id)).entries())

@@ -18,7 +18,7 @@ import { type Contact, type ContactValues, type Note, readContacts } from './que
 
 const deletedDays = 30;
 
-type Refusal = Objection<'ADDRESS_TAKEN' | 'ALREADY_DONE'>;
+type Refusal = Objection<'ADDRESS_TAKEN' | 'NOT_IN_BIN' | 'ALREADY_DONE'>;
 type Done = Promise<Result<null, Refusal>>;
 type Row = ContactValues & Pick<Contact, 'id' | 'actorId'>;
 
@@ -100,7 +100,7 @@ export function restoreRows(ctx: Ctx, ids: readonly string[], once: string): Don
       await sql`update register.note set deletion_id = null, deleted_at = null where ${chosen} returning id`.execute(
         tx,
       );
-    return contacts.rows.length + notes.rows.length > 0 ? null : { field: null, code: 'ALREADY_DONE' };
+    return contacts.rows.length + notes.rows.length > 0 ? null : { field: null, code: 'NOT_IN_BIN' };
   });
 }
 

@@ -125,6 +125,9 @@ onPeople('a deletion is undone, or restored from the bin, until it is made perma
   assert.deepEqual(await counts(), [0, 0]);
   const other = await territoryLead(world, 'Armor', 'lead@armor.invalid');
   assert.doesNotMatch((await other.get(bin)).text, /zqmark/);
+  const undo = deleted.form(deletedWords.undo.fr);
+  await other.post(undo.action, undo.fields);
+  assert.deepEqual(await counts(), [0, 0]);
   await lead.submit(deleted, deletedWords.undo.fr);
   assert.deepEqual([await readContacts(world.ctx, 'all'), await counts()], [[contact], [1, 1]]);
 

@@ -131,7 +131,7 @@ export const undoForm: DeclaredForm<Deletion> = declareForm({
   }),
   act: async (visit, { id }, { once }) => {
     const rows = (await deletedRows(visit)).filter((row) => row.deletionId === id);
-    const ids = found(rows.length > 0 ? rows : null).map((row) => row.id);
+    const ids = rows.map((row) => row.id);
     return restoreRows(visit.ctx, ids, once);
   },
   refusals: contactRefusals,

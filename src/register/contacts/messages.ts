@@ -90,6 +90,10 @@ export const contactRefusals = {
     fr: 'Saisissez au moins un nom, une adresse ou un téléphone.',
     en: 'Enter at least a name, an address or a phone number.',
   },
+  NOT_IN_BIN: {
+    fr: 'Ces éléments ont déjà été restaurés ou supprimés définitivement.',
+    en: 'These items have already been restored or deleted permanently.',
+  },
   SELECTION_CHANGED: {
     fr: 'La sélection a changé. Vérifiez-la, puis confirmez de nouveau.',
     en: 'The selection has changed. Check it, then confirm again.',

@@ -112,8 +112,8 @@ export const textGroups: readonly TextGroup[] = [
     paths: /^\/(financements|candidatures|engagements|international|recherche|sources|$)/,
     tables: [
       { table: 'funding.application', french: 'title description', where: `id ${awarded}` },
-      { table: 'funding.call', json: 'title rules', french: 'purpose' },
-      { table: 'funding.call_version', json: 'title rules', french: 'purpose reason' },
+      { table: 'funding.call', json: 'title rules' },
+      { table: 'funding.call_version', json: 'title rules', french: 'reason' },
       { table: 'funding.decision', french: 'act reasons', where: "outcome = 'awarded'" },
       { table: 'funding.entry', french: 'act' },
       { table: 'funding.envelope', json: 'name' },
