@@ -93,7 +93,7 @@ async function frenchTextsFor(
   log: Log,
 ): Promise<SiteFrame['frenchTexts']> {
   if (visit.lang !== 'en' || method !== 'GET' || gate.kind !== 'public') return undefined;
-  if (/\.|^\/(api|en-direct|logos)\b/.test(path)) return undefined;
+  if (/\.|^\/(api\/|en-direct|logos\/)/.test(path)) return undefined;
   // The page is still drawn without them.
   return frenchTextsOn(visit.ctx, visit.path).catch((error: unknown) => {
     log({

@@ -61,6 +61,8 @@ async function removeEnglish({ source }: World): Promise<void> {
 
 function* texts(node: Node, lang = ''): Generator<{ text: string; lang: string }> {
   if (!(node instanceof HTMLElement)) yield { text: node.text, lang };
+  // A window's title has one language, that of its first words.
+  else if (node.tagName === 'TITLE' && !node.text.startsWith(marker)) return;
   else if (!/^(script|style|textarea|pre|code)$/i.test(node.tagName ?? ''))
     for (const child of node.childNodes) yield* texts(child, node.getAttribute('lang') ?? lang);
 }
@@ -85,7 +87,8 @@ story('every untranslated text on a public English page is marked as French', as
     }
     return response;
   };
-  const isEnglishPage = (path: string) => /^\/en(\/[^.?]*)?$/.test(path);
+  // The network's map shortens the titles of applications to names of places, which have no language.
+  const isEnglishPage = (path: string) => path !== '/en/labels/reseau' && /^\/en(\/[^.?]*)?$/.test(path);
   await crawl('visitor', (path) => (isEnglishPage(path) ? read(path) : Promise.resolve(new Response())), {
     perShape: 1,
   });

@@ -21,6 +21,8 @@ interface TextGroup {
   readonly dependsOn: readonly string[];
   /** For large tables: the pages that show them. */
   readonly paths?: RegExp;
+  /** Whether pages also write these texts in lower case, inside a sentence. */
+  readonly lowerCase?: true;
   readonly tables: readonly TextTable[];
 }
 
@@ -43,6 +45,7 @@ export const textGroups: readonly TextGroup[] = [
   },
   {
     dependsOn: ['register'],
+    lowerCase: true,
     tables: [
       { table: 'register.description', pairs: 'lead notes heading' },
       { table: 'register.indicator', pairs: 'name definition counted unit' },
@@ -99,7 +102,7 @@ export const textGroups: readonly TextGroup[] = [
   { dependsOn: ['people'], tables: [{ table: 'people.public_role', pairs: 'title' }] },
   {
     dependsOn: ['council'],
-    paths: /^\/(conseil|candidatures|recherche|sources|$)/,
+    paths: /^\/(conseil|candidatures|donnees|recherche|sources|$)/,
     tables: [
       { table: 'council.deliberation_version', pairs: 'title capacity wording note', french: 'object' },
       { table: 'council.group_description', pairs: 'note' },
@@ -109,7 +112,7 @@ export const textGroups: readonly TextGroup[] = [
   },
   {
     dependsOn: ['funding'],
-    paths: /^\/(financements|candidatures|engagements|international|recherche|sources|$)/,
+    paths: /^\/(financements|candidatures|donnees|engagements|international|recherche|sources|$)/,
     tables: [
       { table: 'funding.application', french: 'title description', where: `id ${awarded}` },
       { table: 'funding.call', json: 'title rules' },
@@ -138,7 +141,7 @@ function selects({ table, pairs, json, french, where = 'true' }: TextTable): Raw
   ];
 }
 
-const readers = textGroups.map(({ dependsOn, paths, tables }) => ({
+const readers = textGroups.map(({ dependsOn, paths, lowerCase, tables }) => ({
   paths,
   read: cached({
     dependsOn,
@@ -146,7 +149,7 @@ const readers = textGroups.map(({ dependsOn, paths, tables }) => ({
       const { rows } = await sql<{ fr: string }>`
         select distinct fr from (${sql.join(tables.flatMap(selects), sql` union all `)}) as texts (fr, en)
         where fr <> '' and coalesce(en, '') in ('', fr)`.execute(db);
-      return indexFrenchTexts(rows.map((row) => row.fr));
+      return indexFrenchTexts(rows.flatMap(({ fr }) => (lowerCase ? [fr, fr.toLowerCase()] : fr)));
     },
   }),
 }));
