@@ -193,7 +193,7 @@ test('the reference says otherwise: read, accept by the keyboard, take back', as
   const lead = await street.silently('territory-lead', { reducedMotion: 'reduce' });
   const keys = keyboardOf(lead.page);
   await lead.opens('/acteurs');
-  await keys.enters('link', /^À vérifier/);
+  await keys.enters('link', /^Vérifications/);
   await lead.page.waitForURL('**/acteurs/corrections');
   await keys.enters('link', /^Mises à jour Sirene/);
   await lead.heading('Mises à jour Sirene');

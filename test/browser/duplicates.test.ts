@@ -75,7 +75,7 @@ test('without scripts, a double is merged, its old address leads on, and it is s
   const walker = await street.as(lead, { javaScriptEnabled: false });
   const { page } = walker;
   await walker.opens('/acteurs');
-  await walker.follows(/^À vérifier/);
+  await walker.follows(/^Vérifications/);
   await walker.follows('Doublons');
   await walker.follows(/^Orphelys/);
   await walker.heading('Comparer deux fiches');
@@ -96,7 +96,7 @@ test('with the keyboard alone, a pair is found, said to be two, taken back, merg
   const { page } = walker;
   const keys = keyboardOf(page);
   await walker.opens('/acteurs');
-  await keys.enters('link', /^À vérifier/);
+  await keys.enters('link', /^Vérifications/);
   await page.waitForURL('**/acteurs/corrections');
   await keys.enters('link', 'Doublons');
   await walker.heading('Doublons possibles');

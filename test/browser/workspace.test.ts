@@ -54,6 +54,16 @@ test('at 320 px, the menu, the tabs and the account menu work by keyboard and wi
     .waitFor({ state: 'attached' });
 });
 
+test('at 320 px, the table of organisations starts on the first screen, and its filters unfold', async () => {
+  const { page, opens } = await street.silently('territory-lead', { viewport: { width: 320, height: 720 } });
+  await opens('/territoire/acteurs');
+  await page.locator('[data-grid][data-state=ready]').waitFor();
+  const top = (await page.locator('.grid-box').boundingBox())?.y;
+  assert.ok(top !== undefined && top < 680, `${top} px`);
+  await page.locator('.list-filters summary').click();
+  assert.ok(await page.locator('#list-kind').isVisible());
+});
+
 test('the open menu of a phone is accessible, and printing leaves the menus out', async () => {
   const lead = await street.silently('territory-lead', { viewport: { width: 390, height: 800 } });
   await lead.opens('/acteurs/imports');

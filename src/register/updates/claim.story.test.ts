@@ -68,7 +68,8 @@ story(
     );
 
     const lead = await team(world);
-    assert.match((await lead.get('/acteurs')).text, /Corrections 1 en attente/);
+    assert.match((await lead.get('/acteurs')).text, /Vérifications \d+ en attente/);
+    assert.match((await lead.get('/acteurs/doublons')).text, /Corrections 1 en attente/);
     const asked = await openFirst(lead);
     assert.match(asked.text, /contact@minalogic\.com/);
     assert.match(

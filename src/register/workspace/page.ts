@@ -43,7 +43,7 @@ const tools: readonly Tool[] = [
   tab('directory', '/acteurs', { fr: 'Fiches publiques', en: 'Public profiles' }, ['/acteurs']),
   tab('directory', '/territoire/contacts', { fr: 'Contacts', en: 'Contacts' }),
   tab('directory', '/acteurs/faits-entreprises', { fr: 'Levées et comptes', en: 'Funding and accounts' }),
-  ...tabGroup({ fr: 'À vérifier', en: 'To check' }, [
+  ...tabGroup({ fr: 'Vérifications', en: 'Checks' }, [
     tab('directory', '/acteurs/corrections', { fr: 'Corrections', en: 'Corrections' }),
     tab('directory', '/territoire/liens-personnels', { fr: 'Liens personnels', en: 'Personal links' }),
     tab('directory', '/acteurs/a-revoir', { fr: 'À revoir', en: 'To review' }),
