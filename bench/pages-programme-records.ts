@@ -88,8 +88,12 @@ export async function applying(as: Site): Promise<SeenPage[]> {
     siret: rehearsalSirets[1],
   };
   await fills(as.world.visitor(), `${call}/inscription`, signUp);
+  const mails = await as('administrator').get('/boite-locale');
+  const [link = ''] = /\/financements\/inscriptions\/[\w-]+/.exec(mails.body) ?? [];
+  const form = await company.get(`${call}/demande`);
   return [
-    await presses(company, await company.get(`${call}/demande`), draftWords.save.fr, { title: 'Salon' }),
+    await company.get(link),
+    await presses(company, form, draftWords.save.fr, { title: 'Salon', act: 'attach' }),
   ];
 }
 
@@ -106,6 +110,13 @@ export async function simulation(as: Site): Promise<SeenPage[]> {
   const office = as('programme_office');
   const asked = await office.get(`${session}/hypotheses?poids-C1=10`);
   return [await office.submit(asked, 'Enregistrer cette simulation', { 'Nom de la simulation': 'Essai' })];
+}
+
+/** An audit looks only at published commitments. */
+export async function publishCommitments(as: Site): Promise<SeenPage[]> {
+  const lead = as('territory_lead');
+  const page = await lead.get(`/candidatures/${dossierSlug(3)}/engagements`);
+  return [await lead.submit(page, 'Publier le document d’engagement')];
 }
 
 /** The labelled candidature gets a follow-up meeting, and an audit with a finding. */

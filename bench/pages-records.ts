@@ -44,6 +44,7 @@ import {
   inOutreach,
   pastAwards,
   pastLabels,
+  publishCommitments,
   simulation,
 } from './pages-programme-records.ts';
 import { linksIn, type Site } from './pages-readers.ts';
@@ -68,7 +69,7 @@ export const recordStages = [
     onSite,
   ],
   [heldSitting, beforeJury, summaryFirst, fundCommittee, inOutreach, pastLabels, applying],
-  [ownWords, sharedSiren, simulation, followUp, pastAwards, bulkDecision],
+  [ownWords, sharedSiren, simulation, publishCommitments, followUp, pastAwards, bulkDecision],
 ].map((stage: readonly Steps[]) => async (site: Site, say: (line: string) => void): Promise<string[]> => {
   const pages: SeenPage[] = [];
   for (const steps of stage) {
