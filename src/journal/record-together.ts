@@ -1,6 +1,6 @@
 import { present, type Result, refuse } from '#kit/base/result.ts';
 import type { Author, Ctx } from '#kit/context/ctx.ts';
-import { assertOutsideTransaction, type Database, type Tx, transact } from '#kit/db/database.ts';
+import { assertOutsideTransaction, type Database, sendAhead, type Tx, transact } from '#kit/db/database.ts';
 import { DatabaseError, DatabaseUnavailable, violatedConstraint } from '#kit/db/database-error.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { nextBatch } from './batch.rules.ts';
@@ -27,7 +27,7 @@ export interface Gathering<Asked, Locked, Known, Row, R> {
    */
   decide(known: Known, asked: Asked, at: Date): Result<Accepted<Row>, R>;
   /** Writes what all the accepted acts leave, in as few statements as one act would take. */
-  write(tx: Tx, rows: readonly Row[]): Promise<void>;
+  write(tx: Tx, rows: readonly Row[], known: Known): Promise<void>;
   /** The refusal that a violated constraint means; `once_pkey` is that of a submission sent again. */
   readonly constraints: Readonly<Record<string, R>>;
   /** The answer when `waitingMax` acts already wait for this thing. */
@@ -177,10 +177,11 @@ class Line<Asked, Locked, Known, Row, R> {
     batch: readonly Waiting<Asked, R>[],
   ): Promise<{ fates: Fate<R>[]; topics: ReadonlySet<string> }> {
     const asked = batch.map((one) => one.act.asked);
-    const known = await this.#kind.read(tx, locked, asked);
     const claims = new Map(batch.flatMap(({ act, at }) => keysOf(act).map((key) => [key, at])));
     const firstForms = new Map(batch.toReversed().map(({ act, form }) => [act.once, form]));
-    const free = await claimEachOnce(tx, claims, firstForms);
+    const claimed = await sendAhead(tx, (ahead) => claimEachOnce(ahead, claims, firstForms));
+    const known = await this.#kind.read(tx, locked, asked);
+    const free = await claimed();
     const spent = [...firstForms.keys()].filter((key) => !free.has(key));
     const forms = new Map([...firstForms, ...(await formsOfKeys(tx, spent))]);
     const rows: Row[] = [];
@@ -205,7 +206,7 @@ class Line<Asked, Locked, Known, Row, R> {
     const last = signed.at(-1);
     if (last) {
       await releaseOnce(tx, [...free]);
-      await this.#kind.write(tx, rows);
+      await this.#kind.write(tx, rows, known);
       await append(tx, signed, last);
     }
     return { fates, topics: new Set(signed.map(({ event }) => event.topic ?? event.subject)) };

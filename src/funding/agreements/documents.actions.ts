@@ -1,16 +1,15 @@
-import type { Insertable } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import type { DocumentRow } from '../applications/queue.actions.ts';
 import { type StepScene, stepAction } from '../applications/step.actions.ts';
 import { mailWords } from '../core/mail.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { type Application, type Award, isAward } from '../model/application.rules.ts';
 import type { DocumentContent, DocumentKind } from '../model/document.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
-import type { FundingTables } from '../model/tables.ts';
 import {
   type AmendmentText,
   agreementContent,
@@ -22,18 +21,7 @@ import {
 import { findTemplate } from './queries.ts';
 import type { LetterKind } from './template.rules.ts';
 
-type DocumentRow = Insertable<FundingTables['funding.document']>;
 type Row = StepScene['row'];
-
-/** A document before it is stored. `content` is its `DocumentContent` as JSON. */
-export interface DocumentText {
-  readonly kind: DocumentKind;
-  readonly content: string;
-}
-
-function textOf(kind: DocumentKind, content: DocumentContent): DocumentText {
-  return { kind, content: JSON.stringify(content) };
-}
 
 /** Every field is optional. */
 export async function readDocumentOptions(
@@ -54,30 +42,31 @@ export async function readDocumentOptions(
 }
 
 /** The envelope's manager issues it. */
-export function documentRow(row: Row, { call }: Application, text: DocumentText): DocumentRow {
+function documentRow(
+  row: Row,
+  { call }: Application,
+  kind: DocumentKind,
+  content: DocumentContent,
+): DocumentRow {
   return {
     ...row,
     id: newId(row.at),
-    ...text,
+    kind,
+    content: JSON.stringify(content),
     number: null,
     organisation_id: managerOn(call.envelope, row.on_day)?.organisationId ?? null,
   };
 }
 
 /** The letter, then the agreement of an award that the beneficiary has not accepted yet. */
-export function decisionTexts(application: Decided, options: DocumentOptions): DocumentText[] {
-  const letter = letterContent(application, options);
-  if (!isAward(application)) return [textOf('refusal_letter', letter)];
-  const documents = [textOf('award_letter', letter)];
-  if (application.agreedOn !== null) return documents;
-  return [...documents, textOf('agreement', agreementContent(application, options))];
-}
-
 export function decisionDocuments(row: Row, application: Decided, options: DocumentOptions): DocumentRow[] {
-  return decisionTexts(application, options).map((text) => documentRow(row, application, text));
+  const kind = isAward(application) ? 'award_letter' : 'refusal_letter';
+  const letter = documentRow(row, application, kind, letterContent(application, options));
+  if (!isAward(application) || application.agreedOn !== null) return [letter];
+  return [letter, documentRow(row, application, 'agreement', agreementContent(application, options))];
 }
 
-/** For the `document` rows of an amendment's action. `award` has the terms as amended. */
+/** For the `documents` of an amendment's action. `award` has the terms as amended. */
 export function amendmentDocument(
   row: Row,
   award: Award,
@@ -85,7 +74,7 @@ export function amendmentDocument(
   lang: Lang = 'fr',
 ): DocumentRow {
   const content = amendmentContent(award, amendment, lang);
-  return { ...documentRow(row, award, textOf('amendment', content)), number: amendment.number };
+  return { ...documentRow(row, award, 'amendment', content), number: amendment.number };
 }
 
 /** Corrects the documents of a decision, or gives some to a decision that has none. The earlier ones are kept. */
@@ -97,7 +86,7 @@ export const reissueDocuments = stepAction('reissue', async (scene) => {
   return ok({
     // The journal is public, and does not tell a refusal from a proposal.
     event: isAward(application) ? 'documents.issued' : 'application.examined',
-    rows: { document: decisionDocuments(row, decided, options.value) },
+    documents: () => decisionDocuments(row, decided, options.value),
     news: { to: ['applicant'], says: mailWords.reissued },
   });
 });

@@ -117,7 +117,8 @@ export const approveAmendment = stepAction('approveAmendment', async (scene) => 
   return ok({
     event: 'award.amended',
     data: { number: typed.value.number },
-    rows: { amendment_decision: [decision], document: [amendmentDocument(row, ...parts)] },
+    rows: { amendment_decision: [decision] },
+    documents: () => [amendmentDocument(row, ...parts)],
     postings: changePostings(award, draft.terms.tranches, amendmentAct(typed.value)),
     slot: draft.terms.id,
     elsewhere: (tx: Tx) => tell(tx, letters),

@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
 import { prepared } from '#kit/db/connection.ts';
-import { type ReadDb, readOnly, type Tx } from '#kit/db/database.ts';
+import { type ReadDb, readOnly, sendAhead, type Tx } from '#kit/db/database.ts';
 import { awaitingDecision } from '../model/amendment.rules.ts';
 import { type Application, type Award, isAward } from '../model/application.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
@@ -40,7 +40,7 @@ export async function holdApplications(
   tx: Tx,
   seen: readonly Application[],
 ): Promise<(one: Application) => Held> {
-  await lockLegalUnits(tx, seen.flatMap(legalUnitsOf));
+  await sendAhead(tx, (ahead) => lockLegalUnits(ahead, seen.flatMap(legalUnitsOf)));
   const db = readOnly(tx);
   const sequelOf = await readSequels(
     { db },

@@ -1,7 +1,7 @@
 import { addressIn, languages, type Said } from '#kit/base/i18n.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Role } from '#kit/context/viewer.ts';
-import { readOnly, type Tx } from '#kit/db/database.ts';
+import { readOnly, sendAhead, type Tx } from '#kit/db/database.ts';
 import { type Particulars, worded } from '#kit/http/objection.ts';
 import { addressesOfHolders } from '#people/public.ts';
 import { addMessages } from '#people/writes.ts';
@@ -31,8 +31,18 @@ const rolesOf: Record<Side, readonly Role[]> = {
 
 /** Writes to those concerned, in both languages, inside the acts that give the news. */
 export async function tell(tx: Tx, letters: readonly Letter[]): Promise<void> {
+  const send = await readRecipients(tx, letters);
+  await send(letters);
+}
+
+/** Asks for the addresses that these letters need. The function returned queues the mail of all or some of them. */
+export async function readRecipients(
+  tx: Tx,
+  letters: readonly Letter[],
+): Promise<(kept: readonly Letter[]) => Promise<void>> {
   const leaving = letters.filter((one) => one.hand.publicUrl !== null);
-  if (!leaving[0]) return;
+  if (!leaving[0]) return async () => {};
+  const { now } = leaving[0].hand.ctx;
   const db = readOnly(tx);
   // Read again: the envelope may have changed hands while the act waited.
   const envelopes = leaving.some((one) => one.to.includes('manager')) ? await readEnvelopes({ db }) : [];
@@ -41,21 +51,31 @@ export async function tell(tx: Tx, letters: readonly Letter[]): Promise<void> {
     const envelope = envelopes.find((one) => one.id === application.call.envelope.id);
     return envelope && managerOn(envelope, hand.today)?.organisationId;
   };
-  const holders = await addressesOfHolders(
-    { db, now: leaving[0].hand.ctx.now },
-    leaving.flatMap((letter) => letter.to.flatMap((side) => organisationOf(letter, side) ?? [])),
-    Object.values(rolesOf).flat(),
+  const addresses = await sendAhead(tx, (ahead) =>
+    addressesOfHolders(
+      { db: readOnly(ahead), now },
+      leaving.flatMap((letter) => letter.to.flatMap((side) => organisationOf(letter, side) ?? [])),
+      Object.values(rolesOf).flat(),
+    ),
   );
-  const messages = leaving.flatMap((letter) => {
-    const concerned = holders.filter(({ role, organisationId }) =>
-      letter.to.some(
-        (side) => rolesOf[side].includes(role) && organisationId === organisationOf(letter, side),
-      ),
-    );
-    const message = messageOf(letter);
-    return [...new Set(concerned.map((one) => one.email))].map((recipient) => ({ ...message, recipient }));
-  });
-  await addMessages(tx, messages);
+  return async (kept) => {
+    const holders = await addresses();
+    const messages = kept
+      .filter((one) => one.hand.publicUrl !== null)
+      .flatMap((letter) => {
+        const concerned = holders.filter(({ role, organisationId }) =>
+          letter.to.some(
+            (side) => rolesOf[side].includes(role) && organisationId === organisationOf(letter, side),
+          ),
+        );
+        const message = messageOf(letter);
+        return [...new Set(concerned.map((one) => one.email))].map((recipient) => ({
+          ...message,
+          recipient,
+        }));
+      });
+    await sendAhead(tx, (ahead) => addMessages(ahead, messages));
+  };
 }
 
 function messageOf({ hand, application, ...news }: Letter) {

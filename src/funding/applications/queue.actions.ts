@@ -5,7 +5,7 @@ import type { JournalEvent } from '#journal/record.ts';
 import { type Accepted, recordTogether } from '#journal/record-together.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
-import type { Tx } from '#kit/db/database.ts';
+import { sendAhead, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import { type Books, bookEntries, type LedgerRefusal, ledgerConstraints } from '../ledger/booking.rules.ts';
@@ -16,7 +16,7 @@ import type { Application } from '../model/application.rules.ts';
 import { entryEvent, type SignedPosting } from '../model/entry.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { type Held, holdApplications, legalUnitsOf } from './locking.queries.ts';
-import { type Letter, tell } from './notify.actions.ts';
+import { type Letter, readRecipients } from './notify.actions.ts';
 
 /** Each after those that it refers to. */
 const tables = [
@@ -24,7 +24,6 @@ const tables = [
   'tranche',
   'partner',
   'decision',
-  'document',
   'agreement',
   'signed_copy',
   'signed_copy_review',
@@ -43,11 +42,14 @@ const tables = [
   'recovery_abandonment',
   'insolvency',
 ] as const;
+type ChildTable = (typeof tables)[number];
 
 /** What an act adds to an application, by table. */
 type ApplicationChildRows = {
-  readonly [Table in (typeof tables)[number]]?: readonly Insertable<FundingTables[`funding.${Table}`]>[];
+  readonly [Table in ChildTable]?: readonly Insertable<FundingTables[`funding.${Table}`]>[];
 };
+
+export type DocumentRow = Insertable<FundingTables['funding.document']>;
 
 /** All that an act leaves if the books take its entries. */
 export interface Outcome {
@@ -55,6 +57,8 @@ export interface Outcome {
   readonly act?: JournalEvent;
   readonly entries: readonly SignedPosting[];
   readonly rows?: ApplicationChildRows;
+  /** Called only if the act is accepted: the text is written while the database books the entries. */
+  readonly documents?: () => readonly DocumentRow[];
   readonly letter?: Letter | undefined;
   /** What it writes through the verbs of other modules. */
   readonly elsewhere?: (tx: Tx) => Promise<void>;
@@ -75,6 +79,7 @@ type Job = ApplicationJob | { readonly planned: Planned };
 interface Batch {
   readonly plans: ReadonlyMap<Job, Planned>;
   readonly books: Books;
+  readonly sendMail: (letters: readonly Letter[]) => Promise<void>;
 }
 
 type Answer<Code extends string> = Promise<Result<readonly JournalEvent[], Objection<Code | LedgerRefusal>>>;
@@ -124,11 +129,11 @@ const enqueue = recordTogether<Job, void, Batch, Outcome, Objection<string>>({
 });
 
 /** 1. Locks the envelope, or both envelopes of a transfer. */
-function lockEnvelopes(tx: Tx, queueKey: string): Promise<void> {
-  return holdEnvelopes(tx, queueKey.split(','));
+async function lockEnvelopes(tx: Tx, queueKey: string): Promise<void> {
+  await sendAhead(tx, (ahead) => holdEnvelopes(ahead, queueKey.split(',')));
 }
 
-/** 2. Locks and reloads the applications, plans each job, then reads the balances that the plans would move. */
+/** 2. Locks and reloads the applications, plans each job, then reads the addresses and the balances that the plans need. */
 async function planBatch(tx: Tx, _locked: unknown, jobs: readonly Job[]): Promise<Batch> {
   const plans = new Map<Job, Planned>();
   const unplanned: ApplicationJob[] = [];
@@ -148,8 +153,17 @@ async function planBatch(tx: Tx, _locked: unknown, jobs: readonly Job[]): Promis
       plans.set(job, hasMoved ? refuse({ field: null, code: 'CHANGED_MEANWHILE' }) : await job.plan(held));
     }
   }
-  const entries = [...plans.values()].flatMap((planned) => (planned.ok ? planned.value.entries : []));
-  return { plans, books: await readBooks(tx, entries) };
+  const outcomes = [...plans.values()].flatMap((planned) => (planned.ok ? [planned.value] : []));
+  const sendMail = await readRecipients(tx, lettersOf(outcomes));
+  return { plans, sendMail, books: await readBooks(tx, entriesOf(outcomes)) };
+}
+
+function entriesOf(outcomes: readonly Outcome[]): SignedPosting[] {
+  return outcomes.flatMap((one) => one.entries);
+}
+
+function lettersOf(outcomes: readonly Outcome[]): Letter[] {
+  return outcomes.flatMap((one) => one.letter ?? []);
 }
 
 /** 3. Applies one job's entries to the balances in memory, in order of arrival. A refused job changes nothing. */
@@ -163,25 +177,29 @@ function bookJob({ plans, books }: Batch, job: Job): Result<Accepted<Outcome>, O
   return ok({ rows: [planned.value], events: [present(first, 'every job has a journal event'), ...others] });
 }
 
-/** 4. Writes the rows, entries and mail of the accepted jobs. The journal then appends their events and commits. */
-async function writeBatch(tx: Tx, outcomes: readonly Outcome[]): Promise<void> {
-  await insertChildRows(tx, outcomes);
-  await insertEntries(
-    tx,
-    outcomes.flatMap((one) => one.entries),
-  );
+/** 4. Writes the rows, entries, documents and mail of the accepted jobs. The journal then appends their events and commits. */
+async function writeBatch(tx: Tx, outcomes: readonly Outcome[], { sendMail }: Batch): Promise<void> {
+  for (const table of tables)
+    await insertRows(
+      tx,
+      table,
+      outcomes.flatMap((one) => [...(one.rows?.[table] ?? [])]),
+    );
+  await sendAhead(tx, (ahead) => insertEntries(ahead, entriesOf(outcomes)));
+  const documents = outcomes.flatMap((one) => one.documents?.() ?? []);
+  await insertRows(tx, 'document', documents);
   for (const one of outcomes) await one.elsewhere?.(tx);
-  await tell(
-    tx,
-    outcomes.flatMap((one) => one.letter ?? []),
-  );
+  await sendMail(lettersOf(outcomes));
 }
 
 /** One statement for each table, however many acts they come from. */
-async function insertChildRows(tx: Tx, outcomes: readonly Outcome[]): Promise<void> {
-  for (const table of tables) {
-    const added = outcomes.flatMap((one) => [...(one.rows?.[table] ?? [])]);
-    if (added.length > 0)
-      await tx.withTables<FundingTables>().insertInto(`funding.${table}`).values(added).execute();
-  }
+async function insertRows(
+  tx: Tx,
+  table: ChildTable | 'document',
+  rows: readonly Insertable<FundingTables[`funding.${ChildTable | 'document'}`]>[],
+): Promise<void> {
+  if (rows.length === 0) return;
+  await sendAhead(tx, (ahead) =>
+    ahead.withTables<FundingTables>().insertInto(`funding.${table}`).values(rows).execute(),
+  );
 }

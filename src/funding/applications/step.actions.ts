@@ -19,7 +19,9 @@ import type { News } from './notify.actions.ts';
 import { enqueueForApplication, type Outcome } from './queue.actions.ts';
 
 /** What an act on an application comes to. */
-interface Decided extends Pick<JournalEvent, 'event' | 'data'>, Pick<Outcome, 'rows' | 'elsewhere'> {
+interface Decided
+  extends Pick<JournalEvent, 'event' | 'data'>,
+    Pick<Outcome, 'rows' | 'documents' | 'elsewhere'> {
   /** The application, unless it says otherwise. */
   readonly subject?: string;
   /** Dated today unless they say otherwise. */

@@ -2,15 +2,8 @@ import { newId } from '#kit/base/ids.ts';
 import { sumCents } from '#kit/base/money.ts';
 import { assert, ok, present } from '#kit/base/result.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
-import type { Form } from '#kit/http/form.ts';
 import type { DocumentOptions } from '../agreements/content.actions.ts';
-import {
-  type DocumentText,
-  decisionDocuments,
-  decisionTexts,
-  documentRow,
-  readDocumentOptions,
-} from '../agreements/documents.actions.ts';
+import { decisionDocuments, readDocumentOptions } from '../agreements/documents.actions.ts';
 import { stepWithCopy } from '../agreements/signed-copy.actions.ts';
 import { acceptBy } from '../applications/deadlines.rules.ts';
 import { planEnd } from '../applications/request.actions.ts';
@@ -24,39 +17,18 @@ import { ceilingsPassed, reachesThreshold } from '../calls/ceilings.rules.ts';
 import { favourableVote } from '../committee/queries.ts';
 import { mailWords } from '../core/mail.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
-import { type Application, isAward } from '../model/application.rules.ts';
+import { isAward } from '../model/application.rules.ts';
 import { unclaimedTranches } from '../model/application-state.rules.ts';
 import { accountEnding, readAccount } from '../model/bank-account.rules.ts';
 
-/** Reads the template and writes the documents' text before the envelope is locked. */
+/** Reads the template before the envelope is locked. */
 export const awardApplication: StepAction = async (hand, seen, sent) => {
   const options = await readDocumentOptions({ db: hand.ctx.db, hand, form: sent.form }, 'award');
-  const texts = options.ok ? textsBeforeLock(seen, sent.form, hand.today, options.value) : null;
   const award = stepAction('award', async (scene) =>
-    options.ok ? planAward(scene, options.value, texts) : options,
+    options.ok ? planAward(scene, options.value) : options,
   );
   return award(hand, seen, sent);
 };
-
-/**
- * The award is refused if the application or its terms change meanwhile, so these texts stay true.
- * Null where they cite a committee's vote, which is read under the lock.
- */
-function textsBeforeLock(
-  seen: Application,
-  form: Form,
-  day: string,
-  options: DocumentOptions,
-): DocumentText[] | null {
-  if (seen.proposal?.id !== form.text('seen') || seen.call.rules.demands.includes('committee')) return null;
-  const read = new FormReader<FundingRefusal>(form);
-  const typed = read.result(readAward(read));
-  return typed.ok ? decisionTexts({ ...seen, decision: { ...typed.value, vote: null, day } }, options) : null;
-}
-
-function readAward(read: FormReader<FundingRefusal>): { outcome: 'awarded'; act: string; reasons: string } {
-  return { outcome: 'awarded', act: read.text('act'), reasons: read.text('reasons', 5000) };
-}
 
 export const refuseApplication = stepAction('refuse', async (scene) => {
   const options = await readDocumentOptions(scene, 'refusal');
@@ -75,16 +47,14 @@ export async function planRefusal(scene: StepScene, options: DocumentOptions): P
     vote: null,
     day: row.on_day,
   } as const;
-  const document = decisionDocuments(row, { ...application, decision }, options);
-  return ok({ ...ended.value, rows: { ...ended.value.rows, document } });
+  return ok({
+    ...ended.value,
+    documents: () => decisionDocuments(row, { ...application, decision }, options),
+  });
 }
 
 /** Awards the terms that were read, on the committee's vote where the call wants one, and commits every tranche or none. */
-export async function planAward(
-  scene: StepScene,
-  options: DocumentOptions,
-  texts: readonly DocumentText[] | null = null,
-): Promise<StepResult> {
+export async function planAward(scene: StepScene, options: DocumentOptions): Promise<StepResult> {
   const { hand, db, form, application, counted, row } = scene;
   const { call } = application;
   const proposal = present(application.proposal, 'a proposed application has terms');
@@ -94,7 +64,11 @@ export async function planAward(
   const vote = needsVote ? await favourableVote({ db }, application, read) : null;
   for (const one of ceilingsPassed(application, proposal, await counted(), hand.today))
     read.object(null, one.code, one);
-  const typed = read.result(readAward(read));
+  const typed = read.result({
+    outcome: 'awarded' as const,
+    act: read.text('act'),
+    reasons: read.text('reasons', 5000),
+  });
   if (!typed.ok) return typed;
   const terms = {
     envelope_id: call.envelope.id,
@@ -105,10 +79,8 @@ export async function planAward(
   const day = acceptBy(award);
   return ok({
     event: 'application.awarded',
-    rows: {
-      decision: [{ ...row, ...typed.value, ...terms }],
-      document: (texts ?? decisionTexts(award, options)).map((text) => documentRow(row, award, text)),
-    },
+    rows: { decision: [{ ...row, ...typed.value, ...terms }] },
+    documents: () => decisionDocuments(row, award, options),
     postings: proposal.tranches.map(({ id, cents }) => ({
       kind: 'commitment',
       trancheId: id,

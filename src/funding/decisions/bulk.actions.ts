@@ -143,7 +143,7 @@ export async function previewBulk(hand: ActionContext, bulk: Bulk): Promise<Prev
       });
     else {
       left.set(application.call.envelope.id, limit - cents);
-      letter ??= JSON.parse(present(planned.value.rows?.document?.[0], 'a decision has its letter').content);
+      letter ??= JSON.parse(present(planned.value.documents?.()[0], 'a decision has its letter').content);
       lines.push({ ...line, fault: null });
     }
   }

@@ -3,6 +3,7 @@ import {
   type CompiledQuery,
   type DatabaseConnection,
   type Driver,
+  DummyDriver,
   Kysely,
   PostgresAdapter,
   PostgresIntrospector,
@@ -61,12 +62,32 @@ export function transact<T>(database: Database, work: (tx: Tx) => Promise<T>): P
   });
 }
 
+/**
+ * Sends the statement of `work`, which runs one at most, without waiting for its answer: the server runs it while the program
+ * prepares the next. Statements still run in order, each with its own snapshot. If it fails, every later statement of the transaction
+ * throws its error, and nothing is committed. The function returned gives the result. The embedded database is waited for.
+ */
+export async function sendAhead<T>(tx: Tx, work: (tx: Tx) => Promise<T>): Promise<() => Promise<T>> {
+  const connection = await tx.getExecutor().provideConnection(async (one) => one);
+  assert(connection instanceof Borrowed, 'sendAhead was called inside sendAhead');
+  const driver = new OneStatementDriver(connection);
+  // Kysely's own transaction handle waits for each answer before it sends the next statement.
+  const result = connection.inOrder(work(builderOn(driver) as Tx));
+  connection.ahead = result;
+  await Promise.race(connection.pipelines ? [driver.sent, result] : [result]);
+  return () => result;
+}
+
 /** The query builder on either home. With `sandbox`, every transaction becomes a savepoint of one that is never committed. */
 export function openDatabase(source: ConnectionSource, options: { sandbox?: boolean } = {}): Database {
+  return builderOn(new SourceDriver(source, options.sandbox === true));
+}
+
+function builderOn(driver: Driver): Database {
   return new Kysely<NoTables>({
     dialect: {
       createAdapter: () => new PostgresAdapter(),
-      createDriver: () => new SourceDriver(source, options.sandbox === true),
+      createDriver: () => driver,
       createIntrospector: (db) => new PostgresIntrospector(db),
       createQueryCompiler: () => new PostgresQueryCompiler(),
     },
@@ -75,10 +96,23 @@ export function openDatabase(source: ConnectionSource, options: { sandbox?: bool
 
 class Borrowed implements DatabaseConnection {
   readonly raw: Connection;
-  constructor(raw: Connection) {
+  readonly pipelines: boolean;
+  /** Settles when all that was sent ahead is answered; rejects with the first failure. */
+  ahead: Promise<unknown> | null = null;
+  constructor(raw: Connection, pipelines: boolean) {
     this.raw = raw;
+    this.pipelines = pipelines;
   }
-  async executeQuery<R>(query: CompiledQuery): Promise<QueryResult<R>> {
+  /** After a failure PostgreSQL only says that the transaction is aborted: the earlier error is thrown instead. */
+  inOrder<T>(answer: Promise<T>): Promise<T> {
+    if (!this.ahead) return answer;
+    answer.catch(() => {});
+    return this.ahead.then(() => answer);
+  }
+  executeQuery<R>(query: CompiledQuery): Promise<QueryResult<R>> {
+    return this.inOrder(this.send(query));
+  }
+  async send<R>(query: CompiledQuery): Promise<QueryResult<R>> {
     const [only] = query.parameters;
     if (only instanceof CopiedRows) {
       await this.raw.copy(query.sql, only.text);
@@ -89,6 +123,29 @@ class Borrowed implements DatabaseConnection {
   }
   streamQuery<R>(): AsyncIterableIterator<QueryResult<R>> {
     throw new Error('Impossible: streaming is not offered, because the embedded database cannot do it');
+  }
+}
+
+class OneStatementDriver extends DummyDriver {
+  readonly #connection: Borrowed;
+  #onSent: (() => void) | null = null;
+  readonly sent = new Promise<void>((resolve) => {
+    this.#onSent = resolve;
+  });
+  constructor(connection: Borrowed) {
+    super();
+    this.#connection = connection;
+  }
+  override async acquireConnection(): Promise<DatabaseConnection> {
+    return {
+      executeQuery: (query) => {
+        assert(this.#onSent !== null, 'sendAhead sends one statement: a second would run out of order');
+        this.#onSent();
+        this.#onSent = null;
+        return this.#connection.send(query);
+      },
+      streamQuery: () => this.#connection.streamQuery(),
+    };
   }
 }
 
@@ -103,7 +160,7 @@ class SourceDriver implements Driver {
   async acquireConnection(): Promise<Borrowed> {
     // On the embedded database's single connection this would wait for ever; say it instead, on both homes.
     assert(!inTransaction.getStore()?.open, 'the outer handle was used inside a transaction: use `tx`');
-    return new Borrowed(await this.#source.acquire());
+    return new Borrowed(await this.#source.acquire(), this.#source.kind === 'server');
   }
   async beginTransaction(connection: Borrowed): Promise<void> {
     // The id under which triggers collect this transaction's seals. Set here, so that no database default can stand for it.
@@ -111,6 +168,7 @@ class SourceDriver implements Driver {
     await connection.raw.exec(`${this.#sandbox ? 'savepoint act' : 'begin'}; ${id}`);
   }
   async commitTransaction(connection: Borrowed): Promise<void> {
+    await connection.ahead;
     await connection.raw.exec(this.#sandbox ? 'release savepoint act' : 'commit');
   }
   async rollbackTransaction(connection: Borrowed): Promise<void> {

@@ -14,10 +14,10 @@ const connectLimitMs = 4_000;
 /** A new connection costs tens of milliseconds, and would be needed at the busiest moments. */
 const idleMs = 60_000;
 
-/** The pool's own time limit would also count the wait for a free connection, which is no failure. */
+/** The pool's own time limit would also count the wait for a free connection, which is no failure. `sendAhead` needs `pipeline`. */
 class TimedClient extends pg.Client {
   constructor(config?: pg.ClientConfig) {
-    super({ ...config, connectionTimeoutMillis: connectLimitMs });
+    super({ ...config, connectionTimeoutMillis: connectLimitMs, pipeline: true });
   }
 }
 

@@ -63,15 +63,8 @@ function isGone({ code, severity }: pg.DatabaseError): boolean {
   return severity === 'FATAL' || serverGone.test(code ?? '');
 }
 
-/** What the driver asks of a query that speaks the protocol itself; its types name `submit` only. */
-interface CopyQuery extends pg.Submittable {
-  handleCopyInResponse(connection: CopyConnection): void;
-  handleCommandComplete(): void;
-  handleError(error: Error): void;
-  handleReadyForQuery(): void;
-}
+/** What the driver gives to `handleCopyInResponse`; its types name neither. */
 interface CopyConnection {
-  query(sql: string): void;
   sendCopyFromChunk(chunk: Uint8Array): void;
   endCopyFrom(): void;
 }
@@ -79,16 +72,11 @@ interface CopyConnection {
 /** COPY FROM STDIN, its rows in one message: https://www.postgresql.org/docs/current/protocol-flow.html#PROTOCOL-COPY */
 function copyIn(client: pg.PoolClient, sql: string, text: string): Promise<void> {
   return new Promise((resolve, reject) => {
-    const query: CopyQuery = {
-      submit: (connection) => (connection as unknown as CopyConnection).query(sql),
-      handleCopyInResponse: (connection) => {
-        connection.sendCopyFromChunk(Buffer.from(text));
-        connection.endCopyFrom();
-      },
-      handleCommandComplete: () => {},
-      handleError: reject,
-      handleReadyForQuery: () => resolve(),
+    const handleCopyInResponse = (connection: CopyConnection): void => {
+      connection.sendCopyFromChunk(Buffer.from(text));
+      connection.endCopyFrom();
     };
-    client.query(query);
+    const query = new pg.Query(sql, (error) => (error ? reject(error) : resolve()));
+    client.query(Object.assign(query, { handleCopyInResponse }));
   });
 }
