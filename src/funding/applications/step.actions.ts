@@ -1,10 +1,8 @@
-import { addPiece } from '#evidence/writes.ts';
+import { attachFiles, storeFiles } from '#intake/writes.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { mediaTypes } from '#kit/files/file-types.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
@@ -80,9 +78,7 @@ export type StepAction = ReturnType<typeof stepAction>;
 export function stepAction(step: Step, work: (scene: StepScene) => Promise<StepResult>) {
   return async (hand: ActionContext, seen: Application, sent: Sent) => {
     stopUnlessMayTake(hand, seen, step);
-    // Before the rows that name them, so that no row ever lacks its file.
-    for (const file of sent.files)
-      await hand.ctx.files.put(file.sha256, await file.open(), mediaTypes[file.type]);
+    await storeFiles(hand.ctx, sent.files);
     return enqueueForApplication<FundingRefusal>(hand, seen, sent, async (held) => {
       if (!isOpenTo(held.application, step)) return refuse(whyClosed(held.application, step));
       if (held.application.version !== seen.version)
@@ -100,15 +96,7 @@ export function stepAction(step: Step, work: (scene: StepScene) => Promise<StepR
       };
       const elsewhere = async (tx: Tx) => {
         await decided.elsewhere?.(tx);
-        for (const { name: filename, size: bytes, sha256, type } of sent.files)
-          await addPiece(tx, {
-            ...kept,
-            id: newId(at),
-            filename,
-            bytes,
-            sha256,
-            mediaType: mediaTypes[type],
-          });
+        await attachFiles(tx, sent.files, kept);
       };
       return ok(outcomeOf(hand, seen, sent, { ...decided, elsewhere }));
     });

@@ -1,11 +1,10 @@
 import { piecesOf } from '#evidence/public.ts';
-import { addPiece } from '#evidence/writes.ts';
+import { attachFiles, storeFiles } from '#intake/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { identifierDigits, isSiret } from '#kit/base/siren.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly } from '#kit/db/database.ts';
-import { mediaTypes } from '#kit/files/file-types.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -23,16 +22,18 @@ export async function recordInKind(hand: ActionContext, awards: readonly Award[]
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const typed = readRow(sent, awards, hand.today);
   if (!typed.ok) return typed;
-  for (const file of sent.files)
-    await hand.ctx.files.put(file.sha256, await file.open(), mediaTypes[file.type]);
+  await storeFiles(hand.ctx, sent.files);
   const at = hand.ctx.now();
   const row = { ...typed.value, id: newId(at), at };
   const subject = inKindSubject(row.id);
   const done = await recordAct(hand, 'books.keep', sent, async (tx) => {
     await tx.withTables<InKindTables>().insertInto('funding.in_kind').values(row).execute();
-    const kept = { subject, slot: 'evidence', at, addedBy: `person/${hand.viewer.personId}` };
-    for (const { name: filename, size: bytes, sha256, type } of sent.files)
-      await addPiece(tx, { ...kept, id: newId(at), filename, bytes, sha256, mediaType: mediaTypes[type] });
+    await attachFiles(tx, sent.files, {
+      subject,
+      slot: 'evidence',
+      at,
+      addedBy: `person/${hand.viewer.personId}`,
+    });
     const pieces = piecesSeal(await piecesOf({ db: readOnly(tx) }, subject));
     const data = { pieces, quantity: row.quantity, cents: row.value_cents?.toString() ?? null };
     return ok({ event: 'contribution.recorded', subject, data });

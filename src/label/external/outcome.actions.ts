@@ -1,11 +1,10 @@
-import { addPiece, withdrawPiece } from '#evidence/writes.ts';
+import { withdrawPiece } from '#evidence/writes.ts';
+import { attachFiles, storeFiles } from '#intake/writes.ts';
 import { contentHash, type Repeated, runAction } from '#journal/action.ts';
-import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import { mediaTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import type { Sent } from '#kit/forms/declare-form.tsx';
 import { hidden } from '#kit/http/route-line.ts';
@@ -86,8 +85,8 @@ export async function saveDecision(
   },
 ): Done {
   const { decision, document } = input;
-  const file = typeof document === 'string' ? null : document;
-  if (file) await ctx.files.put(file.sha256, await file.open(), mediaTypes[file.type]);
+  const files = typeof document === 'string' ? [] : [document];
+  await storeFiles(ctx, files);
   const data = { decision: decision.decision, decidedOn: decision.decided_on };
   return runAction<null, Refusal>(ctx, {
     allowed,
@@ -98,18 +97,7 @@ export async function saveDecision(
       const [at, by] = [ctx.now(), `person/${viewer.personId}`];
       const former = document === 'keep' ? null : await decisionDocument({ db: readOnly(tx) }, id);
       if (former) await withdrawPiece(tx, { pieceId: former.id, at, by });
-      if (file)
-        await addPiece(tx, {
-          id: newId(at),
-          subject: decisionSubject(id),
-          slot: 'decision',
-          filename: file.name,
-          mediaType: mediaTypes[file.type],
-          bytes: file.size,
-          sha256: file.sha256,
-          at,
-          addedBy: by,
-        });
+      await attachFiles(tx, files, { subject: decisionSubject(id), slot: 'decision', at, addedBy: by });
       return store(tx, { ...before, ...decision });
     },
   });

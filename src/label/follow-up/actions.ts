@@ -1,5 +1,6 @@
 import { commitmentsOf, findCommitment } from '#evidence/public.ts';
-import { addCommitmentEvent, addPiece, publishCommitments } from '#evidence/writes.ts';
+import { addCommitmentEvent, publishCommitments } from '#evidence/writes.ts';
+import { attachFiles, storeFiles } from '#intake/writes.ts';
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -8,7 +9,6 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import { mediaTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -51,8 +51,7 @@ export async function followCommitment(
   const isTheirs = commitment?.subject === `label/candidature/${id}`;
   if (!isTheirs || (commitment.publishedAt === null && !isExternal)) throw new Stop('NOT_FOUND');
   const { file, followUp } = input;
-  // Before the row that names them, so that no row ever lacks its file.
-  if (file !== null) await ctx.files.put(file.sha256, await file.open(), mediaTypes[file.type]);
+  await storeFiles(ctx, file ? [file] : []);
   const event = {
     event: 'commitment.followed',
     subject: `label/${isExternal ? 'draft' : 'candidature'}/${id}`,
@@ -86,24 +85,9 @@ async function write(
   }
   const { what, happened, said, address } = followUp;
   if (what === 'kept') await addCommitmentEvent(tx, { ...event, kind: 'fulfilled', at: happened });
-  const pieceId = file === null ? null : newId(at);
-  if (file !== null && pieceId !== null) {
-    const { name: filename, size: bytes, sha256 } = file;
-    // A subject of its own: what shows a delivery is no piece of the next file.
-    const subject = `label/follow-up/${candidatureId}`;
-    const mediaType = mediaTypes[file.type];
-    await addPiece(tx, {
-      id: pieceId,
-      subject,
-      slot: 'suivi',
-      filename,
-      mediaType,
-      bytes,
-      sha256,
-      at,
-      addedBy,
-    });
-  }
+  // A subject of its own: what shows a delivery is no piece of the next file.
+  const subject = `label/follow-up/${candidatureId}`;
+  const [pieceId = null] = await attachFiles(tx, file ? [file] : [], { subject, slot: 'suivi', at, addedBy });
   await tx
     .withTables<LifeTables>()
     .insertInto('label.delivery')

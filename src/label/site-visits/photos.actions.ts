@@ -1,13 +1,12 @@
-import { addPiece, pieceWithdrawnOnce, withdrawPiece } from '#evidence/writes.ts';
+import { pieceWithdrawnOnce, withdrawPiece } from '#evidence/writes.ts';
+import { attachFiles, storeFiles } from '#intake/writes.ts';
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
-import { newId } from '#kit/base/ids.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { mediaTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
@@ -26,23 +25,20 @@ export async function addVisitPhoto(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string; visitId: string; file: IncomingFile; photo: PhotoDraft; once: string },
-): Promise<Result<null, AddPhotoRefusal | Repeated>> {
+): Promise<Result<string, AddPhotoRefusal | Repeated>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId, file, photo } = input;
   const at = ctx.now();
-  const pieceId = newId(at);
-  const mediaType = mediaTypes[file.type];
-  await ctx.files.put(file.sha256, await file.open(), mediaType);
-  const event = {
-    event: 'visit.pictured',
-    subject: `label/visit/${visitId}`,
-    data: { piece: pieceId, sha256: file.sha256 },
-  };
-  return runAction<null, AddPhotoRefusal>(ctx, {
+  await storeFiles(ctx, [file]);
+  return runAction<string, AddPhotoRefusal>(ctx, {
     allowed: instructionKeep,
     once: input.once,
-    events: event,
+    events: (piece) => ({
+      event: 'visit.pictured',
+      subject: `label/visit/${visitId}`,
+      data: { piece, sha256: file.sha256 },
+    }),
     work: async (tx) => {
       const { visit } = await holdVisit(ctx, tx, { id, slug }, visitId);
       const refusals: AddPhotoRefusal[] = [];
@@ -50,17 +46,13 @@ export async function addVisitPhoto(
       else if (stillAhead(civilDay(visit.plan.startsAt), civilDay(at))) refusals.push('VISIT_AHEAD');
       if (photo.takenOn > civilDay(at)) refusals.push('TAKEN_LATER');
       if (refusals.length > 0) return refuse(...refusals);
-      await addPiece(tx, {
-        id: pieceId,
+      const [attached] = await attachFiles(tx, [file], {
         subject: photoSubject(visitId),
         slot: 'photo',
-        filename: file.name,
-        mediaType,
-        bytes: file.size,
-        sha256: file.sha256,
         at,
         addedBy: `person/${signature(viewer, at).person_id}`,
       });
+      const pieceId = present(attached, 'one file was attached');
       await tx
         .withTables<VisitTables>()
         .insertInto('label.site_visit_photo')
@@ -72,7 +64,7 @@ export async function addVisitPhoto(
           caption_en: photo.caption.en,
         })
         .execute();
-      return ok(null);
+      return ok(pieceId);
     },
   });
 }
