@@ -1,0 +1,15 @@
+import type { ActPage } from '#kit/forms/act-screens.tsx';
+import type { IssuedDocument } from '../agreements/queries.ts';
+import type { LetterTemplate } from '../agreements/template.rules.ts';
+import type { PossibleHolder } from '../amendments/queries.ts';
+import type { Reading } from '../applications/list.component.tsx';
+
+/** What differs from the form of one step to another. */
+export type StepPage = Omit<ActPage, 'title' | 'lead' | 'crumbs'>;
+
+/** What the forms that issue or show documents need as well. */
+export interface StepReading extends Reading {
+  readonly templates: readonly LetterTemplate[];
+  readonly documents: readonly IssuedDocument[];
+  readonly holders: readonly PossibleHolder[];
+}

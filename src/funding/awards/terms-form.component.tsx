@@ -1,0 +1,98 @@
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatShare } from '#kit/base/numbers.ts';
+import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { isOnCosts } from '../applications/forms.rules.ts';
+import type { Reading } from '../applications/list.component.tsx';
+import { applicationWords, stepWords } from '../applications/messages.ts';
+import { callWords, demandNames } from '../calls/messages.ts';
+import { fundingWords } from '../core/messages.ts';
+import { typedAmount } from '../core/typed-amount.component.ts';
+import { entryQuestions } from '../ledger/entries.component.tsx';
+import type { Application } from '../model/application.rules.ts';
+import type { StepPage } from './step-content.component.ts';
+import { RequestFacts } from './summary.component.tsx';
+
+export function termsForm(reading: Reading): StepPage {
+  const { application } = reading;
+  const { lang } = reading.visit;
+  const [w, said] = [inLang(stepWords, lang), inLang(applicationWords, lang)];
+  const { checklist, demands, privateShareMin } = application.call.rules;
+  const stake: Question = { kind: 'number', name: 'stake', label: said.stake, hint: callWords.perCent[lang] };
+  const investment: Question[] = [
+    {
+      kind: 'text',
+      name: 'seat',
+      label: demandNames.seat[lang],
+      hint: w.seatHint,
+      optional: !demands.includes('seat'),
+    },
+    {
+      kind: 'rows',
+      name: 'partner',
+      label: said.partner,
+      more: w.morePartners,
+      optional: privateShareMin === null,
+      questions: [
+        { kind: 'text', name: 'name', label: w.name },
+        { kind: 'amount', name: 'amount', label: w.brings, optional: true },
+      ],
+    },
+    {
+      kind: 'choice',
+      name: 'pariPassu',
+      label: demandNames.pari_passu[lang],
+      choices: choicesOf(said, ['yes', 'no']),
+      optional: !demands.includes('pari_passu'),
+    },
+  ];
+  return {
+    before: <RequestFacts {...reading} />,
+    hidden: { seen: application.proposal?.id ?? '' },
+    values: lastTerms(application, lang),
+    questions: [
+      {
+        kind: 'group',
+        name: 'checks',
+        label: w.checked,
+        questions: checklist.map((one, rank) => ({ kind: 'tick', name: `met${rank}`, label: one[lang] })),
+      },
+      {
+        kind: 'rows',
+        name: 'tranche',
+        label: fundingWords.tranche[lang],
+        more: w.moreTranches,
+        ...(isOnCosts(application) && { hint: w.advanceHint }),
+        questions: [
+          entryQuestions(lang).amount,
+          { kind: 'day', name: 'day', label: said.dueOn },
+          { kind: 'text', name: 'condition', label: said.condition },
+        ],
+      },
+      { kind: 'day', name: 'finalReportOn', label: said.finalReportOn },
+      ...(application.instrument === 'equity' ? [stake] : []),
+      ...investment.filter((one) => application.instrument !== 'grant' || !one.optional),
+    ],
+  };
+}
+
+function lastTerms({ proposal, answers }: Application, lang: Lang): Record<string, string> {
+  if (proposal === null) return {};
+  return {
+    finalReportOn: proposal.finalReportOn,
+    seat: proposal.seat ?? '',
+    pariPassu: proposal.pariPassu ?? '',
+    stake: proposal.stake === null ? '' : formatShare(proposal.stake, lang),
+    ...Object.fromEntries([
+      ...answers.map((_, rank) => [`met${rank}`, 'yes']),
+      ...proposal.tranches.flatMap(({ rank, cents, dueOn, condition }) => [
+        [`tranche-${rank}-amount`, typedAmount(cents, lang)],
+        [`tranche-${rank}-day`, dueOn],
+        [`tranche-${rank}-condition`, condition],
+      ]),
+      ...proposal.partners.flatMap(({ name, cents }, index) => [
+        [`partner-${index + 1}-name`, name],
+        [`partner-${index + 1}-amount`, typedAmount(cents, lang)],
+      ]),
+    ]),
+  };
+}
