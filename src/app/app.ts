@@ -87,7 +87,7 @@ export function createServedApp(parts: AppParts): App {
     demoViewer: readTogether((tokens) => findViewers(read, tokens, true)),
     dispatching: {
       log: parts.log,
-      findScope: createScopeCache(read),
+      findScope: createScopeCache({ ...read, live: parts.live }),
       frame: createSiteIdentity(),
       menu: createMenuReader(read, parts.log),
     },

@@ -105,10 +105,13 @@ async function frenchTextsFor(
   });
 }
 
-/** Looks scopes up once: an organisation keeps its slug, and the main one stays the main one. */
-export function createScopeCache(ctx: Pick<Ctx, 'db'>): DispatchParts['findScope'] {
-  const known = new Map<string, Scope>();
+/** Looks scopes up again only when an organisation changes: it keeps its slug, but its type can be corrected. */
+export function createScopeCache(ctx: Pick<Ctx, 'db' | 'live'>): DispatchParts['findScope'] {
+  let kept = { version: 0, known: new Map<string, Scope>() };
   return async (kind, slug) => {
+    const version = ctx.live.version('people/organisations');
+    if (kept.version !== version) kept = { version, known: new Map() };
+    const { known } = kept;
     const key = `${kind}/${slug ?? ''}`;
     const scope =
       known.get(key) ??

@@ -9,6 +9,7 @@ import { deliberationRoutes } from './deliberations/routes.ts';
 import type { Recount } from './desks/conduct.page.ts';
 import { deskRoutes } from './desks/routes.ts';
 import { exportRoutes } from './exports/routes.ts';
+import { legalProfileRoutes } from './legal-profile/routes.ts';
 import { memberRoutes } from './members/routes.ts';
 import { minutesRoutes } from './minutes/routes.ts';
 import { nameRoutes } from './names/routes.ts';
@@ -39,6 +40,7 @@ export function councilRoutes({ dossiers, mayOpenSubject, recount }: Dependencie
     ...exportRoutes,
     ...memberRoutes,
     ...nameRoutes,
+    ...legalProfileRoutes,
     ...minutesRoutes,
     ...overviewRoutes(mayOpenSubject),
     ...pastVoteRoutes(dossiers),

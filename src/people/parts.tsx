@@ -1,3 +1,4 @@
+export { organisationKindName, organisationKindQuestion } from './mandates/organisations.component.ts';
 export { MailFailureReason } from './outbox/failure.component.tsx';
 export { MailNotice } from './outbox/mail-notice.component.tsx';
 export { signatureOf } from './outbox/signature.component.ts';

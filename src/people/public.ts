@@ -1,12 +1,13 @@
 export { formerNames } from './account/former-names.queries.ts';
 export { hiddenFromDemo, mayInvite } from './core/demo.queries.ts';
 export { isDemoAddress, isLoopbackUrl } from './core/demo.rules.ts';
-export { mayKeepMandate } from './core/permissions.ts';
+export { mayKeepMandate, peoplePermissions } from './core/permissions.ts';
 export { addressesOf, type PersonCard, personCards, personName } from './core/persons.queries.ts';
 export {
   functionNames,
   type InstitutionalFunction,
   type OrganisationKind,
+  organisationKinds,
   roleFits,
 } from './core/roles.rules.ts';
 export { openingCookie } from './core/session.rules.ts';

@@ -8,6 +8,7 @@ import type { PeopleTables } from './core/tables.ts';
 import { type BulkOrigin, mailboxHash, withUnsubscribeUrl } from './outbox/bulk.rules.ts';
 
 export { postponeHolders, replaceHolders } from './mandates/holders.writes.ts';
+export { changeOrganisationKind } from './mandates/kind.writes.ts';
 export {
   endMandates,
   enterOrganisation,

@@ -1,5 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import { inSite } from './core/scope.page.ts';
+import { organisationRoutes } from './organisations/routes.ts';
 import { pagesRoutes } from './pages/routes.ts';
 import { postsRoutes } from './posts/routes.ts';
 import { searchRoutes } from './search/routes.ts';
@@ -9,6 +10,7 @@ import { sharingRoutes } from './sharing/routes.ts';
 export const siteRoutes: readonly Route[] = [
   ...pagesRoutes,
   ...settingsRoutes,
+  ...organisationRoutes,
   ...postsRoutes,
   ...searchRoutes,
   ...sharingRoutes,

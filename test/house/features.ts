@@ -100,6 +100,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'assemblies',
     'members',
     'names',
+    'legal-profile',
     'sittings',
     'video',
     'attendance',
@@ -209,7 +210,18 @@ export const features: Readonly<Record<string, readonly string[]>> = {
 
   proof: ['format', 'verifier', 'credentials', 'thread'],
 
-  site: ['core', 'settings', 'posts', 'pages', 'search', 'sharing', 'guides', 'workspace', 'example'],
+  site: [
+    'core',
+    'settings',
+    'organisations',
+    'posts',
+    'pages',
+    'search',
+    'sharing',
+    'guides',
+    'workspace',
+    'example',
+  ],
 
   opendata: [],
 };

@@ -1,8 +1,12 @@
+import { sql } from 'kysely';
+import { correctedContent, withContent } from '#evidence/public.ts';
+import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import type { ProfileName, ProfileRules, SemesterReading } from '../law/profile.rules.ts';
+import type { ProfileName, ProfileRules, SemesterReading, Statutes } from '../law/profile.rules.ts';
 import { profiles, rulesOf } from '../law/profiles.rules.ts';
 import type { ProfileTables } from '../model/member.tables.ts';
+import type { NewAssembly } from './new-assembly.rules.ts';
 
 /**
  * The rules that an assembly's profile makes, with the clauses of its statutes where it is an association, and the reading
@@ -15,12 +19,31 @@ export async function readRules(
   const { id, profile } = assembly;
   if (profile !== 'association')
     return rulesOf(profile, null, (await readSemesterReading(db, assembly)).kept);
-  const row = await db
-    .selectFrom('council.statutes')
-    .select(['quorum', 'majority', 'casting_vote as castingVote', 'article'])
-    .where('assembly_id', '=', id)
-    .executeTakeFirst();
-  return rulesOf(profile, row ?? null);
+  return rulesOf(profile, await currentStatutes(db, id));
+}
+
+/** The kind of the corrections of an assembly's seats, profile and statutes. */
+export const legalProfileKind = 'council/legal-profile';
+
+/** The clauses declared at the assembly's creation, or by its latest correction. */
+async function currentStatutes(db: ReadDb<ProfileTables>, id: string): Promise<Statutes | null> {
+  const { first, correction } = await db
+    .selectFrom('council.assembly')
+    .select(
+      sql<Statutes | null>`(select json_build_object('quorum', quorum, 'majority', majority, 'castingVote', casting_vote, 'article', article)
+        from council.statutes where assembly_id = assembly.id)`.as('first'),
+    )
+    .select(correctedContent(legalProfileKind, 'assembly.id').as('correction'))
+    .where('id', '=', id)
+    .executeTakeFirstOrThrow();
+  return withContent({ statutes: first }, correction).statutes;
+}
+
+/** What the form that creates an assembly asks for, as it stands. `seats` is the number before any renewal. */
+export async function readLegalProfile(db: ReadDb<ProfileTables>, id: string): Promise<NewAssembly> {
+  const { rows } = await sql<Omit<NewAssembly, 'statutes'>>`
+    select name, seats, profile, source from council.assembly where id = ${id}`.execute(db);
+  return { ...present(rows[0], 'an assembly is never removed'), statutes: await currentStatutes(db, id) };
 }
 
 /** The reading that the assembly keeps, null while it never said; and how many times it said. */

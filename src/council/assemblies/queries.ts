@@ -1,4 +1,5 @@
 import { sql } from 'kysely';
+import { isWithdrawn } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -192,6 +193,24 @@ export async function nextConvocationNumber(db: ReadDb, assemblyId: string): Pro
   return (row?.last ?? 0) + 1;
 }
 
+export const groupDescriptionKind = 'council/group-description';
+
+export interface DescriptionHead {
+  readonly id: string;
+  readonly title: string;
+  readonly isWithdrawn: boolean;
+}
+
+/** An assembly's descriptions of its groups, the withdrawn ones too. */
+export async function listDescriptions(ctx: Pick<Ctx, 'db'>, assemblyId: string): Promise<DescriptionHead[]> {
+  const { rows } = await sql<DescriptionHead>`
+    select id, source ->> 'title' as title, ${isWithdrawn(groupDescriptionKind, 'description.id')} as "isWithdrawn"
+    from council.group_description as description where assembly_id = ${assemblyId} order by key`.execute(
+    ctx.db,
+  );
+  return rows;
+}
+
 /** The assembly being read with its groups as each source describes them; null when none was entered. */
 export async function findAssembly(
   ctx: Pick<Ctx, 'db' | 'council' | 'now'>,
@@ -209,6 +228,7 @@ export async function findAssembly(
     .selectFrom('council.group_description')
     .selectAll()
     .where('assembly_id', '=', assembly.id)
+    .where(({ not }) => not(isWithdrawn(groupDescriptionKind, 'group_description.id')))
     // The account without a date first: the dated description is what it is read against.
     .orderBy('as_of', (order) => order.asc().nullsFirst())
     .orderBy('key')

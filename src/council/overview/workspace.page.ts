@@ -24,6 +24,7 @@ import { numberingWords } from '../deliberations/numbering.messages.ts';
 import { profileWords } from '../law/profile.messages.ts';
 import type { ProfileName } from '../law/profile.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
+import { legalProfileWords } from '../legal-profile/messages.ts';
 import { memberWords } from '../members/messages.ts';
 import { findMembers } from '../members/queries.ts';
 import { pastWords } from '../past-votes/messages.ts';
@@ -85,6 +86,7 @@ async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
     [keeps, setting('/conseil/deliberation-passee', pastWords.deliberationTitle, descriptions.past)],
     [keeps, setting('/conseil/groupes/description', pastWords.groupsTitle, descriptions.groups)],
     [keeps, setting('/conseil/numerotation', numberingWords.title, numberingWords.about)],
+    [keeps, setting('/conseil/assemblee/correction', legalProfileWords.title, legalProfileWords.about)],
     [keeps, setting('/conseil/siret', assemblyWords.enterSiret, descriptions.siret)],
     [keeps && !rehearses, setting('/conseil/repetition', rehearsalWords.title, descriptions.rehearsal)],
   ];

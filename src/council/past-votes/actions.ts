@@ -1,3 +1,5 @@
+import type { CorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -75,6 +77,18 @@ export async function describeGroups(
       return ok(null);
     },
     events: { event: 'assembly.described', subject: `council/assembly/${assembly.id}` },
+  });
+}
+
+/** Withdraws or restores a description of the groups of the secretariat's assembly. */
+export function withdrawDescription(
+  ctx: Ctx,
+  assemblyId: string,
+  request: CorrectionRequest,
+): CorrectionResult {
+  return correctRecord(ctx, request, {
+    allowed: those(deliberationPermissions, 'assembly.identify'),
+    subject: `council/assembly/${assemblyId}`,
   });
 }
 

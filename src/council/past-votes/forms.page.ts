@@ -6,11 +6,13 @@ import { preparationWords } from '../agenda/messages.ts';
 import { type Dossiers, dossierChoices } from '../agenda/request.page.ts';
 import type { AssemblyDescribed } from '../assemblies/assembly.rules.ts';
 import { assemblyWords } from '../assemblies/messages.ts';
+import { listDescriptions } from '../assemblies/queries.ts';
 import { ownPublicAssembly } from '../assemblies/scope.page.ts';
 import { blockWords, outcomeWords } from '../deliberations/messages.ts';
 import { countNames } from '../model/deliberation.rules.ts';
 import { describeGroups, recordPastDeliberation } from './actions.ts';
 import { pastRefusals, pastWords } from './messages.ts';
+import { descriptionList } from './withdrawal.page.tsx';
 
 export function sourceQuestions(lang: Lang, prefix = ''): Question[] {
   return [
@@ -30,8 +32,12 @@ export function describedGroupQuestions(lang: Lang, { descriptions }: AssemblyDe
 
 /** /conseil/groupes/description: the groups as one source describes them. */
 export const groupsDescriptionForm: ActScreens = actScreens({
-  load: ownPublicAssembly,
-  page: ({ lang }, assembly) => {
+  load: async (visit) => {
+    const assembly = await ownPublicAssembly(visit);
+    return { assembly, saved: await listDescriptions(visit.ctx, assembly.id) };
+  },
+  page: (visit, { assembly, saved }) => {
+    const { lang } = visit;
     const w = inLang(pastWords, lang);
     const a = inLang(assemblyWords, lang);
     return {
@@ -56,9 +62,10 @@ export const groupsDescriptionForm: ActScreens = actScreens({
         },
         { kind: 'said', name: 'note', label: w.note, optional: true },
       ],
+      after: descriptionList(visit, saved),
     };
   },
-  act: (visit, assembly, sent) => describeGroups(visit.ctx, visit.viewer, assembly, sent),
+  act: (visit, { assembly }, sent) => describeGroups(visit.ctx, visit.viewer, assembly, sent),
   refusals: pastRefusals,
 });
 

@@ -3,6 +3,7 @@ import { form, those } from '#kit/http/route-line.ts';
 import type { Dossiers } from '../agenda/request.page.ts';
 import { deliberationPermissions } from '../core/permissions.ts';
 import { groupsDescriptionForm, pastDeliberationForm } from './forms.page.ts';
+import { descriptionWithdrawal } from './withdrawal.page.tsx';
 
 export const pastVoteRoutes = (dossiers: Dossiers): readonly Route[] => [
   ...form(
@@ -14,5 +15,10 @@ export const pastVoteRoutes = (dossiers: Dossiers): readonly Route[] => [
     '/conseil/groupes/description',
     those(deliberationPermissions, 'assembly.identify'),
     groupsDescriptionForm,
+  ),
+  ...form(
+    '/conseil/groupes/description/:id',
+    those(deliberationPermissions, 'assembly.identify'),
+    descriptionWithdrawal,
   ),
 ];

@@ -52,6 +52,8 @@ interface CorrectionRules<Code extends string, Content> {
   readonly allowed: Gate;
   /** The journal's subject. The entry holds neither the values nor the reason. */
   readonly subject: string;
+  /** What open pages and caches are told, if not the subject. */
+  readonly topic?: string;
   /** Reads the new values, under the names of the row that they replace. */
   read?(read: FormReader<Code>): Content;
   /** Runs first in the transaction: takes locks, updates a mutable table, or refuses. */
@@ -86,7 +88,11 @@ export async function correctRecord<Code extends string = never, Content extends
       const correction = { record, action, content, former, reason, formPath, at: ctx.now() };
       return (await addCorrection(tx, correction)) ? ok(action) : refuse(meanwhile);
     },
-    events: (done) => ({ event: `${record.kind.split('/')[1]}.${done}`, subject: rules.subject }),
+    events: (done) => ({
+      event: `${record.kind.split('/')[1]}.${done}`,
+      subject: rules.subject,
+      topic: rules.topic ?? rules.subject,
+    }),
     constraints: { correction_number: meanwhile, ...rules.constraints },
   });
 }

@@ -107,6 +107,8 @@ async function organisationOf(tx: Tx, id: string) {
     .selectFrom('people.organisation')
     .select(['name', 'kind'])
     .where('id', '=', id)
+    // Waits for a correction of its type.
+    .forKeyShare()
     .executeTakeFirst();
   if (!organisation) throw new Stop('NOT_FOUND');
   return organisation;

@@ -35,6 +35,7 @@ export const mandateWords = {
     fr: 'Les liens vers ses pages ne changent pas.',
     en: 'Links to its pages do not change.',
   },
+  correctKind: { fr: 'Corriger le type d’une organisation', en: 'Correct an organisation’s type' },
   newName: { fr: 'Nouveau nom', en: 'New name' },
   organisationName: { fr: 'Nom de l’organisation', en: 'Name of the organisation' },
   organisationKind: { fr: 'Type d’organisation', en: 'Type of organisation' },

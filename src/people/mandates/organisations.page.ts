@@ -3,7 +3,6 @@ import { type Result, refuse } from '#kit/base/result.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
-import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -15,7 +14,7 @@ import { firstRoles, organisationKinds } from '../core/roles.rules.ts';
 import type { Granted } from './mandates.actions.ts';
 import { mandateRefusals, mandateWords } from './messages.ts';
 import { addOrganisation, changeOrganisationName, type NewOrganisation } from './organisations.actions.ts';
-import { organisationChoices } from './organisations.component.ts';
+import { organisationChoices, organisationKindQuestion } from './organisations.component.ts';
 import { listOrganisations } from './organisations.queries.ts';
 import { isEmail, organisationSlug } from './rules.ts';
 
@@ -32,12 +31,7 @@ export const organisationForm: ActScreens = actScreens({
       crumbs: [{ path: '/mandats', label: w.title }],
       questions: [
         { kind: 'text', name: 'name', label: w.organisationName },
-        {
-          kind: 'choice',
-          name: 'kind',
-          label: w.organisationKind,
-          choices: choicesOf(w.kinds, organisationKinds),
-        },
+        organisationKindQuestion(lang),
         {
           kind: 'group',
           name: 'first',

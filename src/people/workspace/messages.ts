@@ -26,6 +26,10 @@ export const workspaceWords = {
     fr: 'Créez un territoire, une assemblée ou un autre organisme sur ce site.',
     en: 'Add a territory, a council or another body to this site.',
   },
+  correctKindAbout: {
+    fr: 'Corrigez une erreur faite à l’ajout d’une organisation.',
+    en: 'Correct a mistake made when an organisation was added.',
+  },
   renameAbout: {
     fr: 'Changez le nom affiché d’une organisation.',
     en: 'Change the name shown for an organisation.',

@@ -51,6 +51,10 @@ function tools(viewer: Viewer): Tool[] {
       setting('/mandats/organisation/nom', mandateWords.rename, w.renameAbout),
     ],
     [
+      may(viewer, peoplePermissions, 'organisation.add'),
+      setting('/mandats/organisation/type', mandateWords.correctKind, w.correctKindAbout),
+    ],
+    [
       may(viewer, directoryPermissions, 'letterhead.edit'),
       setting(letterheadPath(organisationSlug), letterheadWords.title, {
         fr: about.fr(organisationName),

@@ -25,4 +25,6 @@ export const correctionSamples: Readonly<Record<string, string | null>> = {
   '/jury/:session/hypotheses/:id': null,
   '/financements/enveloppes/:slug/correction': '/financements/enveloppes/acceleration-repetition/correction',
   '/conseil/noms/:id': null,
+  '/conseil/groupes/description/:id': null,
+  '/mandats/organisation/type/:id': null,
 };

@@ -1,0 +1,63 @@
+import type { VNode } from 'preact';
+import { CorrectionLink, correctionScreens } from '#evidence/parts.tsx';
+import { inLang } from '#kit/base/i18n.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { type DescriptionHead, groupDescriptionKind, listDescriptions } from '../assemblies/queries.ts';
+import { ownPublicAssembly } from '../assemblies/scope.page.ts';
+import { withdrawDescription } from './actions.ts';
+import { pastWords } from './messages.ts';
+
+const descriptionsPath = '/conseil/groupes/description';
+
+const words = {
+  caption: { fr: 'Descriptions enregistrées', en: 'Saved descriptions' },
+  actions: { fr: 'Actions', en: 'Actions' },
+  lead: {
+    fr: 'Cette description ne sera plus affichée. Pour la corriger, retirez-la, puis saisissez-la de nouveau. Les délibérations qui la citent ne changent pas.',
+    en: 'This description will no longer be shown. To correct it, withdraw it and enter it again. Resolutions that cite it do not change.',
+  },
+} as const;
+
+export function descriptionList(visit: Visit, descriptions: readonly DescriptionHead[]): VNode {
+  const w = inLang(words, visit.lang);
+  return (
+    <DataTable
+      caption={w.caption}
+      rows={descriptions}
+      columns={[
+        { head: pastWords.sourceTitle[visit.lang], cell: (one) => one.title },
+        {
+          head: w.actions,
+          cell: ({ id, title, isWithdrawn }) => (
+            <CorrectionLink
+              visit={visit}
+              path={`${descriptionsPath}/${id}`}
+              about={title}
+              label={isWithdrawn ? 'restore' : 'withdraw'}
+            />
+          ),
+        },
+      ]}
+    />
+  );
+}
+
+/** /conseil/groupes/description/:id */
+export const descriptionWithdrawal: ActScreens = correctionScreens({
+  load: async (visit) => {
+    const assembly = await ownPublicAssembly(visit);
+    const all = await listDescriptions(visit.ctx, assembly.id);
+    return { ...found(all.find((one) => one.id === visit.params['id'])), assemblyId: assembly.id };
+  },
+  page: ({ lang, path }, { id, title }) => ({
+    record: { kind: groupDescriptionKind, id, title: { fr: title, en: title }, listedOn: path },
+    crumbs: [{ path: descriptionsPath, label: pastWords.groupsTitle[lang] }],
+    lead: words.lead[lang],
+    isPrivate: true,
+  }),
+  act: ({ ctx }, { assemblyId }, request) => withdrawDescription(ctx, assemblyId, request),
+  refusals: {},
+});
