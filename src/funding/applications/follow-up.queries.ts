@@ -30,6 +30,4 @@ export const followUpColumns = `
         from funding.recovery_claim ${ofRecovery} order by version`)} as claims,
       ${one(`select reasons, on_day as day from funding.recovery_abandonment ${ofRecovery}`)} as abandonment,
       array(select entry_id from funding.recovery_entry ${ofRecovery}) as "entryIds"
-    from funding.recovery where application_id = asked order by number`)} as recoveries,
-  ${one(`select published_on as "publishedOn", declared_on as "declaredOn"
-    from funding.insolvency where application_id = asked order by seq desc limit 1`)} as insolvency`;
+    from funding.recovery where application_id = asked order by number`)} as recoveries`;

@@ -6,7 +6,7 @@ import { type Application, type Award, isAward } from '../model/application.rule
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Order } from '../model/order.rules.ts';
 import { readOrders } from './orders.queries.ts';
-import { countedTogether } from './queries.ts';
+import { countedIds, countedTogether } from './queries.ts';
 import { readSequels } from './rows.queries.ts';
 
 /** An application as it is once nobody else can act on it, and the means to read more. Nothing here can write. */
@@ -41,13 +41,17 @@ export async function holdApplications(
   seen: readonly Application[],
 ): Promise<(one: Application) => Held> {
   await sendAhead(tx, (ahead) => lockLegalUnits(ahead, seen.flatMap(legalUnitsOf)));
+  // Only terms that wait for a decision are sure to be checked against the ceilings.
+  const ids = seen.some((one) => one.proposal && !one.decision)
+    ? await sendAhead(tx, (ahead) => countedIds({ db: readOnly(ahead) }, seen))
+    : undefined;
   const db = readOnly(tx);
   const sequelOf = await readSequels(
     { db },
     seen.map((one) => one.id),
   );
   const now = (one: Application) => ({ ...one, ...sequelOf(one.id) });
-  const counted = countedTogether(db, seen);
+  const counted = countedTogether(db, seen, ids);
   let orders: Order[] | undefined;
   return (one) => ({
     db,

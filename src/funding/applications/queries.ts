@@ -15,6 +15,8 @@ type Db = Pick<Ctx, 'db'>;
 
 const awarded = sql<boolean>`exists (select from funding.decision where application_id = application.id and outcome = 'awarded')`;
 
+const isAwarded = sql<boolean>`(select outcome from funding.decision where application_id = id) = 'awarded'`;
+
 /** The calls that this person oversees, and the organisations for which they apply. */
 function reachOf(hand: ActionContext, calls: readonly Call[]): { overseen: string[]; own: string[] } {
   return {
@@ -50,8 +52,8 @@ export async function findApplication(hand: ActionContext, id = ''): Promise<App
 }
 
 /** Checks no right: for an act that has. */
-export function applicationsById(ctx: Db, ids: readonly string[]): Promise<Application[]> {
-  return readApplications(ctx, () => among('id', ids));
+export async function applicationsById(ctx: Db, ids: readonly string[]): Promise<Application[]> {
+  return ids.length === 0 ? [] : readApplications(ctx, () => among('id', ids));
 }
 
 /** The awards of the calls that `of` keeps, in the order they were filed. */
@@ -68,7 +70,6 @@ export async function readAwards(ctx: Db, of: (call: Call) => boolean = () => tr
 
 /** The awards of these legal units, each given as `legalUnitOf` does, or by one of its SIRETs. */
 export async function awardsTo(ctx: Db, ...units: readonly string[]): Promise<Award[]> {
-  const isAwarded = sql<boolean>`(select outcome from funding.decision where application_id = id) = 'awarded'`;
   return (await applicationsOfUnits(ctx, units, isAwarded)).filter(isAward);
 }
 
@@ -78,20 +79,21 @@ export function countedWith(ctx: Db, application: Application): Promise<Applicat
   return application.deMinimisCents === null ? awardsTo(ctx, unit) : applicationsOfUnits(ctx, [unit]);
 }
 
+/** The first statement of `countedTogether`, for a caller that sends it ahead. */
+export function countedIds(ctx: Db, applications: readonly Application[]): Promise<string[]> {
+  const declares = applications.some((one) => one.deMinimisCents !== null);
+  return idsOfUnits(ctx, new Set(applications.map(legalUnitOf)), declares ? sql`true` : isAwarded);
+}
+
 /** `countedWith` for each of these applications. The first call reads for all of them. */
 export function countedTogether(
   db: Ctx['db'],
   applications: readonly Application[],
+  ids = (): Promise<string[]> => countedIds({ db }, applications),
 ): (one: Application) => Promise<Application[]> {
   let byUnit: Map<string, Application[]> | undefined;
-  const read = (): Promise<Application[]> => {
-    const units = applications.map(legalUnitOf);
-    return applications.some((one) => one.deMinimisCents !== null)
-      ? applicationsOfUnits({ db }, units)
-      : awardsTo({ db }, ...units);
-  };
   return async (one) => {
-    byUnit ??= Map.groupBy(await read(), legalUnitOf);
+    byUnit ??= Map.groupBy(await applicationsById({ db }, await ids()), legalUnitOf);
     return byUnit.get(legalUnitOf(one)) ?? [];
   };
 }
@@ -103,7 +105,18 @@ export async function applicationsOfUnits(
   where: Expression<boolean> = sql`true`,
 ): Promise<Application[]> {
   const asked = new Set(units.map((one) => (/^\d/.test(one) ? one.slice(0, 9) : one)));
-  const keys = [...asked].join();
+  const found = await applicationsById(ctx, await idsOfUnits(ctx, asked, where));
+  // An amendment may have moved an award to another holder.
+  return found.filter((one) => asked.has(legalUnitOf(one)));
+}
+
+/** The applications that these legal units submitted, or that an amendment names them in. */
+async function idsOfUnits(
+  ctx: Db,
+  units: ReadonlySet<string>,
+  where: Expression<boolean>,
+): Promise<string[]> {
+  const keys = [...units].join();
   // By key and without a join, whose plan would be as good as the statistics are fresh.
   const { rows } = await sql<{ id: string }>`
     ${prepared} select unnest(case when unit ~ '^[0-9]'
@@ -113,8 +126,5 @@ export async function applicationsOfUnits(
       || array(select application_id from funding.amendment
         where coalesce(left(siret, 9), country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C")) = unit)) as id
     from unnest((select string_to_array(${keys}, ','))) as unit`.execute(ctx.db);
-  const ids = rows.map((one) => one.id);
-  const found = ids.length === 0 ? [] : await applicationsById(ctx, ids);
-  // An amendment may have moved an award to another holder.
-  return found.filter((one) => asked.has(legalUnitOf(one)));
+  return rows.map((one) => one.id);
 }

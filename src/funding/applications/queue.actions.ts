@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import type { Insertable } from 'kysely';
 import { contentHash } from '#journal/action.ts';
 import { onceConstraint } from '#journal/once.ts';
@@ -5,6 +6,7 @@ import type { JournalEvent } from '#journal/record.ts';
 import { type Accepted, recordTogether } from '#journal/record-together.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
+import { prepared } from '#kit/db/connection.ts';
 import { sendAhead, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
@@ -186,11 +188,16 @@ async function writeBatch(tx: Tx, outcomes: readonly Outcome[], { sendMail }: Ba
       outcomes.flatMap((one) => [...(one.rows?.[table] ?? [])]),
     );
   await sendAhead(tx, (ahead) => insertEntries(ahead, entriesOf(outcomes)));
+  // Lets the statements leave, so that the database works while the documents, the mail and the journal's rows are written.
+  await setImmediate();
   const documents = outcomes.flatMap((one) => one.documents?.() ?? []);
   await insertRows(tx, 'document', documents);
   for (const one of outcomes) await one.elsewhere?.(tx);
   await sendMail(lettersOf(outcomes));
 }
+
+/** Each number of rows makes another statement, which a connection keeps for good. */
+const preparedRowsMax = 16;
 
 /** One statement for each table, however many acts they come from. */
 async function insertRows(
@@ -200,6 +207,11 @@ async function insertRows(
 ): Promise<void> {
   if (rows.length === 0) return;
   await sendAhead(tx, (ahead) =>
-    ahead.withTables<FundingTables>().insertInto(`funding.${table}`).values(rows).execute(),
+    ahead
+      .withTables<FundingTables>()
+      .insertInto(`funding.${table}`)
+      .values(rows)
+      .$if(rows.length <= preparedRowsMax, (insert) => insert.modifyEnd(prepared))
+      .execute(),
   );
 }

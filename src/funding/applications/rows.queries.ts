@@ -1,6 +1,6 @@
 // Reads applications from their tables.
 
-import { type Expression, sql } from 'kysely';
+import { type Expression, type RawBuilder, sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { prepared } from '#kit/db/connection.ts';
@@ -42,9 +42,11 @@ type StoredSequel = Omit<Sequel, 'amendments'> & {
   readonly amendments: readonly (StoredAmendment & { readonly applicant: Holder })[];
 };
 
+type SequelRow = StoredSequel & { readonly asked: string; readonly isPartial: boolean };
+
 const its = 'where application_id = asked';
 
-const columns = sql.raw(`
+const columns = `
   (select coalesce(max(version), 1) from funding.application_version ${its}) as version,
   ${one(`select ${termsColumns} from funding.proposal ${its}
     and not exists (select from funding.amendment where proposal_id = proposal.id) order by version desc limit 1`)} as proposal,
@@ -66,16 +68,27 @@ const columns = sql.raw(`
       counterpart_id as "counterpartId", award_id as "awardId", tranche_id as "trancheId", bank_reference as "bankReference",
       person_id as "personId", (select id from funding.entry as other where other.reverses = entry.id) as "reversedBy"
     from funding.entry where award_id = asked order by seq`)} as entries,
-  ${followUpColumns}`);
+  ${one(`select published_on as "publishedOn", declared_on as "declaredOn"
+    from funding.insolvency where application_id = asked order by seq desc limit 1`)} as insolvency`;
 
-/** All that followed the filing of these applications: in one statement, so at one instant. */
+const allColumns = sql.raw(`${columns}, ${followUpColumns}, false as "isPartial"`);
+/** Most awards are neither amended nor recovered, and PostgreSQL would start every subquery of those columns all the same. */
+const usualColumns = sql.raw(`${columns}, '[]'::json as amendments, '[]'::json as recoveries,
+  exists (select from funding.amendment ${its} offset 0) or exists (select from funding.recovery ${its} offset 0) as "isPartial"`);
+
+/** All that followed the filing of these applications. Each is read in one statement, so at one instant. */
 export async function readSequels(
   ctx: Pick<Ctx, 'db'>,
   ids: readonly string[],
 ): Promise<(id: string) => Sequel> {
-  const { rows } = await sql<StoredSequel & { asked: string }>`
-    ${prepared} select asked, ${columns} from unnest(${idArray(ids)}) as asked`.execute(ctx.db);
-  const sequels = new Map(rows.map(({ asked, ...sequel }) => [asked, revived(sequel)]));
+  const read = async (selected: RawBuilder<unknown>, wanted: readonly string[]): Promise<SequelRow[]> => {
+    const statement = sql<SequelRow>`${prepared} select asked, ${selected} from unnest(${idArray(wanted)}) as asked`;
+    return wanted.length === 0 ? [] : (await statement.execute(ctx.db)).rows;
+  };
+  const usual = await read(usualColumns, ids);
+  const partial = usual.filter((row) => row.isPartial).map((row) => row.asked);
+  const rows = [...usual.filter((row) => !row.isPartial), ...(await read(allColumns, partial))];
+  const sequels = new Map(rows.map(({ asked, isPartial: _, ...sequel }) => [asked, revived(sequel)]));
   return (id) => present(sequels.get(id), 'its sequel was asked for');
 }
 

@@ -7,6 +7,8 @@ export interface Connection {
   exec(sql: string): Promise<void>;
   /** Rows in COPY’s text format, added to a table: see `bulk-copy.ts`. */
   copy(target: string, text: string): Promise<void>;
+  /** Only where `query` may be called before the last answer came: what is sent until the program next waits leaves in one write. */
+  gather?(): void;
 }
 
 export interface ConnectionSource {

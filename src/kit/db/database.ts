@@ -74,7 +74,7 @@ export async function sendAhead<T>(tx: Tx, work: (tx: Tx) => Promise<T>): Promis
   // Kysely's own transaction handle waits for each answer before it sends the next statement.
   const result = connection.inOrder(work(builderOn(driver) as Tx));
   connection.ahead = result;
-  await Promise.race(connection.pipelines ? [driver.sent, result] : [result]);
+  await Promise.race(connection.raw.gather ? [driver.sent, result] : [result]);
   return () => result;
 }
 
@@ -96,12 +96,10 @@ function builderOn(driver: Driver): Database {
 
 class Borrowed implements DatabaseConnection {
   readonly raw: Connection;
-  readonly pipelines: boolean;
   /** Settles when all that was sent ahead is answered; rejects with the first failure. */
   ahead: Promise<unknown> | null = null;
-  constructor(raw: Connection, pipelines: boolean) {
+  constructor(raw: Connection) {
     this.raw = raw;
-    this.pipelines = pipelines;
   }
   /** After a failure PostgreSQL only says that the transaction is aborted: the earlier error is thrown instead. */
   inOrder<T>(answer: Promise<T>): Promise<T> {
@@ -142,6 +140,7 @@ class OneStatementDriver extends DummyDriver {
         assert(this.#onSent !== null, 'sendAhead sends one statement: a second would run out of order');
         this.#onSent();
         this.#onSent = null;
+        this.#connection.raw.gather?.();
         return this.#connection.send(query);
       },
       streamQuery: () => this.#connection.streamQuery(),
@@ -160,7 +159,7 @@ class SourceDriver implements Driver {
   async acquireConnection(): Promise<Borrowed> {
     // On the embedded database's single connection this would wait for ever; say it instead, on both homes.
     assert(!inTransaction.getStore()?.open, 'the outer handle was used inside a transaction: use `tx`');
-    return new Borrowed(await this.#source.acquire(), this.#source.kind === 'server');
+    return new Borrowed(await this.#source.acquire());
   }
   async beginTransaction(connection: Borrowed): Promise<void> {
     // The id under which triggers collect this transaction's seals. Set here, so that no database default can stand for it.

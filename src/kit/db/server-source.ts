@@ -55,6 +55,11 @@ function wrap(pool: ServerPool, client: pg.PoolClient): PooledConnection {
     exec: async (sql) => {
       await run(() => client.query(sql));
     },
+    gather: () => {
+      const { stream } = client.connection;
+      stream.cork();
+      process.nextTick(() => stream.uncork());
+    },
     copy: (target, text) => run(() => copyIn(client, `copy ${target} from stdin`, text)),
   };
 }
