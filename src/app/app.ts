@@ -59,6 +59,8 @@ export interface AppParts {
   readonly publicDemo?: boolean;
   /** Whether a mail server is configured. */
   readonly smtp?: boolean;
+  /** The private addresses and ranges that webhooks may go to. */
+  readonly webhookAllow?: readonly string[] | undefined;
   /** Whether the Grenoble example is what this instance holds. */
   readonly example: boolean;
   readonly publicUrl: string;
@@ -316,6 +318,7 @@ function visitWith(
     mapLibrary: parts.assets.mapLibrary,
     basemap: parts.basemap?.style ?? null,
     onlineMaps: parts.onlineMaps,
+    webhookAllow: parts.webhookAllow,
   };
   return visitOf({ request, lang, params, ctx: contextOf(parts, viewer), viewer, site });
 }

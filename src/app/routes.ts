@@ -1,6 +1,7 @@
 import { apiRoutes } from '#app/api/routes.ts';
 import { openDataFiles } from '#app/open-data/files.ts';
 import { withPasskeys } from '#app/passkey-routes.ts';
+import { webhookSources } from '#app/webhook-sources.ts';
 import { homesOf } from '#app/workspace.ts';
 import { ruleSetsUsing } from '#champions/public.ts';
 import { championsRoutes } from '#champions/routes.ts';
@@ -34,6 +35,7 @@ import { handoverRoutes } from '#people/handover/routes.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
 import { mailingRoutes } from '#people/outbox/routes.ts';
 import { peopleRoutes } from '#people/routes.ts';
+import { webhookRoutes } from '#people/webhooks/routes.ts';
 import { showSettings } from '#people/workspace/settings.page.tsx';
 import { showWorkspace } from '#people/workspace/workspace.page.tsx';
 import { credentialLink } from '#proof/credentials/card-link.component.tsx';
@@ -59,6 +61,7 @@ const fixedRoutes: readonly Route[] = [
   ...evidenceRoutes,
   at('GET', '/mon-espace', signedIn(), withGuides(showWorkspace(homesOf))),
   at('GET', '/reglages', signedIn(), showSettings),
+  ...webhookRoutes(webhookSources),
   ...siteRoutes,
   ...withActorChecks(championsRoutes),
   ...showcaseRoutes(credentialLink),

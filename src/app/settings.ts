@@ -12,6 +12,8 @@ export interface Settings {
   readonly host: string;
   /** Addresses and ranges whose `X-Forwarded-For` is believed. */
   readonly trustedProxies: readonly string[];
+  /** The private addresses and ranges that webhooks may go to. */
+  readonly webhookAllow?: readonly string[];
   /** Where Prometheus metrics are served; null: nowhere. */
   readonly metrics: { readonly port: number; readonly host: string } | null;
   readonly logLevel: LogLevel;

@@ -15,6 +15,7 @@ import { workspace as outreach } from '#outreach/overview/overview.page.tsx';
 import { mailWorkspace } from '#people/outbox/failures.page.tsx';
 import { privacyWorkspace } from '#people/privacy/requests.page.tsx';
 import { findScope } from '#people/public.ts';
+import { webhookWorkspace } from '#people/webhooks/endpoints.page.tsx';
 import { teamChanges } from '#people/workspace/changes.queries.ts';
 import { workspace as people } from '#people/workspace/tools.page.ts';
 import type { MandateHome } from '#people/workspace/workspace.page.tsx';
@@ -37,6 +38,7 @@ export const sources: readonly WorkspaceSource[] = [
   outreach,
   people,
   mailWorkspace,
+  webhookWorkspace,
   privacyWorkspace,
   guides,
 ];

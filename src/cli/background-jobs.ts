@@ -1,15 +1,10 @@
 import { type AppParts, contextOf } from '#app/app.ts';
-import type { Settings } from '#app/settings.ts';
 import { settleDues } from '#funding/applications/deadlines.actions.ts';
-import type { Ctx } from '#kit/context/ctx.ts';
-import { type Mailer, smtpMailer } from '#kit/context/mail.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { settleDeadlines } from '#label/deadlines/actions.ts';
 import { settleConflicts } from '#label/jury/conflict-refresh.actions.ts';
-import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
-import { eraseClaimContacts } from '#register/updates/claims.actions.ts';
 
 const startDeadlinesEveryMs = 60_000;
 
@@ -37,39 +32,6 @@ export function startDeadlines(parts: AppParts): () => Promise<void> {
   const timer = setInterval(() => {
     running = running.then(settle);
   }, startDeadlinesEveryMs);
-  return async () => {
-    clearInterval(timer);
-    await running;
-  };
-}
-
-const startDeliveryEveryMs = 2_000;
-
-/** Messages leave, then the addresses that have served are forgotten. */
-async function deliver(ctx: Ctx, mailer: Mailer, log: AppParts['log']): Promise<void> {
-  await deliverOutbox(ctx, mailer, log);
-  await eraseClaimContacts(ctx);
-}
-
-/** Sends the messages of the outbox while the program runs; nothing to do without SMTP. Answers how to stop. */
-export function startDelivery(settings: Settings, parts: AppParts): () => Promise<void> {
-  if (settings.smtpUrl === null) return async () => {};
-  const mailer = smtpMailer(settings.smtpUrl, settings.mailFrom, {
-    publicUrl: settings.publicUrl,
-    oauth: settings.smtpOAuth,
-  });
-  const ctx = {
-    ...contextOf(parts, nobody),
-    author: { kind: 'system', id: 'outbox', mandateId: null } as const,
-  };
-  let running: Promise<unknown> = Promise.resolve();
-  const timer = setInterval(() => {
-    running = running.then(() =>
-      deliver(ctx, mailer, parts.log).catch((error: unknown) =>
-        parts.log({ level: 'error', part: 'outbox', error: String(error) }),
-      ),
-    );
-  }, startDeliveryEveryMs);
   return async () => {
     clearInterval(timer);
     await running;

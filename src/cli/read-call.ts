@@ -235,6 +235,7 @@ function operationOf(
 ): Pick<
   Settings,
   | 'trustedProxies'
+  | 'webhookAllow'
   | 'metrics'
   | 'logLevel'
   | 'timestampUrl'
@@ -244,6 +245,8 @@ function operationOf(
 > {
   const trustedProxies = (env['TRUSTED_PROXIES'] ?? '').split(/[\s,]+/).filter(Boolean);
   for (const range of trustedProxies) if (!isProxyRange(range)) faults.push(`TRUSTED_PROXIES ${range}`);
+  const webhookAllow = (env['TOTEM_WEBHOOK_ALLOW'] ?? '').split(/[\s,]+/).filter(Boolean);
+  for (const range of webhookAllow) if (!isProxyRange(range)) faults.push(`TOTEM_WEBHOOK_ALLOW ${range}`);
   const port = env['METRICS_PORT'] || null;
   if (port !== null && (!/^\d+$/.test(port) || Number(port) > 65535)) faults.push(`METRICS_PORT ${port}`);
   const level = env['TOTEM_LOG'] || 'warn';
@@ -258,6 +261,7 @@ function operationOf(
     tokenRateLimit: rate === null ? undefined : Number(rate),
     timestampUrl,
     trustedProxies,
+    webhookAllow,
     metrics: port === null ? null : { port: Number(port), host: env['METRICS_HOST'] || 'localhost' },
     logLevel: logLevel ?? 'warn',
     onlineMaps: readOnlineMaps(env, faults),

@@ -10,6 +10,7 @@ import { eraseExpiredMail } from '#people/privacy/retention.actions.ts';
 import { findRetention } from '#people/privacy/retention.queries.ts';
 import { expiredBefore } from '#people/privacy/retention.rules.ts';
 import { deleteExpiredAnswers } from '#people/tokens/requests.actions.ts';
+import { deleteExpiredWebhooks } from '#people/webhooks/delivery.actions.ts';
 import { eraseExpiredContacts } from '#register/contacts/actions.ts';
 import { expireHistory } from '#register/fields/history.actions.ts';
 import { eraseExpiredIntroductions } from '#register/introductions/actions.ts';
@@ -38,6 +39,7 @@ export async function applyRetention(
   await eraseExpiredIntroductions(ctx);
   await deleteExpiredSignUps(ctx);
   await expireHistory(ctx);
+  await deleteExpiredWebhooks(ctx);
   const before = expiredBefore(await findRetention(ctx), 'withdrawnFileDays', ctx.now());
   let files = 0;
   while (before !== null && !options.signal?.aborted) {

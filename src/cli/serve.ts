@@ -21,8 +21,9 @@ import { everyActor, listActors } from '#register/public.ts';
 import { followTimeZone } from '#site/public.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
 import { fileStoreOf, onlineRegisterOf } from './adapters.ts';
-import { startDeadlines, startDelivery } from './background-jobs.ts';
+import { startDeadlines } from './background-jobs.ts';
 import { type Handlers, siteUrlOn, startControl } from './control.ts';
+import { startDelivery } from './delivery-job.ts';
 import { startDiscovery } from './discovery-job.ts';
 import { fileStoreWarning } from './file-store-checks.ts';
 import { type HttpServer, startHttpServer } from './http-server.ts';
@@ -75,6 +76,7 @@ export async function serve(
     demo: content === 'example' && settings.demo,
     publicDemo: settings.publicDemo,
     smtp: settings.smtpUrl !== null,
+    webhookAllow: settings.webhookAllow,
     example: content === 'example',
     tokenRateLimit: settings.tokenRateLimit,
     publicUrl: settings.publicUrl ?? `http://localhost:${settings.port}`,
@@ -98,8 +100,7 @@ export async function serve(
           home.source,
         )
       : null;
-  const jobs = [startDelivery(settings, parts), startDeadlines(parts), startRetention(parts)];
-  jobs.push(startTimestamps(settings.timestampUrl, parts), startDiscovery(parts));
+  const jobs = startJobs(settings, parts, publicUrl);
   // Heard from before the address is told: whoever reads it may ask to stop at once.
   const stopped = options.untilStopped();
   io.out(w.serving(url));
@@ -129,6 +130,17 @@ function commandHandlers(ctx: Ctx, publicUrl: string): Handlers {
     '/': (email) => issuePersonalLinks(ctx, email, publicUrl),
     '/token': (order) => runTokenOrder(ctx, JSON.parse(order) as TokenOrder),
   };
+}
+
+/** Answers how to stop each. `publicUrl` has the port that was really opened. */
+function startJobs(settings: Settings, parts: AppParts, publicUrl: string): (() => Promise<void>)[] {
+  return [
+    startDelivery(settings, { ...parts, publicUrl }),
+    startDeadlines(parts),
+    startRetention(parts),
+    startTimestamps(settings.timestampUrl, parts),
+    startDiscovery(parts),
+  ];
 }
 
 /** The link of the administrator just appointed, or that of the set-up form of an instance without the example. */

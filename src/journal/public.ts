@@ -19,7 +19,7 @@ export {
 } from './changes.queries.ts';
 export { currentCheckpoint, documentCheckpoint } from './checkpoints/checkpoint.queries.ts';
 export { type Checkpoint, checkpointLine, withCheckpoint } from './checkpoints/checkpoint.rules.ts';
-export { keyRing } from './checkpoints/keys.queries.ts';
+export { keyRing, secretsKey } from './checkpoints/keys.queries.ts';
 export type { KeyRing, PublicKey, Signer } from './checkpoints/keys.rules.ts';
 export { eventRows, isClosedDebate, type JournalRow, listEntries, recentEntries } from './entries.queries.ts';
 export { declaredSeals, keysSealedAsFound, verifyTable } from './seals.queries.ts';

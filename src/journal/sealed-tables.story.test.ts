@@ -27,6 +27,8 @@ const unsealed: Readonly<Record<string, string>> = {
   'a means of signing in, not a record': `people.session people.sign_in_link people.sign_in_link_use people.passkey
     people.passkey_challenge people.passkey_requirement people.oidc_identity label.letter_link site.set_up_link
     events.link people.closed_link people.api_token people.api_request`,
+  'a webhook’s address and progress; an erasure removes them, and attempts have no journal entry':
+    'people.webhook_endpoint people.webhook_subscription people.webhook_record people.outbox_webhook',
   'a setting that a migration writes; the deletions that it causes are sealed': 'people.retention',
   'verifying the books recomputes it': 'funding.account funding.move funding.balance funding.turnover',
   'an index that triggers derive from sealed rows': 'register.moved_link register.standing_unit_decision',

@@ -20,7 +20,7 @@ import { fileURLToPath } from 'node:url';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { type Entry, manifestName, readArchive, writeArchive } from '#cli/backup/archive.ts';
 import { fileStoreWarning } from '#cli/file-store-checks.ts';
-import { sha256 } from '#kit/base/ids.ts';
+import { exampleId, sha256 } from '#kit/base/ids.ts';
 import { type ConnectionSource, inTransaction } from '#kit/db/connection.ts';
 import { migrationFiles } from '#kit/db/migrate.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
@@ -30,6 +30,8 @@ import { createDiskStore } from '#kit/files/disk-store.ts';
 import { cleanEnvironment, dataFolderOf, startApp } from '../browser/start-app.ts';
 import { postFields, signedInAsLead, until } from '../crash/restart-under-traffic.ts';
 import { filesFolder } from '../harness/files-folder.ts';
+import { visitorAt } from '../harness/http-visitor.ts';
+import { addEndpoint } from '../harness/webhook-receiver.ts';
 import { freshDatabase, postgresServer } from '../postgres/server.ts';
 import { readSnapshot, restore, select } from '../upgrade/snapshot.ts';
 
@@ -107,6 +109,7 @@ async function serverDatabase(t: TestContext): Promise<{ url: string; source: Co
   return { url: Object.assign(url, { username: role, password: role }).href, source };
 }
 
+const webhookUrl = 'https://exemple.invalid/totem';
 const original = { exports: {}, files: {} };
 
 test('a backup taken while serving restores into the embedded database, with equal exports and files', async (t) => {
@@ -114,6 +117,9 @@ test('a backup taken while serving restores into the embedded database, with equ
   const app = await startApp({ dataFolder, env: site });
   t.after(() => app.stop().finally(() => rmSync(dataFolder, { recursive: true })));
   await (await signedInAsLead(app.url)).post('/actualites/nouvelle', postFields('Gardé', 'a\tb\\N\n« é »'));
+  const lead = visitorAt(app.url);
+  await lead.post('/entrer-comme', { mandate: exampleId('mandate/territory-lead') });
+  const { secret } = await addEndpoint(lead, webhookUrl, ['contact']);
   writeFileSync(
     at('checkpoint.json'),
     await (await fetch(`${app.url}/journal/point-de-controle.json`)).text(),
@@ -134,6 +140,7 @@ test('a backup taken while serving restores into the embedded database, with equ
 
   // The key is not in the backup: an auditor verifies without it, and signing resumes once its copy is back.
   assert.ok(!gunzipSync(readFileSync(backup)).includes('PRIVATE KEY'));
+  assert.ok(!gunzipSync(readFileSync(backup)).includes(secret.slice('whsec_'.length)));
   assert.match(JSON.stringify((await done(verify, at('embedded')))['checkpoint']), /"EXTENDS"/);
   assert.equal(await refusal(['keys', 'rotate'], at('embedded')), '3 KEY_MISSING');
   copyFileSync(join(dataFolder, 'signing-keys.json'), at('embedded/signing-keys.json'));
@@ -150,7 +157,11 @@ test('the same backup restores into a server, whose own backup holds the same ro
   assert.deepEqual(await exported(at('server'), url), original.exports);
   assert.deepEqual(hashesIn(at('server/files')), original.files);
   await done(['backup', '--out', at('second.tar.gz')], at('server'), url);
-  assert.deepEqual(await contentOf(at('second.tar.gz')), await contentOf(backup));
+  // But for the webhook, which a restore pauses.
+  const before = JSON.stringify(await contentOf(backup));
+  const paused = before.replace(`${webhookUrl}\\tactive`, `${webhookUrl}\\trestored`);
+  assert.notEqual(paused, before);
+  assert.deepEqual(await contentOf(at('second.tar.gz')), JSON.parse(paused));
   await assert.rejects(select(source, 'delete from journal.entry'), /ROWS_ARE_ONLY_ADDED/);
   await assert.rejects(
     select(source, `insert into evidence.piece_withdrawal values (gen_random_uuid(), now(), 'x')`),

@@ -33,6 +33,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'oidc',
     'tokens',
     'account',
+    'webhooks',
     'privacy',
     'workspace',
     'example',

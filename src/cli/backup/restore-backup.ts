@@ -55,6 +55,9 @@ export function restoreBackup(
     });
     for (const [name, value] of Object.entries(manifest.sequences))
       await connection.query('select setval($1::text::regclass, $2)', [name, value]);
+    // The target may be a test copy, which must not call the live site's receivers. Their owners resume them.
+    if (targets.has('people.webhook_endpoint'))
+      await connection.exec(`update people.webhook_endpoint set state = 'restored' where state = 'active'`);
     await connection.exec(`analyze ${[...targets.keys()]}`);
     return report;
   });

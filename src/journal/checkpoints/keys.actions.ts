@@ -15,6 +15,7 @@ import {
   parseKeyFile,
   type Signer,
   type StoredKeys,
+  secretsKeyOf,
   supersedes,
   withNewKey,
 } from './keys.rules.ts';
@@ -56,9 +57,11 @@ export async function changeKey(ctx: Ctx, change: KeyChange): Promise<Result<Key
       keys = keys.map((key) => (key === target && supersedes(declared, key) ? declared : key));
     }
     const keepsKey = change.kind === 'compromise' && keys.some((key) => key.state === 'active');
-    const current = keepsKey ? parseKeyFile((await file.read()) ?? '') : null;
+    const current = ring.signer ? parseKeyFile((await file.read()) ?? '') : null;
     if (current === 'KEY_UNREADABLE') return refuse(current);
-    const stored = current ? { ...current, keys } : generate(keys, ctx);
+    // Whoever stole a key file can derive webhook secrets from it, so only a rotation keeps them.
+    const secretsKey = current && change.kind === 'rotate' ? secretsKeyOf(current) : undefined;
+    const stored = { ...(current && keepsKey ? { ...current, keys } : generate(keys, ctx)), secretsKey };
     const events = await eventsFor(locked, stored.keys);
     if (ring.signer && !keepsKey) events.unshift(...(await keptSignatures(locked, ring.signer)));
     await file.replace(keyFileText(stored));

@@ -1,6 +1,13 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { JournalTables } from '../tables.ts';
-import { journalledKeys, type KeyRing, keyRingOf, type PublicKey, parseKeyFile } from './keys.rules.ts';
+import {
+  journalledKeys,
+  type KeyRing,
+  keyRingOf,
+  type PublicKey,
+  parseKeyFile,
+  secretsKeyOf,
+} from './keys.rules.ts';
 
 export const keysSubject = 'journal/keys';
 
@@ -22,4 +29,10 @@ export async function keyRing(ctx: KeysCtx): Promise<KeyRing> {
   const journalled = await keysInJournal(ctx);
   const text = await ctx.keyFile?.read().catch(() => '');
   return keyRingOf(typeof text === 'string' ? parseKeyFile(text) : 'KEY_MISSING', journalled);
+}
+
+/** The key from which webhook secrets are derived; null without a readable key file. */
+export async function secretsKey({ keyFile }: Pick<Ctx, 'keyFile'>): Promise<string | null> {
+  const stored = parseKeyFile((await keyFile?.read().catch(() => null)) ?? '');
+  return stored === 'KEY_UNREADABLE' ? null : secretsKeyOf(stored);
 }

@@ -1,4 +1,4 @@
-import { createPrivateKey, createPublicKey, type KeyObject, sign, verify } from 'node:crypto';
+import { createHmac, createPrivateKey, createPublicKey, type KeyObject, sign, verify } from 'node:crypto';
 import { z } from 'zod';
 import { sha256 } from '#kit/base/ids.ts';
 
@@ -18,12 +18,25 @@ const publicKeySchema = z.object({
 
 export type PublicKey = Readonly<z.output<typeof publicKeySchema>>;
 
-const fileSchema = z.object({ format: z.literal(1), privateKey: z.string(), keys: z.array(publicKeySchema) });
+const fileSchema = z.object({
+  format: z.literal(1),
+  privateKey: z.string(),
+  keys: z.array(publicKeySchema),
+  secretsKey: z.string().optional(),
+});
 
 /** The content of the key file: every public key of the instance, and the private half of the active one. */
 export interface StoredKeys {
   readonly keys: readonly PublicKey[];
   readonly privateKey: KeyObject;
+  /** Written by a rotation, so that the secrets derived from the first private key outlive it. */
+  readonly secretsKey?: string | undefined;
+}
+
+/** The key from which webhook secrets are derived. */
+export function secretsKeyOf({ secretsKey, privateKey }: StoredKeys): string {
+  const bytes = privateKey.export({ format: 'der', type: 'pkcs8' });
+  return secretsKey ?? createHmac('sha256', bytes).update('totem/secrets').digest('base64url');
 }
 
 export interface Signer {
@@ -60,9 +73,9 @@ export function withNewKey(earlier: readonly PublicKey[], privateKey: KeyObject,
   return { privateKey, keys: [...retired, added] };
 }
 
-export function keyFileText({ keys, privateKey }: StoredKeys): string {
+export function keyFileText({ keys, privateKey, secretsKey }: StoredKeys): string {
   const pem = privateKey.export({ format: 'pem', type: 'pkcs8' });
-  return `${JSON.stringify({ format: 1, privateKey: pem, keys }, null, 2)}\n`;
+  return `${JSON.stringify({ format: 1, privateKey: pem, keys, secretsKey }, null, 2)}\n`;
 }
 
 export function parseKeyFile(text: string): StoredKeys | 'KEY_UNREADABLE' {
@@ -70,7 +83,7 @@ export function parseKeyFile(text: string): StoredKeys | 'KEY_UNREADABLE' {
     const file = fileSchema.parse(JSON.parse(text));
     const privateKey = createPrivateKey(file.privateKey);
     const matches = activeKey(file.keys)?.publicKey === publicHalf(privateKey).publicKey;
-    return matches ? { keys: file.keys, privateKey } : 'KEY_UNREADABLE';
+    return matches ? { keys: file.keys, privateKey, secretsKey: file.secretsKey } : 'KEY_UNREADABLE';
   } catch {
     return 'KEY_UNREADABLE';
   }

@@ -65,6 +65,8 @@ export interface SiteFrame {
   readonly basemap: BasemapStyle | null;
   /** Absent where no map service may be contacted, as in tests. */
   readonly onlineMaps?: OnlineMaps | undefined;
+  /** The private addresses and ranges that webhooks may go to. */
+  readonly webhookAllow?: readonly string[] | undefined;
 }
 
 /** One request, as a screen receives it. */

@@ -21,29 +21,48 @@ interface Claimed {
 /** At most so many messages a round, so that stopping the program never waits long. */
 const perRoundMax = 50;
 
+export interface DeliveryCount {
+  sent: number;
+  failed: number;
+}
+
+/** A way out of the outbox: the mail server, or one webhook endpoint. */
+interface Channel<Item> {
+  /** Takes the next item that is due, and commits so that no other process takes it. */
+  claim(): Promise<Item | null>;
+  /** Sends it outside any transaction, and stores the outcome. False when it failed. */
+  send(item: Item): Promise<boolean>;
+}
+
+/** One round of a channel. */
+export async function deliverDue<Item>(channel: Channel<Item>): Promise<DeliveryCount> {
+  const count = { sent: 0, failed: 0 };
+  for (let round = 0; round < perRoundMax; round += 1) {
+    const item = await channel.claim();
+    if (item === null) break;
+    if (await channel.send(item)) count.sent += 1;
+    else count.failed += 1;
+  }
+  return count;
+}
+
 /**
  * Sends the messages that are due, oldest first and bulk mail last, and answers how many left and how many will be tried again or abandoned.
  * Never twice: a message is claimed and committed before it is handed over (two processes skip each other's), outside any
  * transaction, because a slow mail server must not hold the database. If the program falls in between, the message stays
  * `sending`: whether it left is not known, and better one missing than two. Each failure is logged, without the message or its recipient.
  */
-export async function deliverOutbox(
-  ctx: Ctx,
-  mailer: Mailer,
-  log: Log = () => {},
-): Promise<{ sent: number; failed: number }> {
+export function deliverOutbox(ctx: Ctx, mailer: Mailer, log: Log = () => {}): Promise<DeliveryCount> {
   const signed: Ctx = { ...ctx, author: { kind: 'system', id: 'outbox', mandateId: null } };
-  const count = { sent: 0, failed: 0 };
-  for (let round = 0; round < perRoundMax && (await somethingDue(signed)); round += 1) {
-    const message = await claim(signed, log);
-    if (!message) break;
-    const error = await hand(mailer, message);
-    if (error === null) await markSent(signed, message);
-    else await markFailed(signed, message, error, log);
-    if (error === null) count.sent += 1;
-    else count.failed += 1;
-  }
-  return count;
+  return deliverDue<Claimed>({
+    claim: async () => ((await somethingDue(signed)) ? claim(signed, log) : null),
+    send: async (message) => {
+      const error = await hand(mailer, message);
+      if (error === null) await markSent(signed, message);
+      else await markFailed(signed, message, error, log);
+      return error === null;
+    },
+  });
 }
 
 /** Asked before claiming, so that an idle program opens no transaction. */

@@ -6,8 +6,8 @@ export type Failure = MailFailure | 'expired';
 const waitMinutes = [1, 5, 15, 60, 240, 720] as const;
 
 /** When to try again a message that failed `attempts` times: longer and longer; null when it is time to give up. */
-export function nextAttempt(attempts: number, at: Date): Date | null {
-  const minutes = waitMinutes[attempts - 1];
+export function nextAttempt(attempts: number, at: Date, waits: readonly number[] = waitMinutes): Date | null {
+  const minutes = waits[attempts - 1];
   return minutes === undefined ? null : new Date(at.getTime() + minutes * 60_000);
 }
 

@@ -136,6 +136,9 @@ const erasedReferences: readonly Reference[] = [
     through: ['people.email_change', 'token_hash', 'email'],
   }),
   erased('account', 'council.member_precedence.person_id', 'delete', 'rows'),
+  // The address may hold a token of the receiving program.
+  erased('account', 'people.webhook_endpoint.person_id', 'delete', 'count'),
+  erased('account', 'people.webhook_endpoint.mandate_id', 'delete', 'count'),
   erased('account', 'people.former_name.person_id', 'delete', 'rows'),
   erased('account', 'people.person.id', 'action', 'rows'),
   erased('public_role', 'people.public_role.person_id', 'delete', 'rows'),

@@ -13,6 +13,13 @@ export const peopleSamples: Readonly<Record<string, string | null>> = {
   '/connexion/oidc/retour': null,
   '/sortie/oidc': null,
   '/mon-compte/donnees/export': null,
+  // The example has no webhook.
+  '/reglages/webhooks/:id': null,
+  '/reglages/webhooks/:id/modification': null,
+  '/reglages/webhooks/:id/secret': null,
+  '/reglages/webhooks/:id/suppression': null,
+  '/reglages/webhooks/envois.xlsx': null,
+  '/reglages/webhooks/envois.csv': null,
   '/donnees-personnelles/:id': `/donnees-personnelles/${exampleId('person/expert')}`,
   '/donnees-personnelles/:id/effacement': `/donnees-personnelles/${exampleId('person/expert')}/effacement`,
   '/mandats/:id/passation': `/mandats/${exampleId('mandate/programme-office')}/passation`,

@@ -1,0 +1,62 @@
+// The records whose changes webhooks announce: those that /api/v1 gives to the endpoint's mandate.
+import { resources } from '#app/api/v1/resources.ts';
+import { sha256 } from '#kit/base/ids.ts';
+import { present } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import { findScope } from '#people/public.ts';
+import type { WebhookSource, WebhookSources } from '#people/webhooks/queries.ts';
+import type { WatchedRecord } from '#people/webhooks/rules.ts';
+import {
+  actorVersions,
+  contactVersions,
+  factVersions,
+  membershipVersions,
+} from '#register/workspace/versions.queries.ts';
+
+/** In the viewer's territory, if they have one. */
+async function scoped(ctx: Ctx, { acting }: Viewer): Promise<Ctx> {
+  const territory = acting && (await findScope(ctx, 'territory', acting.organisationId));
+  return { ...ctx, territory: territory ?? undefined };
+}
+
+/** These lists are too long to read through the API after each write. Erasures are journalled under `people`. */
+function ofRegister(read: (ctx: Ctx) => Promise<readonly WatchedRecord[]>): WebhookSource {
+  return {
+    dependsOn: ['register', 'people/person', 'people/address', 'people/retention'],
+    read: async (ctx, viewer) => {
+      const own = await scoped(ctx, viewer);
+      return own.territory ? read(own) : [];
+    },
+  };
+}
+
+/** A version is the hash of the API's own answer, so a change that this viewer cannot see gives no event. */
+function ofApi(name: string, dependsOn: readonly string[]): WebhookSource {
+  return {
+    dependsOn,
+    read: async (ctx, viewer) => {
+      const resource = present(
+        resources.find((one) => one.name === name),
+        `the API serves ${name}`,
+      );
+      const own = resource.byTerritory ? await scoped(ctx, viewer) : ctx;
+      const request = { ctx: own, viewer, lang: 'fr', publicUrl: '' } as const;
+      const { items } = await resource.list(request, {}, { after: null, limit: Number.MAX_SAFE_INTEGER });
+      return items.map((item) => ({ id: item.id, version: sha256(JSON.stringify(item)).slice(0, 16) }));
+    },
+  };
+}
+
+export const webhookSources: WebhookSources = {
+  actor: ofRegister(actorVersions),
+  fact: ofRegister(factVersions),
+  contact: ofRegister(contactVersions),
+  membership: ofRegister(membershipVersions),
+  event: ofApi('events', ['events']),
+  cohort: ofApi('cohorts', ['champions', 'register']),
+  call: ofApi('calls', ['label', 'funding']),
+  application: ofApi('applications', ['label', 'funding', 'evidence', 'people/organisation']),
+  award: ofApi('awards', ['funding']),
+  deliberation: ofApi('deliberations', ['council', 'people/organisation']),
+};
