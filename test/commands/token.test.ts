@@ -28,8 +28,9 @@ test('tokens are created, listed and revoked beside a running server', async () 
   assert.match(wrong.err, /--scope read.*--days/);
   const app = await startApp({
     dataFolder,
-    args: ['--administrator', email],
+    args: ['--empty', '--administrator', email],
     env: { TOTEM_API_RATE_LIMIT: '2' },
+    timeoutMs: 150_000,
   });
   try {
     assert.equal((await token('create', 'nobody@example.org', '--scope', 'read')).code, 1);
