@@ -36,6 +36,7 @@ import { draftReport, publishReport } from '../test/harness/report-steps.ts';
 import { siteVisits, withVisit } from '../test/harness/site-visit-steps.ts';
 import { answerSurvey, askToBeListed, createSurvey, downloadLinks } from '../test/harness/survey-steps.ts';
 import type { SeenPage, Visitor } from '../test/harness/visitor.ts';
+import { addEndpoint } from '../test/harness/webhook-receiver.ts';
 import {
   applying,
   bulkDecision,
@@ -361,7 +362,11 @@ async function inAccounts(as: Site): Promise<SeenPage[]> {
   });
   await joinNew(as, clerk, { name: 'Conseil fictif', kind: 'council' }, 'council_secretariat');
   await as.world.visitor().post('/connexion', { email: clerkEmail });
-  return [await administrator.get(ownKeys), await administrator.get(allKeys)];
+  // Paused, so that nothing is sent.
+  const office = as('programme_office');
+  const { path } = await addEndpoint(office, 'https://exemple.invalid/totem', ['cohort']);
+  const webhook = await office.post(`${path}/pause`, { once: randomUUID() });
+  return [await administrator.get(ownKeys), await administrator.get(allKeys), webhook];
 }
 
 const clerkEmail = 'council-secretariat@exemple.invalid';
