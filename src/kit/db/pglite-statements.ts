@@ -24,6 +24,7 @@ const plannedRuns = 6;
 const slowWithPlanningMs = 100;
 
 const { serialize } = protocol;
+const bindCode = 'B'.charCodeAt(0);
 const dataRow = 'D'.charCodeAt(0);
 const commandComplete = 'C'.charCodeAt(0);
 const errorResponse = 'E'.charCodeAt(0);
@@ -47,10 +48,7 @@ export class PreparedStatements {
     try {
       const values = parameters.map((value, index) => this.#text(value, statement.parameterTypes[index]));
       const started = performance.now();
-      const bytes = await this.#send(
-        serialize.bind({ statement: statement.name, values }),
-        serialize.execute({}),
-      );
+      const bytes = await this.#send(bind(statement.name, values), serialize.execute({}));
       statement.runs += 1;
       const wasPlanned = statement.runs <= (parameters.length === 0 ? 1 : plannedRuns);
       const isQuick = performance.now() - started < (wasPlanned ? slowWithPlanningMs : slowMs);
@@ -129,6 +127,22 @@ export class PreparedStatements {
     }
     return row;
   }
+}
+
+/** The Bind message, with everything as text. PGlite's own writer allocates four buffers for each. */
+function bind(name: string, values: readonly (string | null)[]): Buffer {
+  const size = values.reduce((sum, value) => sum + 4 + Buffer.byteLength(value ?? ''), 13 + name.length);
+  // The zeros stand for the unnamed portal, the end of the name, and the default formats.
+  const message = Buffer.allocUnsafe(size).fill(0);
+  message[0] = bindCode;
+  message.writeInt32BE(size - 1, 1);
+  message.write(name, 6);
+  let at = message.writeUInt16BE(values.length, 9 + name.length);
+  for (const value of values) {
+    const length = message.write(value ?? '', at + 4);
+    at = message.writeInt32BE(value === null ? -1 : length, at) + length;
+  }
+  return message;
 }
 
 /** PostgreSQL's messages; throws the first that is an error. */
