@@ -11,7 +11,19 @@ const require = createRequire(import.meta.url);
 const { version } = require('esbuild/package.json');
 const kept = fileURLToPath(new URL('../node_modules/.cache/totem/tsx/', import.meta.url));
 
+const root = new URL('../', import.meta.url).href;
+const resolved = new Map();
+
 registerHooks({
+  // Node reads package.json and the disk again for each import of a file, which is a quarter of the time that loading takes.
+  resolve(specifier, context, nextResolve) {
+    const { parentURL = '' } = context;
+    const isOwn = parentURL.startsWith(root) && !parentURL.includes('/node_modules/');
+    if (!isOwn || !/^[#.].*\.tsx?$/.test(specifier)) return nextResolve(specifier, context);
+    const key = specifier.startsWith('#') ? specifier : new URL(specifier, parentURL).href;
+    if (!resolved.has(key)) resolved.set(key, { ...nextResolve(specifier, context), shortCircuit: true });
+    return resolved.get(key);
+  },
   load(url, context, nextLoad) {
     if (!url.endsWith('.tsx')) return nextLoad(url, context);
     const file = fileURLToPath(url);
