@@ -32,6 +32,11 @@ export async function launchChromium(extraArgs: readonly string[] = []): Promise
   return chromium.launch({ executablePath: chromiumPath(), args: [...args, ...extraArgs] });
 }
 
+/** For the end of a test: a live page left open is fetched and drawn again at each act of the next tests. */
+export async function closeWindows(browser: Browser, kept?: Page): Promise<void> {
+  for (const context of browser.contexts()) if (context !== kept?.context()) await context.close();
+}
+
 const standards = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 // Preloading serves two rules: on sound that plays by itself, which Totem has none of, and an experimental one that does not run.
 const axeOptions = {

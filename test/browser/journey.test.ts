@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
-import { launchChromium } from './chromium.ts';
+import { after, afterEach, test } from 'node:test';
+import { closeWindows, launchChromium } from './chromium.ts';
 import { startApp } from './start-app.ts';
 import { streetOf } from './walk.ts';
 import {
@@ -29,6 +29,7 @@ after(async () => {
   await browser.close();
   await app.stop();
 });
+afterEach(() => closeWindows(browser));
 
 test('2. A citizen reads why, what is known of each figure, and the vote of 2014', () =>
   citizenReadsWhy(street));

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { exampleId } from '#kit/base/ids.ts';
 import { startFaultyProxy } from '../harness/faulty-proxy.ts';
 import { visitorAt } from '../harness/http-visitor.ts';
-import { axeViolations, launchChromium } from './chromium.ts';
+import { axeViolations, closeWindows, launchChromium } from './chromium.ts';
 import { startApp } from './start-app.ts';
 import { streetOf, wordsOf } from './walk.ts';
 import { sitting } from './walk-council.ts';
@@ -22,7 +22,7 @@ after(async () => {
 });
 afterEach(async () => {
   proxy.repair();
-  for (const context of browser.contexts()) await context.close();
+  await closeWindows(browser);
   assert.deepEqual(complaints.splice(0), []);
 });
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
-import { launchChromium } from './chromium.ts';
+import { after, afterEach, before, test } from 'node:test';
+import { closeWindows, launchChromium } from './chromium.ts';
 import { startApp } from './start-app.ts';
 import { streetOf, type Walker } from './walk.ts';
 import { sitting } from './walk-council.ts';
@@ -16,6 +16,7 @@ after(async () => {
 });
 
 let president: Walker;
+afterEach(() => closeWindows(browser, president.page));
 
 before(async () => {
   const secretariat = await street.silently('council-secretariat');
@@ -140,6 +141,7 @@ test('an act sent in the wake of others is neither dropped, nor its refusal', as
     await refused.getByText('Quorum de 63 non atteint (62 présents)').waitFor();
     await secretariat.presses('Arrivée du siège 63');
   }
+  await secretariat.reads('63 présents sur 124. Quorum atteint (63 requis).');
 });
 
 test('a click is neither lost nor given to another button when the page redraws under it', async () => {

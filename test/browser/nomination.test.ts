@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { after, afterEach, test } from 'node:test';
 import { verifyVotes } from '#council/public.ts';
-import { launchChromium } from './chromium.ts';
+import { closeWindows, launchChromium } from './chromium.ts';
 import { backTo, focused, type Hand, handAt, phone, votesByKeys } from './hand.ts';
 import { startApp } from './start-app.ts';
 import { streetOf, type Walker } from './walk.ts';
@@ -18,6 +18,7 @@ after(async () => {
   await browser.close();
   await app.stop();
 });
+afterEach(() => closeWindows(browser));
 
 const names = ['Mme Exemple 1 (fictive)', 'M. Exemple 2 (fictif)', 'M. Exemple 3 (fictif)'] as const;
 const inTheBox = 'Votre bulletin est dans l’urne';

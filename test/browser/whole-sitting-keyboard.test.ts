@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { after, afterEach, test } from 'node:test';
 import { civilDay } from '#kit/dates/instant.ts';
-import { launchChromium } from './chromium.ts';
+import { closeWindows, launchChromium } from './chromium.ts';
 import { backTo, focused, type Hand, handAt, unfolds, votesByKeys as votes } from './hand.ts';
 import { startApp } from './start-app.ts';
 import { streetOf } from './walk.ts';
@@ -16,6 +16,7 @@ after(async () => {
   await browser.close();
   await app.stop();
 });
+afterEach(() => closeWindows(browser));
 
 const at = (mandate: string, path: string) => handAt(street, mandate, path);
 
