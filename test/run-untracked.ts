@@ -5,10 +5,16 @@ import { type AsyncHook, createHook } from 'node:async_hooks';
 import { createWriteStream } from 'node:fs';
 import { PassThrough, Readable } from 'node:stream';
 import { mock, run } from 'node:test';
+import { setFlagsFromString } from 'node:v8';
 import countReporter from './count-reporter.ts';
 import quietReporter from './quiet-reporter.ts';
 
 const [counts = '', ...files] = process.argv.slice(2);
+
+// These processes last minutes, long enough to gain from optimising more of the embedded database than bin/engine.mjs does.
+setFlagsFromString('--wasm-tiering-budget=13000000');
+// V8's default: bin/engine.mjs saves memory with more collections.
+setFlagsFromString('--heap-growing-percent=0');
 
 const enable = mock.method(Object.getPrototypeOf(createHook({})) as AsyncHook, 'enable');
 const events = run({ files, isolation: 'none', timeout: 600_000 });

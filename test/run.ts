@@ -6,8 +6,10 @@ import { join } from 'node:path';
 import { chromiumPath } from './browser/chromium-path.ts';
 import { startApp } from './browser/start-app.ts';
 import { type Kind, kindNames, root, select, split, stories, withoutServer, writeLeaks } from './kinds.ts';
+import { inPool, type Job, processesAtOnce } from './pool.ts';
 import { freshDatabase, postgresServer } from './postgres/server.ts';
 import { type Run, readResult, summary } from './summary.ts';
+import { withoutWasmInlining } from './v8-flags.ts';
 
 /** Run before any test; each counts as one. Scripts are named from `node_modules`. */
 const checks = [
@@ -16,7 +18,6 @@ const checks = [
   { label: 'unused code (Knip)', script: 'knip/bin/knip.js', args: [] },
 ] as const;
 
-const processesAtOnce = 2;
 /** Each process of stories loads its own databases, which takes longer than a few files do. */
 const storyFilesWorthSplitting = 30;
 // npm runs scripts from the root, and tells where it was called.
@@ -33,7 +34,8 @@ const scratch = mkdtempSync(join(tmpdir(), 'totem-test-'));
 let prepared: Promise<string> | null = null;
 const runs: Run[] = [];
 
-const checkJobs = selection.checks ? checks.map((check) => () => runCheck(check)) : [];
+const checkJobs: Job[] = selection.checks ? checks.map((check) => ({ run: () => runCheck(check) })) : [];
+if (selection.checks && kinds.includes(stories)) checkJobs.unshift({ run: prepareTemplate });
 // Found once, so that two test files never install it at the same time.
 if (kinds.some((kind) => kind.browser)) process.stdout.write(`Chromium for the tests: ${findChromium()}\n`);
 const needsServer = kinds.some((kind) => kind.server);
@@ -52,8 +54,6 @@ const { text, succeeded } = summary(runs);
 process.stdout.write(text);
 process.exitCode = succeeded ? 0 : 1;
 
-type Job = () => Promise<void>;
-
 /** Without a browser, the files that need one fail and the others still run. */
 function findChromium(): string {
   try {
@@ -63,26 +63,21 @@ function findChromium(): string {
   }
 }
 
-async function inPool(jobs: readonly Job[]): Promise<void> {
-  const queue = jobs.values();
-  await Promise.all(
-    Array.from({ length: processesAtOnce }, async () => {
-      for (const job of queue) await job();
-    }),
-  );
-}
-
 function jobsOf(kind: Kind): Job[] {
   const files = selected.get(kind) ?? [];
   if (files.length === 0) return [];
-  if (kind.server === 'required' && !server) return [async () => skipFiles(kind, files.length)];
-  if (kind.apart) return files.map((file) => () => runTests(kind, file, [file]));
+  if (kind.server === 'required' && !server) return [{ run: async () => skipFiles(kind, files.length) }];
+  const job = (title: string, group: readonly string[]): Job => ({
+    browser: kind.browser === true,
+    run: () => runTests(kind, title, group),
+  });
+  if (kind.apart) return files.map((file) => job(file, [file]));
   // One process records the probes, so that each form is tried once.
   if (kind === stories && files.length >= storyFilesWorthSplitting && !usesProbes(kind))
-    return split(files, processesAtOnce).map(
-      (group, index) => () => runTests(kind, `stories ${index + 1} of ${processesAtOnce}`, group),
+    return split(files, processesAtOnce).map((group, index) =>
+      job(`stories ${index + 1} of ${processesAtOnce}`, group),
     );
-  return [() => runTests(kind, kind.label ?? kind.name, files)];
+  return [job(kind.label ?? kind.name, files)];
 }
 
 /** Probes are quicker on a server; the embedded database takes them when there is none. */
@@ -117,6 +112,12 @@ async function prepare(): Promise<string> {
   return dataFolder;
 }
 
+/** Made beside the checks: otherwise each process of stories migrates its own. They report a migration that fails. */
+async function prepareTemplate(): Promise<void> {
+  const { preparedArchive } = await import('./harness/test-database.ts');
+  await preparedArchive().catch(() => {});
+}
+
 async function runCheck({ label, script, args }: (typeof checks)[number]): Promise<void> {
   const { code, seconds } = await runNode(label, [join(root, 'node_modules', script), ...args], {});
   runs.push({
@@ -135,6 +136,7 @@ async function runTests(kind: Kind, title: string, files: readonly string[]): Pr
     [
       // Pages are short-lived garbage: a larger young generation means fewer collections.
       '--max-semi-space-size=128',
+      ...withoutWasmInlining,
       '--import',
       './bin/types.mjs',
       ...(kind.untracked

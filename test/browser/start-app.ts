@@ -3,6 +3,7 @@ import { constants, cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { withoutWasmInlining } from '../v8-flags.ts';
 
 /** The started program. Ending it any way leaves a folder the caller gave; a folder made here goes with `stop`. */
 export interface RunningApp {
@@ -59,7 +60,8 @@ export async function startApp(
   } = {},
 ): Promise<RunningApp> {
   const dataFolder = options.dataFolder ?? dataFolderOf();
-  const program = options.program ?? ['--import', './bin/types.mjs', 'bin/totem.mjs'];
+  const flags = process.env['NODE_TEST_CONTEXT'] ? withoutWasmInlining : [];
+  const program = options.program ?? [...flags, 'bin/totem.mjs'];
   const child = spawn(
     options.node ?? process.execPath,
     [...program, 'start', '--port', '0', '--data', dataFolder, ...(options.args ?? [])],

@@ -3,7 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { globSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
 import { root, select, serverStories, split, stories, withoutServer, writeLeaks } from '../kinds.ts';
+import { inPool } from '../pool.ts';
 
 test('a folder selects its own tests, its stories on both databases, from wherever it is named', () => {
   const { files } = select(['src/kit/db/'], root);
@@ -73,4 +75,23 @@ test('the stories are split into halves of the same size, and none is lost', () 
     half.reduce((bytes, file) => bytes + statSync(join(root, file)).size, 0),
   );
   assert.ok(Math.abs(first - second) < first / 100);
+});
+
+test('every job runs once, and two browsers run together only when nothing else is left', async () => {
+  const started: string[] = [];
+  const job = (name: string, turns: number) => ({
+    browser: name.startsWith('browser'),
+    run: async () => {
+      started.push(name);
+      for (let turn = 0; turn < turns; turn += 1) await setImmediate();
+    },
+  });
+  await inPool([
+    job('stories', 1),
+    job('browser 1', 9),
+    job('browser 2', 1),
+    job('crash', 1),
+    job('house', 1),
+  ]);
+  assert.deepEqual(started, ['stories', 'browser 1', 'crash', 'house', 'browser 2']);
 });
