@@ -43,22 +43,31 @@ export const cardColumns: RawBuilder<unknown> = sql`${own}, '{}'::text[] as incl
 /** Cards whose links are already counted, in `cut.links`. */
 export const countedCardColumns: RawBuilder<unknown> = sql`${own}, '{}'::text[] as inclusion, cut.links as relation_count`;
 
-/** The columns of a file but the sources: reasons and links are gathered once, not actor by actor. Follow with `fileSources`. */
-export const batchColumns: RawBuilder<unknown> = sql`${unsourced}, coalesce(w.reasons, '{}') as inclusion,
-  coalesce(n.links, 0) as relation_count`;
-
-export const fileColumns: RawBuilder<unknown> = sql`${batchColumns}, ${sourced}`;
-
 export const actorSources: RawBuilder<unknown> = sql`join register.source as s on s.id = a.source_id
   left join register.source as ss on ss.id = a.siren_source_id`;
 
-/** `those` narrows a column of actors' ids to the ones that are read. */
-export function fileSources(those: (column: string) => RawBuilder<boolean>): RawBuilder<unknown> {
-  return sql`${actorSources}
-    left join (select i.actor_id, array_agg(distinct ${reason} order by ${reason}) as reasons from register.actor_inclusion as i
-      where ${those('i.actor_id')} group by i.actor_id) as w on w.actor_id = a.id
-    left join (select e.id, count(*)::int as links from (select from_id as id from register.standing_relation where ${those('from_id')}
-      union all select to_id from register.standing_relation where ${those('to_id')}) as e group by e.id) as n on n.id = a.id`;
+/** Narrows a column of actors' ids to the ones that are read. */
+type Narrowing = (column: string) => RawBuilder<boolean>;
+
+/**
+ * The columns of a file but the sources and the links. Reasons are gathered once, in an object by id: a join would be slow
+ * wherever PostgreSQL expects few rows.
+ */
+export function batchColumns(those: Narrowing): RawBuilder<unknown> {
+  return sql`${unsourced}, coalesce((select jsonb_object_agg(actor_id, reasons) from (
+    select i.actor_id, array_agg(distinct ${reason} order by ${reason}) as reasons from register.actor_inclusion as i
+    where ${those('i.actor_id')} group by i.actor_id) as w) -> a.id::text, '[]') as inclusion`;
+}
+
+export function linkCount(those: Narrowing): RawBuilder<unknown> {
+  return sql`coalesce(((select jsonb_object_agg(id, links) from (select e.id, count(*) as links from (
+    select from_id as id from register.standing_relation where ${those('from_id')}
+    union all select to_id from register.standing_relation where ${those('to_id')}) as e group by e.id) as n) -> a.id::text)::int, 0)`;
+}
+
+/** All that `readActor` reads, for every actor of a file. Follow with `actorSources`. */
+export function fileColumns(those: Narrowing): RawBuilder<unknown> {
+  return sql`${batchColumns(those)}, ${linkCount(those)} as relation_count, ${sourced}`;
 }
 
 /** A source as `to_jsonb(s)` gives it. */

@@ -1,12 +1,13 @@
 // Whole files are read in batches, and hold no connection between two. Their rows and order are fixed at the start.
 import { type RawBuilder, sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
+import { prepared } from '#kit/db/connection.ts';
 import { among } from '#kit/db/parameters.ts';
 import { inBatches } from '#kit/formats/csv-stream.ts';
 import {
   type ActorDbRow,
   batchColumns,
-  fileSources,
+  linkCount,
   readActor,
   readRelations,
   relationIds,
@@ -17,6 +18,7 @@ import type { Actor, ActorRelation } from '../core/actor.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { StoredActor } from '../fields/field.rules.ts';
 import { otherValues, readStored, type StoredRow } from '../fields/queries.ts';
+import { storedColumns } from '../model/actor-fields.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
 import type { ActorRequest } from '../model/filters.rules.ts';
 import { type ActorCounts, matchedActors } from '../search/filters.queries.ts';
@@ -34,9 +36,14 @@ export async function chooseActors(ctx: Reader, request: ActorRequest): Promise<
   return { total, match, ignored, nameOf, ranks: ranks(sort, values, 0, total) };
 }
 
-export function actorBatches(ctx: Reader, { ranks, nameOf }: ChosenActors): AsyncGenerator<Actor[]> {
+/** `relationCount` is 0 unless `links` is asked for: only the JSON file has it. */
+export function actorBatches(
+  ctx: Reader,
+  { ranks, nameOf }: ChosenActors,
+  more?: 'links',
+): AsyncGenerator<Actor[]> {
   return readAhead(ranks, async (some) =>
-    (await readRows(ctx, some, false)).map((row) => readActor(row, nameOf)),
+    (await readRows(ctx, some, more)).map((row) => readActor(row, nameOf)),
   );
 }
 
@@ -46,7 +53,7 @@ export function storedBatches(
   { ranks, nameOf }: ChosenActors,
 ): AsyncGenerator<{ actor: Actor; stored: StoredActor }[]> {
   return readAhead(ranks, async (some) =>
-    (await readRows(ctx, some, true)).map((row) => ({
+    (await readRows(ctx, some, 'fields')).map((row) => ({
       actor: readActor(row, nameOf),
       stored: readStored(row),
     })),
@@ -83,18 +90,21 @@ async function* readAhead<Key, Row>(
 
 type Row = ActorDbRow & StoredRow;
 
-async function readRows(ctx: Reader, ranks: readonly number[], withFields: boolean): Promise<Row[]> {
-  const ids = sql`array(select id from cut)`;
-  const those = (column: string): RawBuilder<boolean> => sql`${sql.ref(column)} = any(${ids})`;
-  const { rows } = await sql<Row>`
-    with cut as materialized (select a.id, place
-      from unnest(${ranks}::int[]) with ordinality as asked (rank, place) join register.actor as a using (rank))
-    select ${batchColumns} ${withFields ? sql`, a.id, a.rank, ${otherValues(ids)} as others` : sql``}
-    from cut join register.actor as a using (id) ${fileSources(those)} order by cut.place`.execute(ctx.db);
+const ids = sql`array(select id from cut)`;
+const those = (column: string): RawBuilder<boolean> => sql`${sql.ref(column)} = any(${ids})`;
+
+async function readRows(ctx: Reader, ranks: readonly number[], more?: 'links' | 'fields'): Promise<Row[]> {
+  const { rows } = await sql<Row>`${prepared}
+    with cut as materialized (select id, rank, slug, territory_id, ${sql.raw(storedColumns.join(', '))}, place
+      from unnest(string_to_array((select ${ranks.join()}::text), ',')::int[]) with ordinality as asked (rank, place)
+      join register.actor using (rank))
+    select ${batchColumns(those)}, ${more === 'links' ? linkCount(those) : sql`0`} as relation_count
+      ${more === 'fields' ? sql`, a.id, a.rank, ${otherValues(ids)} as others` : sql``}
+    from cut as a order by place`.execute(ctx.db);
   // Many actors cite few sources.
   const cited = new Set(rows.flatMap((row) => [row.source_id, row.siren_source_id ?? row.source_id]));
   const read = await sql<{ id: string; source: SourceJson }>`
-    select id, to_jsonb(s) as source from register.source as s where ${among('id', [...cited])}`.execute(
+    ${prepared} select id, to_jsonb(s) as source from register.source as s where ${among('id', [...cited])}`.execute(
     ctx.db,
   );
   const sources = new Map(read.rows.map(({ id, source }) => [id, source]));

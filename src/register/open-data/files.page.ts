@@ -101,7 +101,7 @@ export const showActorsJson: Screen = (visit) =>
     const chosen = await chooseActors(ctx, request);
     const links = await relationBatches(ctx, chosen);
     const [actors, relations, cited] = [newRows(), newRows(), new CitedSources()];
-    for await (const some of actorBatches(ctx, chosen)) {
+    for await (const some of actorBatches(ctx, chosen, 'links')) {
       cited.add(some, []);
       await actors.add(some.map((actor) => actorJson(actor, url)));
     }

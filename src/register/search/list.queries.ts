@@ -7,7 +7,6 @@ import {
   cardColumns,
   countedCardColumns,
   fileColumns,
-  fileSources,
   readActor,
 } from '../actors/actor.queries.ts';
 import { facetNames } from '../actors/subdomains.queries.ts';
@@ -106,10 +105,10 @@ async function actorsOf(
   if (ranks.length === 0) return [];
   const cards = links ? countedCardColumns : cardColumns;
   const counts = links ? ranks.map((rank) => links.get(rank) ?? 0) : [];
-  const [columns, sources] = extent === 'page' ? [cards, actorSources] : [fileColumns, fileSources(extent)];
+  const columns = extent === 'page' ? cards : fileColumns(extent);
   const { rows } = await sql<ActorDbRow>`select ${columns}
     from unnest(${ranks}::int[], ${counts}::int[]) with ordinality as cut (rank, links, place)
-    join register.actor as a on a.rank = cut.rank ${sources} order by cut.place`.execute(ctx.db);
+    join register.actor as a on a.rank = cut.rank ${actorSources} order by cut.place`.execute(ctx.db);
   return rows.map((row) => readActor(row, nameOf));
 }
 
