@@ -12,9 +12,13 @@ export async function* csvChunks<Row>(
   cellsOf: (row: Row) => Cells,
 ): AsyncGenerator<string> {
   yield spreadsheetText(csvLine(heads));
-  for await (const rows of batches) yield rows.map((row) => csvLine(cellsOf(row))).join('');
+  for await (const rows of batches) {
+    let text = '';
+    for (const row of rows) text += csvLine(cellsOf(row));
+    yield text;
+  }
 }
 
-export function* inBatches<Row>(rows: readonly Row[], size = 500): Generator<readonly Row[]> {
+export function* inBatches<Row>(rows: readonly Row[], size = 250): Generator<readonly Row[]> {
   for (let from = 0; from < rows.length; from += size) yield rows.slice(from, from + size);
 }

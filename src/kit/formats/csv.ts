@@ -5,7 +5,8 @@ const guarded = /^'*[=+\-@\t\r]/;
 
 /** A cell that no spreadsheet runs as a formula. */
 export function disarmed(cell: string): string {
-  return guarded.test(cell) ? `'${cell}` : cell;
+  // Letters come after all of these characters, and most cells start with one.
+  return cell < 'A' && guarded.test(cell) ? `'${cell}` : cell;
 }
 
 /** The cell that was guarded, as it was. */
@@ -28,11 +29,14 @@ export function toCsv(
 
 /** One line of such a table, for a file written as it comes. The library writes the same, far more slowly. */
 export function csvLine(cells: readonly (string | number | null)[]): string {
-  return `${cells.map((cell) => quoted(safe(cell))).join(',')}\r\n`;
+  return `${cells.map(writtenCell).join(',')}\r\n`;
 }
 
-function quoted(cell: string): string {
-  return /[",\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
+const special = /[",\r\n]/;
+
+function writtenCell(cell: string | number | null): string {
+  const text = safe(cell);
+  return text !== '' && special.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
 function safe(cell: string | number | null, raw = false): string {

@@ -45,7 +45,8 @@ const select = sql`${prepared} select a.id, a.slug, a.territory_id as "territory
     exists (select from register.own_column union all select from register.own_kind union all select from register.subdomain)
       as "hasOwnFields"
   from register.actor as a left join lateral (
-    select true as found from register.field_value where actor_id = a.id and field in ('position', 'inclusion')
+    select true as found from register.field_value where actor_id = a.id and field = 'position'
+    union all select true from register.field_value where actor_id = a.id and field = 'inclusion'
     union all select true from register.actor where survivor_id = a.id limit 1) as rare on true`;
 
 async function readRows({ db }: Reader, which: RawBuilder<unknown>): Promise<ActorRow[]> {

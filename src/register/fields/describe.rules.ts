@@ -78,12 +78,12 @@ function describe(field: Declared): Field {
 /** A choice that was removed is left out; a shipped sector or kind is left out when one of the territory's own under it says more. */
 function read({ key, choices, many, type }: Declared, actor: Pick<StoredActor, 'values'>): CellValue {
   const value = actor.values[key] ?? null;
-  if (type !== 'choice' && type !== 'choices') return value;
-  const held = valueList(value).flatMap((code) => choices.find((choice) => choice.code === code) ?? []);
-  const codes = held
-    .filter(({ code }) => !held.some((other) => other.parent === code))
-    .map(({ code }) => code);
-  return many && codes.length > 0 ? codes : (codes[0] ?? null);
+  if (value === null || (type !== 'choice' && type !== 'choices')) return value;
+  const codes = valueList(value).filter((code) => choices.some((choice) => choice.code === code));
+  const isParent = (code: string): boolean =>
+    choices.some((one) => one.parent === code && codes.includes(one.code));
+  const kept = codes.length > 1 ? codes.filter((code) => !isParent(code)) : codes;
+  return many && kept.length > 0 ? kept : (kept[0] ?? null);
 }
 
 function parse(field: Declared, parseOne: Parser, typed: string, lang?: Lang): Result<CellValue, FieldFault> {

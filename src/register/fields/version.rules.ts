@@ -2,15 +2,23 @@
 // changed in Totem since.
 import type { Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
-import { type CellValue, type Field, type StoredActor, valueList } from './field.rules.ts';
+import type { CellValue, Field, StoredActor } from './field.rules.ts';
 
 export const versionHeading: Said = { fr: 'Version (ne pas modifier)', en: 'Version (do not edit)' };
 
-/** FNV-1a, cut to 30 bits. An export hashes every cell, and SHA-256 would take most of its time. */
-function shortHash(text: string, length: number): string {
-  let hash = 0x811c9dc5;
+/** FNV-1a, going on from `start`. An export hashes every cell, and SHA-256 would take most of its time. */
+function hashOf(text: string, start = 0x811c9dc5 | 0): number {
+  let hash = start;
   for (let at = 0; at < text.length; at += 1) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  return (((hash >>> 30) ^ hash) & 0x3fffffff).toString(36).padStart(length, '0').slice(-length);
+  return hash;
+}
+
+const pairs = Array.from({ length: 1024 }, (_, bits) => bits.toString(32).padStart(2, '0'));
+
+/** Six characters. */
+function shortHash(text: string, start?: number): string {
+  const hash = hashOf(text, start);
+  return `${pairs[hash >>> 22]}${pairs[(hash >>> 12) & 1023]}${pairs[(hash ^ (hash >>> 10)) & 1023]}`;
 }
 
 /** Most texts have none of this, and are already as `tidy` would make them. */
@@ -22,19 +30,21 @@ function tidy(text: string): string {
 
 /** Spreadsheets change spaces and line ends, which is no edit. */
 export function comparable(value: CellValue): string {
-  return typeof value === 'string' ? tidy(value) : valueList(value).map(tidy).sort().join('\n');
+  return typeof value === 'string' ? tidy(value) : (value?.map(tidy).sort().join('\n') ?? '');
 }
 
-const keyHash = memoize((field: Field) => shortHash(field.key, 4));
-
-function valueHash(slug: string, value: CellValue): string {
-  return shortHash(`${slug} ${comparable(value)}`, 6);
+function keyHash(key: string): string {
+  return shortHash(key).slice(2);
 }
+
+const fieldHash = memoize((field: Field) => keyHash(field.key));
 
 /** Give only the fields that the file holds: a short hash does not hide a value. */
 export function rowVersion(actor: StoredActor, fields: readonly Field[]): string {
-  const cells = fields.map((field) => keyHash(field) + valueHash(actor.slug, field.read(actor)));
-  return `v${cells.join('')}`;
+  const start = hashOf(`${actor.slug} `);
+  let version = 'v';
+  for (const field of fields) version += fieldHash(field) + shortHash(comparable(field.read(actor)), start);
+  return version;
 }
 
 export interface RowVersion {
@@ -48,7 +58,7 @@ export function readVersion(slug: string, text: string): RowVersion | null {
   if (!/^v(?:[a-z0-9]{10})+$/.test(text)) return null;
   const cells = new Map((text.slice(1).match(/.{10}/g) ?? []).map((one) => [one.slice(0, 4), one.slice(4)]));
   return {
-    has: (key) => cells.has(shortHash(key, 4)),
-    held: (key, value) => cells.get(shortHash(key, 4)) === valueHash(slug, value),
+    has: (key) => cells.has(keyHash(key)),
+    held: (key, value) => cells.get(keyHash(key)) === shortHash(`${slug} ${comparable(value)}`),
   };
 }

@@ -102,7 +102,8 @@ async function readRows(ctx: Reader, ranks: readonly number[], more?: 'links' | 
       ${more === 'fields' ? sql`, a.id, a.rank, ${otherValues(ids)} as others` : sql``}
     from cut as a order by place`.execute(ctx.db);
   // Many actors cite few sources.
-  const cited = new Set(rows.flatMap((row) => [row.source_id, row.siren_source_id ?? row.source_id]));
+  const cited = new Set(rows.map((row) => row.source_id));
+  for (const row of rows) if (row.siren_source_id !== null) cited.add(row.siren_source_id);
   const read = await sql<{ id: string; source: SourceJson }>`
     ${prepared} select id, to_jsonb(s) as source from register.source as s where ${among('id', [...cited])}`.execute(
     ctx.db,

@@ -86,10 +86,11 @@ export const showActorsCsv: Screen = async (visit) => {
   ];
   if (!fields) return tableFile(visit, 'acteurs.csv', columns, actorBatches(ctx, chosen));
   const [heads, url] = [[...columns.map((one) => one.name), 'row_version'], territoryUrl(visit)];
-  const chunks = csvChunks(heads, storedBatches(ctx, chosen), ({ actor, stored }) => [
-    ...columns.map((one) => one.cell(actor, url)),
-    rowVersion(stored, fields),
-  ]);
+  const chunks = csvChunks(heads, storedBatches(ctx, chosen), ({ actor, stored }) => {
+    const cells = columns.map((one) => one.cell(actor, url));
+    cells.push(rowVersion(stored, fields));
+    return cells;
+  });
   return download(streamOf(chunks), 'acteurs.csv', registerMediaTypes.csv);
 };
 
