@@ -66,6 +66,12 @@ story('a page says how far the sitting had come when its visit began', async (wo
   assert.ok(after > before);
   world.parts.live.publish('council/sitting/another');
   assert.equal(await versionOf(), after, 'another sitting makes nobody look again');
+  const subject = (await hall.hall()).root.querySelector('[data-live]')?.getAttribute('data-live') ?? '';
+  const told: number[] = [];
+  const leave = world.parts.live.subscribe(subject, (version) => told.push(version));
+  await hall.press('Ouvrir la séance');
+  leave();
+  assert.deepEqual(told, [await versionOf()], 'an open page is notified once, before the action is answered');
 });
 
 story('pages of a candidature follow nothing: what is in a draft is never announced', async (world) => {

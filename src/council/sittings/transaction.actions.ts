@@ -15,7 +15,7 @@ import { type InterventionNow, type ItemNow, itemAt, type SittingNow } from '../
 import type { CouncilTables } from '../model/sitting.tables.ts';
 import type { SittingState } from '../model/sitting-state.rules.ts';
 import { type SpeechEventName, speechEventKinds, speechStateOf } from '../model/speech-state.rules.ts';
-import { readSitting } from './sitting.queries.ts';
+import { findSitting, readSitting } from './sitting.queries.ts';
 
 /**
  * Takes the sitting for this act: its version grows, so that the others wait in line and every open screen knows, then
@@ -52,17 +52,40 @@ export function runSittingAction<Found = undefined>(
   { find, work, constraints }: SittingAction<Found>,
 ): Promise<SittingActed> {
   const at = ctx.now();
-  return runAction<readonly JournalEvent[], Refused, { sitting: SittingNow; found: Found }>(ctx, {
-    allowed: signedIn(),
-    once: given.once,
-    lock: async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      return { sitting, found: find?.(sitting) as Found };
-    },
-    work: (tx, { sitting, found }) => work(tx, sitting, at, found),
-    events: (events) => events,
-    constraints: { ...sittingConstraints, ...constraints },
-  });
+  return notifyOnceCached(ctx, given.slug, (quiet) =>
+    runAction<readonly JournalEvent[], Refused, { sitting: SittingNow; found: Found }>(quiet, {
+      allowed: signedIn(),
+      once: given.once,
+      lock: async (tx) => {
+        const sitting = await lockSitting(tx, viewer, given.slug, at);
+        return { sitting, found: find?.(sitting) as Found };
+      },
+      work: (tx, { sitting, found }) => work(tx, sitting, at, found),
+      events: (events) => events,
+      constraints: { ...sittingConstraints, ...constraints },
+    }),
+  );
+}
+
+/**
+ * Notifies open pages of an action only once the sitting is back in the cache. Otherwise each of the statements that read it
+ * would wait behind their requests, and all the requests behind the last statement.
+ */
+async function notifyOnceCached(
+  ctx: Ctx,
+  slug: string,
+  action: (quiet: Ctx) => Promise<SittingActed>,
+): Promise<SittingActed> {
+  const topics = new Set<string>();
+  try {
+    const done = await action({ ...ctx, live: { ...ctx.live, publish: (topic) => topics.add(topic) } });
+    // The action is committed: a failed read is left to the pages, which try again.
+    if ([...topics].some((topic) => ctx.live.audience(topic) > 0))
+      await findSitting(ctx, slug).catch(() => null);
+    return done;
+  } finally {
+    for (const topic of topics) ctx.live.publish(topic);
+  }
 }
 
 /** The same, refused when the sitting is cancelled. */
