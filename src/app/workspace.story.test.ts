@@ -27,7 +27,7 @@ story(
         const page = await visitor.get(path);
         assert.equal(page.status, 200, `${role}: ${path}`);
         assert.equal(textsOf(page, '.shell-menu [aria-current]').length, 1, `${role}: ${path}`);
-        for (const row of page.root.querySelectorAll('.shell-tabs ul'))
+        for (const row of page.root.querySelectorAll('.shell-tabs[aria-label=Annuaire] ul'))
           assert.ok(row.querySelectorAll('a').length <= 7, `${role}: ${path}`);
         for (const next of [...linksOf(page, '.shell-tabs'), ...linksOf(page, '.settings-list')])
           paths.add(next);

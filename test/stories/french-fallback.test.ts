@@ -35,12 +35,7 @@ async function removeEnglish({ source }: World): Promise<void> {
   for (const { table = '', name = '', nullable } of columns) {
     if (generated.includes(table)) continue;
     const fr = name.replace(/_en$/, '_fr');
-    const en =
-      table === 'register.actor'
-        ? "''"
-        : nullable === 'YES' && /^(wording|words|title)/.test(name)
-          ? 'null'
-          : prefixed(fr);
+    const en = nullable === 'YES' && /^(summary|wording|words|title)/.test(name) ? 'null' : prefixed(fr);
     if (fr !== name)
       await run(`update ${table} set ${fr} = ${prefixed(fr)}, ${name} = ${en} where ${fr} <> ''`);
     else
