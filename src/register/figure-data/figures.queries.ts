@@ -67,7 +67,9 @@ async function readReports(db: ReadDb, actors: Actors, audience: Audience): Prom
       f.id in (select disputes from register.waiting_fact_request where disputes is not null) as disputed,
       case when f.type in ('round', 'grant', 'debt', 'exit', 'held_share') then ${parties} end as parties
     from register.actor as a join register.standing_company_fact as f on f.actor_id = a.id
-    where ${actors} ${audience === 'public' ? sql`and not f.confidential` : sql``}`.execute(db);
+    where ${actors} ${audience === 'public' ? sql`and not f.confidential` : sql``} order by f.rank`.execute(
+    db,
+  );
   return rows;
 }
 
@@ -96,7 +98,7 @@ async function readIndicatorFigures(db: ReadDb, actors: Actors, audience: Audien
     where ${actors} and not exists (select from register.figure_withdrawal as w where w.figure_id = f.id)
       and f.id not in (select c.replaces from register.actor_figure as c where c.replaces is not null
         and not exists (select from register.figure_withdrawal as w where w.figure_id = c.id))
-    ) as one ${audience === 'public' ? sql`where not confidential` : sql``}`.execute(db);
+    ) as one ${audience === 'public' ? sql`where not confidential` : sql``} order by rank`.execute(db);
   return rows;
 }
 
