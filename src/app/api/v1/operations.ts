@@ -91,7 +91,8 @@ function operation(resource: Resource, verb: Verb, own: Particulars): ApiOperati
   const inPath = isOne ? [parameter(key, 'path', { said: words[key], shape: z.string() })] : [];
   return {
     ...own,
-    id: `${verb}${resource.singular}${verb === 'list' || verb === 'batch' ? 's' : ''}`,
+    // `batchActors` is the name of a reconciliation operation.
+    id: `${verb === 'batch' ? 'batchWrite' : verb}${resource.singular}${verb === 'list' || verb === 'batch' ? 's' : ''}`,
     tag: 'v1',
     method: methods[verb],
     route: path,
