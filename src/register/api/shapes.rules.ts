@@ -61,7 +61,7 @@ const editable = {
   ...byProperty(() => text),
   inclusionReasons: z
     .array(z.string())
-    .describe('The stated reasons for being listed: "member_of: Minalogic"'),
+    .describe('The stated reasons for being listed: "member_of: " and the name of a network'),
   columns: z
     .record(z.string(), columnValue)
     .describe('The territory’s own columns, by key: see /api/v1/columns'),
