@@ -108,7 +108,9 @@ test('an actor claims its page, corrects it by the link in the mail, the team ac
   const lead = await street.silently('territory-lead', { reducedMotion: 'reduce' });
   const keys = keyboardOf(lead.page);
   await lead.opens('/acteurs');
-  await keys.enters('link', 'Corrections 1 en attente');
+  await keys.enters('link', /^À vérifier/);
+  await lead.page.waitForURL('**/acteurs/corrections');
+  await lead.page.getByRole('link', { name: 'Corrections 1 en attente', exact: true }).waitFor();
   await lead.heading('Demandes de correction');
   await look(lead.page);
   await keys.enters('link', 'Minalogic');
