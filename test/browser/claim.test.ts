@@ -108,7 +108,7 @@ test('an actor claims its page, corrects it by the link in the mail, the team ac
   const lead = await street.silently('territory-lead', { reducedMotion: 'reduce' });
   const keys = keyboardOf(lead.page);
   await lead.opens('/acteurs');
-  await keys.enters('link', /^À vérifier/);
+  await keys.enters('link', /^Vérifications/);
   await lead.page.waitForURL('**/acteurs/corrections');
   await lead.page.getByRole('link', { name: 'Corrections 1 en attente', exact: true }).waitFor();
   await lead.heading('Demandes de correction');
