@@ -12,8 +12,8 @@ test('a French text marks its element, or gets one of its own', () => {
     ['<title>Sport · Totem</title>', '<title lang="fr">Sport · Totem</title>'],
     ['<p>« Un projet »</p>', '<p lang="fr">« Un projet »</p>'],
     ['<p>Deuxième ligne…</p>', '<p lang="fr">Deuxième ligne…</p>'],
-    ['<p>Sector: Sport</p>', '<p><span>Sector: <span lang="fr">Sport</span></span></p>'],
-    ['<p><img lang="en"/>Sport</p>', '<p><img lang="en"/><span><span lang="fr">Sport</span></span></p>'],
+    ['<p>Sector: Sport</p>', '<p><bdi>Sector: <bdi lang="fr">Sport</bdi></bdi></p>'],
+    ['<p><img lang="en"/>Sport</p>', '<p><img lang="en"/><bdi><bdi lang="fr">Sport</bdi></bdi></p>'],
     [
       '<svg><text>A, Sport</text></svg>',
       '<svg><text><tspan>A, <tspan lang="fr">Sport</tspan></tspan></text></svg>',

@@ -95,7 +95,8 @@ export function markFrench(markup: string, indexes: readonly FrenchTexts[], quer
       const english = isTextOnly ? text.slice(0, spans[0]?.start) : replaceSpans(text, spans, () => '');
       if (isOnlyChild && !hasLetter(english)) return `<${name}${attributes} lang="fr">${text}`;
       if (isTextOnly) return whole;
-      const span = svgDepth > 0 ? 'tspan' : 'span';
+      // Not `span`, which style rules select.
+      const span = svgDepth > 0 ? 'tspan' : 'bdi';
       const marked = replaceSpans(text, spans, (french) => `<${span} lang="fr">${french}</${span}>`);
       // The outer element keeps the text one item of a flex or grid container.
       return `<${slash}${name}${attributes}><${span}>${marked}</${span}>`;
