@@ -4,8 +4,8 @@ import { createSharedStream } from '#kit/live/shared-stream.ts';
 import type { HttpLine, Received } from './http-line.ts';
 
 /**
- * One open screen as a browser keeps it, at the pace of `kit/live/live-page.island.ts`: it follows the stream of its page and fetches the page again when it is behind,
- * with the validator of the one it holds. What came is kept, with its moment, to be read after the measure.
+ * One open screen as a browser keeps it, at the pace of `kit/live/live-page.island.ts`: it follows the stream of its page and, when it is behind, takes the page that
+ * came in the stream or fetches it with the validator of the one it holds. What came is kept, with its moment, to be read after the measure.
  */
 export class HallScreen {
   readonly line: HttpLine;
@@ -20,6 +20,7 @@ export class HallScreen {
   #fetched = Number.NEGATIVE_INFINITY;
   #leave = () => {};
   #held: Received | null = null;
+  #pushed: { readonly version: number | null; readonly page: string } | null = null;
 
   constructor(line: HttpLine, path: string) {
     this.line = line;
@@ -39,7 +40,9 @@ export class HallScreen {
       this.line.listen(address, onData, onError),
     );
     await new Promise<void>((resolve) => {
-      this.#leave = watch(subject, (version) => {
+      const path = text.includes('data-live-public') ? this.path : undefined;
+      this.#leave = watch({ subject, path }, (version, pushed) => {
+        if (pushed) this.#pushed = { version, page: pushed.page };
         this.#hear(version);
         resolve();
       });
@@ -91,14 +94,25 @@ export class HallScreen {
     }, pause);
   }
 
+  /** The page that came in the stream with the last version, if one did. */
+  #takePushed(): Received | null {
+    const pushed = this.#pushed;
+    this.#pushed = null;
+    if (pushed?.version !== this.#heard) return null;
+    const body = Buffer.from(pushed.page, 'base64');
+    return { status: 200, headers: { 'content-encoding': 'gzip' }, body, at: performance.now() };
+  }
+
   async #fetch(): Promise<void> {
     this.#fetching = 'yes';
     const asked = this.#heard;
     const failures = this.failures;
     const etag = this.#held?.headers.etag;
-    const page = await this.line
-      .get(this.path, { 'accept-encoding': 'gzip', ...(etag ? { 'if-none-match': etag } : {}) })
-      .catch(() => null);
+    const page =
+      this.#takePushed() ??
+      (await this.line
+        .get(this.path, { 'accept-encoding': 'gzip', ...(etag ? { 'if-none-match': etag } : {}) })
+        .catch(() => null));
     this.#fetching = 'no';
     if (page?.status === 200) {
       this.#held = page;

@@ -35,6 +35,7 @@ import type { OnlineRegister } from '#sirene/public.ts';
 import { createApi, isApiRequest } from './api/v1/server.ts';
 import { createScopeCache, type DispatchParts, dispatch } from './dispatch.ts';
 import { createSiteIdentity } from './navigation.ts';
+import { createPushedPages, type PushedPages } from './pushed-pages.ts';
 import { routes as knownRoutes, routesWith } from './routes.ts';
 import { createMenuReader } from './workspace-menu.ts';
 
@@ -87,6 +88,9 @@ export function createServedApp(parts: AppParts): App {
     head: shareNext(() => journalHead(read)),
     viewer: readTogether((tokens) => findViewers(read, tokens, false)),
     demoViewer: readTogether((tokens) => findViewers(read, tokens, true)),
+    pushedPages: createPushedPages(async (request, demo) =>
+      router.fetch(request, { ...shared, parts: { ...parts, demo } }),
+    ),
     dispatching: {
       log: parts.log,
       findScope: createScopeCache({ ...read, live: parts.live }),
@@ -237,6 +241,7 @@ interface Shared {
   readonly parts: AppParts;
   readonly dispatching: DispatchParts;
   readonly memory: PageMemory;
+  readonly pushedPages: PushedPages;
   readonly allowance: ReturnType<typeof createRateLimits>;
   /** Absent when the application is called without a socket. */
   readonly info?: RequestInfo;
@@ -247,7 +252,7 @@ interface Shared {
 }
 
 async function answer(
-  { parts, dispatching, memory, head, viewer: realViewer, demoViewer, allowance, info }: Shared,
+  { parts, dispatching, memory, pushedPages, head, viewer: realViewer, demoViewer, allowance, info }: Shared,
   route: Route,
   lang: Lang,
   request: Request,
@@ -258,7 +263,10 @@ async function answer(
   const viewerOf = demo ? demoViewer : realViewer;
   const token = /(?:^|;\s*)totem_session=([^;]+)/.exec(request.headers.get('cookie') ?? '')?.[1] ?? null;
   const viewer = token === null || route.open ? nobody : ((await viewerOf(token)) ?? nobody);
-  const visit = visitWith(parts, viewer, lang, request, params, demo);
+  const visit: Visit = {
+    ...visitWith(parts, viewer, lang, request, params, demo),
+    publicPage: (path) => pushedPages(visit.url.origin + path, demo),
+  };
   // PostgreSQL refuses the NUL character in any text: no address of ours holds one.
   if (visit.path.includes('%00'))
     return refuseVisit({ ...visit, site: await dispatching.frame(visit) }, 'NOT_FOUND');

@@ -75,7 +75,8 @@ for (const fault of ['502', 'stall'] as const) {
 }
 
 test('a refresh that fails while the stream works leaves the page in place, and is tried again', async () => {
-  const hall = await street.passerBy();
+  // A member's pages are fetched; a visitor's come in the stream.
+  const hall = await street.atSeat(4);
   await hall.opens(`${sitting}/ecran`);
   await hall.page.evaluate('window.samePage = true');
   await hall.page.route(
@@ -133,6 +134,17 @@ test('ten tabs follow the sitting, also after the first is closed', async () => 
   await first.page.close();
   const now = await oneLeaves();
   for (const page of tabs) await page.getByText(now).waitFor();
+});
+
+test('a visitor’s page comes in the stream, without a request', async () => {
+  const hall = await street.passerBy();
+  await hall.opens(`${sitting}/ecran`);
+  // Once this has come, the stream is open.
+  await hall.reads(await oneLeaves());
+  await hall.page.route('**/ecran', (route) => route.abort());
+  await hall.reads(await oneLeaves());
+  await hall.reads(await oneLeaves());
+  assert.equal(await quorumDecoration(hall.page), 'none');
 });
 
 test('during a cut, a ballot and a refresh keep the page, in a browser without shared workers too', async () => {

@@ -65,7 +65,7 @@ test('a vote on its way is not dropped because another member voted meanwhile', 
 });
 
 test('what happens while a page is fetching itself is shown all the same', async () => {
-  const hall = await street.passerBy();
+  const hall = await street.silently('council-secretariat');
   await hall.opens(`${sitting}/ecran`);
   await hall.reads('2 bulletins reçus sur 124 attendus.');
   const [first, second] = [await seated(13), await seated(14)];

@@ -30,7 +30,7 @@ import { story, type World } from '../harness/world.ts';
 
 /** Lines that are not read, and why. */
 const unread: Readonly<Record<string, string>> = {
-  '/en-direct': 'a stream that does not end; what it carries are numbers of versions',
+  '/en-direct': 'a stream that does not end; it carries version numbers, and pages as a visitor gets them',
 };
 
 const readRoutes = routes.filter((one) => one.method === 'GET' && !(one.path in unread));

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { gunzipSync } from 'node:zlib';
 import { rehearsal, seatsFrom } from '../../../test/harness/rehearsal.ts';
 import { story } from '../../../test/harness/world.ts';
 
@@ -73,6 +74,34 @@ story('a page says how far the sitting had come when its visit began', async (wo
   leave();
   assert.deepEqual(told, [await versionOf()], 'an open page is notified once, before the action is answered');
 });
+
+story(
+  'the stream brings the page that a visitor would fetch, whoever listens, and no other',
+  async (world) => {
+    const hall = await rehearsal(world);
+    await hall.arrive(1, 64);
+    const body = (await hall.hall()).root.querySelector('body[data-live-public]');
+    const subject = body?.getAttribute('data-live');
+    assert.doesNotMatch((await hall.president.get(hall.base)).body, /data-live-public/);
+    const paths = [`${hall.base}/bureau`, '/acteurs.csv', '/conseil/seances/aucune', `/en${hall.base}`];
+    const pages = paths.map((path) => `&page=${encodeURIComponent(`${subject} ${path}`)}`).join('');
+    const stream = await hall.president.raw(`/en-direct?sujets=${subject}${pages}`);
+    await hall.press('Ouvrir la séance');
+    const messages: string[][] = [];
+    for await (const bytes of stream.body ?? []) {
+      messages.push(Buffer.from(bytes).toString().trim().split(' ').slice(2));
+      if (messages.length > 1 && messages.at(-1)?.length === 1 && messages.at(-1)?.[0] !== messages[0]?.[0])
+        break;
+    }
+    const pushed = messages.filter((one) => one.length > 1);
+    assert.deepEqual(
+      pushed.map(([version, path]) => [version, path]),
+      [[messages.at(-1)?.[0], `/en${hall.base}`]],
+    );
+    const page = gunzipSync(Buffer.from(pushed[0]?.[2] ?? '', 'base64')).toString();
+    assert.equal(page, (await world.visitor().get(`/en${hall.base}`)).body);
+  },
+);
 
 story('pages of a candidature follow nothing: what is in a draft is never announced', async (world) => {
   const lead = await world.enter('mandate/territory-lead');

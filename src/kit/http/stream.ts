@@ -1,5 +1,5 @@
 import { interruptionTopic, type Live, murmurOf } from '../live/live.ts';
-import { heartbeatMs, maxSubjects } from '../live/pace.ts';
+import { heartbeatMs, maxPages, maxSubjects } from '../live/pace.ts';
 import { Stop } from './stop.ts';
 import type { Visit } from './visit.ts';
 
@@ -9,11 +9,19 @@ const keepAliveMs = 20_000;
 // hall of 124 members voting and a thousand spectators never ask for more pages than one core draws.
 const murmurMsPerListener = 10;
 
-type Send = (text: string) => void;
+/** An optional message is dropped while the client has not read the earlier ones. */
+type Send = (text: string, optional?: boolean) => void;
+
+/** Public pages to send with each change of a subject. */
+export interface Pushed {
+  readonly paths: readonly string[];
+  readonly read: NonNullable<Visit['publicPage']>;
+}
 
 /**
- * GET /en-direct: version numbers, at once and then at each change. It says « something changed », never what: pages fetch
- * themselves again with their own permissions. `sujet` names one subject; `sujets`, which pages use, names several.
+ * GET /en-direct: version numbers, at once and then at each change; pages then fetch themselves with their own permissions.
+ * `sujet` names one subject; `sujets`, which pages use, names several. `page=<subject> <path>` also asks for that public page at
+ * each change, which saves each spectator a request.
  */
 export function streamLive(visit: Visit): Response {
   const { live } = visit.ctx;
@@ -26,11 +34,22 @@ export function streamLive(visit: Visit): Response {
   const subjects = [...new Set(several.split(','))];
   if (subjects.length > maxSubjects || !subjects.every(isAnnounced)) throw new Stop('NOT_FOUND');
   return eventStream((send) => {
-    const leaves = subjects.map((subject) => sendWithHeartbeat(live, subject, send));
+    const leaves = subjects.map((subject) =>
+      sendWithHeartbeat(live, subject, send, pushedOf(visit, subject)),
+    );
     return () => {
       for (const leave of leaves) leave();
     };
   });
+}
+
+function pushedOf({ url, publicPage }: Visit, subject: string): Pushed | undefined {
+  const paths = url.searchParams
+    .getAll('page')
+    .slice(0, maxPages)
+    .flatMap((one) => (one.startsWith(`${subject} `) ? [one.slice(subject.length + 1)] : []))
+    .filter((path) => /^(\/[\w-]+){0,3}\/conseil\/seances\/[\w-]+(\/ecran)?$/.test(path));
+  return publicPage && paths.length > 0 ? { paths, read: publicPage } : undefined;
 }
 
 function sendOne(live: Live, subject: string, send: Send): () => void {
@@ -45,22 +64,37 @@ function sendOne(live: Live, subject: string, send: Send): () => void {
 
 /**
  * Sends `<subject> <version>` at each change and repeats it as a heartbeat, so that a browser can tell a quiet sitting from a
- * dead connection. The version is `unknown` while this process cannot hear of changes.
+ * dead connection. The version is `unknown` while this process cannot hear of changes. A pushed page comes just before its version,
+ * as `<subject> <version> <path> <page>`; if it is slow to render, the next heartbeat tells the version without it.
  */
-export function sendWithHeartbeat(live: Live, subject: string, send: Send): () => void {
-  let told = 0;
+export function sendWithHeartbeat(live: Live, subject: string, send: Send, pushed?: Pushed): () => void {
+  let latest = 0;
+  let told: number | null = null;
+  let isOpen = true;
   let beat: NodeJS.Timeout | undefined;
-  const repeat = (): void => {
+  const tell = (version: number): void => {
+    told = version;
     clearTimeout(beat);
     beat = setTimeout(repeat, heartbeatMs).unref();
-    send(`data: ${subject} ${live.isInterrupted?.() ? 'unknown' : told}\n\n`);
+    send(`data: ${subject} ${live.isInterrupted?.() ? 'unknown' : version}\n\n`);
+  };
+  const repeat = (): void => tell(latest);
+  const push = async (version: number, { paths, read }: Pushed): Promise<void> => {
+    const pages = await Promise.all(paths.map(read));
+    if (!isOpen || version <= (told ?? 0)) return;
+    for (const [rank, page] of pages.entries())
+      if (page && !live.isInterrupted?.())
+        send(`data: ${subject} ${version} ${paths[rank]} ${page}\n\n`, true);
+    tell(version);
   };
   const leaveInterruption = live.subscribe(interruptionTopic, repeat);
   const leave = follow(live, subject, (version) => {
-    told = version;
-    repeat();
+    latest = version;
+    if (pushed && told !== null) void push(version, pushed);
+    else repeat();
   });
   return () => {
+    isOpen = false;
     clearTimeout(beat);
     leaveInterruption();
     leave();
@@ -70,12 +104,17 @@ export function sendWithHeartbeat(live: Live, subject: string, send: Send): () =
 /** `begin` starts sending and returns how to stop. */
 function eventStream(begin: (send: Send) => () => void): Response {
   let stop = (): void => {};
-  const body = new ReadableStream<Uint8Array>({
-    start(controller) {
-      stop = begin((text) => controller.enqueue(Buffer.from(text)));
+  const body = new ReadableStream<Uint8Array>(
+    {
+      start(controller) {
+        stop = begin((text, optional) => {
+          if (!optional || (controller.desiredSize ?? 0) > 0) controller.enqueue(Buffer.from(text));
+        });
+      },
+      cancel: () => stop(),
     },
-    cancel: () => stop(),
-  });
+    { highWaterMark: maxPages },
+  );
   return new Response(body, {
     headers: { 'content-type': 'text/event-stream', 'cache-control': 'no-store', 'x-accel-buffering': 'no' },
   });

@@ -89,6 +89,8 @@ export interface Visit {
   /** The small form that was posted (urlencoded or multipart, up to 1 MB); read once. */
   form(): Promise<Form>;
   cookie(name: string): string | null;
+  /** For event streams: the page at this path as a visitor without an account gets it, gzipped and in base64. */
+  publicPage?(path: string): Promise<string | undefined>;
 }
 
 export type Screen = (visit: Visit) => Promise<Response> | Response;

@@ -7,6 +7,7 @@ import {
   showUpToDate,
 } from './connection-notice.island.ts';
 import { pauseMs, retryMs, silenceMs } from './pace.ts';
+import { keepPushedPage, pushedPath, withPushedPage } from './pushed-page.island.ts';
 import { guardReload, holdReloadWhileLost } from './reload.island.ts';
 import { watchSubject } from './watch.island.ts';
 
@@ -22,6 +23,7 @@ const longestPatienceMs = 40_000;
 
 let leave = (): void => {};
 let following = '';
+let followingPath: string | undefined;
 /** The last number heard from the stream, unknown while it is lost; and the number that the page on screen holds. */
 let heard = unknown;
 let drawn = unknown;
@@ -44,16 +46,22 @@ function versionOnPage(): number {
 function follow(): void {
   const subject = document.body.dataset['live'] ?? '';
   if (subject !== '') guardReload();
-  if (subject === following) return;
+  const path = pushedPath();
+  if (subject === following && path === followingPath) return;
   stopFollowing();
   following = subject;
+  followingPath = path;
   // Where the page was when it was drawn: what happens before the stream opens is not missed.
   drawn = versionOnPage();
   heard = drawn;
   if (subject === '') return;
   leave = watchSubject(
-    subject,
-    (version) => (version === null ? lose(graceMs) : hear(version)),
+    { subject, path },
+    (version, pushed) => {
+      if (version === null) return lose(graceMs);
+      if (pushed) keepPushedPage(version, pushed);
+      hear(version);
+    },
     () => lose(0),
   );
 }
@@ -93,7 +101,7 @@ function catchUp(pause: number = pauseMs(performance.now() - fetched)): void {
     if (busy !== 'no' || !isBehind()) return;
     fetched = performance.now();
     // Turbo's own refresh would wait without asking again whether a form is being sent.
-    visit(document.baseURI, { action: 'replace', shouldCacheSnapshot: false });
+    withPushedPage(heard, () => visit(document.baseURI, { action: 'replace', shouldCacheSnapshot: false }));
     busy = 'refreshing';
     asked = heard;
     setDeadline();

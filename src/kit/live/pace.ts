@@ -20,3 +20,6 @@ export const retryMs = 1_000;
 
 /** How many subjects one stream may carry. */
 export const maxSubjects = 50;
+
+/** How many public pages one stream may carry. */
+export const maxPages = 4;

@@ -1,11 +1,26 @@
 // One event stream for many pages, reopened whenever it fails or falls silent.
-import { maxSubjects, retryMs, silenceMs } from './pace.ts';
+import { wallClock } from '../dates/clock.ts';
+import { maxPages, maxSubjects, retryMs, silenceMs } from './pace.ts';
+
+/** A public page that came in the stream. */
+export interface PushedPage {
+  /** Gzipped, in base64. */
+  readonly page: string;
+  /** When it came, by the device's clock. */
+  readonly at: number;
+}
 
 /** Called with the subject's version at each change and each heartbeat, and with null when it is not known. */
-export type VersionListener = (version: number | null) => void;
+export type VersionListener = (version: number | null, pushed?: PushedPage) => void;
+
+export interface Followed {
+  readonly subject: string;
+  /** The path of a public page that is to come with each change. */
+  readonly path?: string | undefined;
+}
 
 /** Follows a subject and returns how to stop. */
-export type Watch = (subject: string, listener: VersionListener) => () => void;
+export type Watch = (followed: Followed, listener: VersionListener) => () => void;
 
 /** Opens an event stream and returns how to close it. */
 export type OpenStream = (address: string, onData: (data: string) => void, onError: () => void) => () => void;
@@ -19,7 +34,7 @@ export const openEventSource: OpenStream = (address, onData, onError) => {
 
 /** EventSource is not left to reconnect by itself: it gives up for good on a 502, and never notices a stall. */
 export function createSharedStream(open: OpenStream): Watch {
-  const watchers = new Set<{ readonly subject: string; readonly listener: VersionListener }>();
+  const watchers = new Set<Followed & { readonly listener: VersionListener }>();
   const versions = new Map<string, number | null>();
   let address: string | null = null;
   let close = (): void => {};
@@ -45,11 +60,15 @@ export function createSharedStream(open: OpenStream): Watch {
   }
 
   function hear(data: string): void {
-    const [subject = '', said] = data.split(' ');
+    const [subject = '', said, path, page] = data.split(' ');
     const version = said === 'unknown' ? null : Number(said);
     schedule(fail, silenceMs);
     versions.set(subject, version);
-    for (const one of watchers) if (one.subject === subject) one.listener(version);
+    for (const one of watchers) {
+      if (one.subject !== subject) continue;
+      if (page === undefined) one.listener(version);
+      else if (one.path === path) one.listener(version, { page, at: wallClock().getTime() });
+    }
   }
 
   function fail(): void {
@@ -61,17 +80,21 @@ export function createSharedStream(open: OpenStream): Watch {
 
   function update(): void {
     const subjects = [...new Set([...watchers].map((one) => one.subject))].slice(-maxSubjects).sort();
-    const wanted = subjects.length === 0 ? null : `/en-direct?sujets=${subjects.join(',')}`;
+    const pages = [...watchers].flatMap(({ subject, path }) =>
+      path === undefined ? [] : [`&page=${encodeURIComponent(`${subject} ${path}`)}`],
+    );
+    const query = subjects.join(',') + [...new Set(pages)].slice(-maxPages).sort().join('');
+    const wanted = subjects.length === 0 ? null : `/en-direct?sujets=${query}`;
     if (wanted === address) return;
     address = wanted;
     connect();
   }
 
-  return (subject, listener) => {
-    const watcher = { subject, listener };
+  return (followed, listener) => {
+    const watcher = { ...followed, listener };
     watchers.add(watcher);
     update();
-    const known = versions.get(subject);
+    const known = versions.get(followed.subject);
     if (known !== undefined) listener(known);
     return () => {
       watchers.delete(watcher);

@@ -1,6 +1,6 @@
 // Connects a page to the stream of its subject.
 import { silenceMs } from './pace.ts';
-import { createSharedStream, openEventSource, type VersionListener } from './shared-stream.ts';
+import { createSharedStream, type Followed, openEventSource, type VersionListener } from './shared-stream.ts';
 
 /** Set by `kit/http/build-assets.ts`. */
 declare const STREAM_WORKER_HREF: string;
@@ -11,7 +11,11 @@ let workerFailed = false;
  * Follows a subject and returns how to stop. `onSilence` is called when nothing came for `silenceMs`: the page keeps its own
  * timer, because the worker may have been ended.
  */
-export function watchSubject(subject: string, listener: VersionListener, onSilence: () => void): () => void {
+export function watchSubject(
+  followed: Followed,
+  listener: VersionListener,
+  onSilence: () => void,
+): () => void {
   let leave = (): void => {};
   let timer: ReturnType<typeof setTimeout> | undefined;
   const expectMessage = (): void => {
@@ -21,14 +25,14 @@ export function watchSubject(subject: string, listener: VersionListener, onSilen
       join();
     }, silenceMs);
   };
-  const hear: VersionListener = (version) => {
+  const hear: VersionListener = (version, pushed) => {
     expectMessage();
-    listener(version);
+    listener(version, pushed);
   };
   const join = (): void => {
     leave();
     expectMessage();
-    leave = throughWorker(subject, hear, join) ?? whileVisible(subject, hear);
+    leave = throughWorker(followed, hear, join) ?? whileVisible(followed, hear);
   };
   join();
   return () => {
@@ -39,7 +43,7 @@ export function watchSubject(subject: string, listener: VersionListener, onSilen
 
 /** Null where there is no shared worker. It needs no secure context, unlike Web Locks and service workers. */
 function throughWorker(
-  subject: string,
+  followed: Followed,
   listener: VersionListener,
   onFailure: () => void,
 ): (() => void) | null {
@@ -50,8 +54,8 @@ function throughWorker(
       workerFailed = true;
       onFailure();
     };
-    worker.port.onmessage = ({ data }: MessageEvent<number | null>) => listener(data);
-    worker.port.postMessage(subject);
+    worker.port.onmessage = ({ data }: MessageEvent<Parameters<VersionListener>>) => listener(...data);
+    worker.port.postMessage(followed);
     return () => {
       worker.onerror = null;
       worker.port.onmessage = null;
@@ -64,12 +68,12 @@ function throughWorker(
 }
 
 /** A stream of this tab's own. Hidden tabs give up their connection, and catch up when they are shown. */
-function whileVisible(subject: string, listener: VersionListener): () => void {
+function whileVisible(followed: Followed, listener: VersionListener): () => void {
   const watch = createSharedStream(openEventSource);
   let leave: (() => void) | null = null;
   const update = (): void => {
     leave?.();
-    leave = document.hidden ? null : watch(subject, listener);
+    leave = document.hidden ? null : watch(followed, listener);
   };
   document.addEventListener('visibilitychange', update);
   update();

@@ -177,10 +177,14 @@ function isIndexed(
 }
 
 /** What the page follows, and how far what it shows had come when this visit began. */
-function liveOf({ ctx, began }: Visit, { live }: PageOptions) {
+function liveOf({ ctx, began, viewer }: Visit, { live }: PageOptions) {
   if (!live) return {};
   assert(isAnnounced(live), `a page follows ${live}, which is never announced`);
-  return { 'data-live': live, 'data-live-version': drawnVersion(ctx.live, live, began) };
+  return {
+    'data-live': live,
+    'data-live-version': drawnVersion(ctx.live, live, began),
+    'data-live-public': viewer.personId === null ? '' : undefined,
+  };
 }
 
 function Header({ visit }: { visit: Visit }) {
