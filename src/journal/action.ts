@@ -55,6 +55,10 @@ export function keyWithContent({ once, form }: Submission): string {
  */
 export function runAction<Done, Refusal = never, Locked = undefined>(
   ctx: Ctx,
+  action: Action<Done, Refusal, Locked> & { readonly once: null },
+): Promise<Result<Done, Refusal>>;
+export function runAction<Done, Refusal = never, Locked = undefined>(
+  ctx: Ctx,
   action: StrictAction<Done, Refusal, Locked>,
 ): Promise<Result<Done, Refusal | Repeated<'ALREADY_DONE' | 'KEY_REUSED'>>>;
 export function runAction<Done, Refusal = never, Locked = undefined>(
