@@ -1,5 +1,5 @@
 import { runAction } from '#journal/action.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -128,16 +128,17 @@ export async function saveItemRecord(
   if (saysTheSame(before, input)) return ok(before?.version ?? 0);
   const at = ctx.now();
   const version = input.version + 1;
-  const saved = await record<number, 'STALE' | 'MINUTES_ADOPTED'>(
-    ctx,
-    {
+  const saved = await runAction<number, 'STALE' | 'MINUTES_ADOPTED'>(ctx, {
+    allowed: those(recordPermissions, 'minutes.write'),
+    once: null,
+    events: {
       event: 'minutes.item_written',
       subject: `council/sitting/${item.sitting_id}`,
       data: { item: input.rank, version },
       // Nothing of it shows in the hall: open screens of the sitting have no reason to refresh.
       topic: `council/minutes/${item.sitting_id}`,
     },
-    async (tx) => {
+    work: async (tx) => {
       if ((await readMinutesLife(tx, item.sitting_id)).adoption !== null) return refuse('MINUTES_ADOPTED');
       const now = (await readWritten(tx, [item.id])).get(item.id)?.version ?? 0;
       if (now !== input.version) return refuse('STALE');
@@ -155,8 +156,8 @@ export async function saveItemRecord(
         .execute();
       return ok(version);
     },
-    { item_record_once: 'STALE' },
-  );
+    constraints: { item_record_once: 'STALE' },
+  });
   if (saved.ok) return saved;
   if (saved.refusals.includes('MINUTES_ADOPTED')) return refuse({ code: 'MINUTES_ADOPTED' });
   const theirs = (await readWritten(ctx.db, [item.id])).get(item.id) ?? null;

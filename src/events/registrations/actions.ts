@@ -1,7 +1,6 @@
 // The journal is public: its entries name neither a person nor an event.
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -161,11 +160,12 @@ export async function eraseExpiredRegistrations(ctx: Ctx): Promise<void> {
     days: number,
   ): ReturnType<typeof sql> => sql`event_id in (select id from events.event
     where coalesce(ends_at, starts_at) < ${ctx.now()}::timestamptz - make_interval(years => ${years}, days => ${days}))`;
-  await record<number, never>(
-    ctx,
-    (count) =>
+  await runAction<number, never>(ctx, {
+    allowed: team,
+    once: null,
+    events: (count) =>
       count === 0 ? [] : { event: 'registrations.erased', subject: 'events/registrations', data: { count } },
-    async (tx) => {
+    work: async (tx) => {
       await sql`delete from events.link using events.registration where id = registration_id and ${endedBefore(0, undoDays)}`.execute(
         tx,
       );
@@ -179,5 +179,5 @@ export async function eraseExpiredRegistrations(ctx: Ctx): Promise<void> {
       );
       return ok(deleted.rows.length + cleared.rows.length);
     },
-  );
+  });
 }

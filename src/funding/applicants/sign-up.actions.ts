@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import { z } from 'zod';
 import { runAction } from '#journal/action.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { addressIn, languages } from '#kit/base/i18n.ts';
 import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -11,7 +11,7 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
-import { everybody } from '#kit/http/route-line.ts';
+import { everybody, those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
 import { isDemoAddress } from '#people/public.ts';
@@ -28,7 +28,7 @@ import { recordAct } from '../ledger/record.actions.ts';
 import { type Call, callState } from '../model/call.rules.ts';
 import { readSiret } from '../model/identifiers.rules.ts';
 import { applicantSubject, signUpLinkPath } from '../model/paths.rules.ts';
-import { manages } from '../model/rights.rules.ts';
+import { fundingPermissions, manages } from '../model/rights.rules.ts';
 import { applicantMails } from './messages.ts';
 import { type Account, accountOf, pendingSignUps, type SignUp } from './queries.ts';
 import type { SignUpTables } from './tables.ts';
@@ -53,9 +53,14 @@ export function readPerson(read: FormReader<string>): { name: string; email: str
 
 /** Deletes the sign-ups and invitations that nobody confirmed in time. */
 export async function deleteExpiredSignUps(ctx: Ctx): Promise<void> {
-  await record<null, never>(ctx, [], async (tx) => {
-    await sql`delete from funding.sign_up where expires_at <= ${ctx.now()}`.execute(tx);
-    return ok(null);
+  await runAction<null, never>(ctx, {
+    allowed: those(fundingPermissions, 'envelope.manage'),
+    once: null,
+    events: [],
+    work: async (tx) => {
+      await sql`delete from funding.sign_up where expires_at <= ${ctx.now()}`.execute(tx);
+      return ok(null);
+    },
   });
 }
 
@@ -207,20 +212,24 @@ export async function confirmSignUp(
   const ids = idsOf(signUp, account, at);
   const { personId, mandateId, organisationId } = ids;
   const joined: JournalEvent = { event: 'sign_up.confirmed', subject: applicantSubject(mandateId) };
-  return record<Confirmed, Objection>(
+  return runAction<Confirmed, Objection>(
     { ...hand.ctx, author: { kind: 'person', id: personId, mandateId } },
-    joined,
-    async (tx) => {
-      if (!(await takeSignUp(tx, signUp))) throw new Stop('NOT_FOUND');
-      const admitted = await admit(tx, hand, signUp, { account, ids, grantedBy: 'sign-up' });
-      if (account || admitted !== personId) return ok({ organisationId, session: null });
-      const demo = site.demo && isDemoAddress(signUp.email);
-      return ok({
-        organisationId,
-        session: await openSession(tx, { personId, mandateId, demo, method: 'link' }, at),
-      });
+    {
+      allowed: everybody(),
+      once: null,
+      events: joined,
+      work: async (tx) => {
+        if (!(await takeSignUp(tx, signUp))) throw new Stop('NOT_FOUND');
+        const admitted = await admit(tx, hand, signUp, { account, ids, grantedBy: 'sign-up' });
+        if (account || admitted !== personId) return ok({ organisationId, session: null });
+        const demo = site.demo && isDemoAddress(signUp.email);
+        return ok({
+          organisationId,
+          session: await openSession(tx, { personId, mandateId, demo, method: 'link' }, at),
+        });
+      },
+      constraints: mandateConstraints,
     },
-    mandateConstraints,
   );
 }
 
