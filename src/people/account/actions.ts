@@ -1,5 +1,4 @@
 import { type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newSecret, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -69,10 +68,11 @@ type ConfirmRefusal = 'LINK_CLOSED' | 'EMAIL_TAKEN';
 export function confirmEmail(ctx: Ctx, given: Confirmation): Promise<Result<null, ConfirmRefusal>> {
   const { personId } = given;
   const at = ctx.now();
-  return record<null, ConfirmRefusal>(
-    ctx,
-    { event: 'email_change.confirmed', subject: `people/person/${personId}` },
-    async (tx) => {
+  return runAction<null, ConfirmRefusal>(ctx, {
+    allowed: signedIn(),
+    once: null,
+    events: { event: 'email_change.confirmed', subject: `people/person/${personId}` },
+    work: async (tx) => {
       const db = tx.withTables<PeopleTables>();
       const before = await lockPerson(tx, personId);
       const request = (await closeRequests(tx, personId, at)).find(
@@ -96,8 +96,8 @@ export function confirmEmail(ctx: Ctx, given: Confirmation): Promise<Result<null
         await leaveAddress(tx, { from: before.email, to: email, lang: given.lang }, at);
       return ok(null);
     },
-    { person_email_key: 'EMAIL_TAKEN' },
-  );
+    constraints: { person_email_key: 'EMAIL_TAKEN' },
+  });
 }
 
 function lockPerson(tx: Tx, id: string): Promise<{ name: string | null; email: string | null }> {

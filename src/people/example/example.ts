@@ -129,7 +129,7 @@ async function addFunctions(ctx: Ctx, file: PeopleFile): Promise<number> {
       ends: null,
       source: sourceOf(one.source),
     };
-    check(await saveEntry(ctx, administrator, entry, entry.id));
+    check(await saveEntry(ctx, entry, entry.id));
   }
   for (const one of file.publicRoles) {
     const role = {
@@ -140,7 +140,7 @@ async function addFunctions(ctx: Ctx, file: PeopleFile): Promise<number> {
       ends: null,
       source: sourceOf(one.source),
     };
-    check(await saveEntry(ctx, administrator, role, role.id));
+    check(await saveEntry(ctx, role, role.id));
   }
   return (
     file.functions.length + file.publicRoles.length + new Set(file.publicRoles.map((one) => one.person)).size

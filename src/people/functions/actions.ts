@@ -1,11 +1,8 @@
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
 import { directoryPermissions } from '../core/permissions.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { type FunctionEntry, type PublicRoleEntry, storeFunction, storePublicRole } from './writes.ts';
@@ -17,11 +14,9 @@ type Refusal = Objection<'ALREADY_DONE'>;
 /** Adds or corrects an institution's function or a person's public role. */
 export function saveEntry(
   ctx: Ctx,
-  viewer: Viewer,
   entry: FunctionEntry | PublicRoleEntry,
   once: string,
 ): Promise<Result<null, Refusal>> {
-  if (!may(viewer, directoryPermissions, 'function.edit')) throw new Stop('FORBIDDEN');
   const kind = 'function' in entry ? 'function' : 'public_role';
   const data = { organisation: entry.organisationId, starts: entry.starts, ends: entry.ends };
   return runAction<null, Refusal>(ctx, {
@@ -38,17 +33,16 @@ export function saveEntry(
 /** Removes an entry made by mistake. */
 export function removeEntry(
   ctx: Ctx,
-  viewer: Viewer,
   kind: 'function' | 'public_role',
   id: string,
 ): Promise<Result<null, never>> {
-  if (!may(viewer, directoryPermissions, 'function.edit')) throw new Stop('FORBIDDEN');
-  return record<null, never>(
-    ctx,
-    { event: `${kind}.removed`, subject: `people/${kind}/${id}` },
-    async (tx) => {
+  return runAction<null, never>(ctx, {
+    allowed: those(directoryPermissions, 'function.edit'),
+    once: null,
+    events: { event: `${kind}.removed`, subject: `people/${kind}/${id}` },
+    work: async (tx) => {
       await tx.withTables<PeopleTables>().deleteFrom(`people.${kind}`).where('id', '=', id).execute();
       return ok(null);
     },
-  );
+  });
 }

@@ -107,8 +107,7 @@ export const functionForm: ActScreens = actScreens({
   },
   act: async (visit, loaded, { form, once }) => {
     const read: Reader = new FormReader(form);
-    if (loaded.entry && read.has('remove'))
-      return removeEntry(visit.ctx, visit.viewer, 'function', loaded.entry.id);
+    if (loaded.entry && read.has('remove')) return removeEntry(visit.ctx, 'function', loaded.entry.id);
     const entry = readEntry(visit, loaded, read);
     const held = read.choice('function', Object.keys(functionNames) as InstitutionalFunction[]);
     const other = read.has('of') ? readOrganisation(loaded, read, 'of') : null;
@@ -116,7 +115,7 @@ export const functionForm: ActScreens = actScreens({
     if (needsOther && (other === null || other === entry.organisationId)) read.object('of', 'OTHER_NEEDED');
     if (!needsOther && other !== null && read.sound('function')) read.object('of', 'OTHER_UNUSED');
     const given = read.result({ ...entry, function: held, ofOrganisationId: other });
-    return given.ok ? saveEntry(visit.ctx, visit.viewer, given.value, once) : given;
+    return given.ok ? saveEntry(visit.ctx, given.value, once) : given;
   },
 });
 
@@ -145,8 +144,7 @@ export const publicRoleForm: ActScreens = actScreens({
   },
   act: async (visit, loaded, { form, once }) => {
     const read: Reader = new FormReader(form);
-    if (loaded.entry && read.has('remove'))
-      return removeEntry(visit.ctx, visit.viewer, 'public_role', loaded.entry.id);
+    if (loaded.entry && read.has('remove')) return removeEntry(visit.ctx, 'public_role', loaded.entry.id);
     const name = read.text('name', 200);
     const given = read.result({
       name,
@@ -155,7 +153,7 @@ export const publicRoleForm: ActScreens = actScreens({
       attested: readDate(read, 'attested'),
       ...readEntry(visit, loaded, read),
     });
-    return given.ok ? saveEntry(visit.ctx, visit.viewer, given.value, once) : given;
+    return given.ok ? saveEntry(visit.ctx, given.value, once) : given;
   },
 });
 

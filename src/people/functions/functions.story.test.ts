@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
 import { personName } from '../core/persons.queries.ts';
 import { findOrganisation } from '../mandates/organisations.queries.ts';
@@ -77,9 +78,11 @@ onPeople('a lead renames their own territory only, and its slug stays', async (w
   for (const [slug, status] of [
     ['afii', 404],
     ['digital-grenoble', 200],
+    ['digital-grenoble', 200],
   ] as const) {
-    const fields = { organisation: exampleId(`organisation/${slug}`), name: 'Alpes' };
+    const fields = { organisation: exampleId(`organisation/${slug}`), name: 'Alpes', once: 'sent-twice' };
     assert.equal((await lead.post('/mandats/organisation/nom', fields)).status, status);
   }
   assert.equal((await findOrganisation(world.ctx, 'digital-grenoble'))?.name, 'Alpes');
+  assert.equal((await sqlOn(world, 'select title from people.former_title')).length, 1);
 });

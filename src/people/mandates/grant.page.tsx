@@ -89,9 +89,11 @@ async function submitGrants(
   const notice = { lang: visit.lang, publicUrl: visit.site.publicUrl };
   const granted = await grantMandates(ctx, viewer, { grants, once }, notice);
   if (granted.ok) return granted;
-  if (ticked.length > 0 && !granted.refusals.includes('ALREADY_DONE'))
+  if (ticked.length > 0 && granted.refusals.every((one) => typeof one === 'string'))
     return refuse({ field: 'email', code: 'ONE_ALREADY_HELD' });
-  return refuse(...granted.refusals.map((code) => ({ field: 'role', code })));
+  return refuse(
+    ...granted.refusals.map((one) => (typeof one === 'string' ? { field: 'role', code: one } : one)),
+  );
 }
 
 async function choicesOf({ ctx, viewer }: Visit): Promise<Choices> {

@@ -1,5 +1,5 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -8,16 +8,19 @@ import { roleNames, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { mailWords } from '../core/messages.ts';
-import { mayKeepMandate } from '../core/permissions.ts';
+import { mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
 import { roleFits } from '../core/roles.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { addMessage, enterPerson, entrustMandate } from '../writes.ts';
 import { isLastAdministrator } from './mandates.queries.ts';
 import { type EndCode, type Grant, judgeEnd } from './rules.ts';
 
-export type GrantRefusal = 'ALREADY_HELD' | 'ALREADY_DONE' | 'ROLE_DOES_NOT_FIT';
+export type GrantRefusal = 'ALREADY_HELD' | 'ROLE_DOES_NOT_FIT' | Repeated;
+
+const allowed = those(peoplePermissions, 'mandates.list');
 
 /** How the person learns of it: in the language of the one who grants, with the address where to sign in. */
 export interface Notice {
@@ -47,15 +50,13 @@ export function grantMandates(
   { grants, once }: { readonly grants: readonly NewGrant[]; readonly once: string },
   notice: Notice | null,
 ): Promise<Result<Granted[], GrantRefusal>> {
-  return record<Granted[], GrantRefusal>(
-    ctx,
-    (granted) => granted.map(grantEvent),
-    async (tx) => {
-      await claimOnce(tx, once, ctx.now());
-      return storeGrants(tx, viewer, { grants, notice }, ctx.now());
-    },
-    { mandate_held_once: 'ALREADY_HELD', mandate_same_start: 'ALREADY_HELD', once_pkey: 'ALREADY_DONE' },
-  );
+  return runAction<Granted[], GrantRefusal>(ctx, {
+    allowed,
+    once,
+    events: (granted) => granted.map(grantEvent),
+    work: (tx) => storeGrants(tx, viewer, { grants, notice }, ctx.now()),
+    constraints: { mandate_held_once: 'ALREADY_HELD', mandate_same_start: 'ALREADY_HELD' },
+  });
 }
 
 /** Stores the mandates of one person, who is created when unknown, and with a `notice` one message that lists them. */
@@ -140,27 +141,32 @@ export async function endMandate(
   if (!isId(mandateId)) throw new Stop('NOT_FOUND');
   const today = civilDay(ctx.now());
   const event = { event: 'mandate.ended', subject: `people/mandate/${mandateId}`, data: { ends_on: day } };
-  return record<null, EndRefusal>(ctx, event, async (tx) => {
-    const mandate = found(await lockMandate(tx, mandateId));
-    if (!mayKeepMandate(viewer, mandate.role, mandate.organisation_id)) throw new Stop('NOT_FOUND');
-    const codes: EndRefusal[] = judgeEnd(
-      { startsOn: mandate.starts_on, endsOn: mandate.ends_on },
-      day,
-      today,
-    );
-    if (mandate.role === 'administrator') {
-      await lockAdministrators(tx);
-      if (await isLastAdministrator({ db: readOnly(tx), now: ctx.now }, mandateId))
-        codes.push('LAST_ADMINISTRATOR');
-    }
-    if (codes.length > 0) return refuse(...codes);
-    await tx
-      .withTables<PeopleTables>()
-      .updateTable('people.mandate')
-      .set({ ends_on: day })
-      .where('id', '=', mandateId)
-      .execute();
-    return ok(null);
+  return runAction<null, EndRefusal>(ctx, {
+    allowed,
+    once: null,
+    events: event,
+    work: async (tx) => {
+      const mandate = found(await lockMandate(tx, mandateId));
+      if (!mayKeepMandate(viewer, mandate.role, mandate.organisation_id)) throw new Stop('NOT_FOUND');
+      const codes: EndRefusal[] = judgeEnd(
+        { startsOn: mandate.starts_on, endsOn: mandate.ends_on },
+        day,
+        today,
+      );
+      if (mandate.role === 'administrator') {
+        await lockAdministrators(tx);
+        if (await isLastAdministrator({ db: readOnly(tx), now: ctx.now }, mandateId))
+          codes.push('LAST_ADMINISTRATOR');
+      }
+      if (codes.length > 0) return refuse(...codes);
+      await tx
+        .withTables<PeopleTables>()
+        .updateTable('people.mandate')
+        .set({ ends_on: day })
+        .where('id', '=', mandateId)
+        .execute();
+      return ok(null);
+    },
   });
 }
 

@@ -1,12 +1,14 @@
-import { record } from '#journal/record.ts';
+import { keyWithContent, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import { mayRename, peoplePermissions } from '../core/permissions.ts';
+import { directoryPermissions, mayRename, peoplePermissions } from '../core/permissions.ts';
 import type { OrganisationKind } from '../core/roles.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { enterOrganisation, renameOrganisation } from '../writes.ts';
@@ -33,34 +35,35 @@ export async function addOrganisation(
   notice: Notice | null,
   { id, slug } = { id: newId(ctx.now()), slug: organisationSlug(input.name) },
 ): Promise<Result<Granted[], AddOrganisationRefusal>> {
-  if (!may(viewer, peoplePermissions, 'organisation.add')) throw new Stop('FORBIDDEN');
   const event = {
     event: 'organisation.added',
     subject: `people/organisation/${id}`,
     topic: 'people/organisations',
     data: { name: input.name, kind: input.kind },
   };
-  return record<Granted[], AddOrganisationRefusal>(
-    ctx,
-    (granted) => [event, ...granted.map(grantEvent)],
-    async (tx) => {
+  return runAction<Granted[], AddOrganisationRefusal>(ctx, {
+    allowed: those(peoplePermissions, 'organisation.add'),
+    once: null,
+    events: (granted) => [event, ...granted.map(grantEvent)],
+    work: async (tx) => {
       const { name, kind, first } = input;
       const at = ctx.now();
       await enterOrganisation(tx, { slug, name, kind }, at, id);
       const grants = first ? [{ ...first, organisationId: id, startsOn: civilDay(at), endsOn: null }] : [];
       return storeGrants(tx, viewer, { grants, notice }, at);
     },
-    { organisation_slug_key: 'ORGANISATION_EXISTS' },
-  );
+    constraints: { organisation_slug_key: 'ORGANISATION_EXISTS' },
+  });
 }
 
-type ChangeOrganisationNameRefusal = Objection<'ORGANISATION_EXISTS'>;
+type ChangeOrganisationNameRefusal = Objection<'ORGANISATION_EXISTS' | 'ALREADY_DONE'>;
 
 /** Renames an organisation, unless it would pass for another of its kind. */
 export function changeOrganisationName(
   ctx: Ctx,
   viewer: Viewer,
   { id, name }: { readonly id: string; readonly name: string },
+  sent: Sent,
 ): Promise<Result<null, ChangeOrganisationNameRefusal>> {
   if (!mayRename(viewer, id)) throw new Stop('NOT_FOUND');
   const event = {
@@ -69,20 +72,25 @@ export function changeOrganisationName(
     data: { name },
     topic: 'people/organisations',
   };
-  return record<null, ChangeOrganisationNameRefusal>(ctx, event, async (tx) => {
-    // Stored names may already repeat, so a lock stands in for a unique index.
-    const all = await tx
-      .withTables<PeopleTables>()
-      .selectFrom('people.organisation')
-      .select(['id', 'name', 'kind'])
-      .orderBy('id')
-      .forNoKeyUpdate()
-      .execute();
-    const { kind } = found(all.find((one) => one.id === id));
-    const slug = organisationSlug(name);
-    if (all.some((one) => one.id !== id && one.kind === kind && organisationSlug(one.name) === slug))
-      return refuse({ field: 'name', code: 'ORGANISATION_EXISTS' });
-    await renameOrganisation(tx, id, name, ctx.now());
-    return ok(null);
+  return runAction<null, ChangeOrganisationNameRefusal>(ctx, {
+    allowed: those(directoryPermissions, 'organisation.rename'),
+    once: keyWithContent(sent),
+    events: event,
+    work: async (tx) => {
+      // Stored names may already repeat, so a lock stands in for a unique index.
+      const all = await tx
+        .withTables<PeopleTables>()
+        .selectFrom('people.organisation')
+        .select(['id', 'name', 'kind'])
+        .orderBy('id')
+        .forNoKeyUpdate()
+        .execute();
+      const { kind } = found(all.find((one) => one.id === id));
+      const slug = organisationSlug(name);
+      if (all.some((one) => one.id !== id && one.kind === kind && organisationSlug(one.name) === slug))
+        return refuse({ field: 'name', code: 'ORGANISATION_EXISTS' });
+      await renameOrganisation(tx, id, name, ctx.now());
+      return ok(null);
+    },
   });
 }

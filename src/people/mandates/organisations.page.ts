@@ -100,14 +100,14 @@ export const renameOrganisationForm: ActScreens = actScreens({
       ],
     };
   },
-  act: async (visit, organisations, { form }) => {
-    const read = new FormReader<'NAME_MISSING'>(form);
+  act: async (visit, organisations, sent) => {
+    const read = new FormReader<'NAME_MISSING'>(sent.form);
     const id = read.text('organisation');
     if (id !== '' && !organisations.some((one) => one.id === id)) throw new Stop('NOT_FOUND');
     const name = read.text('name', 200);
     if (organisationSlug(name) === '') read.object('name', 'NAME_MISSING');
     const given = read.result({ id, name });
     const { ctx, viewer } = withMandate(visit, (one) => mayRename(one, id));
-    return given.ok ? changeOrganisationName(ctx, viewer, given.value) : given;
+    return given.ok ? changeOrganisationName(ctx, viewer, given.value, sent) : given;
   },
 });

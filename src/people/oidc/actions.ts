@@ -1,10 +1,12 @@
 import { sql } from 'kysely';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { signedIn } from '#kit/http/route-line.ts';
 import type { SignInMethod } from '../core/session.rules.ts';
 import { notifyHolder } from '../sign-in/notice.actions.ts';
 import { requiredIdentities } from '../sign-in/queries.ts';
@@ -49,15 +51,16 @@ export async function linkIdentity(
   sessionToken: string,
 ): Promise<Result<unknown, 'LINKED_ELSEWHERE'>> {
   if ((await linkedPerson(ctx, given.identity)) === personId) return ok(null);
-  return record<JournalEvent, 'LINKED_ELSEWHERE'>(
-    ctx,
-    (event) => event,
-    async (tx) => {
+  return runAction<JournalEvent, 'LINKED_ELSEWHERE'>(ctx, {
+    allowed: signedIn(),
+    once: null,
+    events: (event) => event,
+    work: async (tx) => {
       await endSessionsIfRequired(ctx, tx, personId, sessionToken);
       return ok(await addIdentity(tx, personId, given, 'holder', ctx.now()));
     },
-    { oidc_identity_once: 'LINKED_ELSEWHERE' },
-  );
+    constraints: { oidc_identity_once: 'LINKED_ELSEWHERE' },
+  });
 }
 
 /** Where the provider replaces links, a new identity ends the account's other sessions and its API tokens, which a link may have led to. */
@@ -98,18 +101,23 @@ export async function unlinkIdentity(
   method: SignInMethod | null,
 ): Promise<Result<null, 'NOT_FOUND' | 'LAST_IDENTITY'>> {
   const event = { event: 'identity.unlinked', subject: `people/person/${personId}`, data: { identity: id } };
-  return record<null, 'NOT_FOUND' | 'LAST_IDENTITY'>(ctx, event, async (tx) => {
-    await sql`select from people.person where id = ${personId} for update`.execute(tx);
-    const required = await requiredIdentities({ ...ctx, db: readOnly(tx) }, personId);
-    const byLink = method === 'link' || method === 'administrator_link';
-    if (required.length === 1 && required[0] === id && !byLink) return refuse('LAST_IDENTITY');
-    const removed = await tx
-      .withTables<OidcTables>()
-      .deleteFrom('people.oidc_identity')
-      .where('id', '=', id)
-      .where('person_id', '=', personId)
-      .returning('id')
-      .executeTakeFirst();
-    return removed ? ok(null) : refuse('NOT_FOUND');
+  return runAction<null, 'NOT_FOUND' | 'LAST_IDENTITY'>(ctx, {
+    allowed: signedIn(),
+    once: null,
+    events: event,
+    work: async (tx) => {
+      await sql`select from people.person where id = ${personId} for update`.execute(tx);
+      const required = await requiredIdentities({ ...ctx, db: readOnly(tx) }, personId);
+      const byLink = method === 'link' || method === 'administrator_link';
+      if (required.length === 1 && required[0] === id && !byLink) return refuse('LAST_IDENTITY');
+      const removed = await tx
+        .withTables<OidcTables>()
+        .deleteFrom('people.oidc_identity')
+        .where('id', '=', id)
+        .where('person_id', '=', personId)
+        .returning('id')
+        .executeTakeFirst();
+      return removed ? ok(null) : refuse('NOT_FOUND');
+    },
   });
 }

@@ -100,8 +100,7 @@ export const resendForm: DeclaredForm<string | null> = declareForm({
     path: id === null ? '/courriels/renvoi' : `/courriels/${id}/renvoi`,
     button: { label: mailWords.resend[lang], kind: 'secondary' },
   }),
-  act: async (visit, id) =>
-    ok(await resendMessages(visit.ctx, visit.viewer, { id, demoOnly: await isDemoVisitor(visit) })),
+  act: async (visit, id) => ok(await resendMessages(visit.ctx, { id, demoOnly: await isDemoVisitor(visit) })),
   refusals: {},
   next: (count) => `/courriels?renvoyes=${count}`,
   back: () => '/courriels',
@@ -113,8 +112,7 @@ export const discardForm: DeclaredForm<string> = declareForm({
     path: `/courriels/${id}/abandon`,
     button: { label: mailWords.dismiss[lang], kind: 'secondary' },
   }),
-  act: async (visit, id) =>
-    ok(await discardMessage(visit.ctx, visit.viewer, { id, demoOnly: await isDemoVisitor(visit) })),
+  act: async (visit, id) => ok(await discardMessage(visit.ctx, { id, demoOnly: await isDemoVisitor(visit) })),
   refusals: {},
   back: () => '/courriels',
 });

@@ -1,8 +1,10 @@
-import { record, veiled } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import { veiled } from '#journal/record.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { everybody, signedIn } from '#kit/http/route-line.ts';
 import { mustUseProvider } from '../sign-in/queries.ts';
 import { signIn } from '../sign-in/session.actions.ts';
 import { findCredential, type Passkey } from './queries.ts';
@@ -20,18 +22,23 @@ export interface Site {
 /** Not journalled: it changes nothing until it is answered. */
 export async function storeChallenge(ctx: Ctx, challenge: string, binding: string): Promise<void> {
   const at = ctx.now();
-  await record<null, never>(ctx, [], async (tx) => {
-    const db = tx.withTables<PasskeyTables>();
-    await db.deleteFrom('people.passkey_challenge').where('expires_at', '<=', at).execute();
-    await db
-      .insertInto('people.passkey_challenge')
-      .values({
-        challenge_hash: sha256(challenge),
-        binding,
-        expires_at: new Date(at.getTime() + challengeMs),
-      })
-      .execute();
-    return ok(null);
+  await runAction<null, never>(ctx, {
+    allowed: everybody(),
+    once: null,
+    events: [],
+    work: async (tx) => {
+      const db = tx.withTables<PasskeyTables>();
+      await db.deleteFrom('people.passkey_challenge').where('expires_at', '<=', at).execute();
+      await db
+        .insertInto('people.passkey_challenge')
+        .values({
+          challenge_hash: sha256(challenge),
+          binding,
+          expires_at: new Date(at.getTime() + challengeMs),
+        })
+        .execute();
+      return ok(null);
+    },
   });
 }
 
@@ -90,9 +97,12 @@ export async function confirmRequest(
     subject: `people/confirmation/${newId(at)}`,
     data: { ...veiled(), passkey: passkey.id, path, request: requestHash },
   };
-  return record(ctx, event, (tx) =>
-    useAnswer(tx, signed.value, bindingOf('confirm', sessionToken, requestHash), at),
-  );
+  return runAction(ctx, {
+    allowed: signedIn(),
+    once: null,
+    events: event,
+    work: (tx) => useAnswer(tx, signed.value, bindingOf('confirm', sessionToken, requestHash), at),
+  });
 }
 
 interface Signed {

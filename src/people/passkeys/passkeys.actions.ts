@@ -1,9 +1,13 @@
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly } from '#kit/db/database.ts';
+import type { Gate } from '#kit/http/route.ts';
+import { signedIn, those } from '#kit/http/route-line.ts';
+import { peoplePermissions } from '../core/permissions.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { notifyHolder } from '../sign-in/notice.actions.ts';
 import { findSession } from '../sign-in/queries.ts';
@@ -39,10 +43,14 @@ export async function addPasskey(
   const at = ctx.now();
   const approved = approvedByServer(await findSession(ctx, personId, sessionToken), at);
   const passkey = { id: newId(at), person_id: personId };
-  return record<null, AddRefusal>(
-    ctx,
-    [eventOf('added', passkey), ...(approved ? [eventOf('approved', passkey, 'administrator_link')] : [])],
-    async (tx) => {
+  return runAction<null, AddRefusal>(ctx, {
+    allowed: signedIn(),
+    once: null,
+    events: [
+      eventOf('added', passkey),
+      ...(approved ? [eventOf('approved', passkey, 'administrator_link')] : []),
+    ],
+    work: async (tx) => {
       if (!(await useChallenge(tx, challenge, bindingOf('add', sessionToken), at)))
         return refuse('CHALLENGE_CLOSED');
       const held = await listPasskeys({ db: readOnly(tx) }, { person_id: personId });
@@ -55,39 +63,61 @@ export async function addPasskey(
       await notifyHolder(tx, personId, mailOf('added', name, input.lang), at);
       return ok(null);
     },
-    { passkey_credential_once: 'PASSKEY_KNOWN' },
-  );
+    constraints: { passkey_credential_once: 'PASSKEY_KNOWN' },
+  });
 }
 
 export function renamePasskey(ctx: Ctx, passkey: Passkey, name: string): Promise<Result<null, never>> {
-  return record<null, never>(ctx, eventOf('renamed', passkey), async (tx) => {
-    await tx
-      .withTables<PasskeyTables>()
-      .updateTable('people.passkey')
-      .set({ name })
-      .where('id', '=', passkey.id)
-      .execute();
-    return ok(null);
+  return runAction<null, never>(ctx, {
+    allowed: gateOf(passkey, 'holder'),
+    once: null,
+    events: eventOf('renamed', passkey),
+    work: async (tx) => {
+      await tx
+        .withTables<PasskeyTables>()
+        .updateTable('people.passkey')
+        .set({ name })
+        .where('id', '=', passkey.id)
+        .execute();
+      return ok(null);
+    },
   });
 }
 
 type By = 'holder' | 'administrator' | 'administrator_link';
 
-/** Lets this passkey confirm payments and decisions. The caller has checked who asks. */
+const administrator = those(peoplePermissions, 'passkeys.manage');
+
+function gateOf(passkey: Passkey, by: By): Gate {
+  if (by !== 'holder') return administrator;
+  return {
+    kind: 'permission',
+    name: 'passkey.hold',
+    admits: ({ personId }) => personId === passkey.person_id,
+    others: 'NOT_FOUND',
+  };
+}
+
+/** Lets this passkey confirm payments and decisions. */
 export function approvePasskey(ctx: Ctx, passkey: Passkey, by: By, lang: Lang): Promise<Result<null, Done>> {
   const at = ctx.now();
-  return record<null, Done>(ctx, eventOf('approved', passkey, by), async (tx) => {
-    const approved = await tx
-      .withTables<PasskeyTables>()
-      .updateTable('people.passkey')
-      .set({ approved_at: at })
-      .where('id', '=', passkey.id)
-      .where('approved_at', 'is', null)
-      .returning('id')
-      .executeTakeFirst();
-    if (!approved) return refuse(alreadyDone);
-    await notifyHolder(tx, passkey.person_id, mailOf('approved', passkey.name, lang), at);
-    return ok(null);
+  return runAction<null, Done>(ctx, {
+    allowed: gateOf(passkey, by),
+    once: null,
+    events: eventOf('approved', passkey, by),
+    work: async (tx) => {
+      const approved = await tx
+        .withTables<PasskeyTables>()
+        .updateTable('people.passkey')
+        .set({ approved_at: at })
+        .where('id', '=', passkey.id)
+        .where('approved_at', 'is', null)
+        .returning('id')
+        .executeTakeFirst();
+      if (!approved) return refuse(alreadyDone);
+      await notifyHolder(tx, passkey.person_id, mailOf('approved', passkey.name, lang), at);
+      return ok(null);
+    },
   });
 }
 
@@ -97,22 +127,27 @@ export function removePasskey(
   passkey: Passkey,
   { by, sessionToken, lang }: { readonly by: By; readonly sessionToken: string; readonly lang: Lang },
 ): Promise<Result<null, Done>> {
-  return record<null, Done>(ctx, eventOf('removed', passkey, by), async (tx) => {
-    const db = tx.withTables<PasskeyTables & PeopleTables>();
-    await db
-      .updateTable('people.session')
-      .set({ passkey_id: null })
-      .where('token_hash', '=', sha256(sessionToken))
-      .where('passkey_id', '=', passkey.id)
-      .execute();
-    const removed = await db
-      .deleteFrom('people.passkey')
-      .where('id', '=', passkey.id)
-      .returning('id')
-      .executeTakeFirst();
-    if (!removed) return refuse(alreadyDone);
-    await notifyHolder(tx, passkey.person_id, mailOf('removed', passkey.name, lang), ctx.now());
-    return ok(null);
+  return runAction<null, Done>(ctx, {
+    allowed: gateOf(passkey, by),
+    once: null,
+    events: eventOf('removed', passkey, by),
+    work: async (tx) => {
+      const db = tx.withTables<PasskeyTables & PeopleTables>();
+      await db
+        .updateTable('people.session')
+        .set({ passkey_id: null })
+        .where('token_hash', '=', sha256(sessionToken))
+        .where('passkey_id', '=', passkey.id)
+        .execute();
+      const removed = await db
+        .deleteFrom('people.passkey')
+        .where('id', '=', passkey.id)
+        .returning('id')
+        .executeTakeFirst();
+      if (!removed) return refuse(alreadyDone);
+      await notifyHolder(tx, passkey.person_id, mailOf('removed', passkey.name, lang), ctx.now());
+      return ok(null);
+    },
   });
 }
 
@@ -121,17 +156,22 @@ export function setPasskeyRequired(ctx: Ctx, required: boolean): Promise<Result<
     event: `passkey_requirement.${required ? 'enabled' : 'disabled'}`,
     subject: 'people/passkeys',
   };
-  return record<null, Done>(ctx, event, async (tx) => {
-    const db = tx.withTables<PasskeyTables>();
-    const changed = required
-      ? await db
-          .insertInto('people.passkey_requirement')
-          .values({ since: ctx.now() })
-          .onConflict((conflict) => conflict.doNothing())
-          .returning('since')
-          .execute()
-      : await db.deleteFrom('people.passkey_requirement').returning('since').execute();
-    return changed.length > 0 ? ok(null) : refuse(alreadyDone);
+  return runAction<null, Done>(ctx, {
+    allowed: administrator,
+    once: null,
+    events: event,
+    work: async (tx) => {
+      const db = tx.withTables<PasskeyTables>();
+      const changed = required
+        ? await db
+            .insertInto('people.passkey_requirement')
+            .values({ since: ctx.now() })
+            .onConflict((conflict) => conflict.doNothing())
+            .returning('since')
+            .execute()
+        : await db.deleteFrom('people.passkey_requirement').returning('since').execute();
+      return changed.length > 0 ? ok(null) : refuse(alreadyDone);
+    },
   });
 }
 

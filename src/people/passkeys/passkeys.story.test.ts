@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
 import { createApp } from '#app/app.ts';
+import { exampleId } from '#kit/base/ids.ts';
+import { present } from '#kit/base/result.ts';
+import { nobody } from '#kit/context/viewer.ts';
 import { Authenticator } from '../../../test/harness/authenticator.ts';
 import { says } from '../../../test/harness/funding-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
@@ -15,6 +18,8 @@ import { signIn } from '../../../test/harness/territories.ts';
 import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, onPeople, type World } from '../../../test/harness/world.ts';
 import { appointAdministrator } from '../sign-in/operator.actions.ts';
+import { approvePasskey, renamePasskey, setPasskeyRequired } from './passkeys.actions.ts';
+import { findPasskey } from './queries.ts';
 
 const anna = { email: 'anna@armor.example', name: 'Anna' };
 
@@ -38,6 +43,12 @@ onPeople(
     const stranger = await world.enter('mandate/auditor');
     for (const page of ['nom', 'retrait'])
       assert.equal((await stranger.post(`${ownKeys}/${id}/${page}`, { name: 'Mine' })).status, 404);
+    // The actions refuse by themselves, without their routes.
+    const ctx = { ...world.ctx, requester: { ...nobody, personId: exampleId('person/auditor') } };
+    const passkey = present(await findPasskey(ctx, id), 'the passkey was added');
+    await assert.rejects(renamePasskey(ctx, passkey, 'Mine'), { reason: 'NOT_FOUND' });
+    await assert.rejects(approvePasskey(ctx, passkey, 'administrator', 'fr'), { reason: 'FORBIDDEN' });
+    await assert.rejects(setPasskeyRequired(ctx, true), { reason: 'FORBIDDEN' });
 
     const rename = await here.get(`${ownKeys}/${id}/nom`);
     says(await here.submit(rename, 'Renommer la clé', { Nom: ' ' }), 422, 'Ce champ est à remplir');

@@ -1,14 +1,14 @@
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import { isLastAdministrator } from '../mandates/mandates.queries.ts';
 import { eraseMessages } from '../outbox/writes.ts';
 import { type PersonalData, readPersonalData } from './export.queries.ts';
@@ -31,12 +31,14 @@ function journalSubject({ personId }: Subject, at: Date): string {
 }
 
 /** An administrator's copy of somebody's data. The journal keeps that it was taken. */
-export async function exportPerson(ctx: Ctx, viewer: Viewer, subject: Subject): Promise<PersonalData> {
-  if (!may(viewer, privacyPermissions, 'personal_data.manage')) throw new Stop('FORBIDDEN');
+export async function exportPerson(ctx: Ctx, subject: Subject): Promise<PersonalData> {
   const data = await readPersonalData(ctx, subject, 'administrator');
-  await record(ctx, { event: 'person.exported', subject: journalSubject(subject, ctx.now()) }, async () =>
-    ok(null),
-  );
+  await runAction(ctx, {
+    allowed: those(privacyPermissions, 'personal_data.manage'),
+    once: null,
+    events: { event: 'person.exported', subject: journalSubject(subject, ctx.now()) },
+    work: async () => ok(null),
+  });
   return data;
 }
 
@@ -51,7 +53,6 @@ export async function erasePerson(
   viewer: Viewer,
   given: { readonly id: string; readonly once: string },
 ): Promise<Result<readonly JournalEvent[], EraseRefusal | Repeated>> {
-  if (!may(viewer, privacyPermissions, 'personal_data.manage')) throw new Stop('FORBIDDEN');
   const at = ctx.now();
   const done = await runAction<readonly JournalEvent[], EraseRefusal>(ctx, {
     allowed: those(privacyPermissions, 'personal_data.manage'),

@@ -154,7 +154,7 @@ export const showSubject: Screen = async (visit) => {
 
 /** POST /donnees-personnelles/:id/export */
 export const postExport: Screen = async (visit) =>
-  personalDataFile(visit, await exportPerson(visit.ctx, visit.viewer, await subjectOf(visit)));
+  personalDataFile(visit, await exportPerson(visit.ctx, await subjectOf(visit)));
 
 function Mentions({
   lang,
@@ -236,13 +236,13 @@ export const retentionForm: ActScreens = actScreens({
       saved: { mailDays: String(mailDays ?? ''), fileDays: String(withdrawnFileDays ?? '') },
     };
   },
-  act: async ({ ctx, viewer }, _, { form, once }) => {
+  act: async ({ ctx }, _, { form, once }) => {
     const read = new FormReader(form);
     const days = (field: string): number | null =>
       read.has(field) ? read.count(field, retentionDaysMin, retentionDaysMax) : null;
     const periods = read.result({ mailDays: days('mailDays'), withdrawnFileDays: days('fileDays') });
     if (!periods.ok) return periods;
-    return setRetention(ctx, viewer, periods.value, once);
+    return setRetention(ctx, periods.value, once);
   },
 });
 

@@ -1,11 +1,8 @@
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
 import { mailboxWindowMs } from '../outbox/mailbox.rules.ts';
 import { eraseMessages } from '../outbox/writes.ts';
 import { eraseReaderNames } from './links.actions.ts';
@@ -15,11 +12,9 @@ import { expiredBefore, type RetentionPeriods } from './retention.rules.ts';
 
 export function setRetention(
   ctx: Ctx,
-  viewer: Viewer,
   { mailDays, withdrawnFileDays }: RetentionPeriods,
   once: string,
 ): Promise<Result<null, Repeated>> {
-  if (!may(viewer, privacyPermissions, 'personal_data.manage')) throw new Stop('FORBIDDEN');
   return runAction(ctx, {
     allowed: those(privacyPermissions, 'personal_data.manage'),
     once,
@@ -43,13 +38,14 @@ export async function eraseExpiredMail(ctx: Ctx): Promise<number> {
   const at = ctx.now();
   const retention = await findRetention(ctx);
   const before = expiredBefore(retention, 'mailDays', at);
-  const done = await record<number, never>(
-    ctx,
-    (count) =>
+  const done = await runAction<number, never>(ctx, {
+    allowed: those(privacyPermissions, 'personal_data.manage'),
+    once: null,
+    events: (count) =>
       count === 0
         ? []
         : { event: 'mail.erased', subject: 'people/retention', data: { count, days: retention.mailDays } },
-    async (tx) => {
+    work: async (tx) => {
       await sql`delete from people.mailbox_request where at <= ${new Date(at.getTime() - mailboxWindowMs)}`.execute(
         tx,
       );
@@ -61,6 +57,6 @@ export async function eraseExpiredMail(ctx: Ctx): Promise<number> {
       await eraseReaderNames(tx);
       return ok(count);
     },
-  );
+  });
   return done.ok ? done.value : 0;
 }

@@ -1,10 +1,9 @@
-import { sql } from 'kysely';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { realMandates } from '../core/demo.queries.ts';
+import { everybody } from '#kit/http/route-line.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { openSession } from '../writes.ts';
 
@@ -22,7 +21,12 @@ export async function enterAs(ctx: Ctx, mandateId: string): Promise<Result<strin
     data: { by: 'demonstration' },
   };
   const session = { personId: player.person_id, mandateId, demo: true };
-  return record(signed, event, async (tx) => ok(await openSession(tx, session, ctx.now())));
+  return runAction(signed, {
+    allowed: everybody(),
+    once: null,
+    events: event,
+    work: async (tx) => ok(await openSession(tx, session, ctx.now())),
+  });
 }
 
 async function findPlayer(ctx: Ctx, mandateId: string): Promise<{ person_id: string } | undefined> {
@@ -37,37 +41,4 @@ async function findPlayer(ctx: Ctx, mandateId: string): Promise<{ person_id: str
     .where('mandate.starts_on', '<=', today)
     .where((where) => where.or([where('mandate.ends_on', 'is', null), where('mandate.ends_on', '>', today)]))
     .executeTakeFirst();
-}
-
-/**
- * Closes every demo session, link and API token for good. Answers the addresses of real accounts that still hold a mandate given by a
- * demo account: only the operator knows whether they should.
- */
-export async function endDemo(ctx: Ctx): Promise<string[]> {
-  const at = ctx.now();
-  await record<number, never>(
-    ctx,
-    (closed) => (closed === 0 ? [] : { event: 'demo.ended', subject: 'people/demo', data: { closed } }),
-    async (tx) => {
-      const db = tx.withTables<PeopleTables>();
-      const sessions = await db
-        .deleteFrom('people.session')
-        .where('demo', '=', true)
-        .returning('person_id')
-        .execute();
-      const links = await db
-        .updateTable('people.sign_in_link')
-        .set({ expires_at: at })
-        .where('demo', '=', true)
-        .where('expires_at', '>', at)
-        .returning('person_id')
-        .execute();
-      const tokens = await sql`delete from people.api_token where demo returning id`.execute(tx);
-      return ok(sessions.length + links.length + tokens.rows.length);
-    },
-  );
-  const left = (await realMandates(ctx)).filter(
-    (one) => one.grantedByDemo && (one.endsOn === null || one.endsOn > civilDay(at)),
-  );
-  return [...new Set(left.map((one) => one.email))];
 }

@@ -8,8 +8,7 @@ import { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { listMandates } from '../mandates/mandates.queries.ts';
 import { listMessages } from '../outbox/queries.ts';
-import { endDemo } from './demo.actions.ts';
-import { appointAdministrator } from './operator.actions.ts';
+import { appointAdministrator, endDemo } from './operator.actions.ts';
 import { requestSignInLink } from './session.actions.ts';
 
 const lead = 'territory-lead@exemple.invalid';

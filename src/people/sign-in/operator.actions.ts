@@ -1,9 +1,11 @@
+import { sql } from 'kysely';
 import { type JournalEvent, record } from '#journal/record.ts';
 import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
 import { assert, ok, present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { realMandates } from '../core/demo.queries.ts';
 import { linkEnd, longLinkEnd } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
 
@@ -157,4 +159,37 @@ async function undeliveredLinks(tx: Tx, email: string, at: Date): Promise<Undeli
   return messages.flatMap(({ id, subject, body }) =>
     [...new Set(body.match(personalLink))].map((link) => ({ messageId: id, subject, link })),
   );
+}
+
+/**
+ * Closes every demo session, link and API token for good. Answers the addresses of real accounts that still hold a mandate given by a
+ * demo account: only the operator knows whether they should.
+ */
+export async function endDemo(ctx: Ctx): Promise<string[]> {
+  const at = ctx.now();
+  await record<number, never>(
+    ctx,
+    (closed) => (closed === 0 ? [] : { event: 'demo.ended', subject: 'people/demo', data: { closed } }),
+    async (tx) => {
+      const db = tx.withTables<PeopleTables>();
+      const sessions = await db
+        .deleteFrom('people.session')
+        .where('demo', '=', true)
+        .returning('person_id')
+        .execute();
+      const links = await db
+        .updateTable('people.sign_in_link')
+        .set({ expires_at: at })
+        .where('demo', '=', true)
+        .where('expires_at', '>', at)
+        .returning('person_id')
+        .execute();
+      const tokens = await sql`delete from people.api_token where demo returning id`.execute(tx);
+      return ok(sessions.length + links.length + tokens.rows.length);
+    },
+  );
+  const left = (await realMandates(ctx)).filter(
+    (one) => one.grantedByDemo && (one.endsOn === null || one.endsOn > civilDay(at)),
+  );
+  return [...new Set(left.map((one) => one.email))];
 }

@@ -1,4 +1,5 @@
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -6,6 +7,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { everybody, signedIn } from '#kit/http/route-line.ts';
 import { demoAccount } from '../core/demo.queries.ts';
 import { mailWords } from '../core/messages.ts';
 import { linkEnd, linkMinutes, linkState } from '../core/session.rules.ts';
@@ -34,38 +36,44 @@ export async function requestSignInLink(ctx: Ctx, request: LinkRequest): Promise
   const at = ctx.now();
   const token = newSecret();
   const w = inLang(mailWords, request.lang);
-  await record<null, 'NO_LINK'>(ctx, [], async (tx) => {
-    const person = await lockPerson(tx, request.email);
-    const minutes = nextLinkMinutes(await unusedLinks(tx, person?.id ?? newId(at), dayBefore(at)), at);
-    const isOff = await mustUseProvider({ ...ctx, db: readOnly(tx) }, person?.id ?? newId(at));
-    const expiresAt = linkEnd(at, minutes ?? linkMinutes);
-    const demo = request.demo === true && person?.demo === true;
-    await addMessage(
-      tx,
-      {
-        recipient: request.email,
-        subject: w.linkSubject,
-        body: w.linkBody(request.linkHref(token), minutes ?? linkMinutes),
-        usefulUntil: expiresAt,
-        confidential: !demo,
-      },
-      at,
-    );
-    // Undone here: the message written above goes with the refusal.
-    if (!person || minutes === null || isOff) return refuse('NO_LINK');
-    await tx
-      .withTables<PeopleTables>()
-      .insertInto('people.sign_in_link')
-      .values({
-        token_hash: sha256(token),
-        person_id: person.id,
-        return_path: request.returnPath,
-        demo,
-        created_at: at,
-        expires_at: expiresAt,
-      })
-      .execute();
-    return ok(null);
+  await runAction<null, 'NO_LINK'>(ctx, {
+    allowed: everybody(),
+    // A key would be kept for known addresses only, and a repeat would then be faster for them.
+    once: null,
+    events: [],
+    work: async (tx) => {
+      const person = await lockPerson(tx, request.email);
+      const minutes = nextLinkMinutes(await unusedLinks(tx, person?.id ?? newId(at), dayBefore(at)), at);
+      const isOff = await mustUseProvider({ ...ctx, db: readOnly(tx) }, person?.id ?? newId(at));
+      const expiresAt = linkEnd(at, minutes ?? linkMinutes);
+      const demo = request.demo === true && person?.demo === true;
+      await addMessage(
+        tx,
+        {
+          recipient: request.email,
+          subject: w.linkSubject,
+          body: w.linkBody(request.linkHref(token), minutes ?? linkMinutes),
+          usefulUntil: expiresAt,
+          confidential: !demo,
+        },
+        at,
+      );
+      // Undone here: the message written above goes with the refusal.
+      if (!person || minutes === null || isOff) return refuse('NO_LINK');
+      await tx
+        .withTables<PeopleTables>()
+        .insertInto('people.sign_in_link')
+        .values({
+          token_hash: sha256(token),
+          person_id: person.id,
+          return_path: request.returnPath,
+          demo,
+          created_at: at,
+          expires_at: expiresAt,
+        })
+        .execute();
+      return ok(null);
+    },
   });
 }
 
@@ -141,22 +149,26 @@ export async function signIn<Refusal>(
   const { personId, method } = session;
   const mandateId = await firstMandate(ctx, personId);
   const opened = { event: 'session.opened', subject: `people/person/${personId}`, data: { by: method } };
-  const done = await record<{ token: string; events: readonly JournalEvent[] }, Refusal>(
+  const done = await runAction<{ token: string; events: readonly JournalEvent[] }, Refusal>(
     { ...ctx, author: { kind: 'person', id: personId, mandateId } },
-    ({ events }) => [...events, opened],
-    async (tx) => {
-      const used = await useProof(tx);
-      if (!used.ok) return used;
-      const at = ctx.now();
-      await tx
-        .withTables<PeopleTables>()
-        .deleteFrom('people.session')
-        .where('person_id', '=', personId)
-        .where('expires_at', '<=', at)
-        .execute();
-      return ok({ token: await openSession(tx, { ...session, mandateId }, at), events: used.value });
+    {
+      allowed: everybody(),
+      once: null,
+      events: ({ events }) => [...events, opened],
+      work: async (tx) => {
+        const used = await useProof(tx);
+        if (!used.ok) return used;
+        const at = ctx.now();
+        await tx
+          .withTables<PeopleTables>()
+          .deleteFrom('people.session')
+          .where('person_id', '=', personId)
+          .where('expires_at', '<=', at)
+          .execute();
+        return ok({ token: await openSession(tx, { ...session, mandateId }, at), events: used.value });
+      },
+      constraints,
     },
-    constraints,
   );
   return done.ok ? ok(done.value.token) : done;
 }
@@ -190,14 +202,19 @@ export async function chooseMandate(
     subject: `people/person/${viewer.personId}`,
     data: { mandate: mandate.id },
   };
-  return record(ctx, event, async (tx) => {
-    await tx
-      .withTables<PeopleTables>()
-      .updateTable('people.session')
-      .set({ mandate_id: mandate.id })
-      .where('token_hash', '=', sha256(input.sessionToken))
-      .execute();
-    return ok(null);
+  return runAction(ctx, {
+    allowed: signedIn(),
+    once: null,
+    events: event,
+    work: async (tx) => {
+      await tx
+        .withTables<PeopleTables>()
+        .updateTable('people.session')
+        .set({ mandate_id: mandate.id })
+        .where('token_hash', '=', sha256(input.sessionToken))
+        .execute();
+      return ok(null);
+    },
   });
 }
 
@@ -205,13 +222,18 @@ export async function chooseMandate(
 export async function leaveSession(ctx: Ctx, viewer: Viewer, sessionToken: string): Promise<void> {
   if (viewer.personId === null) return;
   const event = { event: 'session.closed', subject: `people/person/${viewer.personId}` };
-  await record<null, never>(ctx, event, async (tx) => {
-    await tx
-      .withTables<PeopleTables>()
-      .deleteFrom('people.session')
-      .where('token_hash', '=', sha256(sessionToken))
-      .execute();
-    return ok(null);
+  await runAction<null, never>(ctx, {
+    allowed: signedIn(),
+    once: null,
+    events: event,
+    work: async (tx) => {
+      await tx
+        .withTables<PeopleTables>()
+        .deleteFrom('people.session')
+        .where('token_hash', '=', sha256(sessionToken))
+        .execute();
+      return ok(null);
+    },
   });
 }
 
@@ -221,11 +243,12 @@ export async function endOtherSessions(
   input: { readonly personId: string; readonly sessionToken: string; readonly sessionId: string | null },
 ): Promise<void> {
   const { personId, sessionId } = input;
-  await record<number, never>(
-    ctx,
-    (count) =>
+  await runAction<number, never>(ctx, {
+    allowed: signedIn(),
+    once: null,
+    events: (count) =>
       count === 0 ? [] : { event: 'session.revoked', subject: `people/person/${personId}`, data: { count } },
-    async (tx) => {
+    work: async (tx) => {
       const ended = await tx
         .withTables<PeopleTables>()
         .deleteFrom('people.session')
@@ -236,5 +259,5 @@ export async function endOtherSessions(
         .execute();
       return ok(ended.length);
     },
-  );
+  });
 }

@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { isId, newId, newSecret, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -8,7 +7,6 @@ import { readOnly } from '#kit/db/database.ts';
 import { signedIn } from '#kit/http/route-line.ts';
 import { sessionEnd } from '../core/session.rules.ts';
 import { mandatesInForce } from '../sign-in/queries.ts';
-import type { Bearer } from './queries.ts';
 import { type TokenScope, tokenPrefix } from './rules.ts';
 
 export interface NewToken {
@@ -56,27 +54,21 @@ export function createToken(
 /** Answers whether there was such a token. `ownerId` is null for the server's operator, who may revoke anybody's. */
 export async function revokeToken(ctx: Ctx, id: string, ownerId: string | null): Promise<boolean> {
   if (!isId(id)) return false;
-  const done = await record<string, 'NOT_FOUND'>(
-    ctx,
-    (personId) => ({ event: 'api_token.revoked', subject: `people/person/${personId}`, data: { token: id } }),
-    async (tx) => {
+  const done = await runAction<string, 'NOT_FOUND'>(ctx, {
+    allowed: signedIn(),
+    once: null,
+    events: (personId) => ({
+      event: 'api_token.revoked',
+      subject: `people/person/${personId}`,
+      data: { token: id },
+    }),
+    work: async (tx) => {
       const { rows } = await sql<{ person_id: string }>`delete from people.api_token
         where id = ${id} and person_id = coalesce(${ownerId}::uuid, person_id) returning person_id`.execute(
         tx,
       );
       return rows[0] ? ok(rows[0].person_id) : refuse('NOT_FOUND');
     },
-  );
+  });
   return done.ok;
-}
-
-const useNotedEveryMs = 60_000;
-
-/** Records the last use, at most once a minute. It is no entry of the journal. */
-export async function noteUse(ctx: Ctx, { id, lastUsedAt }: Bearer): Promise<void> {
-  const at = ctx.now();
-  if (lastUsedAt !== null && at.getTime() - lastUsedAt.getTime() < useNotedEveryMs) return;
-  await record(ctx, [], async (tx) =>
-    ok(await sql`update people.api_token set last_used_at = ${at} where id = ${id}`.execute(tx)),
-  );
 }

@@ -1,4 +1,4 @@
-// The answers kept for the Idempotency-Key of API requests.
+// What is kept of API requests: the answers for their Idempotency-Key, and a token's last use.
 import { sql } from 'kysely';
 import { record } from '#journal/record.ts';
 import { apiLimits } from '#kit/api/messages.ts';
@@ -6,6 +6,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import { ok, present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
+import type { Bearer } from './queries.ts';
 
 export interface KeyedRequest {
   readonly personId: string;
@@ -59,5 +60,16 @@ export async function lockBatches(tx: Tx): Promise<void> {
 export async function deleteExpiredAnswers(ctx: Ctx): Promise<void> {
   await record(ctx, [], async (tx) =>
     ok(await sql`delete from people.api_request where created_at < ${oldestKept(ctx.now())}`.execute(tx)),
+  );
+}
+
+const useNotedEveryMs = 60_000;
+
+/** Records the last use, at most once a minute. It is no entry of the journal. */
+export async function noteUse(ctx: Ctx, { id, lastUsedAt }: Bearer): Promise<void> {
+  const at = ctx.now();
+  if (lastUsedAt !== null && at.getTime() - lastUsedAt.getTime() < useNotedEveryMs) return;
+  await record(ctx, [], async (tx) =>
+    ok(await sql`update people.api_token set last_used_at = ${at} where id = ${id}`.execute(tx)),
   );
 }

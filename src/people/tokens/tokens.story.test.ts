@@ -6,7 +6,7 @@ import { territoryLead } from '../../../test/harness/territories.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { erasePerson } from '../privacy/actions.ts';
-import { endDemo } from '../sign-in/demo.actions.ts';
+import { endDemo } from '../sign-in/operator.actions.ts';
 import { tokenWords } from './messages.ts';
 import { runTokenOrder } from './operator.actions.ts';
 import { tokensPath } from './rules.ts';

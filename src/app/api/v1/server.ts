@@ -10,8 +10,8 @@ import { type ApiRateLimits, createApiRateLimits } from '#kit/http/rate-limits.t
 import type { RequestInfo } from '#kit/http/request-info.ts';
 import { admits } from '#kit/http/route.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { noteUse } from '#people/tokens/actions.ts';
 import { type Bearer, findBearer } from '#people/tokens/queries.ts';
+import { noteUse } from '#people/tokens/requests.actions.ts';
 import { type Answer, type ApiParts, apiRoot, type Call } from './call.ts';
 import { answerList, answerRecord } from './reads.ts';
 import { resources } from './resources.ts';
