@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -165,13 +164,14 @@ export async function withdrawFact(
   const mandateId = factsMandate(viewer);
   const actor = found(await listedActor(ctx.db, slug));
   if (!isId(id) || !(await isFactOf(ctx.db, id, actor.id))) throw new Stop('NOT_FOUND');
-  return record<null, 'ALREADY_DONE'>(
-    ctx,
-    { event: 'company_fact.withdrawn', subject: `register/company-fact/${id}` },
-    async (tx) => {
+  return runAction<null, 'ALREADY_DONE'>(ctx, {
+    allowed: those(figurePermissions, 'figure.enter'),
+    once: null,
+    events: { event: 'company_fact.withdrawn', subject: `register/company-fact/${id}` },
+    work: async (tx) => {
       await storeWithdrawals(tx, [id], mandateId, ctx.now());
       return ok(null);
     },
-    { company_fact_withdrawn_once: 'ALREADY_DONE' },
-  );
+    constraints: { company_fact_withdrawn_once: 'ALREADY_DONE' },
+  });
 }

@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -10,9 +9,10 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import { everybody } from '#kit/http/route-line.ts';
+import { everybody, those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { addMessage } from '#people/writes.ts';
+import { figurePermissions } from '../core/permissions.ts';
 import { allReports, type FactType, factTypes } from '../figure-data/fact.rules.ts';
 import { storeSource } from '../sources/actions.ts';
 import { eraseContacts } from '../updates/claims.actions.ts';
@@ -123,14 +123,15 @@ export async function answerFactRequest(
     const fact = { id: newId(at), actorId: request.actorId, content, replaces, ...cited };
     await storeFacts(tx, [fact], { importId: null, mandateId, at });
   };
-  return record<null, AnswerRefusal>(
-    ctx,
-    {
+  return runAction<null, AnswerRefusal>(ctx, {
+    allowed: those(figurePermissions, 'figure.enter'),
+    once: null,
+    events: {
       event: 'company_fact.answered',
       subject: `register/company-fact-request/${request.id}`,
       data: { answer: given.answer },
     },
-    async (tx) => {
+    work: async (tx) => {
       await sql`insert into register.company_fact_answer (request_id, answer, reason, at, mandate_id)
         values (${request.id}::uuid, ${given.answer}, ${given.reason}, ${at}::timestamptz, ${mandateId}::uuid)`.execute(
         tx,
@@ -140,8 +141,8 @@ export async function answerFactRequest(
       await eraseContacts(tx, at);
       return ok(null);
     },
-    { company_fact_answered_once: { field: null, code: 'ANSWERED_SINCE' } },
-  );
+    constraints: { company_fact_answered_once: { field: null, code: 'ANSWERED_SINCE' } },
+  });
 }
 
 /** The message names the fact without its value, which may be confidential. */

@@ -1,7 +1,6 @@
 // The journal is public: its entries name neither a contact nor an organisation.
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -173,11 +172,12 @@ export async function eraseExpiredContacts(ctx: Ctx): Promise<void> {
   const expired = sql`deleted_at < ${ctx.now()}::timestamptz - make_interval(days => ${deletedDays})
     or register.survivor(actor_id) in (select id from register.actor where state <> 'listed'
     and withdrawn_at < ${ctx.now()}::timestamptz - make_interval(years => ${contactRetentionYears}))`;
-  await record<number, never>(
-    ctx,
-    (count) =>
+  await runAction<number, never>(ctx, {
+    allowed: those(registerPermissions, 'actor.edit'),
+    once: null,
+    events: (count) =>
       count === 0 ? [] : { event: 'contacts.erased', subject: 'people/retention', data: { count } },
-    async (tx) => {
+    work: async (tx) => {
       const notes = await sql`delete from register.note where ${expired} returning id`.execute(tx);
       const contacts = await sql<{
         email: string | null;
@@ -189,7 +189,7 @@ export async function eraseExpiredContacts(ctx: Ctx): Promise<void> {
       );
       return ok(notes.rows.length + contacts.rows.length);
     },
-  );
+  });
   // Since the beginning, to finish any removal that a crash interrupted.
   await removeDiscardedUploads(ctx, new Date(0));
 }

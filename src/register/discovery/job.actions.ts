@@ -1,7 +1,6 @@
 // The switch, the background job and the import of a file: all that stores findings.
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -128,12 +127,17 @@ async function claimStep(ctx: Ctx, { services }: OnlineRegister): Promise<Claim 
     where next_at <= ${ctx.now()} and step = any(${allowed}::text[])
     order by array_position(${allowed}::text[], step), next_at limit 1`;
   if ((await due.execute(ctx.db)).rows.length === 0) return null;
-  const claimed = await record<Claim | null, never>(ctx, [], async (tx) => {
-    const { rows } = await sql<Claim>`with due as materialized (${due} for update skip locked)
+  const claimed = await runAction<Claim | null, never>(ctx, {
+    allowed: editors,
+    once: null,
+    events: [],
+    work: async (tx) => {
+      const { rows } = await sql<Claim>`with due as materialized (${due} for update skip locked)
       update register.discovery_step as s set lease = ${newId(ctx.now())}, next_at = ${later(ctx, leaseMs)}
       from due where s.territory_id = due.territory_id and s.step = due.step
       returning s.territory_id as "territoryId", s.step, progress, failures, lease`.execute(tx);
-    return ok(rows[0] ?? null);
+      return ok(rows[0] ?? null);
+    },
   });
   return claimed.ok ? claimed.value : null;
 }
@@ -203,10 +207,12 @@ export async function advanceDiscovery(
     ? null
     : await unlessStopped(fetchBatch(claim.step, client, progress, interest), signal);
   if (batch === null) return false;
-  await record<number, never>(
-    ctx,
-    (count) => (count === 0 ? [] : { event: 'findings.fetched', subject, data: { step: claim.step, count } }),
-    async (tx) => {
+  await runAction<number, never>(ctx, {
+    allowed: editors,
+    once: null,
+    events: (count) =>
+      count === 0 ? [] : { event: 'findings.fetched', subject, data: { step: claim.step, count } },
+    work: async (tx) => {
       if (batch.ok) return ok(await storeBatch(tx, ctx, claim, batch.value));
       await sql`update register.discovery_step set lease = null, failure = ${batch.refusals[0]}, failures = failures + 1,
         next_at = ${later(ctx, retryDelay(claim.failures, client.pauseLeft()))} where lease = ${claim.lease}`.execute(
@@ -214,6 +220,6 @@ export async function advanceDiscovery(
       );
       return ok(0);
     },
-  );
+  });
   return true;
 }

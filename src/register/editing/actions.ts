@@ -1,5 +1,4 @@
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { memoize } from '#kit/base/memoize.ts';
@@ -230,13 +229,14 @@ export async function setArchived(
 ): Promise<Result<Archived, Objection<'ALREADY_DONE'>>> {
   if (!may(viewer, registerPermissions, 'actor.edit', found(ctx.territory).id)) throw new Stop('NOT_FOUND');
   const author = { acting: found(viewer.acting), at: ctx.now() };
-  return record<Archived, Objection<'ALREADY_DONE'>>(
-    ctx,
-    ({ id }) => ({
+  return runAction<Archived, Objection<'ALREADY_DONE'>>(ctx, {
+    allowed: those(registerPermissions, 'actor.edit'),
+    once: null,
+    events: ({ id }) => ({
       event: reason === null ? 'actor.restored' : 'actor.archived',
       subject: `register/actor/${id}`,
     }),
-    async (tx) => {
+    work: async (tx) => {
       await holdValues(tx);
       const actors = await storedActors({ db: tx, territory: ctx.territory }, { slugs: [slug] });
       const wanted = actors.map(({ id }) => ({ actorId: id, value: reason }));
@@ -244,5 +244,5 @@ export async function setArchived(
       if (!cell) return refuse({ field: null, code: 'ALREADY_DONE' });
       return ok({ id: cell.actorId, changeId: await storeChange(tx, ctx, [cell], author) });
     },
-  );
+  });
 }

@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -180,10 +179,11 @@ export async function withdrawFigure(
   if (acting === null || !isId(id) || !may(viewer, figurePermissions, 'figure.enter'))
     throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<null, 'ALREADY_DONE'>(
-    ctx,
-    { event: 'figure.withdrawn', subject: `register/figure/${id}`, data: { actor: slug } },
-    async (tx) => {
+  return runAction<null, 'ALREADY_DONE'>(ctx, {
+    allowed: those(figurePermissions, 'figure.enter'),
+    once: null,
+    events: { event: 'figure.withdrawn', subject: `register/figure/${id}`, data: { actor: slug } },
+    work: async (tx) => {
       const db = tx.withTables<FigureTables & RegisterTables>();
       const own = await db
         .selectFrom('register.actor_figure as f')
@@ -201,6 +201,6 @@ export async function withdrawFigure(
         .execute();
       return ok(null);
     },
-    { figure_withdrawn_once: 'ALREADY_DONE' },
-  );
+    constraints: { figure_withdrawn_once: 'ALREADY_DONE' },
+  });
 }

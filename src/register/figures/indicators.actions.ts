@@ -1,7 +1,6 @@
 import { type RawBuilder, sql } from 'kysely';
 import { listIndicators } from '#evidence/public.ts';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -142,10 +141,11 @@ export async function withdrawIndicator(
   const { acting } = viewer;
   if (acting === null || !may(viewer, figurePermissions, 'indicator.define')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<null, WithdrawIndicatorRefusal>(
-    ctx,
-    { event: 'indicator.withdrawn', subject: `register/indicator/${code}` },
-    async (tx) => {
+  return runAction<null, WithdrawIndicatorRefusal>(ctx, {
+    allowed: those(figurePermissions, 'indicator.define'),
+    once: null,
+    events: { event: 'indicator.withdrawn', subject: `register/indicator/${code}` },
+    work: async (tx) => {
       // The row is held, so that nobody enters a figure of it meanwhile.
       const { rows } = await sql<{ id: string }>`
         select id from register.indicator where code = ${code} and ${owned(ctx)} for update`.execute(tx);
@@ -163,6 +163,6 @@ export async function withdrawIndicator(
         .execute();
       return ok(null);
     },
-    { indicator_withdrawn_once: 'ALREADY_DONE' },
-  );
+    constraints: { indicator_withdrawn_once: 'ALREADY_DONE' },
+  });
 }

@@ -1,16 +1,17 @@
 import { sql } from 'kysely';
-import type { Repeated } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
 import { factsMandate, type NewFact, storeFacts, storeWithdrawals } from '../company-facts/facts.actions.ts';
+import { figurePermissions } from '../core/permissions.ts';
 import { withProgress } from '../core/progress.actions.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import { storeSource } from '../sources/actions.ts';
@@ -37,35 +38,40 @@ export async function previewFacts(
   const at = ctx.now();
   const event = { event: 'company_facts.uploaded', subject: `register/company-fact-import/${id}` };
   return withProgress(ctx, id, () =>
-    record<null, 'NO_LONGER_A_DRAFT'>(ctx, event, async (tx) => {
-      const held = found(await holdImport(tx, viewer.acting?.organisationId ?? '', id));
-      if (!mayImport(held.state, 'judge')) return refuse('NO_LONGER_A_DRAFT');
-      const others = held.seen.sheets.filter(
-        (one) => one.name !== choices.sheet && !one.hidden && one.rowCount > 0,
-      );
-      const table = factsTable(
-        choices,
-        rows,
-        others.map((one) => one.name),
-      );
-      await clearPreview(tx, id);
-      await sql`insert into register.company_fact_import (id, territory_id, file_name, content, source, confidential, state, at, mandate_id)
+    runAction<null, 'NO_LONGER_A_DRAFT'>(ctx, {
+      allowed: those(figurePermissions, 'figure.enter'),
+      once: null,
+      events: event,
+      work: async (tx) => {
+        const held = found(await holdImport(tx, viewer.acting?.organisationId ?? '', id));
+        if (!mayImport(held.state, 'judge')) return refuse('NO_LONGER_A_DRAFT');
+        const others = held.seen.sheets.filter(
+          (one) => one.name !== choices.sheet && !one.hidden && one.rowCount > 0,
+        );
+        const table = factsTable(
+          choices,
+          rows,
+          others.map((one) => one.name),
+        );
+        await clearPreview(tx, id);
+        await sql`insert into register.company_fact_import (id, territory_id, file_name, content, source, confidential, state, at, mandate_id)
         values (${id}::uuid, ${held.territoryId}::uuid, ${held.fileName}, ${JSON.stringify(table)}::jsonb,
           ${JSON.stringify(held.source)}::jsonb, ${Boolean(choices.answers['confidential'])}, 'draft', ${at}::timestamptz, ${mandateId}::uuid)`.execute(
-        tx,
-      );
-      await storeJudged(tx, id, {
-        sheet: choices.sheet,
-        headerLine: choices.headerLine,
-        columns: [],
-        defaultKind: null,
-        defaultInclusion: null,
-        // The list of imports shows only their sum.
-        counts: { created: 0, updated: rows.length, unchanged: 0, refused: 0, alert: 0 },
-        difference: sha256(JSON.stringify(choices)),
-      });
-      await storeChoices(tx, held, choices, mandateId, at);
-      return ok(null);
+          tx,
+        );
+        await storeJudged(tx, id, {
+          sheet: choices.sheet,
+          headerLine: choices.headerLine,
+          columns: [],
+          defaultKind: null,
+          defaultInclusion: null,
+          // The list of imports shows only their sum.
+          counts: { created: 0, updated: rows.length, unchanged: 0, refused: 0, alert: 0 },
+          difference: sha256(JSON.stringify(choices)),
+        });
+        await storeChoices(tx, held, choices, mandateId, at);
+        return ok(null);
+      },
     }),
   );
 }
@@ -118,10 +124,11 @@ export async function applyFactsImport(
   const { facts } = found(await plannedImport(ctx, id, civilDay(at))).plan;
   const added = facts.filter((one) => one.outcome === 'new' || one.outcome === 'repeat');
   const hidden = facts.filter((one) => one.outcome === 'hidden');
-  return record<null, ApplyRefusal>(
-    ctx,
-    { event: 'company_facts.imported', subject: `register/company-fact-import/${id}` },
-    async (tx) => {
+  return runAction<null, ApplyRefusal>(ctx, {
+    allowed: those(figurePermissions, 'figure.enter'),
+    once: null,
+    events: { event: 'company_facts.imported', subject: `register/company-fact-import/${id}` },
+    work: async (tx) => {
       const held = await holdImport(tx, territory, id);
       if (held?.judged && held.judged.difference !== shown)
         return refuse({ field: null, code: 'CHANGED_SINCE' });
@@ -139,8 +146,8 @@ export async function applyFactsImport(
       await storeFacts(tx, await newFacts(tx, hidden, at), { importId: null, mandateId, at });
       return ok(null);
     },
-    { company_fact_withdrawn_once: { field: null, code: 'CHANGED_SINCE' } },
-  );
+    constraints: { company_fact_withdrawn_once: { field: null, code: 'CHANGED_SINCE' } },
+  });
 }
 
 /** Withdraws what an import added. Corrections made since then stay. */
@@ -148,10 +155,11 @@ export async function undoFactsImport(ctx: Ctx, viewer: Viewer, id: string): Pro
   const mandateId = factsMandate(viewer);
   const at = ctx.now();
   found(await plannedImport(ctx, id, civilDay(at)));
-  return record<null, Repeated>(
-    ctx,
-    { event: 'company_facts.undone', subject: `register/company-fact-import/${id}` },
-    async (tx) => {
+  return runAction<null, Repeated>(ctx, {
+    allowed: those(figurePermissions, 'figure.enter'),
+    once: null,
+    events: { event: 'company_facts.undone', subject: `register/company-fact-import/${id}` },
+    work: async (tx) => {
       if (!(await changeState(tx, id, 'applied', 'undone'))) return refuse(alreadyDone);
       await markUndone(tx, id, mandateId, at);
       await sql`insert into register.company_fact_withdrawal (fact_id, at, mandate_id)
@@ -159,5 +167,5 @@ export async function undoFactsImport(ctx: Ctx, viewer: Viewer, id: string): Pro
         on conflict do nothing`.execute(tx);
       return ok(null);
     },
-  );
+  });
 }

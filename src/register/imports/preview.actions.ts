@@ -1,9 +1,10 @@
 import { sql } from 'kysely';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { type ChosenRow, cellWriter, rowFilter } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
@@ -107,20 +108,25 @@ export async function judgeImport(
     const chosen = { columns, defaultKind, defaultInclusion: choices.answers['inclusion'] || null };
     const plan = await planOfImport(ctx, draft, chosen, rows);
     const event = { event: 'import.judged', subject: `register/import/${id}`, data: { ...plan.counts } };
-    return record<null, 'NO_LONGER_A_DRAFT'>(ctx, event, async (tx) => {
-      const held = await holdImport(tx, acting.organisationId, id);
-      if (held === null || !mayImport(held.state, 'judge')) return refuse('NO_LONGER_A_DRAFT');
-      await storeRows(tx, id, plan.rows, (done) => tell('writing', done, rows.length));
-      const { sheet, headerLine } = choices;
-      await storeJudged(tx, id, {
-        ...chosen,
-        sheet,
-        headerLine,
-        counts: plan.counts,
-        difference: plan.difference,
-      });
-      await storeChoices(tx, held, choices, acting.id, ctx.now());
-      return ok(null);
+    return runAction<null, 'NO_LONGER_A_DRAFT'>(ctx, {
+      allowed: those(importPermissions, 'import.keep'),
+      once: null,
+      events: event,
+      work: async (tx) => {
+        const held = await holdImport(tx, acting.organisationId, id);
+        if (held === null || !mayImport(held.state, 'judge')) return refuse('NO_LONGER_A_DRAFT');
+        await storeRows(tx, id, plan.rows, (done) => tell('writing', done, rows.length));
+        const { sheet, headerLine } = choices;
+        await storeJudged(tx, id, {
+          ...chosen,
+          sheet,
+          headerLine,
+          counts: plan.counts,
+          difference: plan.difference,
+        });
+        await storeChoices(tx, held, choices, acting.id, ctx.now());
+        return ok(null);
+      },
     });
   });
 }

@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
@@ -116,10 +115,11 @@ export async function abandonImport(
   const { acting } = viewer;
   if (acting === null || !may(viewer, importPermissions, 'import.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  const done = await record<null, 'NOT_A_DRAFT'>(
-    ctx,
-    { event: 'import.abandoned', subject: `register/import/${id}` },
-    async (tx) => {
+  const done = await runAction<null, 'NOT_A_DRAFT'>(ctx, {
+    allowed: those(importPermissions, 'import.keep'),
+    once: null,
+    events: { event: 'import.abandoned', subject: `register/import/${id}` },
+    work: async (tx) => {
       const held = await holdImport(tx, acting.organisationId, id);
       if (held === null) throw new Stop('NOT_FOUND');
       if (!mayImport(held.state, 'abandon')) return refuse('NOT_A_DRAFT');
@@ -127,7 +127,7 @@ export async function abandonImport(
       await discardFile(tx, held, at);
       return ok(null);
     },
-  );
+  });
   await removeDiscardedUploads(ctx, at);
   return done;
 }

@@ -1,7 +1,6 @@
 import { buffer } from 'node:stream/consumers';
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { assert, ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -41,22 +40,27 @@ export async function keepFile(
     subject: `register/import-file/${kept.id}`,
     data: { bytes: file.size },
   };
-  const done = await record<null, never>(ctx, event, async (tx) => {
-    await tx
-      .withTables<ImportTables>()
-      .insertInto('register.import_file')
-      .values({
-        id: kept.id,
-        organisation_id: acting.organisationId,
-        name: kept.name,
-        sha256: kept.sha256,
-        bytes: BigInt(kept.size),
-        kind,
-        at,
-        mandate_id: acting.id,
-      })
-      .execute();
-    return ok(null);
+  const done = await runAction<null, never>(ctx, {
+    allowed: those(importPermissions, 'import.keep'),
+    once: null,
+    events: event,
+    work: async (tx) => {
+      await tx
+        .withTables<ImportTables>()
+        .insertInto('register.import_file')
+        .values({
+          id: kept.id,
+          organisation_id: acting.organisationId,
+          name: kept.name,
+          sha256: kept.sha256,
+          bytes: BigInt(kept.size),
+          kind,
+          at,
+          mandate_id: acting.id,
+        })
+        .execute();
+      return ok(null);
+    },
   });
   assert(done.ok, 'keeping a file cannot be refused');
   // The same bytes may have been removed meanwhile, as those of a discarded upload.

@@ -1,7 +1,6 @@
 // The journal is public: its entries name neither the organisation nor a person.
 import { sql } from 'kysely';
 import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -152,15 +151,16 @@ export function reopenIntroductions(
 /** Deletes the requests whose decision can no longer be undone, and those that nobody ever answered. */
 export async function eraseExpiredIntroductions(ctx: Ctx): Promise<void> {
   const now = sql`${ctx.now()}::timestamptz`;
-  await record<number, never>(
-    ctx,
-    (count) =>
+  await runAction<number, never>(ctx, {
+    allowed: editors,
+    once: null,
+    events: (count) =>
       count === 0 ? [] : { event: 'introductions.erased', subject: 'register/introduction', data: { count } },
-    async (tx) => {
+    work: async (tx) => {
       const { numAffectedRows } = await sql`delete from register.introduction
         where decided_at < ${now} - make_interval(days => ${undoDays})
           or at < ${now} - make_interval(years => ${contactRetentionYears})`.execute(tx);
       return ok(Number(numAffectedRows));
     },
-  );
+  });
 }

@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -76,10 +75,11 @@ export async function withdrawLink(
   if (acting === null || !may(viewer, linkPermissions, 'link.keep')) throw new Stop('NOT_FOUND');
   if (!isId(given.linkId)) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<null, 'ALREADY_DONE'>(
-    ctx,
-    { event: 'link.withdrawn', subject: `register/relation/${given.linkId}` },
-    async (tx) => {
+  return runAction<null, 'ALREADY_DONE'>(ctx, {
+    allowed: those(linkPermissions, 'link.keep'),
+    once: null,
+    events: { event: 'link.withdrawn', subject: `register/relation/${given.linkId}` },
+    work: async (tx) => {
       await holdValues(tx);
       const { rows } = await sql`insert into register.relation_withdrawal (relation_id, at, mandate_id)
         select r.id, ${at}::timestamptz, ${acting.id}::uuid from register.relation as r
@@ -88,6 +88,6 @@ export async function withdrawLink(
       if (rows.length === 0) throw new Stop('NOT_FOUND');
       return ok(null);
     },
-    { relation_withdrawn_once: 'ALREADY_DONE' },
-  );
+    constraints: { relation_withdrawn_once: 'ALREADY_DONE' },
+  });
 }

@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -58,10 +57,11 @@ export async function withdrawSite(
   if (acting === null || !may(viewer, linkPermissions, 'link.keep')) throw new Stop('NOT_FOUND');
   if (!isId(given.siteId)) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<null, 'ALREADY_DONE'>(
-    ctx,
-    { event: 'site.withdrawn', subject: `register/site/${given.siteId}` },
-    async (tx) => {
+  return runAction<null, 'ALREADY_DONE'>(ctx, {
+    allowed: those(linkPermissions, 'link.keep'),
+    once: null,
+    events: { event: 'site.withdrawn', subject: `register/site/${given.siteId}` },
+    work: async (tx) => {
       await holdValues(tx);
       const { rows } = await sql`insert into register.actor_site_withdrawal (site_id, at, mandate_id)
         select s.id, ${at}::timestamptz, ${acting.id}::uuid from register.actor_site as s
@@ -70,6 +70,6 @@ export async function withdrawSite(
       if (rows.length === 0) throw new Stop('NOT_FOUND');
       return ok(null);
     },
-    { site_withdrawn_once: 'ALREADY_DONE' },
-  );
+    constraints: { site_withdrawn_once: 'ALREADY_DONE' },
+  });
 }

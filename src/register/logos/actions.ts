@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -127,7 +126,13 @@ export function answerLogo(
     if (answer === 'accepted') await insertLogo(tx, actorId, proposal, ctx.now());
     return ok(null);
   };
-  return record<null, Refusal>(ctx, event, work, { logo_answered_once: { field: null, code: 'ANSWERED' } });
+  return runAction<null, Refusal>(ctx, {
+    allowed: those(registerPermissions, 'actor.edit'),
+    once: null,
+    events: event,
+    work,
+    constraints: { logo_answered_once: { field: null, code: 'ANSWERED' } },
+  });
 }
 
 export async function insertLogo(tx: Tx, actorId: string, logo: StoredLogo | null, at: Date): Promise<void> {

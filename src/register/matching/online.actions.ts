@@ -1,7 +1,8 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { type LookedUp, lookUp, type OnlineRefusal, type OnlineRegister } from '#sirene/public.ts';
 import { keepOnlineAnswers } from '#sirene/writes.ts';
@@ -40,12 +41,13 @@ async function keep(ctx: Ctx, { heard }: LookedUp): Promise<void> {
   if (heard.length === 0) return;
   const units = heard.reduce((sum, { answer }) => sum + answer.units.length, 0);
   const data = { questions: heard.length, units };
-  await record<null, never>(
-    ctx,
-    { event: 'directory.asked', subject: 'sirene/directory', data },
-    async (tx) => {
+  await runAction<null, never>(ctx, {
+    allowed: those(matchPermissions, 'match.decide'),
+    once: null,
+    events: { event: 'directory.asked', subject: 'sirene/directory', data },
+    work: async (tx) => {
       await keepOnlineAnswers(tx, heard, ctx.now());
       return ok(null);
     },
-  );
+  });
 }

@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -35,12 +35,13 @@ export async function takeQuestion(
   const held = await findLease(ctx.db, actorId, at);
   // A page that is drawn again while it is fresh writes nothing.
   if (held?.mandateId === acting.id && held.until.getTime() - at.getTime() > leaseMs / 2) return ok(null);
-  return record<null, TakeRefusal>(
-    ctx,
-    { event: 'question.taken', subject: `register/actor/${actorId}`, data: {} },
-    async (tx) =>
+  return runAction<null, TakeRefusal>(ctx, {
+    allowed: those(matchPermissions, 'match.decide'),
+    once: null,
+    events: { event: 'question.taken', subject: `register/actor/${actorId}`, data: {} },
+    work: async (tx) =>
       (await takeLease(tx, { actorId, mandateId: acting.id, at })) === 'taken' ? ok(null) : refuse('HELD'),
-  );
+  });
 }
 
 export type AnswerRefusal =

@@ -1,7 +1,6 @@
 // The journal is public: its entries name no member.
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -134,11 +133,12 @@ export function setPublicYear(ctx: Ctx, year: number | null, once: string): Done
 /** Removes deleted rows that can no longer be restored, and the names and addresses of members who left long ago. */
 export async function eraseExpiredMembers(ctx: Ctx): Promise<void> {
   const oldestKept = Number(civilDay(ctx.now()).slice(0, 4)) - contactRetentionYears;
-  await record<number, never>(
-    ctx,
-    (count) =>
+  await runAction<number, never>(ctx, {
+    allowed: those(registerPermissions, 'actor.edit'),
+    once: null,
+    events: (count) =>
       count === 0 ? [] : { event: 'members.erased', subject: 'register/memberships', data: { count } },
-    async (tx) => {
+    work: async (tx) => {
       const deleted = await sql`delete from register.membership
         where deleted_at < ${ctx.now()}::timestamptz - make_interval(days => ${undoDays}) returning id`.execute(
         tx,
@@ -150,5 +150,5 @@ export async function eraseExpiredMembers(ctx: Ctx): Promise<void> {
       );
       return ok(deleted.rows.length + cleared.rows.length);
     },
-  );
+  });
 }

@@ -1,5 +1,4 @@
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -80,10 +79,11 @@ export async function withdrawView(
 ): Promise<Result<null, WithdrawalRefusal>> {
   if (!may(viewer, registerPermissions, 'view.save')) return refuse('NOT_ALLOWED');
   const at = ctx.now();
-  return record<null, WithdrawalRefusal>(
-    ctx,
-    { event: 'view.withdrawn', subject: `register/view/${viewId}` },
-    async (tx) => {
+  return runAction<null, WithdrawalRefusal>(ctx, {
+    allowed: those(registerPermissions, 'view.save'),
+    once: null,
+    events: { event: 'view.withdrawn', subject: `register/view/${viewId}` },
+    work: async (tx) => {
       await tx
         .withTables<RegisterTables>()
         .insertInto('register.saved_view_withdrawal')
@@ -91,6 +91,6 @@ export async function withdrawView(
         .execute();
       return ok(null);
     },
-    { saved_view_withdrawn_once: 'ALREADY_DONE' },
-  );
+    constraints: { saved_view_withdrawn_once: 'ALREADY_DONE' },
+  });
 }

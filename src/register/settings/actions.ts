@@ -1,22 +1,25 @@
 import { sql } from 'kysely';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Description } from '../core/description.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { type PerimeterRefusal, parsePerimeter } from '../places/perimeter.rules.ts';
 import { storePerimeter } from '../writes.ts';
 
-/** Replaces the description of the register of `ctx.territory`. The caller checks the permission. */
+/** Replaces the description of the register of `ctx.territory`. */
 export function describeRegister(ctx: Ctx, given: Description): Promise<Result<null, never>> {
   const { id } = found(ctx.territory);
-  return record<null, never>(
-    ctx,
-    { event: 'register.described', subject: `register/description/${id}` },
-    async (tx) => {
+  return runAction<null, never>(ctx, {
+    allowed: those(registerPermissions, 'register.configure'),
+    once: null,
+    events: { event: 'register.described', subject: `register/description/${id}` },
+    work: async (tx) => {
       await sql`insert into register.description (territory_id, lead_fr, lead_en, notes_fr, notes_en, beside, heading_fr, heading_en)
       values (${id}::uuid, ${given.leadFr}, ${given.leadEn}, ${given.notesFr}, ${given.notesEn}, ${given.beside || null},
         ${given.headingFr}, ${given.headingEn})
@@ -25,7 +28,7 @@ export function describeRegister(ctx: Ctx, given: Description): Promise<Result<n
         heading_fr = excluded.heading_fr, heading_en = excluded.heading_en`.execute(tx);
       return ok(null);
     },
-  );
+  });
 }
 
 /** Replaces the territory's perimeter with the places typed. */
@@ -38,9 +41,10 @@ export async function setPerimeter(
   if (!may(viewer, registerPermissions, 'register.configure', id)) throw new Stop('NOT_FOUND');
   const places = parsePerimeter(text);
   if (!places.ok) return places;
-  return record<JournalEvent, never>(
-    ctx,
-    (event) => event,
-    async (tx) => ok(await storePerimeter(tx, ctx, id, places.value)),
-  );
+  return runAction<JournalEvent, never>(ctx, {
+    allowed: those(registerPermissions, 'register.configure'),
+    once: null,
+    events: (event) => event,
+    work: async (tx) => ok(await storePerimeter(tx, ctx, id, places.value)),
+  });
 }

@@ -1,9 +1,11 @@
 import { sql } from 'kysely';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type FetchFailure, fetchText } from '#kit/http/fetch-text.ts';
 import type { OnlineMaps } from '#kit/http/online-maps.ts';
+import { those } from '#kit/http/route-line.ts';
+import { registerPermissions } from '../core/permissions.ts';
 import { owned } from '../core/territory.queries.ts';
 import { type Geocoded, geocodingAddress, readGeocoded } from '../places/online.rules.ts';
 import { type AddressLine, addressLinesMax, addressQuery, readAddressLines } from './addresses.rules.ts';
@@ -30,7 +32,7 @@ interface NamedActor {
 
 /**
  * Geocodes one address for each line, one request at a time, and stores each point as it comes. A line already done is not asked
- * again, so the same text can be sent again after a failure. The caller checks the permission and the switch.
+ * again, so the same text can be sent again after a failure. The caller checks the switch.
  */
 export async function locateActors(
   ctx: Ctx,
@@ -92,17 +94,22 @@ async function storePoint(
   point: (Geocoded & { asked: string }) | null,
 ): Promise<null> {
   const event = point ? 'actor.geocoded' : 'actor.geocoding_removed';
-  await record<null, never>(ctx, { event, subject: `register/geocoding/${actorId}` }, async (tx) => {
-    if (point === null)
-      await sql`delete from register.geocoding where actor_id = ${actorId}::uuid`.execute(tx);
-    else
-      await sql`insert into register.geocoding (actor_id, asked, matched, longitude, latitude, found_at)
+  await runAction<null, never>(ctx, {
+    allowed: those(registerPermissions, 'register.configure'),
+    once: null,
+    events: { event, subject: `register/geocoding/${actorId}` },
+    work: async (tx) => {
+      if (point === null)
+        await sql`delete from register.geocoding where actor_id = ${actorId}::uuid`.execute(tx);
+      else
+        await sql`insert into register.geocoding (actor_id, asked, matched, longitude, latitude, found_at)
         values (${actorId}::uuid, ${point.asked}, ${point.label}, ${point.centre[0]}, ${point.centre[1]}, ${ctx.now()})
         on conflict (actor_id) do update set asked = excluded.asked, matched = excluded.matched,
           longitude = excluded.longitude, latitude = excluded.latitude, found_at = excluded.found_at`.execute(
-        tx,
-      );
-    return ok(null);
+          tx,
+        );
+      return ok(null);
+    },
   });
   return null;
 }

@@ -1,10 +1,12 @@
 import { sql } from 'kysely';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { isPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
+import { registerPermissions } from '../core/permissions.ts';
 import type { RegisterTables } from '../model/tables.ts';
 import { type CommunePlace, type ContourFault, readContours } from '../places/contours.rules.ts';
 import { communeName } from '../places/epci.rules.ts';
@@ -45,10 +47,11 @@ export async function importContours(
   const at = ctx.now();
   const id = newId(at);
   const data = { communes: places.length, leftOut: gone.length, source: file.source };
-  return record<ContoursImported, ContourRefusal>(
-    ctx,
-    { event: 'contours.imported', subject: `register/contours/${id}`, data },
-    async (tx) => {
+  return runAction<ContoursImported, ContourRefusal>(ctx, {
+    allowed: those(registerPermissions, 'register.configure'),
+    once: null,
+    events: { event: 'contours.imported', subject: `register/contours/${id}`, data },
+    work: async (tx) => {
       await tx
         .withTables<RegisterTables>()
         .insertInto('register.contour_set')
@@ -65,8 +68,8 @@ export async function importContours(
       await insertPlaces(tx, id, places);
       return ok({ communes: places.length, gone });
     },
-    { contour_set_once: of('SAME_FILE') },
-  );
+    constraints: { contour_set_once: of('SAME_FILE') },
+  });
 }
 
 function of(code: 'SOURCE_MISSING' | 'DATE_INVALID' | 'SAME_FILE'): ContourRefusal {

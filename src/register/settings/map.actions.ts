@@ -1,25 +1,32 @@
 import { sql } from 'kysely';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type FetchFailure, fetchText } from '#kit/http/fetch-text.ts';
 import type { OnlineMaps } from '#kit/http/online-maps.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
+import { registerPermissions } from '../core/permissions.ts';
 import { communeName } from '../places/epci.rules.ts';
 import { registerGround } from '../places/ground.queries.ts';
 import { contoursAddress, wantedContours } from '../places/online.rules.ts';
 import { departmentOf } from '../places/outlines.rules.ts';
 import { importContours } from './contours.actions.ts';
 
-/** Sets the switch of `ctx.territory`. The caller checks the permission. */
+/** Sets the switch of `ctx.territory`. */
 export function switchOnlineMaps(ctx: Ctx, online: boolean): Promise<Result<null, never>> {
   const { id } = found(ctx.territory);
   const event = { event: 'register.map_configured', subject: `register/map/${id}`, data: { online } };
-  return record<null, never>(ctx, event, async (tx) => {
-    await sql`insert into register.map_setting (territory_id, online) values (${id}::uuid, ${online})
+  return runAction<null, never>(ctx, {
+    allowed: those(registerPermissions, 'register.configure'),
+    once: null,
+    events: event,
+    work: async (tx) => {
+      await sql`insert into register.map_setting (territory_id, online) values (${id}::uuid, ${online})
       on conflict (territory_id) do update set online = excluded.online`.execute(tx);
-    return ok(null);
+      return ok(null);
+    },
   });
 }
 

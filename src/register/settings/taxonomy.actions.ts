@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -87,16 +86,17 @@ export async function withdrawSubdomain(
   if (acting === null || !may(viewer, taxonomyPermissions, 'taxonomy.keep')) throw new Stop('NOT_FOUND');
   if (!isId(id)) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<null, 'ALREADY_DONE'>(
-    ctx,
-    { event: 'subdomain.withdrawn', subject: `register/subdomain/${id}` },
-    async (tx) => {
+  return runAction<null, 'ALREADY_DONE'>(ctx, {
+    allowed: those(taxonomyPermissions, 'taxonomy.keep'),
+    once: null,
+    events: { event: 'subdomain.withdrawn', subject: `register/subdomain/${id}` },
+    work: async (tx) => {
       const { rows } = await sql`insert into register.subdomain_withdrawal (subdomain_id, at, mandate_id)
         select id, ${at}::timestamptz, ${acting.id}::uuid from register.subdomain where id = ${id}::uuid and ${owned(ctx)}
         returning subdomain_id`.execute(tx);
       if (rows.length === 0) throw new Stop('NOT_FOUND');
       return ok(null);
     },
-    { subdomain_withdrawn_once: 'ALREADY_DONE' },
-  );
+    constraints: { subdomain_withdrawn_once: 'ALREADY_DONE' },
+  });
 }

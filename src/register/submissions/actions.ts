@@ -1,7 +1,6 @@
 // The journal is public: its entries name neither a company nor a person.
 import { sql } from 'kysely';
 import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -70,15 +69,16 @@ export function correctSubmission(
 /** Deletes the submissions whose decision can no longer be undone, and those that nobody ever answered. */
 export async function eraseExpiredSubmissions(ctx: Ctx): Promise<void> {
   const now = sql`${ctx.now()}::timestamptz`;
-  await record<number, never>(
-    ctx,
-    (count) =>
+  await runAction<number, never>(ctx, {
+    allowed: editors,
+    once: null,
+    events: (count) =>
       count === 0 ? [] : { event: 'submissions.erased', subject: 'register/submission', data: { count } },
-    async (tx) => {
+    work: async (tx) => {
       const { numAffectedRows } = await sql`delete from register.submission
         where decided_at < ${now} - make_interval(days => ${undoDays})
           or at < ${now} - make_interval(years => ${contactRetentionYears})`.execute(tx);
       return ok(Number(numAffectedRows));
     },
-  );
+  });
 }

@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -80,10 +79,12 @@ export function deleteCampaign(ctx: Ctx, id: string): Promise<Result<null, 'HAS_
 export async function eraseExpiredAnswers(ctx: Ctx): Promise<void> {
   const expired = sql`(select i.id from register.survey_invitation as i join register.campaign as c on c.id = i.campaign_id
     where c.closes_on < ${ctx.now()}::timestamptz - make_interval(years => ${contactRetentionYears}))`;
-  await record<number, never>(
-    ctx,
-    (count) => (count === 0 ? [] : { event: 'survey.erased', subject: 'register/survey', data: { count } }),
-    async (tx) => {
+  await runAction<number, never>(ctx, {
+    allowed: editors,
+    once: null,
+    events: (count) =>
+      count === 0 ? [] : { event: 'survey.erased', subject: 'register/survey', data: { count } },
+    work: async (tx) => {
       const { rows } = await sql<{ count: number }>`with links as (
           delete from register.survey_link where invitation_id in ${expired} returning 1
         ), contacts as (
@@ -99,5 +100,5 @@ export async function eraseExpiredAnswers(ctx: Ctx): Promise<void> {
       );
       return ok(rows[0]?.count ?? 0);
     },
-  );
+  });
 }

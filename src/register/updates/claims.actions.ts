@@ -1,18 +1,18 @@
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
-import { everybody } from '#kit/http/route-line.ts';
+import { everybody, those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { addMessage, countMailboxRequest, forgetRecipients } from '#people/writes.ts';
 import { legalStandings } from '#sirene/public.ts';
 import { type ShownActor, shownActor } from '../actors/values.queries.ts';
 import { cleanCell } from '../core/cells.rules.ts';
+import { livingPermissions } from '../core/permissions.ts';
 import type { LivingTables } from '../model/tables.ts';
 import type { CorrectionKind } from '../model/updates.rules.ts';
 import { claimMailWords } from './claims.messages.ts';
@@ -68,9 +68,14 @@ export async function eraseContacts(tx: Tx, at: Date): Promise<void> {
 export async function eraseClaimContacts(ctx: Ctx): Promise<void> {
   const at = ctx.now();
   if (!(await somethingToErase(ctx.db, at))) return;
-  await record<null, never>(ctx, [], async (tx) => {
-    await eraseContacts(tx, at);
-    return ok(null);
+  await runAction<null, never>(ctx, {
+    allowed: those(livingPermissions, 'correction.answer'),
+    once: null,
+    events: [],
+    work: async (tx) => {
+      await eraseContacts(tx, at);
+      return ok(null);
+    },
   });
 }
 

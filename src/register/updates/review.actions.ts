@@ -1,5 +1,4 @@
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -67,14 +66,15 @@ export async function undoConfirmation(
   const { acting } = viewer;
   if (acting === null || !may(viewer, livingPermissions, 'actor.confirm')) throw new Stop('NOT_FOUND');
   if (!isId(id)) throw new Stop('NOT_FOUND');
-  return record<string, 'ALREADY_UNDONE'>(
-    ctx,
-    (actorId) => ({
+  return runAction<string, 'ALREADY_UNDONE'>(ctx, {
+    allowed: those(livingPermissions, 'actor.confirm'),
+    once: null,
+    events: (actorId) => ({
       event: 'actor.unconfirmed',
       subject: `register/actor/${actorId}`,
       data: { confirmation: id },
     }),
-    async (tx) => {
+    work: async (tx) => {
       const db = tx.withTables<LivingTables>();
       const one = await db
         .selectFrom('register.actor_confirmation')
@@ -89,6 +89,6 @@ export async function undoConfirmation(
         .execute();
       return ok(one.actor_id);
     },
-    { actor_confirmation_undone_once: 'ALREADY_UNDONE' },
-  );
+    constraints: { actor_confirmation_undone_once: 'ALREADY_UNDONE' },
+  });
 }

@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
@@ -129,10 +128,11 @@ export async function correctPost(
 
 export async function unpublishPost(ctx: Ctx, viewer: Viewer, id: string, reason: string): Changed {
   const slug = await ownSlug(ctx, viewer, id);
-  return record<string, SaveRefusal>(
-    ctx,
-    { event: 'post.withdrawn', subject: `site/post/${id}` },
-    async (tx) => {
+  return runAction<string, SaveRefusal>(ctx, {
+    allowed: those(sitePermissions, 'post.write'),
+    once: null,
+    events: { event: 'post.withdrawn', subject: `site/post/${id}` },
+    work: async (tx) => {
       await tx
         .withTables<SiteTables>()
         .insertInto('site.post_withdrawal')
@@ -140,8 +140,8 @@ export async function unpublishPost(ctx: Ctx, viewer: Viewer, id: string, reason
         .execute();
       return ok(slug);
     },
-    { post_withdrawal_pkey: alreadyDone },
-  );
+    constraints: { post_withdrawal_pkey: alreadyDone },
+  });
 }
 
 /** Makes an unpublished post or a draft public. A draft takes today's date. */
@@ -151,10 +151,11 @@ export async function republishPost(
   { id, draft }: Pick<Post, 'id' | 'draft'>,
 ): Changed {
   const slug = await ownSlug(ctx, viewer, id);
-  return record<string, SaveRefusal>(
-    ctx,
-    { event: draft ? 'post.published' : 'post.republished', subject: `site/post/${id}` },
-    async (tx) => {
+  return runAction<string, SaveRefusal>(ctx, {
+    allowed: those(sitePermissions, 'post.write'),
+    once: null,
+    events: { event: draft ? 'post.published' : 'post.republished', subject: `site/post/${id}` },
+    work: async (tx) => {
       const db = tx.withTables<SiteTables>();
       const lifted = await db
         .deleteFrom('site.post_withdrawal')
@@ -166,7 +167,7 @@ export async function republishPost(
         await db.updateTable('site.post').set({ published_at: ctx.now() }).where('id', '=', id).execute();
       return ok(slug);
     },
-  );
+  });
 }
 
 /** The slug of a post that this viewer may change; stops anybody else. */

@@ -1,5 +1,4 @@
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -84,10 +83,11 @@ export async function removePostImage(
   imageId: string,
 ): Promise<Result<null, Refusal>> {
   await ownSlug(ctx, viewer, postId);
-  return record<null, Refusal>(
-    ctx,
-    { event: 'post.image_removed', subject: `site/post/${postId}`, data: { image: imageId } },
-    async (tx) => {
+  return runAction<null, Refusal>(ctx, {
+    allowed: those(sitePermissions, 'post.write'),
+    once: null,
+    events: { event: 'post.image_removed', subject: `site/post/${postId}`, data: { image: imageId } },
+    work: async (tx) => {
       const removed = await tx
         .withTables<SiteTables>()
         .deleteFrom('site.post_image')
@@ -97,5 +97,5 @@ export async function removePostImage(
         .executeTakeFirst();
       return removed ? ok(null) : refuse(alreadyDone);
     },
-  );
+  });
 }

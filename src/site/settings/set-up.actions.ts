@@ -1,15 +1,18 @@
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newSecret, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { setTimeZone } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { everybody, those } from '#kit/http/route-line.ts';
 import { hasAdministrator, mainOrganisation } from '#people/public.ts';
 import { enterOrganisation, enterPerson, openSession } from '#people/writes.ts';
 import type { NamedTerritory } from '#register/public.ts';
 import { storePerimeter } from '#register/writes.ts';
 import type { Identity } from '../core/identity.rules.ts';
+import { sitePermissions } from '../core/permissions.ts';
 import { dayIn } from '../core/settings.rules.ts';
 import type { SiteTables } from '../core/tables.ts';
 import { grant, type SettingsChange, storeIdentity, storeSettings } from './settings.actions.ts';
@@ -19,14 +22,19 @@ export async function issueSetUpLink(ctx: Ctx): Promise<string | null> {
   if (await hasAdministrator(ctx)) return null;
   const token = newSecret();
   const link = { token_hash: sha256(token), created_at: ctx.now() };
-  await record(ctx, { event: 'set_up_link.issued', subject: 'site/set-up' }, async (tx) => {
-    await tx
-      .withTables<SiteTables>()
-      .insertInto('site.set_up_link')
-      .values({ single: true, ...link })
-      .onConflict((conflict) => conflict.column('single').doUpdateSet(link))
-      .execute();
-    return ok(null);
+  await runAction(ctx, {
+    allowed: those(sitePermissions, 'settings.edit'),
+    once: null,
+    events: { event: 'set_up_link.issued', subject: 'site/set-up' },
+    work: async (tx) => {
+      await tx
+        .withTables<SiteTables>()
+        .insertInto('site.set_up_link')
+        .values({ single: true, ...link })
+        .onConflict((conflict) => conflict.column('single').doUpdateSet(link))
+        .execute();
+      return ok(null);
+    },
   });
   return `/installation/${token}`;
 }
@@ -48,10 +56,11 @@ export async function setUp(
   const at = ctx.now();
   // The author is created by the transaction itself; the journal reads it when the work is done.
   const signed = { ...ctx };
-  const done = await record<{ session: string; events: JournalEvent[] }, typeof tooLate>(
-    signed,
-    ({ events }) => events,
-    async (tx) => {
+  const done = await runAction<{ session: string; events: JournalEvent[] }, typeof tooLate>(signed, {
+    allowed: everybody(),
+    once: null,
+    events: ({ events }) => events,
+    work: async (tx) => {
       if (!(await consumeLink(tx, token, at))) return refuse(tooLate);
       const personId = await enterPerson(tx, { ...given.person, standing: 'user' }, at);
       const organisationId = await enterOrganisation(
@@ -78,9 +87,9 @@ export async function setUp(
         events.push(await storePerimeter(tx, ctx, territory.id, given.perimeter));
       return ok({ events, session: await openSession(tx, { personId, mandateId: mandate.id }, at) });
     },
-    // `--administrator` created the instance's organisation first.
-    { organisation_slug_key: tooLate },
-  );
+    constraints: // `--administrator` created the instance's organisation first.
+      { organisation_slug_key: tooLate },
+  });
   if (done.ok) setTimeZone(given.timeZone);
   return done;
 }

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { runAction } from '#journal/action.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -121,10 +121,11 @@ export async function saveIdentity(
   const state = await siteState(ctx);
   const territory = state.territories.find((one) => one.id === ctx.territory?.id);
   const { name } = identity;
-  return record<JournalEvent[], never>(
-    ctx,
-    (events) => events,
-    async (tx) => {
+  return runAction<JournalEvent[], never>(ctx, {
+    allowed: those(sitePermissions, 'identity.edit'),
+    once: null,
+    events: (events) => events,
+    work: async (tx) => {
       const events = [await storeIdentity(tx, territory?.id ?? null, identity)];
       // The instance keeps this identity if it stops running the territory.
       if (territory && territory.id === state.root?.id) events.push(await storeIdentity(tx, null, identity));
@@ -138,7 +139,7 @@ export async function saveIdentity(
       }
       return ok(events);
     },
-  );
+  });
 }
 
 export async function storeIdentity(
