@@ -3,7 +3,7 @@ import { runAction } from '#journal/action.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
@@ -76,12 +76,6 @@ export async function storeWithdrawals(
     select id, ${at}::timestamptz, ${mandateId}::uuid from unnest(${ids}::uuid[]) as id`.execute(tx);
 }
 
-/** The id of the mandate under which the team writes facts. */
-export function factsMandate(viewer: Viewer): string {
-  if (viewer.acting === null || !may(viewer, figurePermissions, 'figure.enter')) throw new Stop('NOT_FOUND');
-  return viewer.acting.id;
-}
-
 export interface FactDraft {
   readonly slug: string;
   readonly type: FactType;
@@ -103,7 +97,7 @@ export async function enterFact(
   viewer: Viewer,
   draft: FactDraft,
 ): Promise<Result<string, EnterRefusal>> {
-  const mandateId = factsMandate(viewer);
+  const mandateId = found(viewer.acting).id;
   const at = ctx.now();
   const actor = found(await listedActor(ctx.db, draft.slug));
   const replaces = draft.replaces || null;
@@ -161,7 +155,7 @@ export async function withdrawFact(
   viewer: Viewer,
   { slug, id }: { readonly slug: string; readonly id: string },
 ): Promise<Result<null, 'ALREADY_DONE'>> {
-  const mandateId = factsMandate(viewer);
+  const mandateId = found(viewer.acting).id;
   const actor = found(await listedActor(ctx.db, slug));
   if (!isId(id) || !(await isFactOf(ctx.db, id, actor.id))) throw new Stop('NOT_FOUND');
   return runAction<null, 'ALREADY_DONE'>(ctx, {

@@ -19,7 +19,7 @@ import { eraseContacts } from '../updates/claims.actions.ts';
 import { claimMailWords } from '../updates/claims.messages.ts';
 import { findClaim } from '../updates/corrections.queries.ts';
 import { declarationSource, reasonMax } from '../updates/corrections.rules.ts';
-import { factsJson, factsMandate, storeFacts } from './facts.actions.ts';
+import { factsJson, storeFacts } from './facts.actions.ts';
 import { publicFacts, withListedParties } from './facts.queries.ts';
 import { type FactFaultCode, factAsGiven, type GivenFact, readFact } from './read-fact.rules.ts';
 import { requestWords } from './requests.messages.ts';
@@ -106,7 +106,7 @@ export async function answerFactRequest(
   viewer: Viewer,
   given: GivenAnswer,
 ): Promise<Result<null, AnswerRefusal>> {
-  const mandateId = factsMandate(viewer);
+  const mandateId = found(viewer.acting).id;
   const request = found(await findRequest(ctx, given.id));
   const content = request.proposed && (await withListedParties(ctx, request.proposed));
   const at = ctx.now();

@@ -3,12 +3,12 @@ import { runAction } from '#journal/action.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { ValuesOrigin } from '../actors/values.actions.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { columnsOf, type FigureContent } from '../model/figure.rules.ts';
@@ -101,8 +101,7 @@ export async function enterFigure(
   viewer: Viewer,
   draft: FigureDraft,
 ): Promise<Result<string, EnterRefusal>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, figurePermissions, 'figure.enter')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   const at = ctx.now();
   const today = civilDay(at);
   const known = await listedSources(ctx);
@@ -174,10 +173,9 @@ export async function withdrawFigure(
   viewer: Viewer,
   given: { readonly slug: string; readonly id: string },
 ): Promise<Result<null, 'ALREADY_DONE'>> {
-  const { acting } = viewer;
+  const acting = found(viewer.acting);
   const { slug, id } = given;
-  if (acting === null || !isId(id) || !may(viewer, figurePermissions, 'figure.enter'))
-    throw new Stop('NOT_FOUND');
+  if (!isId(id)) throw new Stop('NOT_FOUND');
   const at = ctx.now();
   return runAction<null, 'ALREADY_DONE'>(ctx, {
     allowed: those(figurePermissions, 'figure.enter'),

@@ -4,11 +4,11 @@ import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { owned, territoryOf } from '../core/territory.queries.ts';
 import type { FigureKind, Indicator, Measure } from '../model/indicator.rules.ts';
@@ -44,8 +44,7 @@ export async function defineIndicator(
   viewer: Viewer,
   draft: IndicatorDraft,
 ): Promise<Result<string, DefineRefusal>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, figurePermissions, 'indicator.define')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   const at = ctx.now();
   const known = await listedSources(ctx);
   // A definition is not more or less established: what it is worth is not asked.
@@ -138,8 +137,7 @@ export async function withdrawIndicator(
   viewer: Viewer,
   code: string,
 ): Promise<Result<null, WithdrawIndicatorRefusal>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, figurePermissions, 'indicator.define')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   const at = ctx.now();
   return runAction<null, WithdrawIndicatorRefusal>(ctx, {
     allowed: those(figurePermissions, 'indicator.define'),

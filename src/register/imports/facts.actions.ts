@@ -10,7 +10,7 @@ import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
-import { factsMandate, type NewFact, storeFacts, storeWithdrawals } from '../company-facts/facts.actions.ts';
+import { type NewFact, storeFacts, storeWithdrawals } from '../company-facts/facts.actions.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { withProgress } from '../core/progress.actions.ts';
 import { mayImport } from '../model/import-row.rules.ts';
@@ -34,7 +34,7 @@ export async function previewFacts(
   choices: Choices,
   rows: readonly ChosenRow[],
 ): Promise<Result<null, 'NO_LONGER_A_DRAFT'>> {
-  const mandateId = factsMandate(viewer);
+  const mandateId = found(viewer.acting).id;
   const at = ctx.now();
   const event = { event: 'company_facts.uploaded', subject: `register/company-fact-import/${id}` };
   return withProgress(ctx, id, () =>
@@ -117,7 +117,7 @@ export async function applyFactsImport(
   id: string,
   difference: string,
 ): Promise<Result<null, ApplyRefusal>> {
-  const mandateId = factsMandate(viewer);
+  const mandateId = found(viewer.acting).id;
   const at = ctx.now();
   const territory = viewer.acting?.organisationId ?? '';
   const shown = difference || (await findImport(ctx.db, territory, id))?.judged?.difference;
@@ -152,7 +152,7 @@ export async function applyFactsImport(
 
 /** Withdraws what an import added. Corrections made since then stay. */
 export async function undoFactsImport(ctx: Ctx, viewer: Viewer, id: string): Promise<Result<null, Repeated>> {
-  const mandateId = factsMandate(viewer);
+  const mandateId = found(viewer.acting).id;
   const at = ctx.now();
   found(await plannedImport(ctx, id, civilDay(at)));
   return runAction<null, Repeated>(ctx, {

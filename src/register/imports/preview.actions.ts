@@ -2,10 +2,10 @@ import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import { type ChosenRow, cellWriter, rowFilter } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
 import { importPermissions } from '../core/permissions.ts';
@@ -91,8 +91,7 @@ export async function judgeImport(
   choices: Choices,
   read?: readonly ChosenRow[],
 ): Promise<Result<null, 'NO_LONGER_A_DRAFT'>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, importPermissions, 'import.keep')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   const draft = found(await findImport(ctx.db, acting.organisationId, id));
   if (!mayImport(draft.state, 'judge')) return refuse('NO_LONGER_A_DRAFT');
   return withProgress(ctx, id, async (tell) => {

@@ -2,10 +2,10 @@ import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import { removeDiscardedUploads } from '#people/writes.ts';
 import { showValues, withdrawActors } from '../actors/values.actions.ts';
 import { importPermissions } from '../core/permissions.ts';
@@ -37,8 +37,7 @@ export async function undoImport(
   viewer: Viewer,
   given: { readonly id: string; readonly once: string },
 ): Promise<Result<Undone, UndoRefusal>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, importPermissions, 'import.keep')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   const at = ctx.now();
   return runAction<Undone, UndoRefusal>(ctx, {
     allowed: those(importPermissions, 'import.keep'),
@@ -112,8 +111,7 @@ export async function abandonImport(
   viewer: Viewer,
   id: string,
 ): Promise<Result<null, 'NOT_A_DRAFT'>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, importPermissions, 'import.keep')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   const at = ctx.now();
   const done = await runAction<null, 'NOT_A_DRAFT'>(ctx, {
     allowed: those(importPermissions, 'import.keep'),

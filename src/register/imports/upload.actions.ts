@@ -93,7 +93,6 @@ export async function startImport(
     readonly seen?: SheetsSeen;
   },
 ): Promise<Result<string, StartRefusal>> {
-  if (!may(viewer, importPermissions, 'import.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
   const file = await findKeptFile(ctx.db, viewer.acting?.organisationId ?? '', given.fileId);
   const source = withOwnFile(

@@ -3,10 +3,10 @@ import { runAction } from '#journal/action.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import { listedActor, type NamedActor, namedActors } from '../actors/lookup.queries.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { linkPermissions } from '../core/permissions.ts';
@@ -25,8 +25,7 @@ export async function addLink(
   viewer: Viewer,
   given: LinkForm & { readonly slug: string; readonly once: string },
 ): Promise<Result<string, AddLinkRefusal>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, linkPermissions, 'link.keep')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   const at = ctx.now();
   const actor = await listedActor(ctx.db, given.slug);
   if (actor === null) throw new Stop('NOT_FOUND');
@@ -71,8 +70,7 @@ export async function withdrawLink(
   viewer: Viewer,
   given: { readonly slug: string; readonly linkId: string },
 ): Promise<Result<null, 'ALREADY_DONE'>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, linkPermissions, 'link.keep')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   if (!isId(given.linkId)) throw new Stop('NOT_FOUND');
   const at = ctx.now();
   return runAction<null, 'ALREADY_DONE'>(ctx, {

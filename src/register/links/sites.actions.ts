@@ -3,10 +3,10 @@ import { runAction } from '#journal/action.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import { listedActor } from '../actors/lookup.queries.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { linkPermissions } from '../core/permissions.ts';
@@ -23,8 +23,7 @@ export async function addSite(
   viewer: Viewer,
   given: SiteForm & { readonly slug: string; readonly once: string },
 ): Promise<Result<string, AddSiteRefusal>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, linkPermissions, 'link.keep')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   const at = ctx.now();
   const actor = await listedActor(ctx.db, given.slug);
   if (actor === null) throw new Stop('NOT_FOUND');
@@ -53,8 +52,7 @@ export async function withdrawSite(
   viewer: Viewer,
   given: { readonly slug: string; readonly siteId: string },
 ): Promise<Result<null, 'ALREADY_DONE'>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, linkPermissions, 'link.keep')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   if (!isId(given.siteId)) throw new Stop('NOT_FOUND');
   const at = ctx.now();
   return runAction<null, 'ALREADY_DONE'>(ctx, {

@@ -4,10 +4,10 @@ import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { matchPermissions } from '../core/permissions.ts';
 import { isOpen } from '../model/match-state.rules.ts';
@@ -25,8 +25,7 @@ export async function takeQuestion(
   viewer: Viewer,
   slug: string,
 ): Promise<Result<null, TakeRefusal>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, matchPermissions, 'match.decide')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   const question = await findQuestion(ctx.db, slug);
   if (question === null) throw new Stop('NOT_FOUND');
   if (!isOpen(question.state)) return refuse('NOT_OPEN');
@@ -70,8 +69,7 @@ export async function answerQuestion(
   viewer: Viewer,
   given: GivenAnswer,
 ): Promise<Result<string, AnswerRefusal>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, matchPermissions, 'match.decide')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   const unit = given.as === 'unit' ? await givenUnit(ctx, given) : null;
   if (unit !== null && !unit.ok) return unit;
   const by = { mandateId: acting.id, at: ctx.now() };
@@ -141,8 +139,7 @@ export async function deferQuestion(
   viewer: Viewer,
   given: { readonly slug: string; readonly once: string },
 ): Promise<Result<string, DeferRefusal>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, matchPermissions, 'match.decide')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   const at = ctx.now();
   return runAction<string, DeferRefusal>(ctx, {
     allowed: those(matchPermissions, 'match.decide'),

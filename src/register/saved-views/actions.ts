@@ -2,10 +2,11 @@ import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { territoryOf } from '../core/territory.queries.ts';
 import { withColumnsOnly } from '../model/own-filters.rules.ts';
@@ -22,7 +23,7 @@ export interface ViewDraft {
   readonly once: string;
 }
 
-export type ViewRefusal = Fault<'NOT_ALLOWED' | 'NO_LETTER' | 'NAME_TAKEN' | 'ALREADY_DONE'>;
+export type ViewRefusal = Fault<'NO_LETTER' | 'NAME_TAKEN' | 'ALREADY_DONE'>;
 
 /** Keeps a filter and a way of looking under a name and an address. Answers its slug. */
 export async function saveView(
@@ -30,9 +31,7 @@ export async function saveView(
   viewer: Viewer,
   draft: ViewDraft,
 ): Promise<Result<string, ViewRefusal>> {
-  const author = viewer.personId;
-  if (author === null || !may(viewer, registerPermissions, 'view.save'))
-    return refuse({ field: null, code: 'NOT_ALLOWED' });
+  const author = found(viewer.personId);
   const slug = viewSlug(draft.nameFr);
   if (slug === '' || slug === 'nouvelle') return refuse({ field: 'nameFr', code: 'NO_LETTER' });
   const at = ctx.now();
@@ -69,17 +68,10 @@ export async function saveView(
   });
 }
 
-export type WithdrawalRefusal = 'NOT_ALLOWED' | 'ALREADY_DONE';
-
 /** Withdraws a saved view: its address goes on answering, to say so. */
-export async function withdrawView(
-  ctx: Ctx,
-  viewer: Viewer,
-  viewId: string,
-): Promise<Result<null, WithdrawalRefusal>> {
-  if (!may(viewer, registerPermissions, 'view.save')) return refuse('NOT_ALLOWED');
+export async function withdrawView(ctx: Ctx, viewId: string): Promise<Result<null, 'ALREADY_DONE'>> {
   const at = ctx.now();
-  return runAction<null, WithdrawalRefusal>(ctx, {
+  return runAction<null, 'ALREADY_DONE'>(ctx, {
     allowed: those(registerPermissions, 'view.save'),
     once: null,
     events: { event: 'view.withdrawn', subject: `register/view/${viewId}` },

@@ -40,10 +40,6 @@ export const viewWords = {
 export const viewRefusals = {
   REQUIRED: { fr: 'Ce champ est à remplir.', en: 'This field must be filled in.' },
   TOO_LONG: { fr: '100 caractères au plus.', en: '100 characters at most.' },
-  NOT_ALLOWED: {
-    fr: 'Votre rôle ne permet pas d’enregistrer une vue.',
-    en: 'Your role does not allow you to save a view.',
-  },
   NO_LETTER: {
     fr: 'Saisissez un nom qui contient des lettres ou des chiffres, autre que « Nouvelle ».',
     en: 'Enter a name that contains letters or digits, other than "Nouvelle".',

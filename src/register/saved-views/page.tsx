@@ -138,7 +138,7 @@ export const viewWithdrawal: DeclaredForm<{ readonly slug: string; readonly id: 
     path: `/vues/${slug}/retrait`,
     button: { label: viewWords.withdraw[lang], kind: 'danger' },
   }),
-  act: ({ ctx, viewer }, { id }) => withdrawView(ctx, viewer, id),
+  act: ({ ctx }, { id }) => withdrawView(ctx, id),
   refusals: viewRefusals,
   back: () => '/vues',
 });

@@ -3,10 +3,10 @@ import { runAction } from '#journal/action.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import { taxonomyPermissions } from '../core/permissions.ts';
 import { owned } from '../core/territory.queries.ts';
 import { createTerm } from '../fields/create.actions.ts';
@@ -32,8 +32,7 @@ export async function addSubdomain(
   viewer: Viewer,
   given: GivenSubdomain,
 ): Promise<Result<string, SubdomainRefusal>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, taxonomyPermissions, 'taxonomy.keep')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   const refusals = faultsOf(given);
   if (refusals.length > 0) return { ok: false, refusals };
   const at = ctx.now();
@@ -82,8 +81,7 @@ export async function withdrawSubdomain(
   viewer: Viewer,
   id: string,
 ): Promise<Result<null, 'ALREADY_DONE'>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, taxonomyPermissions, 'taxonomy.keep')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   if (!isId(id)) throw new Stop('NOT_FOUND');
   const at = ctx.now();
   return runAction<null, 'ALREADY_DONE'>(ctx, {

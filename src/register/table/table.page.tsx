@@ -99,9 +99,9 @@ export const viewDeletion: DeclaredForm<{ readonly id: string }> = declareForm({
     hidden: { view: id },
     button: { label: tableWords.deleteView[lang], kind: 'quiet' },
   }),
-  act: async ({ ctx, viewer }, { id }) => {
+  act: async ({ ctx }, { id }) => {
     const isOwn = (await tableViews(ctx)).some((view) => view.id === id);
-    return isOwn ? withdrawView(ctx, viewer, id) : refuse('ALREADY_DONE' as const);
+    return isOwn ? withdrawView(ctx, id) : refuse('ALREADY_DONE' as const);
   },
   refusals: viewRefusals,
   back: () => tablePath,

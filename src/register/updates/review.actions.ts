@@ -2,10 +2,10 @@ import { runAction } from '#journal/action.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import { cleanCell } from '../core/cells.rules.ts';
 import { livingPermissions } from '../core/permissions.ts';
 import { ownedActor } from '../core/territory.queries.ts';
@@ -20,8 +20,7 @@ export async function confirmActor(
   viewer: Viewer,
   given: GivenConfirmation & { readonly slug: string; readonly once: string },
 ): Promise<Result<string, Refusal>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, livingPermissions, 'actor.confirm')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   const said = { lookedAt: cleanCell(given.lookedAt).text, url: given.url.trim() };
   const faults = confirmationFaults(said);
   if (faults.length > 0) return { ok: false, refusals: faults };
@@ -63,8 +62,7 @@ export async function undoConfirmation(
   viewer: Viewer,
   id: string,
 ): Promise<Result<string, 'ALREADY_UNDONE'>> {
-  const { acting } = viewer;
-  if (acting === null || !may(viewer, livingPermissions, 'actor.confirm')) throw new Stop('NOT_FOUND');
+  const acting = found(viewer.acting);
   if (!isId(id)) throw new Stop('NOT_FOUND');
   return runAction<string, 'ALREADY_UNDONE'>(ctx, {
     allowed: those(livingPermissions, 'actor.confirm'),

@@ -87,8 +87,8 @@ export async function setUp(
         events.push(await storePerimeter(tx, ctx, territory.id, given.perimeter));
       return ok({ events, session: await openSession(tx, { personId, mandateId: mandate.id }, at) });
     },
-    constraints: // `--administrator` created the instance's organisation first.
-      { organisation_slug_key: tooLate },
+    // `--administrator` created the instance's organisation first.
+    constraints: { organisation_slug_key: tooLate },
   });
   if (done.ok) setTimeZone(given.timeZone);
   return done;
