@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
+import { nobody } from '#kit/context/viewer.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onEmpty, story, storyWithData, type World } from '../../../test/harness/world.ts';
 import { xpathValues } from '../../../test/harness/xml-validator.ts';
@@ -134,6 +135,7 @@ storyWithData(
   'the contours of three EPCIs show 123 communes, with their source, once',
   async (world, path) => {
     const file = { ...source, text: readFileSync(path, 'utf8') };
+    await assert.rejects(importContours({ ...world.ctx, requester: nobody }, file), /FORBIDDEN/);
     const done = await importContours(world.ctx, file);
     assert.ok(done.ok);
     assert.deepEqual(done.value, { communes: 123, gone: [] });

@@ -1,9 +1,14 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
+import { nobody } from '#kit/context/viewer.ts';
+import { mainOrganisation } from '#people/public.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { openLink } from '../../../test/harness/claim-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
+import { readDescription } from '../core/description.queries.ts';
+import { describeRegister } from './actions.ts';
+import { switchOnlineMaps } from './map.actions.ts';
 
 const pages = ['/acteurs', '/acteurs/paysage', '/territoire/taxonomie'];
 
@@ -22,6 +27,14 @@ onPeople(
     await saveForm(lead, '/territoire/registre', { headingFr: 'De la mer aux données' });
     for (const path of pages)
       assert.match((await lead.get(`/en${path}`)).text, /De la mer aux données/, path);
+
+    const territory = await mainOrganisation(world.ctx, 'territory');
+    assert.ok(territory);
+    const stranger = { ...world.ctx, territory, requester: nobody };
+    const description = await readDescription(stranger);
+    assert.ok(description);
+    await assert.rejects(describeRegister(stranger, description), /FORBIDDEN/);
+    await assert.rejects(switchOnlineMaps(stranger, true), /FORBIDDEN/);
   },
 );
 
