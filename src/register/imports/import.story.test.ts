@@ -42,6 +42,20 @@ story('nobody but the territory’s team imports, and an empty list of imports t
   assert.equal((await editor.get('/acteurs/imports/nouveau')).status, 200);
   assert.match((await editor.get('/acteurs')).text, /Imports/);
   assert.doesNotMatch((await world.visitor().get('/acteurs')).text, /Imports/);
+
+  const send = async (content: string) => {
+    const body = new FormData();
+    body.append('once', 'one-key-for-all');
+    body.append('origin', 'own');
+    body.append('file', new Blob([content]), 'liste.csv');
+    return (await editor.raw('/acteurs/imports/nouveau', { method: 'POST', body })).headers.get('location');
+  };
+  const [first, second] = await Promise.all([send(list), send(list)]);
+  assert.match(first ?? '', /colonnes$/);
+  assert.equal(second, first, 'a double click begins one import');
+  const other = await send('Nom;Ville\r\nBrume;Brest');
+  assert.match(other ?? '', /colonnes$/);
+  assert.notEqual(other, first, 'another file after the Back button begins another');
 });
 
 story('a messy list goes from the file to the register, each row accounted for', async (world) => {

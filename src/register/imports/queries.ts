@@ -202,6 +202,18 @@ export async function importOfFile(
   return rows[0] ?? null;
 }
 
+/** The id of this organisation's latest draft of these bytes. */
+export async function draftOfFile(
+  db: ReadDb,
+  organisationId: string,
+  fileSha256: string,
+): Promise<string | undefined> {
+  const { rows } = await sql<{ id: string }>`select id from register.import
+    where organisation_id = ${organisationId}::uuid and file_sha256 = ${fileSha256} and state = 'draft'
+    order by number desc limit 1`.execute(db);
+  return rows[0]?.id;
+}
+
 export interface EarlierSource {
   /** The import that named it last. */
   readonly importId: string;

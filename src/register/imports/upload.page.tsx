@@ -18,7 +18,14 @@ import { givenSource, listSourceQuestions } from '../sources/form.page.ts';
 import { importFaultWords, importWords } from '../sources/messages.ts';
 import { FactsLayouts, FileNotes, SameFile } from './file-notes.component.tsx';
 import { importCrumbs, importsPath } from './layout.page.tsx';
-import { type EarlierSource, earlierSources, findKeptFile, importOfFile, type KeptFile } from './queries.ts';
+import {
+  draftOfFile,
+  type EarlierSource,
+  earlierSources,
+  findKeptFile,
+  importOfFile,
+  type KeptFile,
+} from './queries.ts';
 import { keepFile, startImport } from './upload.actions.ts';
 
 const newPath = `${importsPath}/nouveau`;
@@ -54,7 +61,8 @@ const fileForm = declareForm<null, keyof typeof importFaultWords, ReadFile>({
       data: { turbo: 'false' },
     };
   },
-  act: async ({ ctx, viewer, lang }, _, { files: [file], form, once }) => {
+  act: async (visit, _, { files: [file], form, once }) => {
+    const { ctx, viewer, lang } = visit;
     if (!file) return refuse({ field: 'file', code: 'FILE_MISSING' as const });
     const seen = await readSheets(file, lang);
     if (!seen.ok) return seen;
@@ -63,11 +71,13 @@ const fileForm = declareForm<null, keyof typeof importFaultWords, ReadFile>({
     const begun = await startImport(ctx, viewer, {
       fileId: read.file.id,
       source: {},
-      once: `${once} ${read.file.id}`,
+      once: `${once} ${file.sha256}`,
       seen: read.seen,
     });
+    // Sent twice, the form leads to the draft that it began the first time.
+    const id = begun.ok ? begun.value : await draftOfFile(ctx.db, organisationOf(visit), file.sha256);
     const query = form.text('contenu') === 'facts' ? '?contenu=facts' : '';
-    return ok({ ...read, next: begun.ok ? `${importsPath}/${begun.value}/colonnes${query}` : undefined });
+    return ok({ ...read, next: id && `${importsPath}/${id}/colonnes${query}` });
   },
   refusals: importFaultWords,
   next: ({ file, seen, next }, visit) =>
