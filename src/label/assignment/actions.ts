@@ -1,14 +1,15 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addressesOf } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
 import { holdSession } from '../candidatures/locks.queries.ts';
-import { onlyOffice } from '../core/office.permissions.ts';
+import { officePermissions } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
 import { endAssignments, withdrawnEvents } from '../jury/end-assignments.actions.ts';
 import { juryMessage } from '../jury/messages.ts';
@@ -35,18 +36,18 @@ export async function applyAssignment(
   viewer: Viewer,
   { session: slug, terms, seen, publicUrl }: ProposalRead,
 ): Promise<Result<number, ApplyRefusal>> {
-  onlyOffice(viewer);
   const at = ctx.now();
   const held = { id: '' };
-  return record<number, ApplyRefusal>(
-    ctx,
-    () => ({
+  return runAction<number, ApplyRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: null,
+    events: () => ({
       event: 'session.assigned',
       subject: `label/session/${held.id}`,
       // The seed and the print let anybody who may read the session find the same answer again.
       data: { seed: terms.seed, objective: terms.objective, proposal: seen },
     }),
-    async (tx) => {
+    work: async (tx) => {
       held.id = (await holdSession(tx, slug)).id;
       const reading = { db: readOnly(tx), now: ctx.now };
       const proposal = propose(await readJury(reading, held.id), terms);
@@ -66,8 +67,8 @@ export async function applyAssignment(
       await tell(tx, at, experts, juryMessage('entrust', toldSession(session), publicUrl));
       return ok(fresh.length);
     },
-    { assignment_once: 'PROPOSAL_CHANGED' },
-  );
+    constraints: { assignment_once: 'PROPOSAL_CHANGED' },
+  });
 }
 
 function rowOf({ dossier, expert, standing, why }: ProposedPair, { seed }: Terms, at: Date) {
@@ -91,14 +92,17 @@ async function tell(
 /** Withdraws one assignment, or all those of a session, with a reason. Answers how many. */
 export async function withdrawAssignments(
   ctx: Ctx,
-  viewer: Viewer,
   input: { readonly session: string; readonly id: string | null; readonly reason: string },
 ): Promise<Result<readonly string[], never>> {
-  onlyOffice(viewer);
-  return record<readonly string[], never>(ctx, withdrawnEvents, async (tx) => {
-    const session = await holdSession(tx, input.session);
-    const which = { sessionId: session.id, ...(input.id !== null && { id: input.id }) };
-    return ok(await endAssignments(tx, ctx.now(), which, input.reason));
+  return runAction<readonly string[], never>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: null,
+    events: withdrawnEvents,
+    work: async (tx) => {
+      const session = await holdSession(tx, input.session);
+      const which = { sessionId: session.id, ...(input.id !== null && { id: input.id }) };
+      return ok(await endAssignments(tx, ctx.now(), which, input.reason));
+    },
   });
 }
 
@@ -110,13 +114,13 @@ export async function choosePair(
   viewer: Viewer,
   input: Pair & { readonly session: string; readonly choice: 'taken' | 'barred'; readonly reason: string },
 ): Promise<Result<null, ChoosePairRefusal>> {
-  onlyOffice(viewer);
   const at = ctx.now();
   const id = newId(at);
-  return record<null, ChoosePairRefusal>(
-    ctx,
-    { event: 'pair.chosen', subject: `label/pair/${id}` },
-    async (tx) => {
+  return runAction<null, ChoosePairRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: null,
+    events: { event: 'pair.chosen', subject: `label/pair/${id}` },
+    work: async (tx) => {
       const session = await holdSession(tx, input.session);
       const jury = await readJury({ db: readOnly(tx), now: ctx.now }, session.id);
       const isHere =
@@ -136,28 +140,31 @@ export async function choosePair(
         .execute();
       return ok(null);
     },
-    { pair_choice_once: 'PAIR_CHOSEN' },
-  );
+    constraints: { pair_choice_once: 'PAIR_CHOSEN' },
+  });
 }
 
 /** Leaves a pair to the solver again. Done already is what was asked for. */
 export async function endPairChoice(
   ctx: Ctx,
-  viewer: Viewer,
   input: { readonly session: string; readonly id: string },
 ): Promise<Result<null, never>> {
-  onlyOffice(viewer);
   const event = { event: 'pair.left', subject: `label/pair/${input.id}` };
-  return record<null, never>(ctx, event, async (tx) => {
-    const session = await holdSession(tx, input.session);
-    await tx
-      .withTables<ExpertsTables>()
-      .updateTable('label.pair_choice')
-      .set({ ended_at: ctx.now() })
-      .where('id', '=', input.id)
-      .where('session_id', '=', session.id)
-      .where('ended_at', 'is', null)
-      .execute();
-    return ok(null);
+  return runAction<null, never>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: null,
+    events: event,
+    work: async (tx) => {
+      const session = await holdSession(tx, input.session);
+      await tx
+        .withTables<ExpertsTables>()
+        .updateTable('label.pair_choice')
+        .set({ ended_at: ctx.now() })
+        .where('id', '=', input.id)
+        .where('session_id', '=', session.id)
+        .where('ended_at', 'is', null)
+        .execute();
+      return ok(null);
+    },
   });
 }

@@ -33,7 +33,7 @@ export const proposalApproval = declareForm<Readonly<Record<string, string>>, st
     button: assignmentWords.apply[visit.lang],
   }),
   act: async (visit, _hidden, { form }) => {
-    await recomputeConflicts(visit.ctx, visit.viewer);
+    await recomputeConflicts(visit.ctx);
     const done = await applyAssignment(visit.ctx, visit.viewer, {
       session: visit.params['session'] ?? '',
       terms: readTerms(form.text, await juryOf(visit)),
@@ -87,7 +87,7 @@ export const pairChoiceEnd = declareForm({
     path: `${assignmentPath(visit)}/couples/${id}/fin`,
     button: { label: assignmentWords.leave[visit.lang], kind: 'quiet' },
   }),
-  act: ({ ctx, viewer, params }, id) => endPairChoice(ctx, viewer, { session: params['session'] ?? '', id }),
+  act: ({ ctx, params }, id) => endPairChoice(ctx, { session: params['session'] ?? '', id }),
   refusals: {},
   back: (visit) => `${assignmentPath(visit)}#hand`,
 });
@@ -99,7 +99,7 @@ export const withdrawal = reasonForm({
     intro: assignmentWords.withdrawMeans,
     button: assignmentWords.withdrawNow,
   },
-  act: ({ ctx, viewer, params }, reason, id) =>
-    withdrawAssignments(ctx, viewer, { session: params['session'] ?? '', id: id ? idIn(id) : null, reason }),
+  act: ({ ctx, params }, reason, id) =>
+    withdrawAssignments(ctx, { session: params['session'] ?? '', id: id ? idIn(id) : null, reason }),
   back: assignmentPath,
 });

@@ -1,17 +1,18 @@
-import { record } from '#journal/record.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { assert, ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly } from '#kit/db/database.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
 import { addressesOfRole } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
-import { mayInstruct } from '../core/office.permissions.ts';
+import { officePermissions } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
 import { readAudit } from '../decisions/audit.queries.ts';
 import { readFollowUp } from '../follow-up/queries.ts';
@@ -36,13 +37,13 @@ export async function openAudit(
   viewer: Viewer,
   slug: string,
 ): Promise<Result<null, OpenAuditRefusal>> {
-  if (!mayInstruct(viewer)) throw new Stop('FORBIDDEN');
   const { id } = found(await findCandidature(ctx, slug));
   const at = ctx.now();
-  return record<null, OpenAuditRefusal>(
-    ctx,
-    { event: 'audit.opened', subject: `label/candidature/${id}` },
-    async (tx) => {
+  return runAction<null, OpenAuditRefusal>(ctx, {
+    allowed: those(officePermissions, 'instruction.keep'),
+    once: null,
+    events: { event: 'audit.opened', subject: `label/candidature/${id}` },
+    work: async (tx) => {
       const { state, standing } = await holdCandidature(tx, id);
       const held: Ctx = { ...ctx, db: readOnly(tx) };
       const end = (await openDeadlineOf(held, id, 'trial_end'))?.due ?? null;
@@ -70,24 +71,24 @@ export async function openAudit(
       assert((await takeStep(tx, at, viewer, step)).ok, 'the table let this step through');
       return ok(null);
     },
-    { audit_open_once: { code: 'AUDIT_OPEN' } },
-  );
+    constraints: { audit_open_once: { code: 'AUDIT_OPEN' } },
+  });
 }
 
 /** Adds what the audit found of a commitment, with what shows it (J11.4). Every fault at once. */
 export async function addFinding(
   ctx: Ctx,
   viewer: Viewer,
-  input: { readonly slug: string; readonly draft: FindingDraft },
-): Promise<Result<null, FindingRefusal>> {
-  if (!mayInstruct(viewer)) throw new Stop('FORBIDDEN');
+  input: { readonly slug: string; readonly draft: FindingDraft; readonly once: string },
+): Promise<Result<null, FindingRefusal | Repeated>> {
   const { id } = found(await findCandidature(ctx, input.slug));
   const at = ctx.now();
   const { commitmentId, said, evidence, url } = input.draft;
-  return record<null, FindingRefusal>(
-    ctx,
-    { event: 'audit.found', subject: `label/candidature/${id}`, data: { commitment: commitmentId } },
-    async (tx) => {
+  return runAction<null, FindingRefusal>(ctx, {
+    allowed: those(officePermissions, 'instruction.keep'),
+    once: input.once,
+    events: { event: 'audit.found', subject: `label/candidature/${id}`, data: { commitment: commitmentId } },
+    work: async (tx) => {
       await holdCandidature(tx, id);
       const held = { db: readOnly(tx), now: ctx.now };
       const audit = await readAudit(held, id);
@@ -107,7 +108,7 @@ export async function addFinding(
         .execute();
       return ok(null);
     },
-  );
+  });
 }
 
 export type ReportRefusal =
@@ -122,17 +123,21 @@ export type ReportRefusal =
 export async function giveAuditReport(
   ctx: Ctx,
   viewer: Viewer,
-  input: { readonly slug: string; readonly said: string; readonly link: string },
-): Promise<Result<{ version: number }, ReportRefusal>> {
-  if (!mayInstruct(viewer)) throw new Stop('FORBIDDEN');
+  input: { readonly slug: string; readonly said: string; readonly link: string; readonly once: string },
+): Promise<Result<{ version: number }, ReportRefusal | Repeated>> {
   const candidature = found(await findCandidature(ctx, input.slug));
   const { id, organisationId, title, call } = candidature;
   const { reportDays, replyDays } = auditDelays(call.content.parameters);
   const at = ctx.now();
-  return record<{ version: number }, ReportRefusal>(
-    ctx,
-    ({ version }) => ({ event: 'audit.reported', subject: `label/candidature/${id}`, data: { version } }),
-    async (tx) => {
+  return runAction<{ version: number }, ReportRefusal>(ctx, {
+    allowed: those(officePermissions, 'instruction.keep'),
+    once: input.once,
+    events: ({ version }) => ({
+      event: 'audit.reported',
+      subject: `label/candidature/${id}`,
+      data: { version },
+    }),
+    work: async (tx) => {
       await holdCandidature(tx, id);
       const held = { db: readOnly(tx), now: ctx.now };
       const audit = await readAudit(held, id);
@@ -152,5 +157,5 @@ export async function giveAuditReport(
         await addMessage(tx, { recipient, ...message }, at);
       return ok({ version });
     },
-  );
+  });
 }

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { keyWithContent } from '#journal/action.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
@@ -88,14 +89,15 @@ const newFinding = declareForm({
       button: { label: w.add, kind: 'secondary' },
     };
   },
-  act: ({ ctx, viewer }, { slug }, { form: { text } }) => {
+  act: ({ ctx, viewer }, { slug }, sent) => {
+    const { text } = sent.form;
     const draft = {
       commitmentId: text('commitment'),
       said: text('said'),
       evidence: text('evidence'),
       url: text('url'),
     };
-    return addFinding(ctx, viewer, { slug, draft });
+    return addFinding(ctx, viewer, { slug, draft, once: keyWithContent(sent) });
   },
   refusals: auditRefusals,
   faultFields: {
@@ -129,9 +131,14 @@ const report = declareForm({
       button: w.sendReport,
     };
   },
-  act: async ({ ctx, viewer, site }, { slug }, { form }) => {
+  act: async ({ ctx, viewer, site }, { slug }, sent) => {
     const link = `${site.publicUrl}/candidatures/${slug}/dossier/observations`;
-    const done = await giveAuditReport(ctx, viewer, { slug, said: form.text('report'), link });
+    const done = await giveAuditReport(ctx, viewer, {
+      slug,
+      said: sent.form.text('report'),
+      link,
+      once: keyWithContent(sent),
+    });
     return done.ok
       ? done
       : refuse(...done.refusals.map((one) => ('since' in one ? { ...one, day: one.since } : one)));

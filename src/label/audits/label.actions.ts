@@ -1,10 +1,11 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { assert, ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly } from '#kit/db/database.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { tellTeam } from '../candidatures/notifications.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
@@ -41,32 +42,36 @@ export async function actOnLabel(
   viewer: Viewer,
   input: Input,
 ): Promise<Result<null, ActOnLabelRefusal>> {
-  if (!may(viewer, lifePermissions, 'label.act')) throw new Stop('FORBIDDEN');
   const label = found(await findCandidature(ctx, input.slug));
   const { id } = label;
   const { act, reasons } = input;
   // A refusal gives no days: the registry would count the label as held until then.
   const until = act === 'not_renewed' ? null : input.until;
   const event = { event: `label.${act}`, subject: `label/candidature/${id}`, data: { until } };
-  return record<null, ActOnLabelRefusal>(ctx, event, async (tx) => {
-    const { state } = await holdCandidature(tx, id);
-    const held = { ...ctx, db: readOnly(tx) };
-    const refusals: ActOnLabelRefusal[] = [];
-    if (label.standing === 'historical' || !eventsFor(viewer.acting?.role, state).includes(act))
-      refusals.push({ code: 'NOT_NOW' });
-    const facts = await factsOf(held, label, { ...input, until });
-    refusals.push(...actRefusals(facts));
-    if (refusals.length > 0) return refuse(...refusals);
-    const said = reasons.trim() === '' ? '' : ` ${reasons.trim()}`;
-    const basis = { fr: `${actBases[act].fr}${said}`, en: `${actBases[act].en}${said}` };
-    const end = until ?? (act === 'renewed' ? facts.callEnd : null);
-    const details = end === null ? {} : { until: end };
-    const step = { candidatureId: id, event: act, basis, details };
-    assert((await takeStep(tx, ctx.now(), viewer, step)).ok, 'the table let this step through');
-    const next = await openDeadlineOf(held, id, act === 'renewed' ? 'period_end' : 'renewal_end');
-    const appealUntil = act === 'not_renewed' ? lastAppealDay(ctx.now()) : null;
-    await tellTeam(tx, ctx.now(), label, labelActMail(input.place, basis, next?.due ?? null, appealUntil));
-    return ok(null);
+  return runAction<null, ActOnLabelRefusal>(ctx, {
+    allowed: those(lifePermissions, 'label.act'),
+    once: null,
+    events: event,
+    work: async (tx) => {
+      const { state } = await holdCandidature(tx, id);
+      const held = { ...ctx, db: readOnly(tx) };
+      const refusals: ActOnLabelRefusal[] = [];
+      if (label.standing === 'historical' || !eventsFor(viewer.acting?.role, state).includes(act))
+        refusals.push({ code: 'NOT_NOW' });
+      const facts = await factsOf(held, label, { ...input, until });
+      refusals.push(...actRefusals(facts));
+      if (refusals.length > 0) return refuse(...refusals);
+      const said = reasons.trim() === '' ? '' : ` ${reasons.trim()}`;
+      const basis = { fr: `${actBases[act].fr}${said}`, en: `${actBases[act].en}${said}` };
+      const end = until ?? (act === 'renewed' ? facts.callEnd : null);
+      const details = end === null ? {} : { until: end };
+      const step = { candidatureId: id, event: act, basis, details };
+      assert((await takeStep(tx, ctx.now(), viewer, step)).ok, 'the table let this step through');
+      const next = await openDeadlineOf(held, id, act === 'renewed' ? 'period_end' : 'renewal_end');
+      const appealUntil = act === 'not_renewed' ? lastAppealDay(ctx.now()) : null;
+      await tellTeam(tx, ctx.now(), label, labelActMail(input.place, basis, next?.due ?? null, appealUntil));
+      return ok(null);
+    },
   });
 }
 

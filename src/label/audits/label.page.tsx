@@ -1,3 +1,4 @@
+import { keyWithContent } from '#journal/action.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -81,9 +82,14 @@ const announcement = declareForm({
       button: { label: w.sendNotice, kind: 'secondary' },
     };
   },
-  act: ({ ctx, viewer, site }, slug, { form }) => {
+  act: ({ ctx, viewer, site }, slug, sent) => {
     const link = `${site.publicUrl}/candidatures/${slug}/dossier/observations`;
-    return announceNonRenewal(ctx, viewer, { slug, reasons: form.text('notice'), link });
+    return announceNonRenewal(ctx, viewer, {
+      slug,
+      reasons: sent.form.text('notice'),
+      link,
+      once: keyWithContent(sent),
+    });
   },
   refusals: labelActRefusals,
   faultFields: { REASONS_REQUIRED: 'notice' },

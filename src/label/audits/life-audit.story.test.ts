@@ -73,14 +73,18 @@ story(
     const unproved = await office.post(`${audit}/constats`, { commitment: promise, said: 'Pas ouvert.' });
     assert.match(unproved.text, /Choisissez une preuve/);
     await office.submit(unproved, 'Ajouter le constat', { Preuve: 'none' });
+    await office.submit(unproved, 'Ajouter le constat', { Preuve: 'none' });
+    assert.equal((await sqlOn(world, 'select 1 from label.audit_finding')).length, 1, 'sent twice');
     const finding = linkWith(await office.get(audit), '/constats/');
     assert.match(
       (await correct(office, finding, 'save', { said: 'Pas ouvert. Vu sur place.' })).text,
       /Vu sur place/,
     );
-    const given = await office.submit(await office.get(audit), 'Envoyer le rapport', {
-      Rapport: 'Premier rapport.',
-    });
+    const unsent = await office.get(audit);
+    const send = () => office.submit(unsent, 'Envoyer le rapport', { Rapport: 'Premier rapport.' });
+    await send();
+    const given = await send();
+    assert.equal(given.status, 200);
     assert.match(given.text, /Vous pouvez répondre jusqu’au 16 décembre 2027 compris/);
     assert.equal((await mailTo(world, 'essai-lead@exemple.invalid')).length, 1);
     assert.match((await correct(office, finding, 'withdraw')).text, /a été envoyé au territoire/);

@@ -98,7 +98,10 @@ story(
   async (world) => {
     await backInPlay(world);
     const authority = await world.enter('mandate/deciding-authority');
-    await authority.post(`${acts}/annonce`, { notice: 'Rien n’est tenu.' });
+    const notice = { notice: 'Rien n’est tenu.', once: 'sent-twice' };
+    await authority.post(`${acts}/annonce`, notice);
+    assert.equal((await authority.post(`${acts}/annonce`, notice)).status, 200);
+    assert.equal((await sqlOn(world, 'select 1 from label.notice')).length, 1);
     await (await world.enter('mandate/essai-lead')).post('/candidatures/essai/dossier/observations', {
       reply: 'Si.',
     });

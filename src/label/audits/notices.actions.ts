@@ -1,12 +1,13 @@
-import { record } from '#journal/record.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
 import { addressesOfRole } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
 import { endDeadlines, openDeadline } from '../candidatures/deadlines.actions.ts';
@@ -56,28 +57,32 @@ export type AnnounceRefusal = 'REASONS_REQUIRED' | 'NOT_IN_PLAY';
 export async function announceNonRenewal(
   ctx: Ctx,
   viewer: Viewer,
-  input: { readonly slug: string; readonly reasons: string; readonly link: string },
-): Promise<Result<null, AnnounceRefusal>> {
-  if (!may(viewer, officePermissions, 'decision.take')) throw new Stop('FORBIDDEN');
+  input: { readonly slug: string; readonly reasons: string; readonly link: string; readonly once: string },
+): Promise<Result<null, AnnounceRefusal | Repeated>> {
   const { id, organisationId, title, call } = found(await findCandidature(ctx, input.slug));
   const { replyDays } = auditDelays(call.content.parameters);
   const at = ctx.now();
   // The journal is public: it does not say against whom a decision is being considered.
   const event = { event: 'decision.prepared', subject: `label/decision/${newId(at)}` };
-  return record<null, AnnounceRefusal>(ctx, event, async (tx) => {
-    const { state, standing } = await holdCandidature(tx, id);
-    const said = input.reasons.trim();
-    const refusals: AnnounceRefusal[] = [];
-    if (state !== 'back_in_play' || standing === 'historical') refusals.push('NOT_IN_PLAY');
-    if (said === '') refusals.push('REASONS_REQUIRED');
-    if (refusals.length > 0) return refuse(...refusals);
-    const told = { candidatureId: id, kind: 'non_renewal', auditId: null, said, replyDays } as const;
-    const { replyBy } = await tellTerritory(tx, signature(viewer, at), told);
-    const message = noticeMessage({ kind: 'non_renewal', title, replyBy, link: input.link });
-    const held = { db: readOnly(tx), now: ctx.now };
-    for (const recipient of await addressesOfRole(held, 'territory_lead', organisationId))
-      await addMessage(tx, { recipient, ...message }, at);
-    return ok(null);
+  return runAction<null, AnnounceRefusal>(ctx, {
+    allowed: those(officePermissions, 'decision.take'),
+    once: input.once,
+    events: event,
+    work: async (tx) => {
+      const { state, standing } = await holdCandidature(tx, id);
+      const said = input.reasons.trim();
+      const refusals: AnnounceRefusal[] = [];
+      if (state !== 'back_in_play' || standing === 'historical') refusals.push('NOT_IN_PLAY');
+      if (said === '') refusals.push('REASONS_REQUIRED');
+      if (refusals.length > 0) return refuse(...refusals);
+      const told = { candidatureId: id, kind: 'non_renewal', auditId: null, said, replyDays } as const;
+      const { replyBy } = await tellTerritory(tx, signature(viewer, at), told);
+      const message = noticeMessage({ kind: 'non_renewal', title, replyBy, link: input.link });
+      const held = { db: readOnly(tx), now: ctx.now };
+      for (const recipient of await addressesOfRole(held, 'territory_lead', organisationId))
+        await addMessage(tx, { recipient, ...message }, at);
+      return ok(null);
+    },
   });
 }
 
@@ -90,12 +95,12 @@ export async function answerNotice(
   input: { readonly slug: string; readonly said: string; readonly place: MailPlace },
 ): Promise<Result<null, AnswerRefusal>> {
   const own = await ownCandidature(ctx, viewer, input.slug);
-  if (!may(viewer, labelPermissions, 'candidature.file', own.organisationId)) throw new Stop('FORBIDDEN');
   const at = ctx.now();
-  return record<null, AnswerRefusal>(
-    ctx,
-    { event: 'exchange.written', subject: `label/draft/${own.id}` },
-    async (tx) => {
+  return runAction<null, AnswerRefusal>(ctx, {
+    allowed: those(labelPermissions, 'candidature.file'),
+    once: null,
+    events: { event: 'exchange.written', subject: `label/draft/${own.id}` },
+    work: async (tx) => {
       await holdCandidature(tx, own.id);
       const last = (await readNotices({ db: readOnly(tx) }, own.id)).at(-1);
       if (last === undefined) return refuse('NOTHING_TO_ANSWER');
@@ -113,6 +118,6 @@ export async function answerNotice(
       await tellAuthority(ctx, tx, receivedMail(input.place, 'reply'));
       return ok(null);
     },
-    { notice_replied_once: 'ALREADY_REPLIED' },
-  );
+    constraints: { notice_replied_once: 'ALREADY_REPLIED' },
+  });
 }

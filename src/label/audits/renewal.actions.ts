@@ -1,13 +1,14 @@
 import { piecesOf } from '#evidence/public.ts';
 import { addPiece } from '#evidence/writes.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
 import { type OpenEdition, openEditions } from '../calls/queries.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { type Candidature, findAim, findCandidature } from '../candidatures/queries.ts';
@@ -82,16 +83,16 @@ export async function openRenewal(
   viewer: Viewer,
   input: { readonly slug: string; readonly edition: string },
 ): Promise<Result<{ slug: string }, OpenRenewalRefusal>> {
-  const own = await ownCandidature(ctx, viewer, input.slug);
-  if (!may(viewer, labelPermissions, 'candidature.file', own.organisationId)) throw new Stop('FORBIDDEN');
+  await ownCandidature(ctx, viewer, input.slug);
   const label = found(await findCandidature(ctx, input.slug));
   const edition = (await openEditions(ctx)).find((one) => one.slug === input.edition);
   const id = newId(ctx.now());
-  return record<{ slug: string }, OpenRenewalRefusal>(
-    ctx,
+  return runAction<{ slug: string }, OpenRenewalRefusal>(ctx, {
+    allowed: those(labelPermissions, 'candidature.file'),
+    once: null,
     // Like any draft, it is its team’s own until it is filed: the journal does not say whose it is.
-    { event: 'candidature.opened', subject: `label/draft/${id}`, data: { call: input.edition } },
-    async (tx) => {
+    events: { event: 'candidature.opened', subject: `label/draft/${id}`, data: { call: input.edition } },
+    work: async (tx) => {
       const held = await holdCandidature(tx, label.id);
       const refusals: OpenRenewalRefusal[] = [];
       if (!mayAskRenewal(held)) refusals.push('NOT_RENEWABLE');
@@ -99,8 +100,8 @@ export async function openRenewal(
       if (refusals.length > 0 || edition === undefined) return refuse(...refusals);
       return ok({ slug: await write(ctx, tx, viewer, { id, label, edition }) });
     },
-    { renewal_once: 'ALREADY_ASKED', candidature_slug: 'ALREADY_ASKED' },
-  );
+    constraints: { renewal_once: 'ALREADY_ASKED', candidature_slug: 'ALREADY_ASKED' },
+  });
 }
 
 async function write(

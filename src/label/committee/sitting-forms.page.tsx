@@ -185,7 +185,7 @@ export const agendaForm = declareForm<Sitting, string, unknown>({
       : readForm({ ...form, values: { ...form.values, titleFr: '-', notice: 'first' } }, planForm);
     if (!read.ok) return read;
     const { plannedAt, venue, place } = read.value;
-    await recomputeConflicts(ctx, viewer);
+    await recomputeConflicts(ctx);
     const given = { session: session.slug, organisation: form.text('comite'), once };
     return putOnSitting(ctx, viewer, { ...given, plannedAt, venue, place, pinned: pinsOf(form.values) });
   },

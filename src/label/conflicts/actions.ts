@@ -1,14 +1,16 @@
 import { sql } from 'kysely';
-import { record } from '#journal/record.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Gate } from '#kit/http/route.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { holdJury, holdSession } from '../candidatures/locks.queries.ts';
-import { onlyExpert, onlyOffice } from '../core/office.permissions.ts';
-import { candidatureFor, signature } from '../core/permissions.ts';
+import { officePermissions, onlyExpert } from '../core/office.permissions.ts';
+import { candidatureFor, signature, supportPermissions } from '../core/permissions.ts';
 import { refreshConflicts } from '../jury/conflict-refresh.actions.ts';
 import type { Declaration } from '../jury/declaration-form.rules.ts';
 import { withdrawnEvents } from '../jury/end-assignments.actions.ts';
@@ -35,6 +37,12 @@ export type DeclareRefusal = 'ALREADY_DECLARED' | 'ALREADY_ENDED';
 /** Who declares: an expert for themselves, or the team of the candidature at this address. */
 export type Declarer = { readonly side: 'expert' } | { readonly side: 'candidate'; readonly slug: string };
 
+function gateOf({ side }: Declarer): Gate {
+  return side === 'expert'
+    ? hidden(officePermissions, 'review.write')
+    : hidden(supportPermissions, 'letter.manage');
+}
+
 /** The columns that say whose declaration it is; `Stop` for anybody who has no side here. */
 async function sideOf(ctx: Ctx, viewer: Viewer, by: Declarer) {
   if (by.side === 'expert') return { expert_id: onlyExpert(viewer), candidature_id: null };
@@ -56,11 +64,12 @@ export async function declareConflict(
   const side = await sideOf(ctx, viewer, by);
   const at = ctx.now();
   const id = newId(at);
-  return record<null, DeclareRefusal>(
-    ctx,
+  return runAction<null, DeclareRefusal>(ctx, {
+    allowed: gateOf(by),
+    once: null,
     // One entry whatever it withdraws: the journal is public, and a second one would tell a team who was examining it.
-    { event: 'conflict.declared', subject: `label/declaration/${id}` },
-    async (tx) => {
+    events: { event: 'conflict.declared', subject: `label/declaration/${id}` },
+    work: async (tx) => {
       await tx
         .withTables<ExpertsTables>()
         .insertInto('label.conflict_declaration')
@@ -69,8 +78,8 @@ export async function declareConflict(
       if (by.side === 'expert') await refreshConflicts(tx, at);
       return ok(null);
     },
-    { conflict_declared_once: 'ALREADY_DECLARED' },
-  );
+    constraints: { conflict_declared_once: 'ALREADY_DECLARED' },
+  });
 }
 
 /**
@@ -86,22 +95,27 @@ export async function endDeclaration(
   const side = await sideOf(ctx, viewer, by);
   const at = ctx.now();
   const event = { event: 'conflict.taken_back', subject: `label/declaration/${input.id}` };
-  return record<null, DeclareRefusal>(ctx, event, async (tx) => {
-    // A look at conflicts under way would add one to a declaration that has ended.
-    await holdJury(tx);
-    const db = tx.withTables<ExpertsTables>();
-    const ended = await db
-      .updateTable('label.conflict_declaration')
-      .set({ ended_at: at, ended_why: input.reason })
-      .where('id', '=', input.id)
-      .where('ended_at', 'is', null)
-      .where('expert_id', 'is not distinct from', side.expert_id)
-      .where('candidature_id', 'is not distinct from', side.candidature_id)
-      .returning('id')
-      .executeTakeFirst();
-    if (!ended) return refuse('ALREADY_ENDED');
-    await endDeclared(tx, input, signature(viewer, at));
-    return ok(null);
+  return runAction<null, DeclareRefusal>(ctx, {
+    allowed: gateOf(by),
+    once: null,
+    events: event,
+    work: async (tx) => {
+      // A look at conflicts under way would add one to a declaration that has ended.
+      await holdJury(tx);
+      const db = tx.withTables<ExpertsTables>();
+      const ended = await db
+        .updateTable('label.conflict_declaration')
+        .set({ ended_at: at, ended_why: input.reason })
+        .where('id', '=', input.id)
+        .where('ended_at', 'is', null)
+        .where('expert_id', 'is not distinct from', side.expert_id)
+        .where('candidature_id', 'is not distinct from', side.candidature_id)
+        .returning('id')
+        .executeTakeFirst();
+      if (!ended) return refuse('ALREADY_ENDED');
+      await endDeclared(tx, input, signature(viewer, at));
+      return ok(null);
+    },
   });
 }
 
@@ -114,16 +128,20 @@ export async function imposeConflict(
     readonly expertId: string;
     readonly candidatureId: string;
     readonly reason: string;
+    readonly once: string;
   },
-): Promise<Result<null, never>> {
-  onlyOffice(viewer);
+): Promise<Result<null, Repeated>> {
   const at = ctx.now();
   const id = newId(at);
   const withdrawn: string[] = [];
-  return record<null, never>(
-    ctx,
-    () => [{ event: 'conflict.imposed', subject: `label/conflict/${id}` }, ...withdrawnEvents(withdrawn)],
-    async (tx) => {
+  return runAction<null, never>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: input.once,
+    events: () => [
+      { event: 'conflict.imposed', subject: `label/conflict/${id}` },
+      ...withdrawnEvents(withdrawn),
+    ],
+    work: async (tx) => {
       const session = await holdSession(tx, input.session);
       const held = { db: readOnly(tx), now: ctx.now };
       const dossiers = await sessionDossiers(held, session.id);
@@ -142,7 +160,7 @@ export async function imposeConflict(
       withdrawn.push(...(await refreshConflicts(tx, at)).withdrawn);
       return ok(null);
     },
-  );
+  });
 }
 
 /** `STILL_FOUND`: the identities still say it; they are corrected first, or it would be found again at once. */
@@ -154,12 +172,12 @@ export async function liftConflict(
   viewer: Viewer,
   input: { readonly session: string; readonly conflictId: string; readonly reason: string },
 ): Promise<Result<null, LiftConflictRefusal>> {
-  onlyOffice(viewer);
   const at = ctx.now();
-  return record<null, LiftConflictRefusal>(
-    ctx,
-    { event: 'conflict.lifted', subject: `label/conflict/${input.conflictId}` },
-    async (tx) => {
+  return runAction<null, LiftConflictRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: null,
+    events: { event: 'conflict.lifted', subject: `label/conflict/${input.conflictId}` },
+    work: async (tx) => {
       const session = await holdSession(tx, input.session);
       const held = { db: readOnly(tx), now: ctx.now };
       const ids = (await sessionDossiers(held, session.id)).map((one) => one.candidatureId);
@@ -181,6 +199,6 @@ export async function liftConflict(
         .execute();
       return ok(null);
     },
-    { conflict_ended_once: 'ALREADY_ENDED' },
-  );
+    constraints: { conflict_ended_once: 'ALREADY_ENDED' },
+  });
 }

@@ -129,8 +129,8 @@ story('an expert steps aside, and may take it back; what the office imposed stay
   });
   assert.match(aside.text, /Aucun dossier ne vous est confié/);
   assert.match((await office.get(conflicts)).text, /Un ami y travaille\. Déclaré par l’expert/);
-  const impose = async () => {
-    const form = await office.get(conflicts);
+  const form = await office.get(conflicts);
+  const impose = () => {
     const dossier =
       form.root.querySelector('[name="dossier"] option[value*="-"]')?.getAttribute('value') ?? '';
     return office.submit(form, 'Écarter cet expert de ce dossier', {
@@ -140,6 +140,8 @@ story('an expert steps aside, and may take it back; what the office imposed stay
     });
   };
   await impose();
+  assert.equal((await impose()).status, 200);
+  assert.equal((await sqlOn(world, `select 1 from label.conflict where origin = 'imposed'`)).length, 1);
   const back = await expert.submit(aside, 'Retirer la déclaration, Candidature lille', {
     Motif: 'Une erreur.',
   });

@@ -1,5 +1,6 @@
+import { keyWithContent } from '#journal/action.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { ok, refuse } from '#kit/base/result.ts';
+import { refuse } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
@@ -77,16 +78,17 @@ export const conflictEntry = declareForm<PairChoices, string, unknown>({
       button: { label: w.imposeNow, kind: 'danger' },
     };
   },
-  act: async ({ ctx, viewer, params }, _choices, { form }) => {
+  act: async ({ ctx, viewer, params }, _choices, sent) => {
+    const { form } = sent;
     const faults = pairFaults(form);
     if (faults.length > 0) return refuse(...faults);
-    await imposeConflict(ctx, viewer, {
+    return imposeConflict(ctx, viewer, {
       session: params['session'] ?? '',
       expertId: idIn(form.text('expert')),
       candidatureId: idIn(form.text('dossier')),
       reason: form.text('reason'),
+      once: keyWithContent(sent),
     });
-    return ok(null);
   },
   refusals: { ...juryRefusals, ...conflictRefusals },
   back: pathOf,
@@ -99,7 +101,7 @@ export const conflictSearch = declareForm({
     intro: conflictWords.recomputeMeans[visit.lang],
     button: { label: conflictWords.recompute[visit.lang], kind: 'secondary' },
   }),
-  act: async ({ ctx, viewer }) => ok(await recomputeConflicts(ctx, viewer)),
+  act: ({ ctx }) => recomputeConflicts(ctx),
   refusals: {},
   back: pathOf,
 });

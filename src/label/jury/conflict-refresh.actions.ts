@@ -1,11 +1,11 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { holdJury } from '../candidatures/locks.queries.ts';
-import { onlyOffice } from '../core/office.permissions.ts';
+import { officePermissions } from '../core/office.permissions.ts';
 import type { ExpertsTables, JuryTables } from '../model/jury.tables.ts';
 import { type Met, newlyDeclared, pairs } from './conflicts.queries.ts';
 import { withdrawnEvents } from './end-assignments.actions.ts';
@@ -16,16 +16,16 @@ import { activeConflicts } from './jury.queries.ts';
 import { sessionDossiers } from './sessions.queries.ts';
 
 /** Looks for conflicts again, everywhere: before an invitation, before an assignment, or when the office asks (J5.4). */
-export async function recomputeConflicts(ctx: Ctx, viewer: Viewer): Promise<Result<Refreshed, never>> {
-  onlyOffice(viewer);
-  return record<Refreshed, never>(
-    ctx,
-    ({ withdrawn }) => [
+export async function recomputeConflicts(ctx: Ctx): Promise<Result<Refreshed, never>> {
+  return runAction<Refreshed, never>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: null,
+    events: ({ withdrawn }) => [
       { event: 'conflicts.recomputed', subject: 'label/conflicts' },
       ...withdrawnEvents(withdrawn),
     ],
-    async (tx) => ok(await refreshConflicts(tx, ctx.now())),
-  );
+    work: async (tx) => ok(await refreshConflicts(tx, ctx.now())),
+  });
 }
 
 /**
@@ -33,13 +33,17 @@ export async function recomputeConflicts(ctx: Ctx, viewer: Viewer): Promise<Resu
  * entry in the journal already: a second one would tell that it met somebody.
  */
 export async function settleConflicts(ctx: Ctx): Promise<void> {
-  await record<Refreshed, never>(
+  await runAction<Refreshed, never>(
     { ...ctx, author: { kind: 'system', id: 'conflicts', mandateId: null } },
-    ({ found, withdrawn }) => [
-      ...(found > 0 ? [{ event: 'conflicts.recomputed', subject: 'label/conflicts' }] : []),
-      ...withdrawnEvents(withdrawn),
-    ],
-    async (tx) => ok(await refreshConflicts(tx, ctx.now())),
+    {
+      allowed: hidden(officePermissions, 'jury.keep'),
+      once: null,
+      events: ({ found, withdrawn }) => [
+        ...(found > 0 ? [{ event: 'conflicts.recomputed', subject: 'label/conflicts' }] : []),
+        ...withdrawnEvents(withdrawn),
+      ],
+      work: async (tx) => ok(await refreshConflicts(tx, ctx.now())),
+    },
   );
 }
 

@@ -1,14 +1,15 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { readOnly } from '#kit/db/database.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addressesOf } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
 import { holdSession } from '../candidatures/locks.queries.ts';
-import { officePermissions, onlyExpert, onlyOffice } from '../core/office.permissions.ts';
+import { officePermissions } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
 import type { ExpertsTables, JuryTables } from '../model/jury.tables.ts';
 import { type Refreshed, refreshConflicts } from './conflict-refresh.actions.ts';
@@ -42,13 +43,13 @@ export async function inviteExpert(
   viewer: Viewer,
   { session: slug, expertId, seen, publicUrl }: ExpertInvited,
 ): Promise<Result<null, InviteExpertRefusal>> {
-  onlyOffice(viewer);
   const at = ctx.now();
   const id = newId(at);
-  return record<null, InviteExpertRefusal>(
-    ctx,
-    { event: 'expert.invited', subject: `label/invitation/${id}` },
-    async (tx) => {
+  return runAction<null, InviteExpertRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: null,
+    events: { event: 'expert.invited', subject: `label/invitation/${id}` },
+    work: async (tx) => {
       await holdSession(tx, slug);
       const held = { db: readOnly(tx), now: ctx.now };
       const session = present(await findSession(held, slug), 'a held session exists');
@@ -76,8 +77,8 @@ export async function inviteExpert(
       await addMessage(tx, { recipient: address, ...message }, at);
       return ok(null);
     },
-    { jury_invitation_once: 'ALREADY_INVITED' },
-  );
+    constraints: { jury_invitation_once: 'ALREADY_INVITED' },
+  });
 }
 
 export type AnswerInvitationRefusal = 'PROMISE_REQUIRED' | 'ALREADY_ANSWERED';
@@ -92,13 +93,14 @@ export async function answerInvitation(
     readonly promises: 'yes' | 'no';
   },
 ): Promise<Result<null, AnswerInvitationRefusal>> {
-  const expertId = onlyExpert(viewer);
+  const expertId = present(viewer.personId, 'an expert is a person');
   const at = ctx.now();
   const { invitationId, answer, promises } = input;
-  return record<null, AnswerInvitationRefusal>(
-    ctx,
-    { event: 'invitation.answered', subject: `label/invitation/${invitationId}` },
-    async (tx) => {
+  return runAction<null, AnswerInvitationRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'review.write'),
+    once: null,
+    events: { event: 'invitation.answered', subject: `label/invitation/${invitationId}` },
+    work: async (tx) => {
       const db = tx.withTables<ExpertsTables>();
       const invitation = await db
         .selectFrom('label.jury_invitation')
@@ -136,8 +138,8 @@ export async function answerInvitation(
       }
       return ok(null);
     },
-    { jury_answered_once: 'ALREADY_ANSWERED' },
-  );
+    constraints: { jury_answered_once: 'ALREADY_ANSWERED' },
+  });
 }
 
 /**
@@ -146,19 +148,18 @@ export async function answerInvitation(
  */
 export async function removeExpert(
   ctx: Ctx,
-  viewer: Viewer,
   input: { readonly session: string; readonly expertId: string; readonly reason: string },
 ): Promise<Result<readonly string[], never>> {
-  onlyOffice(viewer);
   const at = ctx.now();
   const session = { id: '' };
-  return record<readonly string[], never>(
-    ctx,
-    (ended) => [
+  return runAction<readonly string[], never>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: null,
+    events: (ended) => [
       { event: 'session.expert_removed', subject: `label/session/${session.id}` },
       ...withdrawnEvents(ended),
     ],
-    async (tx) => {
+    work: async (tx) => {
       session.id = (await holdSession(tx, input.session)).id;
       const ended = await tx
         .withTables<ExpertsTables>()
@@ -174,7 +175,7 @@ export async function removeExpert(
       const which = { sessionId: session.id, expertId: input.expertId };
       return ok(await endAssignments(tx, at, which, input.reason));
     },
-  );
+  });
 }
 
 /** Somebody else saved another version since this one was read. */
@@ -188,15 +189,15 @@ export async function saveProfile(
 ): Promise<Result<Refreshed, SaveProfileRefusal>> {
   const { expertId, profile } = input;
   const isOwn = may(viewer, officePermissions, 'review.write') && viewer.personId === expertId;
-  if (!isOwn && !may(viewer, officePermissions, 'jury.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<Refreshed, SaveProfileRefusal>(
-    ctx,
-    ({ withdrawn }) => [
+  return runAction<Refreshed, SaveProfileRefusal>(ctx, {
+    allowed: hidden(officePermissions, isOwn ? 'review.write' : 'jury.keep'),
+    once: null,
+    events: ({ withdrawn }) => [
       { event: 'expert.described', subject: `label/expert/${expertId}` },
       ...withdrawnEvents(withdrawn),
     ],
-    async (tx) => {
+    work: async (tx) => {
       const experts = await knownExperts({ db: readOnly(tx), now: ctx.now });
       const expert = experts.find((one) => one.id === expertId);
       if (!expert) throw new Stop('NOT_FOUND');
@@ -214,6 +215,6 @@ export async function saveProfile(
         .execute();
       return ok(await refreshConflicts(tx, at));
     },
-    { expert_profile_version: 'PROFILE_CHANGED' },
-  );
+    constraints: { expert_profile_version: 'PROFILE_CHANGED' },
+  });
 }

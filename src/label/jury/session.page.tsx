@@ -293,7 +293,7 @@ export const invitation = declareForm<{ expert: string; seen: string }, string, 
     button: { label: juryWords.invite[visit.lang], kind: 'secondary' },
   }),
   act: async ({ ctx, viewer, params, site }, { expert, seen }) => {
-    await recomputeConflicts(ctx, viewer);
+    await recomputeConflicts(ctx);
     const done = await inviteExpert(ctx, viewer, {
       session: params['session'] ?? '',
       expertId: expert,
@@ -309,8 +309,8 @@ export const invitation = declareForm<{ expert: string; seen: string }, string, 
 
 export const expertRemoval = reasonForm({
   words: { folded: juryWords.remove, intro: juryWords.removeExpertMeans, button: juryWords.removeNow },
-  act: async ({ ctx, viewer, params }, reason) => {
-    await removeExpert(ctx, viewer, {
+  act: async ({ ctx, params }, reason) => {
+    await removeExpert(ctx, {
       session: params['session'] ?? '',
       expertId: idIn(params['id']),
       reason,
@@ -322,8 +322,8 @@ export const expertRemoval = reasonForm({
 
 export const dossierRemoval = reasonForm({
   words: { folded: juryWords.remove, intro: juryWords.removeDossierMeans, button: juryWords.removeNow },
-  act: ({ ctx, viewer, params }, reason) =>
-    removeDossier(ctx, viewer, {
+  act: ({ ctx, params }, reason) =>
+    removeDossier(ctx, {
       session: params['session'] ?? '',
       candidature: params['slug'] ?? '',
       reason,

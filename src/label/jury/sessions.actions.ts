@@ -1,14 +1,15 @@
 import { sql } from 'kysely';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { holdSession } from '../candidatures/locks.queries.ts';
-import { onlyOffice } from '../core/office.permissions.ts';
+import { officePermissions } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
 import type { ExpertsTables, JuryTables } from '../model/jury.tables.ts';
 import type { LabelTables } from '../model/tables.ts';
@@ -32,13 +33,13 @@ export async function createSession(
   draft: SessionDraft,
   preset?: { readonly id: string; readonly slug: string },
 ): Promise<Result<string, CreateSessionRefusal>> {
-  onlyOffice(viewer);
   const at = ctx.now();
   const { id, slug } = preset ?? { id: newId(at), slug: sessionSlug(draft.title.fr) };
-  return record<string, CreateSessionRefusal>(
-    ctx,
-    { event: 'session.created', subject: `label/session/${id}` },
-    async (tx) => {
+  return runAction<string, CreateSessionRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: null,
+    events: { event: 'session.created', subject: `label/session/${id}` },
+    work: async (tx) => {
       const db = tx.withTables<JuryTables & LabelTables>();
       const call = await db
         .selectFrom('label.edition')
@@ -58,8 +59,8 @@ export async function createSession(
         .execute();
       return ok(slug);
     },
-    { session_slug: 'TITLE_TAKEN' },
-  );
+    constraints: { session_slug: 'TITLE_TAKEN' },
+  });
 }
 
 export interface DossierPlace {
@@ -87,16 +88,16 @@ export async function placeDossier(
   viewer: Viewer,
   place: DossierPlace,
 ): Promise<Result<Refreshed, PlaceDossierRefusal>> {
-  onlyOffice(viewer);
   const at = ctx.now();
   const session = { id: '' };
-  return record<Refreshed, PlaceDossierRefusal>(
-    ctx,
-    ({ withdrawn }) => [
+  return runAction<Refreshed, PlaceDossierRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: null,
+    events: ({ withdrawn }) => [
       { event: 'session.dossier_placed', subject: `label/session/${session.id}` },
       ...withdrawnEvents(withdrawn),
     ],
-    async (tx) => {
+    work: async (tx) => {
       session.id = (await holdSession(tx, place.session)).id;
       const db = tx.withTables<JuryTables & LabelTables & ExpertsTables>();
       const candidature = await db
@@ -132,8 +133,11 @@ export async function placeDossier(
       await describe(tx, at, viewer, { ...place, placeId, candidatureId: candidature.id });
       return ok(await refreshConflicts(tx, at));
     },
-    { session_candidature_once: 'ON_ANOTHER_SESSION', candidature_identity_version: 'JUST_CHANGED' },
-  );
+    constraints: {
+      session_candidature_once: 'ON_ANOTHER_SESSION',
+      candidature_identity_version: 'JUST_CHANGED',
+    },
+  });
 }
 
 /** Experts score on the grid of the session's call: a dossier answers that call, or one that has the very same criteria. */
@@ -196,19 +200,18 @@ export type RemoveDossierRefusal = 'BEFORE_COMMITTEE';
 /** Takes a dossier off a session, with the assignments it had there: another session may look at it. */
 export async function removeDossier(
   ctx: Ctx,
-  viewer: Viewer,
   input: { readonly session: string; readonly candidature: string; readonly reason: string },
 ): Promise<Result<readonly string[], RemoveDossierRefusal>> {
-  onlyOffice(viewer);
   const at = ctx.now();
   const session = { id: '' };
-  return record<readonly string[], RemoveDossierRefusal>(
-    ctx,
-    (ended) => [
+  return runAction<readonly string[], RemoveDossierRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: null,
+    events: (ended) => [
       { event: 'session.dossier_removed', subject: `label/session/${session.id}` },
       ...withdrawnEvents(ended),
     ],
-    async (tx) => {
+    work: async (tx) => {
       session.id = (await holdSession(tx, input.session)).id;
       const db = tx.withTables<JuryTables & LabelTables>();
       const place = await db
@@ -230,5 +233,5 @@ export async function removeDossier(
       const which = { sessionId: session.id, candidatureId: place.candidatureId };
       return ok(await endAssignments(tx, at, which, input.reason));
     },
-  );
+  });
 }

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { keyWithContent } from '#journal/action.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
@@ -63,7 +64,8 @@ export function declareNotesForm(
         beside: site.notes.version > 0 && <span class="muted">{w.saved(site.notes.version)}</span>,
       };
     },
-    act: async (visit, draft, { form }): Promise<Result<Response | null, FormRefusal<string>>> => {
+    act: async (visit, draft, sent): Promise<Result<Response | null, FormRefusal<string>>> => {
+      const { form } = sent;
       const { file, site, version } = draft;
       const tooLong = Object.entries(form.values).filter(([, value]) => value.length > 5000);
       if (tooLong.length > 0) return refuse(...tooLong.map(([field]) => ({ field, code: 'TOO_LONG' })));
@@ -73,6 +75,7 @@ export function declareNotesForm(
         visitId: site.id,
         version,
         notes,
+        once: keyWithContent(sent),
       });
       const refusal = done.ok ? null : done.refusals[0];
       return refusal?.code === 'CLASH' ? ok(onClash(visit, { ...draft, ...refusal })) : done;

@@ -2,7 +2,6 @@ import { pieceWithdrawnOnce, withdrawPiece } from '#evidence/writes.ts';
 import { attachFiles, storeFiles } from '#intake/writes.ts';
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -75,21 +74,21 @@ export async function withdrawVisitPhoto(
   viewer: Viewer,
   input: { slug: string; visitId: string; photoId: string },
 ): Promise<Result<null, 'REPORT_SENT' | 'ALREADY_DONE'>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId, photoId } = input;
   const at = ctx.now();
   const event = { event: 'visit.unpictured', subject: `label/visit/${visitId}`, data: { piece: photoId } };
-  return record<null, 'REPORT_SENT' | 'ALREADY_DONE'>(
-    ctx,
-    event,
-    async (tx) => {
+  return runAction<null, 'REPORT_SENT' | 'ALREADY_DONE'>(ctx, {
+    allowed: instructionKeep,
+    once: null,
+    events: event,
+    work: async (tx) => {
       const { visit } = await holdVisit(ctx, tx, { id, slug }, visitId);
       if (visit.state !== 'planned') return refuse('REPORT_SENT');
       found(visit.photos.find((one) => one.id === photoId) ?? null);
       await withdrawPiece(tx, { pieceId: photoId, at, by: `person/${signature(viewer, at).person_id}` });
       return ok(null);
     },
-    { [pieceWithdrawnOnce]: 'ALREADY_DONE' },
-  );
+    constraints: { [pieceWithdrawnOnce]: 'ALREADY_DONE' },
+  });
 }

@@ -1,6 +1,5 @@
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -97,15 +96,15 @@ export async function changeSiteVisit(
     linkTo: (path: string) => string;
   },
 ): Promise<Result<null, ChangeVisitRefusal>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId, version, draft } = input;
   const { plan, names, day, hour } = draft;
   const at = ctx.now();
-  return record<null, ChangeVisitRefusal>(
-    ctx,
-    { event: 'visit.changed', subject: `label/visit/${visitId}` },
-    async (tx) => {
+  return runAction<null, ChangeVisitRefusal>(ctx, {
+    allowed: instructionKeep,
+    once: null,
+    events: { event: 'visit.changed', subject: `label/visit/${visitId}` },
+    work: async (tx) => {
       const { file, visit } = await holdVisit(ctx, tx, { id, slug }, visitId);
       const today = civilDay(at);
       const startsAt = momentOf(day, hour);
@@ -125,7 +124,7 @@ export async function changeSiteVisit(
       await tellTeam(tx, at, file, visitMail('changed', startsAt, file.title, link));
       return ok(null);
     },
-  );
+  });
 }
 
 function saysTheSame(

@@ -1,6 +1,5 @@
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
@@ -55,31 +54,35 @@ export type SaveNotesRefusal =
 export async function saveVisitNotes(
   ctx: Ctx,
   viewer: Viewer,
-  input: { slug: string; visitId: string; version: number; notes: VisitNotes },
-): Promise<Result<null, SaveNotesRefusal>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
+  input: { slug: string; visitId: string; version: number; notes: VisitNotes; once: string },
+): Promise<Result<null, SaveNotesRefusal | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId, version, notes: mine } = input;
   const at = ctx.now();
   const event = { event: 'visit.noted', subject: `label/visit/${visitId}` };
-  return record<null, SaveNotesRefusal>(ctx, event, async (tx) => {
-    const { visit } = await holdVisit(ctx, tx, { id, slug }, visitId);
-    if (visit.state !== 'planned') return refuse({ code: 'REPORT_SENT' });
-    if (stillAhead(civilDay(visit.plan.startsAt), civilDay(at))) return refuse({ code: 'VISIT_AHEAD' });
-    const base = await notesAt({ db: readOnly(tx) }, visitId, version);
-    const { notes, clashes } = mergeNotes(base, mine, visit.notes);
-    if (clashes.length > 0) return refuse({ code: 'CLASH', clashes, notes, version: visit.notes.version });
-    await tx
-      .withTables<VisitTables>()
-      .insertInto('label.site_visit_notes')
-      .values({
-        visit_id: visitId,
-        version: visit.notes.version + 1,
-        content: JSON.stringify(notes),
-        ...signature(viewer, at),
-      })
-      .execute();
-    return ok(null);
+  return runAction<null, SaveNotesRefusal>(ctx, {
+    allowed: instructionKeep,
+    once: input.once,
+    events: event,
+    work: async (tx) => {
+      const { visit } = await holdVisit(ctx, tx, { id, slug }, visitId);
+      if (visit.state !== 'planned') return refuse({ code: 'REPORT_SENT' });
+      if (stillAhead(civilDay(visit.plan.startsAt), civilDay(at))) return refuse({ code: 'VISIT_AHEAD' });
+      const base = await notesAt({ db: readOnly(tx) }, visitId, version);
+      const { notes, clashes } = mergeNotes(base, mine, visit.notes);
+      if (clashes.length > 0) return refuse({ code: 'CLASH', clashes, notes, version: visit.notes.version });
+      await tx
+        .withTables<VisitTables>()
+        .insertInto('label.site_visit_notes')
+        .values({
+          visit_id: visitId,
+          version: visit.notes.version + 1,
+          content: JSON.stringify(notes),
+          ...signature(viewer, at),
+        })
+        .execute();
+      return ok(null);
+    },
   });
 }
 

@@ -149,6 +149,7 @@ story(
     const kept = await save(clash, {});
     assert.equal(kept.status, 200);
     assert.match(kept.body, /Vu autrement/);
+    assert.equal((await save(clash, {})).status, 200, 'sent twice, it adds no version');
     const versions = await sqlOn(world, 'select version from label.site_visit_notes order by version');
     assert.equal(versions.length, 3);
     const odd = await office.post(`${page.path}/compte-rendu`, { version: '1.5', 'observed-C1': 'Revu' });
