@@ -143,12 +143,12 @@ async function actOnDraft(
   read: DraftRead,
 ): Promise<Result<string, 'STALE' | 'NOT_READY'>> {
   if (act === 'publish') {
-    const done = await publishEditionDraft(ctx, viewer, read, site.publicUrl);
+    const done = await publishEditionDraft(ctx, read, site.publicUrl);
     if (done.ok) return ok(`/appels/${read.slug}`);
     return refuse(done.refusals.some((one) => one.code === 'STALE') ? 'STALE' : 'NOT_READY');
   }
   if (act === 'abandon') {
-    const done = await abandonEditionDraft(ctx, viewer, read);
+    const done = await abandonEditionDraft(ctx, read);
     return done.ok ? ok('/appels/brouillons') : refuse('STALE');
   }
   const done = await saveEditionDraft(ctx, viewer, {

@@ -1,4 +1,4 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -7,11 +7,12 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { checkCallFile, type PublishFault } from '../calls/call-file.queries.ts';
 import type { ReadEdition } from '../calls/call-file.rules.ts';
 import { lastEdition } from '../calls/queries.ts';
-import { assertPreparesCalls } from '../core/permissions.ts';
+import { callPermissions } from '../core/permissions.ts';
 import type { JsonObject } from '../model/draft-field.rules.ts';
 import type { CallsTables } from '../model/tables.ts';
 import { blankFile, erratumFile, nextEditionFile } from './draft-file.rules.ts';
@@ -35,7 +36,6 @@ export async function openEditionDraft(
   viewer: Viewer,
   asked: DraftAsked,
 ): Promise<Result<string, OpenDraftRefusal>> {
-  assertPreparesCalls(viewer);
   const begun = await begin(ctx, asked);
   if (!begun.ok) return begun;
   const { file, fromEditionId } = begun.value;
@@ -44,10 +44,11 @@ export async function openEditionDraft(
   const id = newId(at);
   const personId = present(viewer.personId, 'who acts under a mandate is a person');
   const event = { event: 'edition_draft.opened', subject: `label/edition-draft/${id}` };
-  return record<string, OpenDraftRefusal>(
-    ctx,
-    event,
-    async (tx) => {
+  return runAction<string, OpenDraftRefusal>(ctx, {
+    allowed: hidden(callPermissions, 'call.publish'),
+    once: null,
+    events: event,
+    work: async (tx) => {
       const db = tx.withTables<CallsTables>();
       await db
         .insertInto('label.edition_draft')
@@ -65,8 +66,8 @@ export async function openEditionDraft(
         .execute();
       return ok(slug);
     },
-    { edition_draft_open: { code: 'ALREADY_OPEN', slug } },
-  );
+    constraints: { edition_draft_open: { code: 'ALREADY_OPEN', slug } },
+  });
 }
 
 interface Begun {
@@ -124,17 +125,17 @@ export async function saveEditionDraft(
   viewer: Viewer,
   { slug, version, looksAt, write }: DraftChange,
 ): Promise<Result<DraftSaved, 'STALE'>> {
-  assertPreparesCalls(viewer);
   const savedAt = ctx.now();
   const editedBy = present(viewer.personId, 'who acts under a mandate is a person');
-  const done = await record<{ id: string; version: number }, Refused>(
-    ctx,
-    ({ id, version: saved }) => ({
+  const done = await runAction<{ id: string; version: number }, Refused>(ctx, {
+    allowed: hidden(callPermissions, 'call.publish'),
+    once: null,
+    events: ({ id, version: saved }) => ({
       event: 'edition_draft.saved',
       subject: `label/edition-draft/${id}`,
       data: { version: saved },
     }),
-    async (tx) => {
+    work: async (tx) => {
       const db = tx.withTables<CallsTables>();
       const draft = await db
         .selectFrom('label.edition_draft')
@@ -171,7 +172,7 @@ export async function saveEditionDraft(
         .execute();
       return ok({ id: draft.id, version: saved });
     },
-  );
+  });
   if (done.ok) return ok({ version: done.value.version, savedAt });
   const same = done.refusals.find((one) => one.code === 'SAME');
   return same ? ok({ version: same.version, savedAt }) : refuse('STALE');
@@ -188,11 +189,9 @@ export type EndDraftRefusal = PublishFault | { readonly code: 'STALE'; readonly 
 /** Publishes a draft as it was read: every fault at once, and from then on nothing of the edition changes. */
 export async function publishEditionDraft(
   ctx: Ctx,
-  viewer: Viewer,
   read: DraftRead,
   publicUrl: string,
 ): Promise<Result<ReadEdition, EndDraftRefusal>> {
-  assertPreparesCalls(viewer);
   const draft = await findEditionDraft(ctx, read.slug);
   if (!draft) throw new Stop('NOT_FOUND');
   const checked = await checkCallFile(ctx, draft.file);
@@ -205,35 +204,35 @@ export async function publishEditionDraft(
     subject: `label/edition/${id}`,
     data: { slug: edition.slug, version: edition.version },
   };
-  return record<ReadEdition, EndDraftRefusal>(
-    ctx,
-    event,
-    async (tx) => {
+  return runAction<ReadEdition, EndDraftRefusal>(ctx, {
+    allowed: hidden(callPermissions, 'call.publish'),
+    once: null,
+    events: event,
+    work: async (tx) => {
       // What was checked is what is published: the version that was read is the one looked at above, and still the last.
       const isLast = draft.version === read.version && (await end(tx, read, { at, why: 'published' }));
       return isLast
         ? addEdition(tx, edition, { id, at, publicUrl })
         : refuse({ code: 'STALE', at: read.slug });
     },
-    { edition_version: { code: 'VERSION_NOT_NEXT', at: String(edition.version + 1) } },
-  );
+    constraints: { edition_version: { code: 'VERSION_NOT_NEXT', at: String(edition.version + 1) } },
+  });
 }
 
 /** Gives a draft up; its texts are kept, and its address is free for another. */
-export async function abandonEditionDraft(
-  ctx: Ctx,
-  viewer: Viewer,
-  read: DraftRead,
-): Promise<Result<null, EndDraftRefusal>> {
-  assertPreparesCalls(viewer);
+export async function abandonEditionDraft(ctx: Ctx, read: DraftRead): Promise<Result<null, EndDraftRefusal>> {
   const draft = await findEditionDraft(ctx, read.slug);
   if (!draft) throw new Stop('NOT_FOUND');
   const event = { event: 'edition_draft.abandoned', subject: `label/edition-draft/${draft.id}` };
-  return record<null, EndDraftRefusal>(ctx, event, async (tx) =>
-    (await end(tx, read, { at: ctx.now(), why: 'abandoned' }))
-      ? ok(null)
-      : refuse({ code: 'STALE', at: read.slug }),
-  );
+  return runAction<null, EndDraftRefusal>(ctx, {
+    allowed: hidden(callPermissions, 'call.publish'),
+    once: null,
+    events: event,
+    work: async (tx) =>
+      (await end(tx, read, { at: ctx.now(), why: 'abandoned' }))
+        ? ok(null)
+        : refuse({ code: 'STALE', at: read.slug }),
+  });
 }
 
 async function end(

@@ -1,6 +1,5 @@
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -90,7 +89,6 @@ export async function answerAppeal(
   input: AppealAnswerInput,
 ): Promise<Result<null, AnswerAppealRefusal>> {
   const { answer, reasons, appealId } = input;
-  if (!may(viewer, officePermissions, 'instruction.read')) throw new Stop('NOT_FOUND');
   if (!may(viewer, officePermissions, 'decision.take')) return refuse('AUTHORITY_ONLY');
   const { candidature, decisions } = found(await findDecisionFile(ctx, input.slug));
   const appeal = found(decisions.flatMap((one) => one.appeals).find((one) => one.id === appealId));
@@ -98,10 +96,11 @@ export async function answerAppeal(
   if (appeal.standing === 'out_of_time') refusals.push('OUT_OF_TIME');
   if (answer !== 'upheld' && answer !== 'dismissed') return refuse('ANSWER_REQUIRED', ...refusals);
   if (refusals.length > 0) return refuse(...refusals);
-  return record<null, AnswerAppealRefusal>(
-    ctx,
-    { event: 'appeal.answered', subject: `label/appeal/${appealId}` },
-    async (tx) => {
+  return runAction<null, AnswerAppealRefusal>(ctx, {
+    allowed: those(officePermissions, 'decision.take'),
+    once: null,
+    events: { event: 'appeal.answered', subject: `label/appeal/${appealId}` },
+    work: async (tx) => {
       await tx
         .withTables<DecisionTables>()
         .insertInto('label.appeal_answer')
@@ -115,6 +114,6 @@ export async function answerAppeal(
       await tellTeam(tx, ctx.now(), candidature, mail);
       return ok(null);
     },
-    { appeal_answered_once: 'ALREADY_ANSWERED' },
-  );
+    constraints: { appeal_answered_once: 'ALREADY_ANSWERED' },
+  });
 }

@@ -1,9 +1,10 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
-import { Stop } from '#kit/http/stop.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import { readOnly } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
 import { type ChainFault, type ChainStep, chainFaults } from '../model/approval-chain.rules.ts';
@@ -24,16 +25,16 @@ export async function changeChain(
   viewer: Viewer,
   { call, seen, steps }: ChainInput,
 ): Promise<Result<null, ChainFault | 'CHAIN_CHANGED'>> {
-  if (!may(viewer, officePermissions, 'instruction.keep')) throw new Stop('FORBIDDEN');
-  const faults = chainFaults(steps);
-  if (faults.length > 0) return refuse(...faults);
-  const written = (await writtenChains(ctx)).find((one) => one.call === call);
-  if (seen !== (written?.version ?? 0)) return refuse('CHAIN_CHANGED');
   const id = newId(ctx.now());
-  return record<null, ChainFault | 'CHAIN_CHANGED'>(
-    ctx,
-    { event: 'approval_chain.written', subject: `label/approval-chain/${id}`, data: { call } },
-    async (tx) => {
+  return runAction<null, ChainFault | 'CHAIN_CHANGED'>(ctx, {
+    allowed: those(officePermissions, 'instruction.keep'),
+    once: null,
+    events: { event: 'approval_chain.written', subject: `label/approval-chain/${id}`, data: { call } },
+    work: async (tx) => {
+      const faults = chainFaults(steps);
+      if (faults.length > 0) return refuse(...faults);
+      const written = (await writtenChains({ db: readOnly(tx) })).find((one) => one.call === call);
+      if (seen !== (written?.version ?? 0)) return refuse('CHAIN_CHANGED');
       await tx
         .withTables<DecisionTables>()
         .insertInto('label.approval_chain')
@@ -44,6 +45,6 @@ export async function changeChain(
         .execute();
       return ok(null);
     },
-    { approval_chain_version: 'CHAIN_CHANGED' },
-  );
+    constraints: { approval_chain_version: 'CHAIN_CHANGED' },
+  });
 }

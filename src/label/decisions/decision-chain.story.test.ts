@@ -32,6 +32,8 @@ story('no chain leaves the authority with nothing but to sign', async (world) =>
 story('a chain written over a version that never was is refused', async (world) => {
   for (const seen of ['7', '-1', 'x'])
     assert.equal((await writeChain(world, { seen, 'role-1': 'deciding_authority' })).status, 422);
+  const authority = await world.enter('mandate/deciding-authority');
+  assert.equal((await authority.post('/decisions/circuit', { seen: '7' })).status, 403);
 });
 
 story('no label is given until a term of its call that has passed', async (world) => {

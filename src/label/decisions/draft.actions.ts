@@ -1,10 +1,11 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { hidden, those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { tellTeam } from '../candidatures/notifications.queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
@@ -42,14 +43,14 @@ export async function writeDecision(
   viewer: Viewer,
   { slug, seen, text }: DecisionInput,
 ): Promise<Result<DecisionSaved, WriteDecisionRefusal>> {
-  if (!may(viewer, officePermissions, 'instruction.read')) throw new Stop('NOT_FOUND');
   const { candidature } = found(await findDecisionFile(ctx, slug));
   const newDraft = newId(ctx.now());
-  return record<DecisionSaved, WriteDecisionRefusal>(
-    ctx,
+  return runAction<DecisionSaved, WriteDecisionRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'instruction.read'),
+    once: null,
     // The journal is public: it does not say on which candidature somebody works, nor towards what.
-    ({ decisionId }) => ({ event: 'decision.prepared', subject: `label/decision/${decisionId}` }),
-    async (tx) => {
+    events: ({ decisionId }) => ({ event: 'decision.prepared', subject: `label/decision/${decisionId}` }),
+    work: async (tx) => {
       const { state } = await holdCandidature(tx, candidature.id);
       const held = { db: readOnly(tx) };
       const { draft, decisions } = found(await findDecisionFile(held, slug));
@@ -93,7 +94,7 @@ export async function writeDecision(
         .execute();
       return ok({ decisionId: id, version: seen + 1 });
     },
-  );
+  });
 }
 
 async function open(
@@ -115,13 +116,13 @@ export async function dropWithdrawal(
   viewer: Viewer,
   { slug, place }: { readonly slug: string; readonly place: MailPlace },
 ): Promise<Result<string, DropRefusal>> {
-  if (!may(viewer, officePermissions, 'instruction.read')) throw new Stop('NOT_FOUND');
   if (!may(viewer, officePermissions, 'decision.take')) return refuse('AUTHORITY_ONLY');
   const { candidature } = found(await findDecisionFile(ctx, slug));
-  return record<string, DropRefusal>(
-    ctx,
-    (id) => ({ event: 'decision.prepared', subject: `label/decision/${id}` }),
-    async (tx) => {
+  return runAction<string, DropRefusal>(ctx, {
+    allowed: those(officePermissions, 'decision.take'),
+    once: null,
+    events: (id) => ({ event: 'decision.prepared', subject: `label/decision/${id}` }),
+    work: async (tx) => {
       await holdCandidature(tx, candidature.id);
       const held = { ...ctx, db: readOnly(tx) };
       const { draft } = found(await findDecisionFile(held, slug));
@@ -135,5 +136,5 @@ export async function dropWithdrawal(
       if (draft.notices.length > 0) await tellTeam(tx, ctx.now(), candidature, droppedMail(place));
       return ok(draft.id);
     },
-  );
+  });
 }

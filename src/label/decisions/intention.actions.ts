@@ -1,10 +1,11 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { readOnly } from '#kit/db/database.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { tellAuthority, tellTeam } from '../candidatures/notifications.queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
@@ -39,15 +40,15 @@ export async function tellIntention(
   viewer: Viewer,
   input: { readonly slug: string; readonly version: number; readonly place: MailPlace },
 ): Promise<Result<null, TellIntentionRefusal>> {
-  if (!may(viewer, officePermissions, 'instruction.read')) throw new Stop('NOT_FOUND');
   if (!may(viewer, officePermissions, 'decision.take')) return refuse('AUTHORITY_ONLY');
   const { candidature, draft: known } = found(await findDecisionFile(ctx, input.slug));
   if (!known) return refuse('NOTHING_ADVERSE');
   const at = ctx.now();
-  return record<null, TellIntentionRefusal>(
-    ctx,
-    { event: 'decision.prepared', subject: `label/decision/${known.id}` },
-    async (tx) => {
+  return runAction<null, TellIntentionRefusal>(ctx, {
+    allowed: those(officePermissions, 'decision.take'),
+    once: null,
+    events: { event: 'decision.prepared', subject: `label/decision/${known.id}` },
+    work: async (tx) => {
       const { state } = await holdCandidature(tx, candidature.id);
       const db = readOnly(tx);
       const { draft } = found(await findDecisionFile({ db }, input.slug));
@@ -72,8 +73,8 @@ export async function tellIntention(
       await tellTeam(tx, ctx.now(), candidature, mail);
       return ok(null);
     },
-    { reply_notice_once: 'ALREADY_TOLD' },
-  );
+    constraints: { reply_notice_once: 'ALREADY_TOLD' },
+  });
 }
 
 export type AnswerIntentionRefusal =
@@ -92,13 +93,13 @@ export async function answerIntention(
   { slug, text, place }: { readonly slug: string; readonly text: string; readonly place: MailPlace },
 ): Promise<Result<null, AnswerIntentionRefusal>> {
   const own = await ownCandidature(ctx, viewer, slug);
-  if (!may(viewer, labelPermissions, 'candidature.file', own.organisationId)) throw new Stop('FORBIDDEN');
-  const faults = letterFaults(text);
-  if (faults.length > 0) return refuse(...faults);
-  return record<null, AnswerIntentionRefusal>(
-    ctx,
-    { event: 'exchange.written', subject: `label/draft/${own.id}` },
-    async (tx) => {
+  return runAction<null, AnswerIntentionRefusal>(ctx, {
+    allowed: those(labelPermissions, 'candidature.file'),
+    once: null,
+    events: { event: 'exchange.written', subject: `label/draft/${own.id}` },
+    work: async (tx) => {
+      const faults = letterFaults(text);
+      if (faults.length > 0) return refuse(...faults);
       await holdCandidature(tx, own.id);
       const { decisions } = found(await findDecisionFile({ db: readOnly(tx) }, slug));
       const told = decisions.findLast((one) => one.notices.length > 0);
@@ -113,6 +114,6 @@ export async function answerIntention(
       await tellAuthority(ctx, tx, receivedMail(place, 'reply'));
       return ok(null);
     },
-    { reply_once: 'ALREADY_REPLIED' },
-  );
+    constraints: { reply_once: 'ALREADY_REPLIED' },
+  });
 }

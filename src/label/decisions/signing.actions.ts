@@ -1,12 +1,13 @@
 import { addPiece } from '#evidence/writes.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { hidden } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { tellTeam } from '../candidatures/notifications.queries.ts';
 import { storeRecommendations } from '../candidatures/request-storage.actions.ts';
@@ -55,15 +56,15 @@ export async function signDecision(
   input: SignInput,
   keep: KeepAct,
 ): Promise<Result<Signed, SignRefusal>> {
-  if (!may(viewer, officePermissions, 'instruction.read')) throw new Stop('NOT_FOUND');
   const file = found(await findDecisionFile(ctx, input.slug));
   const judged = judge(ctx, viewer, file, input);
   if (!judged.ok) return judged;
   const drafted = judged.value.last ? await keep(file, judged.value.draft) : null;
   const { candidature } = file;
-  return record<Signed, SignRefusal>(
-    ctx,
-    ({ decisionId, taken }) =>
+  return runAction<Signed, SignRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'instruction.read'),
+    once: null,
+    events: ({ decisionId, taken }) =>
       taken === null
         ? { event: 'decision.prepared', subject: `label/decision/${decisionId}` }
         : {
@@ -71,7 +72,7 @@ export async function signDecision(
             subject: `label/candidature/${candidature.id}`,
             data: { sha256: Object.fromEntries(taken.map((one) => [one.lang, one.sha256])) },
           },
-    async (tx) => {
+    work: async (tx) => {
       await holdCandidature(tx, candidature.id);
       // Judged again on what is held: an answer of the candidate or a colleague's signature may have come meanwhile.
       const again = judge(
@@ -89,8 +90,8 @@ export async function signDecision(
       const moved = await take(tx, ctx, viewer, { file, draft, drafted, place: input.place });
       return moved ? ok({ decisionId: draft.id, taken: drafted.files }) : refuse('OUTCOME_NOT_POSSIBLE');
     },
-    { decision_signature_mandate: 'SIGNED_ALREADY', decision_signature_once: 'TEXT_CHANGED' },
-  );
+    constraints: { decision_signature_mandate: 'SIGNED_ALREADY', decision_signature_once: 'TEXT_CHANGED' },
+  });
 }
 
 function judge(

@@ -1,8 +1,9 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
 import { tellTeam } from '../candidatures/notifications.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
 import { officePermissions } from '../core/office.permissions.ts';
@@ -28,15 +29,15 @@ export async function suspendLabel(
   viewer: Viewer,
   { slug, event, reasons, place }: SuspensionInput,
 ): Promise<Result<null, SuspendRefusal>> {
-  if (!may(viewer, officePermissions, 'instruction.read')) throw new Stop('NOT_FOUND');
   if (!may(viewer, officePermissions, 'decision.take')) return refuse('AUTHORITY_ONLY');
   const { candidature } = found(await findDecisionFile(ctx, slug));
   const faults = letterFaults(reasons);
   if (faults.length > 0) return refuse(...faults);
-  return record<null, SuspendRefusal>(
-    ctx,
-    { event: `label.${event}`, subject: `label/candidature/${candidature.id}` },
-    async (tx) => {
+  return runAction<null, SuspendRefusal>(ctx, {
+    allowed: those(officePermissions, 'decision.take'),
+    once: null,
+    events: { event: `label.${event}`, subject: `label/candidature/${candidature.id}` },
+    work: async (tx) => {
       const step = await takeStep(tx, ctx.now(), viewer, {
         candidatureId: candidature.id,
         event,
@@ -47,5 +48,5 @@ export async function suspendLabel(
       await tellTeam(tx, ctx.now(), candidature, mail);
       return ok(null);
     },
-  );
+  });
 }

@@ -1,6 +1,5 @@
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -162,10 +161,11 @@ export async function revokeLetter(
     subject: `label/draft/${candidature.id}`,
     data: { invitation: invitationId },
   };
-  return record<null, RevokeLetterRefusal>(
-    ctx,
-    event,
-    async (tx) => {
+  return runAction<null, RevokeLetterRefusal>(ctx, {
+    allowed: those(supportPermissions, 'letter.manage'),
+    once: null,
+    events: event,
+    work: async (tx) => {
       const held = await holdCandidature(tx, candidature.id);
       const invitation = await holdInvitation(tx, candidature.id, invitationId);
       if (!invitation) throw new Stop('NOT_FOUND');
@@ -178,6 +178,6 @@ export async function revokeLetter(
       await db.deleteFrom('label.letter_structure').where('invitation_id', '=', invitationId).execute();
       return ok(null);
     },
-    { letter_revoked_once: 'ALREADY_REVOKED' },
-  );
+    constraints: { letter_revoked_once: 'ALREADY_REVOKED' },
+  });
 }

@@ -1,7 +1,6 @@
 import { sql } from 'kysely';
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -28,10 +27,11 @@ export async function openLetter(
     subject: `label/draft/${invitation.candidatureId}`,
     data: { invitation: invitation.id },
   };
-  await record<null, 'ALREADY_OPENED'>(
-    signed,
-    event,
-    async (tx) => {
+  await runAction<null, 'ALREADY_OPENED'>(signed, {
+    allowed: everybody(),
+    once: null,
+    events: event,
+    work: async (tx) => {
       await tx
         .withTables<SupportTables>()
         .insertInto('label.letter_opening')
@@ -39,8 +39,8 @@ export async function openLetter(
         .execute();
       return ok(null);
     },
-    { letter_opened_once: 'ALREADY_OPENED' },
-  );
+    constraints: { letter_opened_once: 'ALREADY_OPENED' },
+  });
 }
 
 export type SignLetterRefusal = 'LINK_GONE' | 'FILE_CLOSED' | 'STRUCTURE_ALREADY_SIGNED' | 'STALE';

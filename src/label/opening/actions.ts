@@ -1,6 +1,5 @@
 import { allFigures, findFigures } from '#evidence/public.ts';
 import { runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { addressIn, inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -19,7 +18,7 @@ import { tellOffice } from '../candidatures/notifications.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
 import { instructionMail } from '../core/mail.messages.ts';
-import { mayInstruct } from '../core/office.permissions.ts';
+import { officePermissions } from '../core/office.permissions.ts';
 import { labelPermissions, ownCandidature, signature } from '../core/permissions.ts';
 import { frozenFigure } from '../filing/queries.ts';
 import { transition } from '../model/candidature-steps.rules.ts';
@@ -254,7 +253,6 @@ export async function inviteFullFile(
   { id, slug, title, organisationId }: Candidature,
   { lang, publicUrl }: Reader,
 ): Promise<Result<null, 'NOT_FROM_THIS_STATE'>> {
-  if (!mayInstruct(viewer)) throw new Stop('FORBIDDEN');
   const w = inLang(openingWords, lang);
   const leads = (await teamOf(ctx, organisationId)).filter((one) => one.role === 'territory_lead');
   const addresses = await addressesOf(
@@ -263,18 +261,23 @@ export async function inviteFullFile(
   );
   const href = publicUrl + addressIn(lang, `/candidatures/${slug}/synthese`);
   const event = { event: 'summary.accepted', subject: `label/draft/${id}` };
-  return record<null, 'NOT_FROM_THIS_STATE'>(ctx, event, async (tx) => {
-    const at = ctx.now();
-    const step = await takeStep(tx, at, viewer, {
-      candidatureId: id,
-      event: 'invited',
-      basis: openingWords.invitedBasis,
-    });
-    if (!step.ok) return refuse('NOT_FROM_THIS_STATE');
-    const words = { subject: w.inviteSubject(title[lang]), body: w.inviteBody(title[lang], href) };
-    for (const recipient of addresses.values())
-      if (recipient !== null) await addMessage(tx, { recipient, ...words }, at);
-    return ok(null);
+  return runAction<null, 'NOT_FROM_THIS_STATE'>(ctx, {
+    allowed: those(officePermissions, 'instruction.keep'),
+    once: null,
+    events: event,
+    work: async (tx) => {
+      const at = ctx.now();
+      const step = await takeStep(tx, at, viewer, {
+        candidatureId: id,
+        event: 'invited',
+        basis: openingWords.invitedBasis,
+      });
+      if (!step.ok) return refuse('NOT_FROM_THIS_STATE');
+      const words = { subject: w.inviteSubject(title[lang]), body: w.inviteBody(title[lang], href) };
+      for (const recipient of addresses.values())
+        if (recipient !== null) await addMessage(tx, { recipient, ...words }, at);
+      return ok(null);
+    },
   });
 }
 
@@ -284,15 +287,19 @@ export async function openInvitedDraft(
   viewer: Viewer,
   slug: string,
 ): Promise<Result<null, 'NOT_FROM_THIS_STATE'>> {
-  const { id, organisationId } = await ownCandidature(ctx, viewer, slug);
-  if (!may(viewer, labelPermissions, 'candidature.open', organisationId)) throw new Stop('FORBIDDEN');
+  const { id } = await ownCandidature(ctx, viewer, slug);
   const event = { event: 'candidature.opened', subject: `label/draft/${id}` };
-  return record<null, 'NOT_FROM_THIS_STATE'>(ctx, event, async (tx) => {
-    const step = await takeStep(tx, ctx.now(), viewer, {
-      candidatureId: id,
-      event: 'draft_opened',
-      basis: openingWords.draftBasis,
-    });
-    return step.ok ? ok(null) : refuse('NOT_FROM_THIS_STATE');
+  return runAction<null, 'NOT_FROM_THIS_STATE'>(ctx, {
+    allowed: those(labelPermissions, 'candidature.open'),
+    once: null,
+    events: event,
+    work: async (tx) => {
+      const step = await takeStep(tx, ctx.now(), viewer, {
+        candidatureId: id,
+        event: 'draft_opened',
+        basis: openingWords.draftBasis,
+      });
+      return step.ok ? ok(null) : refuse('NOT_FROM_THIS_STATE');
+    },
   });
 }

@@ -1,4 +1,5 @@
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
@@ -6,11 +7,11 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { enterOrganisation, enterPerson, entrustMandate } from '#people/writes.ts';
 import { lastEdition } from '../calls/queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
-import { mayInstruct } from '../core/office.permissions.ts';
+import { officePermissions } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
 import { freezeDeposit } from '../filing/actions.ts';
 import { filingBasis, filingWords } from '../filing/messages.ts';
@@ -26,22 +27,22 @@ import { type WaveFile, wave, waveFiles, waveSlug } from './rules.ts';
  * (F1.21) and a reason for everything else, for the programme office to try its year on. Once: the teams' addresses are taken then.
  */
 export async function rehearseWave(ctx: Ctx, viewer: Viewer): Promise<Result<null, 'ALREADY_REHEARSED'>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const call = present(await lastEdition(ctx, wave.call), 'the example has the call of its wave');
   const grantedBy = present(viewer.acting, 'the office acts under a mandate').id;
   const filed: JournalEvent[] = [];
-  return record<null, 'ALREADY_REHEARSED'>(
-    ctx,
-    () => filed,
-    async (tx) => {
+  return runAction<null, 'ALREADY_REHEARSED'>(ctx, {
+    allowed: hidden(officePermissions, 'instruction.keep'),
+    once: null,
+    events: () => filed,
+    work: async (tx) => {
       for (const [index, file] of waveFiles.entries()) {
         const lead = await foundTeam(tx, ctx.now(), { file, number: index + 1, grantedBy });
         filed.push(await fileOne(ctx, tx, lead, file, call));
       }
       return ok(null);
     },
-    { organisation_slug_key: 'ALREADY_REHEARSED' },
-  );
+    constraints: { organisation_slug_key: 'ALREADY_REHEARSED' },
+  });
 }
 
 /** A fictitious territory and who leads its team, whom « Entrer comme… » lists. */

@@ -1,14 +1,15 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly } from '#kit/db/database.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addressesOf } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
-import { keepsJury } from '../core/office.permissions.ts';
+import { officePermissions } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
@@ -26,16 +27,16 @@ export async function remindExpert(
     readonly mail: (awaited: readonly Review[]) => { subject: string; body: string };
   },
 ): Promise<Result<null, RemindExpertRefusal>> {
-  keepsJury(viewer);
   const { expertId } = input;
   const own = (await sessionReviews(ctx, jury.id)).filter((one) => one.expertId === expertId);
   if (own.length === 0) throw new Stop('NOT_FOUND');
   const at = ctx.now();
   const event = { event: 'expert.reminded', subject: `label/session/${jury.id}` };
-  return record<null, RemindExpertRefusal>(
-    ctx,
-    event,
-    async (tx) => {
+  return runAction<null, RemindExpertRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: null,
+    events: event,
+    work: async (tx) => {
       const awaited = (await sessionReviews({ db: readOnly(tx) }, jury.id))
         .filter((one) => one.expertId === expertId && one.state !== 'given' && one.state !== 'withdrawn')
         .filter((one) => jury.dossiers.some((dossier) => dossier.id === one.candidatureId));
@@ -55,6 +56,6 @@ export async function remindExpert(
       await addMessage(tx, { recipient: to, ...input.mail(awaited) }, at);
       return ok(null);
     },
-    { review_reminder_once_a_day: 'REMINDED_TODAY' },
-  );
+    constraints: { review_reminder_once_a_day: 'REMINDED_TODAY' },
+  });
 }

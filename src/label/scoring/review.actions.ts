@@ -1,13 +1,14 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addressesOf } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
-import { entrustedReview, keepsJury } from '../core/office.permissions.ts';
+import { entrustedReview, officePermissions } from '../core/office.permissions.ts';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
@@ -64,10 +65,11 @@ export async function saveReview(
   const before = await linesOf(ctx, id);
   if (changes(before, sent).length === 0) return ok({ lines: before, theirs: [] });
   const at = ctx.now();
-  return record<ReviewSaved, SaveReviewRefusal>(
-    ctx,
-    { event: 'review.saved', subject: `label/review/${id}` },
-    async (tx) => {
+  return runAction<ReviewSaved, SaveReviewRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'review.write'),
+    once: null,
+    events: { event: 'review.saved', subject: `label/review/${id}` },
+    work: async (tx) => {
       const open = await holdReview(tx, viewer, id);
       if (!open.ok) return open;
       const now = await linesOf({ db: readOnly(tx) }, id);
@@ -81,7 +83,7 @@ export async function saveReview(
       for (const line of fresh) await saveLine(tx, id, line, at);
       return ok({ lines: await linesOf({ db: readOnly(tx) }, id), theirs });
     },
-  );
+  });
 }
 
 async function linesOf(ctx: Pick<Ctx, 'db'>, assignmentId: string): Promise<SavedLine[]> {
@@ -133,10 +135,11 @@ export async function giveReview(
 ): Promise<Result<null, GiveReviewRefusal>> {
   const { id } = await entrustedReview(ctx, viewer, assignmentId);
   const at = ctx.now();
-  return record<null, GiveReviewRefusal>(
-    ctx,
-    { event: 'review.given', subject: `label/review/${id}` },
-    async (tx) => {
+  return runAction<null, GiveReviewRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'review.write'),
+    once: null,
+    events: { event: 'review.given', subject: `label/review/${id}` },
+    work: async (tx) => {
       const open = await holdReview(tx, viewer, id);
       if (!open.ok) return open;
       const review = present(await findReview({ db: readOnly(tx) }, id), 'a review that is held exists');
@@ -156,7 +159,7 @@ export async function giveReview(
         .execute();
       return ok(null);
     },
-  );
+  });
 }
 
 export type ReopenRefusal = 'REASON_WANTED' | 'REASON_TOO_LONG' | 'NOT_GIVEN' | 'COMMITTEE_OVER';
@@ -175,39 +178,43 @@ export async function reopenReview(
     readonly mail: (dossier: ReviewedJurySession['dossiers'][number]) => { subject: string; body: string };
   },
 ): Promise<Result<null, ReopenRefusal>> {
-  keepsJury(viewer);
   const { assignmentId, reason } = input;
   const at = ctx.now();
   if (!isId(assignmentId)) throw new Stop('NOT_FOUND');
   const event = { event: 'review.reopened', subject: `label/review/${assignmentId}` };
-  return record<null, ReopenRefusal>(ctx, event, async (tx) => {
-    const db = tx.withTables<ReviewTables>();
-    const held = await db
-      .selectFrom('label.assignment')
-      .select('id')
-      .where('id', '=', assignmentId)
-      .where('session_id', '=', jury.id)
-      .forUpdate()
-      .executeTakeFirst();
-    const review = held ? await findReview({ db: readOnly(tx) }, assignmentId) : null;
-    const dossier = jury.dossiers.find((one) => one.id === review?.candidatureId);
-    if (!review || !dossier) throw new Stop('NOT_FOUND');
-    const refusals: ReopenRefusal[] = [];
-    if (reason === '') refusals.push('REASON_WANTED');
-    if (reason.length > 2000) refusals.push('REASON_TOO_LONG');
-    if (review.state !== 'given') refusals.push('NOT_GIVEN');
-    if (!takesReviews(dossier.state)) refusals.push('COMMITTEE_OVER');
-    if (refusals.length > 0) return refuse(...refusals);
-    const person = present(viewer.personId, 'the office is a person');
-    await db
-      .insertInto('label.review_step')
-      .values({
-        ...{ id: newId(at), assignment_id: assignmentId, step: 'reopened', said: reason, at },
-        person_id: person,
-      })
-      .execute();
-    const to = (await addressesOf({ db: readOnly(tx) }, [review.expertId])).get(review.expertId);
-    if (to) await addMessage(tx, { recipient: to, ...input.mail(dossier) }, at);
-    return ok(null);
+  return runAction<null, ReopenRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: null,
+    events: event,
+    work: async (tx) => {
+      const db = tx.withTables<ReviewTables>();
+      const held = await db
+        .selectFrom('label.assignment')
+        .select('id')
+        .where('id', '=', assignmentId)
+        .where('session_id', '=', jury.id)
+        .forUpdate()
+        .executeTakeFirst();
+      const review = held ? await findReview({ db: readOnly(tx) }, assignmentId) : null;
+      const dossier = jury.dossiers.find((one) => one.id === review?.candidatureId);
+      if (!review || !dossier) throw new Stop('NOT_FOUND');
+      const refusals: ReopenRefusal[] = [];
+      if (reason === '') refusals.push('REASON_WANTED');
+      if (reason.length > 2000) refusals.push('REASON_TOO_LONG');
+      if (review.state !== 'given') refusals.push('NOT_GIVEN');
+      if (!takesReviews(dossier.state)) refusals.push('COMMITTEE_OVER');
+      if (refusals.length > 0) return refuse(...refusals);
+      const person = present(viewer.personId, 'the office is a person');
+      await db
+        .insertInto('label.review_step')
+        .values({
+          ...{ id: newId(at), assignment_id: assignmentId, step: 'reopened', said: reason, at },
+          person_id: person,
+        })
+        .execute();
+      const to = (await addressesOf({ db: readOnly(tx) }, [review.expertId])).get(review.expertId);
+      if (to) await addMessage(tx, { recipient: to, ...input.mail(dossier) }, at);
+      return ok(null);
+    },
   });
 }

@@ -1,11 +1,11 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { those } from '#kit/http/route-line.ts';
 import { listOrganisations } from '#people/public.ts';
 import { labelPermissions, ownCandidature, signature } from '../core/permissions.ts';
 import type { CouncilRequestTables } from '../model/tables.ts';
@@ -17,7 +17,6 @@ export async function requestCouncil(
   form: Form,
 ): Promise<Result<string, Objection<FieldRefusal>>> {
   const own = await ownCandidature(ctx, viewer, slug);
-  if (!may(viewer, labelPermissions, 'candidature.lend', own.organisationId)) throw new Stop('FORBIDDEN');
   const councils = (await listOrganisations(ctx)).filter((one) => one.kind === 'council');
   const read = new FormReader(form);
   const council = read.result(
@@ -26,11 +25,12 @@ export async function requestCouncil(
       councils.map((one) => one.id),
     ),
   );
-  if (!council.ok) return council;
-  return record<string, Objection<FieldRefusal>>(
-    ctx,
-    { event: 'draft.offered', subject: `label/draft/${own.id}` },
-    async (tx) => {
+  return runAction<string, Objection<FieldRefusal>>(ctx, {
+    allowed: those(labelPermissions, 'candidature.lend'),
+    once: null,
+    events: { event: 'draft.offered', subject: `label/draft/${own.id}` },
+    work: async (tx) => {
+      if (!council.ok) return council;
       await tx
         .withTables<CouncilRequestTables>()
         .insertInto('label.council_request')
@@ -38,6 +38,6 @@ export async function requestCouncil(
         .execute();
       return ok(slug);
     },
-    { council_request_once: { field: null, code: 'ALREADY_DONE' } },
-  );
+    constraints: { council_request_once: { field: null, code: 'ALREADY_DONE' } },
+  });
 }

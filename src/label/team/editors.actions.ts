@@ -1,5 +1,4 @@
 import { type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -74,10 +73,15 @@ export async function endEditor(
   if (!member) throw new Stop('NOT_FOUND');
   const today = civilDay(ctx.now());
   const event = { event: 'mandate.ended', subject: `people/mandate/${mandateId}`, data: { ends_on: today } };
-  const done = await record(ctx, event, async (tx) => {
-    const held = { personId: member.personId, organisationId, roles: ['territory_editor'] as const };
-    await endMandates(tx, held, today, today);
-    return ok(null);
+  const done = await runAction(ctx, {
+    allowed: hidden(labelPermissions, 'candidature.edit'),
+    once: null,
+    events: event,
+    work: async (tx) => {
+      const held = { personId: member.personId, organisationId, roles: ['territory_editor'] as const };
+      await endMandates(tx, held, today, today);
+      return ok(null);
+    },
   });
   present(done.ok ? true : null, 'a mandate in force may end');
 }

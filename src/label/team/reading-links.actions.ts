@@ -1,12 +1,12 @@
 import { type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { isId, newId, newSecret, sha256 } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { those } from '#kit/http/route-line.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { everybody, those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addMessage } from '#people/writes.ts';
 import { findCandidature } from '../candidatures/queries.ts';
@@ -29,7 +29,7 @@ export async function lendDraft(
   viewer: Viewer,
   { slug, reader, readerEmail, days, once, lang, linkTo }: Lending,
 ): Promise<Result<string, Repeated>> {
-  const candidatureId = await lentBy(ctx, viewer, slug);
+  const { id: candidatureId } = await ownCandidature(ctx, viewer, slug);
   const { title } = present(await findCandidature(ctx, slug), 'an owned candidature exists');
   const at = ctx.now();
   const id = newId(at);
@@ -71,18 +71,19 @@ export async function closeReading(
   viewer: Viewer,
   { slug, linkId }: { readonly slug: string; readonly linkId: string },
 ): Promise<void> {
-  const candidatureId = await lentBy(ctx, viewer, slug);
-  const link = isId(linkId) ? await findLink(ctx, candidatureId, linkId) : undefined;
-  if (!link) throw new Stop('NOT_FOUND');
+  const { id: candidatureId } = await ownCandidature(ctx, viewer, slug);
   const event = {
     event: 'draft.taken_back',
     subject: `label/draft/${candidatureId}`,
     data: { link: linkId },
   };
-  await record<null, 'CLOSED'>(
-    ctx,
-    event,
-    async (tx) => {
+  await runAction<null, 'CLOSED'>(ctx, {
+    allowed: those(labelPermissions, 'candidature.lend'),
+    once: null,
+    events: event,
+    work: async (tx) => {
+      const link = isId(linkId) ? await findLink(tx, candidatureId, linkId) : undefined;
+      if (!link) throw new Stop('NOT_FOUND');
       await tx
         .withTables<CandidatureTables>()
         .insertInto('label.reading_end')
@@ -90,34 +91,33 @@ export async function closeReading(
         .execute();
       return ok(null);
     },
-    { reading_ended_once: 'CLOSED' },
-  );
+    constraints: { reading_ended_once: 'CLOSED' },
+  });
 }
 
 /** Notes the first time that a guest follows the link, signed by the link itself. */
 export async function openReading(ctx: Ctx, linkId: string, candidatureId: string): Promise<void> {
   const signed: Ctx = { ...ctx, author: { kind: 'link', id: linkId, mandateId: null } };
   const event = { event: 'draft.read', subject: `label/draft/${candidatureId}`, data: { link: linkId } };
-  await record<null, 'OPENED'>(signed, event, async (tx) => {
-    const added = await tx
-      .withTables<CandidatureTables>()
-      .insertInto('label.reading_opening')
-      .values({ link_id: linkId, at: ctx.now() })
-      .onConflict((conflict) => conflict.doNothing())
-      .returning('link_id')
-      .executeTakeFirst();
-    return added ? ok(null) : refuse('OPENED');
+  await runAction<null, 'OPENED'>(signed, {
+    allowed: everybody(),
+    once: null,
+    events: event,
+    work: async (tx) => {
+      const added = await tx
+        .withTables<CandidatureTables>()
+        .insertInto('label.reading_opening')
+        .values({ link_id: linkId, at: ctx.now() })
+        .onConflict((conflict) => conflict.doNothing())
+        .returning('link_id')
+        .executeTakeFirst();
+      return added ? ok(null) : refuse('OPENED');
+    },
   });
 }
 
-async function lentBy(ctx: Ctx, viewer: Viewer, slug: string): Promise<string> {
-  const { id, organisationId } = await ownCandidature(ctx, viewer, slug);
-  if (!may(viewer, labelPermissions, 'candidature.lend', organisationId)) throw new Stop('FORBIDDEN');
-  return id;
-}
-
-function findLink(ctx: Ctx, candidatureId: string, linkId: string) {
-  return ctx.db
+function findLink(tx: Tx, candidatureId: string, linkId: string) {
+  return tx
     .withTables<CandidatureTables>()
     .selectFrom('label.reading_link')
     .select('id')

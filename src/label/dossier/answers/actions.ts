@@ -1,10 +1,11 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { findCandidature } from '../../candidatures/queries.ts';
-import { ownCandidature } from '../../core/permissions.ts';
+import { labelPermissions, ownCandidature } from '../../core/permissions.ts';
 import type { Readiness } from '../../model/completeness.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { LabelTables } from '../../model/tables.ts';
@@ -54,10 +55,11 @@ export async function saveAnswer(
     subject: `label/draft/${candidature.id}`,
     data: { question: input.question, version },
   };
-  const saved = await record<null, 'STALE'>(
-    ctx,
-    event,
-    async (tx) => {
+  const saved = await runAction<null, 'STALE'>(ctx, {
+    allowed: hidden(labelPermissions, 'candidature.edit'),
+    once: null,
+    events: event,
+    work: async (tx) => {
       const db = tx.withTables<LabelTables>();
       // One row lock per candidature: whoever files at this instant freezes either all of this answer or nothing of it.
       await db
@@ -95,8 +97,8 @@ export async function saveAnswer(
         .execute();
       return ok(null);
     },
-    { answer_once: 'STALE', answer_revision_once: 'STALE' },
-  );
+    constraints: { answer_once: 'STALE', answer_revision_once: 'STALE' },
+  });
   if (saved.ok) return ok({ version, savedAt });
   const theirs = await findAnswer(ctx, candidature.id, input.question);
   // The same save sent twice at the same instant: one of them lost the race against itself, which is no conflict.

@@ -1,6 +1,5 @@
 import type { Figure, Indicator } from '#evidence/public.ts';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -62,10 +61,11 @@ export async function chooseFigure(
   }
   const version = input.version + 1;
   const data = { indicator: input.indicator, version, figure: figureId };
-  const saved = await record<null, 'STALE'>(
-    ctx,
-    { event: 'figure.chosen', subject: `label/draft/${candidature.id}`, data },
-    async (tx) => {
+  const saved = await runAction<null, 'STALE'>(ctx, {
+    allowed: hidden(labelPermissions, 'candidature.edit'),
+    once: null,
+    events: { event: 'figure.chosen', subject: `label/draft/${candidature.id}`, data },
+    work: async (tx) => {
       const db = tx.withTables<LabelTables>();
       await db
         .updateTable('label.candidature')
@@ -96,8 +96,8 @@ export async function chooseFigure(
         .executeTakeFirst();
       return changed.numUpdatedRows === 0n ? refuse('STALE') : ok(null);
     },
-    { figure_choice_once: 'STALE' },
-  );
+    constraints: { figure_choice_once: 'STALE' },
+  });
   if (saved.ok) return ok({ version });
   return refuse({ code: 'STALE', theirs: await findFigureChoice(ctx, candidature.id, input.indicator) });
 }

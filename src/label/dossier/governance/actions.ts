@@ -1,10 +1,11 @@
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { findCandidature } from '../../candidatures/queries.ts';
-import { ownCandidature } from '../../core/permissions.ts';
+import { labelPermissions, ownCandidature } from '../../core/permissions.ts';
 import type { GovernanceContent } from '../../model/governance.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { CandidatureTables, LabelTables } from '../../model/tables.ts';
@@ -29,10 +30,11 @@ export async function saveGovernance(
   if ((before?.version ?? 0) !== input.version) return refuse({ code: 'STALE', theirs: before });
   const version = input.version + 1;
   const event = { event: 'governance.composed', subject: `label/draft/${id}`, data: { version } };
-  const saved = await record<null, 'STALE'>(
-    ctx,
-    event,
-    async (tx) => {
+  const saved = await runAction<null, 'STALE'>(ctx, {
+    allowed: hidden(labelPermissions, 'candidature.edit'),
+    once: null,
+    events: event,
+    work: async (tx) => {
       // One row lock per candidature: whoever files at this instant freezes either all of this body or nothing of it.
       await tx
         .withTables<LabelTables>()
@@ -51,8 +53,8 @@ export async function saveGovernance(
         .execute();
       return ok(null);
     },
-    { governance_version: 'STALE' },
-  );
+    constraints: { governance_version: 'STALE' },
+  });
   return saved.ok ? saved : refuse({ code: 'STALE', theirs: await findGovernance(ctx, id) });
 }
 

@@ -2,7 +2,6 @@ import { findPiece, piecesOf } from '#evidence/public.ts';
 import { pieceWithdrawnOnce, withdrawPiece } from '#evidence/writes.ts';
 import { attachFiles, storeFiles } from '#intake/writes.ts';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -118,16 +117,17 @@ export async function takePieceBack(
     subject: `label/draft/${candidature.id}`,
     data: { piece: piece.id, slot: piece.slot },
   };
-  return record<null, TakePieceBackRefusal>(
-    ctx,
-    event,
-    async (tx) => {
+  return runAction<null, TakePieceBackRefusal>(ctx, {
+    allowed: those(supportPermissions, 'piece.manage'),
+    once: null,
+    events: event,
+    work: async (tx) => {
       const held = await holdCandidature(tx, candidature.id);
       if (!mayStillChange(held.state)) return refuse('FILE_CLOSED');
       const { at, person_id } = signature(viewer, ctx.now());
       await withdrawPiece(tx, { pieceId: piece.id, at, by: `person/${person_id}` });
       return ok(null);
     },
-    { [pieceWithdrawnOnce]: 'ALREADY_WITHDRAWN' },
-  );
+    constraints: { [pieceWithdrawnOnce]: 'ALREADY_WITHDRAWN' },
+  });
 }
