@@ -1,10 +1,11 @@
-import { type Repeated, runAction } from '#journal/action.ts';
+import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { assert, ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly } from '#kit/db/database.ts';
+import type { Sent } from '#kit/forms/declare-form.tsx';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { addressesOfRole } from '#people/public.ts';
@@ -79,14 +80,14 @@ export async function openAudit(
 export async function addFinding(
   ctx: Ctx,
   viewer: Viewer,
-  input: { readonly slug: string; readonly draft: FindingDraft; readonly once: string },
+  input: { readonly slug: string; readonly draft: FindingDraft; readonly sent: Sent },
 ): Promise<Result<null, FindingRefusal | Repeated>> {
   const { id } = found(await findCandidature(ctx, input.slug));
   const at = ctx.now();
   const { commitmentId, said, evidence, url } = input.draft;
   return runAction<null, FindingRefusal>(ctx, {
     allowed: those(officePermissions, 'instruction.keep'),
-    once: input.once,
+    once: keyWithContent(input.sent),
     events: { event: 'audit.found', subject: `label/candidature/${id}`, data: { commitment: commitmentId } },
     work: async (tx) => {
       await holdCandidature(tx, id);
@@ -123,7 +124,7 @@ export type ReportRefusal =
 export async function giveAuditReport(
   ctx: Ctx,
   viewer: Viewer,
-  input: { readonly slug: string; readonly said: string; readonly link: string; readonly once: string },
+  input: { readonly slug: string; readonly said: string; readonly link: string; readonly sent: Sent },
 ): Promise<Result<{ version: number }, ReportRefusal | Repeated>> {
   const candidature = found(await findCandidature(ctx, input.slug));
   const { id, organisationId, title, call } = candidature;
@@ -131,7 +132,7 @@ export async function giveAuditReport(
   const at = ctx.now();
   return runAction<{ version: number }, ReportRefusal>(ctx, {
     allowed: those(officePermissions, 'instruction.keep'),
-    once: input.once,
+    once: keyWithContent(input.sent),
     events: ({ version }) => ({
       event: 'audit.reported',
       subject: `label/candidature/${id}`,

@@ -1,5 +1,4 @@
 import type { VNode } from 'preact';
-import { keyWithContent } from '#journal/action.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
@@ -97,7 +96,7 @@ const newFinding = declareForm({
       evidence: text('evidence'),
       url: text('url'),
     };
-    return addFinding(ctx, viewer, { slug, draft, once: keyWithContent(sent) });
+    return addFinding(ctx, viewer, { slug, draft, sent });
   },
   refusals: auditRefusals,
   faultFields: {
@@ -133,12 +132,7 @@ const report = declareForm({
   },
   act: async ({ ctx, viewer, site }, { slug }, sent) => {
     const link = `${site.publicUrl}/candidatures/${slug}/dossier/observations`;
-    const done = await giveAuditReport(ctx, viewer, {
-      slug,
-      said: sent.form.text('report'),
-      link,
-      once: keyWithContent(sent),
-    });
+    const done = await giveAuditReport(ctx, viewer, { slug, said: sent.form.text('report'), link, sent });
     return done.ok
       ? done
       : refuse(...done.refusals.map((one) => ('since' in one ? { ...one, day: one.since } : one)));

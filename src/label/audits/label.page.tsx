@@ -1,4 +1,3 @@
-import { keyWithContent } from '#journal/action.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -84,12 +83,7 @@ const announcement = declareForm({
   },
   act: ({ ctx, viewer, site }, slug, sent) => {
     const link = `${site.publicUrl}/candidatures/${slug}/dossier/observations`;
-    return announceNonRenewal(ctx, viewer, {
-      slug,
-      reasons: sent.form.text('notice'),
-      link,
-      once: keyWithContent(sent),
-    });
+    return announceNonRenewal(ctx, viewer, { slug, reasons: sent.form.text('notice'), link, sent });
   },
   refusals: labelActRefusals,
   faultFields: { REASONS_REQUIRED: 'notice' },

@@ -1,4 +1,4 @@
-import { type Repeated, runAction } from '#journal/action.ts';
+import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -6,6 +6,7 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Sent } from '#kit/forms/declare-form.tsx';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { addressesOfRole } from '#people/public.ts';
@@ -57,7 +58,7 @@ export type AnnounceRefusal = 'REASONS_REQUIRED' | 'NOT_IN_PLAY';
 export async function announceNonRenewal(
   ctx: Ctx,
   viewer: Viewer,
-  input: { readonly slug: string; readonly reasons: string; readonly link: string; readonly once: string },
+  input: { readonly slug: string; readonly reasons: string; readonly link: string; readonly sent: Sent },
 ): Promise<Result<null, AnnounceRefusal | Repeated>> {
   const { id, organisationId, title, call } = found(await findCandidature(ctx, input.slug));
   const { replyDays } = auditDelays(call.content.parameters);
@@ -66,7 +67,7 @@ export async function announceNonRenewal(
   const event = { event: 'decision.prepared', subject: `label/decision/${newId(at)}` };
   return runAction<null, AnnounceRefusal>(ctx, {
     allowed: those(officePermissions, 'decision.take'),
-    once: input.once,
+    once: keyWithContent(input.sent),
     events: event,
     work: async (tx) => {
       const { state, standing } = await holdCandidature(tx, id);

@@ -1,10 +1,11 @@
 import { sql } from 'kysely';
-import { type Repeated, runAction } from '#journal/action.ts';
+import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Sent } from '#kit/forms/declare-form.tsx';
 import type { Gate } from '#kit/http/route.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -128,7 +129,7 @@ export async function imposeConflict(
     readonly expertId: string;
     readonly candidatureId: string;
     readonly reason: string;
-    readonly once: string;
+    readonly sent: Sent;
   },
 ): Promise<Result<null, Repeated>> {
   const at = ctx.now();
@@ -136,7 +137,7 @@ export async function imposeConflict(
   const withdrawn: string[] = [];
   return runAction<null, never>(ctx, {
     allowed: hidden(officePermissions, 'jury.keep'),
-    once: input.once,
+    once: keyWithContent(input.sent),
     events: () => [
       { event: 'conflict.imposed', subject: `label/conflict/${id}` },
       ...withdrawnEvents(withdrawn),

@@ -1,4 +1,3 @@
-import { keyWithContent } from '#journal/action.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
@@ -87,7 +86,7 @@ export const conflictEntry = declareForm<PairChoices, string, unknown>({
       expertId: idIn(form.text('expert')),
       candidatureId: idIn(form.text('dossier')),
       reason: form.text('reason'),
-      once: keyWithContent(sent),
+      sent,
     });
   },
   refusals: { ...juryRefusals, ...conflictRefusals },

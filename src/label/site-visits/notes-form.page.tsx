@@ -1,5 +1,4 @@
 import type { VNode } from 'preact';
-import { keyWithContent } from '#journal/action.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
@@ -75,7 +74,7 @@ export function declareNotesForm(
         visitId: site.id,
         version,
         notes,
-        once: keyWithContent(sent),
+        sent,
       });
       const refusal = done.ok ? null : done.refusals[0];
       return refusal?.code === 'CLASH' ? ok(onClash(visit, { ...draft, ...refusal })) : done;

@@ -1,11 +1,12 @@
 import type { Repeated } from '#journal/action.ts';
-import { runAction } from '#journal/action.ts';
+import { keyWithContent, runAction } from '#journal/action.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly } from '#kit/db/database.ts';
+import type { Sent } from '#kit/forms/declare-form.tsx';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { tellPeople, tellTeam } from '../candidatures/notifications.queries.ts';
@@ -54,7 +55,7 @@ export type SaveNotesRefusal =
 export async function saveVisitNotes(
   ctx: Ctx,
   viewer: Viewer,
-  input: { slug: string; visitId: string; version: number; notes: VisitNotes; once: string },
+  input: { slug: string; visitId: string; version: number; notes: VisitNotes; sent: Sent },
 ): Promise<Result<null, SaveNotesRefusal | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId, version, notes: mine } = input;
@@ -62,7 +63,7 @@ export async function saveVisitNotes(
   const event = { event: 'visit.noted', subject: `label/visit/${visitId}` };
   return runAction<null, SaveNotesRefusal>(ctx, {
     allowed: instructionKeep,
-    once: input.once,
+    once: keyWithContent(input.sent),
     events: event,
     work: async (tx) => {
       const { visit } = await holdVisit(ctx, tx, { id, slug }, visitId);
