@@ -174,6 +174,34 @@ test('one throat: transactions open in the journal and in migrations only', () =
   );
 });
 
+/** Jobs, commands, start-up and bookkeeping: nobody asks for these writes, so there is no permission or key to check. */
+const writesWithoutRequester = [
+  'evidence/pieces/retention.actions.ts',
+  'funding/applications/deadlines.actions.ts',
+  'journal/checkpoints/keys.actions.ts',
+  'journal/checkpoints/timestamps.actions.ts',
+  'label/deadlines/actions.ts',
+  'people/outbox/delivery.actions.ts',
+  'people/privacy/uploads.writes.ts',
+  'people/sign-in/operator.actions.ts',
+  'people/tokens/requests.actions.ts',
+  'people/webhooks/changes.actions.ts',
+  'people/webhooks/delivery.actions.ts',
+  'proof/credentials/actions.ts',
+  'register/actors/districts.actions.ts',
+  'register/fields/history.actions.ts',
+  'sirene/online/actions.ts',
+  'sirene/stock/import.actions.ts',
+];
+
+test('what a person asks for goes through `runAction`, not straight to `record`', () => {
+  const callers = sources
+    .filter((file) => /import \{[^}]*\brecord\b[^}]*\} from '[^']*\/record\.ts'/.test(file.text))
+    .map((file) => file.path)
+    .filter((path) => path !== 'journal/action.ts' && kindOf(path) !== 'example');
+  assert.deepEqual(callers.sort(), writesWithoutRequester);
+});
+
 test('queries never write, and the example writes only through the functions that forms use', () => {
   const writers = sources.filter(
     (file) =>
