@@ -79,7 +79,8 @@ story(
       await lead.post(`/acteurs/${slug}/implantations`, { commune: 'Sète', label: 'Atelier' });
     }
     await lead.post('/acteurs/kalray/liens', { type: 'partner_of', to: 'petale' });
-    await lead.post('/acteurs/kalray/archiver', { reason: 'Partie' });
+    for (const slug of ['kalray', 'lumivane-fictive'])
+      await lead.post(`/acteurs/${slug}/archiver`, { reason: 'Partie' });
     await sqlOn(
       world,
       `insert into champions.assessment (owner_id, actor_id, criterion, answer, basis, assessed_at)
@@ -91,6 +92,7 @@ story(
       'archives/faits.csv': /kalray,Kalray,901979211,headcount,2012,.*7654/,
       'archives/chiffres.csv': /kalray.*2012,7654/,
       'archives/relations.csv': /kalray.*petale|petale.*kalray/,
+      'archives/logos/lumivane-fictive.png': /^.PNG/,
       'chiffres.csv': /soitec.*2012,7654/,
       'implantations.csv': /kalray,Kalray,true,,Atelier,Sète,34301.*soitec,Soitec,false,,Atelier/s,
       'champions/regles.json': /Licorne/,

@@ -8,7 +8,7 @@ export const downloadWords = {
   contents: {
     fr: `organisations.xlsx : l’annuaire, avec vos colonnes, même privées
 archives.xlsx : les organisations archivées, avec les mêmes colonnes
-archives/ : leurs liens, faits et chiffres
+archives/ : leurs liens, faits, chiffres et logos
 contacts.xlsx, notes.csv : vos contacts et vos notes
 adherents.xlsx, evenements.xlsx, evenements/ : vos adhésions, vos événements et leurs inscrits, si vous en avez
 mises-en-relation.xlsx : les demandes de mise en relation
@@ -28,7 +28,7 @@ financements/ : vos demandes de financement, avec leurs pièces, échanges, cour
 Les fichiers CSV sont en UTF-8, séparés par des virgules. Une cellule vide est une valeur non connue.`,
     en: `organisations.xlsx: the directory, with your own columns, private ones too
 archives.xlsx: archived organisations, with the same columns
-archives/: their links, facts and figures
+archives/: their links, facts, figures and logos
 contacts.xlsx, notes.csv: your contacts and notes
 adherents.xlsx, evenements.xlsx, evenements/: your memberships, events and registrations, if you have any
 mises-en-relation.xlsx: introduction requests

@@ -87,6 +87,16 @@ function factsFile(name: string, companies: readonly Company[]): ZipEntry {
   return { path: name.split('/'), content: streamOf(factsCsv(companies)) };
 }
 
+async function* logoFiles(
+  { ctx }: Visit,
+  folder: readonly string[],
+  actors: readonly { readonly slug: string }[],
+): AsyncGenerator<ZipEntry> {
+  const slugs = actors.map((one) => one.slug);
+  for (const [slug, { sha256 }] of await actorLogos(ctx, slugs, { withArchived: true }))
+    yield { path: [...folder, `${slug}.png`], content: await ctx.files.get(sha256) };
+}
+
 async function* archiveFiles(visit: Visit, archived: readonly ArchivedActor[]): AsyncGenerator<ZipEntry> {
   const { ctx } = visit;
   const ids = archived.map((one) => one.id);
@@ -94,6 +104,7 @@ async function* archiveFiles(visit: Visit, archived: readonly ArchivedActor[]): 
   yield figuresFile(visit, 'archives/chiffres.csv', archived);
   yield factsFile('archives/faits.csv', await archivedCompanies(ctx, ids, 'team'));
   yield factsFile('archives/faits-publics.csv', await archivedCompanies(ctx, ids, 'public'));
+  yield* logoFiles(visit, ['archives', 'logos'], archived);
 }
 
 async function* entries(visit: Visit, others: readonly TerritoryFiles[]): AsyncGenerator<ZipEntry> {
@@ -124,9 +135,7 @@ async function* entries(visit: Visit, others: readonly TerritoryFiles[]): AsyncG
   yield factsFile('faits.csv', await companiesWithConfidentialFacts(ctx));
   yield factsFile('faits-publics.csv', await companiesWithPublicFacts(ctx));
   yield plainCsv('sources.csv', sourceColumns, await citedSources(ctx));
-  const slugs = (await namedActors(ctx)).map((one) => one.slug);
-  for (const [slug, { sha256 }] of await actorLogos(ctx, slugs))
-    yield { path: ['logos', `${slug}.png`], content: await ctx.files.get(sha256) };
+  yield* logoFiles(visit, ['logos'], await namedActors(ctx));
   for (const [rank, { name, sha256 }] of (await importedFiles(ctx)).entries())
     yield { path: ['imports', `${rank + 1}-${name}`], content: await ctx.files.get(sha256) };
   for (const files of others) yield* files(visit);

@@ -9,17 +9,19 @@ const shownLogo: RawBuilder<unknown> = sql`join lateral (
     select l.sha256, l.icon from register.logo as l
     where l.actor_id = any(array(select id from register.actor where survivor_id = a.id) || a.id)
     order by l.actor_id = a.id desc, l.rank desc limit 1
-  ) as shown on shown.sha256 is not null and a.state = 'listed'`;
+  ) as shown on shown.sha256 is not null`;
 
-/** The logos of these actors, by slug, in one statement. An actor without a logo is absent. */
+/** The logos of these actors, by slug, in one statement. An actor without a logo is absent, as is an archived one by default. */
 export async function actorLogos(
   ctx: Pick<Ctx, 'db'>,
   slugs: readonly string[],
+  { withArchived = false }: { readonly withArchived?: boolean } = {},
 ): Promise<ReadonlyMap<string, StoredLogo>> {
   if (slugs.length === 0) return new Map();
   const { rows } = await sql<StoredLogo & { slug: string }>`
     select a.slug, shown.sha256, shown.icon from register.actor as a ${shownLogo}
-    where a.slug = any(${slugs}::text[])`.execute(ctx.db);
+    where a.slug = any(${slugs}::text[])
+      and (a.state = 'listed' or ${withArchived} and a.archive_reason is not null)`.execute(ctx.db);
   return new Map(rows.map(({ slug, ...logo }) => [slug, logo]));
 }
 
@@ -27,7 +29,9 @@ export async function actorLogos(
 export async function isShownLogo(ctx: Pick<Ctx, 'db'>, sha256: string): Promise<boolean> {
   const { rows } = await sql`
     select from register.logo as used join register.actor as a on a.id = register.survivor(used.actor_id) ${shownLogo}
-    where used.sha256 = ${sha256} and shown.sha256 = ${sha256} limit 1`.execute(ctx.db);
+    where a.state = 'listed' and used.sha256 = ${sha256} and shown.sha256 = ${sha256} limit 1`.execute(
+    ctx.db,
+  );
   return rows.length > 0;
 }
 
