@@ -8,7 +8,7 @@ import type { YearlyType } from '../figure-data/figures.rules.ts';
 import { type NewFact, storeFacts, storeWithdrawals } from './facts.actions.ts';
 
 export interface HeadcountChange {
-  /** Of a listed actor. */
+  /** Of a listed or archived actor. */
   readonly actorId: string;
   /** A whole number of people, from 0 to 1e9; null clears the year. */
   readonly headcount: number | null;

@@ -12,8 +12,9 @@ import { SheetFault, sheetLimits } from '#kit/tables/sheet.ts';
 import { isZip, openZip } from '#kit/tables/zip.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { territoryOf } from '../core/territory.queries.ts';
+import { storedActors } from '../fields/queries.ts';
 import { insertLogo, storeLogoBytes } from './actions.ts';
-import { type BatchFile, type LogoBatch, namedActors } from './batch.queries.ts';
+import type { BatchFile, LogoBatch } from './batch.queries.ts';
 import { isIgnored } from './file-names.rules.ts';
 import { batchRefusals, logoRefusals } from './messages.ts';
 import { actorLogos } from './queries.ts';
@@ -90,8 +91,9 @@ export function moveBatch(
         );
       if (locked.rows.length === 0) return refuse('ALREADY_DONE');
       const reader = { db: readOnly(tx), territory: ctx.territory };
-      const slugs = new Map((await namedActors(reader)).map((one) => [one.id, one.slug]));
-      const logos = await actorLogos(reader, [...slugs.values()]);
+      const ids = chosen ? [...chosen.keys()] : batch.changes.map((one) => one.actorId);
+      const slugs = new Map((await storedActors(reader, { ids })).map((one) => [one.id, one.slug]));
+      const logos = await actorLogos(reader, [...slugs.values()], { withArchived: true });
       const shown = (id: string): StoredLogo | null => logos.get(slugs.get(id) ?? '') ?? null;
       const changes = chosen
         ? [...chosen].map(([actorId, { sha256 }]) => ({ actorId, sha256, before: shown(actorId) }))

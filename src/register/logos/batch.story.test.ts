@@ -61,6 +61,9 @@ onPeople('a zip of logos is matched, previewed, published and undone', async (wo
   assert.equal(await shown(), 0);
   const done = await lead.submit(preview, w.publish.fr);
   assert.equal(await shown(), 2);
+  await lead.post('/acteurs/kalray/archiver', {});
+  assert.equal(await shown(), 1);
   await lead.submit(done, w.undo.fr);
+  await lead.post('/acteurs/kalray/restaurer', {});
   assert.equal(await shown(), 0);
 });

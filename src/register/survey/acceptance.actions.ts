@@ -195,6 +195,7 @@ export async function revertAnswers(writer: Writer, campaign: Campaign, written:
     ...(await listedIds(
       writer,
       written.figures.map((one) => one.actorId),
+      { withArchived: true },
     )),
   ];
   const { byActor } = await readHoldings(writer, campaign, ids, 'team');
@@ -212,6 +213,7 @@ export async function revertAnswers(writer: Writer, campaign: Campaign, written:
   const shown = await actorLogos(
     writer,
     written.logos.map((one) => one.slug),
+    { withArchived: true },
   );
   for (const { actorId, slug, sha256, before } of written.logos)
     if (shown.get(slug)?.sha256 === sha256) await insertLogo(db, actorId, before, at);

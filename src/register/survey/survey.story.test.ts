@@ -167,7 +167,9 @@ onPeople(
     const corrected = await press(lead, `${survey}/reponses/decision?selection=tout`, answerWords.accept.fr);
     assert.deepEqual(await figures(world, 'public'), ['turnover 2026 20000']);
     assert.equal((await surveyResults(world.ctx, 2026))?.questions[0]?.answers[0]?.confidential, true);
+    await lead.post('/acteurs/bioxa/archiver', {});
     await lead.submit(corrected, answerWords.undo.fr);
+    await lead.post('/acteurs/bioxa/restaurer', {});
     assert.deepEqual(await figures(world, 'team'), ['headcount 2026 7', 'turnover 2026 10000']);
 
     const copy = await createSurvey(lead, {}, `?copie=${survey.split('/').at(-1)}`);

@@ -6,11 +6,13 @@ import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
 import { addFact } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList, someSource } from '../../../test/harness/import-steps.ts';
 import { rowNames } from '../../../test/harness/list-steps.ts';
+import { mergeProfiles } from '../../../test/harness/merge-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { findActor } from '../actors/actor.queries.ts';
 import { columnWords } from '../columns/messages.ts';
+import { archivedActors } from '../editing/queries.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import { tableWords as words } from './messages.ts';
 
@@ -35,6 +37,14 @@ onPeople('what is done in an actor’s own forms is in the history, and can be u
   assert.deepEqual(await found('q=ete+relance'), ['Algolab']);
   assert.deepEqual(await found('q=relance&commune=35238'), []);
   assert.deepEqual(await listedNames(lead, '/acteurs.json?q=relance'), []);
+
+  const renamed = await saveForm(lead, '/acteurs/bioxa/modifier', { name: 'Bioxa 2', col_1: 'Zqx' });
+  await lead.post('/acteurs/bioxa/archiver', {});
+  await lead.submit(renamed, words.undo.fr);
+  assert.ok(!(await lead.get(`${table}/historique`)).text.includes(words.skipped.fr('').slice(0, 25)));
+  assert.deepEqual(await listedNames(lead), ['Algolab'], 'an undo leaves the profile archived');
+  await lead.post('/acteurs/bioxa/restaurer', {});
+  assert.deepEqual([await found('q=bioxa'), await found('q=zqx')], [['Bioxa'], []]);
 
   const undone = await lead.submit(edited, words.undo.fr);
   assert.ok(undone.path.startsWith('/acteurs/algolab?') && undone.text.includes(words.undone.fr));
@@ -61,6 +71,20 @@ onPeople('what is done in an actor’s own forms is in the history, and can be u
     (await lead.submit(numbered, words.undo.fr)).text.includes(
       words.skipped.fr('Algolab (Suivi)').replace(/\s/g, ' '),
     ),
+  );
+});
+
+onPeople('an undone addition leaves the archives too, unless a profile was merged into it', async (world) => {
+  const lead = await start(world);
+  const cobalt = await saveForm(lead, '/acteurs/nouveau', { name: 'Cobalt', kind: 'sme' });
+  const twin = await saveForm(lead, '/acteurs/nouveau', { name: 'Delta', kind: 'sme' });
+  await saveForm(lead, '/acteurs/nouveau', { name: 'Delta', kind: 'sme', distinct: 'yes' });
+  await mergeProfiles(lead, ['delta', 'delta-2'], 'Delta');
+  for (const slug of ['cobalt', 'delta']) await lead.post(`/acteurs/${slug}/archiver`, {});
+  for (const added of [cobalt, twin]) await lead.submit(added, words.undo.fr);
+  assert.deepEqual(
+    (await archivedActors(world.ctx)).map((one) => one.slug),
+    ['delta'],
   );
 });
 
@@ -103,6 +127,7 @@ onPeople('an undone headcount gets its source back, be it a fact or a figure', a
     );
   }
   assert.notDeepEqual(await shown(), before);
+  await lead.post('/acteurs/bioxa/archiver', {});
   for (const undo of undos) await lead.post(undo, {});
   assert.deepEqual(await shown(), before);
 });

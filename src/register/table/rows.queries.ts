@@ -72,10 +72,15 @@ async function withMainContact(ctx: Reader, actors: readonly StoredActor[]): Pro
   return actors.map((one) => ({ ...one, values: { ...one.values, contact: names.get(one.id) ?? null } }));
 }
 
-/** Those of these ids that name an actor which the territory lists. */
-export async function listedIds(ctx: Reader, ids: readonly string[]): Promise<Set<string>> {
+/** Those of these ids that name an actor which the territory lists or, if asked, has archived. */
+export async function listedIds(
+  ctx: Reader,
+  ids: readonly string[],
+  { withArchived = false }: { readonly withArchived?: boolean } = {},
+): Promise<Set<string>> {
   const { rows } = await sql<{ id: string }>`select id from register.actor
-    where id = any(${idList(ids.filter(isId))}) and state = 'listed' and ${owned(ctx)}`.execute(ctx.db);
+    where id = any(${idList(ids.filter(isId))}) and ${owned(ctx)}
+      and (state = 'listed' or ${withArchived} and archive_reason is not null)`.execute(ctx.db);
   return new Set(rows.map((row) => row.id));
 }
 

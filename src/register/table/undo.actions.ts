@@ -53,14 +53,17 @@ export async function revertChange(writer: Writer, id: string): Promise<ChangedC
   return [...undone];
 }
 
-/** Edited cells get their earlier value back. An added organisation is taken off the list, unless any of its cells changed. */
+/**
+ * Edited cells get their earlier value back, even in a profile archived since. An added organisation is removed, unless any of its
+ * cells changed or another profile was merged into it.
+ */
 async function undoCells(writer: Writer, change: StoredChange): Promise<ChangedCell[]> {
   const edited = change.cells.filter((cell) => effectOf(cell) === 'edited');
   const byActor = Map.groupBy(edited, (cell) => cell.actorId);
   const fields = new Map((await readTableFields(writer)).map((field) => [field.key, field]));
   for (const year of new Set(edited.flatMap((cell) => headcountYear(cell.key) ?? [])))
     fields.set(`headcount_${year}`, headcountField(year));
-  const ids = [...(await listedIds(writer, [...byActor.keys()]))];
+  const ids = [...(await listedIds(writer, [...byActor.keys()], { withArchived: true }))];
   const actors = new Map((await readActors(writer, { ids }, [...fields.keys()])).map((one) => [one.id, one]));
   const isAsLeft = (actor: StoredActor, field: Field): boolean =>
     sameValue(
@@ -68,10 +71,16 @@ async function undoCells(writer: Writer, change: StoredChange): Promise<ChangedC
       byActor.get(actor.id)?.find((cell) => cell.key === field.key)?.value ?? null,
     );
   const added = addedActors(change.cells);
+  const { rows: merges } = await sql<{ id: string }>`
+    select merged_into as id from register.actor where merged_into = any(${[...added]}::uuid[])`.execute(
+    writer.db,
+  );
+  const survivors = new Set(merges.map((row) => row.id));
   const undone = change.cells.filter(({ actorId, key, before }) => {
     const [actor, field] = [actors.get(actorId), fields.get(key)];
     if (!actor) return false;
-    if (key === 'added') return [...fields.values()].every((one) => isAsLeft(actor, one));
+    if (key === 'added')
+      return !survivors.has(actorId) && [...fields.values()].every((one) => isAsLeft(actor, one));
     return !added.has(actorId) && field !== undefined && isAsLeft(actor, field) && fits(field, before);
   });
   const cells = undone.filter((cell) => cell.key !== 'added');
