@@ -9,6 +9,7 @@ import { tableFaults } from '../../../test/harness/table-schema.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story, type World } from '../../../test/harness/world.ts';
+import { factTypes } from '../figure-data/fact.rules.ts';
 import { eraseClaimContacts } from '../updates/claims.actions.ts';
 import { companiesWithConfidentialFacts } from './facts.queries.ts';
 
@@ -37,6 +38,16 @@ onPeople('the team enters a round, corrects it, makes it confidential and withdr
   assert.equal(refused.status, 422);
   assert.match(refused.text, /dans le futur.*inférieur à 1 000/);
   assert.equal(refused.form('Enregistrer').fields['parties'], 'Fonds Un');
+  const types = (await lead.get(href(refused, 'type=office'))).root.querySelector('main details');
+  assert.deepEqual(
+    [
+      types?.hasAttribute('open'),
+      types?.querySelector('summary strong')?.text,
+      types?.querySelectorAll('a').length,
+    ],
+    [false, factTypes.office.fr, Object.keys(factTypes).length],
+    'the types are folded under the current one',
+  );
 
   const round = { date: '14/03/2024', value: '2,5 M€', kind: 'seed', parties: 'fonds un ; <b>Ailleurs</b>' };
   const added = await addFact(lead, 'alpha', 'round', round);

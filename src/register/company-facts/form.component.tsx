@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { Tabs } from '#kit/ui/page-head.tsx';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { type FactType, factTypes, isYearly, kindsOf, measures } from '../figure-data/fact.rules.ts';
 import { factFormWords, factWords, partyLabels } from './messages.ts';
@@ -18,7 +19,7 @@ export async function askedType(visit: Visit): Promise<FactType> {
   return codesOf(factTypes).find((type) => type === asked) ?? 'round';
 }
 
-/** Links to the form of each type. */
+/** Names the current type, and unfolds into links to the form of each type. */
 export function TypeLinks({
   visit,
   path,
@@ -28,20 +29,19 @@ export function TypeLinks({
   path: string;
   current: FactType;
 }): VNode {
+  const { lang } = visit;
+  const tabs = codesOf(factTypes).map((type) => ({
+    path: `${path}?type=${type}`,
+    label: factTypes[type][lang],
+    current: type === current,
+  }));
   return (
-    <nav class="row" aria-label={factFormWords.otherType[visit.lang]}>
-      {codesOf(factTypes).map((type) => (
-        <a
-          key={type}
-          class="button"
-          data-kind={type === current ? undefined : 'secondary'}
-          aria-current={type === current ? 'page' : undefined}
-          href={visit.href(`${path}?type=${type}`)}
-        >
-          {factTypes[type][visit.lang]}
-        </a>
-      ))}
-    </nav>
+    <details class="question-more">
+      <summary>
+        <strong>{factTypes[current][lang]}</strong> · {factFormWords.otherType[lang]}
+      </summary>
+      <Tabs visit={visit} tabs={tabs} />
+    </details>
   );
 }
 

@@ -106,7 +106,7 @@ export const overviewWords = {
 } as const;
 
 export const factFormWords = {
-  otherType: { fr: 'Type de donnée', en: 'Type of entry' },
+  otherType: { fr: 'Changer de type', en: 'Change type' },
   year: { fr: 'Année', en: 'Year' },
   yearHint: { fr: 'L’année de clôture de l’exercice.', en: 'The year in which the financial year ends.' },
   since: { fr: 'Depuis', en: 'Since' },
