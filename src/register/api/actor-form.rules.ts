@@ -3,8 +3,9 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { ShownFacts } from '../actors/values.rules.ts';
+import { isPlaceholder } from '../core/cells.rules.ts';
 import { plainFields } from '../core/plain-fields.rules.ts';
-import { actorFormValues, domainBox } from '../editing/rules.ts';
+import { actorFormValues, domainBox, refusePlaceholders } from '../editing/rules.ts';
 import { type CellValue, type Field, type StoredActor, valueList } from '../fields/field.rules.ts';
 import { readField } from '../model/subdomain.rules.ts';
 import { frenchCommunes } from '../places/communes.rules.ts';
@@ -39,7 +40,7 @@ interface Edited {
 }
 
 type Answers = Record<string, string | readonly string[] | boolean | null>;
-type Fault = Objection<'UNKNOWN_FIELD' | 'FIELD_INVALID' | 'CODE_UNKNOWN' | 'COMMUNE_UNKNOWN'>;
+type Fault = Objection<'UNKNOWN_FIELD' | 'FIELD_INVALID' | 'CODE_UNKNOWN' | 'COMMUNE_UNKNOWN' | 'NO_VALUE'>;
 
 interface Filling {
   readonly actor: Edited;
@@ -57,6 +58,7 @@ export function fillActorForm(
 ): Pick<Filling, 'answers' | 'faults'> {
   const filling: Filling = { actor, input, lang, answers: actorFormValues(actor.shown, lang), faults: [] };
   const typed = {
+    ...refusePlaceholders,
     name: input.name,
     siren: input.siren,
     position: input.position,
@@ -112,8 +114,11 @@ function fillColumns({ actor, input: { columns = {} }, lang, answers, faults }: 
     );
     const [fault] = read.flatMap((one) => (one.ok ? [] : one.refusals));
     const parsed = read.flatMap((one) => (one.ok ? valueList(one.value) : []));
+    const placeholder = read.some((one) => one.ok && one.value === null) && texts.find(isPlaceholder);
     const isChoice = field.type === 'choice' || field.type === 'choices';
     if (fault) faults.push({ field: `columns.${key}`, code: 'FIELD_INVALID', text: fault.message[lang] });
+    else if (placeholder && field.read(actor.stored) !== null)
+      faults.push({ field: `columns.${key}`, code: 'NO_VALUE', text: placeholder });
     else answers[key] = isChoice ? parsed : field.show(parsed[0] ?? null, lang);
   }
 }

@@ -27,6 +27,11 @@ export function cleanCell(cell: string): CleanCell {
   };
 }
 
+/** Whether this text is read as blank without being empty: « N/A », « ? », a formula's error. */
+export function isPlaceholder(text: string): boolean {
+  return cleanCell(text).text === '' && withoutInvisibleMarks(text).trim() !== '';
+}
+
 /** What people and programs type in a cell that holds nothing. */
 function isBlank(text: string): boolean {
   return /^(?:[-–—.?/\\_*]+|n\/?[acrd]|null|none|néant|#?(?:n\/a|nom\?|name\?|valeur!|value!|ref!|null!|div\/0!|nombre!|num!)|\[?nd\]?|\[non-diffusible\]|non (?:connue?|renseignée?s?|communiquée?s?)|inconnue?|unknown|à compléter|tbd|vide)$/i.test(

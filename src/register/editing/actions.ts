@@ -115,7 +115,7 @@ export async function saveActor(
       const sourceId = await read.sourceId?.();
       const form = typeof given.form === 'function' ? given.form(actor) : given.form;
       const { wanted, faults } = readActorForm(form, actor.shown, actor.domains);
-      const own = readOwnAnswers(form, actor.fields, given.lang);
+      const own = readOwnAnswers(form, actor, given.lang);
       const refusals = [
         ...faults,
         ...own.faults.filter(({ field }) => !faults.some((fault) => fault.field === field)),

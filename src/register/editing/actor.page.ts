@@ -14,7 +14,7 @@ import { sourceQuestions } from '../sources/questions.page.ts';
 import { type SaveActorCode, type SavedActor, saveActor } from './actions.ts';
 import { editRefusals, editWords } from './messages.ts';
 import { type EditableActor, editableActor } from './queries.ts';
-import { actorFormValues, domainBox } from './rules.ts';
+import { actorFormValues, domainBox, refusePlaceholders } from './rules.ts';
 import { afterChange, offerUndo } from './undo-offer.page.ts';
 
 /** Saving reads the actor again under its lock, so it need not repeat the read that drew the form. */
@@ -45,6 +45,7 @@ export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, Sa
       },
       hidden: {
         ...offerUndo,
+        ...refusePlaceholders,
         version: actor.version,
         ...(ticked.length > 0 && { ticked: ticked.join(' ') }),
       },

@@ -62,6 +62,11 @@ export const editWords = {
   },
   action: { fr: 'Action', en: 'Action' },
   restore: { fr: 'Restaurer', en: 'Restore' },
+  noValue: {
+    fr: (text: string) =>
+      `« ${text} » n’est pas accepté. Saisissez une valeur, ou laissez vide pour effacer.`,
+    en: (text: string) => `“${text}” is not accepted. Enter a value, or leave it empty to clear it.`,
+  },
   archivedNotice: {
     fr: (day: string) => `L’équipe du territoire a archivé cette fiche le ${day}.`,
     en: (day: string) => `The territory’s team archived this profile on ${day}.`,
@@ -72,6 +77,7 @@ export const editRefusals = {
   ...importFaultWords,
   ...claimWords,
   FIELD_INVALID: { fr: '{text}', en: '{text}' },
+  NO_VALUE: { fr: editWords.noValue.fr('{text}'), en: editWords.noValue.en('{text}') },
   REQUIRED: { fr: 'Ce champ est obligatoire.', en: 'This field is required.' },
   TEXT_TOO_LONG: {
     fr: 'Trop long : 2 000 caractères au plus pour un résumé, 200 pour un éditeur, 300 ailleurs.',

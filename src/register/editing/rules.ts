@@ -1,10 +1,10 @@
 import { type Lang, languages } from '#kit/base/i18n.ts';
-import type { Fault, Form } from '#kit/http/form.ts';
+import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { isNoName } from '#sirene/public.ts';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
-import { cleanCell } from '../core/cells.rules.ts';
-import type { CellValue, Field } from '../fields/field.rules.ts';
+import { cleanCell, isPlaceholder } from '../core/cells.rules.ts';
+import type { CellValue, Field, StoredActor } from '../fields/field.rules.ts';
 import { readAnswer } from '../fields/form.rules.ts';
 import { type ActorField, actorFields, type FieldContent } from '../model/actor-fields.rules.ts';
 import { headingKey } from '../model/import-fields.rules.ts';
@@ -12,7 +12,15 @@ import { inclusionText, readInclusion } from '../model/inclusion.rules.ts';
 import { shippedFields } from '../model/shipped-fields.rules.ts';
 import { type CorrectionFaultCode, mayBeRemoved, readField } from '../updates/corrections.rules.ts';
 
-export type ActorFormCode = CorrectionFaultCode | 'REQUIRED' | 'INCLUSION_INVALID' | 'DATES_REVERSED';
+export type ActorFormCode =
+  | CorrectionFaultCode
+  | 'REQUIRED'
+  | 'INCLUSION_INVALID'
+  | 'DATES_REVERSED'
+  | 'NO_VALUE';
+
+/** The hidden field by which « N/A » is refused over a stored value. Without it, it clears the value, as released programs expect. */
+export const refusePlaceholders = { _placeholders: 'refuse' } as const;
 
 const typedFields = actorFields.filter((field) => field !== 'domains');
 
@@ -37,17 +45,24 @@ export function readActorForm(
   form: Form,
   shown: ShownFacts,
   offeredDomains: readonly string[],
-): { readonly wanted: ShownFacts; readonly faults: readonly Fault<ActorFormCode>[] } {
+): { readonly wanted: ShownFacts; readonly faults: readonly Objection<ActorFormCode>[] } {
   const wanted = new Map<ActorField, FieldContent[]>();
   const faults = new Map<ActorField, ActorFormCode>();
+  const placeholders: Objection<'NO_VALUE'>[] = [];
+  const isStrict = form.text('_placeholders') === refusePlaceholders._placeholders;
   for (const field of typedFields) {
     const typed = addsUp(field)
       ? form.text(field).split('\n')
       : [field === 'kind' ? shippedKind(form) : form.text(field)];
-    const read = typed
-      .map((text) => cleanCell(text).text)
-      .filter((text) => text !== '')
-      .map((text) => readText(field, text, shown.get(field) ?? [], form.text('postcode')));
+    const held = shown.get(field) ?? [];
+    const read = typed.flatMap((one) => {
+      const { text } = cleanCell(one);
+      if (text !== '') return readText(field, text, held, form.text('postcode'));
+      return held.includes(one) ? { content: one } : [];
+    });
+    const placeholder = typed.find((one) => isPlaceholder(one) && !held.includes(one));
+    if (isStrict && placeholder && held.length > 0 && mayBeRemoved(field))
+      placeholders.push({ field, code: 'NO_VALUE', text: placeholder });
     if (read.length === 0 && !mayBeRemoved(field)) faults.set(field, 'REQUIRED');
     for (const one of read) if ('fault' in one) faults.set(field, one.fault);
     wanted.set(field, [...new Set(read.flatMap((one) => ('content' in one ? [one.content] : [])))]);
@@ -59,7 +74,7 @@ export function readActorForm(
   // A program written before this field existed does not send it, and must not erase it.
   if (!('position' in form.values)) wanted.set('position', [...(shown.get('position') ?? [])]);
   if (endsBeforeItStarts(wanted)) faults.set('active_until', 'DATES_REVERSED');
-  return { wanted, faults: [...faults].map(([field, code]) => ({ field, code })) };
+  return { wanted, faults: [...[...faults].map(([field, code]) => ({ field, code })), ...placeholders] };
 }
 
 function readText(
@@ -103,18 +118,21 @@ function shippedKind(form: Form): string {
  */
 export function readOwnAnswers(
   form: Form,
-  fields: readonly Field[],
+  { fields, stored }: { readonly fields: readonly Field[]; readonly stored: Pick<StoredActor, 'values'> },
   lang: Lang,
 ): {
   readonly values: ReadonlyMap<string, CellValue>;
-  readonly faults: readonly Objection<'FIELD_INVALID'>[];
+  readonly faults: readonly Objection<'FIELD_INVALID' | 'NO_VALUE'>[];
 } {
   const sent = [...Object.keys(form.values), ...form.text('ticked').split(' ')];
   const values = new Map<string, CellValue>();
-  const faults: Objection<'FIELD_INVALID'>[] = [];
+  const faults: Objection<'FIELD_INVALID' | 'NO_VALUE'>[] = [];
   for (const field of fields.filter(({ key, own }) => (own || key === 'kind') && sent.includes(key))) {
     const read = readAnswer(field, form, lang);
-    if (read.ok) values.set(field.key, read.value);
+    const text = form.text(field.key);
+    if (read.ok && read.value === null && isPlaceholder(text) && field.read(stored) !== null)
+      faults.push({ field: field.key, code: 'NO_VALUE', text });
+    else if (read.ok) values.set(field.key, read.value);
     else
       faults.push({ field: field.key, code: 'FIELD_INVALID', text: read.refusals[0]?.message[lang] ?? '' });
   }

@@ -1,5 +1,6 @@
 import { counted } from '#kit/base/grammar.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import { editWords } from '../editing/messages.ts';
 import type { Counts, Effect } from '../fields/change.rules.ts';
 
 export const tableWords = {
@@ -127,11 +128,7 @@ export const cellFaults = {
     en: (name: string | null, value: string) =>
       `${name ?? 'Someone'} ${value ? `changed this cell to “${value}”` : 'emptied this cell'} in the meantime.`,
   },
-  NO_VALUE: {
-    fr: (text: string) =>
-      `« ${text} » n’est pas accepté. Saisissez une valeur, ou laissez vide pour effacer.`,
-    en: (text: string) => `“${text}” is not accepted. Enter a value, or leave it empty to clear it.`,
-  },
+  NO_VALUE: editWords.noValue,
   ROW_GONE: {
     fr: 'Cette fiche a été archivée ou fusionnée entre-temps.',
     en: 'This profile was archived or merged in the meantime.',
