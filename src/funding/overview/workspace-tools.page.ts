@@ -98,7 +98,7 @@ export async function fundingFigures(ctx: Ctx, viewer: Viewer): Promise<KeyFigur
 
 const recentDays = 90;
 
-/** The awards and refusals that the acting mandate's organisation got lately. */
+/** The awards, refusals and withdrawals of a refusal that the acting mandate's organisation got lately. */
 export async function fundingDecisions(ctx: Ctx, viewer: Viewer): Promise<RecentDecision[]> {
   const { acting } = viewer;
   if (!acting || !may(viewer, fundingPermissions, 'funding.apply')) return [];
@@ -110,13 +110,14 @@ export async function fundingDecisions(ctx: Ctx, viewer: Viewer): Promise<Recent
     today,
     publicUrl: null,
   });
-  return own.flatMap(({ id, title, decision }) => {
-    if (!decision || decision.outcome === 'withdrawn' || decision.day < since) return [];
-    const { fr, en } = decisionWords[decision.outcome];
+  return own.flatMap(({ id, title, decision, withdrawnRefusals }) => {
+    const day = (decision ?? withdrawnRefusals.at(-1))?.day;
+    if (!day || day < since || decision?.outcome === 'withdrawn') return [];
+    const { fr, en } = decisionWords[decision?.outcome ?? 'refusalWithdrawn'];
     return {
       path: applicationPath(id),
       label: { fr: `${fr} : ${title}`, en: `${en}: ${title}` },
-      day: decision.day,
+      day,
     };
   });
 }

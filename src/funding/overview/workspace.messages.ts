@@ -20,6 +20,10 @@ export const toolWords = {
 export const decisionWords = {
   awarded: { fr: 'Aide attribuée', en: 'Award made' },
   refused: { fr: 'Demande refusée', en: 'Application refused' },
+  refusalWithdrawn: {
+    fr: 'Refus retiré, demande de nouveau en instruction',
+    en: 'Refusal withdrawn, application back under review',
+  },
 } as const;
 
 export const taskWords = {

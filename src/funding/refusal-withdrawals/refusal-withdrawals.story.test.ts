@@ -22,6 +22,7 @@ import { rehearsalIbans, rehearsalSirets, rehearsePayment, Stage } from '../exam
 import { stateOf } from '../model/application-state.rules.ts';
 import { documentPath } from '../model/document.rules.ts';
 import { applicationSubject, applicationsPath, bulkPaths } from '../model/paths.rules.ts';
+import { decisionWords } from '../overview/workspace.messages.ts';
 import { withdrawalWords as w } from './messages.ts';
 
 const refusal = { act: 'SECRET 7', reasons: 'SECRET : hors délai.' };
@@ -41,6 +42,11 @@ story('a refusal is withdrawn twice, then the award is amended, paid and recover
   };
   const isListed = async (state: string) =>
     (await manager.get(`${applicationsPath}?etat=${state}`)).body.includes(`href="${file}"`);
+  const announced = async () =>
+    (await holder.get('/mon-espace')).root
+      .querySelectorAll(`.home-list li:has(time) a[href="${file}"]`)
+      .flatMap(({ text }) => Object.entries(decisionWords).filter(([, { fr }]) => text.startsWith(fr)))
+      .map(([outcome]) => outcome);
   says(await manager.post(address, { reasons }), 422, fundingRefusals.NOT_NOW.fr);
 
   const refused = await fills(manager, `${file}/refus`, refusal);
@@ -66,6 +72,7 @@ story('a refusal is withdrawn twice, then the award is amended, paid and recover
   says(await fills(manager, address, { reasons }), 200, stepDone.withdrawRefusal.fr);
   assert.equal(await events(), before + 1);
   assert.deepEqual(await inApi(), ['proposed', null]);
+  assert.deepEqual(await announced(), ['refusalWithdrawn']);
   assert.deepEqual([await isListed('refused'), await isListed('proposed')], [false, true]);
   says(
     await holder.get(file),
@@ -82,6 +89,7 @@ story('a refusal is withdrawn twice, then the award is amended, paid and recover
 
   says(await fills(manager, `${file}/refus`, { act: 'SECRET 8', reasons: 'SECRET : budget épuisé.' }), 200);
   assert.equal((await stage.application(id)).decision?.reasons, 'SECRET : budget épuisé.');
+  assert.deepEqual(await announced(), ['refused']);
   says(await manager.post(address, stale), 422, fundingRefusals.CHANGED_MEANWHILE.fr);
   says(await fills(manager, address, { reasons }), 200, 'SECRET 7', 'SECRET 8');
 
