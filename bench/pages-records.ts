@@ -70,7 +70,7 @@ export const recordStages = [
     onSite,
   ],
   [heldSitting, beforeJury, summaryFirst, fundCommittee, inOutreach, pastLabels, applying],
-  [ownWords, sharedSiren, simulation, publishCommitments, followUp, pastAwards, bulkDecision],
+  [ownWords, sharedSiren, simulation, publishCommitments, followUp, pastAwards, bulkDecision, adoptedMinutes],
 ].map((stage: readonly Steps[]) => async (site: Site, say: (line: string) => void): Promise<string[]> => {
   const pages: SeenPage[] = [];
   for (const steps of stage) {
@@ -242,6 +242,22 @@ async function heldSitting(as: Site): Promise<SeenPage[]> {
     await clerk.get(`${base}/extraits`),
     await clerk.get(`${base}/rectificatifs`),
   ];
+}
+
+/** A second rehearsal adopts the minutes that an earlier stage settled. Unsigned, they can still be corrected. */
+async function adoptedMinutes(as: Site): Promise<SeenPage[]> {
+  const { secretariat: clerk, base } = await rehearsal(as.world);
+  const desk = await clerk.submit(await clerk.get('/conseil/seances'), 'Lancer une nouvelle répétition');
+  const [, adopting = ''] = /seances\/([^/]+)/.exec(desk.path) ?? [];
+  const next = await rehearsal(as.world, adopting);
+  await next.arrive(1, 63);
+  await next.press('Ouvrir la séance');
+  await next.press('Lever la séance');
+  const { action, fields } = (await clerk.get(`${base}/proces-verbal/approbation`)).form(
+    'Enregistrer l’adoption',
+  );
+  await clerk.post(action, { ...fields, adopting });
+  return [await clerk.get(`${base}/proces-verbal`)];
 }
 
 async function inLabel(as: Site): Promise<SeenPage[]> {
