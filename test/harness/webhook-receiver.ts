@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { createServer, type ServerResponse } from 'node:http';
+import { createServer, type RequestListener, type ServerResponse } from 'node:http';
+import { createServer as createHttpsServer, type ServerOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { Webhook } from 'standardwebhooks';
@@ -29,20 +30,21 @@ export interface Receiver {
   close(): void;
 }
 
-/** A server on a free loopback port that keeps every request. */
-export async function startReceiver(): Promise<Receiver> {
-  const server = createServer(async (request, response) => {
+/** A server on a free loopback port that keeps every request. With `tls`, it speaks HTTPS. */
+export async function startReceiver(tls?: ServerOptions): Promise<Receiver> {
+  const listener: RequestListener = async (request, response) => {
     const body = await text(request).catch(() => null);
     if (body === null) return;
     const received = { path: request.url ?? '', headers: request.headers as Record<string, string>, body };
     receiver.requests.push(received);
     receiver.answer(response, received);
-  });
+  };
+  const server = tls ? createHttpsServer(tls, listener) : createServer(listener);
   await once(server.listen(0, '127.0.0.1').unref(), 'listening');
   const { port } = server.address() as AddressInfo;
   const receiver: Receiver = {
     port,
-    url: `http://127.0.0.1:${port}`,
+    url: `${tls ? 'https' : 'http'}://127.0.0.1:${port}`,
     requests: [],
     answer: (response) => response.writeHead(204).end(),
     close: () => server.close().closeAllConnections(),

@@ -4,7 +4,17 @@ import { nextAttempt } from '../outbox/delivery.rules.ts';
 export type DeliveryState = 'waiting' | 'sending' | 'sent' | 'given_up';
 
 /** Why an attempt got no HTTP status. */
-export type Failure = 'address' | 'dns' | 'connection' | 'certificate' | 'timeout' | 'secret';
+export type Failure =
+  | 'address'
+  | 'dns'
+  | 'connection'
+  | 'tls'
+  | 'certificate'
+  | 'certificate_untrusted'
+  | 'certificate_name'
+  | 'certificate_dates'
+  | 'timeout'
+  | 'secret';
 
 export type Outcome =
   | { readonly status: number; readonly failure: null; readonly retryAfter: string | null }

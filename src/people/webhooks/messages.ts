@@ -180,6 +180,22 @@ export const failureWords: Readonly<Record<Failure, Said>> = {
   dns: { fr: 'Nom de domaine introuvable', en: 'Domain name not found' },
   connection: { fr: 'Connexion impossible ou interrompue', en: 'Connection failed or was interrupted' },
   certificate: { fr: 'Certificat HTTPS non valide', en: 'Invalid HTTPS certificate' },
+  certificate_untrusted: {
+    fr: 'Certificat HTTPS non reconnu : il est autosigné, vient d’une autorité inconnue, ou un certificat intermédiaire manque',
+    en: 'HTTPS certificate not trusted: it is self-signed, comes from an unknown authority, or an intermediate certificate is missing',
+  },
+  certificate_name: {
+    fr: 'Certificat HTTPS délivré pour un autre nom de domaine',
+    en: 'HTTPS certificate issued for another domain name',
+  },
+  certificate_dates: {
+    fr: 'Certificat HTTPS expiré ou pas encore valide',
+    en: 'HTTPS certificate expired or not yet valid',
+  },
+  tls: {
+    fr: 'Connexion sécurisée impossible. Vérifiez que le destinataire accepte HTTPS sur ce port.',
+    en: 'Secure connection failed. Check that the receiver accepts HTTPS on this port.',
+  },
   timeout: { fr: 'Pas de réponse dans le délai', en: 'Request timed out' },
   secret: {
     fr: 'La clé du serveur est absente ou a changé. Remplacez le secret.',

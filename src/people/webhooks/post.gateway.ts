@@ -23,6 +23,25 @@ class PostError extends Error {
   }
 }
 
+/** By the error code of Node and OpenSSL. */
+const certificateFailures: Readonly<Record<string, Failure>> = {
+  DEPTH_ZERO_SELF_SIGNED_CERT: 'certificate_untrusted',
+  SELF_SIGNED_CERT_IN_CHAIN: 'certificate_untrusted',
+  UNABLE_TO_GET_ISSUER_CERT: 'certificate_untrusted',
+  UNABLE_TO_GET_ISSUER_CERT_LOCALLY: 'certificate_untrusted',
+  UNABLE_TO_VERIFY_LEAF_SIGNATURE: 'certificate_untrusted',
+  ERR_TLS_CERT_ALTNAME_INVALID: 'certificate_name',
+  CERT_HAS_EXPIRED: 'certificate_dates',
+  CERT_NOT_YET_VALID: 'certificate_dates',
+};
+
+function failureOf(error: NodeJS.ErrnoException, socket: TLSSocket | null): Failure {
+  if (error instanceof PostError) return error.failure;
+  const { code = '' } = error;
+  if (socket?.authorizationError) return certificateFailures[code] ?? 'certificate';
+  return code === 'EPROTO' || code.startsWith('ERR_SSL_') ? 'tls' : 'connection';
+}
+
 /** The socket connects to the addresses checked here and to no other, so a name that changes its answer gains nothing. */
 function checkedLookup({
   allowed,
@@ -67,11 +86,7 @@ export function webhookPoster(options: PostOptions): PostWebhook {
       request.on('response', ({ statusCode = 0, headers: answered }) =>
         end({ status: statusCode, failure: null, retryAfter: answered['retry-after'] ?? null }),
       );
-      request.on('error', (error) => {
-        const isUntrusted = Boolean((request.socket as TLSSocket | null)?.authorizationError);
-        if (error instanceof PostError) end(failedWith(error.failure));
-        else end(failedWith(isUntrusted ? 'certificate' : 'connection'));
-      });
+      request.on('error', (error) => end(failedWith(failureOf(error, request.socket as TLSSocket | null))));
       request.on('close', () => end(failedWith('connection')));
       request.end(body);
     });
