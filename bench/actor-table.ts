@@ -26,7 +26,7 @@ const table = '/territoire/acteurs';
 const sizes = (process.env['ACTORS'] ?? '2000,20000').split(',').map(Number);
 const rounds = Number(process.env['ROUNDS'] ?? 9);
 
-/** The team's table: a saved cell and a paste against the list of actors, and the memory of an export. ACTORS=500 ROUNDS=3 narrow it. */
+/** The team's table: a saved cell and a paste against the list of actors, and the memory of an export and of a publication. ACTORS=500 ROUNDS=3 narrow it. */
 export async function benchActorTable(say: (line: string) => void): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'totem-bench-'));
   const server = await postgresServer();
@@ -59,6 +59,7 @@ export async function benchActorTable(say: (line: string) => void): Promise<void
     say(`${label}: ${await writeRatios(lead)}`);
     for (const path of [`${table}.csv`, `${table}.xlsx`, '/acteurs.csv'])
       say(`${label}: peak live memory of ${path}: ${await exportMegabytes(lead, path)} MB`);
+    say(`${label}: peak live memory of a publication: ${await publicationMegabytes(lead)} MB`);
   }
   await source.close();
   await server?.stop();
@@ -129,15 +130,34 @@ async function writeRatios(lead: Visitor): Promise<string> {
   );
 }
 
+let collect: (() => void) | undefined;
+
+function live(): number {
+  setFlagsFromString('--expose-gc');
+  collect ??= runInNewContext('gc') as () => void;
+  collect();
+  const { heapUsed, arrayBuffers } = process.memoryUsage();
+  return heapUsed + arrayBuffers;
+}
+
+/** What publishing a version of the register holds beyond the idle process, measured after a collection every 200 ms. */
+async function publicationMegabytes(lead: Visitor): Promise<string> {
+  await (await lead.raw('/acteurs/chiffres.csv')).arrayBuffer();
+  const idle = live();
+  let peak = idle;
+  const timer = setTimeout(() => {
+    peak = Math.max(peak, live());
+    timer.refresh();
+  }, 200);
+  const page = await lead
+    .post('/donnees/registre', { once: randomUUID() })
+    .finally(() => clearTimeout(timer));
+  if (!/^\/donnees\/registre\/\d+$/.test(page.path)) throw new Error(`not published: ${page.status}`);
+  return ((peak - idle) / 1e6).toFixed(1);
+}
+
 /** What an export holds beyond the idle process, measured after a collection each time that 32 kB more of the file are read. */
 async function exportMegabytes(lead: Visitor, path: string): Promise<string> {
-  setFlagsFromString('--expose-gc');
-  const collect = runInNewContext('gc') as () => void;
-  const live = (): number => {
-    collect();
-    const { heapUsed, arrayBuffers } = process.memoryUsage();
-    return heapUsed + arrayBuffers;
-  };
   await (await lead.raw(`${path}?selection=page&q=bench`)).arrayBuffer();
   const idle = live();
   let peak = idle;

@@ -12,6 +12,7 @@ export {
   isInTransaction,
   isUnder,
   type JournalState,
+  journalPosition,
   journalState,
   keysWrittenAfter,
   latestEntry,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, test } from 'node:test';
-import { exampleId } from '#kit/base/ids.ts';
+import { exampleId, sha256 } from '#kit/base/ids.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { publishRegister } from '#register/open-data/actions.ts';
 import { listVersions } from '#register/open-data/queries.ts';
@@ -24,12 +24,19 @@ test('ten people who publish one register at once make one version', { skip }, a
   assert.ok(world);
   const { ctx } = world;
   const bytes = new TextEncoder().encode('slug\r\nessai\r\n');
-  const file = { name: 'acteurs.csv', mediaType: 'text/csv', bytes };
+  const file = {
+    name: 'acteurs.csv',
+    mediaType: 'text/csv',
+    size: bytes.length,
+    sha256: sha256(bytes),
+    open: () => new Blob([bytes]).stream(),
+  };
   const drawn = {
     actors: 1,
     relations: 0,
     files: [file],
-    describe: () => ({ ...file, name: 'datapackage.json' }),
+    describe: async () => ({ ...file, name: 'datapackage.json' }),
+    close: async () => {},
   };
   const results = await race(10, () => publishRegister(ctx, lead, randomUUID(), async () => drawn));
   assert.equal(results.filter((one) => one.ok).length, 1);

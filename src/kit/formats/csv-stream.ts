@@ -5,14 +5,15 @@ type Cells = Parameters<typeof csvLine>[0];
 /** Rows, a few hundred at a time. */
 export type Batches<Row> = AsyncIterable<readonly Row[]> | Iterable<readonly Row[]>;
 
-/** A CSV file for a spreadsheet, one piece for each batch. */
+/** A CSV file, one piece for each batch. For a standard's validator, `bom: false` leaves out the byte-order mark and `raw` is as in `toCsv`. */
 export async function* csvChunks<Row>(
   heads: readonly string[],
   batches: Batches<Row>,
   cellsOf: (row: Row) => Cells,
+  { bom = true, raw = false }: { bom?: boolean; raw?: boolean } = {},
 ): AsyncGenerator<string> {
-  yield spreadsheetText(csvLine(heads));
-  for await (const rows of batches) yield rows.map((row) => csvLine(cellsOf(row))).join('');
+  yield bom ? spreadsheetText(csvLine(heads)) : csvLine(heads);
+  for await (const rows of batches) yield rows.map((row) => csvLine(cellsOf(row), raw)).join('');
 }
 
 export function* inBatches<Row>(rows: Iterable<Row>, size = 250): Generator<readonly Row[]> {
@@ -23,4 +24,20 @@ export function* inBatches<Row>(rows: Iterable<Row>, size = 250): Generator<read
     batch = [];
   }
   if (batch.length > 0) yield batch;
+}
+
+/** The rows of these keys, in batches. The database reads the next batch while this one is written. */
+export async function* readAhead<Key, Row>(
+  keys: readonly Key[],
+  read: (some: readonly Key[]) => Promise<Row[]>,
+): AsyncGenerator<Row[]> {
+  let reading: Promise<Row[]> | null = null;
+  for (const some of inBatches(keys)) {
+    const earlier: Promise<Row[]> | null = reading;
+    reading = read(some);
+    // Its failure is thrown when it is awaited, which it never is if the client leaves.
+    reading.catch(() => {});
+    if (earlier) yield await earlier;
+  }
+  if (reading) yield await reading;
 }

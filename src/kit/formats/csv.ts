@@ -28,15 +28,15 @@ export function toCsv(
 }
 
 /** One line of such a table, for a file written as it comes. The library writes the same, far more slowly. */
-export function csvLine(cells: readonly (string | number | null)[]): string {
-  return `${cells.map(writtenCell).join(',')}\r\n`;
+export function csvLine(cells: readonly (string | number | null)[], raw = false): string {
+  return `${cells.map((cell) => writtenCell(cell, raw)).join(',')}\r\n`;
 }
 
 const special = /[",\r\n]/;
 
-function writtenCell(cell: string | number | null): string {
+function writtenCell(cell: string | number | null, raw: boolean): string {
   if (cell === null) return '';
-  const text = safe(cell);
+  const text = safe(cell, raw);
   return special.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 

@@ -36,6 +36,23 @@ export function xmlDocument(root: Xml): string {
   return `<?xml version="1.0" encoding="UTF-8"?>\n${root.xml}\n`;
 }
 
+/** The same for a root element whose children come in batches. */
+export async function* xmlChunks(
+  name: string,
+  attributes: Parameters<typeof xml>[1],
+  batches: Iterable<readonly Xml[]>,
+): AsyncGenerator<string> {
+  const end = `\n</${name}>\n`;
+  yield xmlDocument(xml(name, attributes, [])).slice(0, -end.length);
+  let separator = '';
+  for (const children of batches)
+    if (children.length > 0) {
+      yield separator + children.map((one) => one.xml).join('\n');
+      separator = '\n';
+    }
+  yield end;
+}
+
 /**
  * A whole document in ISO-8859-1 bytes; what this alphabet lacks (« œ », « ’ ») is a numeric character reference, so that
  * nothing is lost (XML 1.0, section 4.1).

@@ -1,52 +1,31 @@
 // A JSON file whose first members depend on all its rows, such as the sources that they cite. The rows wait in a temporary file.
-import { randomUUID } from 'node:crypto';
-import { type FileHandle, open, unlink } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { TemporaryFile } from '../files/temporary-file.ts';
 import { json, jsonText } from './answers.ts';
 import { streamOf } from './stream-of.ts';
-
-const chunkBytes = 262_144;
 
 /** The file is closed if its reader vanishes without a word. */
 const idleMs = 300_000;
 
 /** An array at the top of the document. A short one stays in memory. */
 export class JsonRows {
-  #isEmpty = true;
-  #text = '';
-  #file: FileHandle | null = null;
+  readonly #file = new TemporaryFile();
 
   async add(rows: readonly unknown[]): Promise<void> {
     if (rows.length === 0) return;
     // Written two levels deep, for their indentation.
-    this.#text += (this.#isEmpty ? '' : ',') + jsonText([rows]).slice('[\n  ['.length, -'\n  ]\n]\n'.length);
-    this.#isEmpty = false;
-    if (this.#text.length < chunkBytes) return;
-    if (!this.#file) {
-      const path = join(tmpdir(), `totem-export-${randomUUID()}`);
-      this.#file = await open(path, 'wx+', 0o600);
-      // Without a name, it does not outlive the process.
-      await unlink(path);
-    }
-    await this.#file.appendFile(this.#text);
-    this.#text = '';
+    const text = jsonText([rows]).slice('[\n  ['.length, -'\n  ]\n]\n'.length);
+    await this.#file.append(this.#file.size === 0 ? text : `,${text}`);
   }
 
   async *chunks(): AsyncGenerator<string | Uint8Array> {
     yield '[';
-    for (let position = 0; this.#file; ) {
-      const { buffer, bytesRead } = await this.#file.read({ buffer: Buffer.alloc(chunkBytes), position });
-      if (bytesRead === 0) break;
-      position += bytesRead;
-      yield buffer.subarray(0, bytesRead);
-    }
-    yield this.#isEmpty ? ']' : `${this.#text}\n  ]`;
+    yield* this.#file.chunks();
+    yield this.#file.size === 0 ? ']' : '\n  ]';
   }
 
   /** Reading fails after this. */
-  async close(): Promise<void> {
-    await this.#file?.close().catch(() => {});
+  close(): Promise<void> {
+    return this.#file.close();
   }
 }
 

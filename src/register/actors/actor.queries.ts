@@ -65,11 +65,6 @@ export function linkCount(those: Narrowing): RawBuilder<unknown> {
     union all select to_id from register.standing_relation where ${those('to_id')}) as e group by e.id) as n) -> a.id::text)::int, 0)`;
 }
 
-/** All that `readActor` reads, for every actor of a file. Follow with `actorSources`. */
-export function fileColumns(those: Narrowing): RawBuilder<unknown> {
-  return sql`${batchColumns(those)}, ${linkCount(those)} as relation_count, ${sourced}`;
-}
-
 /** A source as `to_jsonb(s)` gives it. */
 export interface SourceJson {
   readonly slug: string;

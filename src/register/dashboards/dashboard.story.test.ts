@@ -3,7 +3,7 @@ import { parse } from 'csv-parse/sync';
 import { sql } from 'kysely';
 import { type TableSchema, tableFaults } from '../../../test/harness/table-schema.ts';
 import { onEmpty, story, type World } from '../../../test/harness/world.ts';
-import { actorFigures, listFigures } from '../figures/figures.queries.ts';
+import { actorFigures, figureBatches } from '../figures/figures.queries.ts';
 import { rawContent } from '../model/figure.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 
@@ -216,7 +216,9 @@ story('files and profiles show the same figure', async (world) => {
     from register.actor_figure as f, (values (1::numeric, null, 'P', 9), (null, 'confidential', 'S', 30), (3, null, 'S', 2),
       (4, null, 'S', 2), (5, null, 'S', -4)) as one (number, reason, mark, days)
     where f.measure = 'number' and f.mandate_id is null`.execute(world.parts.database);
-  const shown = (await listFigures(ctx, everyActor)).filter((one) => one.shown);
+  const shown = (await Array.fromAsync(figureBatches(ctx, everyActor, false)))
+    .flat()
+    .filter((one) => one.shown);
   const told: string[] = [];
   for (const { slug } of actors)
     for (const { years } of await actorFigures(ctx, slug))

@@ -3,7 +3,7 @@ import { parse } from 'csv-parse/sync';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onEmpty, story, type World } from '../../../test/harness/world.ts';
 import { roundKinds } from '../figure-data/fact.rules.ts';
-import { listActors } from '../search/list.queries.ts';
+import { actorBatches, chooseActors } from '../open-data/batches.queries.ts';
 import { readFilters } from '../search/read-filters.rules.ts';
 
 /** The actors a page shows, in its order. */
@@ -239,10 +239,13 @@ story(
 );
 
 story('the database and the program compare words in the same way', async (world) => {
-  const everybody = await listActors(world.ctx, readFilters(new URLSearchParams()).request, 'all');
+  const listed = async (query: Record<string, string>) => {
+    const counts = await chooseActors(world.ctx, readFilters(new URLSearchParams(query)).request);
+    return { counts, actors: (await Array.fromAsync(actorBatches(world.ctx, counts))).flat() };
+  };
+  const everybody = await listed({});
   for (const actor of everybody.actors.filter((_one, rank) => rank % 5 === 0)) {
-    const asked = readFilters(new URLSearchParams({ q: actor.name.toUpperCase() })).request;
-    const found = await listActors(world.ctx, asked, 'all');
+    const found = await listed({ q: actor.name.toUpperCase() });
     assert.equal(found.counts.match, 'exact', actor.name);
     assert.ok(
       found.actors.some((one) => one.slug === actor.slug),

@@ -176,19 +176,8 @@ export async function listedFigures(ctx: Reader, filters: ActorFilters): Promise
 
 /**
  * Every public figure of these actors, competing ones included, by actor, indicator and period. `withFacts` adds the headcounts,
- * turnovers and rounds entered as company facts.
+ * turnovers and rounds entered as company facts. A few hundred actors at a time.
  */
-export async function listFigures(
-  ctx: Reader,
-  filters: ActorFilters,
-  withFacts = false,
-): Promise<FileFigure[]> {
-  const all: FileFigure[][] = [];
-  for await (const figures of figureBatches(ctx, filters, withFacts)) all.push(figures);
-  return all.flat();
-}
-
-/** The same, for a few hundred actors at a time. */
 export async function* figureBatches(
   ctx: Reader,
   filters: ActorFilters,

@@ -1,6 +1,6 @@
 import { addPiece } from '#evidence/writes.ts';
 import { runAction } from '#journal/action.ts';
-import { newId, sha256 } from '#kit/base/ids.ts';
+import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
@@ -13,7 +13,9 @@ import type { PublicationTables } from '../model/tables.ts';
 import { lastVersion } from './queries.ts';
 import { type DrawnFile, type DrawnRegister, printOf, versionSubject } from './versions.rules.ts';
 
-export type PublishRefusal = Fault<'NOT_ALLOWED' | 'NOTHING_NEW' | 'EMPTY_REGISTER' | 'ALREADY_DONE'>;
+export type PublishRefusal = Fault<
+  'NOT_ALLOWED' | 'NOTHING_NEW' | 'EMPTY_REGISTER' | 'REGISTER_CHANGING' | 'ALREADY_DONE'
+>;
 
 /**
  * Publishes the register as a new dated version: its files are kept byte for byte under their prints, in the file store, and
@@ -23,11 +25,21 @@ export async function publishRegister(
   ctx: Ctx,
   viewer: Viewer,
   once: string,
-  draw: () => Promise<DrawnRegister>,
+  draw: () => Promise<DrawnRegister | null>,
 ): Promise<Result<number, PublishRefusal>> {
   if (!may(viewer, publicationPermissions, 'register.publish'))
     return refuse({ field: null, code: 'NOT_ALLOWED' });
   const drawn = await draw();
+  if (!drawn) return refuse({ field: null, code: 'REGISTER_CHANGING' });
+  return addVersion(ctx, viewer, once, drawn).finally(drawn.close);
+}
+
+async function addVersion(
+  ctx: Ctx,
+  viewer: Viewer,
+  once: string,
+  drawn: DrawnRegister,
+): Promise<Result<number, PublishRefusal>> {
   const last = await lastVersion(ctx);
   const print = printOf(drawn.files);
   if (drawn.actors === 0) return refuse({ field: null, code: 'EMPTY_REGISTER' });
@@ -35,7 +47,9 @@ export async function publishRegister(
   const at = ctx.now();
   const id = newId(at);
   const number = (last?.number ?? 0) + 1;
-  const files = await keepFiles(ctx, [...drawn.files, drawn.describe(number, at)]);
+  const files = [...drawn.files, await drawn.describe(number, at)];
+  // The bytes are kept before the rows are written, so that no row ever lacks its file.
+  for (const file of files) await ctx.files.put(file.sha256, file.open(), file.mediaType);
   return runAction<number, PublishRefusal>(ctx, {
     allowed: those(publicationPermissions, 'register.publish'),
     once,
@@ -70,23 +84,10 @@ export async function publishRegister(
   });
 }
 
-type KeptFile = Omit<DrawnFile, 'bytes'> & { readonly size: number; readonly sha256: string };
-
-// The bytes are kept before the rows are written, so that no row ever lacks its file.
-async function keepFiles(ctx: Ctx, files: readonly DrawnFile[]): Promise<KeptFile[]> {
-  const kept: KeptFile[] = [];
-  for (const { name, mediaType, bytes } of files) {
-    const print = sha256(bytes);
-    await ctx.files.put(print, bytes, mediaType);
-    kept.push({ name, mediaType, size: bytes.byteLength, sha256: print });
-  }
-  return kept;
-}
-
 function addFile(
   tx: Tx,
   id: string,
-  file: KeptFile,
+  file: DrawnFile,
   signed: { readonly at: Date; readonly addedBy: string },
 ): Promise<void> {
   return addPiece(tx, {

@@ -3,7 +3,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { among, rowsOf } from '#kit/db/parameters.ts';
-import { inBatches } from '#kit/formats/csv-stream.ts';
+import { readAhead } from '#kit/formats/csv-stream.ts';
 import {
   type ActorDbRow,
   batchColumns,
@@ -70,22 +70,6 @@ export async function relationBatches(
     ? sql<boolean>`(r.from_id in (${ids}) or r.to_id in (${ids}))`
     : touchingTerritory(ctx);
   return readAhead(await relationIds(ctx, condition), (some) => readRelations(ctx, among('r.id', some)));
-}
-
-/** The database reads the next batch while this one is written. */
-async function* readAhead<Key, Row>(
-  keys: readonly Key[],
-  read: (some: readonly Key[]) => Promise<Row[]>,
-): AsyncGenerator<Row[]> {
-  let reading: Promise<Row[]> | null = null;
-  for (const some of inBatches(keys)) {
-    const earlier: Promise<Row[]> | null = reading;
-    reading = read(some);
-    // Its failure is thrown when it is awaited, which it never is if the client leaves.
-    reading.catch(() => {});
-    if (earlier) yield await earlier;
-  }
-  if (reading) yield await reading;
 }
 
 type Row = Omit<ActorDbRow, 'source' | 'siren_source'> &

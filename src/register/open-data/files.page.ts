@@ -1,12 +1,10 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { type Batches, csvChunks } from '#kit/formats/csv-stream.ts';
-import { parquetChunks } from '#kit/formats/parquet.ts';
 import { download, json } from '#kit/http/answers.ts';
-import { longJson } from '#kit/http/long-json.ts';
 import { streamOf } from '#kit/http/stream-of.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { actorJson, attributionsOf, relationJson, sourcesOf } from '../actors/json.rules.ts';
+import { attributionsOf } from '../actors/json.rules.ts';
 import type { Actor, FactSource } from '../core/actor.rules.ts';
 import { registerMediaTypes } from '../core/media-types.rules.ts';
 import { importPermissions } from '../core/permissions.ts';
@@ -15,13 +13,7 @@ import { registerTexts, territoryUrl } from '../core/territory.page.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { actorFields } from '../fields/queries.ts';
 import { rowVersion } from '../fields/version.rules.ts';
-import {
-  type FileFigure,
-  figureFileColumns,
-  figureJson,
-  figureSchema,
-  figuresDocument,
-} from '../figures/export.rules.ts';
+import { type FileFigure, figureFileColumns, figureSchema } from '../figures/export.rules.ts';
 import { figureBatches } from '../figures/figures.queries.ts';
 import { type Column, relationFileColumns } from '../model/export-columns.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
@@ -33,9 +25,17 @@ import {
   relationBatches,
   storedBatches,
 } from './batches.queries.ts';
-import { actorsDocument, actorsGeoJson, noPoints, tableSchema } from './documents.rules.ts';
+import { tableSchema } from './documents.rules.ts';
 import { readmeWords } from './messages.ts';
 import { actorColumnsOf } from './queries.ts';
+import {
+  actorsGeoJsonFile,
+  actorsJsonFile,
+  CitedSources,
+  figuresJsonFile,
+  relationsJsonFile,
+  tableChunks,
+} from './writers.page.ts';
 
 /** The team's copy has one more column, so that it can be edited and imported again without undoing later changes. */
 async function versionedFields({ ctx, viewer }: Visit): Promise<Field[] | null> {
@@ -54,26 +54,8 @@ function tableFile<Row>(
   columns: readonly Column<Row>[],
   batches: Batches<Row>,
 ): Response {
-  const [heads, url] = [columns.map((one) => one.name), territoryUrl(visit)];
-  const cells = (row: Row): (string | null)[] => columns.map((one) => one.cell(row, url));
-  return name.endsWith('.csv')
-    ? download(streamOf(csvChunks(heads, batches, cells)), name, registerMediaTypes.csv)
-    : download(streamOf(parquetChunks(heads, batches, cells)), name, registerMediaTypes.parquet);
-}
-
-/** Gathers the sources of rows that are read in batches. */
-class CitedSources {
-  readonly #bySlug = new Map<string, { source: FactSource }>();
-
-  add(...rows: Parameters<typeof sourcesOf>): void {
-    for (const source of sourcesOf(...rows)) this.#bySlug.set(source.slug, { source });
-  }
-
-  /** As a document has them. */
-  members(): { attributions: readonly string[]; sources: readonly FactSource[] } {
-    const sources = sourcesOf([], [...this.#bySlug.values()]);
-    return { attributions: attributionsOf(sources), sources };
-  }
+  const type = registerMediaTypes[name.endsWith('.csv') ? 'csv' : 'parquet'];
+  return download(streamOf(tableChunks(name, columns, batches, territoryUrl(visit))), name, type);
 }
 
 /** GET /acteurs.csv: the list of the page with the same filters, whole, one line an actor. */
@@ -95,29 +77,20 @@ export const showActorsCsv: Screen = async (visit) => {
 };
 
 /** GET /acteurs.json: the list of the page with the same filters, whole, with its links, its sources and their attributions. */
-export const showActorsJson: Screen = (visit) =>
-  longJson(async (newRows) => {
-    const [{ ctx }, url] = [visit, territoryUrl(visit)];
-    const { request, notices } = readFilters(visit.url.searchParams);
-    const chosen = await chooseActors(ctx, request);
-    const links = await relationBatches(ctx, chosen);
-    const [actors, relations, cited] = [newRows(), newRows(), new CitedSources()];
-    for await (const some of actorBatches(ctx, chosen, 'links')) {
-      cited.add(some, []);
-      await actors.add(some.map((actor) => actorJson(actor, url)));
-    }
-    for await (const some of links) {
-      cited.add([], some);
-      await relations.add(some.map(relationJson));
-    }
-    const notes = {
-      about: (await registerTexts(ctx, visit.lang)).about,
-      filters: request.filters,
-      ignored: [...notices, ...chosen.ignored].map((one) => one.value),
-    };
-    const empty = actorsDocument({ counts: chosen, actors: [], relations: [] }, notes, url);
-    return { ...empty, ...cited.members(), actors, relations };
-  });
+export const showActorsJson: Screen = async (visit) => {
+  const { ctx } = visit;
+  const { request, notices } = readFilters(visit.url.searchParams);
+  const chosen = await chooseActors(ctx, request);
+  const links = await relationBatches(ctx, chosen);
+  const notes = {
+    about: (await registerTexts(ctx, visit.lang)).about,
+    filters: request.filters,
+    ignored: [...notices, ...chosen.ignored].map((one) => one.value),
+    match: chosen.match,
+    total: chosen.total,
+  };
+  return actorsJsonFile(notes, actorBatches(ctx, chosen, 'links'), links, territoryUrl(visit));
+};
 
 /** GET /relations.csv: every dated link between listed actors, one line a link. */
 export const showRelationsCsv: Screen = async (visit) =>
@@ -126,16 +99,10 @@ export const showRelationsCsv: Screen = async (visit) =>
 // The same rows as the CSV, for maps and for programs.
 
 /** GET /acteurs.geojson: the list of the page with the same filters, one feature an actor. */
-export const showActorsGeoJson: Screen = (visit) =>
-  longJson(async (newRows) => {
-    const [columns, url] = [await actorColumnsOf(visit.ctx), territoryUrl(visit)];
-    const [features, cited] = [newRows(), new CitedSources()];
-    for await (const some of actorBatches(visit.ctx, await askedActors(visit))) {
-      cited.add(some, []);
-      await features.add(actorsGeoJson(some, noPoints, url, columns).features);
-    }
-    return { ...actorsGeoJson([], noPoints, url), attributions: cited.members().attributions, features };
-  }, registerMediaTypes.geojson);
+export const showActorsGeoJson: Screen = async (visit) => {
+  const columns = await actorColumnsOf(visit.ctx);
+  return actorsGeoJsonFile(columns, actorBatches(visit.ctx, await askedActors(visit)), territoryUrl(visit));
+};
 
 /** GET /acteurs.parquet: the list of the page with the same filters. */
 export const showActorsParquet: Screen = async (visit) => {
@@ -144,15 +111,7 @@ export const showActorsParquet: Screen = async (visit) => {
 };
 
 /** GET /relations.json */
-export const showRelationsJson: Screen = (visit) =>
-  longJson(async (newRows) => {
-    const [relations, cited] = [newRows(), new CitedSources()];
-    for await (const some of await relationBatches(visit.ctx)) {
-      cited.add([], some);
-      await relations.add(some.map(relationJson));
-    }
-    return { ...cited.members(), relations };
-  });
+export const showRelationsJson: Screen = async (visit) => relationsJsonFile(await relationBatches(visit.ctx));
 
 /** GET /relations.parquet */
 export const showRelationsParquet: Screen = async (visit) =>
@@ -177,16 +136,7 @@ export const showFiguresCsv: Screen = (visit) =>
   tableFile(visit, 'acteurs-chiffres.csv', figureFileColumns, askedFigures(visit));
 
 /** GET /acteurs/chiffres.json: the same, with definitions, sources and attributions. */
-export const showFiguresJson: Screen = (visit) =>
-  longJson(async (newRows) => {
-    const [figures, cited, byIndicator] = [newRows(), new CitedSources(), new Map<string, FileFigure>()];
-    for await (const some of askedFigures(visit)) {
-      cited.add([], some);
-      for (const one of some) byIndicator.set(one.indicator.code, one);
-      await figures.add(some.map(figureJson));
-    }
-    return { ...figuresDocument([...byIndicator.values()]), ...cited.members(), figures };
-  });
+export const showFiguresJson: Screen = (visit) => figuresJsonFile(askedFigures(visit));
 
 /** GET /acteurs/chiffres.schema.json: what each column of chiffres.csv holds and promises. */
 export const showFiguresSchema: Screen = (visit) => json(figureSchema(visit.lang));

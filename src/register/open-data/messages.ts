@@ -54,6 +54,10 @@ export const versionWords = {
     fr: 'Seule l’équipe du territoire publie une version du registre.',
     en: 'Only the territory’s team can publish a version of the register.',
   },
+  REGISTER_CHANGING: {
+    fr: 'Le registre a été modifié pendant la préparation des fichiers. Rien n’a été publié. Réessayez quand les modifications seront terminées.',
+    en: 'The register was edited while the files were being prepared. Nothing was published. Try again when the edits are finished.',
+  },
   NOTHING_NEW: {
     fr: 'Rien n’a changé depuis la dernière version : il n’y a rien de nouveau à publier.',
     en: 'Nothing has changed since the last version, so there is nothing new to publish.',

@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import { sha256 } from '#kit/base/ids.ts';
+import { TemporaryFile } from '#kit/files/temporary-file.ts';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onEmpty, story, type World } from '../../../test/harness/world.ts';
+import { versionWords } from './messages.ts';
 
 const button = 'Publier la version du jour';
 
@@ -137,6 +141,45 @@ story('above 2,000 actors, publishing an unchanged register opens its last versi
   assert.equal((await lead.post('/donnees/registre', {})).status, 422, 'a program is still refused');
   await rename(world, 'kalray', 'Autre nom');
   assert.equal((await publish(world)).path, '/donnees/registre/2');
+});
+
+story('a write during a publication never makes two of its files disagree', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const { append } = TemporaryFile.prototype;
+  /** `write` runs in each attempt, after the actors are read and before their links are. */
+  const publishDuring = async (write: (attempt: number) => Promise<unknown>): Promise<SeenPage> => {
+    let attempt = 0;
+    const hook = mock.method(
+      TemporaryFile.prototype,
+      'append',
+      async function (this: TemporaryFile, chunk: string | Uint8Array) {
+        await append.call(this, chunk);
+        // Of all that is saved, only the rows of actors have this key outside JSON.
+        const isActors = chunk[0] === 0xff && Buffer.from(chunk).includes('relationCount');
+        if (isActors) await write(++attempt);
+      },
+    );
+    return lead.post('/donnees/registre', { once: crypto.randomUUID() }).finally(() => hook.mock.restore());
+  };
+  const renameTo = (name: string) => saveForm(lead, '/acteurs/soitec/modifier', { name });
+
+  const refused = await publishDuring((attempt) => renameTo(`Soitec essai ${attempt}`));
+  assert.equal(refused.status, 422);
+  assert.ok(refused.text.includes(versionWords.REGISTER_CHANGING.fr), refused.text);
+  assert.equal((await lead.raw('/donnees/registre/1')).status, 404);
+
+  const first = await publishDuring(async (attempt) => attempt === 1 && renameTo('Soitec essai 9'));
+  assert.equal(first.path, '/donnees/registre/1');
+  for (const name of ['acteurs.csv', 'acteurs.json', 'acteurs.geojson', 'relations.csv']) {
+    const text = (await bytes(world, `/donnees/registre/1/${name}`)).toString();
+    assert.deepEqual([...new Set(text.match(/Soitec essai \d/g))], ['Soitec essai 9'], name);
+  }
+
+  await renameTo('Soitec');
+  const second = await publishDuring((attempt) =>
+    saveForm(lead, '/acteurs/soitec/contacts/nouveau', { name: `Contact fictif ${attempt}` }),
+  );
+  assert.equal(second.path, '/donnees/registre/2', 'writes that change no file do not prevent it');
 });
 
 story('others read, and do not publish', async (world) => {

@@ -1,33 +1,11 @@
 import { type RawBuilder, sql } from 'kysely';
 import { type Piece, piecesOf } from '#evidence/public.ts';
-import { listRelations } from '../actors/actor.queries.ts';
 import { ownKinds } from '../actors/own-kinds.queries.ts';
-import type { Actor, ActorRelation } from '../core/actor.rules.ts';
+import type { Actor } from '../core/actor.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownFields } from '../fields/queries.ts';
 import { actorColumnsWith, type Column } from '../model/export-columns.rules.ts';
-import type { ActorRequest } from '../model/filters.rules.ts';
-import type { ActorCounts } from '../search/filters.queries.ts';
-import { listActors } from '../search/list.queries.ts';
 import { type PublishedVersion, versionSubject } from './versions.rules.ts';
-
-export interface RegisterFile {
-  readonly counts: ActorCounts;
-  readonly columns: readonly Column<Actor>[];
-  readonly actors: readonly Actor[];
-  /** The links that touch at least one of these actors. */
-  readonly relations: readonly ActorRelation[];
-}
-
-/** A list whole, with its links: what the files hold, from the same view as the page. */
-export async function registerFile(ctx: Reader, request: ActorRequest): Promise<RegisterFile> {
-  const { counts, actors } = await listActors(ctx, request, 'all');
-  const relations = await listRelations(
-    ctx,
-    actors.map((actor) => actor.slug),
-  );
-  return { counts, columns: await actorColumnsOf(ctx), actors, relations };
-}
 
 /** The columns of the territory's public files. */
 export async function actorColumnsOf(ctx: Reader): Promise<readonly Column<Actor>[]> {

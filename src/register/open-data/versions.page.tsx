@@ -11,25 +11,14 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { sourcesOf } from '../actors/json.rules.ts';
 import { publicationPermissions } from '../core/permissions.ts';
-import { registerTexts, territoryUrl } from '../core/territory.page.ts';
-import { listFigures } from '../figures/figures.queries.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { countActors } from '../search/filters.queries.ts';
-import { readFilters } from '../search/read-filters.rules.ts';
 import { type PublishRefusal, publishRegister } from './actions.ts';
-import { readmeText } from './files.page.ts';
 import { versionWords } from './messages.ts';
-import { findVersion, lastVersion, listVersions, registerFile } from './queries.ts';
-import {
-  type DrawnRegister,
-  drawRegister,
-  openLicence,
-  type PublishedVersion,
-  printOf,
-  versionPath,
-} from './versions.rules.ts';
+import { findVersion, lastVersion, listVersions } from './queries.ts';
+import { drawRegister } from './version-files.page.ts';
+import { openLicence, type PublishedVersion, printOf, versionPath } from './versions.rules.ts';
 
 /** The versions published, newest first. */
 export function VersionTable({ visit, versions }: { visit: Visit; versions: readonly PublishedVersion[] }) {
@@ -89,7 +78,7 @@ export const publication: DeclaredForm<Publication> = declareForm<
     button: versionWords.publish[lang],
   }),
   act: async (visit, { openLast }, { once }) => {
-    const done = await publishRegister(visit.ctx, visit.viewer, once, () => draw(visit));
+    const done = await publishRegister(visit.ctx, visit.viewer, once, () => drawRegister(visit));
     if (done.ok) return ok(versionPath(done.value));
     const isUnchanged = done.refusals.some((one) => one.code === 'NOTHING_NEW');
     const last = openLast && isUnchanged ? await lastVersion(visit.ctx) : null;
@@ -100,24 +89,6 @@ export const publication: DeclaredForm<Publication> = declareForm<
   back: () => '/donnees/registre',
 });
 
-async function draw(visit: Visit): Promise<DrawnRegister> {
-  const { request } = readFilters(new URLSearchParams());
-  const file = await registerFile(visit.ctx, request);
-  const w = inLang(versionWords, 'fr');
-  const { about } = await registerTexts(visit.ctx, 'fr');
-  return drawRegister(
-    file,
-    await listFigures(visit.ctx, request.filters),
-    {
-      notes: { about, filters: request.filters, ignored: [] },
-      readme: readmeText(sourcesOf(file.actors, file.relations), 'fr', about, file.columns),
-      title: w.datasetTitle,
-      description: about.join(' '),
-    },
-    territoryUrl(visit),
-  );
-}
-
 /** Comparing builds every file, which is too much work for a page view of a larger register. */
 const maxActorsCompared = 2000;
 
@@ -127,7 +98,9 @@ async function isKnownUnchanged(
   last: PublishedVersion | undefined,
 ): Promise<boolean> {
   if (last?.actors !== actors || actors > maxActorsCompared) return false;
-  return printOf((await draw(visit)).files) === last.print;
+  const drawn = await drawRegister(visit);
+  await drawn?.close();
+  return drawn !== null && printOf(drawn.files) === last.print;
 }
 
 /** GET /donnees/registre: the files of the day, the dated versions, and for the territory’s team the act that adds one. */

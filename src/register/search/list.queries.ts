@@ -6,12 +6,10 @@ import {
   actorSources,
   cardColumns,
   countedCardColumns,
-  fileColumns,
   readActor,
 } from '../actors/actor.queries.ts';
 import { facetNames } from '../actors/subdomains.queries.ts';
 import type { Actor } from '../core/actor.rules.ts';
-import { type Those, thoseActors } from '../core/cache.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
@@ -47,13 +45,13 @@ export async function namesakeForms(
 
 export const pageSize = 24;
 
-/** What a list address shows: the counts of every facet, and one page of actors (or all of them, for a file). */
+/** What a list address shows: the counts of every facet, and one page of actors. */
 export interface ActorList {
   readonly counts: ActorCounts;
   readonly actors: readonly Actor[];
-  /** For namesakes on the page (`namesakeForms`), by slug; empty for a file. */
+  /** For namesakes on the page (`namesakeForms`), by slug. */
   readonly namesakes: ReadonlyMap<string, string | null>;
-  /** The public facts of the page's actors, by slug; empty for a file. */
+  /** The public facts of the page's actors, by slug. */
   readonly facts: ReadonlyMap<string, FactsByType>;
   readonly page: number;
   readonly pages: number;
@@ -61,33 +59,25 @@ export interface ActorList {
 
 /**
  * The actors that answer a request: the counts and the places from the index, then the rows in one statement. A page past the end is
- * the last one. The page, the CSV and the JSON all come from here, so that they say the same thing.
+ * the last one.
  */
 export async function listActors(
   ctx: Reader,
   { filters, sort: askedSort, page: asked }: ActorRequest,
-  extent: 'page' | 'all' = 'page',
 ): Promise<ActorList> {
   const { sort, values } = await orderOf(ctx, askedSort);
   const own = await countOwnFacets(ctx, filters);
   const selection = await matchedActors(ctx, filters);
   const counts = readCounts(selection, filters, own);
-  const pages = extent === 'all' ? 1 : Math.max(1, Math.ceil(counts.total / pageSize));
+  const pages = Math.max(1, Math.ceil(counts.total / pageSize));
   const page = Math.min(asked, pages);
-  const limit = extent === 'all' ? counts.total : pageSize;
-  const ranks = selection.ranks(sort, values, (page - 1) * limit, limit);
-  const actors = await actorsOf(
-    ctx,
-    ranks,
-    extent === 'all' ? thoseActors() : 'page',
-    selection.nameOf,
-    sort === 'linked' ? values : null,
-  );
-  const namesakes = extent === 'all' ? new Map<string, null>() : await namesakeForms(ctx, actors);
-  const figures = extent === 'all' ? null : await figuresByRank(ctx);
+  const ranks = selection.ranks(sort, values, (page - 1) * pageSize, pageSize);
+  const actors = await actorsOf(ctx, ranks, selection.nameOf, sort === 'linked' ? values : null);
+  const namesakes = await namesakeForms(ctx, actors);
+  const figures = await figuresByRank(ctx);
   const facts = new Map(
     actors.flatMap(({ slug }, at) => {
-      const own = figures?.get(ranks[at] ?? -1);
+      const own = figures.get(ranks[at] ?? -1);
       return own ? [[slug, own] as const] : [];
     }),
   );
@@ -98,15 +88,13 @@ export async function listActors(
 async function actorsOf(
   ctx: Reader,
   ranks: readonly number[],
-  extent: 'page' | Those,
   nameOf: FacetNames,
   links: ReadonlyMap<number, number> | null = null,
 ): Promise<Actor[]> {
   if (ranks.length === 0) return [];
   const cards = links ? countedCardColumns : cardColumns;
   const counts = links ? ranks.map((rank) => links.get(rank) ?? 0) : [];
-  const columns = extent === 'page' ? cards : fileColumns(extent);
-  const { rows } = await sql<ActorDbRow>`select ${columns}
+  const { rows } = await sql<ActorDbRow>`select ${cards}
     from unnest(${ranks}::int[], ${counts}::int[]) with ordinality as cut (rank, links, place)
     join register.actor as a on a.rank = cut.rank ${actorSources} order by cut.place`.execute(ctx.db);
   return rows.map((row) => readActor(row, nameOf));
