@@ -139,15 +139,9 @@ interface RelationRow {
   readonly mark: Mark;
 }
 
-/** The relations between listed actors that touch one of these (by slug), or all of them; by type, then by name. */
-export function listRelations(ctx: Reader, slugs: readonly string[] | 'all'): Promise<ActorRelation[]> {
-  if (slugs === 'all') return readRelations(ctx, touchingTerritory(ctx));
-  const ids = sql`select id from register.actor where slug = any(${slugs}::text[])`;
-  const [only] = slugs;
-  // One id lets PostgreSQL use the indexes of both ends.
-  if (only !== undefined && slugs.length === 1)
-    return readRelations(ctx, sql`(r.from_id = ${actorIdOf(only)} or r.to_id = ${actorIdOf(only)})`);
-  return readRelations(ctx, sql`(r.from_id in (${ids}) or r.to_id in (${ids}))`);
+/** The relations between listed actors that touch this one; by type, then by name. */
+function listRelations(ctx: Reader, slug: string): Promise<ActorRelation[]> {
+  return readRelations(ctx, sql`(r.from_id = ${actorIdOf(slug)} or r.to_id = ${actorIdOf(slug)})`);
 }
 
 export function touchingTerritory(ctx: Reader): RawBuilder<boolean> {
@@ -207,7 +201,7 @@ export async function findActor(ctx: Pick<Ctx, 'db'>, slug: string): Promise<Act
     where a.slug = ${slug} and a.state = 'listed'`.execute(ctx.db);
   const [row] = rows;
   if (row === undefined) return null;
-  return { actor: readActor(row, await facetNames(ctx)), relations: await listRelations(ctx, [slug]) };
+  return { actor: readActor(row, await facetNames(ctx)), relations: await listRelations(ctx, slug) };
 }
 
 /** The listed actors among these slugs, by slug; one that was merged answers as the profile that stands for it. */
