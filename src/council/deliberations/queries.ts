@@ -3,6 +3,7 @@ import { isWithdrawn } from '#evidence/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
+import { readAhead } from '#kit/formats/csv-stream.ts';
 import type { InsideReader } from '../assemblies/closed-doors.rules.ts';
 import { titleSaid } from '../core/wording.rules.ts';
 import { actsMatterOf } from '../law/acts-matter.rules.ts';
@@ -132,7 +133,8 @@ type Db = ReadDb<DeliberationTables>;
 /** Which deliberations: all of them (null), or those at this address, about this subject, with this id. */
 export type DeliberationFilter = {
   readonly column: 'slug' | 'subject' | 'id' | 'organisation';
-  readonly value: string;
+  /** One value, or a list that is not empty. */
+  readonly value: string | readonly string[];
   /** Also reads withdrawn past resolutions, which are otherwise left out. */
   readonly withdrawn?: boolean;
 } | null;
@@ -174,7 +176,7 @@ export async function readDeliberations(
         ),
       ),
     )
-    .toSorted((a, b) => sortDay(b).localeCompare(sortDay(a)) || a.slug.localeCompare(b.slug));
+    .toSorted(newestFirst);
 }
 
 /** A correction adds a version with its counts and title; the quorum is not in a version. */
@@ -205,7 +207,13 @@ export async function readDeliberation(
   return one ?? null;
 }
 
-function sortDay(one: Deliberation): string {
+type Dated = Pick<Deliberation, 'slug' | 'date' | 'bounds'>;
+
+function newestFirst(a: Dated, b: Dated): number {
+  return sortDay(b).localeCompare(sortDay(a)) || a.slug.localeCompare(b.slug);
+}
+
+function sortDay(one: Dated): string {
   return one.date ?? one.bounds?.before ?? '';
 }
 
@@ -223,8 +231,9 @@ export function readHeads(db: Db, filter: DeliberationFilter, reader: InsideRead
     .select(['s.slug as sitting_slug', 's.title_fr as sitting_fr', 's.title_en as sitting_en'])
     .select(['i.rank as item_rank', 'n.source as number_source']);
   if (!filter?.withdrawn) query = query.where(({ not }) => not(isWithdrawn(deliberationKind, 'd.id')));
-  if (filter?.column === 'organisation') query = query.where('a.organisation_id', '=', filter.value);
-  else if (filter !== null) query = query.where(`d.${filter.column}`, '=', filter.value);
+  if (filter?.column === 'organisation')
+    query = query.where('a.organisation_id', 'in', [filter.value].flat());
+  else if (filter !== null) query = query.where(`d.${filter.column}`, 'in', [filter.value].flat());
   if (reader === null) return query.where('a.open_to', '=', 'everybody').execute();
   const { organisationId, personId } = reader;
   return query
@@ -338,6 +347,32 @@ export function findDeliberation(
 /** The public deliberations of the assembly being read (elsewhere, of all), newest first, rehearsals included: `standing` tells them apart. */
 export function listDeliberations(ctx: Pick<Ctx, 'db' | 'council'>): Promise<Deliberation[]> {
   return readDeliberations(ctx, ctx.council ? { column: 'organisation', value: ctx.council.id } : null);
+}
+
+/** The same for a file, in batches. The rows and their order are fixed at the start: one withdrawn meanwhile is still given. */
+export async function deliberationBatches(
+  ctx: Pick<Ctx, 'db' | 'council'>,
+): Promise<AsyncGenerator<Deliberation[]>> {
+  let query = ctx.db
+    .withTables<DeliberationTables>()
+    .selectFrom('council.deliberation as d')
+    .innerJoin('council.assembly as a', 'a.id', 'd.assembly_id')
+    .innerJoin('council.deliberation_version as v', 'v.deliberation_id', 'd.id')
+    .select(['d.id', 'd.slug', 'v.decided_on as date', 'v.not_before as after', 'v.not_after as before'])
+    .where('a.open_to', '=', 'everybody')
+    .where(({ not }) => not(isWithdrawn(deliberationKind, 'd.id')))
+    .distinctOn('d.id')
+    .orderBy('d.id')
+    .orderBy('v.version', 'desc');
+  if (ctx.council) query = query.where('a.organisation_id', '=', ctx.council.id);
+  const ids = (await query.execute())
+    .map(({ after, before, ...one }) => ({ ...one, bounds: after && before ? { after, before } : null }))
+    .sort(newestFirst)
+    .map((one) => one.id);
+  return readAhead(ids, async (some) => {
+    const read = await readDeliberations(ctx, { column: 'id', value: some, withdrawn: true });
+    return read.sort((a, b) => some.indexOf(a.id) - some.indexOf(b.id));
+  });
 }
 
 /**

@@ -1,9 +1,11 @@
 import { civilDay } from '#kit/dates/instant.ts';
-import { toCsv } from '#kit/formats/csv.ts';
+import { csvChunks } from '#kit/formats/csv-stream.ts';
 import { download, json } from '#kit/http/answers.ts';
+import { longJson } from '#kit/http/long-json.ts';
 import { found } from '#kit/http/stop.ts';
+import { streamOf } from '#kit/http/stream-of.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { listDeliberations } from '../deliberations/queries.ts';
+import { deliberationBatches } from '../deliberations/queries.ts';
 import { deliberationScdl } from '../deliberations/scdl/mapping.rules.ts';
 import { scdlFields } from '../deliberations/scdl/row.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
@@ -108,73 +110,66 @@ export const showSittingVotes: Screen = async (visit) => {
 };
 
 /** GET /conseil/deliberations.csv: SCDL délibérations 2.1.5, the rows that can be; rehearsals are in a file of their own. */
-export const showScdl: Screen = async (visit) =>
-  scdlFile(
-    visit,
-    await listDeliberations(visit.ctx),
-    'deliberations.csv',
-    (one) => one.standing !== 'rehearsal',
-  );
+export const showScdl: Screen = (visit) =>
+  scdlFile(visit, 'deliberations.csv', (one) => one.standing !== 'rehearsal');
 
 /** GET /conseil/deliberations-repetition.csv: the same for rehearsals, whose object says that they have no legal value. */
-export const showRehearsalScdl: Screen = async (visit) =>
-  scdlFile(
-    visit,
-    await listDeliberations(visit.ctx),
-    'deliberations-repetition.csv',
-    (one) => one.standing === 'rehearsal',
-  );
+export const showRehearsalScdl: Screen = (visit) =>
+  scdlFile(visit, 'deliberations-repetition.csv', (one) => one.standing === 'rehearsal');
 
 /** GET /conseil/deliberations.json: every deliberation, exported or not, with what is not known and why no row. */
-export const showDeliberationsJson: Screen = async (visit) => {
-  const all = await listDeliberations(visit.ctx);
-  return json({
-    standard: 'https://gitlab.com/opendatafrance/scdl/deliberations/raw/v2.1.5/schema.json',
-    marks: { S: 'read in the source', P: 'read in the press', I: 'inferred', '?': 'not established' },
-    deliberations: all.map((one) => deliberationJson(one, visit.site.publicUrl)),
+export const showDeliberationsJson: Screen = (visit) =>
+  longJson(async (newRows) => {
+    const deliberations = newRows();
+    for await (const some of await deliberationBatches(visit.ctx))
+      await deliberations.add(some.map((one) => deliberationJson(one, visit.site.publicUrl)));
+    return {
+      standard: 'https://gitlab.com/opendatafrance/scdl/deliberations/raw/v2.1.5/schema.json',
+      marks: { S: 'read in the source', P: 'read in the press', I: 'inferred', '?': 'not established' },
+      deliberations,
+    };
   });
-};
 
 // `?blancs=abstentions` declares blank and null papers as abstentions: an option of whoever asks (SCDL has no column).
 // Cells untouched and no byte-order mark: a validator reads them byte for byte.
-function scdlFile(
-  visit: Visit,
-  all: readonly Deliberation[],
-  name: string,
-  keep: (one: Deliberation) => boolean,
-): Response {
+async function scdlFile(visit: Visit, name: string, keep: (one: Deliberation) => boolean): Promise<Response> {
   const blanks = visit.url.searchParams.get('blancs') === 'abstentions' ? 'as_abstentions' : 'left_out';
-  const rows = all
-    .filter(keep)
-    .map((one) => deliberationScdl(one, visit.site.publicUrl, blanks).row)
-    .filter((row) => row !== null);
-  const text = toCsv(
-    scdlFields,
-    rows.map((row) => scdlFields.map((field) => row[field])),
-    { raw: true },
-  );
-  return download(text, name, 'text/csv; charset=utf-8');
+  const batches = await deliberationBatches(visit.ctx);
+  async function* lines(): AsyncGenerator<(string | number | null)[][]> {
+    for await (const some of batches)
+      yield some
+        .filter(keep)
+        .map((one) => deliberationScdl(one, visit.site.publicUrl, blanks).row)
+        .filter((row) => row !== null)
+        .map((row) => scdlFields.map((field) => row[field]));
+  }
+  const chunks = csvChunks(scdlFields, lines(), (cells) => cells, { bom: false, raw: true });
+  return download(streamOf(chunks), name, 'text/csv; charset=utf-8');
 }
 
 /**
  * GET /conseil/formats.json: every file of every deliberation and sitting, standard by standard, and each reason why one
  * is missing. `totem export` follows its `files`.
  */
-export const showExportsIndex: Screen = async (visit) => {
-  const deliberations = await listDeliberations(visit.ctx);
-  const lines = [
-    ...deliberations.flatMap(deliberationExports),
-    ...(await listHeldSittings(visit.ctx)).flatMap(sittingExports),
-  ];
-  return json({
-    files: lines
-      .filter((line) => line.missing === null)
-      .map(({ format, address }) => ({ address, file: fileOf(address), format })),
-    missing: lines.flatMap(({ format, address, missing }) =>
-      missing === null ? [] : [{ address, format, reason: missing }],
-    ),
+export const showExportsIndex: Screen = ({ ctx }) =>
+  longJson(async (newRows) => {
+    const [files, missing] = [newRows(), newRows()];
+    const add = async (lines: readonly ExportLine[]): Promise<void> => {
+      await files.add(
+        lines
+          .filter((line) => line.missing === null)
+          .map(({ format, address }) => ({ address, file: fileOf(address), format })),
+      );
+      await missing.add(
+        lines.flatMap(({ format, address, missing: reason }) =>
+          reason === null ? [] : [{ address, format, reason }],
+        ),
+      );
+    };
+    for await (const some of await deliberationBatches(ctx)) await add(some.flatMap(deliberationExports));
+    await add((await listHeldSittings(ctx)).flatMap(sittingExports));
+    return { files, missing };
   });
-};
 
 /** « /conseil/seances/repetition.akn.xml » is written as « seances/repetition.akn.xml ». */
 function fileOf(address: ExportLine['address']): string {

@@ -41,7 +41,7 @@ export async function findSittingActs(
   const held = await findCorrected(ctx, slug);
   if (held === null) return null;
   const slugs = held.sitting.items.flatMap((item) => deliberationSlugOf(item) ?? []);
-  const all = slugs.length === 0 ? [] : await readDeliberations(ctx, null);
+  const all = slugs.length === 0 ? [] : await readDeliberations(ctx, { column: 'slug', value: slugs });
   const acts = slugs.flatMap((each) => all.find((one) => one.slug === each) ?? []);
   return { held, acts: acts.map((one) => actRecord(one, held.sitting, publicUrl)) };
 }
