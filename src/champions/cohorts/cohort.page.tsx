@@ -5,15 +5,16 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { csvDownload, json } from '#kit/http/answers.ts';
+import { download } from '#kit/http/answers.ts';
+import { longJson } from '#kit/http/long-json.ts';
 import { found } from '#kit/http/stop.ts';
+import { streamOf } from '#kit/http/stream-of.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { actorSirens } from '#register/public.ts';
-import { type Cohort, type CohortWithMembers, cohortPath } from '../core/cohort.rules.ts';
+import { type Cohort, cohortPath } from '../core/cohort.rules.ts';
 import { cohortsPath } from '../core/paths.rules.ts';
 import { championsPermissions } from '../core/permissions.ts';
 import { publicRules } from '../rule-sets/queries.ts';
@@ -22,7 +23,7 @@ import { verdictCounts } from '../selection/messages.ts';
 import { cohortsCsv, cohortsJson } from './export.rules.ts';
 import { ChangesSection, MemberLink } from './members.component.tsx';
 import { cohortWords } from './messages.ts';
-import { cohortChanges, findCohortEvenWithdrawn, listCohorts, membersOf } from './queries.ts';
+import { cohortChanges, findCohortEvenWithdrawn, listCohorts, membersOf, withSirens } from './queries.ts';
 import { recompute } from './snapshot.queries.ts';
 
 export async function loadCohort({ ctx, params }: Visit): Promise<Cohort> {
@@ -129,21 +130,19 @@ export const showRecomputation: Screen = async (visit) => {
   });
 };
 
-async function withMembers({ ctx }: Visit): Promise<CohortWithMembers[]> {
-  const cohorts = await listCohorts(ctx);
-  return Promise.all(cohorts.map(async (one) => ({ ...one, members: await membersOf(ctx, one) })));
-}
-
 /** GET /champions/cohortes.json */
-export const showCohortsJson: Screen = async (visit) =>
-  json(cohortsJson(await withMembers(visit), visit.site.publicUrl));
+export const showCohortsJson: Screen = ({ ctx, site }) =>
+  longJson(async (newRows) => {
+    const cohorts = newRows();
+    for (const one of await listCohorts(ctx))
+      await cohorts.add(
+        cohortsJson([{ ...one, members: await membersOf(ctx, one) }], site.publicUrl).cohorts,
+      );
+    return { cohorts };
+  });
 
 /** GET /champions/cohortes.csv */
-export const showCohortsCsv: Screen = async (visit) => {
-  const cohorts = await withMembers(visit);
-  const sirens = await actorSirens(
-    visit.ctx,
-    cohorts.flatMap((one) => one.members.map(({ slug }) => slug)),
-  );
-  return csvDownload(cohortsCsv(cohorts, sirens), 'promotions-champions.csv');
+export const showCohortsCsv: Screen = async ({ ctx }) => {
+  const body = streamOf(cohortsCsv(withSirens(ctx, await listCohorts(ctx))));
+  return download(body, 'promotions-champions.csv', 'text/csv; charset=utf-8');
 };

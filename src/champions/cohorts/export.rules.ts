@@ -1,6 +1,6 @@
 // Published cohorts for programs: the API's answer and the open-data table.
 import { z } from 'zod';
-import { toCsv } from '#kit/formats/csv.ts';
+import { csvChunks } from '#kit/formats/csv-stream.ts';
 import { type CohortWithMembers, cohortPath, memberStatuses } from '../core/cohort.rules.ts';
 
 const said = z.object({ fr: z.string(), en: z.string() });
@@ -72,25 +72,28 @@ const columns = [
   'statut',
 ];
 
+export interface CohortWithSirens extends CohortWithMembers {
+  /** By member's slug. */
+  readonly sirens: ReadonlyMap<string, string>;
+}
+
 /** One row for each member of each cohort. */
-export function cohortsCsv(
-  cohorts: readonly CohortWithMembers[],
-  sirens: ReadonlyMap<string, string>,
-): string {
-  const rows = cohorts.flatMap(({ slug, title, owner, asOf, ruleVersion, hash, members }) =>
-    members.map((one) => [
-      slug,
-      title.fr,
-      owner.name,
-      asOf,
-      ruleVersion,
-      hash,
-      one.slug,
-      one.name,
-      sirens.get(one.slug) ?? null,
-      one.track.title.fr,
-      one.status,
-    ]),
-  );
-  return toCsv(columns, rows);
+export function cohortsCsv(cohorts: AsyncIterable<CohortWithSirens>): AsyncGenerator<string> {
+  async function* rows(): AsyncGenerator<(string | number | null)[][]> {
+    for await (const { slug, title, owner, asOf, ruleVersion, hash, members, sirens } of cohorts)
+      yield members.map((one) => [
+        slug,
+        title.fr,
+        owner.name,
+        asOf,
+        ruleVersion,
+        hash,
+        one.slug,
+        one.name,
+        sirens.get(one.slug) ?? null,
+        one.track.title.fr,
+        one.status,
+      ]);
+  }
+  return csvChunks(columns, rows(), (cells) => cells);
 }

@@ -3,6 +3,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import {
   type Actor,
+  actorSirens,
   cachedForActors,
   type FactsByType,
   listedActors,
@@ -16,6 +17,7 @@ import {
   type Owner,
   unnamedCompany,
 } from '../core/cohort.rules.ts';
+import type { CohortWithSirens } from './export.rules.ts';
 
 type Reader = Pick<Ctx, 'db' | 'territory'>;
 
@@ -108,6 +110,15 @@ function anonymised(members: readonly CohortMember[]): CohortMember[] {
 /** Every member as published, whatever became of its profile. Link only those whose `status` is `listed`. */
 export async function membersOf(ctx: Reader, cohort: Cohort): Promise<CohortMember[]> {
   return anonymised(await readMembers(ctx, cohort));
+}
+
+/** Reads one cohort at a time, for a file. */
+export async function* withSirens(ctx: Reader, cohorts: readonly Cohort[]): AsyncGenerator<CohortWithSirens> {
+  for (const cohort of cohorts) {
+    const members = await membersOf(ctx, cohort);
+    const slugs = members.map((one) => one.slug);
+    yield { ...cohort, members, sirens: await actorSirens(ctx, slugs) };
+  }
 }
 
 /** Null for an owner's first cohort in force. A profile merged since is the same company. */

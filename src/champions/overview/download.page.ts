@@ -1,17 +1,17 @@
 import type { ZipEntry } from '#kit/files/zip-stream.ts';
 import { spreadsheetText, toCsv } from '#kit/formats/csv.ts';
 import { jsonText } from '#kit/http/answers.ts';
+import { streamOf } from '#kit/http/stream-of.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { actorSirens } from '#register/public.ts';
 import { cohortsCsv, cohortsJson } from '../cohorts/export.rules.ts';
-import { cohortsOfOwner, membersOf } from '../cohorts/queries.ts';
-import type { CohortWithMembers, Owner } from '../core/cohort.rules.ts';
+import { cohortsOfOwner, membersOf, withSirens } from '../cohorts/queries.ts';
+import type { Cohort, Owner } from '../core/cohort.rules.ts';
 import { listGoals } from '../goals/queries.ts';
 import { withFieldLabels } from '../rule-sets/field-criteria.rules.ts';
 import { listRuleSets, rulesOfCohort, testableFields } from '../rule-sets/queries.ts';
 import { assessmentColumns, assessmentRows } from './download.queries.ts';
 
-function file(name: string, content: string): ZipEntry {
+function file(name: string, content: ZipEntry['content']): ZipEntry {
   return { path: ['champions', name], content };
 }
 
@@ -35,10 +35,10 @@ export async function* championFiles(visit: Visit): AsyncGenerator<ZipEntry> {
     'appreciations.csv',
     spreadsheetText(toCsv(assessmentColumns, await assessmentRows(ctx, owner))),
   );
-  const inForce: CohortWithMembers[] = [];
+  const inForce: Cohort[] = [];
   for (const cohort of await cohortsOfOwner(ctx, owner)) {
     const whole = { ...cohort, members: await membersOf(ctx, cohort) };
-    if (cohort.withdrawn === null) inForce.push(whole);
+    if (cohort.withdrawn === null) inForce.push(cohort);
     const record = {
       ...cohortsJson([whole], visit.site.publicUrl).cohorts[0],
       withdrawn: cohort.withdrawn,
@@ -47,6 +47,5 @@ export async function* championFiles(visit: Visit): AsyncGenerator<ZipEntry> {
     };
     yield file(`promotion-${cohort.slug}.json`, jsonText(record));
   }
-  const slugs = inForce.flatMap((one) => one.members.map(({ slug }) => slug));
-  yield file('promotions.csv', spreadsheetText(cohortsCsv(inForce, await actorSirens(ctx, slugs))));
+  yield file('promotions.csv', streamOf(cohortsCsv(withSirens(ctx, inForce))));
 }

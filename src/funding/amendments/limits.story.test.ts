@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { text } from 'node:stream/consumers';
 import { form, openCall, request, signUp } from '../../../test/harness/applying-steps.ts';
 import { amends } from '../../../test/harness/follow-up-steps.ts';
 import { fills, says } from '../../../test/harness/funding-steps.ts';
@@ -91,10 +92,12 @@ onEmpty('an award moves abroad and back, and the FEC keeps each holder on its ow
     books.awards.map(({ siret, country, registration }) => [siret, country, registration]),
     [[rehearsalSirets[2], null, null]],
   );
-  const file = generalLedger(books, await readLedger(world.ctx, books), {
-    accounts: accountNames,
-    kinds: kindNames,
-  });
+  const file = await text(
+    generalLedger(books, await readLedger(world.ctx, books), {
+      accounts: accountNames,
+      kinds: kindNames,
+    }),
+  );
   const lines = file.split('\r\n').map((line) => line.split('\t'));
   assert.deepEqual(
     lines

@@ -7,7 +7,6 @@ import {
   beneficiaryRef,
   type ExportBooks,
   exportsPath,
-  grantsOf,
   marked,
   organisationRef,
   recordRef,
@@ -18,13 +17,13 @@ import {
 const euros = (cents: Cents) => Number(decimalEuros(cents));
 
 /** The grants as a 360Giving package: each total is the sum of its transactions (FND-17). */
-export function givingPackage(books: ExportBooks) {
+export function givingPackage(books: ExportBooks, grants: readonly Award[]) {
   return {
     version: '1.4',
     title: marked(books, `Subventions attribuées${books.year ? ` en ${books.year}` : ''}`),
     accessURL: books.publicUrl + exportsPath,
     license: 'https://www.etalab.gouv.fr/licence-ouverte-open-licence/',
-    grants: grantsOf(books).map((award) => grantOf(award, books)),
+    grants: grants.map((award) => grantOf(award, books)),
   };
 }
 

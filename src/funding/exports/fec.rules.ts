@@ -2,6 +2,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import { type Cents, decimalEuros } from '#kit/base/money.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { disarmed } from '#kit/formats/csv.ts';
+import type { Batches } from '#kit/formats/csv-stream.ts';
 import { type Account, accounts } from '../model/accounts.rules.ts';
 import { amendmentAct, approvedAmendments, holderAt } from '../model/amendment.rules.ts';
 import type { Award, Holder } from '../model/application.rules.ts';
@@ -44,35 +45,57 @@ interface Voucher {
 
 /**
  * The general ledger in the 18 columns of a FEC (livre des procédures fiscales, art. A47 A-1), numbered from 1 in the order it was
- * written. Each envelope is a journal, so that a transfer takes a number in each of the two.
+ * written. Each envelope is a journal, so that a transfer takes a number in each of the two. For one year, `entries` is iterated twice.
  */
-export function generalLedger(books: ExportBooks, entries: readonly Entry[], names: Names): string {
+export async function* generalLedger(
+  books: ExportBooks,
+  entries: Batches<Entry>,
+  names: Names,
+): AsyncGenerator<string> {
+  let number = 0;
+  const textOf = (vouchers: readonly Voucher[]): string => {
+    const rows: string[][] = [];
+    for (const { piece, day, writtenOn, label, lines } of vouchers)
+      for (const { id, slug, name } of books.envelopes) {
+        const own = lines.filter((one) => one.envelopeId === id);
+        if (own.length > 0) number += 1;
+        for (const { account, holder, cents } of own)
+          rows.push([
+            ...[slug, name.fr, `${number}`, date(day), accountNumbers[account], names.accounts[account].fr],
+            ...[auxiliaryAccount(holder), holder?.beneficiary ?? '', piece, date(day), marked(books, label)],
+            ...[side(cents), side(-cents), '', '', date(writtenOn), '', ''],
+          ]);
+      }
+    return rows.map(rowText).join('');
+  };
+  yield rowText(head);
+  if (books.year)
+    yield textOf([await broughtForward(voucherBatches(books, entries, names), `${books.year}-01-01`)]);
+  for await (const vouchers of voucherBatches(books, entries, names))
+    yield textOf(vouchers.filter((one) => isIn(books, one.day)));
+}
+
+function rowText(row: readonly string[]): string {
+  return `${row.map(cell).join('\t')}\r\n`;
+}
+
+/** The entries of all years, with each change of holder in its place. */
+async function* voucherBatches(
+  books: ExportBooks,
+  entries: Batches<Entry>,
+  names: Names,
+): AsyncGenerator<Voucher[]> {
   const awards = new Map(books.awards.map((one) => [one.id, one]));
   const transfers = books.awards.flatMap(holderTransfers).sort((a, b) => a.at.getTime() - b.at.getTime());
-  const vouchers: Voucher[] = [];
-  for (const entry of entries) {
-    while (transfers[0] && transfers[0].at <= entry.at) vouchers.push(...transfers.splice(0, 1));
-    vouchers.push(entryVoucher(entry, awards.get(entry.awardId ?? ''), names));
-  }
-  vouchers.push(...transfers);
-  const opening = books.year ? [broughtForward(vouchers, `${books.year}-01-01`)] : [];
-  const rows = [head];
-  let number = 0;
-  for (const { piece, day, writtenOn, label, lines } of [
-    ...opening,
-    ...vouchers.filter((one) => isIn(books, one.day)),
-  ])
-    for (const { id, slug, name } of books.envelopes) {
-      const own = lines.filter((one) => one.envelopeId === id);
-      if (own.length > 0) number += 1;
-      for (const { account, holder, cents } of own)
-        rows.push([
-          ...[slug, name.fr, `${number}`, date(day), accountNumbers[account], names.accounts[account].fr],
-          ...[auxiliaryAccount(holder), holder?.beneficiary ?? '', piece, date(day), marked(books, label)],
-          ...[side(cents), side(-cents), '', '', date(writtenOn), '', ''],
-        ]);
+  for await (const some of entries) {
+    const vouchers: Voucher[] = [];
+    for (const entry of some) {
+      while (transfers[0] && transfers[0].at <= entry.at) vouchers.push(...transfers.splice(0, 1));
+      vouchers.push(entryVoucher(entry, awards.get(entry.awardId ?? ''), names));
     }
-  return rows.map((row) => `${row.map(cell).join('\t')}\r\n`).join('');
+    yield vouchers;
+  }
+  yield transfers;
 }
 
 /** An entry names whoever held the award when it was written. */
@@ -113,12 +136,13 @@ function holderTransfers(award: Award): (Voucher & { readonly at: Date })[] {
 }
 
 /** A year opens on the balances of those before, so that its file alone gives the balances at its end. */
-function broughtForward(vouchers: readonly Voucher[], day: string): Voucher {
+async function broughtForward(batches: Batches<Voucher>, day: string): Promise<Voucher> {
   const balances = new Map<string, Voucher['lines'][number]>();
-  for (const line of vouchers.filter((one) => one.day < day).flatMap((one) => one.lines)) {
-    const key = [line.envelopeId, line.account, auxiliaryAccount(line.holder)].join();
-    balances.set(key, { ...line, cents: line.cents + (balances.get(key)?.cents ?? 0n) });
-  }
+  for await (const vouchers of batches)
+    for (const line of vouchers.filter((one) => one.day < day).flatMap((one) => one.lines)) {
+      const key = [line.envelopeId, line.account, auxiliaryAccount(line.holder)].join();
+      balances.set(key, { ...line, cents: line.cents + (balances.get(key)?.cents ?? 0n) });
+    }
   const lines = [...balances.values()].filter((one) => one.cents !== 0n);
   return { piece: `AN-${date(day)}`, day, writtenOn: day, label: 'À-nouveaux', lines };
 }

@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { type Cents, decimalEuros } from '#kit/base/money.ts';
-import { type Xml, xml, xmlDocument } from '#kit/formats/xml.ts';
+import { inBatches } from '#kit/formats/csv-stream.ts';
+import { type Xml, xml, xmlChunks } from '#kit/formats/xml.ts';
 import { totalsOf } from '../model/accounts.rules.ts';
 import type { Award } from '../model/application.rules.ts';
 import { isImported } from '../model/application.rules.ts';
@@ -33,14 +34,17 @@ const roles = { funding: 1, implementing: 4 };
 const [otherOrganisation, ownVocabulary, parent, outcome, inUnits] = [90, 99, 1, 2, 1];
 
 /** IATI 2.03 (FND-18): an activity for each award, under that of its envelope. The schema fixes the order of the elements. */
-export function iatiActivities(books: ExportBooks, endowments: readonly Entry[]): string {
+export function iatiActivities(books: ExportBooks, endowments: readonly Entry[]): AsyncGenerator<string> {
   const byEnvelope = Map.groupBy(awardsOf(books), (one) => one.call.envelope.id);
-  const activities = books.envelopes.flatMap((envelope) => {
-    const awards = byEnvelope.get(envelope.id);
-    if (!awards) return [];
-    return [envelopeActivity(envelope, endowments, books), ...awards.map((one) => awardActivity(one, books))];
-  });
-  return xmlDocument(xml('iati-activities', { version: '2.03' }, activities));
+  function* activities(): Generator<Xml> {
+    for (const envelope of books.envelopes) {
+      const awards = byEnvelope.get(envelope.id);
+      if (!awards) continue;
+      yield envelopeActivity(envelope, endowments, books);
+      for (const award of awards) yield awardActivity(award, books);
+    }
+  }
+  return xmlChunks('iati-activities', { version: '2.03' }, inBatches(activities(), 50));
 }
 
 function envelopeActivity(envelope: Envelope, endowments: readonly Entry[], books: ExportBooks): Xml {

@@ -1,8 +1,12 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { download, json, jsonText } from '#kit/http/answers.ts';
+import { inBatches } from '#kit/formats/csv-stream.ts';
+import { download, json } from '#kit/http/answers.ts';
+import { longJson } from '#kit/http/long-json.ts';
 import { found } from '#kit/http/stop.ts';
+import { streamOf } from '#kit/http/stream-of.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
@@ -21,6 +25,7 @@ import {
   exportName,
   exportPlace,
   exportsPath,
+  grantsOf,
   hasFile,
   isYear,
 } from './files.rules.ts';
@@ -127,12 +132,28 @@ function FileCard({ visit: { lang, href }, books, format, years }: CardProps) {
 }
 
 const names = { accounts: accountNames, kinds: kindNames };
-const writers: Record<ExportFormat, [string, (books: ExportBooks, ctx: Ctx) => string | Promise<string>]> = {
-  'scdl-subventions': ['text/csv', scdlSubventions],
-  '360giving': ['application/json', (books) => jsonText(givingPackage(books))],
-  iati: ['application/xml', async (books, ctx) => iatiActivities(books, await readEndowments(ctx, books))],
-  fec: ['text/plain', async (books, ctx) => generalLedger(books, await readLedger(ctx, books), names)],
+type Writer = (books: ExportBooks, ctx: Ctx) => Promise<ReadableStream<Uint8Array>>;
+const writers: Record<ExportFormat, [string, Writer]> = {
+  'scdl-subventions': ['text/csv', async (books) => streamOf(scdlSubventions(books))],
+  '360giving': ['application/json', givingFile],
+  iati: [
+    'application/xml',
+    async (books, ctx) => streamOf(iatiActivities(books, await readEndowments(ctx, books))),
+  ],
+  fec: [
+    'text/plain',
+    async (books, ctx) => streamOf(generalLedger(books, await readLedger(ctx, books), names)),
+  ],
 };
+
+async function givingFile(books: ExportBooks): Promise<ReadableStream<Uint8Array>> {
+  const { body } = await longJson(async (newRows) => {
+    const grants = newRows();
+    for (const some of inBatches(grantsOf(books))) await grants.add(givingPackage(books, some).grants);
+    return { ...givingPackage(books, []), grants };
+  });
+  return present(body, 'a JSON file has a body');
+}
 
 const files = standings.flatMap((standing) => exportFormats.map((format) => ({ format, standing })));
 

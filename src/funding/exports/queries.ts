@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { among } from '#kit/db/parameters.ts';
+import { type Batches, readAhead } from '#kit/formats/csv-stream.ts';
 import { readAwards } from '../applications/queries.ts';
 import { readInKind } from '../in-kind/queries.ts';
 import { selectEntries } from '../ledger/entries.queries.ts';
@@ -26,8 +27,16 @@ function ours({ envelopes }: ExportBooks) {
   return among('envelope_id', ids);
 }
 
-export function readLedger(ctx: Db, books: ExportBooks): Promise<Entry[]> {
-  return selectEntries(ctx).where(ours(books)).orderBy('seq').execute();
+/** The entries that exist now, in batches. They never change, so each iteration gives the same ones. */
+export async function readLedger(ctx: Db, books: ExportBooks): Promise<Batches<Entry>> {
+  const { rows } = await sql<{ seqs: string | null }>`
+    select string_agg(seq::text, ',' order by seq) as seqs from funding.entry where ${ours(books)}`.execute(
+    ctx.db,
+  );
+  const seqs = rows[0]?.seqs?.split(',').map(Number) ?? [];
+  const read = (some: readonly number[]): Promise<Entry[]> =>
+    selectEntries(ctx).where(sql<boolean>`seq = any(${some}::bigint[])`).orderBy('seq').execute();
+  return { [Symbol.asyncIterator]: () => readAhead(seqs, read) };
 }
 
 export function readEndowments(ctx: Db, books: ExportBooks): Promise<Entry[]> {

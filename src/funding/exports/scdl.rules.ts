@@ -1,5 +1,5 @@
 import { type Cents, decimalEuros, sumCents } from '#kit/base/money.ts';
-import { toCsv } from '#kit/formats/csv.ts';
+import { csvChunks, inBatches } from '#kit/formats/csv-stream.ts';
 import { legalThreshold, reachesThreshold } from '../calls/ceilings.rules.ts';
 import type { InKind } from '../in-kind/rules.ts';
 import type { Award } from '../model/application.rules.ts';
@@ -96,11 +96,10 @@ const fields: Readonly<Record<string, (aid: Aid, books: ExportBooks) => string |
 };
 
 /** The essential data of grant agreements: SCDL subventions 2.1.1 (arrêté of 17 November 2017). */
-export function scdlSubventions(books: ExportBooks): string {
-  const rows = aidsOf(books)
-    .filter((aid) => aid.absence === null)
-    .map((aid) => Object.values(fields).map((cell) => cell(aid, books)));
-  return toCsv(Object.keys(fields), rows);
+export function scdlSubventions(books: ExportBooks): AsyncGenerator<string> {
+  const aids = aidsOf(books).filter((aid) => aid.absence === null);
+  const cellsOf = (aid: Aid): (string | null)[] => Object.values(fields).map((cell) => cell(aid, books));
+  return csvChunks(Object.keys(fields), inBatches(aids), cellsOf, { bom: false });
 }
 
 function instalments({ award }: Aid) {
