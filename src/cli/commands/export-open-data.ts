@@ -1,4 +1,4 @@
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type AppParts, createApp } from '#app/app.ts';
 import { openDataFiles } from '#app/open-data/files.ts';
@@ -36,12 +36,21 @@ export async function exportOpenData(
     for (const { address, file, lists } of waiting) {
       const response = await get(address);
       if (!response.ok) throw new Error(`${address}: ${response.status}`);
-      const body = Buffer.from(await response.arrayBuffer());
+      const path = join(folder, file);
+      await mkdir(dirname(path), { recursive: true });
+      // Under another name until it is whole, so that a failure leaves the last export's file as it was.
+      const unfinished = `${path}.part`;
+      try {
+        await writeFile(unfinished, response.body ?? '');
+        await rename(unfinished, path);
+      } finally {
+        await rm(unfinished, { force: true });
+      }
       if (lists)
-        waiting.push(...listedIn(body).filter((one) => !waiting.some((own) => own.file === one.file)));
-      await mkdir(dirname(join(folder, file)), { recursive: true });
-      await writeFile(join(folder, file), body);
-      written.push({ file, bytes: body.byteLength });
+        waiting.push(
+          ...listedIn(await readFile(path)).filter((one) => !waiting.some((own) => own.file === one.file)),
+        );
+      written.push({ file, bytes: (await stat(path)).size });
     }
   } finally {
     await close();

@@ -42,7 +42,7 @@ export async function fundingExport(
       return fail(io, 3, 'NOTHING_TO_EXPORT', exportRefusals.NOTHING_TO_EXPORT[io.lang]);
     if (!response.ok) throw new Error(`${address}: ${response.status}`);
     if (standing === 'rehearsal') io.err(fundingWords.rehearsal[io.lang]);
-    io.write(await response.text());
+    for await (const text of response.body?.pipeThrough(new TextDecoderStream()) ?? []) io.write(text);
     return 0;
   } finally {
     await site.close();
