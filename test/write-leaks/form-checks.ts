@@ -105,27 +105,66 @@ function editsOf(form: HTMLElement): (readonly [name: string, value: string])[] 
   return [...texts.slice(0, 3), ...choices.slice(0, 1)];
 }
 
+async function post(
+  app: App,
+  { url, cookie }: SentForm,
+  form: HTMLElement,
+  changes: Readonly<Record<string, string>> = {},
+): Promise<SeenPage> {
+  const fields = fieldsOf(form);
+  for (const [name, value] of Object.entries({ ...changes, once: crypto.randomUUID() }))
+    fields.set(name, value);
+  const multipart = new FormData();
+  for (const [name, value] of fields) multipart.append(name, value);
+  const body = form.hasAttribute('enctype') ? multipart : fields;
+  const response = await app(new Request(url, { method: 'POST', body, headers: { cookie } }));
+  return new SeenPage(response.status, url.pathname, await response.text(), response.headers);
+}
+
 async function editTwice(app: App, sent: SentForm, page: URL): Promise<FormChecks['firstEdit']> {
   const formsNow = async (): Promise<HTMLElement[]> => formsAt(await read(app, page, sent.cookie), sent);
   const [form] = await formsNow();
   if (!form) return null;
-  const post = async (changes: Readonly<Record<string, string>>): Promise<number> => {
-    const fields = fieldsOf(form);
-    for (const [name, value] of Object.entries({ ...changes, once: crypto.randomUUID() }))
-      fields.set(name, value);
-    const multipart = new FormData();
-    for (const [name, value] of fields) multipart.append(name, value);
-    const body = form.hasAttribute('enctype') ? multipart : fields;
-    return (await app(new Request(sent.url, { method: 'POST', body, headers: { cookie: sent.cookie } })))
-      .status;
-  };
   for (const [field, value] of editsOf(form)) {
-    if ((await post({ [field]: value })) >= 400) continue;
-    const isShown = async (): Promise<boolean> =>
-      (await formsNow()).some((one) => fieldsOf(one).get(field) === value);
-    if (!(await isShown())) return null;
-    await post({});
-    return { field, kept: await isShown() };
+    if ((await post(app, sent, form, { [field]: value })).status >= 400) continue;
+    const showingEdit = async (): Promise<HTMLElement | undefined> =>
+      (await formsNow()).find((one) => fieldsOf(one).get(field) === value);
+    const edited = await showingEdit();
+    if (!edited) return null;
+    await post(app, sent, form);
+    if (!(await showingEdit())) return { field, kept: false };
+    if (await takesVersionSilently(app, sent, form, edited))
+      return { field: `${field}, after a refusal for other fields`, kept: false };
+    return { field, kept: true };
   }
   return null;
+}
+
+/** The hidden fields that an action reads, among which a record's own version number. */
+function hiddenOf(form: HTMLElement): string {
+  return form
+    .querySelectorAll('input[type=hidden]')
+    .filter((one) => !['once', '_version'].includes(one.getAttribute('name') ?? ''))
+    .map((one) => one.getAttribute('value'))
+    .join();
+}
+
+/** Sent with bad answers, an outdated form that comes back up to date must say more than it does when sent once more. */
+async function takesVersionSilently(
+  app: App,
+  sent: SentForm,
+  outdated: HTMLElement,
+  latest: HTMLElement,
+): Promise<boolean> {
+  if (hiddenOf(outdated) === hiddenOf(latest)) return false;
+  const bad = Object.fromEntries(
+    outdated
+      .querySelectorAll('input[type=text],textarea,select')
+      .map((one) => [one.getAttribute('name'), one.tagName === 'INPUT' ? 'x'.repeat(400) : '']),
+  );
+  const refused = await post(app, sent, outdated, bad);
+  const returned = formsAt(refused, sent).find((one) => hiddenOf(one) === hiddenOf(latest));
+  const faultsOf = (shown: SeenPage): string | undefined => shown.root.querySelector('.error-summary')?.text;
+  if (!returned || !faultsOf(refused)) return false;
+  return faultsOf(refused) === faultsOf(await post(app, sent, returned));
 }

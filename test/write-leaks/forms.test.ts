@@ -22,7 +22,7 @@ for (const [route, own] of Map.groupBy(probes, (probe) => probe.route)) {
       assert.deepEqual(
         edits.filter((one) => !one.kept),
         [],
-        'give the form its stored values as `saved`',
+        'give the form its stored values as `saved`, or name its hidden version number `version`',
       );
     });
 }

@@ -14,7 +14,9 @@ import type { FieldRefusal } from './form-reader.ts';
 import { asTexts, type FormLook, type FormSpec } from './form-spec.ts';
 import { conflictOf, versionField } from './form-version.ts';
 import { FormView } from './form-view.tsx';
+import { hasUnreportedChange } from './hidden-version.ts';
 import { idempotencyKey } from './idempotency-key.tsx';
+import { formWords } from './messages.ts';
 import { withRefusedForm } from './page-forms.tsx';
 import { fieldsOf } from './questions.tsx';
 import { typedTexts, withStandardDates } from './typed-answers.ts';
@@ -175,12 +177,18 @@ async function refuse<Thing, Done>(
 }
 
 async function drawAgain<Thing, Done>(
-  { declaration, page, visit, thing }: Submission<Thing, Done>,
+  { declaration, page, visit, thing, posted }: Submission<Thing, Done>,
   spec: FormSpec,
   state: FormState,
   status: number,
   codes: readonly string[] = [],
 ): Promise<Response> {
-  const drawn = await withRefusedForm(visit, { declaration, spec, state, codes }, () => page(visit, thing));
+  const refused = { declaration, spec, state, codes };
+  if (hasUnreportedChange(spec, posted, codes)) {
+    const warning = { field: null, code: formWords.changedSinceOpened[visit.lang] };
+    refused.state = { ...state, faults: [warning, ...state.faults] };
+    refused.codes = ['CHANGED_MEANWHILE', ...codes];
+  }
+  const drawn = await withRefusedForm(visit, refused, () => page(visit, thing));
   return drawn.status === 200 ? new Response(drawn.body, { status, headers: drawn.headers }) : drawn;
 }

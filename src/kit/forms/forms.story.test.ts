@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { exampleId } from '../base/ids.ts';
+import { formWords } from './messages.ts';
 
 const path = '/territoire/registre';
 const lead = 'mandate/territory-lead';
@@ -35,6 +36,40 @@ story('the second of two edits is told, and saving again keeps both people’s c
   assert.equal((await bruno.post(path, fieldsOf(told))).status, 200);
   const { headingFr, leadFr, notesFr } = fieldsOf(await anna.get(path));
   assert.deepEqual([headingFr, leadFr, notesFr], ['Titre d’Anna', 'Texte de Bruno', 'Note de Bruno']);
+});
+
+story('a form with its own version number warns of an edit when it is refused for a field', async (world) => {
+  const cases = [
+    [lead, '/actualites/le-totem-ouvre/modifier', 'titleFr', { happenedOn: '31/31/2026' }],
+    [lead, '/territoire/pages/accueil/en-tete', 'titleFr', { titleFr: 'x'.repeat(3000) }],
+    [
+      'mandate/council-secretariat',
+      '/conseil/deliberations/soutien-digital-grenoble-2014/complement',
+      'wordingFr',
+      { present: 'douze' },
+    ],
+  ] as const;
+  const warns = (page: SeenPage) => page.body.includes(formWords.changedSinceOpened.fr);
+  for (const [mandate, address, field, mistake] of cases) {
+    const [anna, bruno] = [await world.enter(mandate), await world.enter(mandate)];
+    const open = async (visitor: Visitor): Promise<Record<string, string>> => ({
+      ...fieldsOf(await visitor.get(address)),
+      ...(address.endsWith('complement') && { reason: 'Relecture', sourceTitle: 'Registre' }),
+    });
+    const opened = await open(anna);
+    const alone = await anna.post(address, { ...opened, ...mistake });
+    assert.deepEqual([alone.status, warns(alone)], [422, false], address);
+
+    await bruno.post(address, { ...(await open(bruno)), [field]: 'Texte de Bruno' });
+    const told = await anna.post(address, { ...fieldsOf(alone), ...mistake });
+    assert.deepEqual([told.status, warns(told)], [422, true], address);
+    assert.ok(told.root.querySelector('[aria-invalid=true]'), address);
+    assert.equal((await open(bruno))[field], 'Texte de Bruno');
+
+    const { version = '', once = '' } = fieldsOf(told);
+    await anna.post(address, { ...opened, version, once, [field]: 'Texte d’Anna' });
+    assert.equal((await open(bruno))[field], 'Texte d’Anna', 'once warned, the person can save');
+  }
 });
 
 story('a form sent again after the Back button, or without its version, is accepted', async (world) => {

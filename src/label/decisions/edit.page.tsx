@@ -1,7 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
-import { wasRefusedWith } from '#kit/forms/page-forms.tsx';
+import { wasChangedMeanwhile } from '#kit/forms/page-forms.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -64,7 +64,7 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
         { path: '/decisions', label: decisionWords.title[lang] },
         { path: decisionPath(visit), label: candidature.title[lang] },
       ],
-      before: text && wasRefusedWith(visit, 'TEXT_CHANGED') && (
+      before: text && wasChangedMeanwhile(visit) && (
         <section class="panel">
           <h2 class="panel-title">{w.theirs}</h2>
           <DecisionSaid visit={visit} call={candidature.call.content} text={text} />

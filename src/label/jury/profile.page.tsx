@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
 import { actScreens } from '#kit/forms/act-screens.tsx';
-import { wasRefusedWith } from '#kit/forms/page-forms.tsx';
+import { wasChangedMeanwhile } from '#kit/forms/page-forms.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
@@ -40,7 +40,7 @@ export function profileScreens(
         before: (
           <>
             <p>{w.version(expert.version)}</p>
-            {wasRefusedWith(visit, 'PROFILE_CHANGED') && <SavedProfile lang={visit.lang} expert={expert} />}
+            {wasChangedMeanwhile(visit) && <SavedProfile lang={visit.lang} expert={expert} />}
           </>
         ),
         hidden: { read: String(expert.version) },
