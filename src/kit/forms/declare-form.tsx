@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { Said } from '../base/i18n.ts';
+import type { Lang, Said } from '../base/i18n.ts';
 import { sha256 } from '../base/ids.ts';
 import type { Result } from '../base/result.ts';
 import type { IncomingFile } from '../files/incoming-file.ts';
@@ -14,7 +14,7 @@ import type { FieldRefusal } from './form-reader.ts';
 import { asTexts, type FormLook, type FormSpec } from './form-spec.ts';
 import { conflictOf, versionField } from './form-version.ts';
 import { FormView } from './form-view.tsx';
-import { hasUnreportedChange } from './hidden-version.ts';
+import { hasUnreportedChange, isConflictCode } from './hidden-version.ts';
 import { idempotencyKey } from './idempotency-key.tsx';
 import { formWords } from './messages.ts';
 import { withRefusedForm } from './page-forms.tsx';
@@ -48,6 +48,8 @@ export interface FormHandling<Thing, Code extends string, Done> {
   readonly statuses?: Readonly<Record<string, number>>;
   /** Runs `load` again after a refusal, for a form that must then carry the record's latest version number. */
   readonly reloads?: boolean;
+  /** The action compares a hidden version under its own lock. `saved` then only merges a refused form, and a save costs no query. */
+  readonly checksVersion?: boolean;
   /** What the file question takes. Its route is then an `upload`. */
   readonly files?: FileFields[string];
   /** The name of the file question; `files` unless said. */
@@ -126,21 +128,14 @@ async function answer<Thing, Done>(
   const once = key.length > 100 ? sha256(key) : key;
   // Programs written before this field existed do not send it.
   const version = posted.text(versionField);
-  const edit = version === '' ? null : await beginEdit(visit, once);
+  const edit = version === '' || declaration.checksVersion ? null : await beginEdit(visit, once);
   const thing = edit ? await declaration.load(visit) : submission.thing;
   const current = { ...submission, thing };
   const spec = declaration.form(visit, thing);
   const fields = fieldsOf(spec.questions, lang);
   const form = withStandardDates(posted, fields, lang);
-  if (edit && !edit.followsOwnEdit && spec.saved) {
-    const saved = asTexts(spec.saved);
-    const names = fields.map((one) => one.name);
-    const conflict = conflictOf(names, { version, saved, typed: typedTexts(form, fields) });
-    if (conflict) {
-      const faults = conflictFaults(conflict, { lang, fields, values: saved });
-      return drawAgain(current, spec, { values: conflict.merged, faults }, 409);
-    }
-  }
+  const merged = edit && !edit.followsOwnEdit && mergedWithSaved(spec, form, version, lang);
+  if (merged) return drawAgain(current, spec, merged, 409);
   let done: Awaited<ReturnType<typeof declaration.act>>;
   try {
     done = await declaration.act(edit ? { ...visit, ctx: edit.ctx } : visit, thing, { form, files, once });
@@ -156,12 +151,23 @@ async function answer<Thing, Done>(
   return typeof next === 'string' ? redirect(visit, next, declaration.headers?.(visit, done.value)) : next;
 }
 
+/** The form with the other person's changes, and what they are. Null when saving it undoes none. */
+function mergedWithSaved(spec: FormSpec, form: Form, version: string, lang: Lang): FormState | null {
+  if (!spec.saved || version === '') return null;
+  const saved = asTexts(spec.saved);
+  const fields = fieldsOf(spec.questions, lang);
+  const names = fields.map((one) => one.name);
+  const conflict = conflictOf(names, { version, saved, typed: typedTexts(form, fields) });
+  if (!conflict) return null;
+  return { values: conflict.merged, faults: conflictFaults(conflict, { lang, fields, values: saved }) };
+}
+
 async function refuse<Thing, Done>(
   submission: Submission<Thing, Done>,
   refusals: readonly FormRefusal<string>[],
   form: Form,
 ): Promise<Response> {
-  const { declaration, visit, thing } = submission;
+  const { declaration, visit, thing, posted } = submission;
   const codes = refusals.map(codeOf);
   if (codes.includes('ALREADY_DONE')) return redirect(visit, declaration.back(visit, thing));
   const spec = declaration.form(visit, thing);
@@ -172,6 +178,13 @@ async function refuse<Thing, Done>(
     return { ...refusal, field: refusal.field ?? declaration.faultFields?.[refusal.code] };
   });
   const faults = faultsOf(placed, declaration.refusals, { lang: visit.lang, fields, values });
+  const merged =
+    declaration.checksVersion && mergedWithSaved(spec, form, posted.text(versionField), visit.lang);
+  if (merged) {
+    const others = faults.filter((_, rank) => !isConflictCode(codes[rank] ?? ''));
+    const state = { ...merged, faults: [...merged.faults, ...others] };
+    return drawAgain(submission, spec, state, 409, ['CHANGED_MEANWHILE', ...codes]);
+  }
   const status = codes.map((code) => declaration.statuses?.[code]).find(Boolean) ?? 422;
   return drawAgain(submission, spec, { values, faults }, status, codes);
 }

@@ -29,7 +29,8 @@ export function conflictOf(
     (name) => !shown.has(fieldHash(name, saved)) && fieldHash(name, saved) !== fieldHash(name, typed),
   );
   if (undone.length === 0) return null;
-  const taken = undone.filter((name) => shown.has(fieldHash(name, typed)));
+  // A field that was not sent may be newer than the form.
+  const taken = undone.filter((name) => !(name in typed) || shown.has(fieldHash(name, typed)));
   return {
     merged: { ...typed, ...Object.fromEntries(taken.map((name) => [name, saved[name] ?? ''])) },
     taken,

@@ -26,23 +26,26 @@ const lastEditable = cached<Reader, [slug: string | null], EditableActor | null>
 /** /acteurs/nouveau and /acteurs/:slug/modifier: one form for all the facts of an actor. */
 export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, SavedActor>({
   load: async ({ ctx, params }) => found(await lastEditable(ctx, params['slug'] ?? null)),
+  checksVersion: true,
+  reloads: true,
   page: ({ lang }, actor) => {
     const w = inLang(editWords, lang);
     const { profile } = actor;
     const own = actor.fields.filter((field) => field.own || field.key === 'kind');
     const ticked = own.filter((field) => field.many).map((field) => field.key);
     const distinct: Question = { kind: 'tick', name: 'distinct', label: w.distinct, optional: true };
+    const values = {
+      ...actorFormValues(actor.shown, lang),
+      ...Object.fromEntries(
+        own.map((field) => [field.key, formValue(field, field.read(actor.stored), lang)]),
+      ),
+    };
     return {
       title: profile ? w.edit : w.add,
       lead: profile ? w.editLead : w.addLead,
       crumbs: directoryCrumbs(lang, profile),
       questions: [...factQuestions(actor, lang), sourceQuestions(lang), ...(profile ? [] : [distinct])],
-      values: {
-        ...actorFormValues(actor.shown, lang),
-        ...Object.fromEntries(
-          own.map((field) => [field.key, formValue(field, field.read(actor.stored), lang)]),
-        ),
-      },
+      ...(profile ? { saved: values } : { values }),
       hidden: {
         ...offerUndo,
         ...refusePlaceholders,

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { listEntries } from '#journal/public.ts';
+import { formWords } from '#kit/forms/messages.ts';
 import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
 import { apiAs, faultyFields } from '../../../test/harness/api-client.ts';
 import {
@@ -82,7 +83,9 @@ onPeople(
     assert.deepEqual(await facts(), edited);
     assert.equal((await findActor(world.ctx, 'algolab'))?.actor.source.title, someSource['title']);
     assert.match((await lead.get('/acteurs/algolab/valeurs')).text, /ALG.*Brest.*algolab\.example/);
-    const stale = await lead.post(edit, opened.fields);
+    const { _version, ...released } = opened.fields;
+    const stale = await lead.post(edit, released);
+    assert.equal(stale.status, 422);
     assert.match(stale.text, /La fiche a changé depuis/);
     await lead.submit(stale, 'Enregistrer');
     assert.deepEqual(await facts(), imported);
@@ -97,6 +100,37 @@ onPeople(
     assert.deepEqual(await facts(), edited);
   },
 );
+
+onPeople('the second of two edits shows what changed, and saving again keeps both', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await confirmImport(lead, await judgeList(lead, list));
+  const { 'domain-energy': _, ...opened } = (await lead.get(edit)).form('Enregistrer').fields;
+  await saveForm(lead, edit, {
+    commune: 'Rennes',
+    website: '',
+    'domain-health': 'yes',
+    summary_fr: 'Texte de Claire',
+  });
+  const told = await lead.post(edit, { ...opened, summary_fr: 'Texte de Bruno', siren: '123' });
+  assert.equal(told.status, 409);
+  assert.deepEqual(
+    told.root.querySelectorAll('.error-summary a').map((one) => one.getAttribute('href')),
+    ['#f-summary_fr', '#f-commune', '#f-website', '#f-domain-health', '#f-siren'],
+  );
+  assert.ok(told.text.includes(formWords.theirsIs.fr('Texte de Claire')));
+  assert.doesNotMatch(told.text, /La fiche a changé depuis/);
+
+  await saveForm(lead, edit, { other_names: 'ALGO' });
+  const again = await lead.post(edit, { ...told.form('Enregistrer').fields, siren: '' });
+  assert.equal(again.status, 409, 'a third edit came meanwhile');
+  assert.equal((await lead.submit(again, 'Enregistrer')).status, 200);
+  const actor = (await findActor(world.ctx, 'algolab'))?.actor;
+  assert.deepEqual(
+    [actor?.commune, actor?.website, actor?.domains, actor?.otherNames],
+    ['Rennes', null, ['health'], ['ALGO']],
+  );
+  assert.equal((await lead.get(edit)).form('Enregistrer').fields['summary_fr'], 'Texte de Bruno');
+});
 
 onPeople(
   'an archived actor leaves the public site, resists imports, and is restored whole',
