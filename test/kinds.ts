@@ -14,6 +14,8 @@ export interface Kind {
   readonly apart?: boolean;
   /** Its files start the program with the example: on copies of a data folder made once, first start and all. */
   readonly prepared?: boolean;
+  /** With a server, that first start is on it, and they get copies of its database: pages then take less processor time. */
+  readonly preparedOnServer?: boolean;
   /** Needs Chromium. */
   readonly browser?: boolean;
   /** Run by `run-untracked.ts`. */
@@ -50,13 +52,16 @@ const kinds: readonly Kind[] = [
   serverStories,
   stories,
   { name: 'journey', files: ['test/journey/*.test.ts'], apart: true, browser: true },
+  { name: 'browser', files: ['test/browser/journey.test.ts'], apart: true, browser: true, quick: true },
   {
     name: 'browser',
-    files: ['test/browser/*.test.ts'],
+    label: 'browser (other files)',
+    files: ['test/browser/!(journey).test.ts'],
+    server: 'optional',
     apart: true,
     prepared: true,
+    preparedOnServer: true,
     browser: true,
-    quick: [join('test/browser/journey.test.ts')],
   },
   { name: 'races', files: ['test/races/*.test.ts'], untracked: true, server: 'required' },
   { name: 'upgrade', files: ['test/upgrade/*.test.ts'] },

@@ -7,7 +7,7 @@ import { chromiumPath } from './browser/chromium-path.ts';
 import { startApp } from './browser/start-app.ts';
 import { type Kind, kindNames, root, select, split, stories, withoutServer, writeLeaks } from './kinds.ts';
 import { inPool, type Job, processesAtOnce } from './pool.ts';
-import { freshDatabase, postgresServer } from './postgres/server.ts';
+import { analyze, freshDatabase, type PostgresServer, postgresServer } from './postgres/server.ts';
 import { type Run, readResult, summary } from './summary.ts';
 import { withoutWasmInlining } from './v8-flags.ts';
 
@@ -31,7 +31,7 @@ if (selection.unmatched.length > 0) {
 }
 const kinds = [...selection.files.keys()];
 const scratch = mkdtempSync(join(tmpdir(), 'totem-test-'));
-let prepared: Promise<string> | null = null;
+const prepared = new Map<boolean, Promise<Record<string, string>>>();
 const runs: Run[] = [];
 
 const checkJobs: Job[] = selection.checks ? checks.map((check) => ({ run: () => runCheck(check) })) : [];
@@ -99,17 +99,25 @@ async function serverVariables(kind: Kind): Promise<Record<string, string>> {
   };
 }
 
-/** A data folder in which the program was started once with its example, and asked to end. */
-function preparedFolder(): Promise<string> {
-  prepared ??= prepare();
-  return prepared;
+/** Names a data folder, and perhaps a database, on which the program was started once with its example, and asked to end. */
+function preparedVariables(kind: Kind): Promise<Record<string, string>> {
+  const on = kind.preparedOnServer ? server : null;
+  const variables = prepared.get(on !== null) ?? prepare(on);
+  prepared.set(on !== null, variables);
+  return variables;
 }
 
-async function prepare(): Promise<string> {
-  const dataFolder = join(scratch, 'prepared');
-  const app = await startApp({ dataFolder });
+async function prepare(on: PostgresServer | null): Promise<Record<string, string>> {
+  const dataFolder = mkdtempSync(join(scratch, 'prepared-'));
+  const database = on && (await freshDatabase(on));
+  const app = await startApp({ dataFolder, env: database ? { DATABASE_URL: database } : {} });
   await app.stop();
-  return dataFolder;
+  if (!database) return { TOTEM_TEST_PREPARED: dataFolder };
+  await analyze(database);
+  return {
+    TOTEM_TEST_PREPARED: dataFolder,
+    TOTEM_TEST_PREPARED_DATABASE: new URL(database).pathname.slice(1),
+  };
 }
 
 /** Made beside the checks: otherwise each process of stories migrates its own. They report a migration that fails. */
@@ -155,7 +163,7 @@ async function runTests(kind: Kind, title: string, files: readonly string[]): Pr
     ],
     {
       ...(await serverVariables(kind)),
-      ...(kind.prepared ? { TOTEM_TEST_PREPARED: await preparedFolder() } : {}),
+      ...(kind.prepared ? await preparedVariables(kind) : {}),
       ...(usesProbes(kind) ? { TOTEM_TEST_PROBES: join(scratch, 'probes.jsonl') } : {}),
     },
   );

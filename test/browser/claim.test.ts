@@ -16,13 +16,14 @@ import {
 } from '../harness/stock-files.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { keyboardOf } from './keyboard.ts';
-import { dataFolderOf, startApp } from './start-app.ts';
+import { instanceOf, startApp } from './start-app.ts';
 import { streetOf } from './walk.ts';
 
 // The living register in a real browser: an actor claims its page and the team answers; the reference says otherwise and the team
 // accepts. What is said of these SIREN here is invented.
 const folder = mkdtempSync(join(tmpdir(), 'totem-living-'));
-const dataFolder = dataFolderOf();
+const instance = await instanceOf();
+const { dataFolder } = instance;
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const units = join(folder, 'units.csv');
 const shops = join(folder, 'establishments.csv');
@@ -54,15 +55,19 @@ const args = [
   '--published',
   '2026-11-01',
 ];
-const imported = spawnSync(process.execPath, ['bin/totem.mjs', ...args, '--data', dataFolder], { cwd: root });
+const imported = spawnSync(process.execPath, ['bin/totem.mjs', ...args, '--data', dataFolder], {
+  cwd: root,
+  env: { ...process.env, ...instance.env },
+});
 assert.equal(imported.status, 0, String(imported.stderr));
-const app = await startApp({ dataFolder });
+const app = await startApp(instance);
 const browser = await launchChromium();
 const street = streetOf(browser, app.url, []);
 after(async () => {
   await browser.close();
   await app.stop();
-  for (const one of [folder, dataFolder]) rmSync(one, { recursive: true, force: true });
+  rmSync(folder, { recursive: true, force: true });
+  await instance.remove();
 });
 
 /** The page as it is, in English on a small phone and in French on a desk: whole, and open to everybody. */

@@ -10,13 +10,14 @@ import { sirenOf, someReference, stockTexts } from '../harness/match-steps.ts';
 import { onlineBody, onlineResult, playRegister } from '../harness/online-register.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { keyboardOf } from './keyboard.ts';
-import { dataFolderOf, startApp } from './start-app.ts';
+import { instanceOf, startApp } from './start-app.ts';
 import { streetOf } from './walk.ts';
 
 // The queue of matching in a real browser: by single keys, which never act while somebody types and can be turned off; then where
 // scripts do not run, and with the online register, played on this machine. The reference is invented; the actors are those of the example.
 const folder = mkdtempSync(join(tmpdir(), 'totem-matching-'));
-const dataFolder = dataFolderOf();
+const instance = await instanceOf();
+const { dataFolder } = instance;
 const namesakes = ['KALRAY', 'KALRAY', 'TIEMPO', 'TIEMPO'].map((name, rank) => ({
   siren: ['500000070', '500000088', '500000096', '500000104'][rank] ?? '',
   name,
@@ -38,6 +39,7 @@ const imported = spawnSync(
   ['bin/totem.mjs', 'register', 'import', ...args, '--data', dataFolder],
   {
     cwd: fileURLToPath(new URL('../../', import.meta.url)),
+    env: { ...process.env, ...instance.env },
   },
 );
 assert.equal(imported.status, 0, String(imported.stderr));
@@ -45,7 +47,10 @@ const told = [sirenOf.elsewhere, '600000012', '600000020'].map((siren, rank) =>
   onlineResult({ siren, nom_raison_sociale: 'ALEDIA', etat_administratif: rank === 1 ? 'C' : 'A' }),
 );
 const online = await playRegister(() => onlineBody(told));
-const app = await startApp({ dataFolder, env: { TOTEM_RECHERCHE_ENTREPRISES: online.base } });
+const app = await startApp({
+  dataFolder,
+  env: { ...instance.env, TOTEM_RECHERCHE_ENTREPRISES: online.base },
+});
 const browser = await launchChromium();
 const complaints: string[] = [];
 const street = streetOf(browser, app.url, complaints);
@@ -53,7 +58,8 @@ after(async () => {
   await browser.close();
   await app.stop();
   await online.close();
-  for (const one of [folder, dataFolder]) rmSync(one, { recursive: true, force: true });
+  rmSync(folder, { recursive: true, force: true });
+  await instance.remove();
 });
 
 const queue = '/acteurs/rapprochements';

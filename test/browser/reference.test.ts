@@ -14,13 +14,14 @@ import {
   unitRow,
 } from '../harness/stock-files.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
-import { dataFolderOf, startApp } from './start-app.ts';
+import { instanceOf, startApp } from './start-app.ts';
 
 // A stock file imported by the command line, then looked at: from an actor's page to its legal unit. What is said of that
 // SIREN here is invented.
 const siren = '200040715';
 const folder = mkdtempSync(join(tmpdir(), 'totem-reference-'));
-const dataFolder = dataFolderOf();
+const instance = await instanceOf();
+const { dataFolder } = instance;
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const units = join(folder, 'units.csv');
 const shops = join(folder, 'establishments.csv');
@@ -58,14 +59,18 @@ const args = [
   '--published',
   '2026-11-01',
 ];
-const imported = spawnSync(process.execPath, ['bin/totem.mjs', ...args, '--data', dataFolder], { cwd: root });
+const imported = spawnSync(process.execPath, ['bin/totem.mjs', ...args, '--data', dataFolder], {
+  cwd: root,
+  env: { ...process.env, ...instance.env },
+});
 assert.equal(imported.status, 0, String(imported.stderr));
-const app = await startApp({ dataFolder });
+const app = await startApp(instance);
 const browser = await launchChromium();
 after(async () => {
   await browser.close();
   await app.stop();
-  for (const one of [folder, dataFolder]) rmSync(one, { recursive: true, force: true });
+  rmSync(folder, { recursive: true, force: true });
+  await instance.remove();
 });
 
 test('by keyboard, without scripts: from the actor to its legal unit, then to the data', async () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -10,14 +10,16 @@ import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-cor
 import { exampleId } from '#kit/base/ids.ts';
 import { sharedData } from '../harness/shared-data.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
-import { dataFolderOf, startApp } from './start-app.ts';
+import { instanceOf, startApp } from './start-app.ts';
 
 // Looking at the actors as people do: on a phone and a desk, with scripts and without, and from another site's page.
 const root = fileURLToPath(new URL('../../', import.meta.url));
-const dataFolder = dataFolderOf('views');
+const instance = await instanceOf('views');
+const { dataFolder } = instance;
 const totem = (...args: string[]) =>
   spawnSync(process.execPath, ['bin/totem.mjs', ...args, '--data', dataFolder], {
     cwd: root,
+    env: { ...process.env, ...instance.env },
     encoding: 'utf8',
   });
 
@@ -58,12 +60,12 @@ const imported = totem(
   '--date',
   '2018',
 );
-const app = await startApp({ dataFolder });
+const app = await startApp(instance);
 const browser = await launchChromium();
 after(async () => {
   await browser.close();
   await app.stop();
-  rmSync(dataFolder, { recursive: true, force: true });
+  await instance.remove();
 });
 
 const pictures = ['carte', 'paysage', 'graphe', 'chronologie'];

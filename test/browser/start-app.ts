@@ -3,6 +3,7 @@ import { constants, cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { freshDatabase, postgresServer } from '../postgres/server.ts';
 import { withoutWasmInlining } from '../v8-flags.ts';
 
 /** The started program. Ending it any way leaves a folder the caller gave; a folder made here goes with `stop`. */
@@ -34,6 +35,28 @@ export function dataFolderOf(name = 'app'): string {
   return folder;
 }
 
+/** Where the program keeps its data, as `startApp` takes it. Commands on the same data take both too. */
+export interface Instance {
+  readonly dataFolder: string;
+  readonly env: Readonly<Record<string, string>>;
+  remove(): Promise<void>;
+}
+
+/** `dataFolderOf`, with a copy of the database that goes with it if the runner prepared that on a server. */
+export async function instanceOf(name?: string): Promise<Instance> {
+  const dataFolder = dataFolderOf(name);
+  const template = process.env['TOTEM_TEST_PREPARED_DATABASE'];
+  const server = template ? await postgresServer() : null;
+  return {
+    dataFolder,
+    env: server ? { DATABASE_URL: await freshDatabase(server, template) } : {},
+    remove: async () => {
+      rmSync(dataFolder, { recursive: true, force: true });
+      await server?.stop();
+    },
+  };
+}
+
 /** What a developer's shell may hold and a test must not meet. */
 const surroundings =
   /^(DATABASE_URL|PUBLIC_URL|SMTP_.*|MAIL_FROM|PORT|HOST|METRICS_.*|TRUSTED_PROXIES|DATA_.*|TOTEM_.*|S3_.*|NODE_OPTIONS|NODE_TEST_CONTEXT)$/;
@@ -59,7 +82,8 @@ export async function startApp(
     timeoutMs?: number;
   } = {},
 ): Promise<RunningApp> {
-  const dataFolder = options.dataFolder ?? dataFolderOf();
+  const own = options.dataFolder === undefined ? await instanceOf() : null;
+  const dataFolder = options.dataFolder ?? own?.dataFolder ?? '';
   const flags = process.env['NODE_TEST_CONTEXT'] ? withoutWasmInlining : [];
   const program = options.program ?? [...flags, 'bin/totem.mjs'];
   const child = spawn(
@@ -67,7 +91,7 @@ export async function startApp(
     [...program, 'start', '--port', '0', '--data', dataFolder, ...(options.args ?? [])],
     {
       cwd: options.cwd ?? root,
-      env: { ...cleanEnvironment(), ...options.env },
+      env: { ...cleanEnvironment(), ...own?.env, ...options.env },
       stdio: ['ignore', 'pipe', 'pipe'],
     },
   );
@@ -113,7 +137,7 @@ export async function startApp(
       const late = setTimeout(() => child.kill('SIGKILL'), 15_000);
       const code = await ended;
       clearTimeout(late);
-      if (options.dataFolder === undefined) rmSync(dataFolder, { recursive: true, force: true });
+      await own?.remove();
       if (code !== 0)
         throw new Error(`the program ended with ${code} when asked to stop; it said: ${said.slice(-2000)}`);
     },

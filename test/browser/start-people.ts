@@ -10,7 +10,7 @@ import { gatherAssets } from '#kit/http/assets.ts';
 import { createLive } from '#kit/live/live.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
 import { filesFolder } from '../harness/files-folder.ts';
-import { openInThread, preparedArchive } from '../harness/test-database.ts';
+import { openForServing } from '../harness/test-database.ts';
 
 /** The whole program on a port, its people those of the example, who begin with an empty register. */
 export interface PeopleApp {
@@ -21,7 +21,7 @@ export interface PeopleApp {
 
 /** `more` gives the parts that need to know the program's address. With `example: false` the instance is empty. */
 export async function startPeople(more?: (url: string) => Promise<Partial<AppParts>>): Promise<PeopleApp> {
-  const source = await openInThread(await preparedArchive());
+  const source = await openForServing();
   const server = createServer();
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
   const url = `http://localhost:${(server.address() as AddressInfo).port}`;

@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { getRequestListener } from '@hono/node-server';
 import { createApp } from '#app/app.ts';
 import { loadExample } from '#app/example.ts';
-import { openInThread, preparedArchive } from '../harness/test-database.ts';
+import { openForServing } from '../harness/test-database.ts';
 import { type World, worldOn } from '../harness/world.ts';
 
 /** The whole program on a port, with its example and a clock that the test moves: for what takes months. */
@@ -14,7 +14,7 @@ export interface ServedWorld extends World {
 
 /** Installs the example as on that moment. */
 export async function startWorld(moment: string): Promise<ServedWorld> {
-  const source = await openInThread(await preparedArchive());
+  const source = await openForServing();
   const server = createServer();
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
   const url = `http://localhost:${(server.address() as AddressInfo).port}`;

@@ -8,7 +8,7 @@ import { migrate, migrationFiles } from '#kit/db/migrate.ts';
 import { startEngine } from '#kit/db/pglite-engine.ts';
 import { openPglite, type PgliteSource, pgliteSource } from '#kit/db/pglite-source.ts';
 import { openServer } from '#kit/db/server-source.ts';
-import { freshDatabase, postgresServer } from '../postgres/server.ts';
+import { analyzeFilled, freshDatabase, postgresServer } from '../postgres/server.ts';
 
 const cache = fileURLToPath(new URL('../../node_modules/.cache/totem/', import.meta.url));
 const migrations = new URL('../../migrations/', import.meta.url);
@@ -38,12 +38,7 @@ async function open(load: Load): Promise<ConnectionSource> {
 /** What autovacuum does on a server. Without statistics the planner expects one row of each filter, and nests whole scans. */
 export async function analyzeFilledTables(source: ConnectionSource): Promise<void> {
   const connection = await source.acquire();
-  await connection
-    .exec(`do $$ declare name regclass; begin
-    for name in select oid from pg_class where relkind = 'r' and pg_relation_size(oid) > 8192
-      and relnamespace::regnamespace::text !~ '^(pg_|information_schema)'
-    loop execute 'analyze ' || name::text; end loop; end $$`)
-    .finally(() => source.release(connection));
+  await connection.exec(analyzeFilled).finally(() => source.release(connection));
 }
 
 async function openOnServer(): Promise<ConnectionSource> {
@@ -64,6 +59,15 @@ async function openOnServer(): Promise<ConnectionSource> {
       await server.stop();
     },
   };
+}
+
+/** A migrated, empty database for a program served by this process: on the server if the runner prepared one, else embedded. */
+export async function openForServing(): Promise<ConnectionSource> {
+  const server = process.env['TOTEM_TEST_PREPARED_DATABASE'] ? await postgresServer() : null;
+  if (!server) return openInThread(await preparedArchive());
+  const pool = openServer(await freshDatabase(server));
+  await migrate(pool, new Date());
+  return { ...pool, close: () => pool.close().then(server.stop) };
 }
 
 /** The embedded database in memory and without its worker, which saves two thread switches for each statement. */

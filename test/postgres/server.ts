@@ -26,6 +26,11 @@ const testSettings = [
   'max_connections=200',
 ];
 
+export const analyzeFilled = `do $$ declare name regclass; begin
+  for name in select oid from pg_class where relkind = 'r' and pg_relation_size(oid) > 8192
+    and relnamespace::regnamespace::text !~ '^(pg_|information_schema)'
+  loop execute 'analyze ' || name::text; end loop; end $$`;
+
 const made = new Map<PostgresServer, string[]>();
 
 /**
@@ -55,6 +60,11 @@ export async function freshDatabase(server: PostgresServer, template = 'template
   const url = new URL(server.url);
   url.pathname = `/${name}`;
   return url.href;
+}
+
+/** Gives the planner the statistics that autovacuum would. Empty tables get none, or it would expect them to stay empty. */
+export async function analyze(url: string): Promise<void> {
+  await ask(url, analyzeFilled);
 }
 
 async function existing(url: string): Promise<PostgresServer> {
