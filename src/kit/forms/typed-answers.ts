@@ -19,7 +19,11 @@ export function withStandardDates(form: Form, fields: readonly Question[], lang:
 
 function standardText(kind: Question['kind'] | undefined, text: string, lang: Lang): string | null {
   if (kind === 'hour') return parseHour(text);
-  if (kind !== 'day' && kind !== 'date') return null;
+  return kind === 'day' || kind === 'date' ? standardDate(text, lang) : null;
+}
+
+/** A typed date as YYYY-MM-DD, YYYY-MM or YYYY; null if it cannot be read. */
+export function standardDate(text: string, lang: Lang): string | null {
   // In French 03/04/2026 is 3 April. An English reader may mean 4 March, so it is not guessed.
   const date = parseDate(text, lang === 'fr' && isAmbiguousDate(text) ? 'day-first' : 'mixed');
   return date.ok ? date.value : null;

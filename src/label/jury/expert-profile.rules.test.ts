@@ -13,7 +13,7 @@ const typed = {
 };
 
 test('a profile is read, and typed again reads the same', () => {
-  const read = readProfile(typed);
+  const read = readProfile(typed, 'fr');
   assert.ok(read.ok);
   assert.deepEqual(read.value, {
     organisation: 'Organisme 1 (fictif)',
@@ -25,12 +25,16 @@ test('a profile is read, and typed again reads the same', () => {
       { kind: 'past_mandate', name: 'Un club', siren: null, until: null },
     ],
   });
-  assert.deepEqual(readProfile(typedProfile(read.value)), read);
+  assert.deepEqual(readProfile(typedProfile(read.value), 'fr'), read);
+  const dated = { ...typed, mandates: 'Minalogic ; ; 03/04/2019' };
+  const french = readProfile(dated, 'fr');
+  assert.equal(french.ok && french.value.ties[0]?.until, '2019-04-03');
+  assert.equal(readProfile(dated, 'en').ok, false);
 });
 
 test('everything wrong is said at once, each at its field', () => {
   const wrong = { siren: '732829321', territories: '38, 99999', mandates: 'A ; 1', funders: 'B ; ; hier' };
-  const read = readProfile(wrong);
+  const read = readProfile(wrong, 'fr');
   assert.ok(!read.ok);
   assert.deepEqual(
     read.refusals.map(({ field, code }) => `${field} ${code}`),

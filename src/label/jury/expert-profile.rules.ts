@@ -1,5 +1,7 @@
+import type { Lang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { identifierDigits } from '#kit/base/siren.ts';
+import { standardDate } from '#kit/forms/typed-answers.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { placeOf } from '#register/public.ts';
 import { isSiren } from '#sirene/public.ts';
@@ -18,10 +20,13 @@ export const tieFields = { past_mandate: 'mandates', funder: 'funders', other: '
 const tieKinds = Object.keys(tieFields) as readonly ExpertTie['kind'][];
 
 /** Reads the profile form: every fault at once, each at its field. */
-export function readProfile(values: Readonly<Record<string, string>>): Result<ProfileDraft, Fault> {
+export function readProfile(
+  values: Readonly<Record<string, string>>,
+  lang: Lang,
+): Result<ProfileDraft, Fault> {
   const text = (name: string) => values[name]?.trim() ?? '';
   const [siren, places] = [readSirens(text('siren')), readPlaces(text('territories'))];
-  const ties = tieKinds.map((kind) => ({ kind, read: readTies(kind, text(tieFields[kind])) }));
+  const ties = tieKinds.map((kind) => ({ kind, read: readTies(kind, text(tieFields[kind]), lang) }));
   const faults: Fault[] = [];
   if (text('organisation') === '') faults.push({ field: 'organisation', code: 'ORGANISATION_REQUIRED' });
   if (text('organisation').length > 200) faults.push({ field: 'organisation', code: 'TOO_LONG' });
@@ -70,15 +75,15 @@ export function readPlaces(text: string): Result<string[], 'TERRITORY_UNKNOWN'> 
 }
 
 /** One tie a line: « name ; SIREN ; end », the last two left out where they are not known. */
-function readTies(kind: ExpertTie['kind'], text: string): Result<ExpertTie[], 'TIE_INVALID'> {
+function readTies(kind: ExpertTie['kind'], text: string, lang: Lang): Result<ExpertTie[], 'TIE_INVALID'> {
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   const ties = lines.map((line): ExpertTie | null => {
     const [name = '', siren = '', until = '', ...more] = line.split(';').map((part) => part.trim());
     const digits = identifierDigits(siren);
     const isWhole = name !== '' && name.length <= 200 && more.length === 0;
-    if (!isWhole || (digits !== '' && !isSiren(digits)) || !/^(\d{4}(-\d{2}(-\d{2})?)?)?$/.test(until))
-      return null;
-    return { kind, name, siren: digits || null, until: until || null };
+    const end = /^(\d{4}(-\d{2}(-\d{2})?)?)?$/.test(until) ? until : standardDate(until, lang);
+    if (!isWhole || (digits !== '' && !isSiren(digits)) || end === null) return null;
+    return { kind, name, siren: digits || null, until: end || null };
   });
   const read = ties.filter((tie) => tie !== null);
   return read.length === ties.length ? ok(read) : refuse('TIE_INVALID');

@@ -116,7 +116,7 @@ export const profileRefusals = {
     en: 'Enter the name of the organisation, or “independent”.',
   },
   TIE_INVALID: {
-    fr: 'Saisissez « nom ; SIREN ; date de fin » sur chaque ligne, avec un SIREN valide et une année ou une date (2019 ou 2019-06-30).',
+    fr: 'Saisissez « nom ; SIREN ; date de fin » sur chaque ligne, avec un SIREN valide et une année ou une date (2019 ou 30/06/2019).',
     en: 'Enter “name ; SIREN ; end date” on each line, with a valid SIREN and a year or a date (2019 or 2019-06-30).',
   },
   PROFILE_CHANGED: {

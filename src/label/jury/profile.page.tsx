@@ -62,8 +62,8 @@ export function profileScreens(
         button: w.save,
       };
     },
-    act: async ({ ctx, viewer }, expert, { form }) => {
-      const profile = readProfile(form.values);
+    act: async ({ ctx, viewer, lang }, expert, { form }) => {
+      const profile = readProfile(form.values, lang);
       if (!profile.ok) return profile;
       const read = Math.max(0, Math.trunc(Number(form.text('read')) || 0));
       return saveProfile(ctx, viewer, { expertId: expert.id, read, profile: profile.value });

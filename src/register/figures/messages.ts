@@ -159,8 +159,8 @@ export const figureFormWords = {
   },
   period: { fr: 'Année', en: 'Year' },
   periodHint: {
-    fr: 'Par exemple 2024. Pour une année universitaire, l’année de la rentrée. Une date (2024-06) seulement pour un chiffre « à une date donnée ».',
-    en: 'For example 2024. For an academic year, the year it starts. Use a date (2024-06) only for a figure "on a given date".',
+    fr: 'Par exemple 2024. Pour une année universitaire, l’année de la rentrée. Une date (31/12/2024) seulement pour un chiffre « à une date donnée ».',
+    en: 'For example 2024. For an academic year, the year it starts. Use a date (31/12/2024) only for a figure "on a given date".',
   },
   sayOne: {
     fr: 'Valeur : remplissez un seul de ces trois champs',

@@ -101,7 +101,7 @@ function figureQuestions(lang: Lang, indicators: readonly Indicator[]): Question
         label: `${one.name[lang]} (${one.unit[lang]}, ${figureKinds[one.kind][lang]})`,
       })),
     },
-    { kind: 'text', name: 'period', label: w.period, hint: w.periodHint, maxlength: 10 },
+    { kind: 'date', name: 'period', label: w.period, hint: w.periodHint },
     {
       kind: 'group',
       name: 'content',
