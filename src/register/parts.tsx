@@ -1,4 +1,5 @@
 export { mapOverview } from './charts/map-overview.component.tsx';
 export { Logo } from './logos/logo.component.tsx';
 export { YearChart, yearChartSize } from './profile/year-chart.component.tsx';
+export { actorSuggestions } from './search/suggestions.component.ts';
 export { SourceLine, SourceLink } from './sources/citation.component.tsx';

@@ -2,7 +2,7 @@ export { countryName } from '#kit/base/countries.ts';
 export { type ActorProfile, findActor, findActors } from './actors/actor.queries.ts';
 export { actorAddresses, countActorAddresses } from './actors/addresses.queries.ts';
 export { summaryIn } from './actors/display.rules.ts';
-export { actorNames, actorSirens, survivorOf } from './actors/lookup.queries.ts';
+export { actorNames, actorSirens, namedActors, slugInLink, survivorOf } from './actors/lookup.queries.ts';
 export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
 export { franceLayout } from './charts/france.rules.ts';
 export {

@@ -103,6 +103,7 @@ type InputProps = FieldProps & {
   readonly autocomplete?: string;
   readonly inputmode?: 'text' | 'decimal' | 'numeric' | 'email' | 'url';
   readonly maxlength?: number;
+  readonly data?: Readonly<Record<`data-${string}`, string>>;
 };
 
 export function TextField(props: InputProps) {
@@ -114,6 +115,7 @@ export function TextField(props: InputProps) {
           id={one.id}
           name={props.name}
           {...typeOf(props.type)}
+          {...props.data}
           value={one.value}
           autocomplete={props.autocomplete ?? 'off'}
           inputmode={props.inputmode}

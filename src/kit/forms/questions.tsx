@@ -19,6 +19,8 @@ export type Question = {
   readonly maxlength?: number;
   readonly width?: 'short' | 'medium';
   readonly autocomplete?: string;
+  /** The `data-` attributes of a `text` field, for a script. */
+  readonly data?: Readonly<Record<`data-${string}`, string>>;
   /** The height of a `long` text; makes a `said` one long. */
   readonly lines?: number;
   /** Gives a long text a toolbar and a preview. Show it with `markdownHtml`. */
@@ -197,7 +199,7 @@ function Control({ lang, state, question, prefix = '', conditions = [] }: Props)
       return <FileField {...field} accept={accept} multiple={multiple} chooseAgain={w.filesAgain} />;
     }
     default:
-      return <TextField {...field} />;
+      return <TextField {...field} data={question.data} />;
   }
 }
 

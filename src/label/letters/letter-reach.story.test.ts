@@ -168,3 +168,23 @@ story('somebody invited in English reads, is refused and signs in English', asyn
   assert.match(signed.path, /^\/en\/lettres\//);
   assert.match(signed.text, /Letter signed/);
 });
+
+story('an invitation names its profile by name, by link or by slug', async (world) => {
+  const team = await world.enter('mandate/territory-editor');
+  const invite = async (actor: string) => {
+    const { action, fields } = (await team.get(letters)).form('Envoyer l’invitation');
+    return team.post(action, { ...fields, structure: 'Essai', email: 'a@exemple.invalid', actor });
+  };
+  const box = (await team.get(letters)).root.querySelector('#f-actor');
+  assert.match((await team.get(`${box?.getAttribute('data-suggestions')}?q=inoval`)).body, /Inovallée/);
+  for (const actor of ['Inovallée', 'https://exemple.invalid/acteurs/kalray', 'hors-annuaire'])
+    await invite(actor);
+  assert.deepEqual(
+    await sqlOn(
+      world,
+      "select actor_slug from label.letter_invitation where structure_name = 'Essai' order by 1",
+    ),
+    ['hors-annuaire', 'inovallee', 'kalray'].map((slug) => ({ actor_slug: slug })),
+  );
+  assert.match((await invite('Nulle Part')).text, /Ce nom ne correspond à aucune fiche/);
+});

@@ -1,18 +1,21 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
+import { scopedPath } from '#kit/context/scope.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { redirect } from '#kit/http/answers.ts';
-import { readForm } from '#kit/http/form.ts';
+import { formOf, readForm } from '#kit/http/form.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
-import { mayInvite } from '#people/public.ts';
+import { findScope, mayInvite } from '#people/public.ts';
+import { actorSuggestions } from '#register/parts.tsx';
+import { namedActors, slugInLink } from '#register/public.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { findCandidature } from '../candidatures/queries.ts';
 import { candidatureFor } from '../core/permissions.ts';
@@ -33,7 +36,8 @@ const invitation = declareForm({
     await candidatureFor(ctx, viewer, 'letter.manage', slug);
     return slug;
   },
-  form: ({ lang }, slug) => {
+  form: ({ lang, href, viewer: { acting } }, slug) => {
+    const territory = acting && { slug: acting.organisationSlug, main: false };
     const w = inLang(letterWords, lang);
     return {
       path: lettersPath(slug),
@@ -60,7 +64,7 @@ const invitation = declareForm({
           label: w.inviteActor,
           hint: w.inviteActorHint,
           optional: true,
-          width: 'medium',
+          data: actorSuggestions({ lang, href: (path) => href(scopedPath('territory', territory, path)) }),
         },
       ],
       values: { lang },
@@ -68,7 +72,8 @@ const invitation = declareForm({
     };
   },
   act: async (visit, slug, { form, once }) => {
-    const read = readForm(form, invitationForm);
+    const actor = await slugOfTyped(visit, form.text('actor'));
+    const read = readForm(formOf(new URLSearchParams({ ...form.values, actor })), invitationForm);
     if (!read.ok) return read;
     const linkTo = (secret: string): string => letterAddress(visit, secret, read.value.lang);
     return inviteLetter(visit.ctx, visit.viewer, { ...read.value, slug, once, linkTo });
@@ -78,6 +83,14 @@ const invitation = declareForm({
     redirect(visit, lettersPath(slug), carryLetterLink(visit, lettersPath(slug), secret)),
   back: (_, slug) => lettersPath(slug),
 });
+
+/** The profile that a link or a name of the team's directory means. Any other text is left for the form to judge as a slug. */
+async function slugOfTyped({ ctx, viewer: { acting } }: Visit, typed: string): Promise<string> {
+  if (typed === '' || !acting) return typed;
+  const territory = (await findScope(ctx, 'territory', acting.organisationId)) ?? undefined;
+  const [named, namesake] = await namedActors({ ...ctx, territory }, typed);
+  return slugInLink(typed) ?? (named && !namesake ? named.slug : typed);
+}
 
 interface InvitationRow {
   readonly slug: string;

@@ -61,12 +61,12 @@ export const letterWords = {
   inviteTitle: { fr: 'Inviter un signataire', en: 'Invite a signatory' },
   inviteStructure: { fr: 'Structure du signataire', en: 'Signatory’s organisation' },
   inviteActor: {
-    fr: 'Identifiant dans l’annuaire',
-    en: 'Directory identifier',
+    fr: 'Fiche dans l’annuaire',
+    en: 'Directory profile',
   },
   inviteActorHint: {
-    fr: 'La fin du lien vers sa fiche : pour /acteurs/mon-entreprise, saisissez mon-entreprise.',
-    en: 'The last part of the link to its profile: for /acteurs/mon-entreprise, enter mon-entreprise.',
+    fr: 'Le nom de la structure, ou le lien vers sa fiche.',
+    en: 'The organisation’s name, or the link to its profile.',
   },
   email: { fr: 'Adresse électronique du signataire', en: 'Signatory’s e-mail address' },
   emailPurpose: {
@@ -118,8 +118,8 @@ export const letterRefusals: Readonly<Record<string, Said>> = {
   },
   LANG_REQUIRED: { fr: 'Choisissez la langue du message.', en: 'Choose the language of the message.' },
   ACTOR_INVALID: {
-    fr: 'Utilisez seulement des minuscules, des chiffres et des tirets.',
-    en: 'Use only lower-case letters, digits and hyphens.',
+    fr: 'Ce nom ne correspond à aucune fiche, ou à plusieurs. Collez le lien vers la fiche, ou laissez vide.',
+    en: 'This name matches no profile, or several. Paste the link to the profile, or leave blank.',
   },
   FILE_CLOSED: {
     fr: 'Le dossier a été transmis entre-temps : les lettres ne peuvent plus être modifiées.',

@@ -16,6 +16,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { placeSaid } from '#label/public.ts';
+import { actorSuggestions } from '#register/parts.tsx';
 import { kinds } from '#register/public.ts';
 import { mayWrite, missionPath, writes } from '../core/access.rules.ts';
 import { cohortsByActor } from '../core/cohorts.queries.ts';
@@ -217,7 +218,13 @@ export const joinForm = actScreens({
       </section>
     ),
     questions: [
-      { kind: 'text', name: 'actor', label: all.actor[lang], hint: all.actorHint[lang] },
+      {
+        kind: 'text',
+        name: 'actor',
+        label: all.actor[lang],
+        hint: all.actorHint[lang],
+        data: actorSuggestions({ lang, href }),
+      },
       {
         kind: 'text',
         name: 'siren',

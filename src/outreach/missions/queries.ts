@@ -15,6 +15,7 @@ import {
   listActors,
   portraitFacts,
   portraitFigures,
+  slugInLink,
   survivorOf,
   totalledIndicators,
 } from '#register/public.ts';
@@ -42,7 +43,7 @@ export async function actorNow(ctx: Ctx, slug: string): Promise<Actor | null> {
 
 /** By the address of a profile or by a whole name: a name that only comes close sends nobody abroad. */
 export async function actorsCalled(ctx: Ctx, q: string): Promise<Actor[]> {
-  const slug = /\/acteurs\/([a-z0-9-]+)/.exec(q)?.[1];
+  const slug = slugInLink(q);
   if (slug) return [await actorNow(ctx, slug)].filter((one) => one !== null);
   return (await searchEveryRegister(ctx, q)).filter((one) =>
     [one.name, ...one.otherNames].some((name) => alike.compare(name, q) === 0),

@@ -31,15 +31,21 @@ export interface NamedActor extends ActorName {
   readonly id: string;
 }
 
+/** The slug in a text that holds the link to a profile. */
+export function slugInLink(text: string): string | undefined {
+  return /\/acteurs\/([a-z0-9-]+)/.exec(text)?.[1];
+}
+
 /**
- * The actors that somebody means by a word: the one whose address it is; else those who bear this name or other name, accents and
+ * The actors that somebody means by a word: the one whose slug or link it is; else those who bear this name or other name, accents and
  * case aside. Withdrawn ones are not listed, so nobody means them.
  */
 export async function namedActors(ctx: Reader, text: string): Promise<readonly NamedActor[]> {
   const plain = plainText(text).trim();
+  const slug = slugInLink(text) ?? text;
   const { rows } = await sql<NamedActor & { readonly rank: number }>`
-    select a.id, a.slug, a.name, case when a.slug = ${text} then 0 else 1 end as rank from register.actor as a
-    where a.state = 'listed' and ${owned(ctx, 'a')} and (a.slug = ${text} or a.sort_name = ${plain}
+    select a.id, a.slug, a.name, case when a.slug = ${slug} then 0 else 1 end as rank from register.actor as a
+    where a.state = 'listed' and ${owned(ctx, 'a')} and (a.slug = ${slug} or a.sort_name = ${plain}
       or (strpos(a.search_names, ${plain}) > 0
         and exists (select from unnest(a.other_names) as other (name) where register.plain(other.name) = ${plain})))
     order by rank, a.sort_name collate "C", a.slug limit 20`.execute(ctx.db);

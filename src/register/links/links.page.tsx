@@ -10,6 +10,7 @@ import { listedActor } from '../actors/lookup.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { datePhrase } from '../core/date-phrase.rules.ts';
 import { codesOf, relationTypes } from '../core/vocabulary.rules.ts';
+import { actorSuggestions } from '../search/suggestions.component.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
 import { givenSource } from '../sources/form.page.ts';
 import { importFaultWords } from '../sources/messages.ts';
@@ -21,7 +22,8 @@ import { linkFaultWords, linkWords } from './messages.ts';
 /** A link from this actor to another, and the source it was read in. */
 export const linkForm: DeclaredForm<{ readonly slug: string }> = declareForm({
   load: ({ params: { slug = '' } }: Visit) => ({ slug }),
-  form: ({ ctx, lang }, { slug }) => {
+  form: (visit, { slug }) => {
+    const { ctx, lang } = visit;
     const w = inLang(linkWords, lang);
     const types = codesOf(relationTypes).map((type) => ({
       value: type,
@@ -31,7 +33,14 @@ export const linkForm: DeclaredForm<{ readonly slug: string }> = declareForm({
       path: `/acteurs/${slug}/liens`,
       questions: [
         { kind: 'choice', name: 'type', label: w.type, choices: types, prompt: false },
-        { kind: 'text', name: 'to', label: w.to, hint: w.toHint, maxlength: 300 },
+        {
+          kind: 'text',
+          name: 'to',
+          label: w.to,
+          hint: w.toHint,
+          maxlength: 300,
+          data: actorSuggestions(visit),
+        },
         { kind: 'date', name: 'from', label: w.from, hint: w.dateHint, optional: true },
         { kind: 'date', name: 'until', label: w.until, optional: true },
         sourceQuestions(lang),

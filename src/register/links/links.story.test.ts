@@ -103,6 +103,7 @@ story('the team adds a link with its source, and withdraws it; it may come back'
   const page = await lead.get('/acteurs/petale/liens');
   const form = page.form('Ajouter ce lien');
   const typed = { ...form.fields, ...source, type: 'partner_of', to: 'inovallee', from: '2013', until: '' };
+  assert.equal(page.root.querySelector('#f-to')?.getAttribute('data-suggestions'), '/acteurs/suggestions');
   const added = await lead.post(form.action, typed);
   assert.match(added.text, /Lien ajouté/);
   assert.match(
@@ -167,6 +168,8 @@ story('everything wrong with a link is said at once, and nothing typed is lost',
     itself.text,
     /Un acteur ne peut pas être lié à lui-même.*La date de fin précède la date de début/,
   );
+  const linked = { ...form.fields, ...source, type: 'partner_of', to: 'Un homonyme (/en/acteurs/kalray)' };
+  assert.match((await lead.post(form.action, linked)).text, /Partenaire de : Kalray/);
 });
 
 story(

@@ -25,8 +25,8 @@ export const linkWords = {
   type: { fr: 'Lien', en: 'Link' },
   to: { fr: 'Autre acteur', en: 'Other organisation' },
   toHint: {
-    fr: 'Son nom, un de ses autres noms ou l’identifiant de sa fiche (la fin de son adresse web).',
-    en: 'Its name, one of its other names, or its profile ID (the end of its web address).',
+    fr: 'Son nom dans l’annuaire, ou le lien vers sa fiche.',
+    en: 'Its name in the directory, or the link to its profile.',
   },
   from: { fr: 'Depuis', en: 'Since' },
   until: { fr: 'Jusqu’à', en: 'Until' },
@@ -53,8 +53,8 @@ export const linkFaultWords = {
   },
   OTHER_UNKNOWN: { fr: 'Aucune fiche ne porte ce nom.', en: 'No profile has this name.' },
   OTHER_AMBIGUOUS: {
-    fr: 'Plusieurs fiches portent ce nom. Saisissez l’identifiant de la fiche voulue.',
-    en: 'Several profiles have this name. Enter the ID of the one you want.',
+    fr: 'Plusieurs fiches portent ce nom. Choisissez parmi les suggestions, ou collez le lien vers la fiche.',
+    en: 'Several profiles have this name. Choose from the suggestions, or paste the link to the profile.',
   },
   OTHER_ITSELF: {
     fr: 'Un acteur ne peut pas être lié à lui-même.',

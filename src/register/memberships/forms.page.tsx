@@ -13,6 +13,7 @@ import type { ImportFile, ShortImport } from '#kit/imports/short-import.tsx';
 import { isEmail } from '#people/public.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { actorSuggestions } from '../search/suggestions.component.ts';
 import { changeMemberships, saveMembership, setPublicYear } from './actions.ts';
 import { membersTarget, planImport } from './import.rules.ts';
 import { askedYear, thisYear, yearPath } from './list.page.tsx';
@@ -68,7 +69,14 @@ export const membershipForm: ActScreens = actScreens({
       title: row ? w.edit : w.add,
       crumbs: [{ path: yearPath(year), label: w.title }],
       questions: [
-        { ...field, kind: 'text', name: 'organisation', label: w.organisation, hint: w.organisationHint },
+        {
+          ...field,
+          kind: 'text',
+          name: 'organisation',
+          label: w.organisation,
+          hint: w.organisationHint,
+          data: actorSuggestions(visit),
+        },
         { ...field, kind: 'text', name: 'name', label: w.name },
         { ...field, kind: 'email', name: 'email', label: w.email },
         { kind: 'number', name: 'year', label: w.year, width: 'short' },

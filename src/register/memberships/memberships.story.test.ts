@@ -12,7 +12,7 @@ import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { eraseExpiredMembers } from './actions.ts';
 import { memberWords as w } from './messages.ts';
-import { readMemberships } from './queries.ts';
+import { actorFinder, readMemberships } from './queries.ts';
 
 const list = '/territoire/adherents';
 const helloAsso = `\ufeffRéférence commande;Statut de la commande;Nom adhérent;Prénom adhérent;Nom payeur;Prénom payeur;Email payeur;Raison sociale;Tarif;Montant tarif
@@ -29,6 +29,8 @@ onPeople(
     const lead = await world.enter('mandate/territory-lead');
     await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgolab,PME\n'));
     await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgomer SAS,PME\nDataBreizh,PME\n'));
+    const found = (await actorFinder(world.ctx))('Un homonyme (/acteurs/algolab)');
+    assert.equal(found?.name, 'Algolab');
     const spelt = await previewList(
       lead,
       `${list}/import`,

@@ -11,8 +11,8 @@ export const memberWords = {
   erased: { fr: 'Nom effacé', en: 'Name erased' },
   organisation: { fr: 'Organisation', en: 'Organisation' },
   organisationHint: {
-    fr: 'Son nom dans l’annuaire, ou son SIREN. Laissez vide pour une adhésion individuelle.',
-    en: 'Its name in the directory, or its SIREN. Leave blank for an individual member.',
+    fr: 'Son nom dans l’annuaire, le lien vers sa fiche ou son SIREN. Laissez vide pour une adhésion individuelle.',
+    en: 'Its name in the directory, the link to its profile or its SIREN. Leave blank for an individual member.',
   },
   name: { fr: 'Nom de la personne', en: 'Person’s name' },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },

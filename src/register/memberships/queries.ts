@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import { identifierDigits } from '#kit/base/siren.ts';
+import { slugInLink } from '../actors/lookup.queries.ts';
 import { nameKey } from '../actors/name-index.rules.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -105,10 +106,10 @@ export async function withMemberships(
   });
 }
 
-/** Reads the directory once, to look names and SIRENs up. A name that several organisations share finds none. */
+/** Reads the directory once, to look names, links and SIRENs up. A name that several organisations share finds none. */
 export async function actorFinder(ctx: Reader): Promise<FindActor> {
-  const { rows } = await sql<{ id: string; name: string; key: string; siren: string | null }>`
-    select id, name, sort_name as key, siren from register.actor where state = 'listed' and ${owned(ctx)}`.execute(
+  const { rows } = await sql<{ id: string; slug: string; name: string; key: string; siren: string | null }>`
+    select id, slug, name, sort_name as key, siren from register.actor where state = 'listed' and ${owned(ctx)}`.execute(
     ctx.db,
   );
   const [byName, bySiren] = [Map.groupBy(rows, (row) => row.key), Map.groupBy(rows, (row) => row.siren)];
@@ -116,6 +117,8 @@ export async function actorFinder(ctx: Reader): Promise<FindActor> {
     some?.length === 1 ? (some[0] ?? null) : null;
   let byNameKey: typeof byName | undefined;
   return (name, siren = '') => {
+    const slug = slugInLink(name);
+    if (slug) return only(rows.filter((row) => row.slug === slug));
     const exact = only(bySiren.get(identifierDigits(siren).slice(0, 9))) ?? only(byName.get(plainText(name)));
     if (exact || name === '') return exact;
     byNameKey ??= Map.groupBy(rows, (row) => nameKey(row.name));

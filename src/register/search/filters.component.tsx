@@ -26,18 +26,14 @@ import type { ActorCounts, FacetValue } from './filters.queries.ts';
 import { suggestWords } from './messages.ts';
 import { OwnFacetFields } from './own-filters.component.tsx';
 import type { FilterNotice } from './read-filters.rules.ts';
+import { actorSuggestions } from './suggestions.component.ts';
 
 type SearchProps = { visit: Visit; typed: string; suggests: boolean; children?: ComponentChildren };
 
 /** The box where words are typed, and its button. `suggests`: scripts propose actors while somebody types. */
 export function SearchBox({ visit, typed, suggests, children }: SearchProps) {
   const w = inLang(listWords, visit.lang);
-  const suggesting = suggests
-    ? {
-        'data-suggestions': visit.href('/acteurs/suggestions'),
-        'data-suggestions-label': suggestWords.list[visit.lang],
-      }
-    : {};
+  const suggesting = suggests ? actorSuggestions(visit, 'profile') : {};
   return (
     <div class="search-box">
       <div class="field">

@@ -4,7 +4,7 @@ const pauseMs = 150;
 
 /**
  * A search box that proposes actors while somebody types (ARIA APG, editable combobox with a listbox, chosen by hand): arrows go
- * through them, Enter on one opens its page, Enter on none sends the form as ever, Escape closes. Nothing is asked of another site;
+ * through them, Enter on one opens its page or fills in a form's field, Enter on none sends the form as ever, Escape closes. Nothing is asked of another site;
  * without this the box is a plain one.
  */
 export function startSearchAsYouType(): void {
@@ -59,7 +59,7 @@ function open(input: HTMLInputElement): void {
   list.addEventListener('mousedown', (event) => event.preventDefault(), { signal });
   list.addEventListener(
     'click',
-    ({ target }) => choose(target instanceof Element ? target.closest('li') : null),
+    ({ target }) => choose(box, target instanceof Element ? target.closest('li') : null),
     {
       signal,
     },
@@ -83,7 +83,7 @@ function typed(box: Box, event: Event): void {
   if (event instanceof InputEvent && event.isComposing) return;
   box.asked?.abort();
   clearTimeout(box.timer);
-  if (box.input.value.trim().length < typedMin) {
+  if (typedName(box).trim().length < typedMin) {
     close(box);
     box.status.textContent = '';
     return;
@@ -91,10 +91,15 @@ function typed(box: Box, event: Event): void {
   box.timer = window.setTimeout(() => void ask(box), pauseMs);
 }
 
+/** In a list, the name after the last comma. */
+function typedName({ input: { dataset, value } }: Box): string {
+  return dataset['suggestionsChoice'] === 'list' ? value.slice(value.lastIndexOf(',') + 1) : value;
+}
+
 async function ask(box: Box): Promise<void> {
   const asked = new AbortController();
   box.asked = asked;
-  const address = `${box.input.dataset['suggestions']}?${new URLSearchParams({ q: box.input.value })}`;
+  const address = `${box.input.dataset['suggestions']}?${new URLSearchParams({ q: typedName(box) })}`;
   try {
     const answer = await fetch(address, { signal: asked.signal });
     const found = (await answer.json()) as Suggestions;
@@ -108,7 +113,9 @@ async function ask(box: Box): Promise<void> {
 
 function show(box: Box, found: Suggestions): void {
   box.list.replaceChildren(...found.suggestions.map((one, place) => option(box, one, place)));
-  box.status.textContent = found.said;
+  // The second sentence says that Enter opens the list, which is true of the search box only.
+  box.status.textContent =
+    box.input.dataset['suggestionsChoice'] === 'profile' ? found.said : (found.said.split('. ')[0] ?? '');
   activate(box, -1);
   setOpen(box, found.suggestions.length > 0);
 }
@@ -123,6 +130,9 @@ function option(
   item.setAttribute('role', 'option');
   item.setAttribute('aria-selected', 'false');
   item.dataset['href'] = href;
+  // A name alone does not tell namesakes apart, and a list is cut at its commas.
+  const needsLink = legalForm !== null || box.input.dataset['suggestionsChoice'] === 'list';
+  item.dataset['text'] = needsLink ? `${name.replaceAll(',', '').slice(0, 60)} (${href})` : name;
   const title = Object.assign(document.createElement('span'), {
     className: 'suggestion-name',
     textContent: name,
@@ -142,7 +152,7 @@ function pressed(box: Box, event: KeyboardEvent): void {
   const count = box.list.children.length;
   const isOpen = !box.list.hidden;
   if (key === 'Escape' && isOpen) close(box);
-  else if (key === 'Enter' && isOpen && box.active >= 0) choose(box.list.children[box.active] ?? null);
+  else if (key === 'Enter' && isOpen && box.active >= 0) choose(box, box.list.children[box.active] ?? null);
   else if ((key === 'ArrowDown' || key === 'ArrowUp') && count > 0) {
     setOpen(box, true);
     // One place more than there are suggestions: what was typed.
@@ -172,9 +182,16 @@ function activate(box: Box, place: number): void {
   box.input.setAttribute('aria-activedescendant', item.id);
 }
 
-function choose(item: Element | null): void {
-  const href = item instanceof HTMLElement ? item.dataset['href'] : undefined;
-  if (href !== undefined) location.assign(href);
+function choose(box: Box, item: Element | null): void {
+  if (!(item instanceof HTMLElement)) return;
+  const { href = '', text = '' } = item.dataset;
+  const { input } = box;
+  if (input.dataset['suggestionsChoice'] === 'profile') location.assign(href);
+  else {
+    const before = input.value.slice(0, input.value.length - typedName(box).length);
+    input.value = `${before} ${text}`.trim();
+    close(box);
+  }
 }
 
 function close(box: Box): void {

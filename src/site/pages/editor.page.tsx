@@ -7,6 +7,7 @@ import type { Choice } from '#kit/forms/fields.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { actorSuggestions } from '#register/parts.tsx';
 import { actorNames, domains, kinds, layers } from '#register/public.ts';
 import { editorWords, sectionNames } from '../core/editor.messages.ts';
 import { SiteReader, type SiteRefusal, siteRefusals } from '../core/form-reader.rules.ts';
@@ -48,10 +49,18 @@ export function headingQuestions(lang: Lang, { content }: Page): Question[] {
   ];
 }
 
-export function sectionQuestions(lang: Lang, kind: SectionKind, indicators: readonly Choice[]): Question[] {
+export function sectionQuestions(visit: Visit, kind: SectionKind, indicators: readonly Choice[]): Question[] {
+  const { lang } = visit;
   const w = inLang(editorWords, lang);
   const isText = kind === 'text' || kind === 'column';
-  const actors: Question = { kind: 'text', name: 'actors', label: w.actors, hint: w.actorsHint, optional };
+  const actors: Question = {
+    kind: 'text',
+    name: 'actors',
+    label: w.actors,
+    hint: w.actorsHint,
+    optional,
+    data: actorSuggestions(visit, 'list'),
+  };
   const extras: Question[] = [
     { kind: 'text', name: 'address', label: w.address, hint: w.addressHint, optional },
     { kind: 'choice', name: 'indicator', label: w.shownIndicator, choices: indicators, optional },
@@ -178,7 +187,7 @@ export const sectionScreens = actScreens<PageSection, SiteRefusal, string>({
     ...formPage(visit, edited),
     title: editorWords[edited.position ? 'editSection' : 'addSection'][visit.lang],
     questions: [
-      ...sectionQuestions(visit.lang, edited.section.kind, edited.indicators),
+      ...sectionQuestions(visit, edited.section.kind, edited.indicators),
       ...draftQuestions(visit, edited),
     ],
     values: {
