@@ -9,7 +9,7 @@ import { TypedText } from '#kit/ui/typed-text.tsx';
 import { readFields, refusalsIn } from '../core/form.rules.ts';
 import { type Draft, type DraftItem, type NoteVersion, noteOf } from '../model/draft.rules.ts';
 import { noteForm } from './form.rules.ts';
-import { PieceLine } from './item.component.tsx';
+import { NoteText, PieceLine } from './item.component.tsx';
 import { attachItemPiece, withdrawItemPiece, writeNote } from './items.actions.ts';
 import { preparationWords } from './messages.ts';
 import { draftOf, itemOf, preparationPath } from './request.page.ts';
@@ -41,7 +41,9 @@ export const itemNoteForm: DeclaredForm<DraftedItem> = declareForm({
       path: itemPath(drafted, '/note'),
       hidden: { basedOn: String(last?.version ?? 0) },
       values: { text: last?.text },
-      questions: [{ kind: 'long', name: 'text', label: w.noteText, lines: 12, maxlength: 50_000 }],
+      questions: [
+        { kind: 'long', name: 'text', label: w.noteText, lines: 12, maxlength: 50_000, markdown: true },
+      ],
       button: { label: w.saveNote, kind: 'secondary' },
       beside: last && <p class="muted">{versionLine(visit, last)}</p>,
     };
@@ -102,7 +104,7 @@ export function DraftNote({ visit, draft, item, refused }: ItemProps & { readonl
         {w.note}
       </h2>
       <p class="muted">{profile === 'commune_under_3500' ? w.noteSmallCommune : w.noteLead}</p>
-      {last && !drafted && <TypedText text={last.text} />}
+      {last && !drafted && <NoteText text={last.text} topHeading={3} />}
       {drafted && <itemNoteForm.Form visit={visit} thing={{ draft, item }} />}
       {refused && last && (
         <details open>
@@ -119,7 +121,7 @@ export function DraftNote({ visit, draft, item, refused }: ItemProps & { readonl
             .map((note) => (
               <article key={note.version}>
                 <h3>{versionLine(visit, note)}</h3>
-                <TypedText text={note.text} />
+                <NoteText text={note.text} topHeading={4} />
               </article>
             ))}
         </details>

@@ -1,4 +1,6 @@
+import type { VNode } from 'preact';
 import { formatBytes } from '#kit/base/numbers.ts';
+import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
 
 interface PieceLineProps {
@@ -27,4 +29,9 @@ export function PieceLine({ visit, piece, path }: PieceLineProps) {
       </div>
     </li>
   );
+}
+
+/** An explanatory note is Markdown, as in the PDF of the meeting notice. */
+export function NoteText({ text, topHeading }: { text: string; topHeading: number }): VNode {
+  return <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(text, { topHeading }) }} />;
 }

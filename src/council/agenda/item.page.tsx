@@ -64,7 +64,16 @@ export function newItemForm(dossiers: Dossiers): ActScreens {
         crumbs: draftCrumbs(visit, draft),
         questions: [
           ...itemQuestions(visit.lang, profile, choices),
-          { kind: 'long', name: 'note', label: w.note, hint, optional: true, lines: 6, maxlength: 50_000 },
+          {
+            kind: 'long',
+            name: 'note',
+            label: w.note,
+            hint,
+            optional: true,
+            lines: 6,
+            maxlength: 50_000,
+            markdown: true,
+          },
         ],
         button: w.saveItem,
       };

@@ -8,8 +8,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { WordedRefusal } from '#kit/forms/faults.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { TypedText } from '#kit/ui/typed-text.tsx';
-import { PieceLine } from '../agenda/item.component.tsx';
+import { NoteText, PieceLine } from '../agenda/item.component.tsx';
 import { DeclarationsToReview } from '../attendance/interests.component.tsx';
 import { convocationPermissions } from '../core/permissions.ts';
 import { bracketed, citation } from '../core/wording.rules.ts';
@@ -59,9 +58,7 @@ export function ConvenedItemMore({ visit, slug, convocation, item }: ConvenedIte
             {w.note}
             <span class="visually-hidden"> {item.rank}</span>
           </summary>
-          <div class="prose">
-            <TypedText text={sent.note} />
-          </div>
+          <NoteText text={sent.note} topHeading={4} />
         </details>
       )}
       {sent.pieces.length > 0 && (

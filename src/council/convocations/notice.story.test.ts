@@ -46,12 +46,14 @@ story('a small commune convenes without a note, except for a classified installa
     refused.text,
     /Point 2 : pour une installation classée, la convocation devait partir le 21 novembre/,
   );
-  await secretary.submit(item, 'Enregistrer la note', { 'Texte de la note': 'Avis sur la carrière' });
+  await secretary.submit(item, 'Enregistrer la note', { 'Texte de la note': 'Avis sur la **carrière** <b>' });
   const sent = await convene(secretary, base);
   assert.equal(sent.status, 200);
   assert.doesNotMatch(sent.text, /conseillers municipaux/);
   assert.equal((await secretary.get(`${base}/convocation/copie`)).status, 404);
-  assert.match((await world.visitor().get(base)).text, /Objet : Voirie.*Avis sur la carrière/);
+  const published = await world.visitor().get(base);
+  assert.match(published.text, /Objet : Voirie.*Avis sur la carrière/);
+  assert.match(published.body, /Avis sur la <strong>carrière<\/strong> &lt;b&gt;/);
   const cancelled = await secretary.post(`${base}/annulation`, { reason: 'Neige', confirm: 'yes' });
   assert.equal(cancelled.status, 200);
   const plan = await secretary.get(`${base}/nouvelle-date`);
