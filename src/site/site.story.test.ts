@@ -38,6 +38,8 @@ story('a post is read with its source, and follows in the feed', async (world) =
   const post = await visitor.get('/actualites/grenoble-parmi-les-neuf');
   assert.match(post.text, /Événement du 12 novembre 2014/);
   assert.match(post.text, /La Tribune/);
+  for (const page of ['1.5', '9'.repeat(30)])
+    assert.match((await visitor.get(`/actualites?page=${page}`)).body, /grenoble-parmi-les-neuf/, page);
   const feed = await visitor.get('/actualites.atom');
   assert.match(feed.headers.get('content-type') ?? '', /atom/);
   assert.match(feed.body, /<title>Grenoble parmi les neuf/);

@@ -6,7 +6,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { PageLinks } from '#kit/ui/paged.tsx';
+import { askedPage, PageLinks } from '#kit/ui/paged.tsx';
 import { findActor } from '../actors/actor.queries.ts';
 import { actorNames } from '../actors/lookup.queries.ts';
 import type { Actor } from '../core/actor.rules.ts';
@@ -43,7 +43,7 @@ export const showDuplicates: Screen = async (visit) => {
   const part = shownParts.find((one) => parts[one] === asked) ?? 'open';
   const pairs = list.byVerdict[part];
   const pages = Math.max(1, Math.ceil(pairs.length / pageSize));
-  const number = Math.min(Math.max(1, Number(visit.url.searchParams.get('page')) || 1), pages);
+  const number = Math.min(askedPage(visit), pages);
   const shown = pairs.slice((number - 1) * pageSize, number * pageSize);
   return page(visit, {
     title: w.title,

@@ -8,7 +8,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { PageLinks } from '#kit/ui/paged.tsx';
+import { askedPage, PageLinks } from '#kit/ui/paged.tsx';
 import { type ImportProgress, importProgress } from '../core/progress.actions.ts';
 import { type Outcome, outcomes } from '../model/import-plan.rules.ts';
 import { isAlert, isFault } from '../model/import-row.rules.ts';
@@ -122,7 +122,7 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged, underWay
   const chosen = chosenOutcome(visit, judged);
   const total = judged.counts[chosen];
   const pages = Math.max(1, Math.ceil(total / pageSize));
-  const number = Math.min(Math.max(1, Number(visit.url.searchParams.get('page')) || 1), pages);
+  const number = Math.min(askedPage(visit), pages);
   const part = { limit: pageSize, offset: (number - 1) * pageSize };
   const rows = await listImportRows(visit.ctx, one.id, [chosen], part);
   const draft = one.state === 'draft';

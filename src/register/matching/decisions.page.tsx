@@ -9,7 +9,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { PageLinks } from '#kit/ui/paged.tsx';
+import { askedPage, PageLinks } from '#kit/ui/paged.tsx';
 import { whoText } from '../core/author.component.ts';
 import { type WhoDecided, whoDecided } from '../core/author.queries.ts';
 import { LinkReasons, reasonText, scoreText } from './candidates.component.tsx';
@@ -221,7 +221,7 @@ export async function showDecisions(visit: Visit): Promise<Response> {
   const by = url.searchParams.get('par') === 'equipe' ? 'team' : 'all';
   const total = await countDecisions(ctx, by);
   const pages = Math.max(1, Math.ceil(total / pageSize));
-  const number = Math.min(Math.max(1, Number(url.searchParams.get('page')) || 1), pages);
+  const number = Math.min(askedPage(visit), pages);
   const shown = await listDecisions(ctx, {
     by,
     slug: null,

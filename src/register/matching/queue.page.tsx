@@ -9,7 +9,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { PageLinks } from '#kit/ui/paged.tsx';
+import { askedPage, PageLinks } from '#kit/ui/paged.tsx';
 import { type ReferenceStanding, referenceStanding } from '#sirene/public.ts';
 import { whoText } from '../core/author.component.ts';
 import { type WhoDecided, whoDecided } from '../core/author.queries.ts';
@@ -214,7 +214,7 @@ export async function showMatching(visit: Visit): Promise<Response> {
   const totals = await matchTotals(ctx);
   const queue = await matchQueue(ctx, asked);
   const pages = Math.max(1, Math.ceil(queue.length / pageSize));
-  const number = Math.min(Math.max(1, Number(url.searchParams.get('page')) || 1), pages);
+  const number = Math.min(askedPage(visit), pages);
   const shown = queue.slice((number - 1) * pageSize, number * pageSize);
   const holders = shown.flatMap((one) => (one.heldBy === null ? [] : [one.heldBy.mandateId]));
   const who = await whoDecided(ctx, holders, visit.viewer.acting?.organisationId ?? '');

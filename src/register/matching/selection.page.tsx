@@ -5,6 +5,7 @@ import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { askedPage } from '#kit/ui/paged.tsx';
 import { formatSiren } from '#sirene/public.ts';
 import { type DecisionBatch, readBatch } from '../core/decision-batch.queries.ts';
 import { matchingPath } from './layout.page.tsx';
@@ -17,11 +18,11 @@ import type { OpenProposal } from './selection.queries.ts';
 /** Accepts or refuses the ticked rows of the queue. */
 export const selectionForm: DeclaredForm<null> = declareForm({
   load: () => null,
-  form: ({ lang, url }) => ({
-    path: `${matchingPath}/decisions?page=${Number(url.searchParams.get('page')) || 1}`,
+  form: (visit) => ({
+    path: `${matchingPath}/decisions?page=${askedPage(visit)}`,
     button: [
-      { label: selectionWords.accept[lang], name: 'answer', value: 'accepted' },
-      { label: selectionWords.refuse[lang], name: 'answer', value: 'refused', kind: 'secondary' },
+      { label: selectionWords.accept[visit.lang], name: 'answer', value: 'accepted' },
+      { label: selectionWords.refuse[visit.lang], name: 'answer', value: 'refused', kind: 'secondary' },
     ],
   }),
   act: async ({ ctx, viewer }, _, { form, once }) => {

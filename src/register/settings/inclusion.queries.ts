@@ -20,8 +20,6 @@ export interface Perimeter {
   readonly actors: readonly ActorName[];
 }
 
-export const perimeterPageSize = 100;
-
 interface PartsRow extends ActorName {
   readonly id: string;
   readonly sortName: string;
@@ -42,19 +40,14 @@ const partsRows = cachedRows(
   { compare: byName },
 );
 
-/** How many actors each reason lists, and a page of those of one part. */
+/** How many actors each reason lists, and those of one part. */
 export const perimeter = keptByArguments(readPerimeter);
 
-async function readPerimeter(
-  ctx: Reader,
-  asked: { readonly part: PerimeterPart; readonly page: number },
-): Promise<Perimeter> {
+async function readPerimeter(ctx: Reader, asked: PerimeterPart): Promise<Perimeter> {
   const rows = await partsRows(ctx);
   const counts = new Map<PerimeterPart, number>();
   for (const { parts } of rows) for (const part of parts) countIn(counts, part);
-  const actors = rows
-    .filter(({ parts }) => parts.includes(asked.part))
-    .slice((asked.page - 1) * perimeterPageSize, asked.page * perimeterPageSize);
+  const actors = rows.filter(({ parts }) => parts.includes(asked));
   return {
     total: rows.length,
     counts: Object.fromEntries(perimeterParts.map((part) => [part, counts.get(part) ?? 0])) as Record<

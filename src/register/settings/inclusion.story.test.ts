@@ -38,6 +38,13 @@ story(
     const list = await world.visitor().get(same?.getAttribute('href') ?? '');
     assert.match(list.text, /40 organisations/, 'the list of that filter says the same count');
     assert.equal((await world.visitor().get('/territoire/perimetre?motif=rien&page=-4')).status, 200);
+    for (const page of ['1.5', '99'])
+      assert.ok(
+        (
+          await world.visitor().get(`/territoire/perimetre?motif=laureate_of&page=${page}`)
+        ).root.querySelector('a[href="/acteurs/eveon"]'),
+        page,
+      );
   },
 );
 

@@ -6,7 +6,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { PageLinks } from '#kit/ui/paged.tsx';
+import { paged } from '#kit/ui/paged.tsx';
 import { territoryWords } from '../core/messages.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { inclusionWords } from '../core/profile.messages.ts';
@@ -17,13 +17,7 @@ import { inclusionReasons } from '../model/inclusion.rules.ts';
 import { territoryPerimeter } from '../places/perimeter.queries.ts';
 import { perimeterHint, perimeterRefusals, perimeterText } from '../places/perimeter.rules.ts';
 import { setPerimeter } from './actions.ts';
-import {
-  type Perimeter,
-  type PerimeterPart,
-  perimeter,
-  perimeterPageSize,
-  perimeterParts,
-} from './inclusion.queries.ts';
+import { type Perimeter, type PerimeterPart, perimeter, perimeterParts } from './inclusion.queries.ts';
 
 const path = '/territoire/perimetre';
 
@@ -33,9 +27,8 @@ export const showPerimeter: Screen = async (visit) => {
   const w = inLang(inclusionWords, lang);
   const asked = visit.url.searchParams;
   const part = perimeterParts.find((one) => one === asked.get('motif')) ?? 'none';
-  const number = Math.max(1, Math.min(10_000, Math.trunc(Number(asked.get('page'))) || 1));
-  const found = await perimeter(visit.ctx, { part, page: number });
-  const pages = Math.max(1, Math.ceil(found.counts[part] / perimeterPageSize));
+  const found = await perimeter(visit.ctx, part);
+  const { rows, links } = paged(visit, found.actors, { label: w.title, size: 100, anchor: 'actors' });
   const places = visit.ctx.territory ? await territoryPerimeter(visit.ctx, visit.ctx.territory.id) : [];
   const without = found.counts.none + found.counts.activity_alone;
   return page(visit, {
@@ -68,11 +61,11 @@ export const showPerimeter: Screen = async (visit) => {
         <PartTable visit={visit} found={found} part={part} />
         <section class="stack" aria-labelledby="actors">
           <h2 id="actors">{partName(visit, part)}</h2>
-          {found.actors.length === 0 ? (
+          {rows.length === 0 ? (
             <p>{w.nobody}</p>
           ) : (
             <ul>
-              {found.actors.map(({ slug, name }) => (
+              {rows.map(({ slug, name }) => (
                 <li key={slug}>
                   <a href={visit.href(`/acteurs/${slug}`)}>
                     <bdi>{name}</bdi>
@@ -81,13 +74,7 @@ export const showPerimeter: Screen = async (visit) => {
               ))}
             </ul>
           )}
-          <PageLinks
-            visit={visit}
-            label={w.title}
-            address={(to) => `${path}?motif=${part}&page=${to}#actors`}
-            page={Math.min(number, pages)}
-            pages={pages}
-          />
+          {links}
           <p>
             <SeeList visit={visit} part={part} />
           </p>

@@ -6,9 +6,9 @@ import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { askedPage } from '#kit/ui/paged.tsx';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { type DecisionBatch, readBatch } from '../core/decision-batch.queries.ts';
-import { pageAsked } from '../core/layout.page.tsx';
 import { type Answer, proposalKinds } from '../model/updates.rules.ts';
 import { decideProposals, type GivenDecision, readReference, undoDecisions } from './proposals.actions.ts';
 import { ProposalGroups, RecentDecisions } from './proposals.component.tsx';
@@ -104,7 +104,7 @@ function groupAsked(visit: Visit): ProposalGroup['kind'] | null {
 export async function showProposals(visit: Visit): Promise<Response> {
   const w = inLang(proposalWords, visit.lang);
   const group = groupAsked(visit);
-  const now = await proposalsPage(visit.ctx, group, pageAsked(visit));
+  const now = await proposalsPage(visit.ctx, group, askedPage(visit));
   const form = visit.request.method === 'POST' ? await visit.form() : null;
   const ticked = new Set(
     form?.text('answer') || form?.text('one') ? form.all('take') : preselected(now.groups),

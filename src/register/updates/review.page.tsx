@@ -9,13 +9,12 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { PageLinks } from '#kit/ui/paged.tsx';
+import { askedPage, PageLinks } from '#kit/ui/paged.tsx';
 import { findActor } from '../actors/actor.queries.ts';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { contentText } from '../actors/values.component.tsx';
 import { actorValues, type FieldTold, shownOf } from '../actors/values.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
-import { pageAsked } from '../core/layout.page.tsx';
 import { codesOf, type Kind, kinds } from '../core/vocabulary.rules.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
 import { sameContent } from '../model/actor-fields.rules.ts';
@@ -32,7 +31,7 @@ export const showStale: Screen = async (visit) => {
   const w = inLang(reviewWords, lang);
   const asked = visit.url.searchParams.get('kind');
   const kind = codesOf(kinds).find((one) => one === asked) ?? null;
-  const list = await listStale(visit.ctx, civilDay(visit.ctx.now()), kind, pageAsked(visit));
+  const list = await listStale(visit.ctx, civilDay(visit.ctx.now()), kind, askedPage(visit));
   const months = codesOf(kinds).map((one) => `${kinds[one][lang]} ${monthsMax[one]}`);
   return page(visit, {
     title: w.title,

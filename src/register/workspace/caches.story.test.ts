@@ -101,7 +101,7 @@ const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
   map: (ctx) => communeMap(ctx, everyActor),
   dashboard: (ctx) => dashboardNumbers(ctx, everyActor),
   queue: (ctx) => matchQueue({ ...ctx, now }, 'not_asked'),
-  perimeter: (ctx) => perimeter(ctx, { part: 'member_of', page: 1 }),
+  perimeter: (ctx) => perimeter(ctx, 'member_of'),
   stale: (ctx) => listStale(ctx, '2036-01-01', null, 1),
 };
 

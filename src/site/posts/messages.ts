@@ -46,7 +46,6 @@ export const siteWords = {
     fr: 'Brouillons et actualités dépubliées, visibles de votre équipe seulement',
     en: 'Drafts and unpublished posts, visible only to your team',
   },
-  older: { fr: 'Actualités plus anciennes', en: 'Older news' },
   keepAsDraft: { fr: 'Garder en brouillon', en: 'Keep as a draft' },
   draftHint: {
     fr: 'Vous pourrez relire l’actualité et y ajouter des images avant de la publier.',

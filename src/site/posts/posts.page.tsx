@@ -9,6 +9,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { JsonLd } from '#kit/ui/json-ld.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
+import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
 import { requireEditor } from '../core/editor.actions.ts';
 import { editorWords } from '../core/editor.messages.ts';
 import {
@@ -25,7 +26,7 @@ import { correctPost, type PostDraft, publishPost, republishPost, unpublishPost 
 import { imagePath, PostFigure } from './content.component.tsx';
 import { PostList } from './list.component.tsx';
 import { siteWords } from './messages.ts';
-import { listPosts, type Post, territoryOfPost } from './queries.ts';
+import { countPosts, listPosts, type Post, territoryOfPost } from './queries.ts';
 import { summaryOf } from './text.rules.ts';
 
 const pageSize = 100;
@@ -33,43 +34,31 @@ const pageSize = 100;
 /** GET /actualites: every post, newest first, with its feed. */
 export const showPosts: Screen = async (visit) => {
   const w = inLang(siteWords, visit.lang);
-  const number = Number(/^[1-9]\d{0,4}$/.exec(visit.url.searchParams.get('page') ?? '')?.[0] ?? 1);
-  const posts = await listPosts(visit.ctx, { limit: pageSize + 1, offset: (number - 1) * pageSize });
+  const total = await countPosts(visit.ctx);
+  const number = Math.min(askedPage(visit), Math.ceil(total / pageSize) || 1);
+  const posts = await listPosts(visit.ctx, { limit: pageSize, offset: (number - 1) * pageSize });
   const writes = await canEdit(visit, 'post.write');
   const withdrawn = writes ? await listPosts(visit.ctx, { limit: pageSize, state: 'withdrawn' }) : [];
   return page(visit, {
     title: w.posts,
     description: w.postsLead,
     feed: '/actualites.atom',
+    heading: { lead: w.postsLead },
+    actions: [
+      writes && { path: '/actualites/nouvelle', label: w.write, main: true },
+      { path: '/actualites.atom', label: w.feed },
+    ],
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.posts}</h1>
-          <p class="lead">{w.postsLead}</p>
-          <div class="page-actions">
-            {writes && (
-              <a class="button" href={visit.href('/actualites/nouvelle')}>
-                {w.write}
-              </a>
-            )}
-            <a class="button" data-kind="secondary" href={visit.href('/actualites.atom')}>
-              {w.feed}
-            </a>
-          </div>
-        </header>
         {posts.length === 0 ? (
           <div class="empty">
             <h2>{w.noPost}</h2>
             <p>{w.noPostHint}</p>
           </div>
         ) : (
-          <PostList visit={visit} posts={posts.slice(0, pageSize)} />
+          <PostList visit={visit} posts={posts} />
         )}
-        {posts.length > pageSize && (
-          <p>
-            <a href={visit.href(`/actualites?page=${number + 1}`)}>{w.older}</a>
-          </p>
-        )}
+        {pageLinks(visit, total, { label: w.posts, size: pageSize })}
         {withdrawn.length > 0 && (
           <section aria-labelledby="unpublished">
             <h2 id="unpublished">{w.unpublishedPosts}</h2>

@@ -87,6 +87,18 @@ export async function listPosts(
   }));
 }
 
+/** How many posts the public can read on this site. */
+export async function countPosts(ctx: Ctx): Promise<number> {
+  const { count } = await ctx.db
+    .withTables<SiteTables>()
+    .selectFrom('site.post as post')
+    .select(sql<number>`count(*)::int`.as('count'))
+    .where(await ownedBySite(ctx))
+    .where(sql<boolean>`post.id not in (select post_id from site.post_withdrawal)`)
+    .executeTakeFirstOrThrow();
+  return count;
+}
+
 /** The territory that first published a post at this slug, if it is still published. */
 export async function territoryOfPost(ctx: Pick<Ctx, 'db'>, slug: string): Promise<string | null> {
   const { rows } = await sql<{ territory_id: string | null }>`
