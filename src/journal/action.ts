@@ -1,11 +1,11 @@
 import { sha256 } from '#kit/base/ids.ts';
-import { type Result, refuse } from '#kit/base/result.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { admits, type Gate } from '#kit/http/route.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { claimEachOnce, claimOnce, keysOf, onceConstraint, servedAnotherForm } from './once.ts';
-import { type Events, record } from './record.ts';
+import { type Events, record, recordAsOne } from './record.ts';
 
 /** The refusal of a submission whose idempotency key was already used. */
 export interface Repeated<Code extends string = 'ALREADY_DONE'> {
@@ -82,6 +82,34 @@ export async function runAction<Done, Refusal, Locked>(
   };
   const repeated: Repeated = { field: null, code: 'ALREADY_DONE' };
   return record(ctx, action.events, work, { [onceConstraint]: repeated, ...action.constraints });
+}
+
+/** How many rows changed, or each refusal with its row. */
+export type EachResult<Row, Refusal> = Result<number, { readonly row: Row; readonly refusal: Refusal }>;
+
+class SomeRefused extends Error {}
+
+/** Runs a one-record action on each row, in one transaction: if a row is refused, none changes. */
+export async function runForEach<Row, Refusal>(
+  ctx: Ctx,
+  rows: readonly Row[],
+  action: (ctx: Ctx, row: Row) => Promise<Result<unknown, Refusal>>,
+): Promise<EachResult<Row, Refusal>> {
+  if (rows.length === 0) return ok(0);
+  const refusals: { row: Row; refusal: Refusal }[] = [];
+  try {
+    return await recordAsOne(ctx, async (joined) => {
+      for (const row of rows) {
+        const done = await action(joined, row);
+        if (!done.ok) refusals.push(...done.refusals.map((refusal) => ({ row, refusal })));
+      }
+      if (refusals.length > 0) throw new SomeRefused();
+      return ok(rows.length);
+    });
+  } catch (error) {
+    if (error instanceof SomeRefused) return refuse(...refusals);
+    throw error;
+  }
 }
 
 async function claimWithContent(tx: Tx, once: string, content: string, at: Date): Promise<string | null> {

@@ -9,6 +9,7 @@ import {
 } from '../../../test/harness/list-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { story } from '../../../test/harness/world.ts';
+import { memberWords } from './messages.ts';
 
 const path = '/conseil/membres';
 
@@ -63,4 +64,25 @@ story('the secretariat writes to the ticked members, and is told who has no addr
   );
   assert.match((await sendMail(clerk, form)).text, /2 courriels sont en cours d’envoi/);
   assert.deepEqual(await mailedTo(world), form.text.match(/[^\s(]+@[^\s)]+/g)?.sort());
+});
+
+story('several members change group at once', async (world) => {
+  const clerk = await world.enter('mandate/council-secretariat');
+  const all = await clerk.get(path);
+  const [from = '', to = ''] = all.root
+    .querySelectorAll('#list-groupe option')
+    .slice(-2)
+    .map((one) => one.attributes['value']);
+  const count = async (group: string) => rowNames(await clerk.get(`${path}?groupe=${group}`)).length;
+  const [moving, staying] = [await count(from), await count(to)];
+  const form = await clerk.get(`${path}/selection/groupe?selection=tout&groupe=${from}`);
+  const { action, fields } = form.form(memberWords.changeGroup.fr);
+  assert.equal((await clerk.post(action, { ...fields, group: to, day: '2000-01-01' })).status, 422);
+  assert.match((await clerk.post(action, { ...fields, group: to, seen: '' })).text, /La sélection a changé/);
+  assert.match(
+    (await clerk.post(action, { ...fields, group: to })).text,
+    new RegExp(`${moving} lignes modifiées`),
+  );
+  assert.equal((await clerk.post(action, { ...fields, group: to })).status, 200);
+  assert.deepEqual([await count(from), await count(to)], [0, moving + staying]);
 });

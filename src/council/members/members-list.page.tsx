@@ -37,6 +37,7 @@ export function membersList(visit: Visit, members: MembersFound): List<HoldingNo
       text: w.nobodySitsHint,
       action: keeps && { path: '/conseil/membres/1/installation', label: w.installIn(1) },
     },
+    actions: keeps ? [{ path: '/conseil/membres/selection/groupe', label: w.changeGroup }] : [],
     recipients: keeps && (async (rows) => recipientsOf(visit, members, rows)),
   };
 }

@@ -2,6 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { memberPermissions } from '../core/permissions.ts';
+import { bulkGroupForm } from './bulk-group.page.ts';
 import { correctionForm } from './correction.page.ts';
 import { postAssemblyForm, showAssemblyForm } from './create-assembly.page.tsx';
 import { groupForm } from './group.page.tsx';
@@ -32,6 +33,7 @@ export const memberRoutes: readonly Route[] = [
   // Not « steady »: who sits changes with the day, without any act.
   at('GET', '/conseil/membres', everybody(), showMembers),
   ...listRoutes('/conseil/membres', { readers: everybody(), writers: keep, load: loadMembersList }),
+  ...form('/conseil/membres/selection/groupe', keep, bulkGroupForm),
   at('GET', '/conseil/membres/modele.csv', keep, downloadTemplate),
   at('GET', '/conseil/membres/import', keep, showImport),
   at('POST', '/conseil/membres/import', keep, postImport, { upload: true }),

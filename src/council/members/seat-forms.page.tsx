@@ -140,10 +140,7 @@ export const replacementForm: ActScreens = seatForm({
 export const groupChangeForm: ActScreens = seatForm({
   title: memberWords.changeGroup,
   lead: memberFormWords.groupLead,
-  questions: (lang, seat) => [
-    groupQuestion(lang, seat, memberFormWords.newGroup[lang]),
-    { kind: 'day', name: 'day', label: memberFormWords.day[lang] },
-  ],
+  questions: groupChangeQuestions,
   act: (visit, { number }, { form, once }) =>
     changeGroup(visit.ctx, visit.viewer, {
       number,
@@ -185,7 +182,14 @@ function departureQuestions(lang: Lang): Question[] {
   ];
 }
 
-function groupQuestion(lang: Lang, { assembly }: Seat, label: string): Question {
+export function groupChangeQuestions(lang: Lang, members: MembersFound): Question[] {
+  return [
+    groupQuestion(lang, members, memberFormWords.newGroup[lang]),
+    { kind: 'day', name: 'day', label: memberFormWords.day[lang] },
+  ];
+}
+
+function groupQuestion(lang: Lang, { assembly }: MembersFound, label: string): Question {
   const choices = assembly.groups.map((group) => ({ value: group.id, label: group.name }));
   const hint = choices.length === 0 ? memberFormWords.noGroup[lang] : undefined;
   return { kind: 'choice', name: 'group', label, hint, choices, prompt: memberFormWords.choose[lang] };

@@ -42,11 +42,13 @@ export async function listView<Row>(visit: Visit, list: List<Row>): Promise<VNod
     label: w.clear,
   };
   const sent = /^[1-9]\d{0,3}$/.exec(visit.url.searchParams.get('envoyes') ?? '');
+  const changed = /^\d{1,6}$/.exec(visit.url.searchParams.get('modifiees') ?? '');
   // A database may hold rows that only a filter shows, such as closed ones.
   const hasFilters = sections.length > 0 || isFiltered || typeof list.rows === 'function';
   return (
     <div class="list">
       {sent && <Notice kind="success" text={w.queued(Number(sent[0]))} />}
+      {changed && <Notice kind="success" text={w.changed(Number(changed[0]))} />}
       {hasFilters && <FilterForm visit={visit} list={list} query={query} />}
       {sections.length === 0 ? (
         <Empty

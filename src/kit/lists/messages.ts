@@ -1,3 +1,5 @@
+import { counted } from '../base/grammar.ts';
+
 export const listWords = {
   filters: { fr: (list: string) => `Filtres : ${list}`, en: (list: string) => `Filters: ${list}` },
   search: { fr: 'Rechercher dans la liste', en: 'Search this list' },
@@ -31,6 +33,23 @@ export const listWords = {
   noneSelected: {
     fr: 'Aucune ligne n’est sélectionnée. Revenez à la liste, puis cochez des lignes ou choisissez tous les résultats.',
     en: 'No row is selected. Go back to the list, then tick some rows or choose all results.',
+  },
+  noneApplies: {
+    fr: 'Cette action ne s’applique à aucune des lignes sélectionnées.',
+    en: 'This action does not apply to any of the selected rows.',
+  },
+  named: {
+    fr: (what: string, names: readonly string[]) => `${what} : ${names.join(' ; ')}`,
+    en: (what: string, names: readonly string[]) => `${what}: ${names.join('; ')}`,
+  },
+  leftOut: { fr: 'L’action ne s’applique pas à ces lignes', en: 'The action does not apply to these rows' },
+  selectionChanged: {
+    fr: 'La sélection a changé. Vérifiez-la, puis confirmez de nouveau.',
+    en: 'The selection has changed. Check it, then confirm again.',
+  },
+  changed: {
+    fr: (count: number) => `${counted(count, 'fr', 'ligne modifiée', 'lignes modifiées')}.`,
+    en: (count: number) => `${counted(count, 'en', 'row')} updated.`,
   },
   write: { fr: 'Écrire à la sélection', en: 'Email selection' },
   queued: {

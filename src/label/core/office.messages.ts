@@ -54,6 +54,7 @@ export const instructionWords = {
   unknown: { fr: 'non connu', en: 'not known' },
   changeContact: { fr: 'Confier à quelqu’un d’autre', en: 'Assign to someone else' },
   entrust: { fr: 'Confier le dossier', en: 'Assign the application' },
+  entrustSelected: { fr: 'Confier les dossiers', en: 'Assign the applications' },
   chooseContact: { fr: 'Choisir une personne', en: 'Choose a person' },
   notes: { fr: 'Notes de la Mission', en: 'Programme office notes' },
   notesHint: {

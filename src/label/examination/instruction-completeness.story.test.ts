@@ -91,6 +91,11 @@ story('the contact changes by an act; the same one, a stranger or nobody is refu
   assert.match(changed.text, /Interlocuteur Expert 2/);
   assert.match((await office.get('/instruction?interlocuteur=moi')).text, /Aucun résultat/);
   assert.match((await office.get(`/instruction?interlocuteur=${second}`)).text, /1 dossier/);
+  const bulk = await office.get('/instruction/selection/affectation?selection=tout');
+  const assign = (contact: string) => office.submit(bulk, 'Confier les dossiers', { Interlocuteur: contact });
+  assert.match((await assign('')).text, /Interlocuteur — Choisissez un interlocuteur/);
+  assert.match((await assign(same)).text, /1 ligne modifiée/);
+  assert.match((await office.get('/instruction?interlocuteur=moi')).text, /1 dossier/);
 });
 
 story(

@@ -20,7 +20,7 @@ import { FileBadges } from '../examination/desk.component.tsx';
 import { type FileFilters, filedStates, fileListAddress, readFileFilters } from './file-filters.rules.ts';
 import { listFiles } from './files.queries.ts';
 
-interface FileRow extends FileNow {
+export interface FileRow extends FileNow {
   readonly contactName: string | null;
 }
 
@@ -30,6 +30,7 @@ export async function filesList(visit: Visit): Promise<List<FileRow>> {
   const w = inLang(instructionWords, lang);
   const filters = readFileFilters(visit.url.searchParams);
   const conflicts = await candidatureConflicts(ctx, viewer);
+  const keeps = mayWithAny(viewer, officePermissions, 'instruction.keep');
   return {
     path: '/instruction',
     title: w.title,
@@ -54,9 +55,8 @@ export async function filesList(visit: Visit): Promise<List<FileRow>> {
     filters: filtersOf(visit, filters),
     sortedBy: 'echeance',
     empty: { title: w.none, text: w.noneHint, action: { path: '/appels', label: w.seeCalls } },
-    recipients:
-      mayWithAny(viewer, officePermissions, 'instruction.keep') &&
-      ((files) => teamLeads(visit, files, conflicts)),
+    actions: keeps ? [{ path: '/instruction/selection/affectation', label: w.changeContact }] : [],
+    recipients: keeps && ((files) => teamLeads(visit, files, conflicts)),
   };
 }
 

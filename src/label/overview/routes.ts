@@ -1,7 +1,8 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody, hidden, signedIn } from '#kit/http/route-line.ts';
+import { at, everybody, form, hidden, signedIn } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { officePermissions } from '../core/office.permissions.ts';
+import { bulkContactForm } from './bulk-contact.page.ts';
 import { redirectCandidature, showCandidature } from './candidature.page.tsx';
 import { showCandidatures } from './candidatures.page.tsx';
 import { postContact, postNote, showDesk } from './desk.page.tsx';
@@ -19,6 +20,7 @@ export const overviewRoutes: readonly Route[] = [
   at('GET', '/candidatures/:slug/dossier', signedIn(), showDossier),
   at('GET', '/instruction', instructionRead, showFiles),
   ...listRoutes('/instruction', { readers: instructionRead, writers: instructionKeep, load: filesList }),
+  ...form('/instruction/selection/affectation', instructionKeep, bulkContactForm),
   at('GET', '/instruction/:slug', instructionRead, showDesk),
   at('POST', '/instruction/:slug/interlocuteur', instructionKeep, postContact),
   at('POST', '/instruction/:slug/notes', instructionKeep, postNote),

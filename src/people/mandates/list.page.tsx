@@ -44,6 +44,7 @@ export async function mandatesList(visit: Visit): Promise<List<MandateHeld>> {
     name,
     columns: columnsOf(visit, rows),
     empty: { title: w.none, text: w.noneHint, action: { path: '/mandats/nouveau', label: w.invite } },
+    actions: [{ path: '/mandats/selection/fin', label: w.endSelected }],
     recipients: async (selected) =>
       selected.map((row) => ({
         name: row.state === 'in_force' ? name(row) : `${name(row)}, ${w.states[row.state].toLowerCase()}`,

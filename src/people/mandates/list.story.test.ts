@@ -10,6 +10,7 @@ import {
 } from '../../../test/harness/list-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { mandateRefusals, mandateWords } from './messages.ts';
 
 const mail = '/mandats/selection/courriel';
 
@@ -131,4 +132,33 @@ onPeople('a message sent after the sign-in expired comes back with its recipient
   );
   await administrator.submit(resumed, 'Envoyer');
   assert.equal((await mailedTo(world)).length, 2);
+});
+
+onPeople('several roles end at once, or none if one is the last administrator’s', async (world) => {
+  const administrator = await world.enter('mandate/administrator');
+  const path = (...keys: string[]) =>
+    `/mandats/selection/fin?${keys.map((key) => `ligne=${exampleId(`mandate/${key}`)}`).join('&')}`;
+  const end = async (address: string, day: string) => {
+    const { action, fields } = (await administrator.get(address)).form(mandateWords.endSelected.fr);
+    return administrator.post(action, { ...fields, day });
+  };
+  const ends = () =>
+    sqlOn(world, 'select ends_on::text from people.mandate where ends_on is not null order by id');
+  const before = await ends();
+  assert.ok(
+    (await administrator.get('/mandats')).root.querySelector('[formaction="/mandats/selection/fin"]'),
+  );
+  const refused = await end('/mandats/selection/fin?selection=tout&q=fictif', '31/12/2026');
+  assert.equal(refused.status, 422);
+  assert.ok(refused.text.includes(mandateRefusals.LAST_ADMINISTRATOR.fr));
+  const two = path('expert', 'territory-editor');
+  assert.ok((await end(two, 'bientôt')).text.includes(mandateRefusals.END_INVALID.fr));
+  assert.deepEqual(await ends(), before);
+  assert.match((await end(two, '31/12/2026')).text, /2 lignes modifiées/);
+  const after = await ends();
+  assert.equal(after.length, before.length + 2);
+  assert.match((await end(two, '31/01/2027')).text, /0 ligne modifiée/);
+  assert.deepEqual(await ends(), after);
+  const lead = await world.enter('mandate/territory-lead');
+  assert.match((await lead.get(path('expert'))).text, /Aucune ligne n’est sélectionnée/);
 });

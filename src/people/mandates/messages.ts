@@ -111,6 +111,11 @@ export const mandateWords = {
     fr: 'À partir de ce jour, la personne n’a plus ce rôle. Ses actions passées restent dans le journal.',
     en: 'From that day, the person no longer has this role. Their past actions stay in the audit log.',
   },
+  endSelected: { fr: 'Mettre fin aux rôles', en: 'End the roles' },
+  endSelectedLead: {
+    fr: 'À partir de ce jour, ces personnes n’ont plus ces rôles. Un rôle qui finit plus tôt garde sa date de fin.',
+    en: 'From this day, these people no longer have these roles. A role that ends sooner keeps its end date.',
+  },
   endHint: { fr: 'Aujourd’hui au plus tôt.', en: 'Must be today or later.' },
   end: { fr: 'Mettre fin au rôle', en: 'End the role' },
   history: { fr: 'Voir l’historique de ce rôle', en: 'View this role’s history' },

@@ -2,6 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { directoryPermissions, peoplePermissions } from '../core/permissions.ts';
+import { bulkEndForm } from './bulk-end.page.ts';
 import { grantForm } from './grant.page.tsx';
 import { mandatesList } from './list.page.tsx';
 import { endForm, showMandate, showMandates } from './mandates.page.tsx';
@@ -14,6 +15,7 @@ export const mandatesRoutes: readonly Route[] = [
     writers: those(peoplePermissions, 'mandates.list'),
     load: mandatesList,
   }),
+  ...form('/mandats/selection/fin', those(peoplePermissions, 'mandates.list'), bulkEndForm),
   ...form('/mandats/nouveau', those(peoplePermissions, 'mandates.list'), grantForm),
   ...form('/mandats/organisation', those(peoplePermissions, 'organisation.add'), organisationForm),
   ...form(

@@ -20,9 +20,14 @@ const sharedSamples = Object.fromEntries(
   ]),
 );
 
-const bulkForms = ['valeur', 'confirmation', 'adhesion', 'archivage'].map(
-  (name) => `/territoire/acteurs/selection/${name}`,
-);
+const bulkForms = [
+  ...['valeur', 'confirmation', 'adhesion', 'archivage'].map(
+    (name) => `/territoire/acteurs/selection/${name}`,
+  ),
+  '/instruction/selection/affectation',
+  '/conseil/membres/selection/groupe',
+  '/mandats/selection/fin',
+];
 
 export const listSamples: Readonly<Record<string, string | null>> = {
   ...sharedSamples,

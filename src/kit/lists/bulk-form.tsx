@@ -1,0 +1,98 @@
+import { inLang, type Said } from '../base/i18n.ts';
+import { sha256 } from '../base/ids.ts';
+import { type Result, refuse } from '../base/result.ts';
+import { type ActPage, type ActScreens, actScreens, type Sent } from '../forms/act-screens.tsx';
+import { codeOf, type FormRefusal, faultsOf, type WordedRefusal } from '../forms/faults.ts';
+import type { Visit } from '../http/visit.ts';
+import { Notice } from '../ui/notice.tsx';
+import type { List } from './list.ts';
+import { listWords } from './messages.ts';
+import { queryParameters, readQuery, withParameters } from './query.ts';
+import { selectedRows, withSelection } from './rows.ts';
+
+interface Bulk<Row> {
+  readonly list: List<Row>;
+  /** The other selected rows are named, and left as they are. */
+  applies(row: Row): boolean;
+  readonly page: Omit<ActPage, 'crumbs' | 'closed' | 'hidden' | 'before'>;
+  /** An action built on `runForEach`. Answers how many rows changed. */
+  act(
+    visit: Visit,
+    rows: readonly Row[],
+    sent: Sent,
+  ): Promise<Result<number, { readonly row: Row; readonly refusal: FormRefusal<string> }>>;
+}
+
+interface Options<Row> {
+  load(visit: Visit): Promise<Bulk<Row>>;
+  readonly refusals: Readonly<Record<string, Said>>;
+  /** The field beside which each refusal is shown, for an action that names none. */
+  readonly faultFields?: Readonly<Record<string, string>>;
+}
+
+/** The form of a list's action that does to each selected row what can be done to one. */
+export function bulkForm<Row>({ load, refusals, faultFields }: Options<Row>): ActScreens {
+  return actScreens({
+    load: async (request: Visit) => {
+      const visit = await withSelection(request);
+      const bulk = await load(visit);
+      const { list } = bulk;
+      const selected = await selectedRows(visit, list);
+      const rows = selected.filter(bulk.applies);
+      return {
+        bulk,
+        rows,
+        leftOut: selected.filter((row) => !bulk.applies(row)),
+        seen: sha256(rows.map(list.key).sort().join()),
+        query: visit.url.search,
+        filters: queryParameters(readQuery(list, visit.url.searchParams)),
+      };
+    },
+    page: ({ lang }, { bulk: { list, page }, rows, leftOut, seen, query, filters }) => {
+      const w = inLang(listWords, lang);
+      const nothing = leftOut.length === 0 ? w.noneSelected : w.noneApplies;
+      return {
+        ...page,
+        crumbs: [{ path: withParameters(list.path, filters), label: list.title }],
+        closed: rows.length === 0 ? nothing : null,
+        hidden: { list: query, seen },
+        before: rows.length > 0 && (
+          <>
+            <p>{w.named(list.count(rows.length), rows.map(list.name))}</p>
+            {leftOut.length > 0 && <Notice kind="info" text={w.named(w.leftOut, leftOut.map(list.name))} />}
+          </>
+        ),
+      };
+    },
+    act: async (
+      visit,
+      { bulk, rows, seen },
+      sent,
+    ): Promise<Result<number, FormRefusal<'ALREADY_DONE' | 'SELECTION_CHANGED'>>> => {
+      const { lang } = visit;
+      if (rows.length === 0) return refuse('ALREADY_DONE');
+      if (sent.form.text('seen') !== seen) return refuse('SELECTION_CHANGED');
+      const { key, name } = bulk.list;
+      // Two selections that overlap then lock their rows in the same order.
+      const done = await bulk.act(
+        visit,
+        rows.toSorted((a, b) => key(a).localeCompare(key(b))),
+        sent,
+      );
+      if (done.ok) return done;
+      const byCode = Map.groupBy(done.refusals, (one) => codeOf(one.refusal));
+      const worded = [...byCode].map(([code, refused]): WordedRefusal => {
+        const first = refused[0]?.refusal ?? code;
+        const said = faultsOf([first], refusals, { lang, fields: [], values: {} })[0]?.code ?? code;
+        const names =
+          refused.length < rows.length ? ` (${refused.map((one) => name(one.row)).join(' ; ')})` : '';
+        return { code, field: typeof first === 'string' ? null : first.field, sentence: said + names };
+      });
+      return refuse(...worded);
+    },
+    refusals: { ...refusals, SELECTION_CHANGED: listWords.selectionChanged },
+    faultFields,
+    next: (count, _visit, { bulk, filters }) =>
+      withParameters(bulk.list.path, [...filters, ['modifiees', String(count)]]),
+  });
+}

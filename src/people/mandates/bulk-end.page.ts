@@ -1,0 +1,37 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { Stop } from '#kit/http/stop.ts';
+import { bulkForm } from '#kit/lists/bulk-form.tsx';
+import { selectedRows } from '#kit/lists/rows.ts';
+import { mayKeepMandate } from '../core/permissions.ts';
+import { endEachMandate } from './bulk-end.actions.ts';
+import { mandatesList } from './list.page.tsx';
+import type { MandateHeld } from './mandates.queries.ts';
+import { mandateRefusals, mandateWords } from './messages.ts';
+
+/** /mandats/selection/fin */
+export const bulkEndForm: ActScreens = bulkForm<MandateHeld>({
+  load: async (visit) => {
+    const w = inLang(mandateWords, visit.lang);
+    const list = await mandatesList(visit);
+    const isKept = (row: MandateHeld): boolean => mayKeepMandate(visit.viewer, row.role, row.organisationId);
+    const selected = await selectedRows(visit, list);
+    // The request is then tried under the person's other roles.
+    if (selected.length > 0 && !selected.some(isKept)) throw new Stop('FORBIDDEN');
+    return {
+      list,
+      applies: (row) => row.state !== 'ended' && isKept(row),
+      page: {
+        title: w.endSelected,
+        lead: w.endSelectedLead,
+        questions: [{ kind: 'day', name: 'day', label: w.ends, hint: w.endHint }],
+        values: { day: civilDay(visit.ctx.now()) },
+        button: { label: w.endSelected, kind: 'danger' },
+      },
+      act: ({ ctx, viewer }, rows, { form }) => endEachMandate(ctx, viewer, rows, form.text('day')),
+    };
+  },
+  refusals: mandateRefusals,
+  faultFields: { END_INVALID: 'day', END_IN_PAST: 'day', END_BEFORE_START: 'day' },
+});
