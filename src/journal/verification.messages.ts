@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
@@ -6,11 +7,11 @@ import type { RecordFault, RecordsVerdict } from './seals.rules.ts';
 
 export const verificationWords = {
   recordsIntact: {
-    fr: (rows: string) => `Enregistrements intacts : ${rows} comparés au journal.`,
+    fr: (rows: string) => `Enregistrements intacts : ${counted(rows, 'fr', 'comparé')} au journal.`,
     en: (rows: string) => `Records intact: ${rows} compared with the journal.`,
   },
   filesIntact: {
-    fr: (files: string) => `Fichiers intacts : ${files} relus.`,
+    fr: (files: string) => `Fichiers intacts : ${counted(files, 'fr', 'relu')}.`,
     en: (files: string) => `Files intact: ${files} read again.`,
   },
   filesUnchecked: {

@@ -51,9 +51,9 @@ export const assemblyWords = {
   },
   discrepancyText: {
     fr: (fewer: number, more: number, omitted: string) =>
-      `L’une cite ${fewer} groupes, l’autre ${more}. La première omet ${omitted}. Les deux sont affichées. La correspondance entre les noms est une déduction.`,
+      `L’une cite ${counted(fewer, 'fr', 'groupe')}, l’autre ${more}. La première omet ${omitted}. Les deux sont affichées. La correspondance entre les noms est une déduction.`,
     en: (fewer: number, more: number, omitted: string) =>
-      `One lists ${fewer} groups, the other ${more}. The first leaves out ${omitted}. Both are shown. The matches between group names are not confirmed by the sources.`,
+      `One lists ${counted(fewer, 'en', 'group')}, the other ${more}. The first leaves out ${omitted}. Both are shown. The matches between group names are not confirmed by the sources.`,
   },
   omitted: {
     fr: (name: string, seats: number, day: string) => `${name} (${counted(seats, 'fr', 'siège')} au ${day})`,

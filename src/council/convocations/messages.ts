@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { preparationWords } from '../agenda/messages.ts';
 import type { ConvocationCode } from './checks.rules.ts';
@@ -145,8 +146,9 @@ export const convocationWords = {
   expectedTitle: { fr: 'Présence attendue', en: 'Expected attendance' },
   expected: {
     fr: (expected: number, inOffice: number) =>
-      `${expected} annoncé${expected > 1 ? 's' : ''} sur ${inOffice} membres`,
-    en: (expected: number, inOffice: number) => `${expected} of ${inOffice} members expected`,
+      `${expected} annoncé${expected > 1 ? 's' : ''} sur ${counted(inOffice, 'fr', 'membre')}`,
+    en: (expected: number, inOffice: number) =>
+      `${expected} of ${counted(inOffice, 'en', 'member')} expected`,
   },
   expectedQuorum: {
     fr: (required: number) => `Quorum : ${required}.`,

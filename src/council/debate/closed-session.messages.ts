@@ -41,7 +41,7 @@ export const closedSessionWords = {
     fr: (present: number, represented: number, required: number) =>
       `${counted(present, 'fr', 'présent')} et ${counted(represented, 'fr', 'représenté')} : il faut ${required} voix pour.`,
     en: (present: number, represented: number, required: number) =>
-      `${present} present and ${represented} represented: ${required} votes in favour are needed.`,
+      `${present} present and ${represented} represented: ${counted(required, 'en', 'vote in favour is', 'votes in favour are')} needed.`,
   },
   for: { fr: 'Pour', en: 'For' },
   against: { fr: 'Contre', en: 'Against' },

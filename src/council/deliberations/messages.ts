@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { DeliberationStanding, Mark, PositionName } from '../model/deliberation.rules.ts';
 import type { BlockLine, Unknown } from './figures.rules.ts';
@@ -29,8 +30,8 @@ export const deliberationWords = {
     en: (after: string, before: string) => `between ${after} and ${before}`,
   },
   about: {
-    fr: (count: number) => `environ ${count} minutes`,
-    en: (count: number) => `about ${count} minutes`,
+    fr: (count: number) => `environ ${counted(count, 'fr', 'minute')}`,
+    en: (count: number) => `about ${counted(count, 'en', 'minute')}`,
   },
   exactly: {
     fr: (count: number) => (count < 2 ? `${count} minute` : `${count} minutes`),

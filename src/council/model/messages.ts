@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 import { preciseHour } from '../core/wording.rules.ts';
 
 /** What the pages of sittings say to everybody. Desks and refusals have words of their own. */
@@ -22,8 +23,8 @@ export const councilWords = {
   noDate: { fr: 'sans date : à lancer à tout moment', en: 'no date: start it at any time' },
   unknownDate: { fr: 'date non connue', en: 'date not known' },
   inOffice: {
-    fr: (seats: number) => `${seats} membres en exercice`,
-    en: (seats: number) => `${seats} members in office`,
+    fr: (seats: number) => `${counted(seats, 'fr', 'membre')} en exercice`,
+    en: (seats: number) => `${counted(seats, 'en', 'member')} in office`,
   },
   itemCount: {
     fr: (items: number) => `${items} point${items > 1 ? 's' : ''} à l’ordre du jour`,

@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 import { isFeminine } from './proclamation.rules.ts';
 
 /** What is said of nominations: the post, who stands, rounds, secrecy set aside. */
@@ -142,7 +143,7 @@ export const nominationWords = {
     fr: (voices: number, abstain: number) =>
       `Le conseil a décidé à l’unanimité de ne pas voter au secret (${voices} voix, aucune contre${abstain > 0 ? `, ${abstain} abstention${abstain > 1 ? 's' : ''}` : ''}).`,
     en: (voices: number, abstain: number) =>
-      `The council unanimously decided not to vote in secret (${voices} votes, none against${abstain > 0 ? `, ${abstain} abstention${abstain === 1 ? '' : 's'}` : ''}).`,
+      `The council unanimously decided not to vote in secret (${counted(voices, 'en', 'vote')}, none against${abstain > 0 ? `, ${abstain} abstention${abstain === 1 ? '' : 's'}` : ''}).`,
   },
   secrecyAbstained: {
     fr: 'Attention : des membres se sont abstenus. Aucun texte ne précise si la décision reste unanime (interprétation de Totem).',

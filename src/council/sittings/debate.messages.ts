@@ -1,3 +1,5 @@
+import { counted } from '#kit/base/grammar.ts';
+
 const lower = (name: string) => name.charAt(0).toLowerCase() + name.slice(1);
 
 /** What the pages of the debate say: presence by code, list of speakers, time of groups, amendments, closed session. */
@@ -63,7 +65,10 @@ export const debateWords = {
     fr: 'Saisissez une durée en minutes, par exemple 4 ou 4:30. Laissez vide pour ne pas fixer de limite.',
     en: 'Enter a time in minutes, for example 4 or 4:30. Leave blank for no limit.',
   },
-  seatsOf: { fr: (seats: number) => `${seats} sièges`, en: (seats: number) => `${seats} seats` },
+  seatsOf: {
+    fr: (seats: number) => `${counted(seats, 'fr', 'siège')}`,
+    en: (seats: number) => `${counted(seats, 'en', 'seat')}`,
+  },
   setTimes: { fr: 'Enregistrer ces durées', en: 'Save these times' },
 
   amendments: { fr: 'Amendements', en: 'Amendments' },

@@ -152,7 +152,7 @@ export const deskWords = {
   seatsCaption: {
     fr: (present: number, seats: number) =>
       `${counted(present, 'fr', 'présent')} sur ${counted(seats, 'fr', 'siège')}`,
-    en: (present: number, seats: number) => `${present} of ${seats} members present`,
+    en: (present: number, seats: number) => `${present} of ${counted(seats, 'en', 'member')} present`,
   },
   recountNote: {
     fr: 'Résultat provisoire. Avant de proclamer une adoption, les voix sont recomptées parmi les membres nommés : chaque bulletin manquant compte comme un vote contre.',

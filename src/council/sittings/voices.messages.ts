@@ -214,7 +214,7 @@ export const voiceWords = {
     fr: (own: number, represented: number) =>
       `${own + represented} voix dans la salle : ${own} présent${own > 1 ? 's' : ''} et ${represented} représenté${represented > 1 ? 's' : ''}.`,
     en: (own: number, represented: number) =>
-      `${own + represented} votes in the room: ${own} present and ${represented} represented.`,
+      `${counted(own + represented, 'en', 'vote')} in the room: ${own} present and ${represented} represented.`,
   },
   countAgainst: { fr: 'Voix contre', en: 'Votes against' },
   countAbstain: { fr: 'Abstentions', en: 'Abstentions' },

@@ -8,6 +8,10 @@ test('zero is singular in French and plural in English', () => {
     ['0 journal', '1 journal', '2 journaux'],
   );
   assert.deepEqual(
+    ['1', '1,200'].map((count) => counted(count, 'en', 'award')),
+    ['1 award', '1,200 awards'],
+  );
+  assert.deepEqual(
     [0, 1, 1200].map((count) => counted(count, 'en', 'award')),
     ['0 awards', '1 award', '1,200 awards'],
   );

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { adviceWords } from './advice.messages.ts';
 import { adviceValues, pointMax, readAdvice } from './advice-form.rules.ts';
 
 const read = (typed: Readonly<Record<string, string>>) =>
@@ -49,4 +50,11 @@ test('every fault at once, each at its field', () => {
     'reason-C2 TEXT_TOO_LONG',
     'score-C2 SCORE_INVALID',
   ]);
+});
+
+test('a gap of one point is singular', () => {
+  assert.deepEqual(
+    [adviceWords.gap.fr(1), adviceWords.gap.en(1)],
+    ['Écart de 1 point.', 'The scores differ by 1 point.'],
+  );
 });

@@ -71,7 +71,10 @@ export const adviceWords = {
     en: (scores: readonly number[]) =>
       scores.length === 0 ? 'No expert scores.' : `Expert scores, out of 100: ${scores.join(', ')}.`,
   },
-  gap: { fr: (n: number) => `Écart de ${n} points.`, en: (n: number) => `The scores differ by ${n} points.` },
+  gap: {
+    fr: (n: number) => `Écart de ${counted(n, 'fr', 'point')}.`,
+    en: (n: number) => `The scores differ by ${counted(n, 'en', 'point')}.`,
+  },
   arbitrate: {
     fr: 'Point à arbitrer par le comité (les experts sont en désaccord)',
     en: 'The committee must settle this point (the experts disagree)',

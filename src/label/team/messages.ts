@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 
 /** Who writes the file, who is invited to, who only reads it. */
@@ -55,7 +56,10 @@ export const teamWords = {
     en: 'Only used to send the link. It is stored only with that e-mail.',
   },
   days: { fr: 'Durée de validité', en: 'Valid for' },
-  daysOf: { fr: (days: number) => `${days} jours`, en: (days: number) => `${days} days` },
+  daysOf: {
+    fr: (days: number) => counted(days, 'fr', 'jour'),
+    en: (days: number) => counted(days, 'en', 'day'),
+  },
   lend: { fr: 'Envoyer un lien en lecture seule', en: 'Send a read-only link' },
   state: { fr: 'État', en: 'Status' },
   ends: { fr: 'Expire le', en: 'Expires on' },

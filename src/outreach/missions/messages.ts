@@ -1,3 +1,5 @@
+import { counted } from '#kit/base/grammar.ts';
+
 export const missionWords = {
   all: { fr: 'Missions et délégations', en: 'Missions and delegations' },
   one: { fr: 'Mission', en: 'Mission' },
@@ -75,9 +77,10 @@ export const pressWords = {
   kind: { fr: 'Type', en: 'Type' },
   perimeter: { fr: 'Périmètre', en: 'Scope' },
   over: {
-    fr: (known: number, all: string) => `Somme sur ${known} des ${all} acteurs ; non connu pour les autres.`,
+    fr: (known: number, all: string) =>
+      `Somme pour ${counted(known, 'fr', 'acteur')} sur ${all} ; non connu pour les autres.`,
     en: (known: number, all: string) =>
-      `Total for ${known} of the ${all} organisations; not known for the others.`,
+      `Total for ${known} of the ${counted(all, 'en', 'organisation')}; not known for the others.`,
   },
   contested: { fr: 'D’autres sources donnent d’autres valeurs.', en: 'Other sources give other values.' },
   portraits: { fr: 'Quelques acteurs', en: 'Some of the organisations' },

@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 import { sessionHours } from '../core/session.rules.ts';
 
 export const tokenWords = {
@@ -21,7 +22,10 @@ export const tokenWords = {
   read: { fr: 'Lecture seule', en: 'Read only' },
   write: { fr: 'Lecture et écriture', en: 'Read and write' },
   duration: { fr: 'Durée de validité', en: 'Valid for' },
-  days: { fr: (count: number): string => `${count} jours`, en: (count: number): string => `${count} days` },
+  days: {
+    fr: (count: number): string => counted(count, 'fr', 'jour'),
+    en: (count: number): string => counted(count, 'en', 'day'),
+  },
   demo: {
     fr: `Dans la démonstration, un jeton est valable ${sessionHours} heures.`,
     en: `In the demo, a token is valid for ${sessionHours} hours.`,

@@ -1,4 +1,4 @@
-import { de } from '#kit/base/grammar.ts';
+import { counted, de } from '#kit/base/grammar.ts';
 
 /** What the ways of looking at the actors say, whatever the picture. */
 export const lookingWords = {
@@ -96,7 +96,7 @@ export const mapWords = {
     fr: (placed: string, total: string) =>
       `${placed} sur ${total} ont une commune connue : les autres ne sont pas comptées sur la carte.`,
     en: (placed: string, total: string) =>
-      `The town is known for ${placed} of ${total} organisations. The others are not counted on the map.`,
+      `The town is known for ${placed} of ${counted(total, 'en', 'organisation')}. The others are not counted on the map.`,
   },
   ground: {
     fr: (drawn: number) => (drawn === 1 ? '1 commune dessinée' : `${drawn} communes dessinées`),
@@ -317,9 +317,9 @@ export const timelineWords = {
   linksPanel: { fr: 'Liens', en: 'Links' },
   coverage: {
     fr: (begun: string, ended: string, total: string) =>
-      `Sur ${total} organisations, le début est connu pour ${begun} et la fin pour ${ended}. Celles sans date connue ne sont pas affichées.`,
+      `Sur ${counted(total, 'fr', 'organisation')}, le début est connu pour ${begun} et la fin pour ${ended}. Celles sans date connue ne sont pas affichées.`,
     en: (begun: string, ended: string, total: string) =>
-      `Of ${total} organisations, the start date is known for ${begun} and the end date for ${ended}. Those with no known date are not shown.`,
+      `Of ${counted(total, 'en', 'organisation')}, the start date is known for ${begun} and the end date for ${ended}. Those with no known date are not shown.`,
   },
   linksCoverage: {
     fr: (dated: string, total: string) => `Liens dont la date de début est connue : ${dated} sur ${total}.`,

@@ -36,7 +36,8 @@ export const dashboardWords = {
   },
   activeCoverage: {
     fr: (known: string, total: string) => `organisations dont les dates sont connues : ${known} sur ${total}`,
-    en: (known: string, total: string) => `dates known for ${known} of ${total} organisations`,
+    en: (known: string, total: string) =>
+      `dates known for ${known} of ${counted(total, 'en', 'organisation')}`,
   },
   created: { fr: 'Organisations créées', en: 'Organisations created' },
   createdDefinition: {
@@ -104,8 +105,8 @@ export const dashboardWords = {
   noEpci: { fr: 'hors intercommunalité', en: 'not in a group of towns' },
   unplaced: { fr: 'commune non connue', en: 'town not known' },
   others: {
-    fr: (count: string) => `${count} autres communes`,
-    en: (count: string) => `${count} other towns`,
+    fr: (count: string) => counted(count, 'fr', 'autre commune', 'autres communes'),
+    en: (count: string) => counted(count, 'en', 'other town'),
   },
   total: { fr: 'Total', en: 'Total' },
   count: { fr: 'Organisations', en: 'Organisations' },
@@ -114,7 +115,8 @@ export const dashboardWords = {
   creationsNote: {
     fr: (known: string, total: string) =>
       `organisations dont l’année de création est connue : ${known} sur ${total}`,
-    en: (known: string, total: string) => `year known for ${known} of ${total} organisations`,
+    en: (known: string, total: string) =>
+      `year known for ${known} of ${counted(total, 'en', 'organisation')}`,
   },
   columnNote: {
     fr: (total: string) =>

@@ -1,3 +1,5 @@
+import { counted } from '#kit/base/grammar.ts';
+
 /** What is said of the activities of legal units, one nomenclature at a time. */
 export const activityWords = {
   title: { fr: 'Activités des unités légales', en: 'Activities of legal units' },
@@ -14,7 +16,7 @@ export const activityWords = {
   naf2025: { fr: 'NAF 2025 (en vigueur le 1er janvier 2027)', en: 'NAF 2025 (in force on 1 January 2027)' },
   coverage: {
     fr: (known: string, listed: string) => `Fiches dont le code est connu : ${known} sur ${listed}.`,
-    en: (known: string, listed: string) => `Code known for ${known} of ${listed} profiles.`,
+    en: (known: string, listed: string) => `Code known for ${known} of ${counted(listed, 'en', 'profile')}.`,
   },
   sections: { fr: 'Sections', en: 'Sections' },
   all: { fr: 'Toutes les sections', en: 'All sections' },

@@ -23,7 +23,7 @@ export const registerCountWords = {
     fr: (year: number, known: number, all: number) =>
       `Somme des emplois salariés de ${year} renseignés dans le registre : ${counted(known, 'fr', 'entreprise')} sur ${all}. Les autres ne sont pas comptées. L’effectif d’une entreprise peut comprendre ses sites hors du territoire.`,
     en: (year: number, known: number, all: number) =>
-      `Total number of employees recorded in the register for ${year}, covering ${known} of ${all} companies. The other companies are not counted. A company’s headcount may include its sites outside the territory.`,
+      `Total number of employees recorded in the register for ${year}, covering ${known} of ${counted(all, 'en', 'company', 'companies')}. The other companies are not counted. A company’s headcount may include its sites outside the territory.`,
   },
   wholeRegister: { fr: 'tout le registre', en: 'the whole register' },
   perimeter: { fr: 'Périmètre :', en: 'Scope:' },
