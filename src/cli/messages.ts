@@ -1,5 +1,3 @@
-import { counted } from '#kit/base/grammar.ts';
-
 /** What the command line says; `help` holds every command. */
 export const commandWords = {
   basemapRefused: {
@@ -49,8 +47,8 @@ export const commandWords = {
     en: 'Installing the Digital Grenoble example…',
   },
   examplePart: {
-    fr: (part: string, rows: number) => `  ${part} : ${counted(rows, 'fr', 'ligne')}`,
-    en: (part: string, rows: number) => `  ${part}: ${counted(rows, 'en', 'row')}`,
+    fr: (part: string, rows: number) => `  ${part} : ${rows} lignes`,
+    en: (part: string, rows: number) => `  ${part}: ${rows} rows`,
   },
   serving: { fr: (url: string) => `Totem est prêt : ${url}`, en: (url: string) => `Totem is ready: ${url}` },
   metrics: { fr: (url: string) => `Métriques : ${url}`, en: (url: string) => `Metrics: ${url}` },
@@ -135,9 +133,9 @@ export const commandWords = {
   },
   migrated: {
     fr: (applied: number, already: number) =>
-      `Base à jour : ${counted(applied, 'fr', 'migration appliquée', 'migrations appliquées')}, ${already} déjà là.`,
+      `Base à jour : ${applied} migration(s) appliquée(s), ${already} déjà là.`,
     en: (applied: number, already: number) =>
-      `Database up to date: ${counted(applied, 'en', 'migration')} applied, ${already} already there.`,
+      `Database up to date: ${applied} migration(s) applied, ${already} already there.`,
   },
   exampleLoaded: { fr: 'L’exemple est en place.', en: 'The example is in place.' },
   intact: {
@@ -150,9 +148,8 @@ export const commandWords = {
     en: (seq: string, fault: string) => `Journal broken: the first false row is no. ${seq} (${fault}).`,
   },
   exported: {
-    fr: (files: number, folder: string) =>
-      `${counted(files, 'fr', 'fichier écrit', 'fichiers écrits')} dans ${folder}`,
-    en: (files: number, folder: string) => `${counted(files, 'en', 'file')} written to ${folder}`,
+    fr: (files: number, folder: string) => `${files} fichiers écrits dans ${folder}`,
+    en: (files: number, folder: string) => `${files} files written to ${folder}`,
   },
   unknownCommand: {
     fr: (name: string) => `Commande inconnue : ${name}. Voir « totem --help ».`,

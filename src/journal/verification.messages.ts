@@ -1,4 +1,3 @@
-import { counted } from '#kit/base/grammar.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
@@ -7,11 +6,11 @@ import type { RecordFault, RecordsVerdict } from './seals.rules.ts';
 
 export const verificationWords = {
   recordsIntact: {
-    fr: (rows: string) => `Enregistrements intacts : ${counted(rows, 'fr', 'comparé')} au journal.`,
+    fr: (rows: string) => `Enregistrements intacts : ${rows} comparés au journal.`,
     en: (rows: string) => `Records intact: ${rows} compared with the journal.`,
   },
   filesIntact: {
-    fr: (files: string) => `Fichiers intacts : ${counted(files, 'fr', 'relu')}.`,
+    fr: (files: string) => `Fichiers intacts : ${files} relus.`,
     en: (files: string) => `Files intact: ${files} read again.`,
   },
   filesUnchecked: {

@@ -1,5 +1,3 @@
-import { counted } from '#kit/base/grammar.ts';
-
 /** What `totem backup` and `totem restore` say. */
 export const backupWords = {
   outNeeded: {
@@ -16,15 +14,15 @@ export const backupWords = {
   },
   written: {
     fr: (path: string, rows: number, files: number) =>
-      `Sauvegarde écrite dans ${path} : ${counted(rows, 'fr', 'ligne')}, ${counted(files, 'fr', 'fichier')}.`,
+      `Sauvegarde écrite dans ${path} : ${rows} lignes, ${files} fichier(s).`,
     en: (path: string, rows: number, files: number) =>
-      `Backup written to ${path}: ${counted(rows, 'en', 'row')}, ${counted(files, 'en', 'file')}.`,
+      `Backup written to ${path}: ${rows} rows, ${files} file(s).`,
   },
   incomplete: {
     fr: (path: string, place: string, count: number, first: string) =>
-      `Sauvegarde incomplète, écrite dans ${path} : ${counted(count, 'fr', 'fichier absent ou abîmé', 'fichiers absents ou abîmés')} dans ${place}, dont ${first}. Donnez le --data ou les variables S3_* du serveur.`,
+      `Sauvegarde incomplète, écrite dans ${path} : ${count} fichier(s) absent(s) ou abîmé(s) dans ${place}, dont ${first}. Donnez le --data ou les variables S3_* du serveur.`,
     en: (path: string, place: string, count: number, first: string) =>
-      `Incomplete backup, written to ${path}: ${counted(count, 'en', 'file')} missing or damaged in ${place}, such as ${first}. Give the server's --data or S3_* variables.`,
+      `Incomplete backup, written to ${path}: ${count} file(s) missing or damaged in ${place}, such as ${first}. Give the server's --data or S3_* variables.`,
   },
   backupFailed: {
     fr: (why: string) => `La sauvegarde a échoué et n’a pas été écrite : ${why}`,
@@ -32,9 +30,9 @@ export const backupWords = {
   },
   restored: {
     fr: (date: string, rows: number, files: number) =>
-      `Sauvegarde du ${date} restaurée : ${counted(rows, 'fr', 'ligne')}, ${counted(files, 'fr', 'fichier')}.`,
+      `Sauvegarde du ${date} restaurée : ${rows} lignes, ${files} fichier(s).`,
     en: (date: string, rows: number, files: number) =>
-      `Backup of ${date} restored: ${counted(rows, 'en', 'row')}, ${counted(files, 'en', 'file')}.`,
+      `Backup of ${date} restored: ${rows} rows, ${files} file(s).`,
   },
   keyNotRestored: {
     fr: (path: string) =>

@@ -1,4 +1,3 @@
-import { counted } from '#kit/base/grammar.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { type CheckpointReason, type CheckpointVerdict, checkpointBytesMax } from './checkpoint.rules.ts';
 
@@ -11,7 +10,7 @@ const results: Readonly<Record<CheckpointVerdict['result'], Said>> = {
 const reasons: Readonly<Record<CheckpointReason, (verdict: CheckpointVerdict) => Said>> = {
   EXTENDS: ({ seq, rows }) => ({
     fr: `Le journal actuel (dernière ligne : n° ${rows}) correspond à ce point de contrôle : jusqu’à la ligne ${seq}, rien n’a été modifié ni retiré.`,
-    en: `Today’s journal (${counted(String(rows), 'en', 'row')}) extends this checkpoint: up to row ${seq}, nothing was changed or removed.`,
+    en: `Today’s journal (${rows} rows) extends this checkpoint: up to row ${seq}, nothing was changed or removed.`,
   }),
   TOO_LARGE: () => ({
     fr: `Un point de contrôle ne dépasse pas ${checkpointBytesMax / 1024} Kio. Si c’est un PDF, copiez-en la ligne qui commence par « totem1 ».`,
@@ -42,8 +41,8 @@ const reasons: Readonly<Record<CheckpointReason, (verdict: CheckpointVerdict) =>
     en: `The audit log does not contain this checkpoint’s entry ${seq}, but the checkpoint’s key was declared compromised: either the log was altered or the checkpoint is forged.`,
   }),
   JOURNAL_CUT: ({ seq, rows }) => ({
-    fr: `Le journal avait ${counted(String(seq), 'fr', 'ligne')} et n’en a plus que ${rows} : sa fin a été retirée, ou une ancienne sauvegarde a été restaurée.`,
-    en: `The audit log had ${counted(String(seq), 'en', 'entry', 'entries')} and now has ${rows}: the latest entries were removed, or an older backup was restored.`,
+    fr: `Le journal avait ${seq} lignes et n’en a plus que ${rows} : sa fin a été retirée, ou une ancienne sauvegarde a été restaurée.`,
+    en: `The audit log had ${seq} entries and now has ${rows}: the latest entries were removed, or an older backup was restored.`,
   }),
   JOURNAL_REWRITTEN: ({ seq }) => ({
     fr: `La ligne ${seq} n’a plus l’empreinte qui a été signée : le journal a été réécrit à cette ligne ou avant, ou repris d’une ancienne sauvegarde.`,
