@@ -26,7 +26,7 @@ import type { Route } from '#kit/http/route.ts';
 import type { StopReason } from '#kit/http/stop.ts';
 import { defaultIdentity, type SiteFrame, type Visit } from '#kit/http/visit.ts';
 import type { Live } from '#kit/live/live.ts';
-import { type Log, refuseVisit, visitOf } from '#kit/ui/handle.ts';
+import { answerFailure, type Log, refuseVisit, visitOf } from '#kit/ui/handle.ts';
 import { unavailableAnswer } from '#kit/ui/unavailable-page.tsx';
 import { isLocalRequest } from '#people/core/demo.rules.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
@@ -280,9 +280,11 @@ async function answer(
   if (route.open) return openToAll(await dispatch(route, visit, dispatching));
   if (steady) {
     const version = memory.versionOf(steady, await head(), parts.now());
-    return memory.answer(`${demo} ${request.url}`, version, request, () =>
-      allowed.spend().then(() => dispatch(route, visit, dispatching)),
-    );
+    const draw = (): Promise<Response> => allowed.spend().then(() => dispatch(route, visit, dispatching));
+    // A streamed file is read here, after its screen has returned.
+    return memory
+      .answer(`${demo} ${request.url}`, version, request, draw)
+      .catch((error: unknown) => answerFailure(route, visit, error, dispatching.log));
   }
   const response = await dispatch(route, visit, dispatching);
   if (viewer.personId !== null && !response.headers.has('cache-control')) {

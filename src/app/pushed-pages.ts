@@ -1,6 +1,6 @@
 import { readTogether } from '#kit/base/shared-reads.ts';
 
-/** A hall reads a few pages. Screens that ask for others beyond this number fetch them, under their own rate limit. */
+/** Only the pages most asked for are rendered. Screens fetch the others, under their own rate limit. */
 const pagesPerChange = 16;
 
 /** The page at this URL as a visitor without an account gets it, gzipped and in base64. Undefined if they get none. */
@@ -15,10 +15,17 @@ export function createPushedPages(app: (request: Request, demo: boolean) => Prom
     const isGzipped = response.headers.get('content-encoding') === 'gzip';
     return response.status === 200 && isGzipped ? body.toString('base64') : undefined;
   };
+  const askers = new Map<string, number>();
   const pageOf = readTogether(async (keys: readonly string[]) => {
-    const pages = keys.slice(0, pagesPerChange).map(async (key) => [key, await render(key)] as const);
+    const ranked = keys.toSorted((a, b) => (askers.get(b) ?? 0) - (askers.get(a) ?? 0));
+    askers.clear();
+    const pages = ranked.slice(0, pagesPerChange).map(async (key) => [key, await render(key)] as const);
     return new Map(await Promise.all(pages));
   });
-  // A screen that gets no page fetches it, and meets the failure there.
-  return (url, demo) => pageOf(JSON.stringify([url, demo])).catch(() => undefined);
+  return (url, demo) => {
+    const key = JSON.stringify([url, demo]);
+    askers.set(key, (askers.get(key) ?? 0) + 1);
+    // A screen that gets no page fetches it, and meets the failure there.
+    return pageOf(key).catch(() => undefined);
+  };
 }

@@ -15,6 +15,7 @@ import { showSelection } from './selection/selection.page.tsx';
 import { sirenChoiceForm } from './selection/shared-sirens.page.tsx';
 import { showWhatIf } from './selection/what-if.page.tsx';
 
+const queued = createQueue();
 const steady = { steady: true } as const;
 const owners = those(championsPermissions, 'champions.select');
 const team = those(championsPermissions, 'champions.territory');
@@ -25,8 +26,8 @@ export const championsRoutes: readonly Route[] = [
   at('GET', '/champions/editions', everybody(), showEditions, steady),
   at('GET', '/champions/editions/:edition', everybody(), showEdition, steady),
   at('GET', '/champions/cohortes', everybody(), showCohorts, steady),
-  at('GET', '/champions/cohortes.json', everybody(), showCohortsJson, { ...steady, open: 'called' }),
-  at('GET', '/champions/cohortes.csv', everybody(), showCohortsCsv, steady),
+  at('GET', '/champions/cohortes.json', everybody(), queued(showCohortsJson), { ...steady, open: 'called' }),
+  at('GET', '/champions/cohortes.csv', everybody(), queued(showCohortsCsv), steady),
   at('GET', '/champions/cohortes/:slug', everybody(), showCohort, steady),
   at('GET', '/champions/cohortes/:slug/verification', everybody(), createQueue()(showRecomputation)),
   at('GET', '/acteurs/:slug/correction/:token/selection', everybody(), showOwnResult),

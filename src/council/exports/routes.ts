@@ -1,3 +1,4 @@
+import { createQueue } from '#kit/http/in-turn.ts';
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, those } from '#kit/http/route-line.ts';
 import { deliberationPermissions } from '../core/permissions.ts';
@@ -17,6 +18,7 @@ import {
   showSittingVotes,
 } from './files.page.ts';
 
+const queued = createQueue();
 const steady = { steady: true } as const;
 const act = (suffix: string) => `/conseil/deliberations/:file{[a-z0-9-]+\\.${suffix}}`;
 const transmit = those(deliberationPermissions, 'deliberation.transmit');
@@ -25,10 +27,10 @@ const sitting = (suffix: string) => `/conseil/seances/:file{[a-z0-9-]+\\.${suffi
 export const exportRoutes: readonly Route[] = [
   at('GET', '/conseil/seances.ics', everybody(), showComingCalendar),
   at('GET', '/conseil/seances.atom', everybody(), showSittingsFeed),
-  at('GET', '/conseil/deliberations.csv', everybody(), showScdl, steady),
-  at('GET', '/conseil/deliberations-repetition.csv', everybody(), showRehearsalScdl, steady),
-  at('GET', '/conseil/deliberations.json', everybody(), showDeliberationsJson, steady),
-  at('GET', '/conseil/formats.json', everybody(), showExportsIndex, steady),
+  at('GET', '/conseil/deliberations.csv', everybody(), queued(showScdl), steady),
+  at('GET', '/conseil/deliberations-repetition.csv', everybody(), queued(showRehearsalScdl), steady),
+  at('GET', '/conseil/deliberations.json', everybody(), queued(showDeliberationsJson), steady),
+  at('GET', '/conseil/formats.json', everybody(), queued(showExportsIndex), steady),
   at('GET', act('popolo\\.json'), everybody(), showActPopolo, steady),
   at('GET', act('ocd\\.json'), everybody(), showActOcd, steady),
   at('GET', act('akn\\.xml'), everybody(), showActAkn, steady),

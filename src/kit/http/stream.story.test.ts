@@ -25,6 +25,8 @@ onEmpty('/en-direct streams one sitting or several, and nothing else', async (wo
     await firstMessages(await visitor.raw(`/en-direct?sujets=${one},${two},${one}`)),
     new RegExp(`^data: ${one} \\d+\n\ndata: ${two} \\d+\n\n$`),
   );
+  assert.equal((await visitor.raw(`/en-direct?sujets=${one}`, { method: 'HEAD' })).status, 200);
+  assert.equal(world.parts.live.audience(one ?? ''), 0, 'no listener is left');
   for (const refused of ['', `${one},label/draft/${crypto.randomUUID()}`, sittings.join(',')])
     assert.equal((await visitor.raw(`/en-direct?sujets=${refused}`)).status, 404);
 });

@@ -29,11 +29,11 @@ export function streamLive(visit: Visit): Response {
   if (several === null) {
     const subject = visit.url.searchParams.get('sujet') ?? '';
     if (!isAnnounced(subject)) throw new Stop('NOT_FOUND');
-    return eventStream((send) => sendOne(live, subject, send));
+    return eventStream(visit, (send) => sendOne(live, subject, send));
   }
   const subjects = [...new Set(several.split(','))];
   if (subjects.length > maxSubjects || !subjects.every(isAnnounced)) throw new Stop('NOT_FOUND');
-  return eventStream((send) => {
+  return eventStream(visit, (send) => {
     const leaves = subjects.map((subject) =>
       sendWithHeartbeat(live, subject, send, pushedOf(visit, subject)),
     );
@@ -102,7 +102,14 @@ export function sendWithHeartbeat(live: Live, subject: string, send: Send, pushe
 }
 
 /** `begin` starts sending and returns how to stop. */
-function eventStream(begin: (send: Send) => () => void): Response {
+function eventStream({ request }: Visit, begin: (send: Send) => () => void): Response {
+  const headers = {
+    'content-type': 'text/event-stream',
+    'cache-control': 'no-store',
+    'x-accel-buffering': 'no',
+  };
+  // The router drops the body of a HEAD request without cancelling it, so it would never stop.
+  if (request.method === 'HEAD') return new Response(null, { headers });
   let stop = (): void => {};
   const body = new ReadableStream<Uint8Array>(
     {
@@ -115,9 +122,7 @@ function eventStream(begin: (send: Send) => () => void): Response {
     },
     { highWaterMark: maxPages },
   );
-  return new Response(body, {
-    headers: { 'content-type': 'text/event-stream', 'cache-control': 'no-store', 'x-accel-buffering': 'no' },
-  });
+  return new Response(body, { headers });
 }
 
 /** Only what is public by law is announced: a sitting is; a candidature's draft is not. */

@@ -53,7 +53,7 @@ export function visitOf(parts: VisitParts): Visit {
   };
 }
 
-/** Checks the gate, runs the screen, and catches: the only catch of the program. No stack trace ever reaches a page. */
+/** Checks the gate, runs the screen, and catches. No stack trace ever reaches a page. */
 export async function runScreen(route: Route, visit: Visit, log: Log): Promise<Response> {
   const refusal = route.open || isForPrograms(visit) ? jsonRefusal : refusalPage;
   try {
@@ -70,18 +70,23 @@ export async function runScreen(route: Route, visit: Visit, log: Log): Promise<R
         ? signInFirst(route, visit)
         : refusal(visit, error.reason, undefined, error.explanation);
     }
-    const unavailable = asDiskFull(error) ?? error;
-    if (unavailable instanceof DatabaseUnavailable) throw unavailable;
-    const reference = randomBytes(4).toString('hex');
-    log({
-      level: 'error',
-      reference,
-      // The route's pattern, never the address: an address may hold the secret of a personal link.
-      route: `${route.method} ${route.path}`,
-      error: error instanceof Error ? error.stack : String(error),
-    });
-    return refusal(visit, 'FAILED', reference);
+    return answerFailure(route, visit, error, log);
   }
+}
+
+/** Logs an unexpected error under a reference that the answer gives. An outage of the database is thrown again. */
+export function answerFailure(route: Route, visit: Visit, error: unknown, log: Log): Response {
+  const unavailable = asDiskFull(error) ?? error;
+  if (unavailable instanceof DatabaseUnavailable) throw unavailable;
+  const reference = randomBytes(4).toString('hex');
+  log({
+    level: 'error',
+    reference,
+    // The route's pattern, never the address: an address may hold the secret of a personal link.
+    route: `${route.method} ${route.path}`,
+    error: error instanceof Error ? error.stack : String(error),
+  });
+  return (route.open || isForPrograms(visit) ? jsonRefusal : refusalPage)(visit, 'FAILED', reference);
 }
 
 /** A refusal before any route was found. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onEmpty, story, type World } from '../../../test/harness/world.ts';
+import { actorBatches, chooseActors } from '../open-data/batches.queries.ts';
 import { listActors } from './list.queries.ts';
 import { readFilters } from './read-filters.rules.ts';
 import type { Suggestions } from './suggestions.rules.ts';
@@ -33,11 +34,16 @@ function waysOfTyping(name: string): string[] {
   ];
 }
 
+async function allActors({ ctx }: World) {
+  const chosen = await chooseActors(ctx, readFilters(new URLSearchParams()).request);
+  return (await Array.fromAsync(actorBatches(ctx, chosen))).flat();
+}
+
 story('every actor is found by each of its names, without accents, glued, split or dotted', async (world) => {
-  const everybody = await listActors(world.ctx, readFilters(new URLSearchParams()).request, 'all');
+  const everybody = await allActors(world);
   const lost: string[] = [];
   let tried = 0;
-  for (const actor of everybody.actors) {
+  for (const actor of everybody) {
     for (const name of [actor.name, ...actor.otherNames]) {
       for (const typed of waysOfTyping(name)) {
         if (typed.length > 100) continue;
@@ -161,9 +167,9 @@ story('what is being typed is answered with kind, place and the name that was fo
 });
 
 story('an actor found by another of its names says which', async (world) => {
-  const everybody = await listActors(world.ctx, readFilters(new URLSearchParams()).request, 'all');
+  const everybody = await allActors(world);
   let told = 0;
-  for (const actor of everybody.actors.filter((one) => one.otherNames.length > 0)) {
+  for (const actor of everybody.filter((one) => one.otherNames.length > 0)) {
     const [other = ''] = actor.otherNames;
     const one = (await suggested(world, other)).suggestions.find((each) => each.name === actor.name);
     if (one?.also === `aussi « ${other} »`) told += 1;

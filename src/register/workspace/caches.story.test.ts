@@ -26,6 +26,7 @@ import { actorLinks } from '../links/links.queries.ts';
 import { namedActors } from '../logos/batch.queries.ts';
 import { matchQueue, matchTotals } from '../matching/queue.queries.ts';
 import { everyActor } from '../model/filters.rules.ts';
+import { actorBatches, chooseActors } from '../open-data/batches.queries.ts';
 import { knownActors } from '../reconciliation/queries.ts';
 import { sortableFigures } from '../search/figure-filters.queries.ts';
 import { countActors } from '../search/filters.queries.ts';
@@ -206,11 +207,12 @@ story(
     );
 
     const linked = { filters: everyActor, sort: 'linked', page: 1 } as const;
-    const linksOf = async (extent: 'page' | 'all') =>
-      (await listActors({ db }, linked, extent)).actors.slice(0, pageSize).map((one) => one.relationCount);
+    const [stored = []] = await Array.fromAsync(
+      actorBatches({ db }, await chooseActors({ db }, linked), 'links'),
+    );
     assert.deepEqual(
-      await linksOf('page'),
-      await linksOf('all'),
+      (await listActors({ db }, linked)).actors.map((one) => one.relationCount),
+      stored.slice(0, pageSize).map((one) => one.relationCount),
       'the cached numbers of links are those of the tables',
     );
 
