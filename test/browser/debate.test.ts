@@ -67,7 +67,7 @@ test('a debate on five screens: code, floor, point of order, amendment, closed s
   const code = (await hall.locator('.presence-code').textContent()) ?? '';
   await seven.getByLabel('Code affiché dans la salle').fill('zzzz');
   await press(seven, 'Je suis arrivé');
-  await seven.getByText('Ce n’est pas le code de la salle').waitFor();
+  await seven.getByText('Ce code est incorrect').waitFor();
   await seven.getByLabel('Code affiché dans la salle').fill(code.toLowerCase());
   await press(seven, 'Je suis arrivé');
   await seven.getByText('Présent depuis').waitFor();

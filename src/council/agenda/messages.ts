@@ -4,7 +4,7 @@ export const preparationWords = {
   preparing: { fr: 'En préparation', en: 'In preparation' },
   preparingHint: {
     fr: 'Seuls le secrétariat et la présidence voient ces séances. Elles deviennent publiques à l’envoi de la convocation.',
-    en: 'Only the secretariat and the president can see these meetings. They become public when the meeting notice is sent.',
+    en: 'Only the secretariat and the chair can see these meetings. They become public when the meeting notice is sent.',
   },
   prepareNew: { fr: 'Préparer une séance', en: 'Prepare a meeting' },
   newTitle: { fr: 'Préparer une séance', en: 'Prepare a meeting' },
@@ -52,7 +52,7 @@ export const preparationWords = {
   urgencyReason: { fr: 'Motif de l’urgence', en: 'Reason for the urgency' },
   urgencyReasonHint: {
     fr: 'Ce motif est public. Le président en rend compte à l’ouverture, puis le conseil se prononce (L2121-12 al. 3 CGCT).',
-    en: 'This reason is public. The president explains it when the meeting opens, then the council decides (L2121-12 para. 3 CGCT).',
+    en: 'This reason is public. The chair explains it when the meeting opens, then the council decides (L2121-12 para. 3 CGCT).',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   create: { fr: 'Créer le brouillon', en: 'Create the draft' },
@@ -133,7 +133,7 @@ export const preparationWords = {
   resolutionText: { fr: 'Texte de la délibération', en: 'Text of the resolution' },
   saveItem: { fr: 'Enregistrer le point', en: 'Save the item' },
   carriedNote: {
-    fr: 'Point repris de la séance sans quorum. Son texte n’est pas modifiable : ce serait une affaire nouvelle (L2121-17 CGCT).',
+    fr: 'Point repris de la séance sans quorum. Son texte n’est pas modifiable : il deviendrait un nouveau point (L2121-17 CGCT).',
     en: 'This item is carried over from the meeting without a quorum. You cannot edit it, as that would make it a new item (L2121-17 CGCT).',
   },
   note: { fr: 'Note explicative de synthèse', en: 'Explanatory note' },
@@ -206,7 +206,7 @@ export const preparationWords = {
     en: 'Somebody else has just changed the agenda: reload the page.',
   },
   ITEM_CARRIED: {
-    fr: 'Un point repris n’est pas modifiable (L2121-17 CGCT). Pour une affaire nouvelle, ajoutez un point.',
+    fr: 'Un point repris d’une séance précédente n’est pas modifiable (L2121-17 CGCT). Ajoutez plutôt un nouveau point.',
     en: 'You cannot edit an item that is carried over (L2121-17 CGCT). Add a new item instead.',
   },
   ITEM_CARRIED_ELSEWHERE: {

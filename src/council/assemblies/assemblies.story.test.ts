@@ -161,7 +161,10 @@ onPeople(
   async (world) => {
     const clerk = await tregor(world);
     const groups = { 'source-title': 'Registre', 'group-1-name': 'Côte', 'group-1-seats': '2' };
-    assert.match((await clerk.post('/conseil/groupes/description', groups)).text, /doivent totaliser.* 3\./);
+    assert.match(
+      (await clerk.post('/conseil/groupes/description', groups)).text,
+      /doit être égal au nombre de sièges.* 3\./,
+    );
     assert.match(
       (await accepted(clerk, '/conseil/groupes/description', { ...groups, 'group-1-seats': '3' })).text,
       /Côte.*Registre/,

@@ -51,7 +51,7 @@ export const assemblyWords = {
   },
   discrepancyText: {
     fr: (fewer: number, more: number, omitted: string) =>
-      `L’une cite ${counted(fewer, 'fr', 'groupe')}, l’autre ${more}. La première omet ${omitted}. Les deux sont affichées. La correspondance entre les noms est une déduction.`,
+      `L’une cite ${counted(fewer, 'fr', 'groupe')}, l’autre ${more}. La première omet ${omitted}. Les deux sont affichées. Les sources ne confirment pas la correspondance entre les noms des groupes.`,
     en: (fewer: number, more: number, omitted: string) =>
       `One lists ${counted(fewer, 'en', 'group')}, the other ${more}. The first leaves out ${omitted}. Both are shown. The matches between group names are not confirmed by the sources.`,
   },

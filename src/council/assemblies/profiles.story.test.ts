@@ -140,7 +140,7 @@ story(
       /Not adopted, 5 for and 2 against, without a majority in the college "Groupe 2 \(fictif\)" \(1 for, 2 against\)/,
     );
     const rules = await world.visitor().get('/conseil/regles');
-    assert.match(rules.text, /Quorum un tiers .*articles 9 et 11 des statuts déclaré d’après les statuts/);
+    assert.match(rules.text, /Quorum un tiers .*articles 9 et 11 des statuts saisi d’après les statuts/);
     assert.match(rules.text, /Voix prépondérante non .*déduit, à confirmer/);
   },
 );

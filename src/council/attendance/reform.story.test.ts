@@ -77,7 +77,7 @@ story('the forms offer the declarations of the sitting’s day', async (world) =
   assert.match((await declare('withdrawn')).text, /Aucun intérêt n’est déclaré/);
   assert.match(
     (await page()).text,
-    /Depuis le 24 décembre 2025.*Représentant, contrat de la commande publique/,
+    /Depuis le 24 décembre 2025.*Représentant dans l’organisme candidat à un contrat public/,
   );
 
   await runSql(

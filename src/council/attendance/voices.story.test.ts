@@ -177,7 +177,7 @@ story(
       choice: 'for',
       once: 'interested-ballot',
     });
-    assert.match(refused.text, /Ce membre est intéressé à l’affaire\. L2131-11 CGCT/);
+    assert.match(refused.text, /Ce membre a un intérêt dans cette affaire\. L2131-11 CGCT/);
     await cast(await play.member(1), play, 'Voter', 'for');
     const text = await proclaimed(play);
     assert.match(text, /Adopté à l'unanimité, soixante-dix membres ne prenant pas part au vote/);

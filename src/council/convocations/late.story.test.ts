@@ -98,7 +98,7 @@ onPeople('the clerk corrects an address and sends again, but cannot take over an
       and person_id = (select id from people.person where email = 'ana@exemple.invalid')`.execute(db);
   const shared = await correct({ [address]: 'clerk@exemple.invalid' });
   assert.equal(shared.status, 422);
-  assert.match(shared.text, /ne gère pas ce compte/);
+  assert.match(shared.text, /ne peut pas modifier ce compte/);
   const stolen = await sql`select 1 from people.person where email = 'clerk@exemple.invalid'`.execute(db);
   assert.equal(stolen.rows.length, 0);
 });

@@ -46,7 +46,7 @@ export const convocationWords = {
   },
   wayUrgent: {
     fr: 'Convoquer en urgence pour la date prévue, avec un motif écrit : un jour franc au moins, le président en rend compte à l’ouverture et le conseil se prononce (L2121-12 al. 3 CGCT).',
-    en: 'Send an urgent notice for the planned date, with a written reason and at least one clear day. The president explains the urgency when the meeting opens and the council decides (L2121-12 para. 3 CGCT).',
+    en: 'Send an urgent notice for the planned date, with a written reason and at least one clear day. The chair explains the urgency when the meeting opens and the council decides (L2121-12 para. 3 CGCT).',
   },
   wayUrgentLater: {
     fr: (day: string) =>
@@ -221,7 +221,7 @@ export const convocationWords = {
   when: { fr: 'Date', en: 'Date' },
   reason: { fr: 'Motif de l’urgence', en: 'Reason for the urgency' },
   follows: { fr: 'Fait suite à', en: 'Follows' },
-  followsLink: { fr: 'la séance restée sans quorum', en: 'the meeting that had no quorum' },
+  followsLink: { fr: 'la séance où le quorum a manqué', en: 'the meeting that had no quorum' },
   ruling: { fr: 'Décision sur l’urgence', en: 'Decision on the urgency' },
   accepted: { fr: 'Urgence acceptée', en: 'Urgency accepted' },
   postponed_in_part: { fr: 'Discussion renvoyée en partie', en: 'Some items postponed' },
@@ -325,11 +325,11 @@ export const urgencyWords = {
   urgencyTitle: { fr: 'Décision sur l’urgence', en: 'Decision on the urgency' },
   urgencyLead: {
     fr: 'Le président rend compte de l’urgence dès l’ouverture. Le conseil se prononce et peut renvoyer la discussion, en tout ou partie, à une séance ultérieure (L2121-12 al. 3 CGCT). Aucun point ne peut être ouvert avant.',
-    en: 'The president explains the urgency when the meeting opens. The council decides, and may postpone some or all items to a later meeting (L2121-12 para. 3 CGCT). No item can be opened before that.',
+    en: 'The chair explains the urgency when the meeting opens. The council decides, and may postpone some or all items to a later meeting (L2121-12 para. 3 CGCT). No item can be opened before that.',
   },
   urgencyLink: { fr: 'Enregistrer la décision sur l’urgence', en: 'Record the decision on the urgency' },
   outcome: { fr: 'Décision du conseil', en: 'Council’s decision' },
-  account: { fr: 'Explications du président', en: 'President’s explanation' },
+  account: { fr: 'Explications du président', en: 'Chair’s explanation' },
   ranks: { fr: 'Points renvoyés', en: 'Items postponed' },
   rule: { fr: 'Enregistrer la décision', en: 'Record the decision' },
 } as const;
@@ -399,7 +399,7 @@ export const convocationRefusals: Readonly<Record<ConvocationCode, Said>> = {
   },
   CANCEL_OPENED: {
     fr: 'Cette séance est ouverte : elle ne peut plus être annulée. Le président peut la suspendre, la lever ou reporter un point.',
-    en: 'This meeting is open and can no longer be cancelled. The president can suspend it, close it or postpone an item.',
+    en: 'This meeting is open and can no longer be cancelled. The chair can suspend it, close it or postpone an item.',
   },
   CANCEL_CLOSED: {
     fr: 'Cette séance est levée : elle ne peut plus être annulée. Consultez son procès-verbal.',
@@ -417,7 +417,7 @@ export const convocationRefusals: Readonly<Record<ConvocationCode, Said>> = {
   RULING_MISSING: { fr: 'Choisissez la décision du conseil.', en: 'Choose the council’s decision.' },
   ACCOUNT_MISSING: {
     fr: 'Résumez les explications du président.',
-    en: 'Summarise the president’s explanation.',
+    en: 'Summarise the chair’s explanation.',
   },
   ITEMS_MISSING: { fr: 'Cochez les points renvoyés.', en: 'Tick the items that are postponed.' },
   ITEMS_ALL: {
@@ -426,7 +426,7 @@ export const convocationRefusals: Readonly<Record<ConvocationCode, Said>> = {
   },
   NOT_URGENT: {
     fr: 'Cette séance n’a pas été convoquée en urgence.',
-    en: 'This meeting was not called as urgent.',
+    en: 'This meeting was not called with an urgent notice.',
   },
   SITTING_NOT_OPEN: { fr: 'La séance n’est pas ouverte.', en: 'The meeting is not open.' },
   QUORUM_NOT_REACHED: {

@@ -79,7 +79,7 @@ export const correctionWords = {
   toHint: { fr: 'Laissez vide si le membre est resté.', en: 'Leave blank if the member stayed.' },
   position: { fr: 'Vote à ajouter aux décomptes', en: 'Vote to add to the counts' },
   positionHint: {
-    fr: 'Pour les scrutins où sa voix manquait. Vous pourrez ensuite rectifier chaque décompte. Aucun bulletin n’est ajouté à un scrutin secret.',
+    fr: 'Pour les scrutins où ce membre n’a pas été compté. Vous pourrez ensuite rectifier chaque décompte. Aucun bulletin n’est ajouté à un scrutin secret.',
     en: 'Applies to votes in which this member was not counted. You can correct each count afterwards. No ballot paper is added to a secret ballot.',
   },
 
@@ -180,7 +180,7 @@ export const correctionRefusals = {
     en: 'An item is under way. Correct the attendance once it is over.',
   },
   DESK_FIRST: {
-    fr: 'La séance est en cours : notez d’abord l’arrivée, le départ ou le pouvoir au secrétariat, puis rectifiez ici ce qui précède.',
+    fr: 'La séance est en cours : notez d’abord l’arrivée, le départ ou le pouvoir dans « Secrétariat de séance », puis rectifiez ici le début de la séance.',
     en: 'The meeting is still open: first record the arrival, departure or proxy on the clerk’s desk, then correct the earlier part here.',
   },
   HOUR_OUTSIDE: { fr: 'Saisissez une heure dans la plage {text}.', en: 'Enter a time in the range {text}.' },
@@ -194,7 +194,7 @@ export const correctionRefusals = {
   },
   NOTHING_CHANGED: { fr: 'Vous n’avez rien modifié.', en: 'You have not changed anything.' },
   SENT_BEFORE: {
-    fr: 'Saisissez une date qui ne précède pas le rectificatif.',
+    fr: 'Saisissez la date du rectificatif ou une date postérieure.',
     en: 'Enter a date on or after the date of the correction.',
   },
   NUMBER_TAKEN: deliberationFormWords.NUMBER_TAKEN,

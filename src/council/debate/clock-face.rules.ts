@@ -99,7 +99,7 @@ const words = {
   timeUp: { fr: 'temps écoulé', en: 'time is up' },
   overBy: { fr: (time: string) => `dépassé de ${time}`, en: (time: string) => `over by ${time}` },
   late: {
-    fr: (time: string) => `${time}, moins de 25 % du temps restant`,
+    fr: (time: string) => `${time}, il reste moins de 25 % du temps`,
     en: (time: string) => `${time}, under 25% left`,
   },
 } as const;

@@ -20,7 +20,7 @@ export const closedSessionWords = {
     fr: (members: number, article: string) =>
       `Demandé par le président ou par ${numberWords(members, 'masculine')} membres, décidé sans débat, à la majorité absolue des membres présents ou représentés : une abstention pèse comme un vote contre (${article}).`,
     en: (members: number, article: string) =>
-      `The president or ${members} members can request a closed session. It is decided without debate, by an absolute majority of members present or represented. An abstention counts as a vote against (${article}).`,
+      `The chair or ${members} members can request a closed session. It is decided without debate, by an absolute majority of members present or represented. An abstention counts as a vote against (${article}).`,
   },
   propose: { fr: 'Décider du huis clos', en: 'Decide on a closed session' },
   end: { fr: 'Mettre fin au huis clos', en: 'End the closed session' },
@@ -30,7 +30,7 @@ export const closedSessionWords = {
   },
   endNow: { fr: 'Oui, rouvrir la séance au public', en: 'Yes, open the meeting to the public again' },
   whoAsks: { fr: 'Qui demande le huis clos ?', en: 'Who is requesting the closed session?' },
-  president: { fr: 'Le président', en: 'The president' },
+  president: { fr: 'Le président', en: 'The chair' },
   members: {
     fr: (members: number) => `Des membres du conseil, ${numberWords(members, 'masculine')} au moins`,
     en: (members: number) => `At least ${members} council members`,

@@ -49,7 +49,7 @@ story(
     assert.equal(blank.status, 422);
     assert.match(blank.text, /Saisissez le code affiché sur l’écran de la salle\. L2121-17 CGCT \[I\]/);
     const mistaken = await arrive(wrong);
-    assert.match(mistaken.text, /Ce n’est pas le code de la salle.*4 essais encore\./);
+    assert.match(mistaken.text, /Ce code est incorrect.*4 essais encore\./);
     assert.doesNotMatch(mistaken.body, new RegExp(code));
     await play.secretariat.submit(await play.secretary(), 'Générer un nouveau code');
     const fresh = await play.code();
@@ -177,7 +177,7 @@ story(
     world.at('2026-11-23T17:12:30Z');
     const after = await play.desk();
     assert.match(after.text, /Orateur 1 \(fictif\) Groupe 1 \(fictif\) 3:30/, 'the speaker goes on alone');
-    assert.match(after.text, /Groupe 1 \(fictif\) 3:30 1:00, moins de 25 % du temps restant/);
+    assert.match(after.text, /Groupe 1 \(fictif\) 3:30 1:00, il reste moins de 25 % du temps/);
     world.at('2026-11-23T17:14:00Z');
     const hall = await play.hall();
     assert.match(hall.text, /Groupe 1 \(fictif\) 5:00 dépassé de 0:30/);

@@ -78,7 +78,7 @@ test('what the chair gave each group holds for all its speakers, in words from 7
   assert.deepEqual(drawn(150)[0], [
     'late',
     'running',
-    { spent: '2:30', left: '0:50, moins de 25 % du temps restant' },
+    { spent: '2:30', left: '0:50, il reste moins de 25 % du temps' },
   ]);
   assert.deepEqual(drawn(200)[0], ['over', 'running', { spent: '3:20', left: 'temps écoulé' }]);
   assert.deepEqual(drawn(215)[0]?.[2], { spent: '3:35', left: 'dépassé de 0:15' });

@@ -120,7 +120,7 @@ story('the list shows it, and an opaque reference leads to it', async (world) =>
   const visitor = world.visitor();
   const list = await visitor.get('/conseil/deliberations');
   assert.ok(list.root.querySelector(`a[href="${address}"]`));
-  assert.match(list.text, /Délibération rapportée par une source/);
+  assert.match(list.text, /Délibération saisie d’après un document/);
   assert.match(list.text, /Pas dans le fichier SCDL : 5 champs manquent/);
   const led = await visitor.get(`/sujets/council/deliberation/${exampleId(`deliberation/${slug}`)}`);
   assert.equal(led.path, address);

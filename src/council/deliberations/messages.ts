@@ -16,7 +16,7 @@ export const deliberationWords = {
     fr: 'Une délibération est créée quand le président proclame le résultat d’un vote, ou quand le conseil prend acte d’un point.',
     en: 'A resolution is created when the chair announces the result of a vote, or when the council takes note of an item.',
   },
-  historical: { fr: 'Délibération rapportée par une source', en: 'Resolution reported by a source' },
+  historical: { fr: 'Délibération saisie d’après un document', en: 'Resolution entered from a document' },
   rehearsal: {
     fr: 'Répétition : exemple, sans valeur juridique',
     en: 'Practice run: example with no legal effect',
@@ -242,7 +242,7 @@ export const deliberationFormWords = {
   },
   matter: { fr: 'Matière de la nomenclature ACTES', en: 'Subject (ACTES classification)' },
   matterHint: {
-    fr: 'Pour le soutien à une candidature : 7.5 s’il accorde de l’argent, 9.4 si c’est un vœu, sinon le thème. Le choix vous appartient.',
+    fr: 'Pour le soutien à une candidature, choisissez 7.5 si une aide est accordée, 9.4 s’il s’agit d’un vœu, sinon le thème concerné.',
     en: 'For a resolution supporting an application, choose 7.5 if it awards money, 9.4 if it only expresses support, or otherwise the relevant theme.',
   },
   sourceTitle: { fr: 'Document source', en: 'Source document' },

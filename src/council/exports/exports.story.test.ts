@@ -328,11 +328,11 @@ story(
     }
     assert.deepEqual(titles, [
       'La séance est ouverte',
-      'Le point est mis en discussion : le quorum est constaté',
+      'Le quorum est atteint : le point est mis en discussion',
       'Mise aux voix, scrutin public',
       'Le scrutin est clos et compté',
       'Le président proclame le résultat',
-      'Le point est mis en discussion : le quorum est constaté',
+      'Le quorum est atteint : le point est mis en discussion',
       'Mise aux voix, scrutin secret',
       'Le scrutin est clos et compté',
       'Le président proclame le résultat',

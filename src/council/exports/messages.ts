@@ -49,8 +49,8 @@ export const exportWords = {
     en: 'This is a practice run with no legal effect. Do not send it. The message’s subject says so too.',
   },
   actesLimits: {
-    fr: 'Le message suit le schéma de 2004, sans l’élément DocumentPapier des envois récents. @CTES ne contient aucun nombre de voix.',
-    en: 'The message follows the 2004 schema, without the DocumentPapier element of recent transmissions. @CTES does not include vote counts.',
+    fr: 'Le message suit le schéma @CTES de 2004 : il ne contient ni le champ DocumentPapier, plus récent, ni le décompte des voix.',
+    en: 'The message follows the 2004 @CTES schema. It includes neither the newer DocumentPapier field nor vote counts.',
   },
   sittingFiles: { fr: 'La séance en données ouvertes', en: 'The meeting as open data' },
   recount: {

@@ -14,7 +14,7 @@ export const ballotModes: Readonly<Record<BallotMode, Said>> = {
 /** The same while it is open, as a title. */
 export const openBallotModes: Readonly<Record<BallotMode, Said>> = {
   ordinary: { fr: 'Vote ordinaire ouvert', en: 'Ordinary vote open' },
-  public: { fr: 'Scrutin public ouvert', en: 'Public ballot open' },
+  public: { fr: 'Scrutin public ouvert', en: 'Roll-call vote open' },
   secret: { fr: 'Scrutin secret ouvert', en: 'Secret ballot open' },
 };
 

@@ -110,7 +110,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'le scrutin est public si le quart des membres présents le demande',
-        en: 'the ballot is public if a quarter of the members present ask for it',
+        en: 'a roll-call vote is held if a quarter of the members present ask for it',
       },
     },
     secretShare: {

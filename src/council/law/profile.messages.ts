@@ -123,7 +123,7 @@ export const ruleWords: RuleWords = {
     value: members,
   },
   publicShare: {
-    title: { fr: 'Demander le scrutin public', en: 'Requesting a public ballot' },
+    title: { fr: 'Demander le scrutin public', en: 'Requesting a roll-call vote' },
     value: oneIn,
   },
   secretShare: {
@@ -144,7 +144,7 @@ export const ruleWords: RuleWords = {
   castingVote: { title: { fr: 'Voix prépondérante', en: 'Casting vote' }, value: yesNo },
   secretTie: { title: { fr: 'Égalité au scrutin secret', en: 'Tie in a secret ballot' }, value: notAdopted },
   accountsTie: {
-    title: { fr: 'Égalité sur les comptes', en: 'Tie on the accounts' },
+    title: { fr: 'Égalité des voix sur les comptes', en: 'Tied vote on the accounts' },
     value: (value) =>
       value === 'adopted'
         ? { fr: 'adoptés', en: 'adopted' }
@@ -157,10 +157,16 @@ export const ruleWords: RuleWords = {
   noVoteCast: { title: { fr: 'Aucun suffrage exprimé', en: 'No vote cast' }, value: notAdopted },
   fragileMargin: { title: { fr: 'Alerte de quorum', en: 'Quorum warning' }, value: members },
   blanksInScdl: {
-    title: { fr: 'Blancs et nuls en données ouvertes', en: 'Blank and spoilt ballots in open data' },
+    title: {
+      fr: 'Votes blancs et nuls dans les données ouvertes',
+      en: 'Blank and spoilt ballots in open data',
+    },
     value: (value) =>
       value === 'left_out'
-        ? { fr: 'hors de VOTE_REEL', en: 'left out of VOTE_REEL' }
+        ? {
+            fr: 'non comptés parmi les votants (colonne VOTE_REEL)',
+            en: 'not counted as voters (VOTE_REEL column)',
+          }
         : { fr: 'rien n’est publié', en: 'nothing is published' },
   },
   legalityControl: {
@@ -210,7 +216,7 @@ export const ruleSections: readonly { readonly title: Said; readonly rules: read
 export const markWords: Readonly<Record<LawMark, Said>> = {
   L: { fr: 'vérifié dans le texte de loi', en: 'checked in the legal text' },
   S: { fr: 'source secondaire', en: 'secondary source' },
-  D: { fr: 'déclaré d’après les statuts', en: 'as declared from the articles of association' },
+  D: { fr: 'saisi d’après les statuts', en: 'entered from the articles of association' },
   I: { fr: 'déduit, à confirmer', en: 'inferred, to be confirmed' },
 };
 
@@ -267,7 +273,7 @@ export const profileWords = {
     fr: 'Pour une association seulement. Si vous ne renseignez pas une règle, Totem applique une règle par défaut, signalée sur la page des règles. Créez ensuite un groupe pour chaque collège.',
     en: 'For associations only. If you leave a rule blank, Totem applies a default and marks it on the rules page. Then create a group for each category of members (collège).',
   },
-  undeclared: { fr: 'Non déclaré', en: 'Not declared' },
+  undeclared: { fr: 'Non renseigné', en: 'Not provided' },
   statutesArticle: { fr: 'Articles des statuts', en: 'Relevant articles of association' },
   statutesArticleHint: {
     fr: 'Par exemple : articles 9 et 11 des statuts. Ils sont cités à côté de chaque décision.',

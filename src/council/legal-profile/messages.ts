@@ -31,7 +31,7 @@ export const legalProfileRefusals = {
     en: 'Seat {text} has already been assigned. Enter at least this number of seats, or use “Update the assembly after an election”.',
   },
   SUBSTITUTES_NAMED: {
-    fr: 'Ce droit ne prévoit pas de suppléants. Mettez d’abord fin aux suppléances, dans Membres.',
+    fr: 'Le droit applicable choisi ne prévoit pas de suppléants. Mettez d’abord fin aux suppléances, dans Membres.',
     en: 'This legal framework does not allow substitutes. End their appointments first, under Members.',
   },
 } as const;

@@ -13,7 +13,7 @@ export const correctionWords: Readonly<Record<'title' | 'lead' | 'name' | 'email
 
 export const correctionRefusals = {
   ACCOUNT_SHARED: {
-    fr: 'Le secrétariat ne gère pas ce compte : il a d’autres fonctions dans Totem, ou c’est un compte d’exemple. Son titulaire le modifie dans son compte.',
+    fr: 'Le secrétariat ne peut pas modifier ce compte : il a d’autres rôles dans Totem, ou c’est un compte d’exemple. Son titulaire peut le modifier lui-même.',
     en: 'The secretariat cannot edit this account because it has other roles in Totem or is an example account. Its owner can edit it from their account page.',
   },
   ACCOUNT_USED: {

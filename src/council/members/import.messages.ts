@@ -29,7 +29,7 @@ export const membersImportWords = {
     en: 'Upload a table with one row per member. You will see a preview first. Nothing is saved until every row is correct.',
   },
   rehearsalOnly: {
-    fr: 'Cette assemblée est une répétition : vous ne pouvez pas y importer de membres. L’import est réservé aux assemblées réelles.',
+    fr: 'Vous ne pouvez pas importer de membres dans une assemblée de répétition. L’import est réservé aux assemblées réelles.',
     en: 'This is a practice assembly. You can only import members into a real assembly.',
   },
   columnsTitle: { fr: 'Les colonnes', en: 'Columns' },
@@ -189,8 +189,8 @@ export const membersImportWords = {
     en: 'One of these people is a substitute on that date. End that appointment first. Nothing was saved.',
   },
   IMPORT_NOT_IN_REHEARSAL: {
-    fr: 'Vous ne pouvez pas importer de membres dans une répétition.',
-    en: 'You cannot import members into a practice run.',
+    fr: 'Vous ne pouvez pas importer de membres dans une assemblée de répétition.',
+    en: 'You cannot import members into a practice assembly.',
   },
   GARBLED: {
     fr: 'texte abîmé par une conversion (« Ã© » pour « é ») : repartez du fichier d’origine',
@@ -219,7 +219,7 @@ export const membersImportWords = {
     en: 'start date missing or not valid: use 12/04/2026 or 2026-04-12',
   },
   START_AMBIGUOUS: {
-    fr: 'la colonne mêle jour/mois et mois/jour : écrire 2026-04-12',
+    fr: 'la colonne mélange jour/mois et mois/jour : utilisez le format 2026-04-12',
     en: 'the column mixes day/month and month/day dates: use the format 2026-04-12',
   },
   EMAIL_INVALID: { fr: 'adresse électronique incomplète', en: 'incomplete e-mail address' },

@@ -114,9 +114,9 @@ story('what is no list of members is refused by name', async (world) => {
 story('nobody real is imported into a rehearsal', async (world) => {
   const secretariat = await world.enter('mandate/council-secretariat');
   const page = await secretariat.get('/conseil/membres/import');
-  assert.match(page.text, /Cette assemblée est une répétition/);
+  assert.match(page.text, /L’import est réservé aux assemblées réelles/);
   assert.equal(page.root.querySelector('input[type="file"]'), null);
   const sent = await sendMembers(secretariat, `${head}\n1;A;B;2026-01-01;`);
   assert.equal(sent.status, 422);
-  assert.match(sent.text, /Vous ne pouvez pas importer de membres dans une répétition/);
+  assert.match(sent.text, /Vous ne pouvez pas importer de membres dans une assemblée de répétition/);
 });

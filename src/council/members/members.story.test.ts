@@ -130,7 +130,7 @@ story('a member changes group from a day: before it, they stay in the former one
   });
   assert.match(twice.text, /Un groupe porte déjà ce nom/);
   const real = await secretariat.submit(twice, 'Créer', { 'Nom du groupe': 'Un vrai groupe' });
-  assert.match(real.text, /En répétition, le nom finit par « \(fictif\) »/);
+  assert.match(real.text, /En répétition, le nom doit finir par « \(fictif\) »/);
 
   const same = await act(secretariat, '1/groupe', 'Changer de groupe', {
     'Nouveau groupe': await groupId(secretariat, '1/groupe', 'Groupe 1 (fictif)'),

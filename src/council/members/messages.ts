@@ -59,7 +59,7 @@ export const memberWords = {
   sitting: { fr: 'Membres actuels', en: 'Current members' },
   endsSoon: {
     fr: (day: string) => `jusqu’au ${day} (exclu)`,
-    en: (day: string) => `until the day before ${day}`,
+    en: (day: string) => `until ${day} (not included)`,
   },
   leavesOn: { fr: 'Ne siège plus à partir du', en: 'No longer a member from' },
   count: {
@@ -190,7 +190,7 @@ export const memberFormWords = {
   day: { fr: 'Dans ce groupe à partir du', en: 'In this group from' },
   groupName: { fr: 'Nom du groupe', en: 'Name of the group' },
   groupNameFictitious: {
-    fr: 'Cette assemblée est une répétition : le nom finit par « (fictif) ».',
+    fr: 'Dans une assemblée de répétition, le nom doit finir par « (fictif) ».',
     en: 'This is a practice assembly, so the name must end with "(fictif)".',
   },
   assemblyTitle: { fr: 'Créer l’assemblée', en: 'Create the assembly' },
@@ -221,7 +221,7 @@ export const memberFormWords = {
     en: 'Enter the relevant articles of association, in 200 characters or fewer.',
   },
   STATUTES_FOR_ASSOCIATION: {
-    fr: 'Ces clauses ne valent que pour une association : effacez-les, ou choisissez ce régime.',
+    fr: 'Ces clauses ne valent que pour une association : effacez-les, ou choisissez l’association comme droit applicable.',
     en: 'These clauses only apply to an association. Clear them, or choose association as the applicable law.',
   },
   NAME_REQUIRED: { fr: 'Saisissez le nom.', en: 'Enter the name.' },
@@ -319,7 +319,7 @@ export const memberFormWords = {
   GROUP_NAME_TOO_LONG: { fr: 'Ce nom dépasse 120 caractères.', en: 'This name is over 120 characters.' },
   GROUP_NAME_TAKEN: { fr: 'Un groupe porte déjà ce nom.', en: 'A group already has this name.' },
   GROUP_NOT_FICTITIOUS: {
-    fr: 'En répétition, le nom finit par « (fictif) ».',
+    fr: 'En répétition, le nom doit finir par « (fictif) ».',
     en: 'In a practice run, the name must end with "(fictif)".',
   },
   ASSEMBLY_NAME_REQUIRED: { fr: 'Saisissez le nom de l’assemblée.', en: 'Enter the assembly’s name.' },

@@ -3,8 +3,8 @@ import type { Said } from '#kit/base/i18n.ts';
 export const precedenceWords = {
   title: { fr: 'Vice-présidents et doyen d’âge', en: 'Vice-presidents and eldest member' },
   lead: {
-    fr: 'Totem s’en sert pour proposer un président de séance quand le président est absent ou n’est pas encore élu. Tout est facultatif.',
-    en: 'Totem uses this to suggest a chair when the president is away or not yet elected. Everything is optional.',
+    fr: 'Ces informations facultatives servent à proposer un président de séance quand le président est absent ou n’est pas encore élu.',
+    en: 'These optional details are used to suggest who chairs a meeting when the council’s president is away or not yet elected.',
   },
   deputies: {
     fr: 'Vice-présidents, dans l’ordre des nominations',

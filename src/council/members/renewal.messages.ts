@@ -30,7 +30,7 @@ export const renewalWords = {
   seeMembers: { fr: 'Voir les membres', en: 'See the members' },
   previewTitle: { fr: 'Aperçu du renouvellement', en: 'Preview of the new membership' },
   replaces: {
-    fr: (day: string) => `Ce fichier remplace le renouvellement du ${day}, auquel il est comparé.`,
+    fr: (day: string) => `Ce fichier remplace le renouvellement du ${day}. L’aperçu montre les différences.`,
     en: (day: string) =>
       `This file replaces the membership update of ${day}. The preview shows the differences.`,
   },
@@ -62,7 +62,7 @@ export const renewalWords = {
   again: { fr: 'Changer de fichier, de date ou de nombre de sièges', en: 'Change the file, date or seats' },
   tooEarly: {
     fr: (day: string) =>
-      `Choisissez le ${day} ou plus tard : une séance ou un changement de membre déjà enregistré serait modifié.`,
+      `Choisissez le ${day} ou plus tard. Une date antérieure modifierait une séance ou un changement de membre déjà enregistré.`,
     en: (day: string) =>
       `Choose ${day} or later. An earlier date would alter a recorded meeting or change of member.`,
   },
@@ -79,7 +79,7 @@ export const renewalWords = {
     en: 'The file has more members than there are seats.',
   },
   NOT_CORRECTABLE: {
-    fr: 'Le dernier renouvellement n’est plus modifiable : une séance ou un changement de membre l’a suivi.',
+    fr: 'Le dernier renouvellement n’est plus modifiable : une séance ou un changement de membre a été enregistré depuis.',
     en: 'The last membership update can no longer be corrected because a meeting or a change of member has been recorded since.',
   },
   SITTING_CONVENED: {

@@ -37,7 +37,7 @@ export const substituteRefusalWords: Readonly<Record<SubstituteRefusal, Said>> =
 
 /** Why a designation ended, in a word. */
 export const substituteEndWords: Readonly<Record<SubstituteEnding, Said>> = {
-  another_named: { fr: 'Un autre suppléant est appelé', en: 'Another substitute is appointed' },
+  another_named: { fr: 'Un autre suppléant est désigné', en: 'Another substitute is appointed' },
   lost_mandate: { fr: 'Perte du mandat municipal', en: 'No longer a municipal councillor' },
   died: { fr: 'Décès', en: 'Death' },
   term_ended: { fr: 'Fin du mandat', en: 'End of term of office' },
@@ -96,7 +96,7 @@ export const substituteWords = {
   // The convocation.
   copies: { fr: 'Copies aux suppléants', en: 'Copies to the substitutes' },
   copiesLead: {
-    fr: 'Le suppléant reçoit la convocation et ce qui l’accompagne (L5211-6 CGCT) ; il n’est pas compté parmi les membres convoqués.',
+    fr: 'Le suppléant reçoit la convocation et ses documents (L5211-6 CGCT) ; il n’est pas compté parmi les membres convoqués.',
     en: 'Substitutes receive the meeting notice and its documents (L5211-6 CGCT). They are not counted among the members notified.',
   },
   // The desks of a sitting.
@@ -141,7 +141,7 @@ export const substituteWords = {
     en: 'This vote was cast before you arrived. You can replace it.',
   },
   proxyHasSubstitute: {
-    fr: 'Ce siège a un suppléant : le pouvoir ne sert que s’il ne siège pas.',
+    fr: 'Ce siège a un suppléant : le pouvoir ne s’applique que si le suppléant est absent.',
     en: 'This seat has a substitute. The proxy only applies if the substitute does not attend.',
   },
   proxyAsleep: { fr: 'Suspendu : le suppléant siège', en: 'Suspended: the substitute is standing in' },

@@ -63,7 +63,7 @@ story('a substitute is named for a seat, one at a time, and only where the law k
     'N’est plus suppléant à partir du': '2026-11-22',
   });
   assert.match(ended.text, /Aucun suppléant n’est nommé/);
-  assert.match(ended.text, /Les suppléants de ce siège .*22 novembre 2026 Un autre suppléant est appelé/);
+  assert.match(ended.text, /Les suppléants de ce siège .*22 novembre 2026 Un autre suppléant est désigné/);
   const next = await name(secretariat, 12, '2026-11-22');
   assert.match(next.text, /Siège 12, suppléant 2 \(fictif\), depuis le 22 novembre 2026/);
   const english = await world.visitor().get(`/en${page}`);
@@ -142,7 +142,10 @@ story(
       });
     const given = await note(12, 20);
     assert.equal(given.status, 200, given.text.slice(0, 900));
-    assert.match(given.text, /Siège 12 Ce siège a un suppléant : le pouvoir ne sert que s’il ne siège pas/);
+    assert.match(
+      given.text,
+      /Siège 12 Ce siège a un suppléant : le pouvoir ne s’applique que si le suppléant est absent/,
+    );
     assert.match(given.text, /réponse ministérielle n° 16075, JO Sénat, 2 mars 2017/);
     await note(100, 12);
     await play.press('Ouvrir la séance');

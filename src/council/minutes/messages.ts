@@ -34,16 +34,16 @@ export const recordWords = {
   seats: { fr: 'Secrétaire de séance', en: 'Meeting secretary' },
   moreSecretaries: { fr: 'Ajouter des secrétaires', en: 'Add more secretaries' },
   otherSecretary: { fr: (rank: number) => `Secrétaire ${rank}`, en: (rank: number) => `Secretary ${rank}` },
-  listed: { fr: 'Délibérations examinées', en: 'Deliberations examined' },
+  listed: { fr: 'Délibérations examinées', en: 'Resolutions considered' },
   listedLead: {
     fr: 'Tout ce que le conseil a examiné dans cette séance : adopté, mais aussi rejeté, retiré ou reporté (L2121-25 CGCT).',
-    en: 'Every item the council considered at this sitting, whether adopted, rejected, withdrawn or postponed (L2121-25 CGCT).',
+    en: 'Every item the council considered at this meeting, whether adopted, rejected, withdrawn or postponed (L2121-25 CGCT).',
   },
   online: {
-    fr: (day: string, due: string) => `En ligne depuis le ${day}, à publier le ${due} au plus tard.`,
+    fr: (day: string, due: string) => `En ligne depuis le ${day}. Date limite de publication : ${due}.`,
     en: (day: string, due: string) => `Online since ${day}. Publication deadline: ${due}.`,
   },
-  nothingExamined: { fr: 'Rien n’a été examiné.', en: 'No items were considered.' },
+  nothingExamined: { fr: 'Aucun point n’a été examiné.', en: 'No items were considered.' },
   notReached: {
     fr: (ranks: string) => `Points non examinés : ${ranks}.`,
     en: (ranks: string) => `Agenda items not considered: ${ranks}.`,
@@ -149,7 +149,7 @@ export const recordWords = {
   signatures: { fr: 'Signatures', en: 'Signatures' },
   signaturesHint: {
     fr: 'Le président et les secrétaires signent le procès-verbal adopté ; il devient public avec la dernière signature (L2121-15 CGCT).',
-    en: 'The president and the secretaries sign the adopted minutes. The minutes become public once everyone has signed (L2121-15 CGCT).',
+    en: 'The chair and the secretaries sign the adopted minutes. The minutes become public once everyone has signed (L2121-15 CGCT).',
   },
   president: { fr: 'président', en: 'president' },
   secretary: { fr: 'secrétaire', en: 'secretary' },
@@ -169,8 +169,8 @@ export const recordWords = {
   },
   report: { fr: 'Rapport au vu duquel il a été délibéré', en: 'Report on which the decision was based' },
   reportHint: {
-    fr: 'Sa référence : numéro, titre, date. Obligatoire pour une délibération adoptée.',
-    en: 'Its reference: number, title, date. Mandatory for an adopted resolution.',
+    fr: 'Indiquez le numéro, le titre et la date du rapport. Obligatoire pour une délibération adoptée.',
+    en: 'Enter the report’s number, title and date. Required for an adopted resolution.',
   },
   summary: { fr: 'Teneur des discussions', en: 'Summary of the discussion' },
   summaryHint: {
@@ -250,7 +250,7 @@ export const fieldWords: Readonly<Record<MinutesField, Said>> = {
   REQUESTS: { fr: 'les demandes de scrutin particulier', en: 'the requests for a specific voting method' },
   BALLOTS: {
     fr: 'les résultats des scrutins, avec le nom des votants pour un scrutin public',
-    en: 'the results of votes, with voters’ names for a public ballot',
+    en: 'the results of votes, with voters’ names for a roll-call vote',
   },
   DISCUSSIONS: { fr: 'la teneur des discussions', en: 'the summary of the discussions' },
 };
@@ -313,7 +313,7 @@ const sentences: Readonly<Record<RecordRefusalCode, Said>> = {
     en: 'A newer version has been finalised. Check it, then record its adoption.',
   },
   NAMED_SINCE_SETTLED: {
-    fr: 'Les secrétaires ont changé depuis cette version : arrêtez-en une nouvelle, qui les nomme.',
+    fr: 'Les secrétaires ont changé depuis cette version. Arrêtez une nouvelle version du projet.',
     en: 'The secretaries have changed since this version. Finalise a new one.',
   },
   ADOPTING_SITTING_UNKNOWN: {
@@ -342,7 +342,7 @@ const sentences: Readonly<Record<RecordRefusalCode, Said>> = {
   },
   SIGNATURE_NOT_DUE: {
     fr: 'Seuls le président et les secrétaires de cette séance signent, une fois chacun.',
-    en: 'Only the president and the secretaries of this meeting sign, once each.',
+    en: 'Only the chair and the secretaries of this meeting sign, once each.',
   },
   ALREADY_SIGNED: { fr: 'Cette signature est déjà notée.', en: 'This signature is already recorded.' },
   DATE_INVALID: {

@@ -20,7 +20,7 @@ export const councilWords = {
     en: 'Practice meeting: seats, groups and votes are fictitious.',
   },
   realSitting: { fr: 'Séance', en: 'Meeting' },
-  noDate: { fr: 'sans date : à lancer à tout moment', en: 'no date: start it at any time' },
+  noDate: { fr: 'sans date : peut commencer à tout moment', en: 'no date: start it at any time' },
   unknownDate: { fr: 'date non connue', en: 'date not known' },
   inOffice: {
     fr: (seats: number) => `${counted(seats, 'fr', 'membre')} en exercice`,

@@ -106,12 +106,12 @@ const interestedVote: Article = {
 const ballotRequests: Article = {
   article: 'L2121-21 CGCT',
   fr: 'scrutin public à la demande du quart des membres présents, secret à celle du tiers ; le secret l’emporte',
-  en: 'the ballot is public if a quarter of the members present ask for it, and secret if a third do; a secret ballot takes priority',
+  en: 'a roll-call vote is held if a quarter of the members present ask for it, and a secret ballot if a third do; a secret ballot takes priority',
 };
 const video: Article = {
   article: 'L5211-11-1 CGCT',
   fr: 'en visioconférence : ni élection ni budget primitif, et scrutin public seulement ; si le scrutin secret est accordé, le point est reporté',
-  en: 'a video meeting cannot hold an election or vote on the initial budget, and all its ballots are public; if a secret ballot is granted, the item is postponed',
+  en: 'a video meeting cannot hold an election or vote on the initial budget, and all its votes are by roll call; if a secret ballot is granted, the item is postponed',
 };
 const broadcast: Article = {
   article: 'L5211-11-1 CGCT',
@@ -513,7 +513,7 @@ const own: Readonly<Record<Exclude<RefusalCode, CouncilRefusal>, Article | null>
   REQUEST_NOT_NOW: {
     article: 'L2121-21 CGCT',
     fr: 'le scrutin public ou secret se demande avant l’ouverture du vote, par des membres présents',
-    en: 'members who are present must ask for a public or secret ballot before the vote opens',
+    en: 'members who are present must ask for a roll-call vote or a secret ballot before the vote opens',
   },
   ...nominationArticles,
   CHAIR_NOT_PRESENT: order,

@@ -23,7 +23,7 @@ export const nominationWords = {
     en: 'As it will be read out, for instance “Delegate to the joint authority (fictitious)”.',
   },
   declare: { fr: 'Définir comme nomination', en: 'Mark as an appointment' },
-  revoke: { fr: 'Ne plus définir comme nomination', en: 'Unmark as an appointment' },
+  revoke: { fr: 'Ne plus définir comme nomination', en: 'Stop treating as an appointment' },
   ofItem: { fr: (rank: number) => ` (point ${rank})`, en: (rank: number) => ` (item ${rank})` },
   postSaid: { fr: (post: string) => `Poste : ${post}`, en: (post: string) => `Post: ${post}` },
   postUnknown: { fr: 'Poste non connu', en: 'Post not known' },
@@ -32,7 +32,7 @@ export const nominationWords = {
   noCandidate: { fr: 'Aucune candidature pour l’instant.', en: 'No candidates yet.' },
   oneCandidate: {
     fr: 'Une seule candidature : pas de scrutin. La nomination prend effet quand le président en donne lecture (L2121-21 CGCT).',
-    en: 'There is only one candidate, so no ballot is needed. The appointment takes effect when the president reads it out (L2121-21 CGCT).',
+    en: 'There is only one candidate, so no ballot is needed. The appointment takes effect when the chair reads it out (L2121-21 CGCT).',
   },
   name: { fr: 'Nom du candidat', en: 'Candidate’s name' },
   nameHint: {
@@ -55,7 +55,7 @@ export const nominationWords = {
   bornUnknown: { fr: 'non connue', en: 'not known' },
   noteBirth: { fr: 'Enregistrer la date', en: 'Save the date' },
   state: { fr: 'État', en: 'Status' },
-  isStanding: { fr: 'Candidature maintenue', en: 'Running' },
+  isStanding: { fr: 'Candidature maintenue', en: 'Still a candidate' },
   isWithdrawn: { fr: 'Candidature retirée', en: 'Withdrawn' },
   addTitle: { fr: 'Ajouter un candidat', en: 'Add a candidate' },
   add: { fr: 'Ajouter ce candidat', en: 'Add this candidate' },
@@ -121,11 +121,11 @@ export const nominationWords = {
     en: (round: number) => `Nobody was elected in round ${round}.`,
   },
   earlier: { fr: 'Tours précédents', en: 'Earlier rounds' },
-  who: { fr: 'Votes par membre (scrutin public)', en: 'Votes by member (public ballot)' },
+  who: { fr: 'Votes par membre (scrutin public)', en: 'Votes by member (roll call)' },
   nobody: { fr: 'Personne', en: 'Nobody' },
   secrecyTitle: { fr: 'Renoncer au scrutin secret', en: 'Waive the secret ballot' },
   secrecyLead: {
-    fr: 'Le conseil peut décider, à l’unanimité, de ne pas voter au secret, sauf si un texte l’impose (L2121-21 CGCT). Comptez les voix contre et les abstentions.',
+    fr: 'Le conseil peut renoncer au scrutin secret à l’unanimité, sauf si un texte l’impose (L2121-21 CGCT). Comptez les voix contre et les abstentions.',
     en: 'The council may decide unanimously not to hold a secret ballot, unless the law requires one (L2121-21 CGCT). Count the votes against and the abstentions.',
   },
   secrecySetting: {
@@ -133,7 +133,7 @@ export const nominationWords = {
     en: 'Totem treats a decision as unanimous if nobody votes against. Abstentions are flagged because the law does not state their effect (interpretation of L2121-21).',
   },
   secrecyNoText: {
-    fr: 'Vérifié : aucun texte n’impose le secret pour ce poste',
+    fr: 'J’ai vérifié qu’aucun texte n’impose le scrutin secret pour ce poste',
     en: 'I have checked that no law requires a secret ballot for this post',
   },
   against: { fr: 'Contre', en: 'Against' },
@@ -170,7 +170,7 @@ export const nominationWords = {
     en: 'The secretariat can enter it on the appointments page.',
   },
   simulateHint: {
-    fr: 'Les sièges fictifs qui n’ont pas voté votent pour ces candidats. Les autres votent blanc ou s’abstiennent. Cette fonction n’existe pas en séance réelle.',
+    fr: 'Les membres fictifs qui n’ont pas voté votent pour ces candidats. Les autres votent blanc ou s’abstiennent. Cette fonction n’existe pas en séance réelle.',
     en: 'Fictitious members who have not voted will vote for these candidates. The rest cast a blank vote or abstain. This is not available in a real meeting.',
   },
   readDeliberation: { fr: 'Lire la délibération', en: 'Read the resolution' },

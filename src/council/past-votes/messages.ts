@@ -47,7 +47,7 @@ export const pastWords = {
     fr: 'La description paraît sur la page de l’assemblée, à côté de celles des autres sources. Elle ne change pas la liste des membres.',
     en: 'The description appears on the assembly’s page, beside those of other sources. It does not change the list of members.',
   },
-  asOf: { fr: 'Date de la composition décrite', en: 'Date the source refers to' },
+  asOf: { fr: 'Date de référence de la source', en: 'Date the source refers to' },
   groupName: { fr: 'Nom du groupe', en: 'Name of the group' },
   moreGroups: { fr: 'Ajouter un groupe', en: 'Add a group' },
   described: { fr: 'Groupe correspondant dans une autre source', en: 'Matching group in another source' },
@@ -62,7 +62,7 @@ export const pastRefusals: Readonly<Record<PastRefusal, Said>> = {
   VOTERS_OVER_PRESENT: deliberationFormWords.VOTERS_OVER_PRESENT,
   URL_INVALID: deliberationFormWords.URL_INVALID,
   SEATS_DO_NOT_ADD_UP: {
-    fr: 'Les sièges des groupes doivent totaliser ceux de l’assemblée : {text}.',
+    fr: 'Le total des sièges des groupes doit être égal au nombre de sièges de l’assemblée : {text}.',
     en: 'The groups’ seats must add up to the number of seats in the assembly: {text}.',
   },
   DAY_OR_BOUNDS: {

@@ -17,11 +17,11 @@ import { pastWords, withdrawalWords } from './messages.ts';
 const descriptionsPath = '/conseil/groupes/description';
 
 const words = {
-  caption: { fr: 'Descriptions enregistrées', en: 'Saved descriptions' },
+  caption: { fr: 'Descriptions des groupes enregistrées', en: 'Saved descriptions of the groups' },
   actions: { fr: 'Actions', en: 'Actions' },
   lead: {
-    fr: 'Cette description ne sera plus affichée. Pour la corriger, retirez-la, puis saisissez-la de nouveau. Les délibérations qui la citent ne changent pas.',
-    en: 'This description will no longer be shown. To correct it, withdraw it and enter it again. Resolutions that cite it do not change.',
+    fr: 'Cette description des groupes ne sera plus affichée. Pour la corriger, retirez-la, puis saisissez-la de nouveau. Les délibérations qui la citent ne changent pas.',
+    en: 'This description of the groups will no longer be shown. To correct it, withdraw it and enter it again. Resolutions that cite it do not change.',
   },
 } as const;
 

@@ -36,7 +36,7 @@ story(
     assert.equal(page.status, 200);
     assert.match(
       page.text,
-      /En ligne depuis le 23 novembre 2026, à publier le 30 novembre 2026 au plus tard/,
+      /En ligne depuis le 23 novembre 2026\. Date limite de publication : 30 novembre 2026/,
     );
     assert.match(page.text, /1 Approbation .* Rejetée 2 Soutien .* Retirée 3 Vœu .* Reportée/);
     assert.ok(page.root.querySelector('a[href="/conseil/deliberations/repetition-point-1"]'));
@@ -76,7 +76,7 @@ story(
     );
     assert.match(
       page.text,
-      /Déféré possible par le préfet L2131-6 CGCT, source secondaire non connu non connu sans objet non connu/,
+      /Délai de recours du préfet \(déféré\) L2131-6 CGCT, source secondaire non connu non connu sans objet non connu/,
     );
     assert.match(page.text, /Aucune échéance n’est dépassée/);
     assert.match((await play.secretariat.get(play.base)).text, /Échéances de la séance/);

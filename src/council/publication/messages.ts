@@ -37,11 +37,11 @@ export const deadlineWords = {
   unknown: { fr: 'non connu', en: 'not known' },
   sendTitle: { fr: 'Envoi aux conseillers municipaux', en: 'Copy to municipal councillors' },
   sendWhat: { fr: 'Document envoyé', en: 'Document sent' },
-  examined_list: { fr: 'liste des délibérations examinées', en: 'list of resolutions examined' },
+  examined_list: { fr: 'liste des délibérations examinées', en: 'list of resolutions considered' },
   minutes: { fr: 'procès-verbal', en: 'minutes' },
   sentOn: { fr: 'Date d’envoi', en: 'Date sent' },
   recordSending: { fr: 'Enregistrer cet envoi', en: 'Record as sent' },
-  publicity: { fr: 'Publication et transmission', en: 'Publication and transmission' },
+  publicity: { fr: 'Publication et transmission', en: 'Publication and sending to the préfecture' },
   publicityLead: {
     fr: 'Une délibération est exécutoire une fois publiée et transmise à la préfecture (L2131-1 CGCT).',
     en: 'A resolution takes effect once it is published and sent to the préfecture (L2131-1 CGCT).',
@@ -85,7 +85,7 @@ export const deadlineWords = {
     fr: 'Répétition : rien n’est envoyé à la préfecture, ces dates sont fictives.',
     en: 'Practice run: nothing is sent to the préfecture and these dates are fictitious.',
   },
-  transmitTitle: { fr: 'Transmission à la préfecture', en: 'Transmission to the préfecture' },
+  transmitTitle: { fr: 'Transmission à la préfecture', en: 'Sending to the préfecture' },
   transmitHint: {
     fr: 'Pour corriger, enregistrez de nouveau. Les saisies précédentes restent au journal.',
     en: 'To correct an entry, save it again. Earlier entries stay in the audit log.',
@@ -113,7 +113,7 @@ export const deadlineWords = {
 export const deadlineNames: Readonly<Record<DeadlineKey, Said>> = {
   examined_list: {
     fr: 'Liste des délibérations examinées, affichée et en ligne',
-    en: 'List of resolutions examined, displayed and online',
+    en: 'List of resolutions considered, posted up and published online',
   },
   list_to_communes: {
     fr: 'Liste envoyée aux conseillers municipaux des communes membres',
@@ -129,7 +129,7 @@ export const deadlineNames: Readonly<Record<DeadlineKey, Said>> = {
     en: 'Minimum period the resolution stays online',
   },
   prefect_reference: {
-    fr: 'Déféré possible par le préfet',
+    fr: 'Délai de recours du préfet (déféré)',
     en: 'Period in which the préfet can challenge the resolution in court',
   },
 };
@@ -213,7 +213,7 @@ export const extractWords = {
     fr: (day: string) => `Publié le ${day} et gardé tel quel : ce fichier ne change plus.`,
     en: (day: string) => `Published on ${day}. This file will not change.`,
   },
-  print: { fr: 'Son empreinte SHA-256', en: 'SHA-256 checksum' },
+  print: { fr: 'Empreinte SHA-256', en: 'SHA-256 checksum' },
   today: {
     fr: 'L’extrait à jour (PDF)',
     en: 'Up-to-date extract (PDF)',

@@ -33,7 +33,7 @@ export const replayWords = {
     en: 'There is no quorum, so the meeting does not open',
   },
   reached: {
-    fr: 'Le point est mis en discussion : le quorum est constaté',
+    fr: 'Le quorum est atteint : le point est mis en discussion',
     en: 'The quorum is met and the item is opened for discussion',
   },
   not_reached: {

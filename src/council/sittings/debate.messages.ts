@@ -42,7 +42,7 @@ export const debateWords = {
   takeOff: { fr: 'Retirer de la liste', en: 'Remove from the list' },
   up: { fr: 'Monter', en: 'Move up' },
   down: { fr: 'Descendre', en: 'Move down' },
-  askedFromSeat: { fr: 'demandé depuis sa place', en: 'requested from their seat' },
+  askedFromSeat: { fr: 'a demandé la parole depuis sa place', en: 'asked to speak from their seat' },
   orderNote: {
     fr: 'Pendant un rappel au règlement, le temps de l’orateur et celui de son groupe sont mis en pause.',
     en: 'During a point of order, the timers of the speaker and their group are paused.',
@@ -96,7 +96,7 @@ export const debateWords = {
   },
   proclaimed: {
     fr: (name: string) => `Résultat proclamé, ${lower(name)}`,
-    en: (name: string) => `Announced result, ${lower(name)}`,
+    en: (name: string) => `Result announced, ${lower(name)}`,
   },
   counted: {
     fr: (name: string) => `Scrutin clos, ${lower(name)}`,

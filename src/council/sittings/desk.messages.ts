@@ -103,7 +103,7 @@ export const deskWords = {
       `${count} member${count === 1 ? ' has' : 's have'} not voted yet. When voting closes, members present who have not voted are counted as not taking part.`,
   },
   simulateTitle: {
-    fr: 'Répétition : faire voter les autres sièges',
+    fr: 'Répétition : simuler les autres votes',
     en: 'Practice run: simulate the other votes',
   },
   simulateHint: {
@@ -155,7 +155,7 @@ export const deskWords = {
     en: (present: number, seats: number) => `${present} of ${counted(seats, 'en', 'member')} present`,
   },
   recountNote: {
-    fr: 'Résultat provisoire. Avant de proclamer une adoption, les voix sont recomptées parmi les membres nommés : chaque bulletin manquant compte comme un vote contre.',
+    fr: 'Résultat provisoire. Avant la proclamation d’une adoption, les voix sont recomptées parmi les membres nommés : chaque bulletin manquant compte comme un vote contre.',
     en: 'Provisional result. Before the item is announced as adopted, the votes are recounted across the appointed members. Each missing vote counts as a vote against.',
   },
   newRehearsal: { fr: 'Lancer une nouvelle répétition', en: 'Start a new practice run' },
@@ -222,7 +222,10 @@ export const seatWords = {
     en: 'This vote was simulated for the practice run. You can replace it.',
   },
   change: { fr: 'Modifier ce vote', en: 'Change this vote' },
-  untilClose: { fr: 'Possible jusqu’à la clôture.', en: 'You can change it until voting closes.' },
+  untilClose: {
+    fr: 'Vous pouvez le modifier jusqu’à la clôture du scrutin.',
+    en: 'You can change it until voting closes.',
+  },
   keep: { fr: 'Garder mon vote', en: 'Keep my vote' },
   didNotVote: { fr: 'Vous n’avez pas voté.', en: 'You did not vote.' },
   youVoted: {

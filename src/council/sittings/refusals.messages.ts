@@ -17,7 +17,7 @@ export const debateRefusalWords: Readonly<Record<DebateRefusal | AmendmentGuard 
     en: 'Enter the code shown on the hall screen.',
   },
   PRESENCE_CODE_WRONG: {
-    fr: 'Ce n’est pas le code de la salle. Relisez l’écran, ou faites noter votre arrivée par le secrétariat.',
+    fr: 'Ce code est incorrect. Vérifiez l’écran de la salle, ou faites noter votre arrivée par le secrétariat.',
     en: 'This code is incorrect. Check the hall screen, or ask the secretariat to record your arrival.',
   },
   PRESENCE_CODE_OLD: {
@@ -82,7 +82,7 @@ export const debateRefusalWords: Readonly<Record<DebateRefusal | AmendmentGuard 
   },
   REQUESTERS_TOO_FEW: {
     fr: 'Le huis clos doit être demandé par cinq membres au moins, ou par le président.',
-    en: 'A closed session must be requested by at least five members, or by the president.',
+    en: 'A closed session must be requested by at least five members, or by the chair.',
   },
   REQUESTER_ABSENT: {
     fr: 'Un des demandeurs n’est pas noté présent.',
@@ -128,7 +128,7 @@ export function sayCounted(
 const counted = {
   REQUESTERS_TOO_FEW: (members: number): Said => ({
     fr: `Le huis clos doit être demandé par ${numberWords(members, 'masculine')} membres au moins, ou par le président.`,
-    en: `A closed session must be requested by at least ${members} members, or by the president.`,
+    en: `A closed session must be requested by at least ${members} members, or by the chair.`,
   }),
   PRESENCE_CODE_WRONG: (left: number): Said => ({
     fr: `${debateRefusalWords.PRESENCE_CODE_WRONG.fr} ${left === 0 ? 'Plus aucun essai.' : `${left} essai${left > 1 ? 's' : ''} encore.`}`,
@@ -174,7 +174,7 @@ export const nominationRefusalWords: Readonly<
   },
   NOMINATION_BY_PAPER: {
     fr: 'Le vote à main levée n’est pas disponible pour une nomination. Choisissez le scrutin public.',
-    en: 'A show of hands is not available for an appointment. Choose a public ballot.',
+    en: 'A show of hands is not available for an appointment. Choose a roll-call vote.',
   },
   POST_MISSING: {
     fr: 'Saisissez le poste à pourvoir, en 200 caractères au plus.',
@@ -250,7 +250,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   PERSONAL_VOTES_ONLY: {
     fr: 'Dans ce comité, chaque membre vote lui-même au scrutin public : ni pouvoir, ni main levée, ni scrutin secret.',
-    en: 'In this committee each member votes in person by public ballot: no proxy, show of hands or secret ballot.',
+    en: 'In this committee each member votes in person, by roll call. Proxies, shows of hands and secret ballots are not allowed.',
   },
   BROADCAST_MISSING: {
     fr: 'Saisissez le lien de la diffusion en direct avant d’ouvrir une séance en visioconférence.',
@@ -280,7 +280,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   VIDEO_PUBLIC_BALLOT_ONLY: {
     fr: 'En visioconférence, seul le scrutin public est possible.',
-    en: 'In a video meeting, only a public ballot is possible.',
+    en: 'In a video meeting, only a roll-call vote is possible.',
   },
   VOTER_SEAT_NOT_HELD: {
     fr: 'Cette personne n’occupe aucun siège aujourd’hui.',
@@ -291,12 +291,12 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'This member is not marked as present. Record their arrival first.',
   },
   VOTER_INTERESTED: {
-    fr: 'Ce membre est intéressé à l’affaire.',
+    fr: 'Ce membre a un intérêt dans cette affaire.',
     en: 'This member has an interest in the matter.',
   },
   VOTER_DESIGNATED_BY_LAW: {
     fr: 'Ce membre est un représentant désigné dans l’organisme concerné.',
-    en: 'This member is a designated representative in the body concerned.',
+    en: 'This member represents the council on the body concerned.',
   },
   VOTER_WITHDRAWN_FOR_ACCOUNTS: {
     fr: 'Le président se retire pendant le vote des comptes.',
@@ -381,7 +381,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   PUBLIC_BALLOT_GRANTED: {
     fr: 'Le scrutin public est demandé par un quart des membres présents.',
-    en: 'A quarter of the members present have requested a public ballot.',
+    en: 'A quarter of the members present have requested a roll-call vote.',
   },
   SECRET_BALLOT_GRANTED: {
     fr: 'Le scrutin secret est demandé par un tiers des membres présents : il l’emporte.',
@@ -397,7 +397,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   COLLEGES_BY_NAME: {
     fr: 'Les statuts demandent une majorité dans chaque collège : le scrutin est public.',
-    en: 'The articles of association require a majority in each voting group, so the ballot must be public.',
+    en: 'The articles of association require a majority in each member category, so the vote must be by roll call.',
   },
   VIDEO_ITEM_EXCLUDED: {
     fr: 'Ce point ne peut pas se voter en visioconférence.',
@@ -483,8 +483,8 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'The number of ballot papers does not match the number of envelopes. Count again. An empty envelope counts as a blank vote.',
   },
   CHAIR_ONLY: {
-    fr: 'Dans ce comité, seul le président de séance peut constater une décision. Demandez-lui de le faire depuis son bureau.',
-    en: 'In this committee only the chair can record a decision. Ask them to do it from their desk.',
+    fr: 'Dans ce comité, seul le président de séance peut enregistrer une décision. Demandez-lui de le faire depuis la page « Bureau du président ».',
+    en: 'In this committee only the chair can record a decision. Ask them to do it on the “Chair’s desk” page.',
   },
   NO_VOICE: {
     fr: 'Ce membre ne vote pas sur ce point : il est absent sans pouvoir, ou en déport.',

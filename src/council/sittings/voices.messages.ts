@@ -34,7 +34,7 @@ export const voiceWords = {
     fr: (rank: number) => `${rank === 1 ? '1re' : `${rank}e`} de suite`,
     en: (rank: number) => `no. ${rank} in a row`,
   },
-  illness: { fr: 'Maladie dûment constatée', en: 'Duly certified illness' },
+  illness: { fr: 'Maladie dûment constatée', en: 'Certified illness' },
   illnessHint: {
     fr: 'Permet d’aller au-delà de trois séances de suite.',
     en: 'Allows more than three meetings in a row.',
@@ -63,7 +63,7 @@ export const voiceWords = {
   personal_interest: { fr: 'Intérêt personnel à l’affaire', en: 'Personal interest in the matter' },
   designated_by_law: {
     fr: 'Désigné par la loi dans l’organisme concerné',
-    en: 'Designated by law in the body concerned',
+    en: 'Appointed by law to the body concerned',
   },
   representative: {
     fr: 'Représentant non rémunéré, hors commande publique',
@@ -74,8 +74,8 @@ export const voiceWords = {
     en: 'For a grant, guarantee or other decision, the member votes and counts towards the quorum (L1111-6 I). If the body pays them, record a personal interest.',
   },
   procurement: {
-    fr: 'Représentant, contrat de la commande publique',
-    en: 'Representative, award of a public contract',
+    fr: 'Représentant dans l’organisme candidat à un contrat public',
+    en: 'Representative on a body bidding for a public contract',
   },
   procurementHint: {
     fr: 'Le point attribue un marché ou une concession à l’organisme. Le membre ne vote pas et n’est pas compté parmi les membres en exercice (L1111-6 II).',
@@ -85,7 +85,7 @@ export const voiceWords = {
     fr: (ranks: string) =>
       `Déclarations à revoir, point ${ranks} : depuis le 24 décembre 2025, un membre « désigné par la loi » ne se retire que pour un contrat de la commande publique (L1111-6 II CGCT). Tant que sa déclaration n’est pas notée de nouveau, il ne vote pas et le quorum est calculé sans lui.`,
     en: (ranks: string) =>
-      `Review the declarations for item ${ranks}. Since 24 December 2025, a member “designated by law” only has to withdraw when a public contract is awarded (L1111-6 II CGCT). Until their declaration is recorded again, they cannot vote and are left out of the quorum calculation.`,
+      `Review the declarations for item ${ranks}. Since 24 December 2025, a member “appointed by law” only has to withdraw when a public contract is awarded (L1111-6 II CGCT). Until their declaration is recorded again, they cannot vote and are left out of the quorum calculation.`,
   },
   personalHint: {
     fr: 'Le membre n’est pas compté présent. Le nombre de membres en exercice ne change pas.',
@@ -103,14 +103,14 @@ export const voiceWords = {
   requests: { fr: 'Demandes de scrutin', en: 'Ballot requests' },
   requestsLead: {
     fr: 'Un scrutin public doit être demandé par un quart des membres présents, un scrutin secret par un tiers, pouvoirs exclus. Le scrutin secret est prioritaire (L2121-21 CGCT).',
-    en: 'A quarter of the members present can request a public ballot, and a third a secret ballot. Proxies do not count. A secret ballot takes priority (L2121-21 CGCT).',
+    en: 'A quarter of the members present can request a roll-call vote, and a third a secret ballot. Proxies do not count. A secret ballot takes priority (L2121-21 CGCT).',
   },
   noDiscussion: { fr: 'Aucun point n’est en discussion.', en: 'No item is under discussion.' },
   publicCounter: {
     fr: (asking: number, required: number) =>
       `Scrutin public : ${asking} demande${asking > 1 ? 's' : ''}, il en faut ${required}.`,
     en: (asking: number, required: number) =>
-      `Public ballot: ${asking} request${asking === 1 ? '' : 's'}, ${required} needed.`,
+      `Roll-call vote: ${asking} request${asking === 1 ? '' : 's'}, ${required} needed.`,
   },
   secretCounter: {
     fr: (asking: number, required: number) =>
@@ -121,7 +121,7 @@ export const voiceWords = {
   granted: { fr: 'Accordé.', en: 'Granted.' },
   askingSeats: { fr: 'Membres demandeurs', en: 'Requesting members' },
   wanted: { fr: 'Objet de la demande', en: 'Request' },
-  wantPublic: { fr: 'Le scrutin public', en: 'A public ballot' },
+  wantPublic: { fr: 'Le scrutin public', en: 'A roll-call vote' },
   wantSecret: { fr: 'Le scrutin secret', en: 'A secret ballot' },
   wantNone: { fr: 'Retrait de la demande', en: 'Withdraw the request' },
   noteRequest: { fr: 'Enregistrer ces demandes', en: 'Record these requests' },
@@ -161,7 +161,7 @@ export const voiceWords = {
       `Please check: the date of birth is missing for ${counted(count, 'en', 'member')} present.`,
   },
   orderUnconfirmed: {
-    fr: 'En cas de déport du président, l’application de cet ordre reste à confirmer.',
+    fr: 'Cet ordre des vice-présidents reste à confirmer en cas de déport du président.',
     en: 'It has not been confirmed that this order of precedence applies when the president is recused.',
   },
   electedForAccounts: {
@@ -194,7 +194,7 @@ export const voiceWords = {
   kindOfItem: { fr: 'Nature', en: 'Type' },
   classify: { fr: 'Enregistrer la nature du point', en: 'Save the item type' },
   mode: { fr: 'Mode de scrutin', en: 'Voting method' },
-  modePublic: { fr: 'Scrutin public', en: 'Public ballot' },
+  modePublic: { fr: 'Scrutin public', en: 'Roll-call vote' },
   modePublicHint: {
     fr: 'Chaque membre vote depuis sa place, en son nom et pour le pouvoir qu’il porte. Les noms sont publiés.',
     en: 'Members vote from their seats, for themselves and for any proxy they hold. Names are published.',
@@ -298,10 +298,10 @@ export const voiceWords = {
     en: (rank: number) => `Withdraw my declaration on item ${rank}`,
   },
   ownRequest: { fr: 'Demander un scrutin', en: 'Request a ballot' },
-  ownAskPublic: { fr: 'Je demande le scrutin public', en: 'Request a public ballot' },
+  ownAskPublic: { fr: 'Je demande le scrutin public', en: 'Request a roll-call vote' },
   ownAskSecret: { fr: 'Je demande le scrutin secret', en: 'Request a secret ballot' },
   ownAskNone: { fr: 'Je retire ma demande', en: 'Withdraw my request' },
-  ownAskedPublic: { fr: 'Vous avez demandé le scrutin public.', en: 'You asked for a public ballot.' },
+  ownAskedPublic: { fr: 'Vous avez demandé le scrutin public.', en: 'You asked for a roll-call vote.' },
   ownAskedSecret: { fr: 'Vous avez demandé le scrutin secret.', en: 'You asked for a secret ballot.' },
   represented: { fr: 'Membres représentés', en: 'Members represented' },
   representedBy: {

@@ -2,7 +2,7 @@
 export const resultWords = {
   proclaimed: {
     fr: (rank: number) => `Résultat proclamé, point ${rank}`,
-    en: (rank: number) => `Announced result, item ${rank}`,
+    en: (rank: number) => `Result announced, item ${rank}`,
   },
   counted: {
     fr: (rank: number) => `Scrutin clos, point ${rank}`,
@@ -20,8 +20,8 @@ export const resultWords = {
   },
   abstainShort: { fr: 'Abst.', en: 'Abst.' },
   deemed: { fr: 'Réputés s’abstenir', en: 'Counted as abstaining' },
-  silent: { fr: 'Sans vote', en: 'No vote' },
-  recused: { fr: 'Ne prennent pas part (intérêt)', en: 'Not taking part (interest)' },
+  silent: { fr: 'Sans vote', en: 'No vote cast' },
+  recused: { fr: 'Ne prennent pas part (intérêt déclaré)', en: 'Not taking part (conflict of interest)' },
   absent: { fr: 'Absents', en: 'Absent' },
   letterFor: { fr: 'P', en: 'F' },
   letterAgainst: { fr: 'C', en: 'N' },
@@ -58,7 +58,7 @@ export const resultWords = {
       `Seating chart: ${pour} for, ${against} against, ${abstain} abstention${abstain === 1 ? '' : 's'}, ${others} not voting or absent. The table gives the figures by group.`,
   },
   byGroup: { fr: 'Votes par groupe', en: 'Votes by group' },
-  names: { fr: 'Votes par membre (scrutin public)', en: 'Votes by member (public ballot)' },
+  names: { fr: 'Votes par membre (scrutin public)', en: 'Votes by member (roll call)' },
   seats: {
     fr: (numbers: readonly number[]) => `Siège${numbers.length > 1 ? 's' : ''} ${numbers.join(', ')}`,
     en: (numbers: readonly number[]) => `Seat${numbers.length === 1 ? '' : 's'} ${numbers.join(', ')}`,
