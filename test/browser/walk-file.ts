@@ -68,7 +68,7 @@ export async function documentIsAttached(street: Street): Promise<void> {
     await editor.presses(/^Joindre/, slot);
   };
   await attach('dossier.exe', 'application/octet-stream', Buffer.from('MZ'));
-  await editor.reads('Ce type de fichier n’est pas accepté. Acceptés : PDF');
+  await editor.reads('Ce type de fichier n’est pas accepté. Formats acceptés : PDF');
   await attach('dossier.pdf', 'application/pdf', Buffer.from('Ceci n’est pas un PDF'));
   await editor.reads('Le contenu du fichier ne correspond pas à son extension');
   await attach('dossier.pdf', 'application/pdf', smallPdf());
@@ -122,8 +122,8 @@ export async function leadFiles(street: Street): Promise<void> {
   await lead.opens(`${file}/dossier/verification`);
   await lead.reads(
     'Il manque 9 éléments.',
-    'Questions sans réponse ni raison',
-    'Indicateurs sans chiffre ni raison',
+    'Questions sans réponse ni explication',
+    'Indicateurs sans chiffre ni explication',
   );
   await lead.follows('Dépôt', lead.page.locator('.view-tabs'));
   await lead.reads('Avant de déposer, remplissez chaque élément ou indiquez pourquoi il reste vide.');
@@ -169,7 +169,7 @@ async function leaveTheRestBlank(lead: Walker): Promise<number> {
         document.querySelector('.saved')?.textContent?.includes('Enregistré le'),
       );
     } else {
-      await lead.ticks('Aucun : laisser vide avec une raison');
+      await lead.ticks('Aucun chiffre (indiquez pourquoi)');
       await lead.writes('Raison de l’absence de réponse', 'Aucune source ne le compte');
       await lead.presses('Enregistrer');
       await lead.heading(/^Dossier : /);

@@ -107,7 +107,7 @@ export const assignmentRefusals = {
     en: 'A manual choice already exists for this expert and this application.',
   },
   PAIR_ENTRUSTED: {
-    fr: 'Ce dossier est déjà confié à cet expert : retirez-le-lui d’abord si vous voulez l’écarter.',
+    fr: 'Ce dossier est déjà confié à cet expert. Retirez cette affectation avant de l’exclure.',
     en: 'This application is already assigned to this expert. Remove the assignment before excluding them.',
   },
 } as const;

@@ -30,7 +30,7 @@ story(
     world.at('2027-11-22T22:59:00Z');
     const early = await (await world.enter('mandate/programme-office')).post(audit, {});
     assert.equal(early.status, 422);
-    assert.match(early.text, /La première période court jusqu’au 23 novembre 2027/);
+    assert.match(early.text, /La première période se termine le 23 novembre 2027/);
     world.at('2027-11-22T23:00:00Z');
     const office = await world.enter('mandate/programme-office');
     const opened = await office.submit(await office.get(audit), 'Ouvrir le bilan');

@@ -69,7 +69,7 @@ story('the authority gives up a withdrawal, and another one is told anew', async
   const late = await (await world.enter('mandate/essai-lead')).post(`${own}/reponse`, {
     reply: 'Elle renaît.',
   });
-  assert.match(late.text, /Aucune décision n’attend votre réponse.*Elle renaît/);
+  assert.match(late.text, /Vous n’avez aucun projet de décision auquel répondre.*Elle renaît/);
   await handOn(world, 'revoked', {}, decision);
   assert.match((await authority.post(`${decision}/reponse`, approval)).text, /n’a pas été prévenu/);
 });

@@ -11,12 +11,12 @@ export const auditWords = {
   open: { fr: 'Ouvrir le bilan', en: 'Open the audit' },
   notYet: { fr: 'Le bilan n’est pas ouvert', en: 'The audit is not open' },
   notYetHint: {
-    fr: 'La Mission l’ouvre à la fin de la première période.',
+    fr: 'La Mission ouvre le bilan à la fin de la première période.',
     en: 'The programme office opens it at the end of the first period.',
   },
   opensOn: {
-    fr: (day: string) => `Il pourra être ouvert à partir du ${day}.`,
-    en: (day: string) => `It can be opened from ${day}.`,
+    fr: (day: string) => `Le bilan pourra être ouvert à partir du ${day}.`,
+    en: (day: string) => `The audit can be opened from ${day}.`,
   },
   openedOn: { fr: (day: string) => `Ouvert le ${day}.`, en: (day: string) => `Opened on ${day}.` },
   endedOn: { fr: (day: string) => `Clos le ${day}.`, en: (day: string) => `Closed on ${day}.` },
@@ -84,7 +84,7 @@ export const auditWords = {
   reportText: { fr: 'Rapport', en: 'Report' },
   reportHint: {
     fr: 'Le territoire le recevra avec les constats et la comparaison, et pourra répondre.',
-    en: 'The territory will receive it with the findings and the comparison, and can reply.',
+    en: 'The territory’s team will receive it with the findings and the comparison, and can reply.',
   },
   replaceUntil: {
     fr: (day: string) =>
@@ -110,7 +110,7 @@ export const auditRefusals: Readonly<Record<string, Said>> = {
     en: 'An audit of this label is already open.',
   },
   PERIOD_RUNNING: {
-    fr: 'La première période court jusqu’au {day}.',
+    fr: 'La première période se termine le {day}.',
     en: 'The first period runs until {day}.',
   },
   NO_OPEN_AUDIT: { fr: 'Aucun bilan n’est ouvert.', en: 'No audit is open.' },
@@ -154,7 +154,7 @@ export const noticeWords = {
   },
   audit_report: { fr: 'Rapport du bilan du label', en: 'Label audit report' },
   non_renewal: {
-    fr: 'Pourquoi l’autorité envisage de ne pas renouveler le label',
+    fr: 'Motifs du non-renouvellement envisagé',
     en: 'Why the authority is considering not renewing the label',
   },
   saidToYou: { fr: 'Documents reçus', en: 'Documents received' },

@@ -25,7 +25,7 @@ export const actNames: Readonly<Record<LabelAct, Said>> = {
 export const labelActWords = {
   title: { fr: 'Décider du renouvellement du label', en: 'Decide on the label’s renewal' },
   lead: {
-    fr: 'Voici les décisions que votre rôle permet aujourd’hui. Chacune est datée, motivée et inscrite au registre des labels.',
+    fr: 'Voici les décisions que vous pouvez prendre aujourd’hui. Chacune est inscrite au registre des labels avec sa date et ses motifs.',
     en: 'These are the decisions you can currently make with your role. Each is recorded in the label register with its date and reasons.',
   },
   none: { fr: 'Aucune décision possible pour l’instant', en: 'No decision available yet' },
@@ -35,8 +35,8 @@ export const labelActWords = {
   },
   reasons: { fr: 'Motifs', en: 'Reasons' },
   reasonsHint: {
-    fr: 'Ils seront publiés dans l’historique du label.',
-    en: 'They will be published in the label’s history.',
+    fr: 'Ces motifs seront publiés dans l’historique du label.',
+    en: 'These reasons will be published in the label’s history.',
   },
   until: { fr: 'Jusqu’au', en: 'Until' },
   untilPeriod: {
@@ -57,13 +57,13 @@ export const labelActWords = {
   notFiled: { fr: 'pas encore déposé', en: 'not submitted yet' },
   noRenewal: {
     fr: 'Le territoire n’a déposé aucune demande pour cette période.',
-    en: 'The territory has not submitted a request for this period.',
+    en: 'The territory’s team has not requested a renewal for this period.',
   },
   told: { fr: 'Documents envoyés au territoire', en: 'Documents sent to the territory' },
-  announce: { fr: 'Annoncer un projet de non-renouvellement', en: 'Give notice of non-renewal' },
+  announce: { fr: 'Annoncer un non-renouvellement envisagé', en: 'Give notice of non-renewal' },
   announceHint: {
     fr: 'Le territoire reçoit vos motifs et peut répondre avant votre décision.',
-    en: 'The territory receives your reasons and can reply before you decide.',
+    en: 'The territory’s team receives your reasons and can reply before you decide.',
   },
   announceReasons: { fr: 'Décision envisagée et motifs', en: 'Intended decision and reasons' },
   sendNotice: { fr: 'Envoyer au territoire', en: 'Send to the territory' },
@@ -102,23 +102,23 @@ export const labelActRefusals: Readonly<Record<string, Said>> = {
   UNTIL_PAST: { fr: 'Saisissez une date à venir.', en: 'Enter a future date.' },
   RENEWAL_NOT_FILED: {
     fr: 'Le renouvellement n’est pas automatique : le territoire n’a déposé aucun dossier pour le demander.',
-    en: 'Renewal is not automatic, and the territory has not submitted a renewal application.',
+    en: 'Renewal is not automatic, and the territory’s team has not applied for it.',
   },
   NOT_TOLD: {
-    fr: 'Le territoire n’a pas été entendu : envoyez-lui d’abord le rapport ou vos motifs.',
-    en: 'The territory has not had a chance to reply. Send it the report or your reasons first.',
+    fr: 'Le territoire doit pouvoir répondre avant la décision. Envoyez-lui d’abord le rapport ou vos motifs.',
+    en: 'The territory’s team has not had a chance to reply. Send them the report or your reasons first.',
   },
   NOT_IN_PLAY: {
     fr: 'Le renouvellement de ce label n’est pas ouvert.',
     en: 'This label is not up for renewal.',
   },
   PERIOD_RUNNING: {
-    fr: 'La période court jusqu’au {day} : aucune décision n’est possible avant.',
+    fr: 'La période se termine le {day}. Aucune décision n’est possible avant cette date.',
     en: 'The period runs until {day}. No decision can be taken before then.',
   },
   REPLY_RUNNING: {
     fr: 'Le territoire peut encore répondre jusqu’au {day} compris.',
-    en: 'The territory can still reply until the end of {day}.',
+    en: 'The territory’s team can still reply until the end of {day}.',
   },
 };
 

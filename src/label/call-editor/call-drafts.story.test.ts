@@ -39,7 +39,7 @@ story(
       });
     const refused = await office.get(draft);
     assert.match(refused.text, /La date de clôture est antérieure à la date d’ouverture/);
-    assert.match(refused.text, /Les poids des critères font 90 %, et non 100 %/);
+    assert.match(refused.text, /Le total des poids des critères est de 90 %, au lieu de 100 %/);
     assert.match(refused.text, /Le seuil est hors de l’échelle des notes : l’ensemble/);
     assert.match(refused.text, /Somme des poids : 90 %/);
     assert.throws(() => refused.form('Publier cette version'), /no form with a button/);
@@ -59,7 +59,7 @@ story(
     const seen = await visitor().get('/appels/capitales-2027');
     assert.match(
       seen.text,
-      /Chaque critère est noté de 0 à 5, par pas de 1\. Les poids des critères font 100 %/,
+      /Chaque critère est noté de 0 à 5, par pas de 1\. Le total des poids des critères est de 100 %/,
     );
     assert.match(seen.text, /Poids : 60 %\. Seuil : 2,5\./);
     assert.equal((await office.get(draft)).status, 404, 'a published draft is no longer one');

@@ -1,6 +1,6 @@
 /** What the programme office reads while it prepares an edition. */
 export const draftCallWords = {
-  drafts: { fr: 'Brouillons d’éditions', en: 'Draft editions' },
+  drafts: { fr: 'Brouillons d’éditions', en: 'Draft calls' },
   draftsLead: {
     fr: 'Préparez une édition ici, à plusieurs. Les brouillons ne sont pas publics. Une édition publiée n’est plus modifiable : pour la corriger, publiez un erratum.',
     en: 'Prepare an edition here with your colleagues. Drafts are not public. A published edition cannot be edited: to correct it, publish a new version.',
@@ -24,8 +24,8 @@ export const draftCallWords = {
   from: { fr: 'Partir de', en: 'Start from' },
   template: { fr: 'Modèle :', en: 'Template:' },
   fromHint: {
-    fr: 'Un modèle prend le nom de votre appel. Tout y reste modifiable avant la publication.',
-    en: 'The template is given your call’s name. You can edit everything in it before publishing.',
+    fr: 'Le nom du modèle est remplacé par celui de votre appel. Vous pouvez tout modifier avant la publication.',
+    en: 'Your call’s name replaces the template’s name. You can edit everything before publishing.',
   },
   blank: { fr: 'une page blanche', en: 'a blank page' },
   openEdition: { fr: 'Ouvrir le brouillon', en: 'Open the draft' },
@@ -149,12 +149,12 @@ export const draftCallWords = {
     en: (who: string, at: string) =>
       `${who} saved it on ${at}. Your text is still in the form below. Here are the differences.`,
   },
-  keepTheirs: { fr: 'Garder son texte', en: 'Keep their text' },
+  keepTheirs: { fr: 'Garder le texte du collègue', en: 'Keep their text' },
   keepMineHint: {
     fr: 'Pour garder votre texte, complétez-le si besoin, puis enregistrez.',
     en: 'To keep your text, edit it if needed, then save.',
   },
-  theirs: { fr: 'Son texte', en: 'Their text' },
+  theirs: { fr: 'Texte du collègue', en: 'Their text' },
   mine: { fr: 'Votre texte', en: 'Your text' },
   was: { fr: 'Avant', en: 'Before' },
   now: { fr: 'Maintenant', en: 'Now' },
@@ -222,8 +222,8 @@ export const publishCallWords = {
     en: (at: string) => `These rules contradict each other: ${at}.`,
   },
   NO_ACTIVE_VALUE: {
-    fr: (at: string) => `La règle « ${at} » doit avoir exactement une valeur appliquée.`,
-    en: (at: string) => `The rule “${at}” must have exactly one applied value.`,
+    fr: (at: string) => `Choisissez une seule valeur à appliquer pour la règle « ${at} ».`,
+    en: (at: string) => `Choose exactly one value to apply for the rule “${at}”.`,
   },
   UNKNOWN_VARIANT: {
     fr: (at: string) => `Cette variante n’existe pas dans l’édition : ${at}.`,
@@ -244,7 +244,7 @@ export const publishCallWords = {
       `Some criteria are weighted and others are not: ${at}. Enter a weight for all criteria, or for none.`,
   },
   WEIGHTS_SUM: {
-    fr: (at: string) => `Les poids des critères font ${at} %, et non 100 %.`,
+    fr: (at: string) => `Le total des poids des critères est de ${at} %, au lieu de 100 %.`,
     en: (at: string) => `The criteria’s weights add up to ${at}%, not 100%.`,
   },
   SCALE_EMPTY: {
@@ -252,12 +252,11 @@ export const publishCallWords = {
     en: (at: string) => `The highest score must be above the lowest score: ${at}.`,
   },
   SCALE_STEP: {
-    fr: (at: string) =>
-      `Avec un écart de ${at} entre deux notes, la note la plus haute ne peut pas être atteinte.`,
+    fr: (at: string) => `Avec un pas de ${at}, l’échelle n’atteint pas la note la plus haute.`,
     en: (at: string) => `With steps of ${at}, the scale does not reach its highest score.`,
   },
   THRESHOLD_WITHOUT_SCALE: {
-    fr: (at: string) => `Un seuil est fixé (${wholeFr(at)}) sans échelle des notes.`,
+    fr: (at: string) => `Un seuil est fixé (${wholeFr(at)}), mais l’échelle des notes n’est pas définie.`,
     en: (at: string) => `A threshold is set (${wholeEn(at)}) but there is no scoring scale.`,
   },
   THRESHOLD_OFF_SCALE: {

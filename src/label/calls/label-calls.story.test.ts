@@ -8,12 +8,12 @@ story(
     const { text } = await visitor().get('/appels');
     for (const name of ['appel de 2014', 'Réseaux thématiques', 'appel de 2019', '2023-2025'])
       assert.ok(text.includes(name), name);
-    assert.match(text, /officiellement, ce n’est pas un label/);
+    assert.match(text, /ce titre n’est pas officiellement un label/);
     assert.match(text, /jusqu’à 2025, pour tous/);
     assert.match(text, /1 an, puis 3 ans si le label est confirmé/);
     assert.match(text, /date non connue/);
     const english = await visitor().get('/en/appels');
-    assert.match(english.text, /officially not a label/);
+    assert.match(english.text, /not an official label/);
     assert.match(english.text, /until 2025, for all/);
   },
 );
@@ -29,7 +29,7 @@ story(
     assert.match(text, /Nombre maximal de labels.*non connu/s);
     assert.ok(!/ces questions sont rédigées/.test(text), 'no question is claimed where none is known');
     const networks = await visitor().get('/en/appels/french-tech-reseaux-2016');
-    assert.match(networks.text, /officially not a label; 9 awarded/);
+    assert.match(networks.text, /not an official label; 9 awarded/);
   },
 );
 

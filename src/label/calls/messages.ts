@@ -14,7 +14,7 @@ export const callWords = {
   },
   compared: { fr: 'Comparaison des éditions', en: 'Comparison of editions' },
   edition: { fr: 'Édition', en: 'Edition' },
-  opening: { fr: 'Ouverture', en: 'Opening' },
+  opening: { fr: 'Ouverture', en: 'Opening date' },
   kinds: { fr: 'Labels et titres', en: 'Labels and titles' },
   rulesCount: { fr: 'Règles vérifiables', en: 'Checkable rules' },
   unknownsCount: { fr: 'Informations manquantes', en: 'Missing information' },
@@ -29,7 +29,7 @@ export const callWords = {
     fr: (n: number) => counted(n, 'fr', 'an'),
     en: (n: number) => counted(n, 'en', 'year'),
   },
-  notALabel: { fr: 'officiellement, ce n’est pas un label', en: 'officially not a label' },
+  notALabel: { fr: 'ce titre n’est pas officiellement un label', en: 'not an official label' },
   given: { fr: (n: string) => `Attribués : ${n}`, en: (n: string) => `${n} awarded` },
   variants: { fr: 'Labels et titres attribués', en: 'Labels and titles awarded' },
   rules: { fr: 'Les règles', en: 'Rules' },
@@ -52,7 +52,7 @@ export const callWords = {
     fr: 'Ces exemples servent à tester les règles. Un appel ne peut être publié que si tous donnent le résultat attendu.',
     en: 'These examples test the rules. A call can only be published if they all give the expected result.',
   },
-  caseKept: { fr: 'Aucune règle enfreinte.', en: 'No rule is broken.' },
+  caseKept: { fr: 'Aucune règle n’est enfreinte.', en: 'No rule is broken.' },
   caseBroken: {
     fr: (rules: string) => `Non respecté : ${rules}.`,
     en: (rules: string) => `Not met: ${rules}.`,
@@ -62,7 +62,7 @@ export const callWords = {
     en: (rules: string) => `Cannot be checked: ${rules}.`,
   },
   effect: { fr: 'Ce que cette version change', en: 'What this version changes' },
-  check: { fr: 'Vérifier votre gouvernance', en: 'Check your governance' },
+  check: { fr: 'Vérifier les règles de gouvernance', en: 'Check the governance rules' },
   checkLead: {
     fr: 'Remplissez les champs que vous connaissez. Vos réponses ne sont pas enregistrées : pour les retrouver, gardez l’adresse de la page.',
     en: 'Fill in what you know. Your answers are not saved, so bookmark this page if you want to come back to them.',
@@ -76,7 +76,7 @@ export const callWords = {
   notKnown: { fr: 'Je ne sais pas', en: 'I do not know' },
   declared: { fr: 'Déclaré', en: 'Declared' },
   needed: { fr: 'attendu', en: 'required' },
-  declare: { fr: 'Votre gouvernance', en: 'Your governance' },
+  declare: { fr: 'Votre gouvernance', en: 'Your governance structure' },
   kept: { fr: 'respectée', en: 'met' },
   broken: { fr: 'non respectée', en: 'not met' },
   cannotTell: { fr: 'non vérifiable', en: 'cannot be checked' },
@@ -100,7 +100,7 @@ export const callWords = {
   },
   notWeighted: { fr: 'Les critères ne sont pas pondérés.', en: 'The criteria are not weighted.' },
   weighted: {
-    fr: (sum: string) => `Les poids des critères font ${sum} %.`,
+    fr: (sum: string) => `Le total des poids des critères est de ${sum} %.`,
     en: (sum: string) => `The criteria’s weights add up to ${sum}%.`,
   },
   wholeThreshold: {

@@ -32,7 +32,7 @@ export const printCallWords = {
   frame: { fr: 'Objet et calendrier', en: 'Purpose and schedule' },
   whom: { fr: 'S’adresse à', en: 'Open to' },
   kind: { fr: 'Type d’appel', en: 'Type' },
-  permanent: { fr: 'appel permanent, sans date butoir', en: 'permanent call, without a deadline' },
+  permanent: { fr: 'appel permanent, sans date limite', en: 'permanent call, without a deadline' },
   dated: { fr: 'appel avec date limite', en: 'call with a deadline' },
   unknown: { fr: 'non connu', en: 'not known' },
   durations: { fr: 'Durées', en: 'Durations' },
@@ -44,10 +44,13 @@ export const printCallWords = {
   fullFile: { fr: 'le dossier complet', en: 'the full application' },
   visitReplyDays: { fr: 'Réponse au compte rendu d’une visite', en: 'Reply to a site visit report' },
   replyDays: {
-    fr: 'Réponse à un audit ou à un refus envisagé',
-    en: 'Reply to an audit or a planned refusal',
+    fr: 'Réponse à un audit ou à un projet de refus',
+    en: 'Reply to an audit or a proposed refusal',
   },
-  auditReportDays: { fr: 'Remplacement d’un rapport d’audit', en: 'Replacement of an audit report' },
+  auditReportDays: {
+    fr: 'Délai pour remplacer un rapport d’audit',
+    en: 'Time allowed to replace an audit report',
+  },
   days: {
     fr: (days: number) => counted(days, 'fr', 'jour'),
     en: (days: number) => counted(days, 'en', 'day'),

@@ -51,8 +51,8 @@ export const openingWords = {
   },
   applyFor: { fr: 'Candidater plutôt au nom de', en: 'Apply instead on behalf of' },
   titleFrHint: {
-    fr: 'Il sert à créer l’adresse web de la candidature.',
-    en: 'It is used to create the application’s web address.',
+    fr: 'Ce titre sert à créer l’adresse web de la candidature.',
+    en: 'This title is used to create the application’s web address.',
   },
   titleEn: { fr: 'Titre en anglais', en: 'Title in English' },
   carrier: { fr: 'Organisation qui porte la candidature', en: 'Lead organisation' },
@@ -63,14 +63,14 @@ export const openingWords = {
   territory: { fr: 'Territoire', en: 'Territory' },
   territoryHint: {
     fr: 'Codes INSEE ou noms de communes, d’intercommunalités ou de départements, séparés par des virgules.',
-    en: 'INSEE codes or names of municipalities, groups of municipalities or departments, separated by commas.',
+    en: 'INSEE codes or names of municipalities, groups of municipalities or French départements, separated by commas.',
   },
   abroadHint: {
     fr: 'À l’étranger, saisissez la ville puis le pays : Montréal, Canada.',
     en: 'Outside France, enter the city then the country: Montreal, Canada.',
   },
   variant: { fr: 'Label demandé', en: 'Label applied for' },
-  noVariant: { fr: 'À choisir', en: 'To be chosen' },
+  noVariant: { fr: 'Choisir', en: 'Choose' },
   summary: { fr: 'Synthèse du projet', en: 'Project summary' },
   summaryHint: { fr: 'Deux pages au plus.', en: 'Maximum two pages.' },
   indicators: { fr: 'Les indicateurs', en: 'Indicators' },
@@ -80,7 +80,7 @@ export const openingWords = {
   },
   figure: { fr: 'Chiffre présenté', en: 'Figure to submit' },
   noFigure: { fr: 'Aucun chiffre', en: 'No figure' },
-  reason: { fr: 'Si le chiffre manque, indiquez pourquoi', en: 'If none, explain why' },
+  reason: { fr: 'Si le chiffre manque, indiquez pourquoi', en: 'If there is no figure, explain why' },
   reasonAlone: { fr: 'Raison de l’absence de chiffre', en: 'Why the figure is missing' },
   openDraft: { fr: 'Ouvrir le brouillon', en: 'Open the draft' },
   fileSummary: { fr: 'Déposer la synthèse', en: 'Submit the summary' },
@@ -166,7 +166,7 @@ export const openingWords = {
     en: 'This call is not accepting applications at the moment.',
   },
   NOT_FROM_THIS_STATE: {
-    fr: 'Cette étape a déjà été faite, ou n’est pas possible maintenant.',
+    fr: 'Cette étape est déjà terminée ou n’est pas disponible à ce stade.',
     en: 'This step has already been completed or is not available at this stage.',
   },
   onlyYou: {
@@ -178,7 +178,7 @@ export const openingWords = {
   applies: { fr: 'Territoire :', en: 'Territory:' },
   competing: { fr: 'Sur le même territoire', en: 'In the same territory' },
   competingLead: {
-    fr: 'Plusieurs candidatures au même appel se recoupent. Aucune n’est bloquée.',
+    fr: 'Plusieurs candidatures à cet appel couvrent le même territoire. Cela n’en bloque aucune.',
     en: 'Several applications to this call cover the same area. This does not block any of them.',
   },
   shared: {

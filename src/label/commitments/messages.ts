@@ -45,10 +45,10 @@ export const commitmentWords = {
   owner: { fr: 'Qui s’engage', en: 'Committed by' },
   ownerHint: { fr: 'Le nom de l’organisation.', en: 'The name of the organisation.' },
   kind: { fr: 'Nature', en: 'Type' },
-  cash: { fr: 'un apport financier', en: 'money' },
+  cash: { fr: 'un apport financier', en: 'a cash contribution' },
   in_kind: { fr: 'un apport en nature', en: 'an in-kind contribution' },
   result: { fr: 'un résultat à atteindre', en: 'a target to reach' },
-  trajectory: { fr: 'une trajectoire', en: 'a long-term goal' },
+  trajectory: { fr: 'un objectif à long terme', en: 'a long-term goal' },
   amount: { fr: 'Montant, en euros', en: 'Amount, in euros' },
   amountHint: {
     fr: 'Laissez vide si le montant n’est pas connu.',
@@ -102,7 +102,7 @@ export const commitmentRefusals: Readonly<Record<string, Said>> = {
     en: 'Enter an amount in euros, for example 12000, or leave empty if not known.',
   },
   AMOUNT_NOT_FOR_KIND: {
-    fr: 'Un résultat ou une trajectoire n’a pas de montant. Effacez le montant ou changez la nature.',
+    fr: 'Un résultat ou un objectif à long terme n’a pas de montant. Effacez le montant ou changez la nature.',
     en: 'A target or a long-term goal cannot have an amount. Clear the amount or change the type.',
   },
   AMOUNT_REQUIRED: { fr: 'Saisissez le montant.', en: 'Enter the amount.' },
@@ -129,7 +129,7 @@ export const commitmentRefusals: Readonly<Record<string, Said>> = {
   WORDS_REQUIRED: { fr: 'Saisissez une description.', en: 'Enter a description.' },
   TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
   FILE_CLOSED: {
-    fr: 'Cet ajout n’est plus possible dans l’état actuel de la candidature.',
+    fr: 'Vous ne pouvez plus ajouter cet élément à ce stade de la candidature.',
     en: 'This can no longer be added at this stage of the application.',
   },
 };

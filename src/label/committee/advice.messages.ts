@@ -24,8 +24,8 @@ export const adviceWords = {
     en: 'The committee has not given its opinion yet',
   },
   notGivenHint: {
-    fr: 'Il sera affiché ici dès qu’il sera définitif.',
-    en: 'It will be shown here once it is final.',
+    fr: 'L’avis sera affiché ici dès qu’il sera définitif.',
+    en: 'The opinion will be shown here once it is final.',
   },
   // How the committee decided.
   decided: { fr: 'Délibération du comité', en: 'Committee decision' },

@@ -21,7 +21,7 @@ story(
     );
     const refused = await office.submit(await office.get(sittingPath), 'Inscrire à la séance', plan);
     assert.equal(refused.status, 422);
-    assert.match(refused.text, /Conflit d’intérêts : une personne de l’équipe .* tient le secrétariat/);
+    assert.match(refused.text, /Conflit d’intérêts : un membre de l’équipe candidate assure le secrétariat/);
     await sqlOn(world, `update people.mandate set ends_on = '2026-11-22' where id = $1`, [ids[0]]);
     assert.equal((await office.submit(refused, 'Inscrire à la séance')).status, 200);
   },

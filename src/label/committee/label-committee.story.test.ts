@@ -390,7 +390,7 @@ story(
     const pinned = await office.get(`${sittingPath}?comite=comite-experts&pin-evry=1&pin-brest=9`);
     assert.equal(titles(pinned)[0], 'Evry');
     const wrong = await office.submit(pinned, 'Inscrire à la séance', plan);
-    assert.match(wrong.text, /Cette position n’existe pas, ou un autre dossier l’a déjà/);
+    assert.match(wrong.text, /Cette position n’existe pas ou est déjà attribuée à un autre dossier/);
     const form = wrong.form('Inscrire à la séance');
     const put = await office.post(form.action, { ...form.fields, 'pin-brest': '' });
     assert.equal(put.status, 200, put.text.slice(0, 1500));

@@ -112,7 +112,7 @@ export const committeeWords = {
   // The order.
   order: { fr: 'Ordre de passage proposé', en: 'Suggested order' },
   otherOrder: {
-    fr: 'L’ordre du jour en préparation est différent. Le mettre à jour appliquera l’ordre ci-dessous.',
+    fr: 'L’ordre du jour en préparation suit un autre ordre. Mettez-le à jour pour appliquer l’ordre ci-dessous.',
     en: 'The draft agenda has a different order. Updating it will apply the order below.',
   },
   orderNone: { fr: 'Aucun dossier à inscrire', en: 'No application to add to the agenda' },
@@ -122,13 +122,13 @@ export const committeeWords = {
   },
   why: {
     fr: (changes: number, alphabetical: number) =>
-      `Cet ordre demande ${counted(changes, 'fr', 'sortie ou retour', 'sorties ou retours')} de membres, contre ${alphabetical} dans l’ordre alphabétique.`,
+      `Avec cet ordre, on compte ${counted(changes, 'fr', 'sortie ou retour', 'sorties ou retours')} de membres, contre ${alphabetical} dans l’ordre alphabétique.`,
     en: (changes: number, alphabetical: number) =>
       `With this order, members leave or return ${counted(changes, 'en', 'time')}, compared with ${alphabetical} in alphabetical order.`,
   },
   exact: { fr: 'C’est le minimum possible.', en: 'This is the lowest possible number.' },
   searched: {
-    fr: 'Au-delà de dix dossiers, les ordres sont trop nombreux pour tous les essayer : celui-ci est le meilleur trouvé.',
+    fr: 'Au-delà de dix dossiers, Totem ne peut pas tester tous les ordres de passage. Celui-ci est le meilleur trouvé.',
     en: 'With more than ten applications, Totem cannot try every possible order. This is the best one it found.',
   },
   nobodyOut: { fr: 'Aucun déport.', en: 'No recusals.' },
@@ -181,7 +181,7 @@ export const committeeRefusals = {
     en: 'No expert has accepted the invitation yet, so the committee cannot be set up.',
   },
   OFFICER_IN_TEAM: {
-    fr: 'Conflit d’intérêts : une personne de l’équipe de cette candidature tient le secrétariat ou la présidence du comité. Confiez d’abord ce rôle à quelqu’un d’autre.',
+    fr: 'Conflit d’intérêts : un membre de l’équipe candidate assure le secrétariat ou la présidence du comité. Confiez d’abord ce rôle à quelqu’un d’autre.',
     en: 'Conflict of interest: a member of this applicant’s team is the committee’s secretary or chair. Give that role to someone else first.',
   },
   PRESIDENT_REQUIRED: { fr: 'Choisissez l’expert qui préside.', en: 'Choose the expert who will chair.' },
@@ -208,11 +208,11 @@ export const committeeRefusals = {
   COMMITTEE_EXISTS: { fr: 'Ce comité est déjà constitué.', en: 'This committee is already set up.' },
   NO_COMMITTEE: { fr: 'Constituez d’abord le comité.', en: 'Set up the committee first.' },
   NOTHING_TO_PLACE: {
-    fr: 'Aucun dossier n’attend d’être inscrit à une séance.',
+    fr: 'Il n’y a aucun dossier à inscrire à une séance.',
     en: 'No applications are waiting to be added to a meeting.',
   },
   PIN_INVALID: {
-    fr: 'Cette position n’existe pas, ou un autre dossier l’a déjà.',
+    fr: 'Cette position n’existe pas ou est déjà attribuée à un autre dossier.',
     en: 'This position does not exist or is already used by another application.',
   },
   QUORUM_OUT_OF_REACH: {

@@ -40,8 +40,8 @@ export const conflictWords = {
   },
   impose: { fr: 'Ajouter un conflit', en: 'Add a conflict' },
   imposeLead: {
-    fr: 'Ni l’expert ni le candidat ne pourront l’enlever.',
-    en: 'Neither the expert nor the applicant can remove it.',
+    fr: 'Ni l’expert ni le candidat ne pourront lever ce conflit.',
+    en: 'Neither the expert nor the applicant can remove this conflict.',
   },
   imposeNow: { fr: 'Écarter cet expert de ce dossier', en: 'Exclude this expert from this application' },
   unmet: {
@@ -68,7 +68,7 @@ export const conflictRefusals = {
 export const declarationWords = {
   challenge: { fr: 'Récuser un expert', en: 'Object to an expert' },
   challengeLead: {
-    fr: 'Indiquez la personne ou l’organisation qui ne devrait pas évaluer votre candidature, et pourquoi. La composition du comité n’est pas publiée : vous ne saurez pas si elle y siège, et elle ne saura pas que vous l’avez nommée.',
+    fr: 'Indiquez la personne ou l’organisation qui ne devrait pas évaluer votre candidature, et pourquoi. La composition du comité n’est pas publiée. Vous ne saurez pas si cette personne en fait partie, et elle ne saura pas que vous l’avez nommée.',
     en: 'Name any person or organisation that should not assess your application, and give the reason. The list of committee members is not published. You will not be told whether the person you name is a member, and they will not be told that you named them.',
   },
   challengeNamed: { fr: 'Personne ou organisation', en: 'Person or organisation' },

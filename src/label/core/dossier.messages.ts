@@ -65,7 +65,7 @@ export const dossierWords = {
     en: (rank: number, all: number) => `Question ${rank} of ${all}`,
   },
   waivedTask: { fr: 'Dispensé', en: 'Waived' },
-  whyAsked: { fr: 'Pourquoi cette question', en: 'Why we ask this' },
+  whyAsked: { fr: 'Pourquoi cette question est posée', en: 'Why we ask this' },
   answer: { fr: 'Votre réponse', en: 'Your answer' },
   answerHint: {
     fr: 'Votre réponse est enregistrée automatiquement, si votre navigateur le permet.',
@@ -78,7 +78,7 @@ export const dossierWords = {
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   saveNext: { fr: 'Enregistrer et continuer', en: 'Save and continue' },
-  blankTitle: { fr: 'Laisser vide avec une raison', en: 'Leave blank with a reason' },
+  blankTitle: { fr: 'Laisser vide et indiquer pourquoi', en: 'Leave blank and explain why' },
   blankHint: {
     fr: 'Vous pouvez déposer un dossier incomplet. Indiquez pourquoi cette réponse manque. Votre texte reste dans l’historique.',
     en: 'You can submit an incomplete application. Explain why this answer is missing. Your text stays in the history.',
@@ -138,7 +138,7 @@ export const dossierWords = {
     en: 'Choose the figure to present in your application, or leave it blank and explain why. The other figures are kept.',
   },
   figureChoose: { fr: 'Chiffre présenté', en: 'Figure to submit' },
-  figureNone: { fr: 'Aucun : laisser vide avec une raison', en: 'None: leave blank with a reason' },
+  figureNone: { fr: 'Aucun chiffre (indiquez pourquoi)', en: 'No figure (explain why)' },
   figureNew: { fr: 'Saisir un chiffre', en: 'Enter a figure' },
   figureIsPublic: {
     fr: 'Ce dossier est privé, mais un chiffre que vous saisissez est public : il s’affiche avec les chiffres du territoire. Pour garder un chiffre privé, écrivez-le dans une réponse.',
@@ -149,7 +149,7 @@ export const dossierWords = {
     en: 'Choose from the territory’s other figures',
   },
   figureNoEvidence: {
-    fr: 'Aucun chiffre n’a encore été recueilli pour cet indicateur. Il peut être laissé vide avec une raison.',
+    fr: 'Aucun chiffre n’a encore été recueilli pour cet indicateur. Vous pouvez le laisser vide en indiquant pourquoi.',
     en: 'There is no figure for this indicator yet. You can leave it blank and explain why.',
   },
   figureReplaced: {
@@ -164,15 +164,21 @@ export const dossierWords = {
   noSource: { fr: 'page non retrouvée', en: 'page not found' },
   checkTitle: { fr: 'Vérification du dossier', en: 'Application check' },
   checkLead: {
-    fr: 'Voici ce qu’il reste à remplir. Un élément laissé vide avec une raison est accepté.',
-    en: 'Here is what you still need to fill in. An item left blank with a reason is accepted.',
+    fr: 'Voici ce qu’il reste à remplir. Vous pouvez laisser un élément vide en indiquant pourquoi.',
+    en: 'Here is what you still need to fill in. You can leave an item blank if you explain why.',
   },
-  checkQuestions: { fr: 'Questions sans réponse ni raison', en: 'Questions without an answer or a reason' },
-  checkFigures: { fr: 'Indicateurs sans chiffre ni raison', en: 'Indicators without a figure or a reason' },
-  checkPieces: { fr: 'Pièces absentes sans raison', en: 'Documents missing without a reason' },
+  checkQuestions: {
+    fr: 'Questions sans réponse ni explication',
+    en: 'Questions without an answer or a reason',
+  },
+  checkFigures: {
+    fr: 'Indicateurs sans chiffre ni explication',
+    en: 'Indicators without a figure or a reason',
+  },
+  checkPieces: { fr: 'Pièces manquantes sans explication', en: 'Missing documents with no reason given' },
   checkInProgress: { fr: 'Réponses encore en cours', en: 'Answers still in progress' },
-  checkBlanks: { fr: 'Laissés vides, avec leur raison', en: 'Left blank, with a reason' },
-  checkWaived: { fr: 'Points dispensés', en: 'Waived items' },
+  checkBlanks: { fr: 'Éléments laissés vides avec une explication', en: 'Left blank, with a reason' },
+  checkWaived: { fr: 'Éléments faisant l’objet d’une dispense', en: 'Waived items' },
   checkReady: { fr: 'le dossier peut être déposé', en: 'the application can be submitted' },
   goFile: { fr: 'Passer au dépôt', en: 'Go to submission' },
   TEXT_TOO_LONG: { fr: 'La réponse dépasse 50 000 caractères.', en: 'The answer is over 50,000 characters.' },
@@ -182,11 +188,11 @@ export const dossierWords = {
     en: 'Explain why you are leaving this blank.',
   },
   FIGURE_REQUIRED: {
-    fr: 'Choisissez un chiffre, ou « aucun » avec une raison.',
-    en: 'Choose a figure, or “none” with a reason.',
+    fr: 'Choisissez un chiffre, ou choisissez « Aucun chiffre » et indiquez pourquoi.',
+    en: 'Choose a figure, or choose “No figure” and explain why.',
   },
   FIGURE_NOT_OFFERED: {
-    fr: 'Ce chiffre n’est pas, ou n’est plus, proposé pour cet indicateur.',
+    fr: 'Ce chiffre n’est pas disponible pour cet indicateur.',
     en: 'This figure is not available for this indicator.',
   },
   COUNT_CHANGED: {
@@ -204,7 +210,7 @@ export const dossierWords = {
     en: 'The application can no longer be edited at this stage.',
   },
   STALE: {
-    fr: 'Un collègue a enregistré pendant que vous écriviez : choisissez ci-dessous.',
+    fr: 'Un collègue a enregistré cette réponse pendant que vous écriviez. Choisissez ci-dessous la version à garder.',
     en: 'A colleague saved this answer while you were writing. Choose which version to keep below.',
   },
 } as const;

@@ -23,7 +23,7 @@ export const labelWords = {
   criteria: { fr: 'Les critères', en: 'Criteria' },
   history: { fr: 'Historique', en: 'History' },
   historyNone: {
-    fr: 'Rien encore : le brouillon vient d’être ouvert.',
+    fr: 'Aucune activité pour l’instant. Le brouillon vient d’être créé.',
     en: 'No activity yet. The draft has just been created.',
   },
   deduced: {
@@ -53,10 +53,10 @@ export const labelWords = {
     en: 'This past application was reconstructed from the sources cited for each item.',
   },
   rehearsal: {
-    fr: 'Répétition fictive : cette candidature sert à essayer l’outil. Son contenu est inventé.',
+    fr: 'Candidature d’essai : elle sert à découvrir l’outil. Son contenu est fictif.',
     en: 'Practice run: this application is for trying out the tool. Its content is made up.',
   },
-  rehearsalBadge: { fr: 'Répétition fictive', en: 'Practice run (fictitious)' },
+  rehearsalBadge: { fr: 'Candidature d’essai (fictive)', en: 'Practice run (fictitious)' },
   historicalBadge: { fr: 'Faits historiques', en: 'Historical record' },
   knownLimits: { fr: 'Informations manquantes', en: 'Missing information' },
   aboutTitle: { fr: 'À savoir', en: 'Note' },
@@ -94,7 +94,7 @@ export const labelWords = {
     en: (who: string) => `The call’s requirements and their sources. It is open to ${who}.`,
   },
   permanent: {
-    fr: 'Permanent, sans date butoir : les dossiers sont examinés au fur et à mesure.',
+    fr: 'Appel permanent, sans date limite : les dossiers sont examinés au fur et à mesure.',
     en: 'Always open, with no deadline. Applications are reviewed as they arrive.',
   },
   dated: {
@@ -114,7 +114,7 @@ export const labelWords = {
   },
   completeness: { fr: 'Vérification de complétude', en: 'Completeness check' },
   completenessMonths: {
-    fr: (months: number) => `dans le délai de ${months} mois après le dépôt`,
+    fr: (months: number) => `dans un délai de ${months} mois après le dépôt`,
     en: (months: number) => `within ${counted(months, 'en', 'month')} of submission`,
   },
   looksAt: { fr: 'Points évalués', en: 'What is assessed' },
@@ -172,12 +172,12 @@ export const eventNames: Readonly<Record<CandidatureEvent, Said>> = {
   round_opened: { fr: 'Questions de la Mission', en: 'Questions from the programme office' },
   round_answered: { fr: 'Réponses de l’équipe', en: 'Answers from the team' },
   visit_reported: { fr: 'Visite sur place', en: 'Site visit' },
-  item_waived: { fr: 'Dispense d’un point', en: 'Item waived' },
+  item_waived: { fr: 'Dispense accordée', en: 'Item waived' },
   proposed: { fr: 'Projet proposé par la Mission', en: 'Project proposed by the programme office' },
   put_on_session: { fr: 'Inscription à une session du comité', en: 'Scheduled for a committee session' },
   advice_given: { fr: 'Avis du comité', en: 'Committee’s opinion' },
   labelled: { fr: 'Label accordé', en: 'Label granted' },
-  sent_back: { fr: 'Renvoi en co-construction avec recommandations', en: 'Sent back with recommendations' },
+  sent_back: { fr: 'Renvoi à l’équipe avec recommandations', en: 'Sent back with recommendations' },
   refused: { fr: 'Refus', en: 'Refused' },
   commitments_published: { fr: 'Document d’engagement publié', en: 'Commitment document published' },
   audit_opened: { fr: 'Bilan du label ouvert', en: 'Label audit opened' },

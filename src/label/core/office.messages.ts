@@ -66,7 +66,7 @@ export const instructionWords = {
   addNote: { fr: 'Ajouter la note', en: 'Add the note' },
   // Completeness.
   checkLead: {
-    fr: 'Si le dossier est complet, désignez un interlocuteur pour commencer la co-construction. Sinon, envoyez à l’équipe la liste des éléments manquants.',
+    fr: 'Si le dossier est complet, désignez un interlocuteur pour commencer l’instruction. Sinon, envoyez à l’équipe la liste des éléments manquants.',
     en: 'If the application is complete, assign a contact person to work on it with the team. If not, send the team the list of missing items.',
   },
   isComplete: { fr: 'Le dossier est complet', en: 'The application is complete' },

@@ -14,7 +14,7 @@ export const outsideAdviceWords = {
     en: 'I certify that no member of the applicant’s team took part in giving this opinion',
   },
   allowed: {
-    fr: 'Le comité peut se réunir hors de Totem ; son avis est alors consigné par le programme.',
+    fr: 'Le comité peut se réunir hors de Totem. L’équipe du programme enregistre alors son avis.',
     en: 'The committee may meet outside Totem. The programme office then records its opinion.',
   },
   met: {

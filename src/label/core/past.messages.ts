@@ -13,8 +13,8 @@ export const pastWords = {
   },
   correct: { fr: 'Corriger ou retirer', en: 'Correct or withdraw' },
   correctLead: {
-    fr: 'Un label retiré n’apparaît plus sur le site. Après une correction ou un retrait, son attestation est révoquée ; une nouvelle est émise s’il reste valable.',
-    en: 'A withdrawn label no longer appears on the site. After a correction or a withdrawal, its credential is revoked; a new one is issued if the label still stands.',
+    fr: 'Un label retiré n’apparaît plus sur le site. Après une correction ou un retrait, son attestation est révoquée. Une nouvelle attestation est émise si le label reste valable.',
+    en: 'A withdrawn label no longer appears on the site. Its signed certificate is revoked after a correction or a withdrawal. A new one is issued if the label is still valid.',
   },
   steps: { fr: 'Étapes', en: 'Steps' },
   commitments: { fr: 'Engagements', en: 'Commitments' },
@@ -38,11 +38,11 @@ export const pastWords = {
   call: { fr: 'Appel', en: 'Call' },
   territory: { fr: 'Territoire', en: 'Territory' },
   territoryHint: {
-    fr: 'Pour éviter un conflit d’intérêts, les territoires dont vous faites partie ne sont pas proposés.',
+    fr: 'Pour éviter un conflit d’intérêts, les territoires dont vous êtes membre de l’équipe ne sont pas proposés.',
     en: 'To avoid a conflict of interest, the list excludes territories where you are a team member.',
   },
   carrier: { fr: 'Structure porteuse', en: 'Lead organisation' },
-  departments: { fr: 'Numéros des départements', en: 'Department numbers' },
+  departments: { fr: 'Numéros des départements', en: 'French département codes' },
   event: { fr: 'Étape', en: 'Step' },
   date: { fr: 'Date', en: 'Date' },
   dateHint: {
@@ -57,7 +57,7 @@ export const pastWords = {
     en: 'Label end date, if different from the one set by the call',
   },
   details: { fr: 'Autres informations', en: 'More details' },
-  outsideCall: { fr: 'Label accordé hors appel', en: 'Label granted outside the call' },
+  outsideCall: { fr: 'Label accordé hors appel', en: 'Label granted without a call' },
   thematic: { fr: 'Label thématique', en: 'Thematic label' },
   item: { fr: 'Point concerné, pour une dispense', en: 'Item waived (waivers only)' },
   source: { fr: 'Source', en: 'Source' },
@@ -104,7 +104,7 @@ export const pastRefusals: Readonly<Record<PastFault, Said>> = {
   },
   DEPARTMENT_INVALID: {
     fr: 'Saisissez des numéros séparés par des virgules : 22, 2A, 974.',
-    en: 'Enter numbers separated by commas: 22, 2A, 974.',
+    en: 'Enter codes separated by commas: 22, 2A, 974.',
   },
   TITLE_TAKEN: {
     fr: 'Ce titre n’est pas disponible : ajoutez-y l’année.',

@@ -101,7 +101,7 @@ story('the State refuses to renew only once the territory could answer its reaso
   const end = () => send('Ne pas renouveler le label', { Motifs: 'La feuille de route n’est pas tenue.' });
   const unheard = await end();
   assert.equal(unheard.status, 422);
-  assert.match(unheard.text, /Le territoire n’a pas été entendu/);
+  assert.match(unheard.text, /Le territoire doit pouvoir répondre avant la décision/);
   const reasons = { 'Décision envisagée et motifs': 'La feuille de route n’est pas tenue.' };
   assert.equal((await send('Envoyer au territoire', reasons)).status, 200);
   assert.match((await end()).text, /Le territoire peut encore répondre jusqu’au 8 décembre 2026 compris/);

@@ -44,7 +44,7 @@ export const deadlineWords = {
   comingNone: { fr: 'Aucune échéance à venir.', en: 'No upcoming deadlines.' },
   unknown: { fr: 'Labels sans date de fin connue', en: 'Labels with no known end date' },
   unknownLead: {
-    fr: 'Leur appel ne fixe pas la durée du label : aucune échéance n’est calculée.',
+    fr: 'Aucune échéance n’est calculée pour ces labels, car leur appel n’en fixe pas la durée.',
     en: 'No deadline is calculated for these labels because their call does not say how long they last.',
   },
   what: { fr: 'Échéance', en: 'Deadline' },

@@ -69,7 +69,10 @@ story('an answer ends the wait; another ground must be told again', async (world
   assert.match(read.text, /Réponse du candidat, .* Trois entrepreneurs arrivent/);
   await authority.submit(read, 'Demander une modification', { Commentaire: 'Ajoutez C1.' });
   await handOn(world, 'refused', { 'side-C1': 'against', 'reason-C1': 'Peu d’emplois.' });
-  assert.match((await authority.get(decided)).text, /sans qu’il en ait été prévenu\. Prévenez-le de nouveau/);
+  assert.match(
+    (await authority.get(decided)).text,
+    /pas été informé de l’un des critères défavorables\. Prévenez-le de nouveau/,
+  );
   await authority.submit(await authority.get(decided), 'Prévenir le candidat');
   assert.match((await authority.get(decided)).text, /Le candidat a encore le temps de répondre/);
 });
@@ -98,14 +101,14 @@ story(
     assert.match((await authority.submit(record, 'Accueillir le recours')).text, /Saisissez votre texte/);
     const reasons = { 'Motifs de la réponse': 'Le comité compte trois entrepreneurs de plus.' };
     const upheld = await authority.submit(record, 'Accueillir le recours', reasons);
-    assert.match(upheld.text, /Accueilli\. .*La candidature reste « refusée »/);
+    assert.match(upheld.text, /Recours accepté\. .*La candidature reste « refusée »/);
     assert.match(
       (await authority.submit(record, 'Rejeter le recours', reasons)).text,
       /a déjà reçu une réponse/,
     );
     assert.match(
       (await lead.get(teamDecision)).text,
-      /Accueilli\. .*Il faut déposer une nouvelle candidature/,
+      /Recours accepté\. .*Il faut déposer une nouvelle candidature/,
     );
     assert.match((await world.visitor().get(publicPage)).text, /Refusée/);
   },

@@ -93,7 +93,7 @@ story('a modification returns the draft to its writer, who writes another text',
   assert.match((await office.get(decided)).text, /Modification demandée, .* Citez les emplois/);
   const late = await authority.submit(record, 'Signer la décision');
   assert.equal(late.status, 422);
-  assert.match(late.text, /Aucun projet n’attend de réponse/);
+  assert.match(late.text, /Aucun projet de décision n’est en attente d’approbation/);
   await handOn(world, 'labelled', { 'reason-C3': 'Trente mille emplois.' });
   const stale = await authority.submit(record, 'Signer la décision');
   assert.match(stale.text, /Le projet a changé depuis que vous l’avez lu/);
@@ -125,7 +125,7 @@ story('who is not waited for is refused with the reason; a draft exists for nobo
   const answer = { answer: 'approved', version: '1', comment: '' };
   const refused = await office.post(`${decided}/reponse`, answer);
   assert.equal(refused.status, 422);
-  assert.match(refused.text, /Votre rôle ne permet pas de répondre à cette étape/);
+  assert.match(refused.text, /Votre rôle ne permet pas d’agir à cette étape/);
   assert.match(
     (await office.post(`${decided}/intention`, { version: '1' })).text,
     /réservée à l’autorité qui décide/,
@@ -220,7 +220,7 @@ story('three steps take three mandates: nobody approves twice under the same one
   const authority = await world.enter('mandate/deciding-authority');
   assert.match((await authority.get('/decisions')).text, /Action attendue : Directrice de la Mission/);
   const early = await authority.post(`${decided}/reponse`, { answer: 'approved', version: '1' });
-  assert.match(early.text, /Votre rôle ne permet pas de répondre à cette étape/);
+  assert.match(early.text, /Votre rôle ne permet pas d’agir à cette étape/);
   await addColleague(world);
   const second = await world.enter('mandate/second');
   await second.submit(await second.get(decided), 'Approuver', { Commentaire: 'Lu.' });
@@ -242,7 +242,7 @@ story(
       Commentaire: 'La feuille de route est tenue.',
     });
     const past = await handOn(world, 'confirmed', { until: '2026-11-23' });
-    assert.match(past.page.text, /Le dernier jour du label doit être à venir/);
+    assert.match(past.page.text, /Le dernier jour du label doit être une date future/);
     await handOn(world, 'confirmed', { until: '2028-06-30' });
     const signed = await authority.submit(await authority.get(decided), 'Signer la décision');
     assert.match(signed.text, /Label confirmé\. .*Le label est valable jusqu’au 30 juin 2028/);

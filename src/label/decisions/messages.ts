@@ -18,7 +18,7 @@ export const decisionWords = {
   appealsAwaited: { fr: 'Recours à traiter', en: 'Appeals to answer' },
   labels: { fr: 'Labels en cours', en: 'Current labels' },
   onePersonPerStep: {
-    fr: 'Chaque étape demande une personne différente : si vous transmettez ce projet, quelqu’un d’autre devra le signer. Si l’autorité décide seule dans votre programme, modifiez le circuit, puis rédigez le projet (s’il est déjà transmis, demandez-en d’abord la modification).',
+    fr: 'Chaque étape doit être validée par une personne différente : si vous transmettez ce projet, quelqu’un d’autre devra le signer. Si l’autorité décide seule dans votre programme, modifiez le circuit avant de rédiger le projet. S’il est déjà transmis, demandez d’abord sa modification.',
     en: 'Each step needs a different person: if you send this draft for approval, someone else must sign it. If the authority makes decisions on its own in your programme, edit the approval steps before you write the draft. If the draft has already been sent, request changes to it first.',
   },
   chainLink: { fr: 'Circuit d’approbation', en: 'Approval steps' },
@@ -152,9 +152,12 @@ export const decisionWords = {
 
 /** Why an act on a decision is refused, by code. */
 export const decisionRefusals = {
-  NOT_OPEN: { fr: 'Aucun projet n’attend de réponse.', en: 'No draft is awaiting approval.' },
+  NOT_OPEN: {
+    fr: 'Aucun projet de décision n’est en attente d’approbation.',
+    en: 'No draft is awaiting approval.',
+  },
   NOT_YOUR_STEP: {
-    fr: 'Votre rôle ne permet pas de répondre à cette étape.',
+    fr: 'Votre rôle ne permet pas d’agir à cette étape.',
     en: 'Your role does not allow you to act at this step.',
   },
   AUTHORITY_ONLY: {
@@ -162,7 +165,7 @@ export const decisionRefusals = {
     en: 'Your role does not allow this. Only the deciding authority can do it.',
   },
   ANSWER_NOT_ALLOWED: {
-    fr: 'Le circuit ne prévoit pas cette réponse à cette étape.',
+    fr: 'Cette action n’est pas possible à cette étape du circuit d’approbation.',
     en: 'This action is not allowed at this approval step.',
   },
   COMMENT_REQUIRED: { fr: 'Indiquez ce qui doit changer.', en: 'Explain what must change.' },
@@ -180,7 +183,7 @@ export const decisionRefusals = {
     en: 'For an unfavourable decision, mark at least one criterion as unfavourable.',
   },
   RECOMMENDATION_REQUIRED: {
-    fr: 'Pour un renvoi, saisissez au moins une recommandation.',
+    fr: 'Pour renvoyer le dossier à l’équipe, saisissez au moins une recommandation.',
     en: 'To send the application back, enter at least one recommendation.',
   },
   NOT_TOLD: {
@@ -193,22 +196,22 @@ export const decisionRefusals = {
   },
   REPORT_NOT_GIVEN: {
     fr: 'Le rapport du bilan n’a pas été envoyé au territoire, qui doit pouvoir répondre avant la décision.',
-    en: 'The audit report has not been sent to the territory, which must be able to reply before the decision.',
+    en: 'The audit report has not been sent to the territory’s team. They must be able to reply before the decision.',
   },
   REPORT_REPLY_RUNNING: {
     fr: 'Le territoire a encore le temps de répondre au rapport du bilan.',
-    en: 'The territory still has time to reply to the audit report.',
+    en: 'The territory’s team still has time to reply to the audit report.',
   },
   CALL_TERM_PAST: {
     fr: 'La date de fin des labels prévue par l’appel est passée. Saisissez le dernier jour de ce label.',
     en: 'The end date that the call sets for its labels has passed. Enter the last day of this label.',
   },
   UNTIL_PAST: {
-    fr: 'Le dernier jour du label doit être à venir.',
+    fr: 'Le dernier jour du label doit être une date future.',
     en: 'The last day of the label must be in the future.',
   },
   GROUND_NOT_TOLD: {
-    fr: 'Un critère est retenu contre le candidat sans qu’il en ait été prévenu. Prévenez-le de nouveau.',
+    fr: 'Le candidat n’a pas été informé de l’un des critères défavorables. Prévenez-le de nouveau.',
     en: 'The applicant was not notified of one of the unfavourable criteria. Notify them again.',
   },
   TEXT_CHANGED: {
@@ -216,7 +219,7 @@ export const decisionRefusals = {
     en: 'The draft has changed since you opened it. Check the saved version on this page.',
   },
   SIGNED_ALREADY: {
-    fr: 'Vous avez déjà approuvé ce texte à une autre étape. Quelqu’un d’autre doit le faire ici, quels que soient vos rôles.',
+    fr: 'Vous avez déjà approuvé ce texte à une autre étape. Une autre personne doit approuver celle-ci, même si vous avez plusieurs rôles.',
     en: 'You already approved this text at another step. Someone else must approve this step, whatever roles you have.',
   },
   NOTHING_TO_DECIDE: {
@@ -257,7 +260,7 @@ export const withdrawalWords = {
   title: { fr: 'Retirer le label', en: 'Withdraw the label' },
   how: {
     fr: 'Aucun retrait n’est envisagé. Un retrait suit le circuit d’approbation habituel, et le territoire peut répondre avant la signature.',
-    en: 'No withdrawal is being considered. A withdrawal follows the usual approval steps, and the territory can reply before it is signed.',
+    en: 'No withdrawal is being considered. A withdrawal follows the usual approval steps, and the territory’s team can reply before it is signed.',
   },
   drop: { fr: 'Maintenir le label', en: 'Keep the label' },
 } as const;
@@ -287,7 +290,7 @@ export const writeDecisionWords = {
   reason: { fr: 'Motif', en: 'Reason' },
   recommendations: { fr: 'Recommandations', en: 'Recommendations' },
   recommendationsHint: {
-    fr: 'Une par ligne. Nécessaires pour un renvoi en co-construction.',
+    fr: 'Une par ligne. Obligatoires pour renvoyer le dossier à l’équipe.',
     en: 'One per line. Required to send an application back.',
   },
   considerations: { fr: 'Autres motifs', en: 'Other reasons' },
@@ -343,7 +346,7 @@ export const chainWords = {
   anyOrganisation: { fr: 'toutes', en: 'any' },
   capacity: { fr: 'Fonction', en: 'Job title' },
   capacityHint: {
-    fr: 'Elle figure sur la décision. Par défaut, le nom du rôle est utilisé.',
+    fr: 'La fonction figure sur la décision. Par défaut, le nom du rôle est utilisé.',
     en: 'Shown on the decision. If left blank, the name of the role is used.',
   },
   modify: { fr: 'Peut demander une modification', en: 'Can request changes' },

@@ -57,7 +57,7 @@ export const teamDecisionWords = {
   sendAppeal: { fr: 'Envoyer le recours', en: 'Send the appeal' },
   late: {
     fr: (day: string) =>
-      `Le délai est passé : le dernier jour était le ${day} (article R421-1 du code de justice administrative). Une lettre envoyée maintenant est conservée, mais n’ouvre pas de recours.`,
+      `Le délai est passé : le dernier jour était le ${day} (article R421-1 du code de justice administrative). Une lettre envoyée maintenant est conservée, mais ne vaut pas recours.`,
     en: (day: string) =>
       `The deadline has passed: the last day was ${day} (article R421-1 of the code of administrative justice). A letter sent now is kept, but does not count as an appeal.`,
   },
@@ -85,7 +85,7 @@ export const teamDecisionWords = {
     en: (court: string) =>
       `Appeal dismissed. You can appeal to the administrative court up to and including ${court}.`,
   },
-  upheld: { fr: 'Accueilli.', en: 'Upheld.' },
+  upheld: { fr: 'Recours accepté.', en: 'Appeal upheld.' },
   decideAnew: {
     fr: (state: string) => `La candidature est « ${state} » : une nouvelle décision peut être prise.`,
     en: (state: string) => `The application’s status is “${state}”. A new decision can now be taken.`,
@@ -110,8 +110,8 @@ export const teamDecisionWords = {
 export const teamDecisionRefusals = {
   ALREADY_REPLIED: { fr: 'Votre réponse est déjà envoyée.', en: 'Your reply has already been sent.' },
   NOTHING_INTENDED: {
-    fr: 'Aucune décision n’attend votre réponse.',
-    en: 'No decision is awaiting your reply.',
+    fr: 'Vous n’avez aucun projet de décision auquel répondre.',
+    en: 'There is no proposed decision for you to reply to.',
   },
   DECIDED_MEANWHILE: {
     fr: 'La décision a été prise entre-temps. Vous pouvez faire un recours.',

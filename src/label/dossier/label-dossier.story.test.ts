@@ -9,7 +9,7 @@ story('the team reads its task list: every state, progress, team, what is missin
   const editor = await enter('mandate/territory-editor');
   const { text, status } = await editor.get(`${file}/dossier`);
   assert.equal(status, 200);
-  for (const word of ['À faire', 'En cours', 'Fait', 'Laissé vide', 'Dispensé', 'Répétition fictive']) {
+  for (const word of ['À faire', 'En cours', 'Fait', 'Laissé vide', 'Dispensé', 'Candidature d’essai']) {
     assert.ok(text.includes(word), word);
   }
   assert.match(text, /Raison : Statistique locale introuvable/);
@@ -139,7 +139,7 @@ story(
     assert.match(unexplained.text, /Indiquez pourquoi vous laissez cet élément vide/);
     const forged = await editor.post(action, { ...fields, figure: '00000000-0000-7000-8000-000000000000' });
     assert.equal(forged.status, 422);
-    assert.match(forged.text, /proposé pour cet indicateur/);
+    assert.match(forged.text, /pas disponible pour cet indicateur/);
     const [radio] = jobs.root.querySelectorAll('input[name=figure]');
     const kept = await editor.post(action, { ...fields, figure: radio?.getAttribute('value') ?? '' });
     assert.match(kept.path, /dossier$/);

@@ -65,7 +65,7 @@ story('a project goes before the jury once nothing is open, with its last versio
   assert.match(done.text, /Proposée par la Mission/);
   const last = (await candidatureHistory(world.ctx, candidature)).at(-1);
   assert.equal(last?.kind === 'known' && last.step.details.deposit, 2);
-  assert.match((await lead.get(`${rehearsalFile}/depot`)).text, /ne prévoit pas de dépôt/);
+  assert.match((await lead.get(`${rehearsalFile}/depot`)).text, /ne peut pas être déposé à ce stade/);
 });
 
 story('notes are the office’s: dated, signed, and nobody else’s in any way', async (world) => {

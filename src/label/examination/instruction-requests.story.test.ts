@@ -130,7 +130,10 @@ story(
     const lead = await world.enter('mandate/territory-lead');
     office = await world.enter('mandate/programme-office');
     const page = await lead.get(exchanges);
-    assert.match(page.text, /Le délai de vérification est arrêté\. Il repartira à la date de votre réponse/);
+    assert.match(
+      page.text,
+      /Le délai de vérification est suspendu\. Il repartira à la date de votre réponse/,
+    );
     const answered = await lead.submit(page, 'Répondre, Demande 2', { 'Votre réponse': 'La voici.' });
     assert.equal(check.exec(answered.text)?.[1], '27 décembre');
     // Withdrawn without an answer, a request gives the office no more time, and takes none.

@@ -27,7 +27,7 @@ export const requestWords = {
   ...threadWords,
   whole: { fr: 'Le dossier entier', en: 'The whole application' },
   clockReset: {
-    fr: 'Le délai de vérification est arrêté. Il repartira à la date de votre réponse.',
+    fr: 'Le délai de vérification est suspendu. Il repartira à la date de votre réponse.',
     en: 'The time limit for the completeness check is on hold. It restarts when you reply.',
   },
   goThere: { fr: 'Ouvrir ce point du dossier', en: 'Go to this item in the application' },
@@ -37,16 +37,19 @@ export const requestWords = {
     en: 'Requests sent to the team, and its replies. Open requests are listed first.',
   },
   item: { fr: 'À propos de', en: 'About' },
-  askQuestion: { fr: 'Question, sans correction', en: 'Question, no correction needed' },
+  askQuestion: { fr: 'Question, sans correction à apporter', en: 'Question, no correction needed' },
   message: { fr: 'Message à l’équipe', en: 'Message to the team' },
   clock: { fr: 'Délai de vérification de la complétude', en: 'Time limit for the completeness check' },
-  continue: { fr: 'Il continue de courir', en: 'It keeps running' },
-  reset: { fr: 'Il repart quand l’équipe répond', en: 'It restarts when the team replies' },
+  continue: { fr: 'Le délai continue de courir', en: 'The time limit keeps running' },
+  reset: {
+    fr: 'Le délai repart à la réponse de l’équipe',
+    en: 'The time limit restarts when the team replies',
+  },
   again: { fr: 'Relancer l’équipe', en: 'Ask again' },
   // The team.
   exchanges: { fr: 'Échanges avec la Mission', en: 'Messages to and from the programme office' },
   exchangesLead: {
-    fr: 'Les demandes de la Mission, par ordre d’urgence. Elle est prévenue dès que vous répondez.',
+    fr: 'Les demandes de la Mission, par ordre d’urgence. La Mission est prévenue dès que vous répondez.',
     en: 'Requests from the programme office, most urgent first. The office is notified when you reply.',
   },
   contact: {

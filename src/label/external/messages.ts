@@ -88,7 +88,7 @@ export const externalWords = {
   editDecision: { fr: 'Modifier la décision', en: 'Edit the decision' },
   removeDecision: { fr: 'Retirer la décision', en: 'Remove the decision' },
   removeDecisionHint: {
-    fr: 'Son document sera retiré aussi.',
+    fr: 'Le document de la décision sera aussi retiré.',
     en: 'The decision document will also be removed.',
   },
   removeFilingHint: {

@@ -46,7 +46,7 @@ story(
     assert.equal(forced.status, 422);
     assert.match(forced.text, /Remplissez les éléments listés ci-dessous/);
     assert.match(forced.text, /Le brouillon a changé/);
-    assert.match(forced.text, /Questions sans réponse ni raison/);
+    assert.match(forced.text, /Questions sans réponse ni explication/);
   },
 );
 
@@ -122,7 +122,7 @@ story(
     await editor.submit(question, 'Enregistrer', { 'Votre réponse': 'Changé entre-temps' });
     const refused = await lead.submit(read, 'Déposer', { 'J’atteste': 'yes' });
     assert.equal(refused.status, 422);
-    assert.match(refused.text, /Le brouillon a changé depuis que vous avez lu ce résumé/);
+    assert.match(refused.text, /Le brouillon a changé depuis l’ouverture de cette page/);
     assert.match(refused.text, /Changé entre-temps/);
   },
 );

@@ -25,7 +25,7 @@ export const filingWords = {
     en: 'Only the team lead can submit. Tell them when the application is ready.',
   },
   notNow: {
-    fr: 'Le règlement ne prévoit pas de dépôt dans l’état actuel de la candidature.',
+    fr: 'Le dossier ne peut pas être déposé à ce stade de la candidature.',
     en: 'The application cannot be submitted at this stage.',
   },
   CALL_NOT_OPEN: {
@@ -105,11 +105,11 @@ export const filingWords = {
     en: 'Tick the box to certify your answers before you submit.',
   },
   DRAFT_CHANGED: {
-    fr: 'Le brouillon a changé depuis que vous avez lu ce résumé. Le voici à jour : relisez-le, puis déposez.',
+    fr: 'Le brouillon a changé depuis l’ouverture de cette page. Relisez la version à jour ci-dessous, puis déposez-la.',
     en: 'The draft has changed since you opened this page. Check the updated version below, then submit.',
   },
   NOT_FROM_THIS_STATE: {
-    fr: 'Le règlement ne prévoit pas de dépôt dans l’état actuel de la candidature.',
+    fr: 'Le dossier ne peut pas être déposé à ce stade de la candidature.',
     en: 'The application cannot be submitted at this stage.',
   },
 } as const;

@@ -110,7 +110,7 @@ export const followUpWords = {
   saidThen: { fr: 'Compte rendu', en: 'Meeting notes' },
   saveMeeting: { fr: 'Ajouter la réunion', en: 'Add the meeting' },
   closed: {
-    fr: 'Le suivi ne peut pas être complété dans l’état actuel du label.',
+    fr: 'Le suivi ne peut pas être mis à jour dans l’état actuel du label.',
     en: 'Progress cannot be updated while the label has this status.',
   },
   // One commitment.
@@ -191,7 +191,7 @@ export const engagementWords = {
   },
   none: { fr: 'Pas encore de document d’engagement', en: 'No commitment document yet' },
   noneHint: {
-    fr: 'Il est publié par l’équipe du territoire, une fois le label accordé.',
+    fr: 'L’équipe du territoire publie ce document une fois le label accordé.',
     en: 'The territory’s team publishes it once the label is granted.',
   },
   list: { fr: 'Engagements', en: 'Commitments' },

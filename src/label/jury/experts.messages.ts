@@ -53,7 +53,7 @@ export const invitationRefusals = {
     en: 'Tick the confidentiality agreement to accept the invitation.',
   },
   ALREADY_ANSWERED: {
-    fr: 'Cette invitation n’attend plus de réponse.',
+    fr: 'Vous ne pouvez plus répondre à cette invitation.',
     en: 'You can no longer reply to this invitation.',
   },
 } as const;
@@ -73,7 +73,7 @@ export const profileWords = {
   },
   organisation: { fr: 'Organisation où vous travaillez', en: 'Organisation you work for' },
   organisationWhy: {
-    fr: 'Vous n’évaluerez ni sa candidature ni celles qu’elle soutient par lettre.',
+    fr: 'Vous n’évaluerez ni la candidature de cette organisation, ni celles pour lesquelles elle a écrit une lettre de soutien.',
     en: 'You will not review this organisation’s application, or any application for which it wrote a letter of support.',
   },
   siren: { fr: 'SIREN de l’organisation', en: 'Organisation’s SIREN' },
@@ -84,11 +84,11 @@ export const profileWords = {
   territories: { fr: 'Territoires où vous vivez ou travaillez', en: 'Territories where you live or work' },
   territoriesWhy: {
     fr: 'Vous n’évaluerez pas votre propre territoire. Codes INSEE séparés par des virgules : département (38), commune (38185) ou intercommunalité (200040715).',
-    en: 'You will not review your own territory. Enter INSEE codes separated by commas: department (38), municipality (38185) or group of municipalities (200040715).',
+    en: 'You will not review your own territory. Enter INSEE codes separated by commas: French département (38), municipality (38185) or group of municipalities (200040715).',
   },
   expertises: { fr: 'Vos compétences', en: 'Your skills' },
   expertisesWhy: {
-    fr: 'Elles servent à choisir les dossiers qui vous sont confiés.',
+    fr: 'Vos compétences servent à choisir les dossiers qui vous sont confiés.',
     en: 'Used to choose which applications are assigned to you.',
   },
   mandates: { fr: 'Anciens mandats', en: 'Past positions' },

@@ -116,7 +116,7 @@ story('an expert says yes with a promise made once, or no; then may be asked aga
   assert.match((await expert.post(action, { answer: 'declined' })).text, /Aucune invitation en cours/);
   assert.match(
     (await expert.post(action, { answer: 'accepted', promise: 'yes' })).text,
-    /n’attend plus de réponse/,
+    /ne pouvez plus répondre à cette invitation/,
   );
   assert.match((await office.get(session)).text, /A décliné/);
   await seat(world, office, 2);

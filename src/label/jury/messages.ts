@@ -63,14 +63,14 @@ export const juryWords = {
   apartFrom: { fr: 'Experts en conflit', en: 'Experts with a conflict of interest' },
   act: { fr: 'Action', en: 'Action' },
   correct: { fr: 'Modifier', en: 'Edit' },
-  noDossier: { fr: 'Aucun dossier dans cette séance', en: 'No applications in this meeting' },
+  noDossier: { fr: 'Aucun dossier dans cette séance', en: 'No applications for this meeting' },
   noDossierHint: {
     fr: 'Vous pouvez ajouter les candidatures proposées par la Mission. Elles sont listées ci-dessous.',
     en: 'You can add applications proposed by the programme office. They are listed below.',
   },
   awaiting: { fr: 'Candidatures en attente d’une séance', en: 'Applications awaiting a meeting' },
   noneAwaiting: {
-    fr: 'Aucune candidature proposée n’attend de séance.',
+    fr: 'Aucune candidature n’est en attente d’une séance.',
     en: 'No applications are awaiting a meeting.',
   },
   place: { fr: 'Ajouter à la séance', en: 'Add to the meeting' },
@@ -89,11 +89,11 @@ export const juryWords = {
   remove: { fr: 'Retirer', en: 'Remove' },
   removeNow: { fr: 'Retirer de la séance', en: 'Remove from the meeting' },
   removeExpertMeans: {
-    fr: 'Ses dossiers de cette séance lui sont retirés. Les avis déjà rédigés sont conservés, mais ne sont plus pris en compte.',
-    en: 'Their assignments in this meeting are removed. Reviews already written are kept, but no longer count.',
+    fr: 'Cet expert n’aura plus de dossiers dans cette séance. Les avis déjà rédigés sont conservés, mais ne sont plus pris en compte.',
+    en: 'This expert’s assignments for this meeting are removed. Reviews already written are kept, but no longer count.',
   },
   removeDossierMeans: {
-    fr: 'Le dossier est retiré à ses experts. Vous pourrez l’ajouter à une autre séance.',
+    fr: 'Ce dossier ne sera plus confié à ses experts. Vous pourrez l’ajouter à une autre séance.',
     en: 'The application will no longer be assigned to its experts. You can add it to another meeting.',
   },
   reason: { fr: 'Motif', en: 'Reason' },
@@ -103,7 +103,7 @@ export const juryWords = {
     en: (title: string) => `${title}: prepare for review`,
   },
   placeLead: {
-    fr: 'Ces réponses servent à trouver les conflits d’intérêts et les bons experts. Elles ne sont pas publiées.',
+    fr: 'Ces informations servent à repérer les conflits d’intérêts et à choisir les experts. Elles ne sont pas publiées.',
     en: 'These details are used to find conflicts of interest and suitable experts. They are not published.',
   },
   sirens: { fr: 'SIREN des porteurs de la candidature', en: 'SIREN numbers of the applicant organisations' },
@@ -114,7 +114,7 @@ export const juryWords = {
   territories: { fr: 'Territoire, en codes INSEE', en: 'Territory, as INSEE codes' },
   territoriesHint: {
     fr: 'Département (38), commune (38185) ou intercommunalité (200040715), séparés par des virgules.',
-    en: 'Department (38), municipality (38185) or group of municipalities (200040715), separated by commas.',
+    en: 'French département (38), municipality (38185) or group of municipalities (200040715), separated by commas.',
   },
   needsHint: {
     fr: 'Au moins un des experts du dossier aura chaque compétence cochée.',
@@ -162,11 +162,11 @@ export const juryRefusals = {
   },
   ON_ANOTHER_SESSION: {
     fr: 'Cette candidature est déjà inscrite à une autre séance. Retirez-la d’abord de cette autre séance.',
-    en: 'This application is already in another meeting. Remove it from that meeting first.',
+    en: 'This application is already scheduled for another meeting. Remove it from that meeting first.',
   },
   OTHER_STANDING: {
-    fr: 'Une répétition n’accepte que des candidatures fictives, et une séance réelle que des candidatures réelles.',
-    en: 'A practice run accepts only fictitious applications, and a real meeting only real ones.',
+    fr: 'Une séance d’essai n’accepte que des candidatures fictives. Une séance réelle n’accepte que des candidatures réelles.',
+    en: 'A practice meeting accepts only fictitious applications. A real meeting accepts only real applications.',
   },
   OTHER_GRID: {
     fr: 'Cette candidature répond à un autre appel, dont les critères ne sont pas ceux de cette séance.',
@@ -194,7 +194,7 @@ export const juryRefusals = {
   },
   ALL_IN_CONFLICT: {
     fr: 'Cet expert est en conflit avec tous les dossiers de la séance : rien ne pourrait lui être confié.',
-    en: 'This expert has a conflict with every application in the meeting, so none can be assigned to them.',
+    en: 'This expert has a conflict of interest with every application for this meeting, so none can be assigned to them.',
   },
   ALREADY_INVITED: { fr: 'Cet expert est déjà invité.', en: 'This expert is already invited.' },
 } as const;

@@ -36,7 +36,7 @@ export const letterWords = {
   state: { fr: 'État', en: 'Status' },
   since: { fr: 'Depuis', en: 'Since' },
   linkEnds: { fr: 'Lien valable jusqu’au', en: 'Link valid until' },
-  elsewhere: { fr: 'Autres soutiens connus', en: 'Other known support' },
+  elsewhere: { fr: 'Autres soutiens connus', en: 'Other known supporters' },
   elsewhereNone: { fr: 'aucun connu', en: 'none known' },
   alsoSupports: { fr: 'Soutient aussi :', en: 'Also supports:' },
   elsewhereHint: {
@@ -70,7 +70,7 @@ export const letterWords = {
   },
   email: { fr: 'Adresse électronique du signataire', en: 'Signatory’s e-mail address' },
   emailPurpose: {
-    fr: 'Elle sert uniquement à envoyer le lien et les relances. Seule votre équipe la voit.',
+    fr: 'Cette adresse sert uniquement à envoyer le lien et les relances. Seule votre équipe la voit.',
     en: 'Used only to send the link and reminders. Only your team can see it.',
   },
   lang: { fr: 'Langue du message', en: 'Language of the message' },
@@ -118,7 +118,7 @@ export const letterRefusals: Readonly<Record<string, Said>> = {
   },
   LANG_REQUIRED: { fr: 'Choisissez la langue du message.', en: 'Choose the language of the message.' },
   ACTOR_INVALID: {
-    fr: 'Ce nom ne correspond à aucune fiche, ou à plusieurs. Collez le lien vers la fiche, ou laissez vide.',
+    fr: 'Aucune fiche ne porte ce nom, ou plusieurs le portent. Collez le lien vers la fiche, ou laissez vide.',
     en: 'This name matches no profile, or several. Paste the link to the profile, or leave blank.',
   },
   FILE_CLOSED: {

@@ -51,13 +51,13 @@ export const letterSigningWords = {
   structureHint: { fr: 'Le nom qui figurera sur la lettre.', en: 'The name that will appear on the letter.' },
   capacity: { fr: 'Votre fonction', en: 'Your job title' },
   capacityHint: {
-    fr: 'Par exemple « directrice générale ». Rendue publique avec la structure.',
+    fr: 'Par exemple « directrice générale ». Votre fonction est publiée avec le nom de la structure.',
     en: 'For example “managing director”. Published with the organisation’s name.',
   },
   name: { fr: 'Votre nom', en: 'Your name' },
   nameHint: {
-    fr: 'Il identifie le signataire et n’est pas publié.',
-    en: 'It identifies the signatory and is not published.',
+    fr: 'Votre nom sert à identifier le signataire. Il n’est pas publié.',
+    en: 'Your name identifies you as the signatory. It is not published.',
   },
   body: { fr: 'Texte de la lettre', en: 'Text of the letter' },
   bodyHint: {
@@ -67,12 +67,12 @@ export const letterSigningWords = {
   promise: { fr: 'Engagement de la structure', en: 'Your organisation’s commitment' },
   promiseHint: {
     fr: 'Un apport financier, un apport en nature (locaux, personnel, matériel, temps) ou un résultat. Vous pouvez aussi apporter votre soutien sans engagement.',
-    en: 'Money, an in-kind contribution (premises, staff, equipment, time) or a result. You can also give support without a commitment.',
+    en: 'A cash contribution, an in-kind contribution (premises, staff, equipment, time) or a target to reach. You can also give support without a commitment.',
   },
   promiseNone: { fr: 'Un soutien, sans engagement', en: 'Support only, no commitment' },
-  cash: { fr: 'Un apport financier', en: 'Money' },
+  cash: { fr: 'Un apport financier', en: 'A cash contribution' },
   in_kind: { fr: 'Un apport en nature', en: 'An in-kind contribution' },
-  result: { fr: 'Un résultat', en: 'A result' },
+  result: { fr: 'Un résultat à atteindre', en: 'A target to reach' },
   promiseWording: { fr: 'Description de l’engagement', en: 'Description of the commitment' },
   amount: { fr: 'Montant', en: 'Amount' },
   dueShort: { fr: 'Échéance', en: 'Due date' },
@@ -114,7 +114,7 @@ export const letterSigningWords = {
   hash: { fr: 'Empreinte (SHA-256)', en: 'Checksum (SHA-256)' },
   version: { fr: 'Version', en: 'Version' },
   earlier: { fr: 'Versions précédentes', en: 'Earlier versions' },
-  correct: { fr: 'Corriger par une nouvelle version', en: 'Write a corrected version' },
+  correct: { fr: 'Rédiger une version corrigée', en: 'Write a corrected version' },
   correctHint: {
     fr: 'Vous pouvez corriger la lettre jusqu’au dépôt du dossier. La version précédente est conservée.',
     en: 'You can correct the letter until the application is submitted. The earlier version is kept.',
@@ -160,7 +160,7 @@ export const signingRefusals: Readonly<Record<string, Said>> = {
   PROMISE_UNKNOWN: { fr: 'Choisissez une des réponses proposées.', en: 'Choose one of the options.' },
   PROMISE_KIND_REQUIRED: {
     fr: 'Choisissez la nature de l’engagement : apport financier, apport en nature ou résultat.',
-    en: 'Choose the type of commitment: money, an in-kind contribution or a result.',
+    en: 'Choose the type of commitment: a cash contribution, an in-kind contribution or a target to reach.',
   },
   PROMISE_WORDING_REQUIRED: {
     fr: 'Décrivez l’engagement.',

@@ -46,7 +46,7 @@ story(
     const { text } = await visitor().get('/labels?au=2014-12-25');
     assert.match(text, /Le 25 décembre 2014/);
     assert.match(text, /9 territoires labellisés, 1 à confirmer faute de date précise/);
-    assert.match(text, /Paris \(hors de l’appel\)/);
+    assert.match(text, /Paris \(attribué hors appel\)/);
     assert.match(text, /12 novembre 2014.*12 novembre 2015/s);
     const english = await visitor().get('/en/labels?au=2016-03-01');
     assert.match(english.text, /On 1 March 2016/);

@@ -14,7 +14,7 @@ story(
     assert.match(map?.getAttribute('aria-label') ?? '', /9 départements avec un territoire labellisé/);
     assert.match(first.text, /Digital Grenoble, 2014.*Isère \(38\) labellisé/s);
     const later = await visitor().get('/en/labels/reseau?au=2015-06-25');
-    assert.match(later.text, /Not on the map because their department is not known: Lor’nTech, 2015\./);
+    assert.match(later.text, /Not on the map because their département is not known: Lor’nTech, 2015\./);
     const opened = await visitor().get('/labels/reseau');
     assert.match(opened.text, /Aucun label en cours n’est enregistré\. Voici le réseau le .* 201\d/);
     assert.ok(opened.root.querySelectorAll('[data-map=wide] .m-member').length > 12);

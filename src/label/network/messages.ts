@@ -28,10 +28,13 @@ export const labelsWords = {
   held: { fr: 'labellisé', en: 'holds the label' },
   suspended: { fr: 'label suspendu', en: 'label suspended' },
   perhaps: { fr: 'incertain', en: 'uncertain' },
-  past_term: { fr: 'label échu, suite non connue', en: 'label expired, later status not known' },
+  past_term: {
+    fr: 'label expiré, situation ultérieure non connue',
+    en: 'label expired, later status not known',
+  },
   undated: { fr: 'labellisée, date non connue', en: 'label awarded, date not known' },
   without: { fr: 'sans label', en: 'no label' },
-  outside: { fr: 'hors de l’appel', en: 'outside the call' },
+  outside: { fr: 'attribué hors appel', en: 'granted without a call' },
   thematic: { fr: 'label thématique pilote', en: 'pilot thematic label' },
   others: { fr: 'Sans label ce jour-là', en: 'No label on that date' },
   dayInvalid: {
@@ -46,7 +49,7 @@ export const labelsWords = {
 export const networkWords = {
   title: { fr: 'Le réseau national', en: 'The national network' },
   lead: {
-    fr: 'Les territoires labellisés, sur une carte et en liste, un jour donné.',
+    fr: 'La carte et la liste des territoires labellisés à une date donnée.',
     en: 'The territories that hold the label on a given date, on a map and in a list.',
   },
   map: { fr: 'Carte', en: 'Map' },
@@ -54,13 +57,13 @@ export const networkWords = {
     fr: (count: number) =>
       `Carte des départements de France : ${counted(count, 'fr', 'département')} avec un territoire labellisé à cette date. Le détail est dans la liste.`,
     en: (count: number) =>
-      `Map of French departments: ${counted(count, 'en', 'department')} with a territory holding the label on that date. See the list for details.`,
+      `Map of France: ${counted(count, 'en', 'département')} with a territory holding the label on that date. See the list for details.`,
   },
   mapCredit: {
     fr: (credit: string) =>
       `Les départements d’un territoire sont colorés en entier. L’outre-mer n’est pas à l’échelle. Contours simplifiés : ${credit}.`,
     en: (credit: string) =>
-      `Each department in a territory is shaded in full. Overseas France is not to scale. Simplified boundaries: ${credit}.`,
+      `Each département in a territory is shaded in full. Overseas France is not to scale. Simplified boundaries: ${credit}.`,
   },
   pastDay: {
     fr: (day: string) =>
@@ -71,16 +74,16 @@ export const networkWords = {
   today: { fr: 'Voir le réseau aujourd’hui', en: 'See today’s network' },
   keyHeld: { fr: 'labellisé', en: 'holds the label' },
   keyPerhaps: {
-    fr: 'label échu sans suite connue, ou date non connue',
+    fr: 'label expiré et situation ultérieure non connue, ou date non connue',
     en: 'label expired and later status not known, or date not known',
   },
   keyNone: { fr: 'aucun territoire connu', en: 'no known territory' },
   offMap: {
     fr: (names: string) => `Absents de la carte, car leur département n’est pas connu : ${names}.`,
-    en: (names: string) => `Not on the map because their department is not known: ${names}.`,
+    en: (names: string) => `Not on the map because their département is not known: ${names}.`,
   },
   list: { fr: 'Liste', en: 'List' },
-  where: { fr: 'Département', en: 'Department' },
+  where: { fr: 'Département', en: 'Département' },
   call: { fr: 'Appel', en: 'Call' },
   compareThis: { fr: (name: string) => `Comparer ${name}`, en: (name: string) => `Compare ${name}` },
   compareColumn: { fr: 'Comparer', en: 'Compare' },

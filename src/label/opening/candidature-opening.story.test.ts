@@ -34,7 +34,7 @@ async function publish(
 story('a lead opens a candidature: the template is recorded, and nobody else learns of it', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const calls = await lead.get('/candidatures/nouvelle');
-  assert.match(calls.text, /Répondre à .* Permanent, sans date butoir/);
+  assert.match(calls.text, /Répondre à .* Appel permanent, sans date limite/);
   assert.match(calls.text, /Fermé depuis le 11 avril 2016 à minuit, heure de Paris/);
   const form = await lead.get('/candidatures/nouvelle?appel=french-tech-2014');
   const opened = await lead.submit(form, 'Ouvrir le brouillon', names);
@@ -181,7 +181,7 @@ story('candidatures to one call on the same ground are shown on both sides, once
   for (const reader of [world.visitor(), office, isere])
     assert.match(
       (await reader.get(theirs)).text,
-      /Sur le même territoire.*Aucune n’est bloquée.*Grenoble 2026/,
+      /Sur le même territoire.*Cela n’en bloque aucune.*Grenoble 2026/,
     );
 });
 

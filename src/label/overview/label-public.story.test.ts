@@ -32,7 +32,7 @@ story('the same in English, and the list of candidatures tells fact from rehears
   assert.match(english.text, /summer 2016/);
   const list = await visitor().get('/candidatures');
   assert.match(list.text, /Faits historiques/);
-  assert.match(list.text, /Répétition fictive/);
+  assert.match(list.text, /Candidature d’essai/);
 });
 
 story('no answer of 2014 is invented: the historical file is empty and says why', async ({ enter }) => {
@@ -44,14 +44,14 @@ story('no answer of 2014 is invented: the historical file is empty and says why'
   assert.equal(forced.status, 422);
   assert.match(forced.text, /ne peut plus être modifié/);
   const filing = await lead.get('/candidatures/digital-grenoble-2014/depot');
-  assert.match(filing.text, /ne prévoit pas de dépôt/);
+  assert.match(filing.text, /ne peut pas être déposé à ce stade/);
 });
 
 story(
   'the call is a public page and a JSON: permanent, without a deadline or a ceiling, with sources',
   async ({ visitor }) => {
     const { text } = await visitor().get('/appels/french-tech-2014');
-    assert.match(text, /Permanent, sans date butoir/);
+    assert.match(text, /Appel permanent, sans date limite/);
     assert.match(text, /C5\. Des lieux et des infrastructures identifiés/);
     assert.match(text, /une base de discussion/);
     assert.match(text, /ces questions sont rédigées d’après les critères/);

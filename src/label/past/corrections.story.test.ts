@@ -106,7 +106,7 @@ onEmpty('past labels are imported after a preview, once, and the import is undon
   };
   const slugs = async () => (await labelsOn(world.ctx, '2025-01-01')).map((one) => one.slug);
   const first = await preview();
-  says(first, 200, rowFaults.REPEATED.fr, rowFaults.OWN_TERRITORY.fr, 'Une date est illisible', '22, 06');
+  says(first, 200, rowFaults.REPEATED.fr, rowFaults.OWN_TERRITORY.fr, 'Une date n’est pas valide', '22, 06');
   assert.deepEqual(await slugs(), []);
   assert.equal((await office.post(`${first.path}/application`, { seen: 'another preview' })).status, 422);
   const done = await office.submit(first, importWords.apply.fr(2));

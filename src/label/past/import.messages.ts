@@ -8,8 +8,8 @@ export const importWords = {
     en: 'One row per label. Only the title is required. The other possible columns are: date, end date, lead organisation, departments, territory, call, source and link. You will see a preview before importing.',
   },
   sourceHint: {
-    fr: 'Elle est publiée avec chaque label qui n’a pas sa propre source dans le fichier.',
-    en: 'It is published with each label that has no source of its own in the file.',
+    fr: 'Cette source est publiée avec chaque label qui n’a pas sa propre source dans le fichier.',
+    en: 'This source is published with each label that has no source of its own in the file.',
   },
   toAdd: { fr: 'Labels à ajouter', en: 'Labels to add' },
   until: { fr: 'Date de fin', en: 'End date' },
@@ -31,17 +31,17 @@ export const rowFaults = {
     en: 'One of the values is too long. The limit is 150 characters for the title and 256 for other columns.',
   },
   DATE_INVALID: {
-    fr: 'Une date est illisible. Écrivez par exemple 31/03/2021, 03/2021 ou 2021.',
+    fr: 'Une date n’est pas valide. Écrivez par exemple 31/03/2021, 03/2021 ou 2021.',
     en: 'One of the dates is not valid. Use a format such as 31/03/2021, 03/2021 or 2021.',
   },
-  DAY_TO_COME: { fr: 'La date du label est dans le futur.', en: 'The date awarded is in the future.' },
+  DAY_TO_COME: { fr: 'La date du label est dans le futur.', en: 'The award date is in the future.' },
   ENDS_BEFORE: {
     fr: 'La date de fin précède la date du label.',
-    en: 'The end date is before the date awarded.',
+    en: 'The end date is before the award date.',
   },
   DEPARTMENT_INVALID: {
     fr: 'Un numéro de département n’est pas valide.',
-    en: 'A department number is not valid.',
+    en: 'A French département code is not valid.',
   },
   URL_INVALID: {
     fr: 'Le lien doit commencer par https:// ou http://.',

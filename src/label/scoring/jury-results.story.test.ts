@@ -131,7 +131,7 @@ story('a reminder leaves by mail once a day, with the address of what is awaited
   assert.match(sent.text, /Rappel envoyé le 23 novembre 2026/);
   const twice = await mission.post(action, fields);
   assert.equal(twice.status, 422);
-  assert.match(twice.text, /La limite est d’un par jour/);
+  assert.match(twice.text, /Vous pourrez en envoyer un autre demain/);
   const mails = await world.ctx.db
     .withTables<{ 'people.outbox_message': { recipient: string; body: string } }>()
     .selectFrom('people.outbox_message')
@@ -163,7 +163,7 @@ story('the office opens an opinion again with a reason; it counts again once giv
   const open = await mission.post(form.action, { ...form.fields, ...why });
   assert.match(open.text, /0 avis rendu sur 1 attendu /);
   const again = await mission.post(form.action, { ...form.fields, ...why });
-  assert.match(again.text, /Cet avis n’est pas rendu/);
+  assert.match(again.text, /Cet avis n’a pas encore été rendu/);
   const expert = await world.enter(expertMandate(1));
   const page = await expert.get(address);
   assert.match(page.text, /La pièce 3 est arrivée depuis/);

@@ -123,7 +123,7 @@ export const resultsRefusals = {
     en: 'There is no e-mail address on record for this person.',
   },
   REMINDED_TODAY: {
-    fr: 'Un rappel a déjà été envoyé aujourd’hui. La limite est d’un par jour.',
+    fr: 'Un rappel a déjà été envoyé aujourd’hui. Vous pourrez en envoyer un autre demain.',
     en: 'A reminder has already been sent today. The limit is one a day.',
   },
   REASON_WANTED: {
@@ -135,7 +135,7 @@ export const resultsRefusals = {
     en: 'The reason must be 2,000 characters or fewer.',
   },
   NOT_GIVEN: {
-    fr: 'Cet avis n’est pas rendu : il n’y a rien à rouvrir.',
+    fr: 'Cet avis n’a pas encore été rendu. Il ne peut donc pas être rouvert.',
     en: 'This review has not been submitted, so it cannot be reopened.',
   },
   COMMITTEE_OVER: {
@@ -212,7 +212,7 @@ export const whatIfWords = {
   outcome: { fr: 'Résultat simulé', en: 'Simulated result' },
   kept: { fr: 'serait retenu', en: 'would be selected' },
   below: { fr: 'sous le seuil', en: 'below the threshold' },
-  full: { fr: 'hors quota', en: 'over the limit' },
+  full: { fr: 'hors quota', en: 'outside the quota' },
   tie: { fr: 'à égalité pour la dernière place retenue', en: 'tied for the last available place' },
   unknown: { fr: 'sans avis', en: 'no review' },
   keep: { fr: 'Enregistrer cette simulation', en: 'Save this simulation' },

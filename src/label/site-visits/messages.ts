@@ -38,7 +38,7 @@ export const visitWords = {
   criteria: { fr: 'Critères à examiner', en: 'Criteria to check' },
   lookedAt: { fr: 'Critères examinés', en: 'Criteria checked' },
   rolesHint: {
-    fr: 'Une fonction par ligne, sans nom : ces fonctions seront publiques. Ajoutez la traduction anglaise après une barre : « directeur | director ».',
+    fr: 'Une fonction par ligne, sans nom : ces fonctions seront publiques. Ajoutez la traduction anglaise après une barre verticale : « directeur | director ».',
     en: 'One job title per line, without names: these titles will be public. Add the English translation after a vertical bar: “directeur | director”.',
   },
   names: { fr: 'Noms des participants', en: 'Participants’ names' },
@@ -97,7 +97,10 @@ export const visitWords = {
   taken: { fr: 'Prise le', en: 'Taken on' },
   caption: { fr: 'Légende', en: 'Caption' },
   captionEnglish: { fr: 'Légende en anglais', en: 'Caption in English' },
-  captionHint: { fr: 'Dans une langue au moins.', en: 'In at least one language.' },
+  captionHint: {
+    fr: 'Saisissez la légende dans au moins une langue.',
+    en: 'Enter the caption in at least one language.',
+  },
   addPhoto: { fr: 'Ajouter la photographie', en: 'Add the photograph' },
   removePhoto: { fr: 'Retirer', en: 'Remove' },
   takenOn: { fr: (day: string) => `Prise le ${day}.`, en: (day: string) => `Taken on ${day}.` },
@@ -209,7 +212,7 @@ export function visitStepBasis(startsAt: Date): Said {
 /** Why an act on a site visit is refused, by code; the other codes are those of the instruction and of pieces. */
 export const visitRefusals = {
   NOT_NOW: {
-    fr: 'Le règlement ne prévoit de visite que pendant la co-construction.',
+    fr: 'Une visite n’est possible que pendant l’instruction du dossier.',
     en: 'Visits can only take place while the application is under review.',
   },
   DAY_REQUIRED: {
@@ -254,7 +257,7 @@ export const visitRefusals = {
     en: 'The report changed in the meantime and was not sent. Check it, then send it.',
   },
   CLASH: {
-    fr: 'Quelqu’un a changé ce texte entre-temps. Le sien est affiché plus haut.',
+    fr: 'Quelqu’un a modifié ce texte entre-temps. Sa version est affichée plus haut.',
     en: 'Someone changed this text in the meantime. Their version is shown above.',
   },
   NOTHING_OBSERVED: { fr: 'Saisissez au moins une observation.', en: 'Enter at least one observation.' },
@@ -280,7 +283,7 @@ export const visitRefusals = {
     en: 'This photograph is over 10 MB. Make it smaller and try again.',
   },
   FILE_TYPE_NOT_ALLOWED: {
-    fr: 'Ce type de fichier n’est pas accepté. Acceptés : PNG, JPEG.',
+    fr: 'Ce type de fichier n’est pas accepté. Utilisez un fichier PNG ou JPEG.',
     en: 'This file type is not accepted. Use PNG or JPEG.',
   },
   NOT_SENT: {

@@ -179,7 +179,7 @@ story(
       [png, { caption: 'Vue' }, /Saisissez la date de la photographie/],
       [png, { taken: '2026-12-04', caption: 'Vue' }, /ne peut pas être dans le futur/],
       [new File([], ''), { taken: '2026-12-03', caption: 'Vue' }, /Choisissez un fichier/],
-      [new File([sampleFiles.pdf], 'vue.pdf'), {}, /Acceptés : PNG, JPEG/],
+      [new File([sampleFiles.pdf], 'vue.pdf'), {}, /Utilisez un fichier PNG ou JPEG/],
       [new File([sampleFiles.pdf], 'vue.png'), {}, /ne correspond pas à son extension/],
       [new File([Buffer.alloc(10_000_001)], 'vue.png'), {}, /dépasse 10 Mo/],
     ];

@@ -27,8 +27,8 @@ export const teamWords = {
   inviteEditor: { fr: 'Inviter un contributeur', en: 'Invite an editor' },
   name: { fr: 'Nom', en: 'Name' },
   nameHint: {
-    fr: 'Il est affiché à côté de ses contributions.',
-    en: 'It is shown next to their contributions.',
+    fr: 'Ce nom est affiché à côté des contributions de la personne.',
+    en: 'This name is shown next to the person’s contributions.',
   },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
   emailHint: {
@@ -45,15 +45,15 @@ export const teamWords = {
     fr: 'Envoyez un lien personnel pour faire lire le brouillon sans compte. Vous pouvez désactiver le lien avant son expiration.',
     en: 'Send a personal link to let someone read the draft without an account. You can disable the link before it expires.',
   },
-  noReader: { fr: 'Personne pour le moment.', en: 'No readers yet.' },
+  noReader: { fr: 'Aucun lecteur pour le moment.', en: 'No readers yet.' },
   reader: { fr: 'Destinataire', en: 'Recipient' },
   readerHint: {
     fr: 'Ce nom s’affiche dans la liste, par exemple « relecture, CCI ».',
     en: 'This name is shown in the list, for example “proofreading, chamber of commerce”.',
   },
   readerEmailHint: {
-    fr: 'Elle sert uniquement à envoyer le lien et n’est conservée qu’avec ce courriel.',
-    en: 'Only used to send the link. It is stored only with that e-mail.',
+    fr: 'Cette adresse sert uniquement à envoyer le lien. Elle n’est conservée qu’avec ce courriel.',
+    en: 'This address is only used to send the link. It is stored only with that e-mail.',
   },
   days: { fr: 'Durée de validité', en: 'Valid for' },
   daysOf: {
@@ -109,7 +109,7 @@ export const teamWords = {
 
 export const teamRefusals: Readonly<Record<string, Said>> = {
   NAME_REQUIRED: { fr: 'Saisissez un nom.', en: 'Enter a name.' },
-  READER_REQUIRED: { fr: 'Indiquez à qui ce lien est destiné.', en: 'Enter who this link is for.' },
+  READER_REQUIRED: { fr: 'Indiquez à qui ce lien est destiné.', en: 'Enter the name of the recipient.' },
   EMAIL_INVALID: {
     fr: 'Saisissez une adresse complète, par exemple nom@exemple.fr.',
     en: 'Enter a full address, for example name@example.com.',
@@ -128,7 +128,7 @@ export const teamRefusals: Readonly<Record<string, Said>> = {
 export const councilRequestWords = {
   title: { fr: 'Proposer la candidature à une assemblée', en: 'Send the application to a council' },
   lead: {
-    fr: 'Son secrétariat pourra l’inscrire à un ordre du jour avant le dépôt. Il n’en verra que le titre.',
+    fr: 'Le secrétariat de l’assemblée pourra inscrire la candidature à un ordre du jour avant son dépôt. Il n’en verra que le titre.',
     en: 'The council’s clerk can then put the application on an agenda before you submit it. The clerk will only see its title.',
   },
   becomesPublic: {

@@ -1,7 +1,7 @@
 export const outsideVoteWords = {
   title: { fr: 'Enregistrer une délibération signée', en: 'Record a signed resolution' },
   lead: {
-    fr: 'Pour une assemblée qui n’utilise pas Totem. La délibération et son PDF sont visibles de tous ceux qui peuvent voir votre candidature, donc du public une fois celle-ci publique.',
+    fr: 'Pour une assemblée qui n’utilise pas Totem. La délibération et son PDF sont visibles par toute personne qui a accès à votre candidature. Ils deviennent publics en même temps qu’elle.',
     en: 'For a council that does not use Totem. Anyone who can see your application can see the resolution and its PDF, including the public once the application is public.',
   },
   editTitle: { fr: 'Modifier la délibération', en: 'Edit the resolution' },

@@ -14,7 +14,7 @@ export const earlierWords = {
     en: (title: string, number: number, day: string) => `${title}, version ${number} submitted on ${day}`,
   },
   notAsked: {
-    fr: 'Cette question n’avait pas de réponse écrite. Les autres réponses peuvent servir.',
+    fr: 'Vous n’aviez pas répondu à cette question. Vos autres réponses peuvent vous être utiles.',
     en: 'There was no written answer to this question. Your other answers may be useful.',
   },
   take: { fr: 'Reprendre ce texte', en: 'Use this text' },

@@ -22,7 +22,7 @@ export const governanceWords = {
   seats: { fr: 'Nombre de sièges', en: 'Number of seats' },
   name: { fr: 'Nom, s’il est déjà public', en: 'Name, if already public' },
   nameHint: {
-    fr: 'Le nom sert uniquement à indiquer qui dirige. En cas de doute, laissez vide.',
+    fr: 'Le nom sert uniquement à identifier les dirigeants. En cas de doute, laissez vide.',
     en: 'The name is only used to show who is in charge. If in doubt, leave it blank.',
   },
   laureates: { fr: 'Dont lauréats du programme', en: 'Seats held by programme winners' },

@@ -4,7 +4,7 @@ export const pieceRefusals = {
     en: 'This file is over 20 MB and was not saved. Make it smaller, or split it into several files.',
   },
   FILE_TYPE_NOT_ALLOWED: {
-    fr: 'Ce type de fichier n’est pas accepté. Acceptés : PDF, ODT, DOCX, ODS, XLSX, CSV, PNG, JPEG.',
+    fr: 'Ce type de fichier n’est pas accepté. Formats acceptés : PDF, ODT, DOCX, ODS, XLSX, CSV, PNG, JPEG.',
     en: 'This file type is not accepted. Use PDF, ODT, DOCX, ODS, XLSX, CSV, PNG or JPEG.',
   },
   FILE_CONTENT_MISMATCH: {
