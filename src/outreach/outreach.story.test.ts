@@ -124,7 +124,7 @@ story(
       tie: 'real',
     };
     const announce = (endsOn: string) => office.post('/international/nouvelle-mission', { ...plan, endsOn });
-    assert.match((await announce('2026-09-30')).text, /précède le début/);
+    assert.match((await announce('2026-09-30')).text, /antérieure à la date de début/);
     const { path } = await announce('2026-10-04');
     assert.match((await announce('2026-10-04')).text, /Ce nom est déjà utilisé/);
     const change = async (fields = {}) =>

@@ -106,7 +106,7 @@ export async function takeOnMission(journey: Cast): Promise<void> {
     'Ville et pays': 'Montréal, Canada',
     'Premier jour': '2030-05-06',
     'Dernier jour': '2030-05-10',
-    Financement: 'Aucun dans ces comptes',
+    Financement: 'Aucun financement rattaché',
   });
   await bruno.follow('Ajouter à la délégation', cohortTitle);
   await bruno.submit('Ajouter à la délégation', { 'Aberia (fictive)': true });

@@ -24,13 +24,16 @@ export const agreementWords = {
   accepted: { fr: 'Accepter la convention', en: 'Accept the agreement' },
   rejected: { fr: 'Refuser et demander un nouvel exemplaire', en: 'Reject it and ask for a new copy' },
   rejectionReason: { fr: 'Motif du refus', en: 'Reason for rejection' },
-  reasonHint: { fr: 'Le bénéficiaire le reçoit par courriel.', en: 'The beneficiary receives it by email.' },
+  reasonHint: {
+    fr: 'Le bénéficiaire reçoit ce motif par courriel.',
+    en: 'The beneficiary receives this reason by email.',
+  },
   template: { fr: 'Modèle de lettre', en: 'Letter template' },
   signatory: { fr: 'Nom et qualité du signataire', en: 'Signatory’s name and position' },
   clauses: { fr: 'Clauses particulières de la convention', en: 'Special clauses of the agreement' },
   inKind: { fr: 'Aides en nature et leur valeur', en: 'Contributions in kind and their value' },
   inKindHint: {
-    fr: 'Elles doivent être valorisées dans l’acte d’attribution (loi 2000-321, art. 9-1).',
+    fr: 'La décision d’attribution doit indiquer leur valeur (loi 2000-321, art. 9-1).',
     en: 'The award must state their value (law 2000-321, art. 9-1).',
   },
   passingOn: { fr: 'Reversement autorisé à des tiers', en: 'Passing the grant on to others' },
@@ -61,5 +64,5 @@ export const copyStateNames = {
 export const copyReviewNames = {
   accepted: { fr: 'Accepté le {day}', en: 'Accepted on {day}' },
   rejected: { fr: 'Refusé le {day}', en: 'Rejected on {day}' },
-  reopened: { fr: 'Vérification annulée le {day}', en: 'Check undone on {day}' },
+  reopened: { fr: 'Vérification annulée le {day}', en: 'Verification cancelled on {day}' },
 } as const;

@@ -21,7 +21,7 @@ export const amendmentWords = {
     fr: 'Obligatoire, sauf pour une organisation établie à l’étranger.',
     en: 'Required, unless the organisation is based outside France.',
   },
-  country: { fr: 'Pays, hors de France', en: 'Country, if not France' },
+  country: { fr: 'Pays, si ce n’est pas la France', en: 'Country, if not France' },
   registration: { fr: 'Numéro d’immatriculation dans ce pays', en: 'Registration number in that country' },
   formerTeam: { fr: 'Ancienne organisation', en: 'Former organisation' },
   newTeam: { fr: 'Nouvelle organisation', en: 'New organisation' },

@@ -71,7 +71,7 @@ export const applicantWords = {
   noExisting: { fr: 'Aucune', en: 'None' },
   namesake: { fr: 'Une autre structure du même nom', en: 'A different organisation with the same name' },
   newNameHint: {
-    fr: 'Le nom, si la structure est nouvelle.',
+    fr: 'Si la structure est nouvelle, saisissez son nom.',
     en: 'If the organisation is new, enter its name.',
   },
   toApprove: { fr: 'Inscriptions à valider', en: 'Sign-ups to approve' },

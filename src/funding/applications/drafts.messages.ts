@@ -29,7 +29,7 @@ export const draftWords = {
     en: 'PDF, image, text document or spreadsheet. Up to 10 files of up to 20 MB each.',
   },
   attach: { fr: 'Joindre', en: 'Attach' },
-  toAttach: { fr: 'À joindre', en: 'To attach' },
+  toAttach: { fr: 'À joindre', en: 'Not attached yet' },
   attached: { fr: 'Le document est joint.', en: 'The document has been attached.' },
   remove: { fr: 'Retirer', en: 'Remove' },
   removed: { fr: 'Le document est retiré.', en: 'The document has been removed.' },

@@ -175,7 +175,7 @@ export const stepTitles = {
   abandonAmendment: { fr: 'Abandonner le projet d’avenant', en: 'Abandon the draft amendment' },
   notifyRecovery: { fr: 'Ouvrir un recouvrement', en: 'Start a recovery' },
   replyToRecovery: { fr: 'Envoyer vos observations', en: 'Send your reply' },
-  claim: { fr: 'Enregistrer le titre de recette', en: 'Record the claim' },
+  claim: { fr: 'Enregistrer le titre de recette', en: 'Record the repayment claim' },
   abandonRecovery: { fr: 'Abandonner le recouvrement', en: 'Abandon the recovery' },
   noteInsolvency: { fr: 'Signaler une procédure collective', en: 'Record insolvency proceedings' },
 } as const;
@@ -198,14 +198,14 @@ export const stepDone = {
   },
   notifyRecovery: { fr: 'Le recouvrement est ouvert.', en: 'Recovery of the funds has started.' },
   replyToRecovery: { fr: 'Vos observations sont envoyées.', en: 'Your reply has been sent.' },
-  claim: { fr: 'Le titre de recette est enregistré.', en: 'The claim is saved.' },
+  claim: { fr: 'Le titre de recette est enregistré.', en: 'The repayment claim has been saved.' },
   abandonRecovery: { fr: 'Le recouvrement est abandonné.', en: 'Recovery of the funds has been abandoned.' },
 } as const;
 
 /** The links to these steps once there is something to edit. */
 export const editTitles = {
   amend: { fr: 'Modifier le projet d’avenant', en: 'Edit the draft amendment' },
-  claim: { fr: 'Modifier le titre de recette', en: 'Edit the claim' },
+  claim: { fr: 'Modifier le titre de recette', en: 'Edit the repayment claim' },
 } as const;
 
 export const bulkTitles = {
@@ -284,7 +284,7 @@ export const stepLeads = {
     en: 'This estimate is not published. The accounts keep the original cost.',
   },
   decommit: {
-    fr: 'Le montant non liquidé est rendu à l’enveloppe. Le bénéficiaire est prévenu.',
+    fr: 'Le montant qui n’est pas encore dû est rendu à l’enveloppe. Le bénéficiaire est prévenu.',
     en: 'The amount not yet payable is returned to the budget. The beneficiary is notified.',
   },
   amend: {
@@ -342,7 +342,7 @@ export const stepWords = {
     en: 'The first instalment is an advance. To claim it, say how far the project has got. You can leave the spending and the receipts blank.',
   },
   claimOnCosts: {
-    fr: 'Cette aide est payée sur dépenses : indiquez le montant dépensé et joignez les justificatifs. Si vous avez besoin d’une avance, demandez au gestionnaire un avenant qui ajoute une seconde tranche.',
+    fr: 'Cette aide est payée sur justificatifs : indiquez le montant dépensé et joignez-les. Si vous avez besoin d’une avance, demandez au gestionnaire un avenant qui ajoute une seconde tranche.',
     en: 'This award is paid against actual spending. Enter the amount spent and attach the receipts. If you need an advance, ask the manager for an amendment that adds a second instalment.',
   },
   morePartners: { fr: 'Ajouter un co-investisseur', en: 'Add a co-investor' },

@@ -33,7 +33,7 @@ export const auditWords = {
   noClosing: { fr: 'Aucune période close.', en: 'No period was closed.' },
   through: {
     fr: (day: string) => `comptes clos jusqu’au ${day}`,
-    en: (day: string) => `accounts closed through ${day}`,
+    en: (day: string) => `accounts closed up to ${day}`,
   },
   stillOpen: {
     fr: 'Des écritures peuvent être ajoutées à une période tant qu’elle n’est pas close.',
@@ -139,7 +139,10 @@ const faultWords: Record<BooksFault['fault'], Said> = {
     fr: 'Le paiement {text} n’a pas été approuvé par une seconde personne.',
     en: 'Payment {text} was not approved by a second person.',
   },
-  SETTLED_TWICE: { fr: 'L’ordre {text} a été soldé deux fois.', en: 'Order {text} was settled twice.' },
+  SETTLED_TWICE: {
+    fr: 'L’ordre de paiement {text} a été soldé deux fois.',
+    en: 'Payment order {text} was settled twice.',
+  },
   CLOSING_DIFFERS: {
     fr: 'La clôture de l’enveloppe {text} au {day} ne correspond pas au journal.',
     en: 'The closing of budget {text} on {day} does not match the audit log.',
@@ -159,7 +162,7 @@ const faultWords: Record<BooksFault['fault'], Said> = {
   ROW_MISSING: { fr: '{text} a disparu.', en: '{text} has disappeared.' },
   SENDING_DIFFERS: {
     fr: 'L’envoi de l’ordre {text} à la banque ne correspond pas au journal.',
-    en: 'The record of sending order {text} to the bank does not match the audit log.',
+    en: 'The record of payment order {text} being sent to the bank does not match the audit log.',
   },
   PIECES_DIFFER: {
     fr: 'Les justificatifs de l’apport en nature {text} ne sont plus ceux qui ont été déposés.',
@@ -171,7 +174,7 @@ const rowWords: Readonly<Record<string, Said>> = {
   envelope: { fr: 'L’enveloppe', en: 'Budget' },
   application: { fr: 'La demande', en: 'Application' },
   bank_account: { fr: 'Le compte bancaire', en: 'Bank account' },
-  approval: { fr: 'L’approbation de l’ordre', en: 'The approval of order' },
+  approval: { fr: 'L’approbation de l’ordre', en: 'The approval of payment order' },
   payment_file: { fr: 'Le fichier de virements', en: 'Transfer file' },
   closing: { fr: 'La clôture', en: 'Closing' },
   in_kind: { fr: 'L’apport en nature', en: 'Contribution in kind' },

@@ -85,7 +85,7 @@ story('the cap and de minimis count what the same legal unit was awarded meanwhi
   says(
     await fills(manager, `${second}/attribution`, decision),
     422,
-    '24 000 € pour ce bénéficiaire',
+    'ce bénéficiaire atteindrait 24 000 €',
     'atteindraient 304 000 €',
   );
 });
@@ -130,7 +130,7 @@ story(
     says(
       await fills(manager, `${file}/examen`, { ...accepted, amount: '3 000,01' }),
       422,
-      'ce qui laisse 3 000 €',
+      'Vous pouvez encore payer 3 000 €',
     );
     says(
       await fills(manager, `${file}/examen`, { outcome: 'returned', reasons: 'Une facture est en double.' }),

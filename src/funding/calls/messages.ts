@@ -30,7 +30,7 @@ export const callWords = {
   moreDocuments: { fr: 'Demander un document', en: 'Ask for a document' },
   optional: { fr: 'Facultatif', en: 'Optional' },
   closingRule: {
-    fr: 'Les demandes sont reçues jusqu’à 23 h 59 min 59 s le dernier jour, à l’heure du site. L’heure de réception fait foi.',
+    fr: 'Les demandes sont acceptées jusqu’à 23 h 59 min 59 s le dernier jour, dans le fuseau horaire du site. L’heure de réception fait foi.',
     en: 'Applications are accepted until 23:59:59 on the last day, in this site’s time zone. The deadline applies to the time they are received.',
   },
   rulesFile: { fr: 'Règlement', en: 'Rules document' },
@@ -118,7 +118,7 @@ export const callWords = {
   acceptMonths: { fr: 'Délai pour accepter, en mois', en: 'Time allowed to accept, in months' },
   threshold: { fr: 'Seuil de la convention signée', en: 'Threshold for a signed agreement' },
   thresholdLaw: {
-    fr: 'Subventions d’une année à un même bénéficiaire (loi 2000-321, art. 10 ; décret 2001-495, art. 1).',
+    fr: 'Total des subventions d’une année à un même bénéficiaire (loi 2000-321, art. 10 ; décret 2001-495, art. 1).',
     en: 'Total grants to one beneficiary in one year (law 2000-321, art. 10; decree 2001-495, art. 1).',
   },
   operator: { fr: 'La convention est exigée', en: 'The agreement is required' },

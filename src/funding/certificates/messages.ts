@@ -3,14 +3,14 @@ import { type FundingRefusal, fundingRefusals } from '../core/refusals.messages.
 export const certificateWords = {
   orders: { fr: 'Ordres de paiement', en: 'Payment orders' },
   certifyLead: {
-    fr: 'Chaque ordre reçoit un certificat, à faire signer puis à transmettre au comptable public avec ses pièces.',
-    en: 'Each order gets a certificate. Have it signed, then send it to the public accountant with its documents.',
+    fr: 'Chaque ordre de paiement nécessite un certificat. Faites-le signer, puis transmettez-le au comptable public avec les justificatifs.',
+    en: 'Each payment order needs a certificate. Have it signed, then send it to the public accountant with the supporting documents.',
   },
   signatory: { fr: 'Nom du signataire', en: 'Signatory’s name' },
   capacity: { fr: 'Qualité du signataire', en: 'Signatory’s position' },
   capacityHint: {
     fr: 'Par exemple : Pour le président et par délégation, la directrice des finances.',
-    en: 'For example: Finance director, on behalf of the president.',
+    en: 'For example: Finance director, on behalf of the chair.',
   },
   mandateLead: {
     fr: 'Recopiez le numéro et la date du mandat de paiement émis par le service financier.',
@@ -18,13 +18,13 @@ export const certificateWords = {
   },
   paymentLead: {
     fr: 'Indiquez la date à laquelle le comptable public a payé ce mandat.',
-    en: 'Enter the date on which the public accountant paid this mandate.',
+    en: 'Enter the date on which the public accountant made the payment.',
   },
   sharedNumberHint: {
-    fr: 'Il s’applique aux ordres qui n’ont pas leur propre numéro ci-dessous.',
-    en: 'Used for any order that is not given its own number below.',
+    fr: 'Ce numéro s’applique aux ordres de paiement qui n’ont pas leur propre numéro ci-dessous.',
+    en: 'Used for any payment order that is not given its own number below.',
   },
-  ownNumbers: { fr: 'Un numéro par ordre', en: 'A number for each order' },
+  ownNumbers: { fr: 'Un numéro par ordre', en: 'A number for each payment order' },
   paidOn: { fr: 'Date du paiement', en: 'Payment date' },
   paidOnHint: {
     fr: 'Laissez ce champ vide tant que le comptable public n’a pas payé.',
@@ -32,7 +32,7 @@ export const certificateWords = {
   },
   rejectLead: {
     fr: 'Vous pourrez ensuite enregistrer un nouveau mandat ou annuler l’ordre. Un paiement déjà enregistré sera contre-passé.',
-    en: 'You can then record a new payment mandate or cancel the order. A payment that is already recorded will be reversed.',
+    en: 'You can then record a new payment mandate or cancel the payment order. A payment that is already recorded will be reversed.',
   },
   rejectedOn: { fr: 'Date du rejet', en: 'Rejection date' },
   reason: { fr: 'Motif du rejet', en: 'Reason for the rejection' },
@@ -99,6 +99,6 @@ export const certificateRefusals = {
   },
   AFTER_PAYMENT: {
     fr: 'Un de ces ordres a été payé le {day}. Choisissez cette date ou une date antérieure.',
-    en: 'One of these orders was paid on {day}. Choose that date or an earlier one.',
+    en: 'One of these payment orders was paid on {day}. Choose that date or an earlier one.',
   },
 } as const;

@@ -26,7 +26,10 @@ export const committeeWords = {
   },
   namingAct: { fr: 'Acte de nomination', en: 'Appointment decision' },
   allNamed: { fr: 'Aucun membre n’attend sa nomination.', en: 'No member is waiting to be appointed.' },
-  takesChair: { fr: 'Préside désormais le comité', en: 'Make this person the committee’s chair' },
+  takesChair: {
+    fr: 'Confier la présidence du comité à cette personne',
+    en: 'Make this person the committee’s chair',
+  },
   revoke: { fr: 'Révoquer une nomination', en: 'Revoke an appointment' },
   revokeLead: {
     fr: 'Cette personne perd aussitôt son rôle et n’est plus comptée dans les votes à venir. Les votes déjà proclamés ne changent pas.',
@@ -45,7 +48,7 @@ export const committeeWords = {
     en: 'Members without a seat who are still counted in votes',
   },
   counting: {
-    fr: 'Le quorum et la majorité sont calculés sur tous les membres nommés par l’opérateur. Chaque membre vote lui-même depuis son poste, au scrutin public. Sinon, il est compté comme votant contre.',
+    fr: 'Le quorum et la majorité sont calculés sur tous les membres nommés par l’opérateur. Chaque membre doit voter lui-même, sur son appareil, au scrutin public. Sinon, il est compté comme votant contre.',
     en: 'Quorum and majority are based on all members appointed by the operator. Each member must cast their own vote from their own device, in an open ballot. A member who does not vote this way is counted as voting against.',
   },
   members: { fr: 'Membres du comité', en: 'Members of the committee' },
@@ -87,7 +90,7 @@ export const committeeWords = {
     en: 'No proposals are awaiting the committee’s review.',
   },
   proposed: { fr: 'Montant proposé', en: 'Amount proposed' },
-  waiting: { fr: 'À inscrire', en: 'Not yet on an agenda' },
+  waiting: { fr: 'À inscrire à l’ordre du jour', en: 'Not yet on an agenda' },
   scheduled: { fr: 'À l’ordre du jour', en: 'On the agenda' },
   approved: { fr: 'Vote favorable', en: 'Approved' },
   amended: { fr: 'Amendé : à proposer de nouveau', en: 'Amended: to be proposed again' },

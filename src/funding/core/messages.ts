@@ -59,7 +59,7 @@ export const totalNames = {
 
 export const totalMeanings = {
   authorised: {
-    fr: 'Montant qui peut être engagé, selon les actes.',
+    fr: 'Montant qui peut être engagé, d’après les décisions officielles.',
     en: 'Amount that may be committed under official decisions.',
   },
   committed: {

@@ -51,7 +51,10 @@ export const fundingRefusals = {
     fr: 'Un ordre de paiement ne peut pas être contre-passé. Annulez-le ou préparez-en un nouveau.',
     en: 'A payment order cannot be reversed. Cancel it or prepare a new one.',
   },
-  ORDER_SETTLED: { fr: 'Cet ordre est déjà payé ou annulé.', en: 'This order is already paid or cancelled.' },
+  ORDER_SETTLED: {
+    fr: 'Cet ordre est déjà payé ou annulé.',
+    en: 'This payment order has already been paid or cancelled.',
+  },
   FOUR_EYES: {
     fr: 'Le paiement doit être approuvé par une autre personne que celle qui l’a préparé ou qui a saisi le compte.',
     en: 'The payment must be approved by someone who did not prepare it or enter the bank account.',
@@ -69,7 +72,7 @@ export const fundingRefusals = {
     en: 'Too many entries are waiting to be processed. Nothing was saved. Try again.',
   },
   NAME_TAKEN: {
-    fr: 'Ce nom est déjà pris. Ajoutez l’année, par exemple.',
+    fr: 'Ce nom est déjà utilisé. Ajoutez l’année, par exemple.',
     en: 'This name is taken. Add the year, for example.',
   },
   EMAIL_INVALID: {
@@ -89,7 +92,7 @@ export const fundingRefusals = {
     en: 'Enter the SIRET. It is required for an organisation established in France.',
   },
   SIREN_ALONE: {
-    fr: 'C’est le SIREN : ajoutez les cinq chiffres de l’établissement.',
+    fr: 'Ce numéro est un SIREN. Ajoutez les cinq chiffres de l’établissement pour obtenir le SIRET.',
     en: 'This is the SIREN: add the five-digit establishment number to get the SIRET.',
   },
   SIRET_INVALID: {
@@ -166,19 +169,19 @@ export const fundingRefusals = {
     en: 'The document “{text}” is missing. Use “Save and attach documents”.',
   },
   OVER_CAP: {
-    fr: '{amount} pour ce bénéficiaire : le volet « {text} » est plafonné à {limit}.',
+    fr: 'Le total de ce bénéficiaire atteindrait {amount}, mais le volet « {text} » est plafonné à {limit}.',
     en: 'This beneficiary’s total would be {amount}, but the “{text}” track is capped at {limit}.',
   },
   UNDER_FLOOR: {
-    fr: '{amount} demandés : le minimum du volet « {text} » est de {limit}.',
+    fr: 'Le montant demandé est de {amount}, mais le minimum du volet « {text} » est de {limit}.',
     en: 'The amount requested is {amount}, but the minimum for the “{text}” track is {limit}.',
   },
   OVER_COST_SHARE: {
-    fr: '{amount} demandés : l’appel finance au plus {share} du coût, soit {limit}.',
+    fr: 'Le montant demandé est de {amount}, mais l’appel finance au plus {share} du coût, soit {limit}.',
     en: 'The amount requested is {amount}, but the call funds at most {share} of the cost ({limit}).',
   },
   OVER_SPENT_SHARE: {
-    fr: '{amount} à payer : l’appel finance au plus {share} des dépenses justifiées, ce qui laisse {limit}.',
+    fr: 'Le montant à payer est de {amount}, mais l’appel finance au plus {share} des dépenses justifiées. Vous pouvez encore payer {limit}.',
     en: 'The amount to pay is {amount}, but the call funds at most {share} of the documented costs, so only {limit} can still be paid.',
   },
   OVER_DE_MINIMIS: {
@@ -341,16 +344,16 @@ export const fundingRefusals = {
     en: 'You are asking for {amount}, but at most {limit} of what was paid can be recovered.',
   },
   OVER_NOTICE: {
-    fr: 'Le titre est de {amount}, mais le courrier préalable annonçait {limit}. Pour demander plus, envoyez un nouveau courrier.',
-    en: 'The claim is for {amount}, but the notice said {limit}. To ask for more, send a new notice.',
+    fr: 'Le titre de recette est de {amount}, mais le courrier préalable annonçait {limit}. Pour demander plus, envoyez un nouveau courrier.',
+    en: 'The repayment claim is for {amount}, but the notice sent to the beneficiary said {limit}. To ask for more, send a new notice.',
   },
   REPLY_AWAITED: {
     fr: 'Le bénéficiaire peut répondre jusqu’au {day}. Attendez sa réponse ou la fin de ce délai (code des relations entre le public et l’administration, art. L122-1).',
     en: 'The beneficiary can reply until {day}. Wait for the reply or for that date to pass (Code of relations between the public and the administration, art. L122-1).',
   },
   UNDER_SETTLED: {
-    fr: 'Le titre passerait à {amount}, mais {limit} sont déjà encaissés ou passés en perte.',
-    en: 'The claim would be {amount}, but {limit} has already been received or written off.',
+    fr: 'Le titre de recette passerait à {amount}, mais {limit} sont déjà encaissés ou passés en perte.',
+    en: 'The repayment claim would be {amount}, but {limit} has already been received or written off.',
   },
   OVER_CLAIM: {
     fr: 'Vous saisissez {amount}, mais il reste {limit} à recouvrer sur ce titre.',

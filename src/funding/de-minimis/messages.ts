@@ -22,7 +22,7 @@ export const differenceWords = {
   seeOther: { fr: 'Voir l’autre demande', en: 'See the other application' },
   checked: {
     fr: 'Montant retenu le {day} : {amount}. Motif : {text}',
-    en: 'Amount counted on {day}: {amount}. Reason: {text}',
+    en: 'Amount to count, set on {day}: {amount}. Reason: {text}',
   },
   explain: { fr: 'Expliquer l’écart', en: 'Explain the difference' },
   edit: { fr: 'Modifier l’explication', en: 'Edit the explanation' },
@@ -45,8 +45,8 @@ export const differenceWords = {
 export const registerWords = {
   title: { fr: 'Aides de minimis', en: 'De minimis aid' },
   lead: {
-    fr: 'Chaque aide accordée depuis 2026 se déclare au registre dans les 20 jours ouvrables (règlement (UE) 2023/2831, art. 6 ; décret 2025-1361).',
-    en: 'All aid granted since 2026 must be declared to the register within 20 working days (Regulation (EU) 2023/2831, art. 6; decree 2025-1361).',
+    fr: 'Chaque aide accordée depuis 2026 doit être déclarée au registre des aides de minimis dans les 20 jours ouvrables (règlement (UE) 2023/2831, art. 6 ; décret 2025-1361).',
+    en: 'All aid granted since 2026 must be declared to the de minimis register within 20 working days (Regulation (EU) 2023/2831, art. 6; decree 2025-1361).',
   },
   note: {
     fr: 'Les exports servent à recopier ces informations sur la Plateforme Aides d’État : ce ne sont pas des fichiers à y importer. Les montants sont nominaux. Pour un prêt, une avance ou une garantie, déclarez l’équivalent-subvention brut. Le code NACE vient du répertoire Sirene, s’il est chargé.',
@@ -71,7 +71,7 @@ export const registerWords = {
   deadline: { fr: 'À déclarer au plus tard le', en: 'Declare by' },
   declaredOn: { fr: 'Date de la déclaration', en: 'Date declared' },
   aidNumber: { fr: 'Numéro de l’aide', en: 'Aid number' },
-  aidNumbers: { fr: 'Numéros attribués par le registre', en: 'Numbers given by the register' },
+  aidNumbers: { fr: 'Numéros attribués par le registre', en: 'Numbers assigned by the de minimis register' },
   declaredFor: { fr: 'Montant déclaré : {amount}', en: 'Amount declared: {amount}' },
   actions: { fr: 'Actions', en: 'Actions' },
   mark: { fr: 'Marquer comme déclarée', en: 'Mark as declared' },

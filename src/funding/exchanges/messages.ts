@@ -4,7 +4,7 @@ import { fundingRefusals } from '../core/refusals.messages.ts';
 
 export const exchangeWords = {
   lead: {
-    fr: 'Les questions du gestionnaire et les réponses du demandeur. Rien de cette page n’est publié.',
+    fr: 'Les questions du gestionnaire et les réponses du demandeur. Cette page n’est pas publique.',
     en: 'The manager’s questions and the applicant’s replies. Nothing on this page is published.',
   },
   none: { fr: 'Le gestionnaire n’a posé aucune question.', en: 'The manager has not asked anything.' },

@@ -141,7 +141,7 @@ story('the page leads to each file, and the command writes the same', async (wor
 onEmpty('empty books give a head alone or no file, and wrong options are all named', async (world) => {
   assert.match(
     (await world.visitor().get('/en/financements/exports')).text,
-    /no entries yet.*Nothing to export/,
+    /No entries have been recorded yet.*Nothing to export/,
   );
   assert.match((await totem(world, '--format fec')).out, /^JournalCode\t.*\tIdevise\r\n$/);
   const nothing = await totem(world, '--format 360giving');

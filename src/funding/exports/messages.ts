@@ -5,26 +5,29 @@ export const exportWords = {
     en: 'Download the current accounts in four public formats, under the Open Licence.',
   },
   reels: { fr: 'Voir les fichiers des comptes réels', en: 'View files for the real accounts' },
-  repetition: { fr: 'Voir les fichiers de la répétition', en: 'View files for the practice accounts' },
-  emptyBooks: { fr: 'Ces comptes n’ont encore aucune écriture.', en: 'These accounts have no entries yet.' },
+  repetition: { fr: 'Voir les fichiers des comptes d’essai', en: 'View files for the practice accounts' },
+  emptyBooks: { fr: 'Aucune écriture n’est encore enregistrée.', en: 'No entries have been recorded yet.' },
   download: {
     fr: (name: string) => `Télécharger le fichier ${name}`,
     en: (name: string) => `Download the ${name} file`,
   },
-  all: { fr: 'Avec les subventions sous le seuil', en: 'Include grants below the threshold' },
+  all: { fr: 'Inclure les subventions inférieures au seuil', en: 'Include grants below the threshold' },
   year: { fr: (year: string) => `Exercice ${year}`, en: (year: string) => `Year ${year}` },
   lacks: { fr: 'Données non incluses', en: 'Not included' },
   absent: { fr: 'Aides absentes du fichier SCDL', en: 'Awards not included in the SCDL file' },
   absentNote: {
-    fr: (day: string) => `Subventions et aides en nature de ces comptes, au ${day}.`,
-    en: (day: string) => `Grants and in-kind aid in these accounts, as of ${day}.`,
+    fr: (day: string) => `Subventions et aides en nature, au ${day}.`,
+    en: (day: string) => `Grants and in-kind aid as of ${day}.`,
   },
   why: { fr: 'Motif', en: 'Reason' },
   never: {
-    fr: 'Aucun fichier ne contient de montant non connu, de dossier en cours d’instruction ou refusé, d’IBAN, de référence bancaire, de texte de rapport ni de valorisation du portefeuille.',
-    en: 'No file contains an amount that is not known, an undecided or refused application, an IBAN, a bank reference, the text of a report or a valuation of the portfolio.',
+    fr: 'Les fichiers excluent les montants non connus, les dossiers en instruction ou refusés, les IBAN, les références bancaires, le texte des rapports et les valorisations du portefeuille.',
+    en: 'The files leave out unknown amounts, undecided or refused applications, IBANs, bank references, the text of reports and portfolio valuations.',
   },
-  command: { fr: 'Les mêmes fichiers en ligne de commande :', en: 'The same files from the command line:' },
+  command: {
+    fr: 'Pour obtenir ces fichiers en ligne de commande :',
+    en: 'To get these files from the command line:',
+  },
   noFile: { fr: 'Pas de fichier', en: 'No file' },
 } as const;
 
@@ -102,7 +105,7 @@ export const formatWords = {
     lacks: [
       {
         fr: 'les liquidations, les ordres, les pertes et le coût des titres cédés, qui sont au grand livre',
-        en: 'validations, orders, write-offs and the cost of shares sold, which are in the general ledger',
+        en: 'amounts approved for payment, payment orders, write-offs and the cost of shares sold, which are in the general ledger',
       },
       { fr: 'les enveloppes sans attribution', en: 'budgets without an award' },
       inKind,

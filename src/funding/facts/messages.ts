@@ -88,8 +88,8 @@ export const sheetKindNames = {
 } as const;
 
 export const markNames = {
-  S: { fr: 'lu dans la source citée', en: 'taken from the cited source' },
-  P: { fr: 'lu dans la presse ou chez un tiers', en: 'taken from the press or a third party' },
+  S: { fr: 'tiré de la source citée', en: 'taken from the cited source' },
+  P: { fr: 'tiré de la presse ou d’un tiers', en: 'taken from the press or a third party' },
   I: { fr: 'déduit des sources', en: 'inferred from the sources' },
   '?': { fr: 'non établi', en: 'not established' },
 } as const;

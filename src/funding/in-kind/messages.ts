@@ -12,7 +12,7 @@ export const inKindWords = {
   cash: { fr: 'En argent', en: 'In cash' },
   kind: { fr: 'En nature', en: 'In kind' },
   partly: {
-    fr: '{amount}, hors {text} de valeur non connue',
+    fr: '{amount}, sans compter {text} de valeur non connue',
     en: '{amount}, excluding {text} of unknown value',
   },
   one: { fr: 'apport', en: 'contribution' },
@@ -104,8 +104,8 @@ export const inKindRefusals = {
     en: 'Enter a link that starts with https://.',
   },
   OTHER_AWARD: {
-    fr: 'Cette attribution concerne un autre SIRET ou d’autres comptes.',
-    en: 'This award is for another SIRET or another set of accounts.',
+    fr: 'Cette attribution concerne un autre SIRET, ou n’est pas dans les mêmes comptes (réels ou d’essai).',
+    en: 'This award is for another SIRET, or is not in the same accounts (real or practice).',
   },
   IN_KIND_REVERSED: { fr: 'Cet apport est déjà contre-passé.', en: 'This contribution is already reversed.' },
 } as const;

@@ -24,7 +24,7 @@ export const entryWords = {
   writtenAt: { fr: 'Enregistrée le', en: 'Recorded on' },
   towards: { fr: 'Vers l’enveloppe', en: 'Destination budget' },
   award: { fr: 'Décision, vote et preuves', en: 'Decision, vote and evidence' },
-  resolves: { fr: 'Ordre soldé', en: 'Order settled' },
+  resolves: { fr: 'Ordre soldé', en: 'Payment order settled' },
   resolvedBy: { fr: 'Soldé par', en: 'Settled by' },
   reverses: { fr: 'Écriture contre-passée', en: 'Entry reversed' },
   reversedBy: { fr: 'Contre-passée par', en: 'Reversed by' },

@@ -5,7 +5,7 @@ export const lookWords = {
   },
   open: { fr: 'Créer une enveloppe', en: 'Create a budget' },
   kept: { fr: 'Comptes gérés dans Totem', en: 'Accounts managed in Totem' },
-  emptyTitle: { fr: 'Aucune enveloppe dans ces comptes', en: 'No budget in these accounts' },
+  emptyTitle: { fr: 'Aucune enveloppe à afficher', en: 'No budgets to show' },
   emptyHint: {
     fr: 'Une enveloppe est un budget autorisé par un acte. L’opérateur la crée et la confie à un gestionnaire, qui publie un appel. Les aides attribuées et les paiements s’affichent ensuite ici.',
     en: 'The operator creates a budget and assigns it to a manager, who publishes a call. Awards and payments then appear here.',
@@ -13,7 +13,7 @@ export const lookWords = {
   asOf: { fr: 'Situation au', en: 'As of' },
   show: { fr: 'Afficher', en: 'Show' },
   real: { fr: 'Voir les comptes réels', en: 'See the real accounts' },
-  rehearsal: { fr: 'Voir la répétition', en: 'See the practice accounts' },
+  rehearsal: { fr: 'Voir les comptes d’essai', en: 'See the practice accounts' },
   BAD_DAY: {
     fr: 'Saisissez une date valide, au plus tard aujourd’hui, par exemple 31/12/2025.',
     en: 'Enter a valid date no later than today, for example 31/12/2025.',
@@ -48,8 +48,8 @@ export const lookWords = {
   awards: { fr: 'Aides', en: 'Awards' },
   noAward: { fr: 'Aucune aide attribuée à cette date.', en: 'Nothing had been awarded by that day.' },
   file: {
-    fr: (format: string) => `Ce tableau en ${format}`,
-    en: (format: string) => `This table as ${format}`,
+    fr: (format: string) => `Télécharger ce tableau en ${format}`,
+    en: (format: string) => `Download this table as ${format}`,
   },
   promise: { fr: 'Paiements prévus et réalisés', en: 'Planned and actual payments' },
   promiseNote: {

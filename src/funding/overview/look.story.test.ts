@@ -51,7 +51,7 @@ story(
     );
     assert.match(
       (await reader.get('/financements?livres=reels')).text,
-      /Voir la répétition Aucune enveloppe/,
+      /Voir les comptes d’essai Aucune enveloppe/,
     );
   },
 );

@@ -240,7 +240,7 @@ onEmpty('the office publishes sourced facts, then withdraws one', async (world) 
     'https://',
   );
   const list = await sends(office, create, sourced);
-  says(await fills(office, create, sourced), 422, 'déjà pris');
+  says(await fills(office, create, sourced), 422, 'déjà utilisé');
   says(
     await world.visitor().get('/en/financements'),
     200,

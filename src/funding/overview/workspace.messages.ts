@@ -44,7 +44,7 @@ export const taskWords = {
   collect: { fr: 'Suivre un remboursement attendu', en: 'Follow up an expected repayment' },
   declareClaim: {
     fr: 'Déclarer la créance au mandataire judiciaire',
-    en: 'Declare the claim in the insolvency proceedings',
+    en: 'File a claim in the insolvency proceedings',
   },
   unexplained: {
     fr: 'Examiner les lignes de relevé inexpliquées',

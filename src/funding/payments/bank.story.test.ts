@@ -37,7 +37,7 @@ onPeople('orders leave in one file, and the bank’s statement pays each of them
     [{}, /déjà enregistré/],
     [{ version: '02', id: 'COPIE' }, /déjà enregistré/],
     [{ opening: 1n }, /autre contenu/],
-    [{ iban: rehearsalIbans[3], day: stage.day(1) }, /aucune enveloppe.*à partir de ce jour/],
+    [{ iban: rehearsalIbans[3], day: stage.day(1) }, /aucune enveloppe.*à partir de cette date/],
   ] as const)
     assert.match((await upload(operator, camt053({ ...statement, ...change }))).text, says);
   assert.deepEqual(await paid(), [900_050n, 900_050n]);
@@ -77,7 +77,7 @@ onPeople('an order needs its condition, a second person, and the account that th
     stage.step(changeAccount, await stage.hand('beneficiary-1'), award.id, { iban });
   assert.match((await manager.post(second, {})).text, /condition de cette tranche n’est pas remplie/);
   await press(manager, prepare);
-  assert.match((await manager.post(first, { seen: '900050' })).text, /déjà son ordre/);
+  assert.match((await manager.post(first, { seen: '900050' })).text, /ordre de paiement existe déjà/);
 
   const seen = await operator.get(linkTo(await operator.get(paymentsPath), approve));
   const confirmation = seen.path.replace('approbation', 'confirmation');
@@ -142,7 +142,7 @@ onPeople('a debit that cannot be posted stays in sight and pays nothing', async 
   ] as const)
     assert.match(
       (await who.submit(await who.get(linkTo(before, label)), label, fields)).text,
-      /montre cet ordre débité/,
+      /ce paiement a été débité/,
     );
   await press(operator, confirm, { Référence: 'TARD' });
   assert.doesNotMatch((await operator.get(statementsPath)).text, /période close/);

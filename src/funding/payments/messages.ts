@@ -5,10 +5,10 @@ export const paymentWords = {
   payments: { fr: 'Les paiements', en: 'Payments' },
   lead: {
     fr: 'Paiements de vos enveloppes au {day}, d’après le grand livre. Chaque ordre est préparé par une personne, approuvé par une autre, puis payé par la banque ou le comptable public.',
-    en: 'Payments from your budgets as of {day}, according to the ledger. Each order is prepared by one person, approved by another, then paid by the bank or the public accountant.',
+    en: 'Payments from your budgets as of {day}, according to the ledger. Each payment order is prepared by one person, approved by another, then paid by the bank or the public accountant.',
   },
   real: { fr: 'Voir les comptes réels', en: 'See the real accounts' },
-  rehearsal: { fr: 'Voir la répétition', en: 'See the practice accounts' },
+  rehearsal: { fr: 'Voir les comptes d’essai', en: 'See the practice accounts' },
   payable: { fr: 'Tranches à payer', en: 'Instalments to pay' },
   none: { fr: 'Aucun paiement pour l’instant', en: 'No payments yet' },
   noneHint: {
@@ -20,8 +20,8 @@ export const paymentWords = {
     en: (count: number) => counted(count, 'en', 'payment'),
   },
   since: { fr: 'Depuis le', en: 'Since' },
-  toApprove: { fr: 'Ordres à approuver', en: 'Orders to approve' },
-  toSend: { fr: 'Ordres à envoyer', en: 'Orders to send' },
+  toApprove: { fr: 'Ordres à approuver', en: 'Payment orders to approve' },
+  toSend: { fr: 'Ordres à envoyer', en: 'Payment orders to send' },
   atBank: { fr: 'En attente de la banque', en: 'Waiting for the bank' },
   atBankNote: {
     fr: 'Remettez chaque fichier à la banque une seule fois.',
@@ -45,7 +45,7 @@ export const paymentWords = {
   },
   notPaid: {
     fr: 'J’atteste que le comptable public n’a pas payé cet ordre et ne le paiera pas',
-    en: 'I confirm that the public accountant has not paid this order and will not pay it',
+    en: 'I confirm that the public accountant has not made this payment and will not make it',
   },
   nameInFile: { fr: 'Titulaire dans le fichier', en: 'Account holder in the file' },
   holderName: {
@@ -56,7 +56,7 @@ export const paymentWords = {
     fr: 'Le nom du financeur ne contient aucune lettre utilisable dans un fichier de virements. Faites le virement auprès de la banque.',
     en: 'The funder’s name contains no letters that can be used in a transfer file. Make the transfer directly with the bank.',
   },
-  settled: { fr: 'Ordres payés ou annulés', en: 'Orders paid or cancelled' },
+  settled: { fr: 'Ordres payés ou annulés', en: 'Paid or cancelled payment orders' },
   next: { fr: 'Prochaine étape', en: 'Next step' },
   account: { fr: 'Compte à créditer', en: 'Account to credit' },
   preparedBy: { fr: 'Préparé par', en: 'Prepared by' },
@@ -65,7 +65,7 @@ export const paymentWords = {
   prepare: { fr: 'Préparer l’ordre', en: 'Prepare the order' },
   prepareLead: {
     fr: 'Les crédits de paiement sont réservés. Une autre personne doit approuver l’ordre avant son envoi.',
-    en: 'The payment appropriations are reserved. Another person must approve the order before it is sent.',
+    en: 'The funds are reserved. Another person must approve the payment order before it is sent.',
   },
   approve: { fr: 'Approuver l’ordre', en: 'Approve the order' },
   approveLead: {
@@ -108,7 +108,7 @@ export const paymentWords = {
   archive: { fr: 'Fichier archivé', en: 'Archived file' },
   stale: {
     fr: 'Ce fichier contient un ordre payé, annulé ou dont le compte a changé : ne le remettez plus à la banque.',
-    en: 'An order in this file has been paid or cancelled, or its bank account has changed. Do not send the file to the bank.',
+    en: 'A payment order in this file has been paid or cancelled, or its bank account has changed. Do not send the file to the bank.',
   },
   byHand: {
     fr: 'Ce compte ou ce montant ne peut pas figurer dans un fichier de virements. Faites le virement directement auprès de la banque.',
@@ -129,7 +129,7 @@ export const doneWords = {
   mandat: { fr: 'Mandat enregistré.', en: 'Payment mandate saved.' },
   rejet: {
     fr: 'Rejet enregistré. Enregistrez un nouveau mandat, ou annulez l’ordre.',
-    en: 'Rejection saved. Record a new payment mandate, or cancel the order.',
+    en: 'Rejection saved. Record a new payment mandate, or cancel the payment order.',
   },
 } as const;
 
@@ -140,7 +140,7 @@ export const paymentStateNames = {
   blocked: { fr: 'Bloqué', en: 'Blocked' },
   sent: { fr: 'Envoyé à la banque', en: 'Sent to the bank' },
   certified: { fr: 'Certificat établi', en: 'Certificate issued' },
-  mandated: { fr: 'Mandaté', en: 'Mandate issued' },
+  mandated: { fr: 'Mandaté', en: 'Payment mandate issued' },
   rejected: { fr: 'Rejeté', en: 'Rejected' },
   paid: { fr: 'Payé', en: 'Paid' },
   voided: { fr: 'Annulé', en: 'Cancelled' },
@@ -151,11 +151,11 @@ export const orderStateWords = {
   approved: { fr: 'Approuvé le {day}', en: 'Approved on {day}' },
   blocked: {
     fr: 'Bloqué : le compte a changé depuis l’approbation. Annulez l’ordre, puis préparez-le de nouveau.',
-    en: 'Blocked: the account has changed since the approval. Cancel the order, then prepare it again.',
+    en: 'Blocked: the bank account has changed since the approval. Cancel the payment order, then prepare it again.',
   },
   sent: { fr: 'Dans un fichier de virements', en: 'In a transfer file' },
   certified: { fr: 'Certificat {text} établi le {day}', en: 'Certificate {text} issued on {day}' },
-  mandated: { fr: 'Mandaté, en attente de paiement', en: 'Mandate issued, waiting for payment' },
+  mandated: { fr: 'Mandaté, en attente de paiement', en: 'Payment mandate issued, awaiting payment' },
   rejected: { fr: 'Rejeté le {day} : {text}', en: 'Rejected on {day}: {text}' },
   paid: { fr: 'Payé le {day}, référence {text}', en: 'Paid on {day}, reference {text}' },
   voided: { fr: 'Annulé le {day} : {text}', en: 'Cancelled on {day}: {text}' },
@@ -171,34 +171,34 @@ export type BankRefusal = keyof typeof bankRefusals | FundingRefusal;
 export const bankRefusals = {
   ...fundingRefusals,
   ALREADY_ORDERED: {
-    fr: 'Cette tranche a déjà son ordre de paiement.',
+    fr: 'Un ordre de paiement existe déjà pour cette tranche.',
     en: 'This instalment already has a payment order.',
   },
-  ALREADY_APPROVED: { fr: 'Cet ordre est déjà approuvé.', en: 'This order is already approved.' },
+  ALREADY_APPROVED: { fr: 'Cet ordre est déjà approuvé.', en: 'This payment order is already approved.' },
   NOT_APPROVED: {
     fr: 'Une seconde personne doit d’abord approuver cet ordre.',
-    en: 'A second person must approve this order first.',
+    en: 'A second person must approve this payment order first.',
   },
   MAY_BE_EXECUTED: {
     fr: 'Cet ordre est dans un fichier de virements. Cochez l’attestation pour éviter que la tranche soit payée deux fois.',
-    en: 'This order is in a transfer file. To avoid paying the instalment twice, tick the box to confirm that it has not been paid.',
+    en: 'This payment order is in a transfer file. To avoid paying the instalment twice, tick the box to confirm that it has not been paid.',
   },
   MAY_BE_PAID: {
     fr: 'Cet ordre a un certificat. Cochez l’attestation pour éviter que la tranche soit payée deux fois.',
-    en: 'This order has a certificate. To avoid paying the instalment twice, tick the box to confirm that it has not been paid.',
+    en: 'This payment order has a certificate. To avoid paying the instalment twice, tick the box to confirm that it has not been paid.',
   },
   PAID_BY_CERTIFICATE: {
     fr: 'Cet ordre est payé par le comptable public. Établissez son certificat, puis enregistrez le mandat.',
-    en: 'The public accountant pays this order. Issue its certificate, then record the payment mandate.',
+    en: 'This payment is made by the public accountant. Issue its certificate, then record the payment mandate.',
   },
   WAS_DEBITED: {
-    fr: 'Un relevé montre cet ordre débité le {day}. L’opérateur doit d’abord expliquer ce débit.',
-    en: 'A bank statement shows that this order was debited on {day}. The operator must explain that debit first.',
+    fr: 'D’après un relevé bancaire, ce paiement a été débité le {day}. L’opérateur doit d’abord expliquer ce débit.',
+    en: 'A bank statement shows that this payment was debited on {day}. The operator must explain that debit first.',
   },
-  NOTHING_TO_SEND: { fr: 'Aucun ordre n’est prêt à être envoyé.', en: 'No order is ready to send.' },
+  NOTHING_TO_SEND: { fr: 'Aucun ordre n’est prêt à être envoyé.', en: 'No payment order is ready to send.' },
   ORDERS_CHANGED: {
     fr: 'La liste des ordres a changé. Vérifiez-la, puis renvoyez le formulaire.',
-    en: 'The list of orders has changed. Check it, then send the form again.',
+    en: 'The list of payment orders has changed. Check it, then send the form again.',
   },
   NOT_XML: {
     fr: 'Ce fichier est endommagé, ou n’est pas du XML. Téléchargez-le de nouveau à la banque.',
@@ -265,11 +265,11 @@ export const bankRefusals = {
     en: 'Statement {text}: the opening balance and the lines add up to {amount}, but the closing balance is {limit}.',
   },
   ACCOUNT_UNKNOWN: {
-    fr: 'Le compte {text} ne correspond à aucune enveloppe de ces comptes.',
-    en: 'Account {text} does not match any budget in these accounts.',
+    fr: 'Le compte bancaire {text} ne correspond à aucune enveloppe. Les comptes réels et les comptes d’essai sont traités séparément.',
+    en: 'Bank account {text} does not match any budget. Real and practice accounts are handled separately.',
   },
   BOOKED_AHEAD: {
-    fr: 'Une ligne est datée du {day} : déposez ce relevé à partir de ce jour.',
+    fr: 'Ce relevé contient une ligne à une date future, le {day}. Déposez-le à partir de cette date.',
     en: 'This statement has a line with a future date, {day}. Upload it on or after that date.',
   },
   STATEMENT_KNOWN: {
@@ -294,8 +294,8 @@ export const statementWords = {
   },
   upload: { fr: 'Déposer un relevé', en: 'Upload a statement' },
   uploadLead: {
-    fr: 'Chaque débit qui porte la référence et le montant d’un ordre approuvé devient un paiement.',
-    en: 'Each debit with the reference and amount of an approved order is recorded as a payment.',
+    fr: 'Un débit est enregistré comme paiement s’il a la référence et le montant d’un ordre de paiement approuvé.',
+    en: 'A debit is recorded as a payment if it has the reference and amount of an approved payment order.',
   },
   file: { fr: 'Relevé camt.053 ou CFONB 120', en: 'Bank statement (camt.053 or CFONB 120)' },
   fileHint: {
@@ -350,14 +350,14 @@ export const findingWords = {
     fr: 'Débit sans paiement correspondant dans les comptes.',
     en: 'This debit has no matching payment in the accounts.',
   },
-  unknownDebit: { fr: 'Aucun ordre ne correspond à ce débit.', en: 'No order matches this debit.' },
+  unknownDebit: { fr: 'Aucun ordre ne correspond à ce débit.', en: 'No payment order matches this debit.' },
   unknownCredit: {
     fr: 'Aucun encaissement enregistré ne correspond à ce crédit.',
     en: 'No recorded incoming payment matches this credit.',
   },
   cameBack: {
     fr: 'Le virement a été retourné. Contre-passez le paiement, puis annulez l’ordre.',
-    en: 'The transfer was returned. Reverse the payment, then cancel the order.',
+    en: 'The transfer was returned. Reverse the payment, then cancel the payment order.',
   },
   otherAmount: {
     fr: 'La référence est connue, mais le montant diffère.',
@@ -365,13 +365,16 @@ export const findingWords = {
   },
   twice: {
     fr: 'Cet ordre a déjà été débité sur une autre ligne.',
-    en: 'This order was already debited on another line.',
+    en: 'This payment was already debited on another line.',
   },
-  voided: { fr: 'La banque a exécuté un ordre annulé.', en: 'The bank executed a cancelled order.' },
-  notApproved: { fr: 'Personne n’a approuvé cet ordre.', en: 'Nobody approved this order.' },
+  voided: {
+    fr: 'La banque a exécuté un ordre annulé.',
+    en: 'The bank made this transfer although the payment order was cancelled.',
+  },
+  notApproved: { fr: 'Personne n’a approuvé cet ordre.', en: 'Nobody approved this payment order.' },
   tooEarly: {
     fr: 'Ce débit précède l’approbation de l’ordre, ou la contre-passation de son paiement.',
-    en: 'This debit is dated before the order was approved, or before its payment was reversed.',
+    en: 'This debit is dated before the payment order was approved, or before its payment was reversed.',
   },
   closed: {
     fr: 'Cette date est dans une période close. Confirmez le paiement à une date ultérieure.',

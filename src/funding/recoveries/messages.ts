@@ -41,7 +41,7 @@ export const recoveryWords = {
     fr: 'Observations reçues par courrier ou à l’oral',
     en: 'Reply received by post or in person',
   },
-  claim: { fr: 'Titre de recette', en: 'Claim' },
+  claim: { fr: 'Titre de recette', en: 'Repayment claim' },
   claimTitle: { fr: 'Décision de recouvrement', en: 'Recovery decision' },
   claimText: {
     fr: 'Nous vous demandons de rembourser {amount} d’ici le {day}. Indiquez la référence {text} avec votre paiement.',
@@ -99,22 +99,22 @@ export const recoveryWords = {
     fr: 'La date de publication, et non celle du jugement. En cas de signalement par erreur, effacez les deux dates.',
     en: 'The date of publication, not that of the judgment. If this was recorded by mistake, clear both dates.',
   },
-  declaredOn: { fr: 'Créance déclarée le', en: 'Claim declared on' },
+  declaredOn: { fr: 'Créance déclarée le', en: 'Creditor’s claim filed on' },
   declaredHint: {
     fr: 'Pour une collectivité, c’est le comptable public qui déclare la créance.',
-    en: 'For a local authority, the public accountant declares the claim.',
+    en: 'For a local authority, the public accountant files the claim.',
   },
   declare: {
     fr: 'Procédure collective : déclarez la créance au mandataire judiciaire d’ici le {day} (code de commerce, art. R622-24).',
-    en: 'Insolvency proceedings: declare the claim to the creditors’ representative by {day} (Commercial Code, art. R622-24).',
+    en: 'Insolvency proceedings: file your claim with the creditors’ representative by {day} (Commercial Code, art. R622-24).',
   },
   relief: {
     fr: 'Procédure collective : le délai de déclaration est passé. La date limite pour demander un relevé de forclusion est le {day} (code de commerce, art. L622-26).',
-    en: 'Insolvency proceedings: the deadline for declaring the claim has passed. The last day to ask the court to accept a late claim is {day} (Commercial Code, art. L622-26).',
+    en: 'Insolvency proceedings: the deadline for filing your claim has passed. The last day to ask the court to accept a late claim is {day} (Commercial Code, art. L622-26).',
   },
   declared: {
     fr: 'Procédure collective : créance déclarée le {day}.',
-    en: 'Insolvency proceedings: claim declared on {day}.',
+    en: 'Insolvency proceedings: creditor’s claim filed on {day}.',
   },
 } as const;
 
@@ -138,11 +138,11 @@ export const recoveryMails = {
   },
   claimed: {
     fr: 'Vous devez rembourser {amount} d’ici le {day} (titre de recette {text}). La décision et les voies de recours sont sur la page du dossier.',
-    en: 'You must repay {amount} by {day} (claim {text}). The decision and how to appeal are on the award’s page.',
+    en: 'You must repay {amount} by {day} (repayment claim {text}). The decision and how to appeal are on the award’s page.',
   },
   corrected: {
     fr: 'Le titre de recette {text} a été corrigé. Son montant est de {amount}, à rembourser d’ici le {day}.',
-    en: 'Claim {text} has been corrected. It is for {amount}, to be repaid by {day}.',
+    en: 'Repayment claim {text} has been corrected. It is for {amount}, to be repaid by {day}.',
   },
   abandoned: {
     fr: 'Le remboursement ne vous est plus demandé. Motifs : {text}',

@@ -11,7 +11,7 @@ export const acceleratorWords = {
     en: 'Awards recorded for this organisation’s SIREN in this site’s ledger as of {day}. Awards from other funders are not known. Committed: awarded, less cancellations. Paid: actually paid out.',
   },
   noSiren: {
-    fr: 'Argent public reçu : non connu. Sa fiche n’a pas de SIREN pour retrouver ses aides.',
+    fr: 'Argent public reçu : non connu. Cette fiche n’a pas de SIREN, nécessaire pour retrouver les aides.',
     en: 'Public money received: not known. Its profile has no SIREN, so its awards cannot be found.',
   },
   noMoney: {

@@ -21,13 +21,13 @@ export const words = {
   number: { fr: 'Nombre', en: 'Number' },
   source: { fr: 'Source', en: 'Source' },
   sourceHint: {
-    fr: 'L’acte, le bilan ou l’article. Ce texte est public.',
-    en: 'The decision, report or article. This text is public.',
+    fr: 'Citez la décision, le bilan ou l’article. Ce texte est public.',
+    en: 'Cite the decision, report or article. This text is public.',
   },
   url: { fr: 'Lien vers la source', en: 'Link to the source' },
   ledger: { fr: 'Grand livre, hors aides annulées', en: 'Ledger, excluding cancelled awards' },
   tie: { fr: 'Financement', en: 'Funding' },
-  untied: { fr: 'Aucun dans ces comptes', en: 'No funding in these accounts' },
+  untied: { fr: 'Aucun financement rattaché', en: 'No linked funding' },
   nothingToTie: {
     fr: 'Aucun financement n’est disponible dans vos enveloppes d’attractivité pour l’instant.',
     en: 'No funding is available from your international promotion budgets yet.',
@@ -38,9 +38,9 @@ export const words = {
   },
   money: { fr: 'Résultats et dépenses', en: 'Results and spending' },
   seeReal: { fr: 'Voir les comptes réels', en: 'See the real accounts' },
-  seeRehearsal: { fr: 'Voir la répétition', en: 'See the practice run' },
+  seeRehearsal: { fr: 'Voir les comptes d’essai', en: 'See the practice run' },
   calls: { fr: 'Appels pour des événements et des concours', en: 'Calls for events and competitions' },
-  noCall: { fr: 'Aucun appel dans ces comptes.', en: 'No calls in these accounts.' },
+  noCall: { fr: 'Aucun appel à projets n’est enregistré.', en: 'No calls for projects have been recorded.' },
   call: { fr: 'Appel', en: 'Call' },
   state: { fr: 'État', en: 'Status' },
   to_come: { fr: 'À venir', en: 'Upcoming' },
@@ -84,7 +84,7 @@ export const refusals = {
     en: 'Enter a year, a month or a day: 2025, 01/2025 or 16/01/2025.',
   },
   TOO_EARLY: {
-    fr: 'Cette date précède le début, le {day}.',
+    fr: 'Cette date est antérieure à la date de début ({day}).',
     en: 'This date is before the start date, {day}.',
   },
   NOT_A_PROJECT: {

@@ -16,7 +16,7 @@ story('a hub has one status on any day; « projet » gives no logo', async (worl
   const act = (status: string, since: string, place = 'Berlin, Allemagne') =>
     office.post('/international/hubs/statut', { place, status, since, source: 'Acte' });
   assert.equal(await on('2015-05-31'), '');
-  assert.match(await on('2015-06-10'), /Label incertain à cette date.*non connu$/);
+  assert.match(await on('2015-06-10'), /Peut-être labellisé à cette date.*non connu$/);
   assert.match(await on('2016-03-01'), /New York.*oui$/);
   assert.match(await on('2018-01-01'), /Label échu.*non connu$/);
   const refused = await act('reported', '2030-01-01', 'Lyon, France');
@@ -47,7 +47,7 @@ onEmpty(
       linkTo(hubs, 'Ajouter un décompte'),
     ];
     const label = { place: 'Cork, Irlande', since: '2020-06', until: '2023', source: 'Bilan' };
-    says(await fills(office, labelForm, { ...label, until: '2019' }), 422, 'précède le début');
+    says(await fills(office, labelForm, { ...label, until: '2019' }), 422, 'antérieure à la date de début');
     says(await fills(office, labelForm, label), 200, 'Cork', 'Label échu');
     const count = { asOf: '2026-11-01', source: 'Bilan', whatFr: 'Relais ouverts', value: '4' };
     says(await fills(office, countForm, count), 200, 'Relais ouverts');

@@ -78,11 +78,14 @@ export const pressWords = {
   perimeter: { fr: 'Périmètre', en: 'Scope' },
   over: {
     fr: (known: number, all: string) =>
-      `Somme pour ${counted(known, 'fr', 'acteur')} sur ${all} ; non connu pour les autres.`,
+      `Total pour ${counted(known, 'fr', 'acteur')} sur ${all}. Le chiffre des autres n’est pas connu.`,
     en: (known: number, all: string) =>
       `Total for ${known} of the ${counted(all, 'en', 'organisation')}; not known for the others.`,
   },
-  contested: { fr: 'D’autres sources donnent d’autres valeurs.', en: 'Other sources give other values.' },
+  contested: {
+    fr: 'D’autres sources donnent des chiffres différents.',
+    en: 'Other sources give different figures.',
+  },
   portraits: { fr: 'Quelques acteurs', en: 'Some of the organisations' },
   chosen: {
     fr: 'Les acteurs qui ont le plus de liens dans l’annuaire, sans fin d’activité connue. Il ne s’agit pas d’un classement.',
