@@ -246,7 +246,7 @@ onEmpty(
     assert.match(own.text, /7 654 321 € Confidentiel/);
 
     const withdrawal = own.root.querySelector('form[action$="/retrait"]')?.getAttribute('action') ?? '';
-    assert.match((await lead.post(withdrawal, {})).text, /Corrigés et retirés \(1\)/);
+    assert.match((await lead.post(withdrawal, {})).text, /Chiffres corrigés ou retirés \(1\)/);
     await assertUnchanged();
   },
 );

@@ -174,10 +174,10 @@ test('without scripts: the drawings, their links, the graph’s form', async () 
     );
     await page.goto(`${app.url}/acteurs/graphe`);
     await page.getByLabel('Période').selectOption('2014');
-    await page.getByLabel('Autour de').selectOption('minalogic');
+    await page.getByLabel('Centrer sur').selectOption('minalogic');
     await page.getByLabel('Membre de').check();
     await page.getByRole('button', { name: 'Afficher' }).click();
-    assert.equal(await page.locator('h1').textContent(), 'Autour de Minalogic');
+    assert.equal(await page.locator('h1').textContent(), 'Liens de Minalogic');
     assert.match(page.url(), /annee=2014/);
     await page.getByRole('link', { name: 'Paysage' }).click();
     await page.waitForLoadState();

@@ -63,5 +63,5 @@ test('a register that two territories shared is split between them, and old addr
     'Enregistrer ce chiffre',
     { 'Un nombre': '4322' },
   );
-  assert.match(corrected.text, /4 322.*Corrigés et retirés \(1\)/);
+  assert.match(corrected.text, /4 322.*Chiffres corrigés ou retirés \(1\)/);
 });

@@ -27,12 +27,12 @@ export const valueWords = {
   },
   hidden: { fr: 'n’est plus affichée', en: 'no longer shown' },
   shownUnknown: {
-    fr: 'Affiché comme non connu, car ce démenti est prioritaire.',
-    en: 'Shown as not known, because this denial has priority.',
+    fr: 'Information affichée comme non connue, car elle a été démentie.',
+    en: 'Shown as not known, because the information was reported as incorrect.',
   },
   addsUpButDenied: {
     fr: 'Toutes ces valeurs sont affichées, sauf celles qui ont été démenties.',
-    en: 'All these values are shown, except those that were denied.',
+    en: 'All these values are shown, except those reported as incorrect.',
   },
   all: { fr: 'Toutes les valeurs et leurs sources', en: 'All values and their sources' },
   count: {
@@ -66,11 +66,11 @@ export const valueWords = {
     en: 'Shown because its source is the most reliable.',
   },
   latest: {
-    fr: 'Affichée car sa source, aussi fiable que les autres, a été consultée en dernier.',
+    fr: 'Affichée car sa source est aussi fiable que les autres et a été consultée plus récemment.',
     en: 'Shown because its source is equally reliable and was checked most recently.',
   },
   first: {
-    fr: 'Affichée car saisie en premier, à fiabilité et date égales.',
+    fr: 'Affichée car elle a été saisie en premier. La fiabilité et la date sont identiques.',
     en: 'Shown because it was entered first; reliability and dates are equal.',
   },
   adds_up: {

@@ -54,8 +54,8 @@ onPeople('without any file or service, communes are placed and named for a citiz
   }
   assert.match(page.text, /Altier \(position approximative\).*Rapa \(non placée sur la carte\)/);
   assert.match(page.text, /GeoNames \(CC BY 4\.0\).*MapSVG \(CC BY 4\.0\)/);
-  assert.doesNotMatch(page.text, /totem register|Dessiner les limites/);
-  assert.match((await lead.get('/acteurs/carte')).text, /Dessiner les limites/);
+  assert.doesNotMatch(page.text, /totem register|Afficher les limites/);
+  assert.match((await lead.get('/acteurs/carte')).text, /Afficher les limites/);
 });
 
 onPeople('a list with only latitudes and longitudes is drawn', async (world) => {

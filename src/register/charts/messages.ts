@@ -27,8 +27,8 @@ export const lookingWords = {
     en: (heading: string) => `${heading}: organisations by sector and layer.`,
   },
   graphLead: {
-    fr: 'Les liens connus entre organisations. Deux points proches ont des liens en commun ; la distance n’a pas d’autre signification.',
-    en: 'Known links between organisations. Points that are close together have links in common. Distance has no other meaning.',
+    fr: 'Les liens connus entre organisations. Les organisations liées sont placées près les unes des autres. La distance n’est pas géographique.',
+    en: 'Known links between organisations. Linked organisations are drawn close together. Distance is not geographical.',
   },
   timelineLead: {
     fr: 'Les débuts et fins d’activité des organisations, et les débuts et fins de leurs liens, par année.',
@@ -82,7 +82,7 @@ export const mapWords = {
   epci: { fr: 'Intercommunalité (EPCI)', en: 'Group of towns (EPCI)' },
   epciCaption: { fr: 'Par intercommunalité (EPCI)', en: 'By group of towns (EPCI)' },
   epciCommunes: { fr: 'Communes', en: 'Towns' },
-  epciHeld: { fr: 'Avec une organisation', en: 'Towns with at least one organisation' },
+  epciHeld: { fr: 'Communes avec au moins une organisation', en: 'Towns with at least one organisation' },
   noEpci: { fr: 'hors intercommunalité', en: 'not in a group of towns' },
   count: { fr: 'Organisations', en: 'Organisations' },
   unplaced: { fr: 'Commune non connue', en: 'Town not known' },
@@ -148,7 +148,7 @@ export const mapWords = {
     en: 'No towns can be shown on the map. Here is the list.',
   },
   keyExtent: { fr: 'étendue approximative du territoire', en: 'approximate extent of the territory' },
-  keyDepartment: { fr: 'limite de département', en: 'department boundary' },
+  keyDepartment: { fr: 'limite de département', en: 'département boundary' },
   keyActor: { fr: 'une organisation, à son adresse', en: 'an organisation, at its address' },
   group: {
     fr: (name: string, others: number, count: string) =>
@@ -168,9 +168,9 @@ export const mapWords = {
   },
   geocoded: {
     fr: 'Adresses : Base Adresse Nationale, par l’IGN, Licence Ouverte',
-    en: 'Addresses: Base Adresse Nationale, through IGN, Open Licence',
+    en: 'Addresses: Base Adresse Nationale, via IGN, Open Licence',
   },
-  improve: { fr: 'Dessiner les limites des communes', en: 'Show town boundaries' },
+  improve: { fr: 'Afficher les limites des communes', en: 'Show town boundaries' },
   basemap: {
     fr: (credit: string) => `Fond de carte : ${credit}.`,
     en: (credit: string) => `Base map: ${credit}.`,
@@ -216,8 +216,8 @@ export const graphWords = {
   always: { fr: 'toutes les dates', en: 'all dates' },
   inYear: { fr: (year: number) => `en ${year}`, en: (year: number) => `in ${year}` },
   apply: { fr: 'Afficher', en: 'Show' },
-  around: { fr: (name: string) => `Autour ${de(name)}`, en: (name: string) => `Around ${name}` },
-  centre: { fr: 'Autour de', en: 'Around' },
+  around: { fr: (name: string) => `Liens ${de(name)}`, en: (name: string) => `Links of ${name}` },
+  centre: { fr: 'Centrer sur', en: 'Centre on' },
   wholeGraph: { fr: 'Revenir à tout le graphe', en: 'Back to the whole graph' },
   nobody: { fr: 'aucune organisation', en: 'no organisation' },
   count: {
@@ -266,7 +266,7 @@ export const graphWords = {
   },
   cut: {
     fr: (shown: string, all: string) =>
-      `Le graphe montre les ${shown} organisations les plus liées sur ${all}, et le tableau leurs liens ; le fichier CSV contient tous les liens. Filtrez pour voir les autres.`,
+      `Le graphe montre les ${shown} organisations qui ont le plus de liens, sur ${all}. Le tableau liste leurs liens et le fichier CSV contient tous les liens. Filtrez pour voir les autres.`,
     en: (shown: string, all: string) =>
       `The graph shows the ${shown} organisations with the most links, out of ${all}, and the table lists their links. The CSV file contains every link. Use the filters to see the others.`,
   },
@@ -283,7 +283,10 @@ export const graphWords = {
     fr: 'organisation correspondant aux filtres ; la taille dépend du nombre de liens',
     en: 'organisation matching the filters; size shows the number of links',
   },
-  keyBeside: { fr: 'organisation hors des filtres', en: 'organisation not matching the filters' },
+  keyBeside: {
+    fr: 'organisation ne correspondant pas aux filtres',
+    en: 'organisation not matching the filters',
+  },
   keyCentre: { fr: 'organisation au centre', en: 'organisation at the centre' },
   keyUndated: { fr: 'lien sans date de début connue', en: 'link with no known start date' },
   none: {
@@ -300,7 +303,7 @@ export const graphWords = {
     en: (value: string) => `"${value}" is not a year: current links are shown.`,
   },
   AROUND_UNKNOWN: {
-    fr: (value: string) => `« ${value} » n’a pas de lien ici : voici tout le graphe.`,
+    fr: (value: string) => `« ${value} » n’a aucun lien à afficher. Le graphe complet est affiché.`,
     en: (value: string) => `"${value}" has no links here: the whole graph is shown.`,
   },
 } as const;
@@ -317,7 +320,7 @@ export const timelineWords = {
   linksPanel: { fr: 'Liens', en: 'Links' },
   coverage: {
     fr: (begun: string, ended: string, total: string) =>
-      `Sur ${counted(total, 'fr', 'organisation')}, le début est connu pour ${begun} et la fin pour ${ended}. Celles sans date connue ne sont pas affichées.`,
+      `Sur ${counted(total, 'fr', 'organisation')}, la date de début est connue pour ${begun} et la date de fin pour ${ended}. Celles sans date connue ne sont pas affichées.`,
     en: (begun: string, ended: string, total: string) =>
       `Of ${counted(total, 'en', 'organisation')}, the start date is known for ${begun} and the end date for ${ended}. Those with no known date are not shown.`,
   },

@@ -41,8 +41,8 @@ export const columnWords = {
     en: (count: number) => `Used on ${counted(count, 'en', 'profile')}.`,
   },
   choicesHint: {
-    fr: 'Videz un choix pour le retirer des fiches. Ajoutez-le de nouveau pour retrouver ses valeurs.',
-    en: 'Clear a choice to remove it from profiles. Add it again to restore its values.',
+    fr: 'Effacez un choix pour le retirer des fiches. Si vous l’ajoutez de nouveau, il réapparaît sur ces fiches.',
+    en: 'Clear a choice to remove it from profiles. If you add it again, it reappears on those profiles.',
   },
   newChoices: { fr: 'Nouveaux choix', en: 'New choices' },
   onePerLine: { fr: 'Un par ligne.', en: 'One per line.' },
@@ -75,7 +75,7 @@ export const columnWords = {
     en: 'No champion selection or saved view uses it.',
   },
   usesBreak: {
-    fr: 'Dans ces sélections, la donnée deviendra inconnue. Ces vues perdront ce filtre. Les promotions déjà publiées ne changent pas.',
+    fr: 'Ces sélections traiteront la valeur comme inconnue, et le filtre sera retiré de ces vues. Les promotions déjà publiées ne changent pas.',
     en: 'In these selections, the value will become unknown. The filter will be removed from these views. Published cohorts are not affected.',
   },
   makePublic: { fr: 'Rendre publique', en: 'Make public' },

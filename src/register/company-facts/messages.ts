@@ -11,7 +11,7 @@ export const factWords = {
   },
   none: { fr: 'Aucune donnée n’est enregistrée.', en: 'No data has been recorded.' },
   unknown: { fr: 'non connu', en: 'not known' },
-  deals: { fr: 'Financements et sorties', en: 'Funding and exits' },
+  deals: { fr: 'Financements, rachats et cessions', en: 'Funding and exits' },
   accounts: { fr: 'Comptes par année', en: 'Accounts by year' },
   standing: { fr: 'Situation et bureaux', en: 'Status and offices' },
   fact: { fr: 'Donnée', en: 'Entry' },
@@ -45,7 +45,7 @@ export const factWords = {
   },
   staleRule: {
     fr: (months: number) =>
-      `Une valeur de plus de ${months} mois, sans valeur plus récente, est marquée « Ancien ».`,
+      `Une valeur de plus de ${months} mois est marquée « Ancien » s’il n’en existe pas de plus récente.`,
     en: (months: number) =>
       `A value more than ${months} months old is marked “Outdated” if there is no newer one.`,
   },
@@ -60,7 +60,7 @@ export const factWords = {
   correct: { fr: 'Corriger', en: 'Correct' },
   correctTitle: { fr: 'Corriger une donnée', en: 'Correct an entry' },
   withdraw: { fr: 'Retirer', en: 'Withdraw' },
-  inFigures: { fr: 'Modifier dans les chiffres', en: 'Edit on the figures page' },
+  inFigures: { fr: 'Modifier sur la page des chiffres', en: 'Edit on the figures page' },
   claim: {
     fr: 'C’est votre entreprise ? Proposez ou contestez une donnée',
     en: 'Is this your company? Suggest or dispute an entry',
@@ -81,7 +81,7 @@ export const overviewWords = {
   },
   duplicates: { fr: 'Doublons à vérifier', en: 'Duplicates to check' },
   duplicatesNote: {
-    fr: 'Une donnée en double ne compte qu’une fois. Retirez la ligne fausse, ou corrigez-la pour la déclarer distincte.',
+    fr: 'Une donnée en double ne compte qu’une fois. Retirez la ligne erronée, ou modifiez-la pour indiquer qu’il ne s’agit pas d’un doublon.',
     en: 'Duplicate entries are only counted once. Withdraw the incorrect entry, or edit it to mark it as separate.',
   },
   sameSiren: {
@@ -122,11 +122,11 @@ export const factFormWords = {
   },
   otherCurrency: { fr: 'Autre devise que l’euro', en: 'Currency other than the euro' },
   otherCurrencyHint: {
-    fr: 'Rien n’est converti : sans équivalent en euros, le montant reste hors des totaux.',
+    fr: 'Les devises ne sont pas converties. Sans équivalent en euros, le montant est exclu des totaux.',
     en: 'Currencies are not converted. Without an equivalent in euros, the amount is left out of totals.',
   },
   currency: { fr: 'Devise', en: 'Currency' },
-  currencyHint: { fr: 'Son code : USD, GBP, CHF…', en: 'Currency code: USD, GBP, CHF…' },
+  currencyHint: { fr: 'Code de la devise : USD, GBP, CHF…', en: 'Currency code: USD, GBP, CHF…' },
   euros: { fr: 'Équivalent en euros selon la source', en: 'Equivalent in euros according to the source' },
   people: { fr: 'Nombre de personnes', en: 'Number of people' },
   share: { fr: 'Part du capital, en %', en: 'Share of the capital, in %' },
@@ -150,8 +150,8 @@ export const factFormWords = {
     en: 'Otherwise, two similar deals are counted as one.',
   },
   confidentialHint: {
-    fr: 'Cette donnée compte pour les sélections, mais n’apparaît dans aucune page ni aucun fichier public.',
-    en: 'This entry is used in selections, but does not appear on any public page or in any public file.',
+    fr: 'Cette donnée sert à la sélection des champions, mais n’apparaît dans aucune page ni aucun fichier public.',
+    en: 'This entry is used to select champions, but does not appear on any public page or in any public file.',
   },
   note: { fr: 'Remarque', en: 'Note' },
   save: { fr: 'Enregistrer', en: 'Save' },
@@ -223,7 +223,7 @@ export const factFaultWords: Readonly<Record<FactFaultCode | 'CHANGED_SINCE', Sa
     en: 'Enter a date, for example 14/03/2025, 03/2025 or 2025.',
   },
   DATE_AMBIGUOUS: {
-    fr: 'La colonne mêle jour/mois et mois/jour : écrivez cette date comme 2025-03-04.',
+    fr: 'Cette colonne mélange les formats jour/mois et mois/jour. Saisissez cette date au format 2025-03-04.',
     en: 'This column mixes day/month and month/day dates. Enter this date in the format 2025-03-04.',
   },
   DATE_SHORT_YEAR: { fr: 'Saisissez l’année avec quatre chiffres.', en: 'Enter the year with four digits.' },
@@ -232,7 +232,7 @@ export const factFaultWords: Readonly<Record<FactFaultCode | 'CHANGED_SINCE', Sa
     en: 'This date is in the future. Forecasts are not accepted.',
   },
   CLOSED_BEFORE_OPENING: {
-    fr: 'La fermeture précède l’ouverture.',
+    fr: 'La date de fermeture est antérieure à la date d’ouverture.',
     en: 'The closing date is before the opening date.',
   },
   VALUE_MISSING: {
@@ -273,11 +273,11 @@ export const factFaultWords: Readonly<Record<FactFaultCode | 'CHANGED_SINCE', Sa
     en: 'Enter the currency code: EUR, USD, GBP…',
   },
   CURRENCY_CONFLICT: {
-    fr: 'Le montant est écrit dans une autre devise que celle-ci.',
+    fr: 'La devise du montant ne correspond pas à celle de ce champ.',
     en: 'The currency in the amount does not match the currency in this field.',
   },
   EUROS_UNEXPECTED: {
-    fr: 'Saisissez l’équivalent en euros, et seulement pour un montant dans une autre devise.',
+    fr: 'Saisissez un équivalent en euros seulement si le montant est dans une autre devise.',
     en: 'Enter an equivalent in euros only if the amount is in another currency.',
   },
   HEADCOUNT_INVALID: {
@@ -301,7 +301,7 @@ export const factFaultWords: Readonly<Record<FactFaultCode | 'CHANGED_SINCE', Sa
     fr: 'Pour un site en France, utilisez les implantations de la fiche.',
     en: 'For a site in France, use the profile’s list of sites.',
   },
-  TOO_MANY_PARTIES: { fr: '40 noms au plus.', en: '40 names at most.' },
+  TOO_MANY_PARTIES: { fr: 'Saisissez 40 noms au plus.', en: 'Enter no more than 40 names.' },
   FACT_TEXT_TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
   CHANGED_SINCE: {
     fr: 'Une donnée a été corrigée ou retirée entre-temps. Rien n’a été enregistré : revenez à la liste.',

@@ -13,7 +13,7 @@ export const requestWords = {
   remove: { fr: 'Cette donnée est fausse : la retirer', en: 'This entry is wrong: remove it' },
   removal: { fr: 'Retrait d’une donnée', en: 'Removal of an entry' },
   reason: { fr: 'Message à l’équipe', en: 'Message to the team' },
-  reasonHint: { fr: 'Il n’est pas publié.', en: 'This will not be published.' },
+  reasonHint: { fr: 'Ce message n’est pas publié.', en: 'This will not be published.' },
   send: { fr: 'Envoyer la demande', en: 'Send the request' },
   back: { fr: 'Corriger la fiche', en: 'Correct the profile' },
   published: {
@@ -33,7 +33,7 @@ export const requestWords = {
     en: 'If you accept, the disputed entry is withdrawn and the suggested one is added. Its source is the company’s declaration.',
   },
   disputedFact: { fr: 'Donnée contestée', en: 'Disputed entry' },
-  gone: { fr: 'Corrigée ou retirée depuis', en: 'Corrected or withdrawn since' },
+  gone: { fr: 'Corrigée ou retirée depuis', en: 'Since corrected or withdrawn' },
   proposedFact: { fr: 'Donnée proposée', en: 'Suggested entry' },
   sender: { fr: 'Expéditeur', en: 'Sender' },
   unproven: {
@@ -45,13 +45,13 @@ export const requestWords = {
   accept: { fr: 'Accepter', en: 'Accept' },
   refuse: { fr: 'Refuser', en: 'Refuse' },
   why: { fr: 'Motif du refus', en: 'Reason for refusing' },
-  whyHint: { fr: 'Il est envoyé à l’entreprise.', en: 'This will be sent to the company.' },
+  whyHint: { fr: 'Ce motif est envoyé à l’entreprise.', en: 'This will be sent to the company.' },
 } as const;
 
 export const requestFaultWords = {
   NOTHING_CHANGED: {
-    fr: 'Modifiez une valeur, ou cochez la case de retrait.',
-    en: 'Change a value, or tick the removal box.',
+    fr: 'Modifiez une valeur, ou cochez la case pour retirer la donnée.',
+    en: 'Change a value, or tick the box to remove the entry.',
   },
   TOO_MANY_REQUESTS: {
     fr: 'Vous avez atteint la limite de 50 demandes pour ce lien. Transmettez plutôt un tableur à l’équipe.',

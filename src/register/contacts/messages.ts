@@ -74,7 +74,10 @@ export const deletedWords = {
     en: (count: number) => `${counted(count, 'en', 'contact')} deleted.`,
   },
   restored: { fr: 'La suppression est annulée.', en: 'The deletion was undone.' },
-  purged: { fr: 'La sélection est supprimée définitivement.', en: 'The selection was deleted permanently.' },
+  purged: {
+    fr: 'La sélection est supprimée définitivement.',
+    en: 'The selected items were permanently deleted.',
+  },
 } as const;
 
 export const contactRefusals = {

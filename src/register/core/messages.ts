@@ -11,8 +11,8 @@ export const listWords = {
   },
   search: { fr: 'Nom, activité, commune ou SIREN', en: 'Name, activity, town or SIREN' },
   searchHint: {
-    fr: 'Les accents et les majuscules sont facultatifs : « energie », « sante », un nom, une commune.',
-    en: 'Accents and capitals do not matter: "energie", "sante", a name, a town.',
+    fr: 'Les accents et les majuscules sont facultatifs. Cherchez un nom, une commune ou un mot comme « energie ».',
+    en: 'Accents and capital letters are optional. Search by name, town or keyword, such as “energie”.',
   },
   searchButton: { fr: 'Chercher', en: 'Search' },
   filterButton: { fr: 'Filtrer', en: 'Filter' },
@@ -61,11 +61,11 @@ export const listWords = {
     en: (value: string) => `"${value}" is not a whole number: this filter was ignored.`,
   },
   PAGE_INVALID: {
-    fr: (value: string) => `« ${value} » n’est pas un numéro de page : voici la première.`,
+    fr: (value: string) => `« ${value} » n’est pas un numéro de page. La première page est affichée.`,
     en: (value: string) => `"${value}" is not a page number: the first page is shown.`,
   },
   QUERY_CUT: {
-    fr: () => 'La recherche était trop longue : seuls ses 100 premiers caractères ont été cherchés.',
+    fr: () => 'La recherche était trop longue : seuls les 100 premiers caractères ont été utilisés.',
     en: () => 'The search was too long: only its first 100 characters were used.',
   },
   sortLabel: { fr: 'Trier par', en: 'Sort by' },
@@ -123,7 +123,10 @@ export const aboutWords = {
   },
   taxonomy: { fr: 'Couches et domaines', en: 'Layers and sectors' },
   compare: { fr: 'Comparer deux années ou deux territoires', en: 'Compare two years or two territories' },
-  activities: { fr: 'Les activités, par section de la NAF', en: 'Activities by NAF section' },
+  activities: {
+    fr: 'Les activités, par section de la NAF',
+    en: 'Activities by NAF section (French classification)',
+  },
   reference: { fr: 'Chercher dans le répertoire Sirene', en: 'Search the Sirene business register' },
   emptyTitle: {
     fr: 'Aucune organisation ne correspond à ces critères',

@@ -46,15 +46,15 @@ export const profileWords = {
 export const inclusionWords = {
   title: { fr: 'Le périmètre', en: 'Scope' },
   lead: {
-    fr: 'Les motifs d’inclusion des acteurs, indiqués par une source ou par l’équipe, ou déduits de leurs liens (membre de, installé à). Un code d’activité ne suffit pas.',
+    fr: 'Les raisons pour lesquelles chaque acteur figure dans l’annuaire. Elles viennent d’une source, de l’équipe ou de ses liens (membre de, installé à). Un code d’activité ne suffit pas.',
     en: 'Why each organisation is listed, as stated by a source or the team, or shown by its links (member of, located at). An activity code is not enough.',
   },
   caption: { fr: 'Acteurs par motif d’inclusion', en: 'Organisations by reason for inclusion' },
   reason: { fr: 'Motif', en: 'Reason' },
   count: { fr: 'Acteurs', en: 'Organisations' },
   several: {
-    fr: 'Un acteur compte sous chacun de ses motifs : la somme dépasse le total.',
-    en: 'An organisation is counted under each of its reasons, so the sum exceeds the total.',
+    fr: 'Un acteur qui a plusieurs motifs est compté plusieurs fois. La somme peut donc dépasser le total.',
+    en: 'An organisation with several reasons is counted under each, so the sum may exceed the total.',
   },
   none: { fr: 'sans motif indiqué', en: 'no reason stated' },
   activityAlone: { fr: 'code d’activité seul, insuffisant', en: 'activity code only, not enough' },
@@ -64,7 +64,7 @@ export const inclusionWords = {
   },
   emptyTitle: { fr: 'Le registre est vide', en: 'The directory is empty' },
   actors: { fr: 'Acteurs', en: 'Organisations' },
-  nobody: { fr: 'Aucun acteur ici.', en: 'No organisations.' },
+  nobody: { fr: 'Aucun acteur.', en: 'No organisations.' },
   seeList: { fr: 'Voir tous les acteurs', en: 'See all organisations' },
   seeReason: {
     fr: 'Voir ces acteurs dans l’annuaire',
@@ -79,7 +79,7 @@ export const inclusionWords = {
     fr: 'Un code d’activité ne suffit pas : cet acteur est classé « sans motif ».',
     en: 'An activity code is not enough, so this organisation is listed under “no reason”.',
   },
-  byLink: { fr: 'd’après ses liens', en: 'from its links' },
+  byLink: { fr: 'd’après ses liens', en: 'based on its links' },
   perimeter: { fr: 'Voir tous les motifs d’inclusion', en: 'See all reasons for inclusion' },
   listReason: {
     fr: 'Motif d’inclusion, si le fichier n’en indique pas',

@@ -2,7 +2,7 @@
 export const settingsWords = {
   editPerimeter: { fr: 'Modifier le périmètre', en: 'Edit the scope' },
   perimeterLead: {
-    fr: 'Les lieux que couvre le territoire. Ils sont affichés sur ses pages et définissent la zone affichée sur sa carte ; un acteur situé ailleurs reste listé.',
+    fr: 'Les lieux que couvre le territoire. Ils figurent sur ses pages et délimitent sa carte. Un acteur situé ailleurs reste dans l’annuaire.',
     en: 'The places that the territory covers. They are shown on its pages and define the area shown on its map. Organisations located elsewhere are still listed.',
   },
   places: { fr: 'Lieux couverts', en: 'Places covered' },
@@ -22,17 +22,17 @@ export const settingsWords = {
     en: 'What the list contains and its limitations. One note per line.',
   },
   besideCount: {
-    fr: 'Chiffre du territoire à afficher à côté du nombre d’acteurs',
-    en: 'Territory figure to show beside the number of organisations',
+    fr: 'Chiffre à afficher à côté du nombre d’acteurs',
+    en: 'Figure to show next to the number of organisations',
   },
   besideTotal: {
-    fr: 'Chiffre du territoire à afficher à côté de ce total',
-    en: 'Territory figure to show beside this total',
+    fr: 'Chiffre à afficher à côté de ce total',
+    en: 'Figure to show next to this total',
   },
   none: { fr: 'Aucun', en: 'None' },
   contours: { fr: 'Contours des communes', en: 'Town boundaries' },
   contoursLead: {
-    fr: 'Un fichier de communes, par exemple celui de geo.api.gouv.fr, dessine leurs limites sur la carte. Pour une même commune, le dernier contour importé l’emporte.',
+    fr: 'Importez un fichier de communes, par exemple celui de geo.api.gouv.fr, pour afficher leurs limites sur la carte. Pour chaque commune, le dernier contour importé est utilisé.',
     en: 'Import a file of towns, such as the one from geo.api.gouv.fr, to draw their boundaries on the map. For each town, the latest import is used.',
   },
   contoursFile: { fr: 'Fichier GeoJSON', en: 'GeoJSON file' },
@@ -63,19 +63,19 @@ export const contourRefusals = {
     en: 'This file is not a GeoJSON FeatureCollection.',
   },
   NO_FEATURE: {
-    fr: 'Ce fichier ne contient aucune commune actuelle.',
-    en: 'This file contains no current French towns.',
+    fr: 'Ce fichier ne contient aucune commune française existante.',
+    en: 'This file does not contain any existing French town.',
   },
   NO_CODE: {
     fr: 'Objet {text} : il manque un code Insee à cinq caractères.',
     en: 'Feature {text}: a five-character INSEE code is missing.',
   },
   BAD_GEOMETRY: {
-    fr: 'Objet {text} : ni point, ni polygone lisible.',
+    fr: 'Objet {text} : ce n’est pas un point ou un polygone valide.',
     en: 'Feature {text}: this is not a valid point or polygon.',
   },
   LATITUDE_FIRST: {
-    fr: 'Objet {text} : la latitude précède la longitude. GeoJSON écrit la longitude d’abord : inversez-les.',
+    fr: 'Objet {text} : la latitude et la longitude sont inversées. En GeoJSON, indiquez la longitude en premier.',
     en: 'Feature {text}: latitude comes before longitude. GeoJSON puts longitude first: swap them.',
   },
   NOT_DEGREES: {

@@ -27,8 +27,8 @@ export const comparisonWords = {
   compare: { fr: 'Comparer', en: 'Compare' },
   nothingYet: { fr: 'Aucune comparaison choisie', en: 'No comparison chosen yet' },
   nothingHint: {
-    fr: 'Faites deux sélections, ou partez d’une de ces comparaisons :',
-    en: 'Make two selections, or start from one of these comparisons:',
+    fr: 'Choisissez deux périmètres ou deux années, ou utilisez une de ces comparaisons :',
+    en: 'Choose two areas or two years, or use one of these comparisons:',
   },
   versus: { fr: (a: string, b: string) => `${a} et ${b}`, en: (a: string, b: string) => `${a} and ${b}` },
   side: {
@@ -52,7 +52,7 @@ export const comparisonWords = {
     fr: 'Une de ces années n’est pas terminée. Choisissez des années complètes.',
     en: 'One of these years has not ended yet. Choose complete years.',
   },
-  definitionsAre: { fr: 'Leurs définitions', en: 'Their definitions' },
+  definitionsAre: { fr: 'Définitions des chiffres comparés', en: 'Definitions of the figures compared' },
   caption: { fr: 'Côte à côte', en: 'Side by side' },
   difference: { fr: 'Différence (second moins premier)', en: 'Difference (second minus first)' },
   over: {

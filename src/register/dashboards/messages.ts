@@ -84,7 +84,7 @@ export const dashboardWords = {
   noSource: { fr: 'aucune pour l’instant', en: 'none yet' },
   ownSource: { fr: 'les fiches du registre', en: 'the directory’s profiles' },
   readOn: { fr: 'Dernière mise à jour', en: 'Last updated' },
-  registerOn: { fr: 'Registre au', en: 'Directory as of' },
+  registerOn: { fr: 'Données à jour au', en: 'Data as of' },
   behind: { fr: 'Voir le détail', en: 'See the details' },
   byYear: { fr: 'Année par année', en: 'Year by year' },
   byYearNote: {
@@ -176,7 +176,7 @@ export const dashboardWords = {
 
 /** What is said of who stands behind a number. */
 export const behindWords = {
-  kicker: { fr: 'Détail du chiffre', en: 'Details of the figure' },
+  kicker: { fr: 'Détail du chiffre', en: 'Figure details' },
   title: {
     fr: (name: string, period: string) => `${name}, ${period}`,
     en: (name: string, period: string) => `${name}, ${period}`,
@@ -189,8 +189,8 @@ export const behindWords = {
   notKnown: { fr: 'non connu', en: 'not known' },
   caption: { fr: 'Détail par organisation', en: 'Breakdown by organisation' },
   cut: {
-    fr: (shown: string, all: string) => `Les ${shown} premières sur ${all}.`,
-    en: (shown: string, all: string) => `The first ${shown} of ${all}.`,
+    fr: (shown: string, all: string) => `Seules les ${shown} premières lignes sur ${all} sont affichées.`,
+    en: (shown: string, all: string) => `Only the first ${shown} of ${all} rows are shown.`,
   },
   back: { fr: 'Revenir au tableau de bord', en: 'Back to the dashboard' },
   silent: {

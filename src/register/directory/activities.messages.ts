@@ -2,10 +2,10 @@ import { counted } from '#kit/base/grammar.ts';
 
 /** What is said of the activities of legal units, one nomenclature at a time. */
 export const activityWords = {
-  title: { fr: 'Activités des unités légales', en: 'Activities of legal units' },
+  title: { fr: 'Activités des unités légales', en: 'Activities of legal entities' },
   lead: {
-    fr: 'L’activité principale attribuée par l’INSEE à l’unité légale de chaque fiche. Ce code ne détermine pas l’appartenance à l’écosystème.',
-    en: 'The main activity that INSEE assigns to each profile’s legal unit. This code does not determine who belongs to the ecosystem.',
+    fr: 'L’activité principale attribuée par l’INSEE à chaque organisation (unité légale). Ce code ne détermine pas l’appartenance à l’écosystème.',
+    en: 'The main activity code that INSEE assigns to each organisation’s legal entity. This code does not determine who belongs to the ecosystem.',
   },
   one: {
     fr: 'Choisissez une nomenclature : une même lettre peut désigner des activités différentes dans chacune.',

@@ -190,7 +190,7 @@ story('a link outside its dates is hidden from today’s graph and shown in the 
   assert.equal((await links('&annee=2016')).length, 0);
   assert.equal((await links('&annee=toutes')).length, 1);
   const page = await visitor.get('/acteurs/graphe?autour=institut-neel');
-  assert.equal(page.root.querySelector('h1')?.text, 'Autour d’Institut Néel');
+  assert.equal(page.root.querySelector('h1')?.text, 'Liens d’Institut Néel');
   assert.match(page.text, /1 lien hors de cette période n’est pas affiché/);
 });
 
@@ -199,7 +199,7 @@ story('the graph around an actor comes from its page; what an address cannot mea
   const profile = await visitor.get('/acteurs/minalogic');
   const link = profile.root.querySelectorAll('a').find((one) => one.text === 'Voir le graphe de ses liens');
   const graph = await visitor.get((link?.getAttribute('href') ?? '').replaceAll('&amp;', '&'));
-  assert.equal(graph.root.querySelector('h1')?.text, 'Autour de Minalogic');
+  assert.equal(graph.root.querySelector('h1')?.text, 'Liens de Minalogic');
   assert.equal(graph.root.querySelectorAll('.picture .p-node-centre').length >= 1, true);
   const lost = await visitor.get('/acteurs/graphe?autour=personne&annee=hier&type=ami&kind=ovni');
   for (const said of ['personne', 'hier', 'ami', 'ovni']) assert.match(lost.text, new RegExp(`« ${said} »`));

@@ -8,7 +8,7 @@ import type { Proposal, Turnover } from './finding.rules.ts';
 export const discoveryWords = {
   title: { fr: 'Propositions', en: 'Proposals' },
   lead: {
-    fr: 'Les entreprises, chiffres d’affaires et annonces légales trouvés dans les données publiques. L’annuaire ne change que si vous acceptez.',
+    fr: 'Les entreprises, chiffres d’affaires et annonces légales trouvés dans les données publiques. L’annuaire ne change que si vous acceptez une proposition.',
     en: 'Companies, turnover figures and legal notices found in open data. The directory only changes when you accept a proposal.',
   },
   task: { fr: 'Examiner les propositions', en: 'Review proposals' },
@@ -162,7 +162,7 @@ export const searchWords = {
     fr: 'L’effectif d’une entreprise récente est souvent inconnu.',
     en: 'A new company’s headcount is often not known.',
   },
-  since: { fr: 'Créées depuis l’année', en: 'Earliest year founded' },
+  since: { fr: 'Créées à partir de (année)', en: 'Founded in or after (year)' },
   save: { fr: 'Enregistrer', en: 'Save' },
   saved: { fr: 'Les réglages sont enregistrés.', en: 'The settings have been saved.' },
   off: { fr: 'La recherche automatique est désactivée.', en: 'The automatic search is off.' },

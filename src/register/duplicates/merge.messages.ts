@@ -24,8 +24,8 @@ export const mergeActWords = {
     en: (day: string) => `The team marked them as different organisations on ${day}.`,
   },
   isLater: {
-    fr: (day: string) => `Remise à plus tard le ${day}.`,
-    en: (day: string) => `Postponed on ${day}.`,
+    fr: (day: string) => `Décision reportée le ${day}.`,
+    en: (day: string) => `Decision postponed on ${day}.`,
   },
   didApart: { fr: 'marquées comme distinctes.', en: 'marked as different.' },
   didLater: { fr: 'remises à plus tard.', en: 'postponed.' },

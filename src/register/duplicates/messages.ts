@@ -26,7 +26,7 @@ export const mergeWords = {
   pair: { fr: 'Fiches', en: 'Profiles' },
   certainty: { fr: 'Probabilité', en: 'Likelihood' },
   why: { fr: 'Pourquoi', en: 'Why' },
-  whyNot: { fr: 'Contre', en: 'Against' },
+  whyNot: { fr: 'Indice contraire', en: 'Evidence against' },
   consequence: { fr: 'Données concernées', en: 'Data affected' },
   consequenceOf: {
     fr: (links: number, sources: number) =>
@@ -49,10 +49,10 @@ export const mergeWords = {
     fr: 'Les doublons possibles s’affichent ici après un import. Vous pouvez aussi ouvrir une fiche et choisir « Fusionner avec une autre fiche ».',
     en: 'Possible duplicates appear here after an import. You can also open a profile and choose "Merge with another profile".',
   },
-  emptyOther: { fr: 'Aucune paire.', en: 'No pairs.' },
+  emptyOther: { fr: 'Aucune paire de fiches à afficher.', en: 'No pairs of profiles to show.' },
   tooMany: {
     fr: (count: string, most: string) =>
-      `Le registre compte ${count} fiches : au-delà de ${most}, les doublons ne sont pas cherchés ici.`,
+      `Le registre compte ${count} fiches. La recherche des doublons n’est pas disponible au-delà de ${most} fiches.`,
     en: (count: string, most: string) =>
       `The directory has ${count} profiles. The duplicate search is not available for more than ${most} profiles.`,
   },
@@ -140,7 +140,7 @@ export const reasonWords: {
   },
   NEAR_NAME: {
     fr: ({ names: [a, b], letters: count }) =>
-      `noms à ${counted(count, 'fr', 'lettre')} près : « ${a} », « ${b} »`,
+      `noms qui diffèrent de ${counted(count, 'fr', 'lettre')} : « ${a} », « ${b} »`,
     en: ({ names: [a, b], letters: count }) =>
       `names differ by ${counted(count, 'en', 'letter')}: "${a}", "${b}"`,
   },

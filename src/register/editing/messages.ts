@@ -80,7 +80,7 @@ export const editRefusals = {
   NO_VALUE: { fr: editWords.noValue.fr('{text}'), en: editWords.noValue.en('{text}') },
   REQUIRED: { fr: 'Ce champ est obligatoire.', en: 'This field is required.' },
   TEXT_TOO_LONG: {
-    fr: 'Trop long : 2 000 caractères au plus pour un résumé, 200 pour un éditeur, 300 ailleurs.',
+    fr: 'Ce texte est trop long. La limite est de 2 000 caractères pour un résumé, 200 pour un éditeur et 300 pour les autres champs.',
     en: 'This text is too long. The limit is 2,000 characters for a summary, 200 for a publisher and 300 for other fields.',
   },
   NAME_INVALID: {

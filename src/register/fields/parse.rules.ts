@@ -31,7 +31,7 @@ const faultMessages = {
     en: 'Enter a date, for example 31/12/2026.',
   },
   DATES_REVERSED: {
-    fr: 'La fin d’activité précède son début.',
+    fr: 'La date de fin d’activité précède la date de début.',
     en: 'The closing date is before the start date.',
   },
   BOOLEAN_INVALID: { fr: 'Saisissez « oui » ou « non ».', en: 'Enter “yes” or “no”.' },

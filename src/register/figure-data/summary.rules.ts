@@ -108,7 +108,7 @@ export const statusDefinitions: readonly StatusDefinition[] = [
     name: { fr: 'Licorne (Next40, 2021)', en: 'Unicorn (Next40, 2021)' },
     definition: {
       fr: 'Valorisée à plus d’un milliard de dollars, et non cotée.',
-      en: 'Valued at more than one billion dollars, and not listed.',
+      en: 'Valued at more than one billion dollars, and not publicly listed.',
     },
     url: 'https://medinsoft.com/2020/11/appel-a-candidatures-de-la-mission-french-tech-pour-la-deuxieme-edition-de-french-tech-120-et-next-40',
     dollarCents: billion,

@@ -65,7 +65,7 @@ story('a figure is refused with every fault at once, and nothing typed is lost',
   });
   assert.equal(page.status, 422);
   for (const said of [
-    'Choisissez ce qui est compté',
+    'Choisissez la définition du chiffre',
     'Remplissez un seul des trois champs',
     'Saisissez un nombre, par exemple',
   ])
@@ -92,7 +92,10 @@ story('a correction replaces, a withdrawal takes off, and the history keeps both
   const corrected = await lead.submit(form, 'Enregistrer ce chiffre', { 'Un nombre': '40' });
   assert.equal(corrected.status, 200, corrected.text.slice(0, 500));
   assert.match(corrected.text, /40 emplois/);
-  assert.match(corrected.text, /Corrigés et retirés \(1\) Emplois salariés, 31 décembre 2013 : 4 emplois/);
+  assert.match(
+    corrected.text,
+    /Chiffres corrigés ou retirés \(1\) Emplois salariés, 31 décembre 2013 : 4 emplois/,
+  );
   const again = await lead.submit(sameTime, 'Enregistrer ce chiffre', { 'Un nombre': '41' });
   assert.equal(again.status, 422);
   assert.match(again.text, /déjà été corrigé/);

@@ -15,7 +15,7 @@ export const figureWords = {
     en: 'There are no figures for this organisation.',
   },
   noneHint: {
-    fr: 'Les chiffres s’importent ou se saisissent un par un, avec leur définition, leur année et leur source.',
+    fr: 'Vous pouvez importer des chiffres ou les saisir un par un, avec leur définition, leur année et leur source.',
     en: 'Figures can be imported or entered one by one, with their definition, year and source.',
   },
   all: {
@@ -44,7 +44,7 @@ export const figureWords = {
     en: 'Shown because the other source gives no exact value.',
   },
   date: {
-    fr: 'Affichée car sa date est la plus tardive de l’année.',
+    fr: 'Affichée car c’est la valeur la plus récente de l’année.',
     en: 'Shown because it has the latest date in the year.',
   },
   mark: {
@@ -52,11 +52,11 @@ export const figureWords = {
     en: 'Shown because its source is the most reliable.',
   },
   latest: {
-    fr: 'Affichée car sa source, aussi fiable que les autres, a été consultée en dernier.',
+    fr: 'Affichée car sa source est aussi fiable que les autres et a été consultée plus récemment.',
     en: 'Shown because its source is equally reliable and was checked most recently.',
   },
   first: {
-    fr: 'Affichée car saisie en premier, à fiabilité et date égales.',
+    fr: 'Affichée car elle a été saisie en premier. La fiabilité et la date sont identiques.',
     en: 'Shown because it was entered first; reliability and dates are equal.',
   },
   public: {
@@ -64,17 +64,17 @@ export const figureWords = {
     en: 'Shown because the other value is confidential.',
   },
   fact: {
-    fr: 'Affichée car saisie dans « Levées de fonds et chiffres », à fiabilité et date égales.',
+    fr: 'Affichée car elle a été saisie dans « Levées de fonds et chiffres ». La fiabilité et la date sont identiques.',
     en: 'Shown because it was entered in "Funding and figures"; reliability and dates are equal.',
   },
   last: {
-    fr: 'Affichée car saisie en dernier, à fiabilité et date égales.',
+    fr: 'Affichée car elle a été saisie en dernier. La fiabilité et la date sont identiques.',
     en: 'Shown because it was entered last; reliability and dates are equal.',
   },
   confidential: { fr: 'Confidentiel', en: 'Confidential' },
   inFacts: { fr: 'Levées de fonds et chiffres', en: 'Funding and figures' },
   builtIn: { fr: 'Définition fournie avec Totem', en: 'Definition supplied with Totem' },
-  gone: { fr: 'Corrigés et retirés', en: 'Corrected and withdrawn' },
+  gone: { fr: 'Chiffres corrigés ou retirés', en: 'Corrected or withdrawn figures' },
   corrected: { fr: 'corrigé depuis', en: 'later corrected' },
   withdrawnOn: { fr: (day: string) => `retiré le ${day}`, en: (day: string) => `withdrawn on ${day}` },
   definition: { fr: 'Définition', en: 'Definition' },
@@ -87,13 +87,16 @@ export const figureWords = {
     fr: 'Chaque chiffre correspond à l’une de ces définitions, qui ne sont pas modifiables. Des chiffres de définitions différentes ne sont ni additionnés ni comparés.',
     en: 'Every figure uses one of these definitions, which cannot be edited. Figures with different definitions are never added up or compared.',
   },
-  noIndicator: { fr: 'Rien n’est encore défini', en: 'Nothing is defined yet' },
+  noIndicator: { fr: 'Aucune définition pour l’instant', en: 'No definitions yet' },
   noIndicatorHint: {
     fr: 'Créez une définition avant de saisir un chiffre, par exemple « salariés au 31 décembre, sites du territoire ».',
     en: 'Create a definition before entering a figure, for example "employees on 31 December, sites in the territory".',
   },
   define: { fr: 'Définir un chiffre', en: 'Define a figure' },
-  indicatorInUse: { fr: 'Retirez d’abord ses chiffres.', en: 'Withdraw its figures first.' },
+  indicatorInUse: {
+    fr: 'Pour retirer cette définition, retirez d’abord les chiffres qui l’utilisent.',
+    en: 'To withdraw this definition, first withdraw the figures that use it.',
+  },
   withdrawIndicator: { fr: 'Retirer cette définition', en: 'Withdraw this definition' },
   seeTable: { fr: 'Voir le tableau de bord', en: 'See the dashboard' },
 } as const;
@@ -114,8 +117,8 @@ export const figureFormWords = {
   definitionFr: { fr: 'Définition en français', en: 'Definition in French' },
   definitionEn: { fr: 'Définition en anglais', en: 'Definition in English' },
   definitionHint: {
-    fr: '« Personnes salariées, tous contrats, à temps plein ou partiel ; ni intérimaires ni bénévoles. »',
-    en: '"Employees, all contracts, full or part time; neither temporary workers nor volunteers."',
+    fr: 'Par exemple : « Personnes salariées, tous contrats, à temps plein ou partiel, hors intérimaires et bénévoles. »',
+    en: 'For example: “All full-time and part-time employees, excluding agency workers and volunteers.”',
   },
   countedFr: {
     fr: 'Périmètre de ce qui est compté, en français',
@@ -126,8 +129,8 @@ export const figureFormWords = {
     en: 'Scope, in English',
   },
   countedHint: {
-    fr: '« Les sites du territoire, hors reste du groupe. »',
-    en: '"Sites in the territory, not the whole group."',
+    fr: 'Par exemple : « Les sites du territoire uniquement, sans le reste du groupe. »',
+    en: 'For example: “Sites in the territory only, not the whole group.”',
   },
   unitFr: { fr: 'Unité en français', en: 'Unit in French' },
   unitEn: { fr: 'Unité en anglais', en: 'Unit in English' },
@@ -148,7 +151,10 @@ export const figureFormWords = {
   sPublisher: { fr: 'Éditeur', en: 'Publisher' },
   sUrl: { fr: 'Adresse web', en: 'Web address' },
   sPublished: { fr: 'Date de la source', en: 'Date of the source' },
-  sPublishedHint: { fr: '2025, 02/2025 ou 14/02/2025.', en: '2025, 02/2025 or 14/02/2025.' },
+  sPublishedHint: {
+    fr: 'Par exemple 2025, 02/2025 ou 14/02/2025.',
+    en: 'For example 2025, 02/2025 or 14/02/2025.',
+  },
   sLicence: { fr: 'Licence, attribution demandée', en: 'Licence and required attribution' },
   readOn: { fr: 'Consultée le', en: 'Checked on' },
   worth: { fr: 'Fiabilité', en: 'Reliability' },
@@ -159,7 +165,7 @@ export const figureFormWords = {
   },
   period: { fr: 'Année', en: 'Year' },
   periodHint: {
-    fr: 'Par exemple 2024. Pour une année universitaire, l’année de la rentrée. Une date (31/12/2024) seulement pour un chiffre « à une date donnée ».',
+    fr: 'Par exemple 2024. Pour une année universitaire, indiquez l’année de la rentrée. Saisissez une date (31/12/2024) seulement pour un chiffre « à une date donnée ».',
     en: 'For example 2024. For an academic year, the year it starts. Use a date (31/12/2024) only for a figure "on a given date".',
   },
   sayOne: {
@@ -168,16 +174,16 @@ export const figureFormWords = {
   },
   value: { fr: 'Un nombre', en: 'A number' },
   valueHint: {
-    fr: '« 1 234,5 » ; une somme en euros, ou « 12 k€ », « 3,5 M€ ».',
-    en: '"1 234.5"; an amount in euros, or "12 k€", "3.5 M€".',
+    fr: 'Par exemple « 1 234,5 ». Pour un montant en euros, « 12 k€ » et « 3,5 M€ » sont aussi acceptés.',
+    en: 'For example “1234.5”. For an amount in euros, you can also enter “12 k€” or “3.5 M€”.',
   },
   words: {
     fr: 'Un texte, s’il n’y a pas de nombre exact',
     en: 'Text, if there is no exact number',
   },
   wordsHint: {
-    fr: '« env. 40 », « 40 à 50 » : affiché tel quel, non compté dans les totaux.',
-    en: '"about 40", "40 to 50": shown as typed and left out of totals.',
+    fr: 'Par exemple « env. 40 » ou « 40 à 50 ». Ce texte est affiché tel quel et ne compte pas dans les totaux.',
+    en: 'For example “about 40” or “40 to 50”. This text is shown as typed and left out of totals.',
   },
   reason: { fr: 'La raison, si la valeur n’est pas connue', en: 'The reason, if the value is not known' },
   note: { fr: 'Remarque', en: 'Note' },
@@ -189,7 +195,7 @@ export const figureFormWords = {
   saveDefinition: { fr: 'Enregistrer cette définition', en: 'Save this definition' },
   correcting: {
     fr: (said: string) => `Vous corrigez : ${said}. L’ancienne valeur restera dans l’historique.`,
-    en: (said: string) => `You are correcting: ${said}. The former value will stay in the history.`,
+    en: (said: string) => `You are correcting: ${said}. The previous value will stay in the history.`,
   },
 } as const;
 
@@ -205,7 +211,7 @@ export const figureFaultWords = {
     fr: 'Ce nom a déjà été utilisé pour un chiffre.',
     en: 'This name has already been used for a figure.',
   },
-  INDICATOR_MISSING: { fr: 'Choisissez ce qui est compté.', en: 'Choose what is counted.' },
+  INDICATOR_MISSING: { fr: 'Choisissez la définition du chiffre.', en: 'Choose the figure’s definition.' },
   PERIOD_INVALID: {
     fr: 'Saisissez une année, par exemple 2024. Une date n’est acceptée que pour un chiffre « à une date donnée ».',
     en: 'Enter a year, such as 2024. A date is accepted only for a figure "on a given date".',

@@ -165,7 +165,7 @@ story(
     const profile = await world.visitor().get('/acteurs/minalogic');
     assert.match(
       profile.text,
-      /https:\/\/autre\.invalid Site : 2 valeurs différentes .* consultée le 24 novembre 2026, affichée Affichée car sa source, aussi fiable que les autres, a été consultée en dernier/,
+      /https:\/\/autre\.invalid Site : 2 valeurs différentes .* consultée le 24 novembre 2026, affichée Affichée car sa source est aussi fiable que les autres et a été consultée plus récemment/,
     );
     const values = await lead.get('/acteurs/minalogic/valeurs');
     assert.match(values.text, /https:\/\/www\.minalogic\.com .* reprise du registre initial/);

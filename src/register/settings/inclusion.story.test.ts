@@ -76,7 +76,7 @@ story('one reason for a whole list, and a row that gives its own; undone with th
 
 onPeople('an empty register has a perimeter of nobody, and says so', async (world) => {
   const page = await world.visitor().get('/territoire/perimetre');
-  assert.match(page.text, /Acteurs dont le motif est connu : 0 sur 0.*Aucun acteur ici/);
+  assert.match(page.text, /Acteurs dont le motif est connu : 0 sur 0.*Aucun acteur\./);
   const lead = await team(world);
   await confirmImport(lead, await judgeList(lead, 'Nom;Type\nCorolle (fictif);PME\n'));
   assert.match((await world.visitor().get('/territoire/perimetre')).text, /sans motif indiqué 1 /);

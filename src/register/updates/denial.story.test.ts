@@ -64,7 +64,7 @@ story(
     assert.match(row, /,2005,,,/, 'no website in files either');
     const values = await visitor.get('/acteurs/minalogic/valeurs');
     assert.match(values.text, /suit le même ordre de priorité/, 'the rule is said');
-    assert.match(values.text, /Affiché comme non connu, car ce démenti est prioritaire\./);
+    assert.match(values.text, /Information affichée comme non connue, car elle a été démentie\./);
     assert.match(
       values.text,
       /https:\/\/www\.minalogic\.com .*aucune valeur .* affichée .*Déclaration de l’acteur, Minalogic/,
