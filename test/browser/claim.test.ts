@@ -96,7 +96,7 @@ test('an actor claims its page, corrects it by the link in the mail, the team ac
   await look(await lookingAt(actor.page));
   await actor.writes('Votre adresse électronique', 'quelqu-un@gmail.com');
   await actor.presses('Recevoir un lien personnel');
-  await actor.reads('Cette adresse n’est pas du domaine du site affiché');
+  await actor.reads('Cette adresse ne correspond pas au domaine du site affiché');
   await actor.writes('Votre adresse électronique', 'contact@minalogic.com');
   await actor.presses('Recevoir un lien personnel');
   await actor.heading('Consultez votre messagerie');

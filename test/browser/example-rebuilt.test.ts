@@ -121,7 +121,7 @@ async function correctsOutside(walker: Walker, text: string): Promise<void> {
   await walker.heading('Nouvel import : la source');
   await walker.page.getByLabel('Source déjà importée').selectOption({ index: 1 });
   await walker.presses('Choisir les colonnes');
-  await walker.reads(/^Colonnes reprises du dernier import/);
+  await walker.reads(/^Le choix des colonnes est repris du dernier import/);
   await checks(walker);
   await walker.reads('Fiches créées (1)', 'Lignes refusées (1)');
   await writes(walker);

@@ -135,7 +135,7 @@ test('by single keys: choose, accept, refuse, put off; never while typing, and n
   await walker.reads(/n’est pas une unité légale/, 'Aucun acteur');
   await keys.enters('button', /^Annuler/);
   await walker.heading('Dernières décisions');
-  await walker.reads(/la question est de nouveau ouverte/);
+  await walker.reads(/le SIREN de cet acteur est de nouveau à vérifier/);
   await look(page, `${queue}/decisions`);
   await look(page, `${queue}/kalray`);
   await look(page, '/acteurs/soitec');
@@ -170,7 +170,7 @@ test('the online register by the keyboard alone, its units chosen by the same ke
   assert.equal(online.calls.length, 0, 'looking sends nothing');
   await look(page, `${queue}/aledia?liste=no_unit`);
   await keys.enters('button', 'Interroger le répertoire en ligne');
-  await walker.reads(/Répertoire en ligne interrogé/);
+  await walker.reads(/Recherche en ligne terminée/);
   await walker.reads(/3 unités proposées/);
   const calls = online.calls.length;
   assert.ok(calls > 0);

@@ -83,7 +83,7 @@ test('by keyboard, without scripts: from the actor to its legal unit, then to th
   await page.getByRole('heading', { level: 1, name: 'METROPOLE D ESSAI ET DE VERIFICATION' }).waitFor();
   await page.waitForLoadState();
   assert.equal(await page.getByRole('row').count(), 6);
-  await page.getByRole('link', { name: 'Cette unité en JSON' }).click();
+  await page.getByRole('link', { name: 'Ces données en JSON' }).click();
   await page.getByText('"siren": "200040715"').waitFor();
 });
 

@@ -139,7 +139,7 @@ story('the online register is asked for a first legal unit, and for a further on
   await bringIn(lead, 'Nom;Ville;CP;Type\nAtelier d’Essai;Grenoble;38000;PME\n');
   await runMatching(lead);
   for (const path of [questionOf('atelier-d-essai'), '/acteurs/kalray/unites'])
-    says(await send(lead, path, {}, /repertoire-en-ligne/), 200, 'Répertoire en ligne interrogé');
+    says(await send(lead, path, {}, /repertoire-en-ligne/), 200, 'Recherche en ligne terminée');
 });
 
 story('a photograph is taken out of a visit report', async (world) => {

@@ -8,7 +8,7 @@ import { factsQuestions, factsTarget, isFactType } from './facts-target.rules.ts
 
 export const choiceSentences = {
   NAME_NOT_MAPPED: {
-    fr: 'Une colonne doit contenir le nom. C’est celui de l’organisation, pas celui d’un contact.',
+    fr: 'Choisissez la colonne qui contient le nom de l’organisation (pas celui d’un contact).',
     en: 'Choose the column with the organisation’s name (not a contact’s name).',
   },
   FIGURE_WITHOUT_YEAR: {

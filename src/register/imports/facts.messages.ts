@@ -5,8 +5,8 @@ import type { Outcome, RowFaultCode } from './facts-plan.rules.ts';
 export const factImportWords = {
   title: { fr: 'Importer des levées de fonds et chiffres', en: 'Import funding and figures' },
   lead: {
-    fr: 'Un tableur de levées de fonds, de comptes ou de bureaux, pour des entreprises déjà au registre. Un aperçu précède tout enregistrement.',
-    en: 'A spreadsheet of funding rounds, accounts or offices, for companies already in the directory. You see a preview before anything is saved.',
+    fr: 'Importez un tableur de levées de fonds, de comptes ou de bureaux pour des entreprises déjà dans l’annuaire. Vous verrez un aperçu avant d’enregistrer.',
+    en: 'Import a spreadsheet of funding rounds, accounts or offices for companies already in the directory. You see a preview before anything is saved.',
   },
   layouts: {
     fr: 'Pour des levées de fonds et des chiffres, mettez une donnée par ligne, comme dans le modèle, ou une entreprise par ligne avec des colonnes comme « CA 2024 (k€) » et « Effectif 2024 ».',
@@ -106,8 +106,8 @@ export const rowFaultWords: Readonly<Record<RowFaultCode, Said>> = {
     en: 'This column contains INSEE size codes (03, 12, NN…), not numbers of people.',
   },
   LISTS_DIFFER: {
-    fr: 'Les listes de cette ligne n’ont pas le même nombre d’éléments. Mettez une donnée par ligne.',
-    en: 'The lists in this row have different lengths. Use one row per entry.',
+    fr: 'Les cellules de cette ligne ne contiennent pas le même nombre de valeurs. Mettez une donnée par ligne.',
+    en: 'The cells in this row list different numbers of values. Use one row per entry.',
   },
   VALUE_LEFT_OUT: {
     fr: 'Ce type n’est pas reconnu. Choisissez à quoi il correspond dans « Modifier les colonnes ».',

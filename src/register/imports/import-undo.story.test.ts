@@ -84,7 +84,7 @@ story('an import that later decisions rest on is not undone, and each is named',
     page.text,
     /Annulez-les d’abord\..*Corolle : une autre source l’a complétée depuis \(Import n° \d+\)/,
   );
-  assert.match(page.text, /Minalogic : l’équipe a choisi d’afficher une de ses valeurs/);
+  assert.match(page.text, /Minalogic : l’équipe a choisi d’afficher une valeur issue de cet import/);
   const forced = await lead.post(`${first.path}/annulation`, { once: 'une-cle-de-forcage' });
   assert.equal(forced.status, 422);
   assert.match(forced.text, /Cet import ne peut pas être annulé/);

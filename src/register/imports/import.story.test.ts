@@ -128,7 +128,10 @@ story('the same file again changes nothing and says so; its columns are remember
   const read = await sendList(lead, list);
   assert.match(read.text, /Ce fichier a déjà été importé : import n° \d+/);
   const columns = await beginImport(lead, list, { source: { readOn: '2026-11-22' } });
-  assert.match(columns.text, /Colonnes reprises du dernier import de cette source, le 23 novembre 2026/);
+  assert.match(
+    columns.text,
+    /Le choix des colonnes est repris du dernier import de cette source \(le 23 novembre 2026\)/,
+  );
   const page = await checkColumns(lead, columns);
   assert.match(page.text, /Fiches créées \(0\) Fiches complétées \(0\) Lignes sans changement \(3\)/);
   assert.match(page.text, /déjà été importées depuis cette source/);
@@ -254,7 +257,7 @@ story(
     const columns = await beginImport(lead, list);
     const twice = await checkColumns(lead, columns, { c0: 'siren', c3: 'commune', c4: 'commune' });
     assert.equal(twice.status, 422);
-    assert.match(twice.text, /Une colonne doit contenir le nom\./);
+    assert.match(twice.text, /Choisissez la colonne qui contient le nom de l’organisation/);
     assert.match(twice.text, /Deux colonnes ont le même contenu : SIREN\./);
     assert.match(twice.text, /Deux colonnes ont le même contenu : Commune\./);
   },

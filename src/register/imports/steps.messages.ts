@@ -2,11 +2,12 @@
 export const importStepsWords = {
   storedAs: { fr: (value: string) => `, soit ${value}`, en: (value: string) => `, stored as ${value}` },
   remembered: {
-    fr: (day: string) => `Colonnes reprises du dernier import de cette source, ${day}.`,
+    fr: (day: string) => `Le choix des colonnes est repris du dernier import de cette source (${day}).`,
     en: (day: string) => `Column choices reused from the last import of this source (${day}).`,
   },
   rememberedHeadings: {
-    fr: (day: string) => `Colonnes reprises d’un fichier aux mêmes en-têtes, ${day}.`,
+    fr: (day: string) =>
+      `Le choix des colonnes est repris d’un fichier qui avait les mêmes en-têtes (${day}).`,
     en: (day: string) => `Column choices reused from a file with the same headings (${day}).`,
   },
   defaultKind: {
@@ -82,7 +83,7 @@ export const importStepsWords = {
   unknown: { fr: 'non connu', en: 'not known' },
 
   VALUE_CHOSEN: {
-    fr: 'l’équipe a choisi d’afficher une de ses valeurs',
+    fr: 'l’équipe a choisi d’afficher une valeur issue de cet import',
     en: 'the team has chosen to display one of the values from this import',
   },
   archiveFirst: {
@@ -98,8 +99,8 @@ export const importStepsWords = {
     en: 'this profile has been merged with another since; undo the merge first',
   },
   UNIT_LINKED: {
-    fr: 'l’équipe l’a liée à une unité légale : annulez d’abord cette décision (Recherche des SIREN)',
-    en: 'the team linked it to a legal unit: undo that decision first (SIREN matching)',
+    fr: 'l’équipe l’a liée à un SIREN : annulez d’abord cette décision dans « Recherche des SIREN »',
+    en: 'the team linked it to a SIREN: first undo that decision under “SIREN matching”',
   },
   RELATION_ADDED: {
     fr: 'un lien avec un autre acteur en dépend',
@@ -123,7 +124,7 @@ export const importStepsWords = {
     fr: (done: string) => `lecture du fichier, ligne ${done}.`,
     en: (done: string) => `reading the file, row ${done}.`,
   },
-  judging: { fr: () => 'comparaison avec le registre.', en: () => 'comparing with the directory.' },
+  judging: { fr: () => 'comparaison avec l’annuaire.', en: () => 'comparing with the directory.' },
   writing: {
     fr: (done: string) => `enregistrement, ligne ${done}. Les données seront visibles à la fin.`,
     en: (done: string) => `saving, row ${done}. The data will be visible when this is finished.`,

@@ -23,8 +23,8 @@ export const introductionWords = {
   closed: { fr: 'Cette organisation a cessé son activité.', en: 'This organisation has closed.' },
   title: { fr: 'Mises en relation', en: 'Introductions' },
   queueLead: {
-    fr: 'Les visiteurs qui souhaitent contacter une organisation de l’annuaire.',
-    en: 'Visitors who would like to contact an organisation in the directory.',
+    fr: 'Les demandes des visiteurs qui souhaitent contacter une organisation de l’annuaire.',
+    en: 'Requests from visitors who would like to contact an organisation in the directory.',
   },
   empty: {
     fr: 'Les demandes envoyées depuis une fiche avec « Demander une mise en relation » s’afficheront ici.',

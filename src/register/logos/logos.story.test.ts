@@ -68,12 +68,15 @@ story('a logo proposed through a personal link is public only once accepted', as
     const claimed = await openLink(visitor, 'minalogic', `${answer}@minalogic.com`);
     const form = claimed.root.querySelector('main a[href$="/logo"]')?.getAttribute('href') ?? '';
     assert.equal((await send(visitor, form, disc('navy'))).status, 303);
-    assert.match((await visitor.get(form)).text, /attend la réponse/);
+    assert.match((await visitor.get(form)).text, /L’équipe va l’examiner/);
     assert.equal(await shownLogo(visitor, '/acteurs/minalogic'), undefined);
     assert.match((await lead.get('/mon-espace')).text, /Logos proposés \(1\)/);
     const link = (await lead.get('/territoire/logos')).root.querySelector('main table a');
     const review = await lead.get(link?.getAttribute('href') ?? '');
-    assert.match((await lead.submit(review, 'Enregistrer', { Réponse: answer })).text, /Aucun logo n’attend/);
+    assert.match(
+      (await lead.submit(review, 'Enregistrer', { Réponse: answer })).text,
+      /Aucun logo à examiner/,
+    );
     assert.match((await visitor.get(form)).text, said);
   }
   assert.equal((await visitor.raw((await shownLogo(visitor, '/acteurs/minalogic')) ?? '')).status, 200);

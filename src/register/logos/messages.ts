@@ -17,12 +17,12 @@ export const logoWords = {
   current: { fr: 'Logo actuel', en: 'Current logo' },
   propose: { fr: 'Proposer un logo', en: 'Propose a logo' },
   proposeLead: {
-    fr: 'L’équipe du territoire le publiera après vérification. En l’envoyant, vous autorisez son affichage sur ce site et dans ses documents. Votre lien reste valable pour vos corrections.',
-    en: 'The territory’s team will publish it after review. By sending it, you agree to its use on this site and in the site’s documents. You can still use your link to send corrections.',
+    fr: 'L’équipe du territoire publiera votre logo après vérification. En l’envoyant, vous autorisez son affichage sur ce site et dans ses documents. Votre lien reste valable pour vos corrections.',
+    en: 'The team will review your logo before publishing it. By sending it, you agree to its use on this site and in the site’s documents. You can still use your link to send corrections.',
   },
   backToClaim: { fr: 'Vos corrections', en: 'Your corrections' },
   waiting: {
-    fr: 'Votre logo est envoyé. Il attend la réponse de l’équipe.',
+    fr: 'Votre logo a été envoyé. L’équipe va l’examiner.',
     en: 'Your logo has been sent. The team will review it.',
   },
   accepted: { fr: 'L’équipe a publié votre logo.', en: 'The team has published your logo.' },
@@ -35,7 +35,7 @@ export const logoWords = {
     fr: 'Les logos que des acteurs ont envoyés par leur lien personnel. Aucun n’est public avant votre accord.',
     en: 'Logos that organisations sent through their personal link. None is public until you accept it.',
   },
-  queueEmpty: { fr: 'Aucun logo n’attend de réponse.', en: 'No logos are awaiting review.' },
+  queueEmpty: { fr: 'Aucun logo à examiner.', en: 'No logos are awaiting review.' },
   actor: { fr: 'Acteur', en: 'Organisation' },
   receivedOn: { fr: 'Reçu le', en: 'Received on' },
   review: { fr: 'Examiner le logo proposé', en: 'Review the proposed logo' },
@@ -64,7 +64,10 @@ export const logoRefusals = {
     fr: 'Un logo a déjà été envoyé par ce lien.',
     en: 'A logo was already sent through this link.',
   },
-  ANSWERED: { fr: 'Quelqu’un a répondu entre-temps.', en: 'Someone else has already reviewed this logo.' },
+  ANSWERED: {
+    fr: 'Quelqu’un a déjà accepté ou refusé ce logo.',
+    en: 'Someone else has already reviewed this logo.',
+  },
 } as const;
 
 export const batchWords = {

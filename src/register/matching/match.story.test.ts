@@ -132,10 +132,10 @@ story('what is typed is checked: the key, the reference, and nobody in their own
   assert.equal(wrong.status, 422);
   assert.match(wrong.text, /Ce SIREN n’est pas valide/);
   assert.equal(wrong.root.querySelector('#f-typed')?.getAttribute('value'), '123 456 789', 'nothing is lost');
-  assert.match((await typed('732829320')).text, /Ce SIREN ne figure ni dans le répertoire/);
+  assert.match((await typed('732829320')).text, /Ce SIREN ne figure ni dans les données Sirene/);
   const person = await typed(sirenOf.person);
   assert.equal(person.status, 422);
-  assert.match(person.text, /il n’est pas diffusible \(personne physique\)/);
+  assert.match(person.text, /il appartient à une personne physique et n’est pas public/);
   assert.doesNotMatch(person.text, /CAMILLE|EXEMPLE/);
   assert.equal((await typed(sirenOf.elsewhere)).status, 200);
   const profile = await lead.get('/acteurs/soitec');
@@ -249,7 +249,7 @@ story(
     );
     const button = 'Annuler, Minalogic';
     const undone = await lead.submit(decisions, button);
-    assert.match(undone.text, /Décision annulée : la question est de nouveau ouverte/);
+    assert.match(undone.text, /Décision annulée : le SIREN de cet acteur est de nouveau à vérifier/);
     assert.match(undone.text, /Minalogic .* annulée le 23 novembre 2026/);
     assert.match((await world.visitor().get('/acteurs/minalogic')).text, /SIREN non connu/);
     const twice = await lead.post(decisions.form(button).action, { once: 'une-autre-cle' });
@@ -261,7 +261,7 @@ story(
     world.at('2026-11-23T09:30:00Z');
     assert.match((await runMatching(lead)).text, /liés automatiquement : 0/);
     const open = await lead.get(questionOf('minalogic'));
-    assert.match(open.text, /ce lien a déjà été annulé par quelqu’un/);
+    assert.match(open.text, /ce lien a déjà été annulé auparavant/);
     const file = await (await lead.raw(`${queue}/decisions.csv`)).text();
     const [head = '', ...lines] = file.replace('\ufeff', '').trim().split('\r\n');
     assert.match(

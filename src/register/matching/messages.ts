@@ -8,11 +8,11 @@ export const matchingWords = {
   title: { fr: 'Recherche des SIREN', en: 'SIREN matching' },
   lead: {
     fr: 'Retrouvez l’unité légale (SIREN) de chaque acteur. Les correspondances certaines sont enregistrées automatiquement, les autres sont à vérifier.',
-    en: 'Find the legal unit (SIREN) of each organisation. Clear matches are linked automatically. You review the others.',
+    en: 'Find each organisation’s company number (SIREN). Clear matches are linked automatically. You review the others.',
   },
   run: { fr: 'Chercher les SIREN', en: 'Find the SIRENs' },
   runHint: {
-    fr: 'La recherche porte sur les nouveaux acteurs, et sur les autres si leur nom ou le répertoire a changé. Vos réponses sont conservées.',
+    fr: 'La recherche porte sur les nouveaux acteurs. Elle est refaite pour les autres si leur nom ou les données Sirene ont changé. Vos réponses sont conservées.',
     en: 'The search covers new organisations. Others are searched again if their name or the SIRENE register has changed. Your answers are kept.',
   },
   start: {
@@ -27,8 +27,8 @@ export const matchingWords = {
       `Organisations: ${actors}. Linked: ${linked}. Different legal units: ${units}.`,
   },
   totalsWhy: {
-    fr: 'Plusieurs acteurs peuvent partager une unité légale, et un acteur peut en avoir plusieurs.',
-    en: 'Several organisations can share a legal unit, and one organisation can have several.',
+    fr: 'Plusieurs acteurs peuvent avoir le même SIREN, et un acteur peut en avoir plusieurs.',
+    en: 'Several organisations can share a SIREN, and one organisation can have several.',
   },
   noReferenceTitle: { fr: 'Aucun répertoire importé', en: 'No SIRENE data imported' },
   noReferenceWhy: {
@@ -101,8 +101,8 @@ export const matchingWords = {
   you: { fr: 'vous', en: 'you' },
   decisions: { fr: 'Dernières décisions', en: 'Latest decisions' },
   decisionsLead: {
-    fr: 'Les décisions automatiques et celles de l’équipe, avec leurs motifs. Annuler une décision retire le SIREN et rouvre la question. L’historique est conservé.',
-    en: 'Automatic and team decisions, with their reasons. Undoing one removes the SIREN and reopens the question. The history is kept.',
+    fr: 'Les décisions automatiques et celles de l’équipe, avec leurs motifs. Si vous annulez une décision, le SIREN est retiré et l’acteur est de nouveau à examiner. L’historique est conservé.',
+    en: 'Automatic and team decisions, with their reasons. If you undo one, the SIREN is removed and the organisation needs reviewing again. The history is kept.',
   },
   decisionsCsv: { fr: 'Toutes les décisions (CSV)', en: 'All decisions (CSV)' },
   onlyTeam: { fr: 'Seulement celles de l’équipe', en: 'Team decisions only' },
@@ -112,8 +112,8 @@ export const matchingWords = {
   },
   noDecision: { fr: 'Aucune décision', en: 'No decisions' },
   noDecisionWhy: {
-    fr: 'Lancez la recherche, puis répondez aux questions. Les décisions s’afficheront ici et pourront être annulées.',
-    en: 'Run the search, then answer the questions. Decisions will appear here, where you can undo them.',
+    fr: 'Lancez la recherche, puis vérifiez les SIREN proposés. Les décisions s’afficheront ici et pourront être annulées.',
+    en: 'Run the search, then review the suggested SIRENs. Decisions will appear here, where you can undo them.',
   },
   colDecision: { fr: 'Décision', en: 'Decision' },
   colMethod: { fr: 'Méthode', en: 'Method' },
@@ -129,8 +129,8 @@ export const matchingWords = {
     en: (number: string) => ` with import no. ${number}`,
   },
   undoneNotice: {
-    fr: 'Décision annulée : la question est de nouveau ouverte.',
-    en: 'Decision undone: the question is open again.',
+    fr: 'Décision annulée : le SIREN de cet acteur est de nouveau à vérifier.',
+    en: 'Decision undone: this organisation’s SIREN needs reviewing again.',
   },
   launched: { fr: (who: string) => `lancé par ${who}`, en: (who: string) => `started by ${who}` },
   linkedTo: {
@@ -157,9 +157,12 @@ export const rankWords: Readonly<Record<RankReason, Said<(count: number) => stri
   },
   CLOSED: {
     fr: () => 'première unité proposée : activité cessée',
-    en: () => 'first suggested unit has closed',
+    en: () => 'the best match has closed',
   },
-  NAMESAKES: { fr: () => 'deux candidats proches', en: () => 'two similar candidates' },
+  NAMESAKES: {
+    fr: () => 'deux candidats aux scores proches',
+    en: () => 'two candidates with similar scores',
+  },
 };
 
 export const methodWords: Readonly<Record<LinkMethod | 'answer', Said>> = {
@@ -171,7 +174,7 @@ export const methodWords: Readonly<Record<LinkMethod | 'answer', Said>> = {
     fr: 'manuelle, d’après le répertoire en ligne',
     en: 'manual, from the online register',
   },
-  answer: { fr: 'par une personne', en: 'by a person' },
+  answer: { fr: 'manuelle', en: 'manual' },
 };
 
 export const matchingRefusals = {

@@ -13,7 +13,7 @@ export const onlineWords = {
     fr: (host: string) =>
       `Si l’unité n’est pas dans le répertoire importé, cherchez-la avec l’API Recherche d’entreprises. Ces données seront envoyées à ${host} uniquement, quand vous cliquerez sur le bouton :`,
     en: (host: string) =>
-      `If the unit is not in the imported data, search for it using the Recherche d’entreprises API. When you press the button, the following data is sent to ${host} only:`,
+      `If the organisation is not in the imported data, search for it using the French government’s company search (Recherche d’entreprises API). When you press the button, the following data is sent to ${host} only:`,
   },
   sentName: {
     fr: 'Nom, et ses variantes (sans forme juridique, en un mot ou en plusieurs, en initiales)',
@@ -21,7 +21,7 @@ export const onlineWords = {
   },
   sentHost: { fr: 'Nom du site', en: 'Website name' },
   ofHost: { fr: (host: string) => de(host), en: (host: string) => `from ${host}` },
-  sentDepartment: { fr: 'Département', en: 'Department' },
+  sentDepartment: { fr: 'Département', en: 'Département' },
   notSent: { fr: 'rien n’est envoyé', en: 'nothing is sent' },
   wait: {
     fr: 'La recherche prend quelques secondes (huit requêtes au plus). Les résultats sont conservés un jour.',
@@ -54,15 +54,17 @@ export const onlineWords = {
   },
   none: {
     fr: 'Aucune unité proposée.',
-    en: 'No suggested units.',
+    en: 'No suggested matches.',
   },
   noneMore: {
-    fr: 'Le répertoire en ligne ne propose aucune unité de plus.',
-    en: 'The online register found no other unit.',
+    fr: 'Le répertoire en ligne n’a donné aucun autre résultat.',
+    en: 'The online register found no other matches.',
   },
   alsoHere: {
-    fr: (count: number) => `Il confirme aussi ${counted(count, 'fr', 'candidat')} du répertoire importé.`,
-    en: (count: number) => `It also confirms ${counted(count, 'en', 'candidate')} from the imported data.`,
+    fr: (count: number) =>
+      `La recherche en ligne confirme aussi ${counted(count, 'fr', 'candidat')} du répertoire importé.`,
+    en: (count: number) =>
+      `The online search also confirms ${counted(count, 'en', 'candidate')} from the imported data.`,
   },
   masked: {
     fr: (count: number) =>
@@ -82,7 +84,7 @@ export const onlineWords = {
     fr: 'Ces résultats sont conservés un jour. Vous pourrez ensuite relancer la recherche.',
     en: 'These results are kept for one day. After that, you can search again.',
   },
-  heard: { fr: 'Répertoire en ligne interrogé', en: 'Online search finished' },
+  heard: { fr: 'Recherche en ligne terminée', en: 'Online search finished' },
   seeThem: { fr: 'Voir les candidats', en: 'See the candidates' },
   partly: {
     fr: 'Les résultats déjà reçus sont affichés ci-dessous.',
@@ -119,7 +121,7 @@ export const onlineWords = {
     en: 'The online register is limited to 10,000 results.',
   },
   DECIDED_MEANWHILE: {
-    fr: 'Quelqu’un a répondu à cette question entre-temps. Rien n’a été envoyé.',
-    en: 'Someone answered this question in the meantime. Nothing was sent.',
+    fr: 'Quelqu’un a déjà vérifié le SIREN de cet acteur. Rien n’a été envoyé.',
+    en: 'Someone has already reviewed this organisation’s SIREN. Nothing was sent.',
   },
 } as const;

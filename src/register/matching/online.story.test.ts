@@ -66,7 +66,7 @@ story(
     assert.match(page.text, /2\. ATELIER D ESSAI .* SIREN 600 000 01\d État cessée/);
     assert.match(
       page.text,
-      /Répertoire en ligne interrogé : 2 unités proposées\. Voir les candidats .*Ces résultats sont conservés un jour/,
+      /Recherche en ligne terminée : 2 unités proposées\. Voir les candidats .*Ces résultats sont conservés un jour/,
     );
     assert.deepEqual(choices(page), [found, closed.siren]);
     assert.doesNotMatch(page.text, /NE PAS GARDER/);
@@ -98,9 +98,9 @@ story(
       await lead.get('/acteurs/rapprochements/decisions'),
       'Annuler, Atelier d’Essai',
     );
-    assert.match(undone.text, /la question est de nouveau ouverte/);
+    assert.match(undone.text, /le SIREN de cet acteur est de nouveau à vérifier/);
     assert.match((await world.visitor().get(`/acteurs/${slug}`)).text, /SIREN non connu/);
-    assert.match((await lead.get(questionOf(slug))).text, /ce lien a déjà été annulé par quelqu’un/);
+    assert.match((await lead.get(questionOf(slug))).text, /ce lien a déjà été annulé auparavant/);
     await server.close();
   },
 );
@@ -120,7 +120,7 @@ story(
     assert.match(page.text, /1\. SOITEC Source Répertoire importé .* Répertoire en ligne cessée 2\. SOITEC/);
     assert.match(
       page.text,
-      /Une unité de plus, candidat n° 3\. Il confirme aussi 1 candidat du répertoire importé/,
+      /Une unité de plus, candidat n° 3\. La recherche en ligne confirme aussi 1 candidat du répertoire importé/,
     );
     const chosen = await answer(lead, page, accept, { siren: sirenOf.soitec });
     assert.match(chosen.text, /lié au SIREN 500 000 021/);
@@ -154,7 +154,7 @@ story(
     for (const siren of [person.siren, partial.siren]) {
       const refused = await typed(siren);
       assert.equal(refused.status, 422);
-      assert.match(refused.text, /Ce SIREN ne figure ni dans le répertoire/);
+      assert.match(refused.text, /Ce SIREN ne figure ni dans les données Sirene/);
       assert.equal(
         (await answer(lead, page, accept, { siren })).status,
         422,
@@ -289,7 +289,7 @@ story(
     const form = mine.form(ask);
     const asked = await (await enter('mandate/territory-editor')).post(form.action, form.fields);
     assert.equal(asked.status, 409);
-    assert.match(asked.text, /Quelqu’un a répondu à cette question entre-temps\. Rien n’a été envoyé/);
+    assert.match(asked.text, /Quelqu’un a déjà vérifié le SIREN de cet acteur\. Rien n’a été envoyé/);
     assert.equal(server.calls.length, calls);
     await server.close();
   },

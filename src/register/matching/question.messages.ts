@@ -27,7 +27,7 @@ export const questionWords = {
   noName: { fr: 'sans dénomination connue', en: 'no known name' },
   gone: {
     fr: 'unité absente du répertoire ou non diffusible',
-    en: 'unit no longer in the SIRENE register, or not public',
+    en: 'no longer in the SIRENE register, or not public',
   },
   score: { fr: 'Score', en: 'Score' },
   why: { fr: 'Pourquoi', en: 'Why' },
@@ -51,20 +51,20 @@ export const questionWords = {
     en: 'for a laboratory, place, programme or brand that has no SIREN of its own.',
   },
   later: { fr: 'Plus tard', en: 'Later' },
-  typedTitle: { fr: 'Une autre unité', en: 'Another unit' },
+  typedTitle: { fr: 'Une autre unité légale', en: 'Another legal unit' },
   searchReference: {
     fr: 'Chercher ce nom dans le répertoire importé',
     en: 'Search for this name in the imported SIRENE data',
   },
   typed: { fr: 'Autre SIREN', en: 'Another SIREN' },
   typedHint: {
-    fr: '9 chiffres. L’unité doit figurer dans le répertoire importé, ou dans une recherche en ligne de moins d’un jour.',
-    en: '9 digits. The unit must be in the imported SIRENE data, or in online search results from the last 24 hours.',
+    fr: '9 chiffres. Ce SIREN doit figurer dans les données Sirene importées, ou dans les résultats d’une recherche en ligne des dernières 24 heures.',
+    en: '9 digits. The SIREN must be in the imported SIRENE data, or in online search results from the last 24 hours.',
   },
   linkTyped: { fr: 'Lier à ce SIREN', en: 'Link to this SIREN' },
   noCandidate: {
     fr: 'Le répertoire importé ne contient aucune unité de ce nom. L’acteur a peut-être un autre nom légal, n’a pas de SIREN, ou ne fait pas partie de l’extrait importé.',
-    en: 'The imported SIRENE data has no unit with this name. The organisation may have another legal name, have no SIREN, or be outside the imported extract.',
+    en: 'This name is not in the imported SIRENE data. The organisation may have another legal name, have no SIREN, or be outside the imported extract.',
   },
   askedOn: {
     fr: (day: string, title: string, edition: string) =>
@@ -117,19 +117,19 @@ export const questionWords = {
     en: (siren: string) => `the profile has another SIREN, which is not in the Sirene data: ${siren}`,
   },
   undone_before: {
-    fr: 'ce lien a déjà été annulé par quelqu’un',
+    fr: 'ce lien a déjà été annulé auparavant',
     en: 'someone previously undid this link',
   },
   wanted_by_others: {
     fr: 'cette unité est déjà liée ou proposée à un autre acteur',
-    en: 'this unit is already linked to or suggested for another organisation',
+    en: 'this SIREN is already linked to or suggested for another organisation',
   },
   heard_online: {
     fr: (day: string, state: string) => `d’après le répertoire en ligne, le ${day} : ${state}`,
     en: (day: string, state: string) => `according to the online register on ${day}: ${state}`,
   },
   stateUnknown: { fr: 'état non connu', en: 'status not known' },
-  noReason: { fr: 'motifs non diffusibles', en: 'reasons can no longer be shown' },
+  noReason: { fr: 'les motifs ne peuvent plus être affichés', en: 'reasons can no longer be shown' },
 } as const;
 
 export const answerRefusals = {
@@ -150,7 +150,7 @@ export const answerRefusals = {
     en: 'This SIREN is not valid. Check its 9 digits.',
   },
   NOT_IN_REFERENCE: {
-    fr: 'Ce SIREN ne figure ni dans le répertoire importé, ni dans une recherche en ligne de moins d’un jour, ou il n’est pas diffusible (personne physique).',
+    fr: 'Ce SIREN ne figure ni dans les données Sirene importées, ni dans une recherche en ligne des dernières 24 heures, ou il appartient à une personne physique et n’est pas public.',
     en: 'This SIREN is not in the imported data or in online search results from the last 24 hours, or it belongs to an individual and is not public.',
   },
   NO_CANDIDATES: {

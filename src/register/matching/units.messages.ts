@@ -19,7 +19,7 @@ export const unitLinkWords = {
   },
   closed: {
     fr: 'Une de ces unités a cessé son activité. Le lien est conservé tant que l’équipe ne le modifie pas.',
-    en: 'One of these units is closed. The link is kept until the team changes it.',
+    en: 'One of these legal units has closed. The link is kept until the team changes it.',
   },
   successors: {
     fr: 'Cet acteur est devenu :',
@@ -45,14 +45,14 @@ export const unitLinkWords = {
   noDates: { fr: 'dates non connues', en: 'dates not known' },
   from: { fr: (date: string) => `depuis ${date}`, en: (date: string) => `from ${date}` },
   until: { fr: (date: string) => `jusqu’à ${date}`, en: (date: string) => `until ${date}` },
-  shared: { fr: 'Autres acteurs liés à cette unité :', en: 'Other organisations linked to this unit:' },
+  shared: { fr: 'Autres acteurs liés à cette unité :', en: 'Other organisations linked to this SIREN:' },
   otherShown: {
     fr: (siren: string) =>
       `La fiche affiche un autre SIREN, ${siren}, lu dans une source : choisissez la valeur affichée.`,
     en: (siren: string) =>
       `The profile shows a different SIREN, ${siren}, taken from one of its sources. Choose which value to show.`,
   },
-  answerIt: { fr: 'Examiner cette question', en: 'Review this question' },
+  answerIt: { fr: 'Examiner les SIREN proposés', en: 'Review the suggested SIRENs' },
   add: { fr: 'Lier une unité légale', en: 'Link a legal unit' },
   addTitle: {
     fr: (name: string) => `Lier une unité légale à ${name}`,
@@ -65,8 +65,8 @@ export const unitLinkWords = {
   siren: { fr: 'SIREN', en: 'SIREN' },
   otherSiren: { fr: 'Ou un autre SIREN', en: 'Or another SIREN' },
   sirenHint: {
-    fr: '9 chiffres. L’unité doit figurer dans le répertoire importé, ou dans une recherche en ligne de moins d’un jour.',
-    en: '9 digits. The unit must be in the imported SIRENE data, or in online search results from the last 24 hours.',
+    fr: '9 chiffres. Ce SIREN doit figurer dans les données Sirene importées, ou dans les résultats d’une recherche en ligne des dernières 24 heures.',
+    en: '9 digits. The SIREN must be in the imported SIRENE data, or in online search results from the last 24 hours.',
   },
   fromDate: { fr: 'Depuis', en: 'From' },
   untilDate: { fr: 'Jusqu’à', en: 'Until' },
@@ -124,7 +124,7 @@ export const unitRefusals = {
     en: 'This SIREN is not valid. Check its 9 digits.',
   },
   NOT_IN_REFERENCE: {
-    fr: 'Ce SIREN ne figure ni dans le répertoire importé, ni dans une recherche en ligne de moins d’un jour, ou il n’est pas diffusible (personne physique).',
+    fr: 'Ce SIREN ne figure ni dans les données Sirene importées, ni dans une recherche en ligne des dernières 24 heures, ou il appartient à une personne physique et n’est pas public.',
     en: 'This SIREN is not in the imported data or in online search results from the last 24 hours, or it belongs to an individual and is not public.',
   },
   FROM_UNREAD: {

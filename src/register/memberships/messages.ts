@@ -52,7 +52,7 @@ export const memberWords = {
   action: { fr: 'Action', en: 'Action' },
   addOrRenew: { fr: 'Ajouter ou renouveler', en: 'Add or renew' },
   lastTerms: {
-    fr: 'Par défaut, celle de la dernière adhésion.',
+    fr: 'Laissez vide pour reprendre celle de la dernière adhésion.',
     en: 'Leave blank to use the one from the latest membership.',
   },
   organisations: { fr: 'Tableau', en: 'Table' },

@@ -7,8 +7,8 @@ export type Measure = 'number' | 'money';
 
 /** When a figure holds: what may be added up or compared is of one kind. */
 export const figureKinds = {
-  end_of_year: { fr: 'stock au 31 décembre', en: 'total on 31 December' },
-  over_year: { fr: 'flux de l’année', en: 'total over the year' },
+  end_of_year: { fr: 'total au 31 décembre', en: 'total on 31 December' },
+  over_year: { fr: 'total sur l’année', en: 'total over the year' },
   academic_year: { fr: 'année universitaire', en: 'academic year' },
   on_date: { fr: 'à une date donnée', en: 'on a given date' },
 } as const satisfies Record<string, Said>;

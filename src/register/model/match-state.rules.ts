@@ -4,7 +4,7 @@ import type { Candidate, MatchReason, TellableUnit } from '#sirene/public.ts';
 /** Where an actor stands with its legal unit: what the team has to do comes first. */
 export const matchStates = {
   to_review: { fr: 'À examiner', en: 'To review' },
-  no_unit: { fr: 'Aucune unité trouvée', en: 'No unit found' },
+  no_unit: { fr: 'Aucune unité trouvée', en: 'No match found' },
   not_asked: { fr: 'SIREN pas encore recherché', en: 'Not matched yet' },
   linked_by_rule: { fr: 'Lié automatiquement', en: 'Linked automatically' },
   linked_by_team: { fr: 'Lié par l’équipe', en: 'Linked by the team' },

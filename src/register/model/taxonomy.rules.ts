@@ -127,8 +127,8 @@ export const layerDefinitions: Readonly<Record<Layer, Said>> = {
     en: 'Software, digital services and related research.',
   },
   domain: {
-    fr: 'Métiers et usages qui associent matériel et logiciel.',
-    en: 'Industries and uses that combine hardware and software.',
+    fr: 'Secteurs et applications qui associent matériel et logiciel.',
+    en: 'Industries and applications that combine hardware and software.',
   },
   transversal: {
     fr: 'Services communs à toutes les couches : accompagnement, financement, lieux, formation, institutions.',
@@ -144,15 +144,21 @@ export const domainDefinitions: Readonly<Record<Domain, Said>> = {
   },
   health: {
     fr: 'Soigner, diagnostiquer, opérer, prévenir.',
-    en: 'Treating, diagnosing, operating, preventing.',
+    en: 'Treatment, diagnosis, surgery and prevention.',
   },
   connected_objects: {
-    fr: 'Objets qui mesurent et communiquent.',
-    en: 'Objects that measure and communicate.',
+    fr: 'Appareils connectés et capteurs.',
+    en: 'Connected devices and sensors.',
   },
   microelectronics: { fr: 'Concevoir et fabriquer des circuits.', en: 'Designing and making circuits.' },
-  imaging: { fr: 'Capter, afficher et traiter des images.', en: 'Capturing, showing and processing images.' },
-  industry: { fr: 'Outils et services pour produire.', en: 'Tools and services for manufacturing.' },
+  imaging: {
+    fr: 'Capter, afficher et traiter des images.',
+    en: 'Capturing, displaying and processing images.',
+  },
+  industry: {
+    fr: 'Outils et services pour la production industrielle.',
+    en: 'Tools and services for manufacturing.',
+  },
   research: {
     fr: 'Recherche publique et privée, et sa valorisation.',
     en: 'Public and private research, and technology transfer.',
@@ -170,7 +176,7 @@ export const domainDefinitions: Readonly<Record<Domain, Said>> = {
     fr: 'Mesurer et préserver l’air, l’eau, les sols.',
     en: 'Measuring and preserving air, water and soil.',
   },
-  mobility: { fr: 'Se déplacer et transporter.', en: 'Travel and transport.' },
+  mobility: { fr: 'Déplacements et transports.', en: 'Travel and transport.' },
   sport: { fr: 'Pratique sportive et loisirs de plein air.', en: 'Sport and outdoor leisure.' },
   software: {
     fr: 'Éditer des logiciels et des services en ligne.',

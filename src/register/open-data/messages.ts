@@ -20,8 +20,8 @@ export const versionWords = {
     en: 'Published versions, latest first',
   },
   noVersion: {
-    fr: 'Aucune version n’a encore été publiée. L’équipe du territoire en publie une quand le registre est prêt à être cité.',
-    en: 'No version has been published yet. The territory’s team publishes one when the data is ready to be cited.',
+    fr: 'Aucune version n’a encore été publiée. L’équipe du territoire en publiera une quand les données seront prêtes.',
+    en: 'No version has been published yet. The team will publish one when the data is ready.',
   },
   version: { fr: (number: number) => `Version ${number}`, en: (number: number) => `Version ${number}` },
   publishedOn: { fr: (day: string) => `publiée le ${day}`, en: (day: string) => `published on ${day}` },

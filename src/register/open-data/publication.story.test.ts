@@ -209,5 +209,5 @@ story('others read, and do not publish', async (world) => {
 onEmpty('an empty instance has no version and says what one will be', async (world) => {
   const page = await world.visitor().get('/donnees/registre');
   assert.equal(page.status, 200);
-  assert.match(page.text, /quand le registre est prêt à être cité/);
+  assert.match(page.text, /quand les données seront prêtes/);
 });

@@ -112,13 +112,13 @@ function nameIndex(): NameIndex {
 
 export const perimeterHint: Said = {
   fr: 'Intercommunalités, communes ou départements, un par ligne, par leur nom ou leur code Insee. Pour un homonyme, ajoutez le département : Saint-Denis (974).',
-  en: 'Groups of towns (EPCI), towns or departments, one per line, by name or INSEE code. If several places share a name, add the department: Saint-Denis (974).',
+  en: 'Groups of towns (EPCI), towns or French départements, one per line, by name or INSEE code. If several places share a name, add the département code: Saint-Denis (974).',
 };
 
 export const perimeterRefusals: Readonly<Record<PerimeterRefusal, Said>> = {
   PLACE_UNKNOWN: {
     fr: '« {text} » n’est ni une intercommunalité, ni une commune, ni un département. Vérifiez l’orthographe ou donnez le code Insee.',
-    en: '“{text}” is not a group of towns, a town or a department. Check the spelling or enter the INSEE code.',
+    en: '“{text}” is not a group of towns, a town or a French département. Check the spelling or enter the INSEE code.',
   },
   PLACE_NEAR: {
     fr: 'Aucun lieu ne porte exactement ce nom. Noms proches : {text}.',

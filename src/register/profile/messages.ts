@@ -5,8 +5,8 @@ export const overviewWords = {
   sources: { fr: 'Voir les sources', en: 'See the sources' },
   provenance: { fr: 'Sources et provenance', en: 'Sources and provenance' },
   provenanceHint: {
-    fr: 'Chaque valeur et chaque lien avec sa source, l’unité légale, le motif d’inclusion',
-    en: 'Each value and link with its source, the legal unit, the reason for inclusion',
+    fr: 'Les sources des informations et des liens, l’unité légale (SIREN) et le motif d’inclusion dans l’annuaire',
+    en: 'Sources of the information and links, the legal unit (SIREN), and why the organisation is listed',
   },
   rounds: { fr: 'Levées de fonds', en: 'Funding rounds' },
   investors: { fr: 'Investisseurs', en: 'Investors' },
@@ -15,7 +15,7 @@ export const overviewWords = {
   portfolio: { fr: 'Portefeuille', en: 'Portfolio' },
   portfolioNote: {
     fr: 'D’après les financements publiés et les liens de l’annuaire. La liste peut être incomplète.',
-    en: 'From published deals and the directory’s links. The list may be incomplete.',
+    en: 'Based on published funding rounds and links recorded in the directory. The list may be incomplete.',
   },
   network: { fr: 'Réseau', en: 'Network' },
   networkSources: { fr: 'Dates et sources des liens', en: 'Dates and sources of the links' },

@@ -38,7 +38,7 @@ export const viewWords = {
 } as const;
 
 export const viewRefusals = {
-  REQUIRED: { fr: 'Ce champ est à remplir.', en: 'This field must be filled in.' },
+  REQUIRED: { fr: 'Ce champ est obligatoire.', en: 'This field is required.' },
   TOO_LONG: { fr: '100 caractères au plus.', en: '100 characters at most.' },
   NO_LETTER: {
     fr: 'Saisissez un nom qui contient des lettres ou des chiffres, autre que « Nouvelle ».',

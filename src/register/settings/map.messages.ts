@@ -52,13 +52,13 @@ export const contourFetchRefusals = {
 export const addressWords = {
   title: { fr: 'Placer des acteurs à leur adresse', en: 'Place organisations at their address' },
   lead: {
-    fr: 'Le service de géocodage de l’IGN cherche chaque adresse. Le point trouvé est public : ne donnez pas le domicile d’une personne.',
+    fr: 'Le service de géocodage de l’IGN cherche chaque adresse. La position trouvée est publique : n’indiquez pas le domicile d’une personne.',
     en: 'IGN’s geocoding service looks up each address. The resulting location is public, so do not enter anyone’s home address.',
   },
   addresses: { fr: 'Acteurs et adresses', en: 'Organisations and addresses' },
   hint: {
     fr: (most: number) =>
-      `Une ligne par acteur, ${most} au plus : « Nom ; 12 rue Ampère », ou deux colonnes copiées d’un tableur. « Nom ; » retire le point.`,
+      `Une ligne par acteur, ${most} au plus : « Nom ; 12 rue Ampère », ou deux colonnes copiées d’un tableur. Pour retirer une position de la carte, saisissez seulement « Nom ; ».`,
     en: (most: number) =>
       `One line per organisation, up to ${most}: “Name; 12 rue Ampère”, or two columns copied from a spreadsheet. Enter “Name;” on its own to remove the map location.`,
   },
@@ -82,7 +82,7 @@ export const addressRefusals = {
     en: '{text}: write the name, a semicolon, then an address of 3 to 200 characters.',
   },
   ACTOR_UNKNOWN: {
-    fr: '{text} : aucun acteur listé ne porte ce nom.',
+    fr: '{text} : aucun acteur de l’annuaire ne porte ce nom.',
     en: '{text}: no listed organisation has this name.',
   },
   ACTOR_AMBIGUOUS: {
@@ -98,19 +98,19 @@ export const addressRefusals = {
     en: 'The address found is not in the organisation’s town: {text}.',
   },
   REMOTE_DOWN: {
-    fr: '{text} ne répond pas. Les points déjà trouvés sont gardés ; renvoyez la liste plus tard.',
+    fr: '{text} ne répond pas. Les positions déjà trouvées sont enregistrées. Renvoyez la liste plus tard.',
     en: '{text} is not responding. The locations already found have been saved. Submit the list again later.',
   },
   REMOTE_SLOW: {
-    fr: '{text} met trop de temps à répondre. Les points déjà trouvés sont gardés ; renvoyez la liste plus tard.',
+    fr: '{text} met trop de temps à répondre. Les positions déjà trouvées sont enregistrées. Renvoyez la liste plus tard.',
     en: '{text} is taking too long to respond. The locations already found have been saved. Submit the list again later.',
   },
   REMOTE_BUSY: {
-    fr: '{text} reçoit trop de demandes. Les points déjà trouvés sont gardés ; renvoyez la liste dans une minute.',
+    fr: '{text} reçoit trop de demandes. Les positions déjà trouvées sont enregistrées. Renvoyez la liste dans une minute.',
     en: '{text} is receiving too many requests. The locations already found have been saved. Submit the list again in a minute.',
   },
   REMOTE_NONSENSE: {
-    fr: 'La réponse de {text} est illisible. Les points déjà trouvés sont gardés ; renvoyez la liste plus tard.',
+    fr: 'La réponse de {text} est illisible. Les positions déjà trouvées sont enregistrées. Renvoyez la liste plus tard.',
     en: 'The response from {text} could not be read. The locations already found have been saved. Submit the list again later.',
   },
 } as const;

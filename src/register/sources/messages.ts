@@ -85,13 +85,13 @@ export const importWords = {
   tab: { fr: 'des tabulations', en: 'tabs' },
   like: { fr: 'Source déjà importée', en: 'Previously imported source' },
   likeHint: {
-    fr: 'Ses informations complètent les champs laissés vides, et ses colonnes sont reprises.',
+    fr: 'Les informations de cette source complètent les champs laissés vides, et son choix de colonnes est repris.',
     en: 'Its details are used for any fields you leave blank, and its column choices are reused.',
   },
   likeNone: { fr: 'Non, nouvelle source', en: 'No, a new source' },
   sTitle: { fr: 'Titre de la liste', en: 'List title' },
   sTitleHint: {
-    fr: 'Avec son édition, par exemple « Annuaire des adhérents 2025 ».',
+    fr: 'Précisez l’édition, par exemple « Annuaire des adhérents 2025 ».',
     en: 'Include the edition, for example "Member directory 2025".',
   },
   sPublisher: { fr: 'Éditeur', en: 'Publisher' },

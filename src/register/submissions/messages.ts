@@ -43,7 +43,7 @@ export const submissionWords = {
   newProfile: { fr: 'Non, créer une fiche', en: 'No, add a profile' },
   attached: { fr: (name: string) => `Rattachée à ${name}`, en: (name: string) => `Attached to ${name}` },
   decideLead: {
-    fr: 'Accepter publie la fiche et ajoute le demandeur à vos contacts. Il est prévenu par courriel, même en cas de refus.',
+    fr: 'Si vous acceptez, la fiche est publiée et le demandeur est ajouté à vos contacts. Il est prévenu par courriel, même en cas de refus.',
     en: 'Accepting publishes the profile and adds the requester to your contacts. They are notified by email, whatever you decide.',
   },
   noMail: {

@@ -82,8 +82,9 @@ export const invitationWords = {
   },
   noCampaign: { fr: 'Aucune enquête n’est ouverte.', en: 'No survey is open.' },
   counts: {
-    fr: (mailed: number, others: number) => `Avec une adresse : ${mailed}. Sans adresse : ${others}.`,
-    en: (mailed: number, others: number) => `With an address: ${mailed}. Without an address: ${others}.`,
+    fr: (mailed: number, others: number) =>
+      `Avec une adresse électronique : ${mailed}. Sans adresse : ${others}.`,
+    en: (mailed: number, others: number) => `With an email address: ${mailed}. Without one: ${others}.`,
   },
   send: { fr: 'Envoyer', en: 'Send' },
   download: { fr: 'Télécharger les liens', en: 'Download the links' },
@@ -110,8 +111,8 @@ export const invitationWords = {
     en: 'This contact’s earlier links will stop working. The new one can also be used to correct an accepted answer.',
   },
   emailHint: {
-    fr: 'Si vous la corrigez, le contact est modifié aussi.',
-    en: 'If you correct it, the contact is updated too.',
+    fr: 'Si vous corrigez cette adresse, elle est aussi modifiée dans vos contacts.',
+    en: 'If you correct this address, it is also updated in your contacts.',
   },
   contact: { fr: 'Contact', en: 'Contact' },
   state: { fr: 'État', en: 'Status' },
@@ -222,7 +223,7 @@ export const answerWords = {
   decide: { fr: 'Accepter ou refuser', en: 'Accept or refuse' },
   reviewAll: { fr: 'Examiner les réponses en attente', en: 'Review pending answers' },
   decideLead: {
-    fr: 'Accepter met à jour les fiches et les chiffres, avec l’enquête pour source. Une seule réponse est retenue par organisation.',
+    fr: 'Si vous acceptez, les fiches et les chiffres sont mis à jour, avec l’enquête pour source. Une seule réponse est retenue par organisation.',
     en: 'Accepting updates profiles and figures, with the survey as their source. Only one answer is used for each organisation.',
   },
   accept: { fr: 'Accepter', en: 'Accept' },

@@ -25,11 +25,11 @@ export const gridWords = {
     en: 'Some cells are not saved. Leave this page?',
   },
   tooWide: {
-    fr: 'Le bloc dépasse la dernière colonne : rien n’a été collé. Affichez d’autres colonnes, ou copiez-en moins.',
+    fr: 'Les cellules copiées dépassent la dernière colonne : rien n’a été collé. Affichez d’autres colonnes, ou copiez-en moins.',
     en: 'The copied cells go past the last column, so nothing was pasted. Show more columns, or copy fewer.',
   },
   tooLarge: {
-    fr: 'Ce bloc est trop grand. Collez-le en plusieurs fois, ou importez le fichier.',
+    fr: 'Il y a trop de cellules à coller. Collez-les en plusieurs fois, ou importez le fichier.',
     en: 'There are too many cells to paste at once. Paste them in smaller batches, or import the file.',
   },
   signedOut: {

@@ -79,7 +79,8 @@ export const tableWords = {
     en: (name: string, when: string) => `Undone by ${name} on ${when}.`,
   },
   skipped: {
-    fr: (cells: string) => `Non annulé, car modifié depuis : ${cells}.`,
+    fr: (cells: string) =>
+      `Ces cellules n’ont pas été rétablies, car elles ont été modifiées depuis : ${cells}.`,
     en: (cells: string) => `These cells were not restored because they have since been edited: ${cells}.`,
   },
   andMore: {

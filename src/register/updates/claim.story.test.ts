@@ -119,7 +119,7 @@ story(
     assert.match(page.text, /domaine minalogic\.com/);
     const wrong = await askLink(visitor, 'minalogic', 'quelqu-un@gmail.com');
     assert.equal(wrong.status, 422);
-    assert.match(wrong.text, /n’est pas du domaine du site affiché/);
+    assert.match(wrong.text, /ne correspond pas au domaine du site affiché/);
     assert.match(wrong.body, /value="quelqu-un@gmail\.com"/);
     assert.equal((await askLink(visitor, 'minalogic', '')).status, 422);
     assert.equal((await askLink(visitor, 'minalogic', 'x'.repeat(10_000))).status, 422);
@@ -175,7 +175,10 @@ story(
     const form = await openLink(visitor, 'cea-grenoble', 'quelqu-un@exemple.invalid');
     await visitor.submit(form, 'Envoyer ces corrections', { Site: 'https://exemple.invalid' });
     const asked = await openFirst(await team(world));
-    assert.match(asked.text, /Aucune : la fiche n’avait pas de site propre\. Vérifiez par un autre moyen/);
+    assert.match(
+      asked.text,
+      /Aucune vérification : la fiche n’indiquait pas le site de l’organisation\. Vérifiez la demande par un autre moyen/,
+    );
   },
 );
 

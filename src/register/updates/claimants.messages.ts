@@ -1,8 +1,8 @@
 export const claimantWords = {
   title: { fr: 'Liens personnels ouverts', en: 'Active personal links' },
   lead: {
-    fr: 'Une personne confirmée (par le domaine du site ou par vous) voit le détail des résultats de son entreprise dans les sélections. Les autres voient seulement les informations publiques.',
-    en: 'Anyone confirmed by you, or by an email address at the website’s domain, can see their company’s detailed results in selections. Other people see public information only.',
+    fr: 'Une personne confirmée par vous, ou par son adresse électronique au domaine du site, voit les résultats détaillés de son entreprise dans les sélections de champions. Les autres voient seulement les informations publiques.',
+    en: 'People confirmed by you, or by an email address at the website’s domain, can see their company’s detailed results in champion selections. Other people see public information only.',
   },
   empty: { fr: 'Aucun lien personnel actif.', en: 'No active personal links.' },
   profile: { fr: 'Fiche', en: 'Profile' },

@@ -36,7 +36,7 @@ export const claimWords = {
     en: 'Enter one e-mail address, such as name@example.org.',
   },
   DOMAIN_DIFFERS: {
-    fr: 'Cette adresse n’est pas du domaine du site affiché sur la fiche. Saisissez une adresse de ce domaine, ou demandez à un collègue qui en a une.',
+    fr: 'Cette adresse ne correspond pas au domaine du site affiché sur la fiche. Saisissez une adresse de ce domaine, ou demandez à un collègue qui en a une.',
     en: 'This address does not match the domain of the website shown on the profile. Enter an address at that domain, or ask a colleague who has one.',
   },
   MAILBOX_LIMIT: {

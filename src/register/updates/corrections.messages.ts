@@ -61,8 +61,8 @@ export const correctionWords = {
     en: 'This website is "not verified": the domain may have a new owner. Check before accepting.',
   },
   proofNone: {
-    fr: 'Aucune : la fiche n’avait pas de site propre. Vérifiez par un autre moyen avant d’accepter.',
-    en: 'None: the profile did not list the organisation’s own website. Verify the request another way before accepting.',
+    fr: 'Aucune vérification : la fiche n’indiquait pas le site de l’organisation. Vérifiez la demande par un autre moyen avant d’accepter.',
+    en: 'Not verified: the profile did not list the organisation’s own website. Verify the request another way before accepting.',
   },
   reason: { fr: 'Motif donné', en: 'Reason given' },
   noReason: { fr: 'aucun', en: 'none' },
@@ -72,8 +72,8 @@ export const correctionWords = {
   addition: { fr: 'ajout', en: 'addition' },
   looksLikePerson: { fr: 'ressemble à un nom de personne', en: 'looks like a person’s name' },
   denialAsked: {
-    fr: 'Si vous acceptez, cette information s’affichera comme non connue, selon la règle d’affichage. Les valeurs des autres sources resteront consultables.',
-    en: 'If you accept, this information will show as not known, depending on which source takes priority. Values from other sources will remain available.',
+    fr: 'Si vous acceptez, cette information s’affichera comme non connue, sauf si une autre source est prioritaire. Les valeurs des autres sources resteront consultables.',
+    en: 'If you accept, this information will show as not known, unless another source takes priority. Values from other sources will remain available.',
   },
   denialOfOne: {
     fr: 'Si vous acceptez, cette valeur ne sera plus affichée, sauf si une source plus fiable ou plus récente la donne.',

@@ -6,43 +6,43 @@ export const proposalKindWords: Readonly<Record<ProposalKind | 'later', { name: 
   ceased: {
     name: { fr: 'Cessées', en: 'Closed' },
     why: {
-      fr: 'L’unité légale a cessé son activité, mais la fiche l’indique encore active. Acceptez pour enregistrer la date de fin.',
-      en: 'The legal unit has closed, but the profile shows it as active. Accept to record the closing date.',
+      fr: 'Cette organisation a cessé son activité d’après le répertoire Sirene, mais sa fiche l’indique encore active. Acceptez pour enregistrer la date de fin.',
+      en: 'The business register shows this organisation as closed, but its profile shows it as active. If you accept, the closing date is recorded.',
     },
   },
   masked: {
     name: { fr: 'Passées en diffusion partielle', en: 'Now partly confidential' },
     why: {
       fr: 'L’adresse et le sigle sont déjà masqués sur la page du répertoire. Acceptez pour retirer aussi les autres noms issus de Sirene. Vérifiez ceux qui viennent d’autres sources.',
-      en: 'The address and acronym are already hidden on the Sirene page. Accept to also remove the other names taken from Sirene. Check the names that come from other sources.',
+      en: 'The address and acronym are already hidden on the business register page. If you accept, the other names taken from that register are removed too. Check the names that come from other sources.',
     },
   },
   reopened: {
     name: { fr: 'De nouveau actives', en: 'Active again' },
     why: {
-      fr: 'La fiche a une date de fin, mais l’unité est active dans Sirene. Acceptez pour retirer cette date, qui restera dans l’historique.',
-      en: 'The profile has a closing date, but the unit is active in Sirene. Accept to withdraw the date. It stays in the history.',
+      fr: 'La fiche a une date de fin, mais l’organisation est en activité d’après le répertoire Sirene. Acceptez pour retirer cette date, qui restera dans l’historique.',
+      en: 'The profile has a closing date, but the business register shows the organisation as active. If you accept, the date is removed and kept in the history.',
     },
   },
   moved: {
     name: { fr: 'Déménagées', en: 'Moved' },
     why: {
       fr: 'Plus aucun établissement ouvert dans la commune de la fiche. Acceptez pour enregistrer la commune du siège.',
-      en: 'No establishment is still open in the town shown on the profile. Accept to record the town of the head office.',
+      en: 'The organisation no longer has premises in the town shown on its profile. If you accept, the town of its head office is recorded instead.',
     },
   },
   renamed: {
     name: { fr: 'Renommées', en: 'Renamed' },
     why: {
-      fr: 'Le nom légal a changé depuis le dernier relevé. Il remplace le nom de la fiche si elle portait l’ancien nom légal. Sinon, il est ajouté aux autres noms.',
+      fr: 'Le nom légal a changé. Si la fiche portait l’ancien nom légal, elle est renommée. Sinon, le nouveau nom est ajouté à ses autres noms.',
       en: 'The legal name has changed. If the profile used the former legal name, it is renamed. Otherwise the new name is added to its other names.',
     },
   },
   activity: {
     name: { fr: 'Autre activité', en: 'Change of activity' },
     why: {
-      fr: 'Le code d’activité a changé dans la même nomenclature.',
-      en: 'The activity code has changed within the same classification.',
+      fr: 'Le code d’activité (NAF) de l’organisation a changé.',
+      en: 'The organisation’s activity code (NAF) has changed.',
     },
   },
   recoded: {
@@ -191,7 +191,7 @@ export const proposalRefusals = {
     en: 'One of these proposals has changed: somebody answered it, or Sirene was updated. Nothing was saved. Check the list below.',
   },
   END_UNKNOWN: {
-    fr: 'Sirene ne donne pas la date de cessation d’une des unités cochées. Décochez-la.',
-    en: 'Sirene gives no closing date for one of the selected units. Deselect it.',
+    fr: 'Le répertoire Sirene ne donne pas la date de fermeture d’une des organisations cochées. Décochez-la.',
+    en: 'The business register gives no closing date for one of the selected organisations. Deselect it.',
   },
 } as const;

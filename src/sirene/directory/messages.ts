@@ -7,13 +7,13 @@ export const searchWords = {
   },
   search: { fr: 'Nom, sigle, enseigne, SIREN ou SIRET', en: 'Name, acronym, trading name, SIREN or SIRET' },
   hint: {
-    fr: 'Trois lettres suffisent. Les accents et les espaces ne comptent pas. Les fautes de frappe ne sont pas corrigées.',
+    fr: 'Trois lettres suffisent. Les accents et les espaces sont ignorés. Les fautes de frappe ne sont pas corrigées.',
     en: 'Three letters are enough. Accents and spaces make no difference. Typing errors are not corrected.',
   },
   button: { fr: 'Chercher', en: 'Search' },
   filters: { fr: 'Affiner la recherche', en: 'Refine search' },
   state: { fr: 'État', en: 'Status' },
-  department: { fr: 'Département du siège', en: 'Department of the head office' },
+  department: { fr: 'Département du siège', en: 'Head office département' },
   activity: { fr: 'Section d’activité', en: 'Activity section' },
   category: { fr: 'Catégorie juridique', en: 'Legal form' },
   unknown: { fr: 'non connu', en: 'not known' },
@@ -49,22 +49,25 @@ export const searchWords = {
     en: 'No edition of the register has been imported. To import an INSEE file, run this on the server:',
   },
   begin: {
-    fr: 'Saisissez un nom ou un numéro. Les personnes physiques sont exclues, sauf si l’import les a incluses.',
-    en: 'Enter a name or a number. Individuals are left out, unless the import included them.',
+    fr: 'Saisissez un nom ou un numéro. Les personnes physiques n’apparaissent que si elles ont été incluses dans l’import.',
+    en: 'Enter a name or a number. Sole traders and other individuals appear only if they were included in the import.',
   },
   beginFacets: {
     fr: 'Ou commencez par un filtre, par exemple les unités actives.',
-    en: 'Or start with a filter, such as active units.',
+    en: 'Or start with a filter, such as active organisations.',
   },
   example: { fr: 'Unités actives', en: 'Active units' },
-  nobody: { fr: 'Aucun résultat dans les éditions importées.', en: 'No results in the imported editions.' },
+  nobody: {
+    fr: 'Aucun résultat dans les données Sirene importées.',
+    en: 'No results in the imported Sirene data.',
+  },
   nobodyHere: {
     fr: 'Aucun résultat avec ces filtres : retirez-en un.',
     en: 'No results with these filters. Remove one.',
   },
   nobodyWhy: {
-    fr: 'Seuls les noms connus de Sirene sont cherchés. Essayez moins de mots, la dénomination légale ou le SIREN.',
-    en: 'Only names known to Sirene are searched. Try fewer words, the legal name or the SIREN.',
+    fr: 'La recherche porte seulement sur les noms du répertoire Sirene. Essayez moins de mots, la dénomination légale ou le SIREN.',
+    en: 'The search covers only names in the Sirene register. Try fewer words, the legal name or the SIREN.',
   },
   siren: { fr: 'SIREN', en: 'SIREN' },
   name: { fr: 'Dénomination', en: 'Legal name' },
@@ -73,7 +76,7 @@ export const searchWords = {
   naf: { fr: 'Activité', en: 'Activity' },
   caption: {
     fr: 'Unités actives en premier, puis par longueur du nom',
-    en: 'Active units first, then by length of name',
+    en: 'Active organisations first, then shortest names first',
   },
   data: { fr: 'Cette page en JSON', en: 'This page as JSON' },
 } as const;

@@ -158,7 +158,7 @@ onEmpty('hostile and empty questions: the page stays a page', async (world) => {
   ]) {
     const { page } = await searching(world, `/repertoire?q=${encodeURIComponent(typed)}`);
     assert.equal(page.root.querySelector('main script'), null);
-    assert.match(page.text, /Aucun résultat dans les éditions|Saisissez un nom|unité/);
+    assert.match(page.text, /Aucun résultat dans les données Sirene|Saisissez un nom|unité/);
   }
   const odd = await searching(world, '/repertoire?q=ecole&departement=Isère&page=-3&etat=');
   assert.match(odd.page.text, /Filtres non reconnus.*departement, page/s);

@@ -17,11 +17,11 @@ export const unitWords = {
   since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
   ceasedNotice: {
     fr: (day: string) => `Cette unité a cessé son activité le ${day}.`,
-    en: (day: string) => `This unit closed on ${day}.`,
+    en: (day: string) => `This organisation closed on ${day}.`,
   },
   ceasedNoDay: {
     fr: 'Cette unité a cessé son activité, à une date non connue.',
-    en: 'This unit has closed. The date is not known.',
+    en: 'This organisation has closed. The date is not known.',
   },
   facts: { fr: 'Informations du répertoire', en: 'Register details' },
   legalName: { fr: 'Dénomination', en: 'Legal name' },
@@ -51,7 +51,7 @@ export const unitWords = {
   establishments: { fr: 'Établissements', en: 'Establishments' },
   noEstablishment: {
     fr: 'Aucun établissement de cette unité n’a été importé.',
-    en: 'No establishment of this unit was imported.',
+    en: 'No establishments were imported for this organisation.',
   },
   counted: {
     fr: (all: number, open: number) =>
@@ -83,8 +83,8 @@ export const unitWords = {
     fr: 'Les changements postérieurs à cette date n’apparaissent pas.',
     en: 'Later changes are not shown.',
   },
-  reuse: { fr: 'Réutiliser', en: 'Reuse' },
-  data: { fr: 'Cette unité en JSON', en: 'This unit as JSON' },
+  reuse: { fr: 'Réutiliser ces données', en: 'Reuse this data' },
+  data: { fr: 'Ces données en JSON', en: 'This data as JSON' },
 } as const;
 
 export const nomenclatureWords: Readonly<Record<NafNomenclature, string>> = {

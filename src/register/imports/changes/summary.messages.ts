@@ -12,7 +12,7 @@ export const summaryWords = {
     en: 'This file contains contacts, so it will be deleted after the import, along with the contact cells and any columns you did not import. To correct rejected rows, download them before you import.',
   },
   contactsRemoved: {
-    fr: 'Cet import ne conserve ni son fichier, ni les cellules des contacts et des colonnes non importées. Son annulation ne rétablit pas un contact supprimé.',
+    fr: 'Le fichier, les cellules des contacts et les colonnes non importées ne sont pas conservés. Annuler cet import ne rétablit pas les contacts supprimés.',
     en: 'The file, the contact cells and any columns you did not import are not kept. Undoing this import does not restore deleted contacts.',
   },
   before: { fr: 'Avant', en: 'Before' },
@@ -26,7 +26,7 @@ export const summaryWords = {
     fr: 'Ce fichier ne contient aucune modification à importer.',
     en: 'This file contains no changes to import.',
   },
-  dropped: { fr: 'Ce qui n’est pas repris', en: 'What is left out' },
+  dropped: { fr: 'Données non importées', en: 'What is left out' },
   toCheck: { fr: 'À vérifier', en: 'To check' },
   rows: {
     fr: (count: number) => `${counted(count, 'fr', 'ligne')} : `,
@@ -59,11 +59,12 @@ export const summaryWords = {
   },
   sameTitle: { fr: 'Organisations peut-être déjà connues', en: 'Organisations that may already be listed' },
   sameHint: {
-    fr: 'Cochez pour mettre à jour la fiche existante. Sinon, une nouvelle fiche est créée.',
+    fr: 'Cochez une ligne pour mettre à jour la fiche existante. Sinon, une nouvelle fiche est créée.',
     en: 'Select a row to update the existing profile. Otherwise a new profile is created.',
   },
   same: {
-    fr: (line: number, name: string, known: string) => `Ligne ${line} : « ${name} » est « ${known} »`,
-    en: (line: number, name: string, known: string) => `Row ${line}: “${name}” is “${known}”`,
+    fr: (line: number, name: string, known: string) =>
+      `Ligne ${line} : « ${name} » correspond à « ${known} »`,
+    en: (line: number, name: string, known: string) => `Row ${line}: “${name}” matches “${known}”`,
   },
 } as const;
