@@ -44,8 +44,8 @@ onPeople('the team writes rules in forms and reads each company’s reason', asy
   const lead = await leadWithCompanies(world);
   const rules = await writeRules(lead, 'Promotion <b>2026</b>', byTurnover);
   assert.deepEqual(rowsOf(rules), [
-    'Beta | Retenue | Voie d’entrée : Principale.',
-    'Zeta | Retenue | Voie d’entrée : Principale.',
+    'Beta | Retenue | Voie de sélection : Principale.',
+    'Zeta | Retenue | Voie de sélection : Principale.',
     'Alpha | Indécise | Donnée manquante : Chiffre d’affaires (les données de l’exercice 2025 manquent).',
     'Delta | Non retenue | Ne remplit les conditions d’aucune voie : Chiffre d’affaires : au moins 5 000 000 € (écart : 500 000 €).',
     'Gamma | Non retenue | Classée après la dernière place : Principale (écart : 12 000 000 €).',
@@ -73,7 +73,7 @@ onPeople('the team writes rules in forms and reads each company’s reason', asy
     innovative: 'yes',
     basis: 'Jury du 3 mai',
   });
-  assert.match(beta.text, /Retenue\. Voie d’entrée.*Jury du 3 mai/);
+  assert.match(beta.text, /Retenue\. Voie de sélection.*Jury du 3 mai/);
 
   const earlier = await saveForm(lead, `${rules.path}/modification`, { year: '2024' });
   assert.match(rowsOf(earlier).join(), /Beta \| Indécise \| .*l’exercice 2024 manque/);
@@ -211,7 +211,7 @@ onPeople('the team confirms a claimant, for one link, and can take it back', asy
   ];
   const publicOnly = /ne figure pas parmi les entreprises retenues\.\s*Le détail de l’évaluation est réservé/;
   assert.match(await gamma(), publicOnly);
-  assert.match(await zeta(), /est retenue\. Voie d’entrée : Principale\.\s*Le détail/);
+  assert.match(await zeta(), /est retenue\. Voie de sélection : Principale\.\s*Le détail/);
   const list = await confirmClaimant(lead, 'direction@gamma.example');
   assert.match(list.text, /direction@gamma\.example ?Gamma ?confirmée par l’équipe/);
   assert.match(await gamma(), /Classée après la dernière place/);

@@ -5,18 +5,18 @@ import { present } from '#kit/base/result.ts';
 /** Chapters of the API, in order. */
 export const apiTags = {
   v1: { fr: 'Lire et écrire, page par page : /api/v1', en: 'Read and write, with pagination: /api/v1' },
-  register: { fr: 'Le registre', en: 'The register' },
+  register: { fr: 'Le registre', en: 'The directory' },
   reconciliation: {
     fr: 'Réconciliation (W3C, version 0.2)',
     en: 'Reconciliation (W3C, version 0.2)',
   },
-  figures: { fr: 'Les chiffres', en: 'The figures' },
-  champions: { fr: 'Les champions', en: 'The champions' },
+  figures: { fr: 'Les chiffres', en: 'Figures' },
+  champions: { fr: 'Les champions', en: 'Champions' },
   label: { fr: 'Le label', en: 'The label' },
   council: { fr: 'Le conseil', en: 'The council' },
-  funding: { fr: 'Les financements', en: 'The funding' },
+  funding: { fr: 'Les financements', en: 'Funding' },
   proof: { fr: 'Points de contrôle et attestations', en: 'Checkpoints and credentials' },
-  description: { fr: 'Cette description', en: 'This description' },
+  description: { fr: 'Description de l’API', en: 'API description' },
 } as const satisfies Record<string, Said>;
 export type ApiTag = keyof typeof apiTags;
 

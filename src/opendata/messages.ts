@@ -2,8 +2,8 @@
 export const opendataWords = {
   title: { fr: 'Données ouvertes', en: 'Open data' },
   lead: {
-    fr: 'Chaque fichier contient les mêmes données que la page correspondante et indique ce qu’il omet. Un champ vide signifie « non connu », jamais zéro.',
-    en: 'Each file has the same data as the matching page and says what it leaves out. An empty field means “not known”, never zero.',
+    fr: 'Chaque fichier contient les mêmes données que la page correspondante. Les données exclues sont indiquées. Un champ vide signifie « non connu », jamais zéro.',
+    en: 'Each file has the same data as the matching page. Any data left out is listed. An empty field means “not known”, never zero.',
   },
   description: {
     fr: 'Tous les fichiers de données ouvertes : adresse, format, standard, licence, dernier changement, et ce qu’ils ne contiennent pas.',
@@ -24,7 +24,7 @@ export const opendataWords = {
   versions: { fr: 'Versions datées', en: 'Dated versions' },
   versionsLink: { fr: 'voir et télécharger', en: 'view and download' },
   others: { fr: 'Même fichier pour', en: 'Also available for' },
-  lacks: { fr: 'Ce qu’il ne contient pas', en: 'What it leaves out' },
+  lacks: { fr: 'Données non incluses', en: 'Not included' },
   leftOut: {
     fr: 'Données absentes à ce jour, et motifs',
     en: 'Data currently missing, and why',

@@ -12,13 +12,7 @@ story(
     for (const { address } of openDataFiles)
       assert.ok(root.querySelector(`main a[href="${address}"]`), address);
     for (const card of cards) {
-      for (const name of [
-        'Format',
-        'Standard',
-        'Licence',
-        'Dernière mise à jour',
-        'Ce qu’il ne contient pas',
-      ])
+      for (const name of ['Format', 'Standard', 'Licence', 'Dernière mise à jour', 'Données non incluses'])
         assert.ok(card.text.includes(name), name);
       assert.match(card.querySelector('time')?.getAttribute('datetime') ?? '', /^2026-11-23T/);
     }

@@ -115,7 +115,7 @@ test('an envelope is opened, a call published, an application examined, voted on
     IBAN: 'FR76 1234',
   });
   await operator.presses('Créer une enveloppe');
-  await operator.reads('aucune autre devise', 'Cet IBAN n’est pas valide');
+  await operator.reads('Les autres devises ne sont pas converties', 'Cet IBAN n’est pas valide');
   await look(operator, 'enveloppe-refusee');
   await answers(operator, { Montant: '2 000 000', IBAN: rehearsalIbans[0] });
   await sends(operator);

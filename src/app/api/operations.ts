@@ -24,13 +24,13 @@ const itself: ApiOperation = {
   method: 'GET',
   route: '/api/openapi.json',
   path: '/api/openapi.json',
-  title: { fr: 'Cette description, en OpenAPI 3.1', en: 'This description, in OpenAPI 3.1' },
+  title: { fr: 'La description de l’API, en OpenAPI 3.1', en: 'The API description, in OpenAPI 3.1' },
   parameters: [],
   fields: [],
   answers: [
     {
       status: 200,
-      said: { fr: 'La description', en: 'The description' },
+      said: { fr: 'La description de l’API', en: 'The API description' },
       type: 'application/json',
       shape: z.looseObject({ openapi: z.literal('3.1.0') }),
     },

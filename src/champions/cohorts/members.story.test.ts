@@ -47,7 +47,7 @@ onPeople('a published cohort keeps its count and totals, and says who entered an
     assert.ok(text.includes('Beta') && text.includes(w.archived.fr), path);
     assert.doesNotMatch(body, /gamma|href="[^"]*beta|Nantes/i, path);
   }
-  assert.match((await visitor.get('/integrer/champions')).text, /4 au total.*ne sont plus nommées : 1/);
+  assert.match((await visitor.get('/integrer/champions')).text, /4 au total.*n’est plus affiché : 1/);
   assert.match((await visitor.get('/international/presse?cohorte=seconde')).text, /2 sur les 4/);
   const table = async (path: string): Promise<Record<string, string>[]> =>
     parse((await visitor.get(path)).body, { columns: true, bom: true });

@@ -60,11 +60,11 @@ export const cohortWords = {
   },
   changes: { fr: 'Entrées et sorties', en: 'Companies added and removed' },
   comparedWith: { fr: 'Par rapport à la promotion précédente : ', en: 'Compared with the previous cohort: ' },
-  entered: { fr: 'Entrées', en: 'Entered' },
-  left: { fr: 'Sorties', en: 'Left' },
+  entered: { fr: 'Entrées', en: 'Added' },
+  left: { fr: 'Sorties', en: 'Removed' },
   sameMembers: { fr: 'Les entreprises sont les mêmes.', en: 'The companies are the same.' },
   hash: { fr: 'Empreinte SHA-256', en: 'SHA-256 checksum' },
-  figure: { fr: 'Chiffre à citer', en: 'Figure to cite' },
+  figure: { fr: 'Chiffre à citer dans une candidature', en: 'Figure to cite in an application' },
   figureLink: { fr: 'Définition, périmètre et source', en: 'Definition, scope and source' },
   citeHint: {
     fr: 'Pour citer ce chiffre, ouvrez un indicateur de votre candidature et choisissez-le parmi les chiffres du territoire.',
@@ -100,7 +100,7 @@ export const cohortWords = {
     en: 'The cohort and its figure will no longer be published. Its page will show the reason.',
   },
   withdrawn: { fr: 'Promotion retirée', en: 'Cohort withdrawn' },
-  yourResult: { fr: 'Votre résultat dans les sélections', en: 'Your result in the selections' },
+  yourResult: { fr: 'Votre résultat dans les sélections', en: 'Your selection results' },
   yourResultLead: {
     fr: 'Votre évaluation à la date de publication. Les chiffres confidentiels y sont masqués, pour vous aussi.',
     en: 'Your evaluation on the publication date. Confidential figures are hidden here, even from you.',
@@ -110,7 +110,7 @@ export const cohortWords = {
     en: 'This company’s result in the published cohort.',
   },
   admittedBy: {
-    fr: 'Cette entreprise est retenue. Voie d’entrée : ',
+    fr: 'Cette entreprise est retenue. Voie de sélection : ',
     en: 'This company is selected. Track: ',
   },
   notAdmitted: {

@@ -57,14 +57,14 @@ export const refusals = {
     en: 'Enter a different source for each of the two thresholds.',
   },
   NEEDS_RANKING: {
-    fr: 'Choisissez d’abord la donnée qui classe les entreprises.',
+    fr: 'Choisissez d’abord la donnée à utiliser pour le classement.',
     en: 'First choose the data field to rank companies by.',
   },
   YEAR_AFTER_DATE: {
     fr: 'L’exercice ne peut pas être postérieur à la date de référence.',
     en: 'The financial year cannot be later than the reference date.',
   },
-  NO_ANSWER: { fr: 'Répondez à un critère au moins.', en: 'Answer at least one criterion.' },
+  NO_ANSWER: { fr: 'Évaluez au moins un critère.', en: 'Assess at least one criterion.' },
   TOO_MANY_TRACKS: { fr: 'Vous pouvez créer {text} voies au plus.', en: 'You can have up to {text} tracks.' },
   RESULT_CHANGED: {
     fr: 'La sélection a changé depuis l’affichage de cette page. Vérifiez la liste, puis publiez de nouveau.',

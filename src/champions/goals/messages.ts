@@ -16,7 +16,7 @@ export const goalWords = {
   withdrawGoal: { fr: 'Retirer l’objectif', en: 'Withdraw the goal' },
   progress: { fr: 'Suivi', en: 'Progress' },
   progressNote: {
-    fr: 'Entreprises de la promotion qui atteignent le seuil, d’après leurs chiffres publics. Celles dont on sait qu’elles l’atteignaient déjà l’année de départ ne sont pas comptées.',
+    fr: 'Entreprises de la promotion qui atteignent le seuil, d’après leurs chiffres publics. Celles qui l’atteignaient déjà l’année de départ, selon les données connues, ne sont pas comptées.',
     en: 'Companies in the cohort that meet the threshold, based on their public figures. Those known to have already met it in the starting year are not counted.',
   },
   noProgress: {
@@ -26,7 +26,7 @@ export const goalWords = {
   reached: { fr: 'Seuil atteint', en: 'Threshold met' },
   noFigure: { fr: 'Sans chiffre public', en: 'No public figure' },
   achieved: { fr: 'Atteint', en: 'Reached' },
-  late: { fr: 'Atteint, constaté après l’échéance', en: 'Reached, recorded after the deadline' },
+  late: { fr: 'Atteint (constaté après l’échéance)', en: 'Reached (recorded after the deadline)' },
   notAchieved: { fr: 'Non atteint', en: 'Not reached' },
   notShown: { fr: 'Non déterminé', en: 'Undetermined' },
 } as const;

@@ -65,7 +65,7 @@ const table = {
     unit: 'EUR',
     period: 'optional',
     definition: {
-      fr: 'Somme des levées du registre jusqu’à la date de référence, hors subventions. Non connue si aucune levée n’est enregistrée.',
+      fr: 'Somme des levées de fonds enregistrées jusqu’à la date de référence, hors subventions. Non connue si aucune levée n’est enregistrée.',
       en: 'Total of the funding rounds recorded up to the reference date, excluding grants. Not known if no round is recorded.',
     },
   },
@@ -77,7 +77,7 @@ const table = {
     unit: 'EUR',
     period: 'window',
     definition: {
-      fr: 'Il faut le chiffre d’affaires de chaque exercice ; seules les levées et les dettes enregistrées s’y ajoutent.',
+      fr: 'Le chiffre d’affaires de chaque exercice doit être connu. Seules les levées et les dettes enregistrées y sont ajoutées.',
       en: 'Requires the turnover of each year. Only recorded funding rounds and debts are added to it.',
     },
   },
@@ -107,10 +107,10 @@ const table = {
     unit: 'yes_no',
     definition: latest,
   },
-  listed: { name: { fr: 'Cotée en bourse', en: 'Listed' }, unit: 'yes_no', definition: latest },
-  acquired: { name: { fr: 'Rachat inscrit au registre', en: 'Acquisition on record' }, unit: 'yes_no' },
+  listed: { name: { fr: 'Cotée en bourse', en: 'Publicly listed' }, unit: 'yes_no', definition: latest },
+  acquired: { name: { fr: 'Rachat enregistré', en: 'Acquisition on record' }, unit: 'yes_no' },
   ipo_amount: {
-    name: { fr: 'Introductions en bourse inscrites au registre', en: 'IPO proceeds on record' },
+    name: { fr: 'Montant enregistré des introductions en bourse', en: 'IPO proceeds on record' },
     unit: 'EUR',
   },
   innovative: assessed('Entreprise innovante', 'Innovative company'),

@@ -57,8 +57,8 @@ export const ruleWords = {
   },
   profileField: { fr: (name: string) => `Fiche : ${name}`, en: (name: string) => `Profile: ${name}` },
   blankFails: {
-    fr: 'Pour un champ de la fiche : une case vide ne remplit pas la condition',
-    en: 'For a profile field: an empty value does not meet the condition',
+    fr: 'Si ce champ est vide dans la fiche, la condition n’est pas remplie',
+    en: 'If this field is blank in the profile, the condition is not met',
   },
   more: { fr: 'Alternative, source, seuil incertain', en: 'Alternative, source, uncertain threshold' },
   alternative: { fr: 'Alternative', en: 'Alternative' },
@@ -85,10 +85,10 @@ export const ruleWords = {
   ties: { fr: 'Égalités et minimum par région', en: 'Ties and regional minimum' },
   tieBreak: { fr: 'Départager par', en: 'Break ties by' },
   tieBreakHint: {
-    fr: 'Sans départage, les entreprises ex æquo à la dernière place restent indécises et ces places ne sont pas attribuées.',
+    fr: 'Sans critère de départage, les entreprises ex æquo à la dernière place ne sont ni retenues ni écartées. Les places concernées ne sont pas attribuées.',
     en: 'Without a tie-break, companies tied for the last place stay undecided and those places are not filled.',
   },
-  tiePeriod: { fr: 'Période du départage', en: 'Tie-break period' },
+  tiePeriod: { fr: 'Période du critère de départage', en: 'Tie-break period' },
   lowest: { fr: 'La plus petite valeur l’emporte', en: 'The lowest value wins' },
   minimum: { fr: 'Minimum par région', en: 'Minimum per region' },
   minimumHint: {
@@ -96,7 +96,7 @@ export const ruleWords = {
     en: 'Includes companies selected by earlier tracks.',
   },
   unranked: { fr: 'Sans classement ni limite de places.', en: 'No ranking and no limit on places.' },
-  noTieBreak: { fr: 'Départage non précisé', en: 'No tie-break stated' },
+  noTieBreak: { fr: 'Aucun critère de départage indiqué', en: 'No tie-break stated' },
   colon: { fr: ' : ', en: ': ' },
   definitions: { fr: 'Définitions', en: 'Definitions' },
   editionsLead: {

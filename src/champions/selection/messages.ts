@@ -20,7 +20,7 @@ export const selectionWords = {
     en: 'Add a track to select companies.',
   },
   toComplete: {
-    fr: 'Des seuils ou des nombres de places sont non connus ou dépendent de la source : les entreprises concernées restent indécises. Complétez les règles, ou essayez des valeurs dans une simulation.',
+    fr: 'Certains seuils ou nombres de places ne sont pas connus, ou varient selon la source. Les entreprises concernées restent indécises. Complétez les règles, ou simulez d’autres seuils.',
     en: 'Some thresholds or numbers of places are not known or vary by source, so the companies affected remain undecided. Complete the rules, or use “Try other thresholds”.',
   },
   sameSiren: {
@@ -55,10 +55,10 @@ export const selectionWords = {
   },
   rank: { fr: 'Rang', en: 'Rank' },
   distance: { fr: 'Écart', en: 'Gap' },
-  toLastPlace: { fr: 'Écart avec la dernière place', en: 'Gap to the last place' },
+  toLastPlace: { fr: 'Écart avec la dernière entreprise retenue', en: 'Gap to the last selected company' },
   onThreshold: {
-    fr: 'égal au seuil, alors qu’il faut le franchir',
-    en: 'equal to the threshold, but must be beyond it',
+    fr: 'égal au seuil, ce qui ne suffit pas',
+    en: 'equal to the threshold, which is not enough',
   },
   met: { fr: 'Remplie', en: 'Met' },
   unmet: { fr: 'Non remplie', en: 'Not met' },
@@ -94,7 +94,7 @@ export const verdictCounts: Readonly<Record<Verdict, Said>> = {
 };
 
 const reasons: Readonly<Record<Reason, Said>> = {
-  admitted: { fr: 'Voie d’entrée', en: 'Qualifying track' },
+  admitted: { fr: 'Voie de sélection', en: 'Qualifying track' },
   promoted: { fr: 'Repêchée au titre du minimum par région', en: 'Selected to meet the regional minimum' },
   tied: { fr: 'Ex æquo à la dernière place', en: 'Tied for the last place' },
   missing_facts: { fr: 'Donnée manquante', en: 'Missing data' },
@@ -104,7 +104,7 @@ const reasons: Readonly<Record<Reason, Said>> = {
   not_eligible: { fr: 'Non éligible', en: 'Not eligible' },
   displaced: {
     fr: 'Remplacée pour respecter le minimum par région',
-    en: 'Displaced by the regional minimum',
+    en: 'Replaced to meet the regional minimum',
   },
   outranked: { fr: 'Classée après la dernière place', en: 'Ranked below the last place' },
   requirements_unmet: {

@@ -7,7 +7,7 @@ export const showcaseWords = {
     en: 'The tech companies to watch, selected by a published rule. Every figure has its source and its date.',
   },
   assessed: { fr: (day: string) => `sélection au ${day}`, en: (day: string) => `selected as of ${day}` },
-  how: { fr: 'Comment elles sont choisies', en: 'How they are selected' },
+  how: { fr: 'Méthode de sélection', en: 'How they are selected' },
   cohorts: { fr: 'Promotions', en: 'Cohorts' },
   totals: { fr: 'La promotion en chiffres', en: 'The cohort in figures' },
   companies: { fr: 'Entreprises', en: 'Companies' },
@@ -54,8 +54,9 @@ export const showcaseWords = {
   clear: { fr: 'Voir toute la promotion', en: 'See the whole cohort' },
   noMatch: { fr: 'Aucune entreprise ne répond à ces filtres.', en: 'No company matches these filters.' },
   unnamed: {
-    fr: (count: number) => `Entreprises comptées dans les totaux, mais qui ne sont plus nommées : ${count}.`,
-    en: (count: number) => `Companies that count in the totals but are no longer named: ${count}.`,
+    fr: (count: number) =>
+      `Entreprises comptées dans les totaux, mais dont le nom n’est plus affiché : ${count}.`,
+    en: (count: number) => `Companies included in the totals whose names are no longer shown: ${count}.`,
   },
   isNew: { fr: 'Nouvelle entrée', en: 'New entry' },
   founded: { fr: (year: string) => `depuis ${year}`, en: (year: string) => `since ${year}` },

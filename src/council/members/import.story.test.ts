@@ -92,7 +92,7 @@ story(
 story('what is no list of members is refused by name', async (world) => {
   const secretariat = await newAssembly(world, 4);
   const cases: readonly [string | Uint8Array<ArrayBuffer>, string, RegExp][] = [
-    [new Uint8Array([1, 0, 2, 3, 0]), 'membres.csv', /Ce n’est pas un texte ni un classeur/],
+    [new Uint8Array([1, 0, 2, 3, 0]), 'membres.csv', /Ce fichier n’est ni un fichier texte ni un classeur/],
     [new TextEncoder().encode('%PDF-1.7'), 'membres.csv', /Le contenu ne correspond pas à l’extension/],
     ['a', 'membres.xls', /Choisissez un fichier \.csv, \.tsv/],
     ['', 'membres.csv', /Ce fichier est vide/],

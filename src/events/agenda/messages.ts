@@ -23,7 +23,7 @@ export const agendaWords = {
   full: { fr: 'Complet', en: 'Full' },
   seatsLeft: {
     fr: (count: number) => counted(count, 'fr', 'place restante', 'places restantes'),
-    en: (count: number) => `${counted(count, 'en', 'seat')} left`,
+    en: (count: number) => `${counted(count, 'en', 'place')} left`,
   },
   fullHint: {
     fr: 'L’événement est complet. Vous pouvez vous inscrire sur la liste d’attente.',

@@ -18,7 +18,7 @@ export const attendanceWords = {
   addPresent: { fr: 'Ajouter aux présents', en: 'Add as present' },
   importAs: { fr: 'Importer ces personnes comme', en: 'Import these people as' },
   importHint: {
-    fr: 'Si le fichier a une colonne « Présence », elle est utilisée. Aucun courriel n’est envoyé.',
-    en: 'If the file has an “Attendance” column, it is used. No e-mail is sent.',
+    fr: 'Si le fichier a une colonne « Présence », ses valeurs remplacent ce choix. Aucun courriel n’est envoyé.',
+    en: 'If the file has an “Attendance” column, its values override this choice. No e-mail is sent.',
   },
 } as const;

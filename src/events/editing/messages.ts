@@ -28,9 +28,9 @@ export const editWords = {
     en: 'Shown only to registered attendees. If online registration is off and nobody is registered, the link is public.',
   },
   takesRegistrations: { fr: 'Ouvrir les inscriptions en ligne', en: 'Open online registration' },
-  capacity: { fr: 'Nombre de places', en: 'Number of seats' },
+  capacity: { fr: 'Nombre de places', en: 'Number of places' },
   capacityHint: {
-    fr: 'Au-delà, les inscriptions vont sur une liste d’attente. Réduire ce nombre ne retire sa place à personne.',
+    fr: 'Une fois ce nombre atteint, les inscriptions vont sur une liste d’attente. Le réduire n’annule aucune inscription.',
     en: 'Further registrations go on a waiting list. Lowering this number does not cancel any registration.',
   },
   savedAsDraft: {

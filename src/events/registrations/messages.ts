@@ -21,7 +21,7 @@ export const registrationWords = {
   registeredOn: { fr: 'Date d’inscription', en: 'Registered on' },
   attendance: { fr: 'Présence', en: 'Attendance' },
   present: { fr: 'Présent', en: 'Present' },
-  notTicked: { fr: 'Non pointé', en: 'Not checked in' },
+  notTicked: { fr: 'Présence non pointée', en: 'Not checked in' },
   add: { fr: 'Ajouter une inscription', en: 'Add a registration' },
   edit: { fr: 'Modifier l’inscription', en: 'Edit the registration' },
   import: { fr: 'Importer des participants', en: 'Import attendees' },

@@ -96,7 +96,10 @@ export const entryWords = {
     fr: 'Une année, un mois ou un jour : 2025, 06/2025 ou 30/06/2025.',
     en: 'A year, a month or a day: 2025, 06/2025 or 30/06/2025.',
   },
-  dateUnknown: { fr: 'La source ne date pas ce chiffre', en: 'The source gives no date for this figure' },
+  dateUnknown: {
+    fr: 'La source n’indique pas la date de ce chiffre',
+    en: 'The source gives no date for this figure',
+  },
   perimeter: { fr: 'Périmètre', en: 'Scope' },
   perimeterHint: {
     fr: 'La zone ou la population que le chiffre couvre.',
@@ -149,7 +152,7 @@ export const entryRefusals: Readonly<Record<EntryRefusal, Said>> = {
     en: 'Enter a number without a unit, for example 1250 or 12.5. Use up to fifteen digits, including up to six decimal places.',
   },
   NUMBER_AMBIGUOUS: {
-    fr: 'Milliers ou décimales ? Saisissez les milliers sans séparateur (1250), ou ajoutez un zéro aux décimales (1,2500).',
+    fr: 'Ce nombre peut être lu de deux façons. Saisissez les milliers sans séparateur (1250), ou ajoutez un zéro aux décimales (1,2500).',
     en: 'This number could be read as thousands or as a decimal. Enter thousands without a separator (1250), or add a zero after the decimals (1.2500).',
   },
   ONE_VALUE: {

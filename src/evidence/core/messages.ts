@@ -34,7 +34,7 @@ export const evidenceWords = {
     fr: (name: string, count: number) => `${name} : ${count} valeurs, de dates ou de périmètres différents`,
     en: (name: string, count: number) => `${name}: ${count} values with different dates or scopes`,
   },
-  minority: { fr: 'Valeur minoritaire', en: 'Value given by a minority of sources' },
+  minority: { fr: 'Valeur d’une minorité de sources', en: 'Value given by a minority of sources' },
   mostSources: { fr: 'Valeur de la plupart des sources', en: 'Value given by most sources' },
   corrected: { fr: 'Ancienne valeur, corrigée', en: 'Previous value, corrected' },
   unknownAmount: { fr: 'montant non connu', en: 'amount not known' },
@@ -50,7 +50,7 @@ export const evidenceWords = {
   fulfilledAt: { fr: 'Tenu le', en: 'Fulfilled on' },
   slippage: { fr: 'Écart avec l’échéance', en: 'Delay' },
   unknownSlippage: {
-    fr: 'non connu : le mois des deux dates est nécessaire',
+    fr: 'non connu : les deux dates doivent préciser le mois',
     en: 'not known: both dates must include a month',
   },
   months: {
@@ -118,8 +118,8 @@ export const figurePageWords = {
   },
   none: { fr: 'Aucun chiffre pour l’instant.', en: 'No figures yet.' },
   noneHint: {
-    fr: 'Un chiffre apparaît ici quand quelqu’un l’ajoute avec son périmètre, sa source et sa date.',
-    en: 'A figure appears here when someone adds it with its scope, source and date.',
+    fr: 'Les chiffres ajoutés apparaîtront ici, avec leur périmètre, leur source et leur date.',
+    en: 'Figures will appear here once added, with their scope, source and date.',
   },
   kicker: { fr: 'Chiffre', en: 'Figure' },
   howToRead: { fr: 'Comment lire ces valeurs', en: 'How to read these values' },

@@ -53,7 +53,7 @@ story(
       422,
       'cinq chiffres',
       'sans signe moins',
-      'aucune autre devise',
+      'Les autres devises ne sont pas converties',
       'deux décimales',
       'Choisissez dans la liste',
     );

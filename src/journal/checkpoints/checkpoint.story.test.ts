@@ -49,7 +49,10 @@ onEmpty('a citizen checks a saved file or a printed line on the public page', as
   assert.match(await send('line', JSON.parse(file).line), valid);
   assert.match(await send('line', 'totem1 30 ab'), /^422 .*Invalid\..*truncated.*totem1 30 ab<\/textarea>/s);
   assert.match(await send('file', new File([file.padEnd(70_000)], 'big.json')), /^422 .*at most 64 KiB/s);
-  assert.match((await world.visitor().get('/en/journal/verification')).text, /What this does not prove/);
+  assert.match(
+    (await world.visitor().get('/en/journal/verification')).text,
+    /What verification does not prove/,
+  );
 });
 
 onEmpty('a row edited with the chain recomputed is caught', async (world) => {

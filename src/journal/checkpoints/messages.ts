@@ -1,7 +1,7 @@
 export const checkpointWords = {
   title: { fr: 'Points de contrôle', en: 'Checkpoints' },
   lead: {
-    fr: 'Un point de contrôle est l’empreinte de tout le journal à un instant donné, signée par ce site. Conservez-en un : il permettra de vérifier plus tard qu’aucune ligne antérieure n’a été modifiée. Les récépissés et les actes en portent un.',
+    fr: 'Un point de contrôle est l’empreinte de tout le journal à un instant donné, signée par ce site. Conservez-en un : il permettra de vérifier plus tard qu’aucune ligne antérieure n’a été modifiée. Un point de contrôle est imprimé sur les récépissés et les actes.',
     en: 'A checkpoint is a checksum of the whole audit log at a given time, signed by this site. Save one to check later that no earlier entry has been changed. Receipts and decisions include one.',
   },
   current: { fr: 'Conserver le point de contrôle actuel', en: 'Save the current checkpoint' },
@@ -22,7 +22,7 @@ export const checkpointWords = {
     en: 'If you attach a file, the line above is ignored.',
   },
   submit: { fr: 'Vérifier', en: 'Check' },
-  proves: { fr: 'Ce que cela prouve', en: 'What this proves' },
+  proves: { fr: 'Ce que la vérification prouve', en: 'What verification proves' },
   provesChain: {
     fr: 'La vérification du journal montre que chaque ligne est bien liée à la précédente par son empreinte.',
     en: 'Verifying the audit log shows that each entry is correctly linked to the previous one by its checksum.',
@@ -32,25 +32,25 @@ export const checkpointWords = {
     en: 'A valid checkpoint that you saved shows that no earlier entry has since been changed, inserted or removed, even by someone with access to the database.',
   },
   provesOrigin: {
-    fr: 'Sa signature montre qu’il a été créé avec la clé de ce site, qui n’est pas dans la base de données.',
-    en: 'Its signature shows that it was made with this site’s key, which is not in the database.',
+    fr: 'La signature du point de contrôle montre qu’il a été créé avec la clé de ce site. Cette clé est conservée hors de la base de données.',
+    en: 'The checkpoint’s signature shows that it was made with this site’s key. This key is kept outside the database.',
   },
-  limits: { fr: 'Ce que cela ne prouve pas', en: 'What this does not prove' },
+  limits: { fr: 'Ce que la vérification ne prouve pas', en: 'What verification does not prove' },
   limitTruth: {
-    fr: 'Que ce qui est écrit est vrai ou complet : un chiffre faux dès sa saisie reste faux.',
-    en: 'That what was recorded is true or complete: a figure that was wrong when entered stays wrong.',
+    fr: 'Elle ne prouve pas que les informations sont exactes ou complètes. Une erreur de saisie n’est pas détectée.',
+    en: 'It does not prove that the information is accurate or complete. Data entry errors are not detected.',
   },
   limitRecent: {
-    fr: 'Que les lignes écrites après votre point de contrôle sont intactes : une personne ayant accès en écriture à la base de données peut les modifier et recalculer les empreintes.',
-    en: 'That entries added after your checkpoint are intact: anyone with write access to the database can change them and recalculate the checksums.',
+    fr: 'Elle ne prouve pas que les lignes écrites après votre point de contrôle sont intactes. Une personne ayant accès en écriture à la base de données peut les modifier et recalculer les empreintes.',
+    en: 'It does not prove that entries added after your checkpoint are intact. Anyone with write access to the database can change them and recalculate the checksums.',
   },
   limitDates: {
-    fr: 'Que les dates sont exactes : ce sont celles de l’horloge du serveur. Un horodatage extérieur montre seulement qu’une ligne existait déjà à la date de cet horodatage.',
-    en: 'That dates are right: they come from the server’s clock. An external timestamp only shows that an entry already existed on the date of the timestamp.',
+    fr: 'Elle ne prouve pas que les dates sont exactes : elles viennent de l’horloge du serveur. Un horodatage extérieur montre seulement qu’une ligne existait déjà à la date de cet horodatage.',
+    en: 'It does not prove that dates are correct: they come from the server’s clock. An external timestamp only shows that an entry already existed on the date of the timestamp.',
   },
   limitServer: {
-    fr: 'Que les réponses de ce serveur sont fiables. Pour une vérification indépendante, un auditeur restaure une sauvegarde sur sa propre machine et lance :',
-    en: 'That this server’s answers can be trusted. For an independent check, an auditor restores a backup on their own machine and runs:',
+    fr: 'Elle ne prouve pas que les réponses de ce serveur sont fiables. Pour une vérification indépendante, un auditeur restaure une sauvegarde sur sa propre machine et lance :',
+    en: 'It does not prove that this server’s responses can be trusted. For an independent check, an auditor restores a backup on their own machine and runs:',
   },
   command: { fr: 'totem verify --checkpoint FICHIER', en: 'totem verify --checkpoint FILE' },
   keys: { fr: 'Clés publiques', en: 'Public keys' },

@@ -21,7 +21,8 @@ export const formWords = {
     en: 'This field now shows the other person’s change.',
   },
   theirsIs: {
-    fr: (value: string) => `L’autre personne a enregistré « ${value} ». Votre saisie la remplacera.`,
+    fr: (value: string) =>
+      `L’autre personne a enregistré « ${value} ». Votre saisie remplacera cette valeur.`,
     en: (value: string) => `The other person saved “${value}”. Your entry will replace it.`,
   },
   theirsEmpty: {
@@ -83,7 +84,7 @@ export const pickerWords = {
 /** What can be wrong with a field, whatever the form. */
 export const fieldRefusals = {
   REQUIRED: { fr: 'Ce champ est à remplir.', en: 'This field is required.' },
-  TOO_LONG: { fr: '{text} caractères au plus.', en: 'Enter no more than {text} characters.' },
+  TOO_LONG: { fr: 'Saisissez {text} caractères au plus.', en: 'Enter no more than {text} characters.' },
   NOT_OFFERED: { fr: 'Choisissez dans la liste.', en: 'Choose from the list.' },
   AMOUNT_INVALID: {
     fr: 'Saisissez un montant en euros, par exemple 12 000,50.',
@@ -98,7 +99,7 @@ export const fieldRefusals = {
     en: 'Enter no more than two decimal places. For thousands, write 12000, for example.',
   },
   AMOUNT_CURRENCY: {
-    fr: 'Les comptes sont tenus en euros : aucune autre devise n’est convertie.',
+    fr: 'Saisissez le montant en euros. Les autres devises ne sont pas converties.',
     en: 'Enter the amount in euros. Other currencies are not converted.',
   },
   AMOUNT_ZERO: { fr: 'Le montant doit dépasser zéro.', en: 'The amount must be above zero.' },
@@ -138,7 +139,7 @@ export const fieldRefusals = {
     fr: 'Le formulaire n’a pas été reçu en entier. Recommencez.',
     en: 'The form was not fully received. Try again.',
   },
-  ALREADY_DONE: { fr: 'C’est déjà enregistré.', en: 'This is already recorded.' },
+  ALREADY_DONE: { fr: 'Ces informations sont déjà enregistrées.', en: 'This is already recorded.' },
   KEY_REUSED: {
     fr: 'Ce formulaire a déjà été enregistré, avec un autre contenu. Renvoyez-le seulement s’il s’agit d’une seconde opération.',
     en: 'This form was already saved with different content. Submit it again only if you want to make a second entry.',

@@ -15,7 +15,7 @@ export const frameWords = {
   account: { fr: 'Mon compte', en: 'My account' },
   waiting: { fr: 'en attente', en: 'waiting' },
   demo: {
-    fr: 'Données d’exemple : les personnes dont le nom porte un numéro et les répétitions sont fictives. Chaque fait historique a sa source.',
+    fr: 'Données d’exemple : les personnes dont le nom contient un numéro sont fictives, comme les séances et les comptes d’essai. Chaque fait historique a sa source.',
     en: 'Example data: practice runs, and people with a number in their name, are fictitious. Each historical fact has a source.',
   },
   demoShort: { fr: 'Données d’exemple, en partie fictives', en: 'Example data, partly fictitious' },
@@ -45,7 +45,7 @@ export const frameWords = {
   },
   BODY_TOO_LARGE: {
     fr: 'Votre envoi est trop volumineux. Rien n’a été enregistré. Réduisez sa taille, puis recommencez.',
-    en: 'This is too large. Nothing was saved; make it smaller and try again.',
+    en: 'Your submission is too large. Nothing was saved. Reduce its size and try again.',
   },
   BODY_UNREADABLE: {
     fr: 'Le formulaire envoyé est illisible. Rien n’a été enregistré ; revenez en arrière et recommencez.',
@@ -73,7 +73,7 @@ export const stopTitles = {
   FORBIDDEN: { fr: 'Non autorisé', en: 'Not allowed' },
   SIGN_IN_FIRST: { fr: 'Connexion nécessaire', en: 'Sign-in needed' },
   METHOD_NOT_ALLOWED: { fr: 'Demande impossible', en: 'Request not possible' },
-  BODY_TOO_LARGE: { fr: 'Envoi trop volumineux', en: 'Too large' },
+  BODY_TOO_LARGE: { fr: 'Envoi trop volumineux', en: 'Submission too large' },
   BODY_UNREADABLE: { fr: 'Envoi illisible', en: 'Unreadable request' },
   WRONG_ORIGIN: { fr: 'Demande refusée', en: 'Request refused' },
   TOO_MANY_REQUESTS: { fr: 'Trop de demandes', en: 'Too many requests' },

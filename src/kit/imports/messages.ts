@@ -7,7 +7,7 @@ export const choiceWords = {
     fr: 'Indiquez ce que contient chaque colonne. Les colonnes non importées restent dans le fichier.',
     en: 'Choose what each column contains. Columns that are not imported stay in the file.',
   },
-  howRead: { fr: 'Comment le fichier est lu', en: 'How the file is read' },
+  howRead: { fr: 'Options de lecture du fichier', en: 'File reading options' },
   guessed: {
     fr: 'Colonnes proposées d’après leurs titres : vérifiez-les.',
     en: 'The columns were matched using their headings. Please check them.',
@@ -87,7 +87,7 @@ export const choiceWords = {
 
 export const choiceFaultWords = {
   twice: (field: Said): Said => ({
-    fr: `Deux colonnes ont le même contenu : ${field.fr}.`,
+    fr: `Deux colonnes sont associées au même champ : ${field.fr}.`,
     en: `Two columns are mapped to the same field: ${field.en}.`,
   }),
   unit: (name: string): Said => ({

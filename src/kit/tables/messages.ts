@@ -4,7 +4,7 @@ import { columnLetters, type SheetFault, type SheetFaultCode } from './sheet.ts'
 
 export const sheetFaultWords = {
   SHEET_NOT_TEXT: {
-    fr: 'Ce n’est pas un texte ni un classeur. Enregistrez la liste en CSV, XLSX ou ODS.',
+    fr: 'Ce fichier n’est ni un fichier texte ni un classeur. Enregistrez la liste en CSV, XLSX ou ODS.',
     en: 'This is not a text file or a spreadsheet. Save the list as CSV, XLSX or ODS.',
   },
   SHEET_OLD_EXCEL: {

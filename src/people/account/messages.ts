@@ -9,7 +9,7 @@ export const accountWords = {
     en: 'Change your name or your e-mail address.',
   },
   emailHint: {
-    fr: 'Une nouvelle adresse ne remplace celle-ci qu’une fois confirmée par un lien.',
+    fr: 'Pour changer d’adresse, vous devrez confirmer la nouvelle avec le lien reçu par courriel.',
     en: 'Your address only changes once you confirm the new one using the link we send you.',
   },
   pending: {
@@ -41,7 +41,7 @@ export const accountWords = {
 
 export const accountRefusals = {
   SEAT_NAME_FIXED: {
-    fr: 'Un membre fictif porte le numéro de son siège : ce nom ne peut pas être modifié.',
+    fr: 'Le nom d’un membre fictif reprend son numéro de siège et ne peut pas être modifié.',
     en: 'Fictitious members are named after their seat number, so this name cannot be changed.',
   },
   TOO_MANY_REQUESTS: {

@@ -18,7 +18,7 @@ export const peopleWords = {
   },
   none: { fr: 'Aucun compte de démonstration', en: 'No demo accounts' },
   noneHint: {
-    fr: 'L’exemple n’est pas chargé : « totem example load » l’installe.',
+    fr: 'Les données d’exemple ne sont pas chargées. Lancez « totem example load » pour les installer.',
     en: 'The example data is not loaded. Run “totem example load” to install it.',
   },
   spaceTitle: { fr: 'Mon espace', en: 'My workspace' },
@@ -40,8 +40,8 @@ export const peopleWords = {
     en: 'You can view the public pages. To do more, ask the site’s administrator for a role.',
   },
   automatic: {
-    fr: 'Chaque page utilise automatiquement le rôle qui convient. Le journal indique lequel.',
-    en: 'Each page uses the right role automatically. The audit log records which one.',
+    fr: 'Le rôle nécessaire est choisi automatiquement sur chaque page. Il est indiqué dans le journal.',
+    en: 'The role you need is selected automatically on each page. It is recorded in the audit log.',
   },
   preference: {
     fr: 'Choisir le rôle à utiliser quand plusieurs conviennent',
@@ -98,8 +98,8 @@ export const signInWords = {
   },
   email: { fr: 'Votre adresse électronique', en: 'Your e-mail address' },
   emailHint: {
-    fr: 'Celle à laquelle vous avez reçu votre invitation.',
-    en: 'The one your invitation was sent to.',
+    fr: 'L’adresse à laquelle vous avez reçu votre invitation.',
+    en: 'The address your invitation was sent to.',
   },
   send: { fr: 'Recevoir un lien', en: 'Send me a link' },
   EMAIL_INVALID: {
@@ -107,7 +107,7 @@ export const signInWords = {
     en: 'Enter a full e-mail address, for example name@example.org',
   },
   demoInstead: {
-    fr: 'Ceci est une démonstration : aucun courriel n’est envoyé. Le plus simple est de choisir une personne de l’exemple.',
+    fr: 'Ceci est une démonstration : aucun courriel n’est envoyé. Le plus simple est de choisir un compte de démonstration.',
     en: 'This is a demo and sends no e-mail. The easiest way in is to choose one of the demo users.',
   },
   demoEnterAs: { fr: 'Choisir une personne', en: 'Choose a person' },
@@ -121,8 +121,8 @@ export const signInWords = {
     en: 'Contact the territory’s team directly.',
   },
   noMailHint: {
-    fr: 'Il n’a pas de serveur de messagerie (SMTP). La personne qui gère le serveur peut afficher un lien personnel, puis le transmettre à son destinataire :',
-    en: 'It has no mail server (SMTP). Whoever runs the server can generate a personal link, then pass it on to its recipient:',
+    fr: 'Ce site n’a pas de serveur de messagerie (SMTP). La personne qui gère le serveur peut générer un lien personnel, puis le transmettre à son destinataire :',
+    en: 'This site has no mail server (SMTP). Whoever runs the server can generate a personal link, then pass it on to its recipient:',
   },
   addressArgument: { fr: 'ADRESSE', en: 'ADDRESS' },
   demoMail: {
@@ -195,9 +195,9 @@ export const signInWords = {
   },
   outboxEmpty: { fr: 'Aucun message pour l’instant', en: 'No messages yet' },
   outboxEmptyHint: {
-    fr: 'Demandez un lien pour une adresse de l’exemple, comme territory-lead@exemple.invalid.',
+    fr: 'Demandez un lien pour une adresse de démonstration, comme territory-lead@exemple.invalid.',
     en: 'Ask for a link for one of the demo addresses, such as territory-lead@exemple.invalid.',
   },
   to: { fr: 'À', en: 'To' },
-  writtenAt: { fr: 'Écrit le', en: 'Dated' },
+  writtenAt: { fr: 'Écrit le', en: 'Written on' },
 } as const;

@@ -38,7 +38,7 @@ export const roleDeeds: Readonly<Record<Role, Said>> = {
     en: 'Reads the assigned applications, declares conflicts of interest and writes reviews.',
   },
   deciding_authority: {
-    fr: 'Décide du label, avec ses motifs, au vu de l’instruction et des avis.',
+    fr: 'Accorde ou refuse le label par une décision motivée, au vu de l’instruction et des avis.',
     en: 'Awards or refuses the label, with reasons, based on the review and the experts’ opinions.',
   },
   operator: {

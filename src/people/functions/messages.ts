@@ -16,8 +16,8 @@ export const functionWords = {
   function: { fr: 'Fonction', en: 'Responsibility' },
   of: { fr: 'Autre organisation concernée', en: 'Other organisation concerned' },
   ofHint: {
-    fr: 'L’organisation accueillie, celle qui coordonne, ou celle dont la candidature est portée.',
-    en: 'The organisation being hosted, the coordinator, or the one on whose behalf the application is made.',
+    fr: 'Selon la fonction : l’organisation accueillie, coordinatrice ou candidate.',
+    en: 'Depending on the responsibility: the hosted organisation, the coordinator or the applicant.',
   },
   roleTitle: { fr: 'Titre', en: 'Title' },
   starts: { fr: 'Début', en: 'Start' },
@@ -60,8 +60,8 @@ export const functionRefusals = {
     en: 'Enter a link that starts with https:// or http://.',
   },
   OTHER_NEEDED: {
-    fr: 'Cette fonction demande une seconde organisation, différente de la première.',
-    en: 'This responsibility needs a second organisation, different from the first.',
+    fr: 'Pour cette fonction, choisissez une seconde organisation, différente de la première.',
+    en: 'For this responsibility, choose a second organisation, different from the first.',
   },
   OTHER_UNUSED: {
     fr: 'Cette fonction ne concerne pas d’autre organisation : laissez ce champ vide.',

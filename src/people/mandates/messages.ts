@@ -18,7 +18,7 @@ export const mandateWords = {
   },
   grantMail: { fr: 'Cette personne recevra un message.', en: 'This person will receive a message.' },
   positions: { fr: 'Rôles à attribuer', en: 'Roles to assign' },
-  positionsHint: { fr: 'Cochez-en autant qu’il faut.', en: 'Tick as many as needed.' },
+  positionsHint: { fr: 'Vous pouvez cocher plusieurs rôles.', en: 'Tick as many as needed.' },
   unlisted: { fr: 'Attribuer un autre rôle', en: 'Assign another role' },
   otherMandates: { fr: 'Ses autres rôles', en: 'Their other roles' },
   lastAdministrator: {
@@ -92,7 +92,10 @@ export const mandateWords = {
   none: { fr: 'Aucun utilisateur', en: 'No users' },
   noneHint: { fr: 'Invitez une première personne.', en: 'Invite the first person.' },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
-  emailHint: { fr: 'Elle sert à se connecter.', en: 'They will use this address to sign in.' },
+  emailHint: {
+    fr: 'La personne utilisera cette adresse pour se connecter.',
+    en: 'They will use this address to sign in.',
+  },
   name: { fr: 'Prénom et nom', en: 'First and last name' },
   nameHint: {
     fr: 'Si cette adresse a déjà un compte, son nom ne change pas.',
@@ -116,7 +119,7 @@ export const mandateWords = {
     fr: 'À partir de ce jour, ces personnes n’ont plus ces rôles. Un rôle qui finit plus tôt garde sa date de fin.',
     en: 'From this day, these people no longer have these roles. A role that ends sooner keeps its end date.',
   },
-  endHint: { fr: 'Aujourd’hui au plus tôt.', en: 'Must be today or later.' },
+  endHint: { fr: 'Choisissez aujourd’hui ou une date ultérieure.', en: 'Must be today or later.' },
   end: { fr: 'Mettre fin au rôle', en: 'End the role' },
   history: { fr: 'Voir l’historique de ce rôle', en: 'View this role’s history' },
   add: { fr: 'Ajouter l’organisation', en: 'Add the organisation' },

@@ -15,7 +15,7 @@ export const oidcWords = {
   },
   unlink: { fr: 'Dissocier', en: 'Unlink' },
   lastIdentity: {
-    fr: 'Ce site vous demande de vous connecter par son fournisseur d’identité. Associez une autre identité avant de dissocier celle-ci, ou demandez un lien de connexion à la personne qui exploite le serveur.',
+    fr: 'Ce site impose la connexion par son fournisseur d’identité. Associez une autre identité avant de dissocier celle-ci, ou demandez un lien de connexion à la personne qui gère le serveur.',
     en: 'This site requires you to sign in through its identity provider. Link another identity before unlinking this one, or ask the server’s operator for a sign-in link.',
   },
   continueTo: { fr: (name: string) => `Continuer vers ${name}`, en: (name: string) => `Continue to ${name}` },

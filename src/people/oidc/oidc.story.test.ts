@@ -258,7 +258,7 @@ withProvider('with links off, a passkey opens a linked account only once it is a
     const who = site.visitor();
     return holder.key.submit(who, await who.get('/connexion'));
   };
-  says(await withKey(), 422, 'Ce compte se connecte par le fournisseur d’identité');
+  says(await withKey(), 422, 'Ce compte utilise le fournisseur d’identité');
   await approve(holder, holder);
   assert.equal((await withKey()).path, '/mon-espace');
 });

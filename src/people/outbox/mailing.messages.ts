@@ -36,8 +36,8 @@ export const mailingRefusals = {
   },
   NONE_SELECTED: listWords.noneSelected,
   NO_ADDRESS: {
-    fr: 'Aucune ligne de la sélection n’a d’adresse à laquelle vous pouvez écrire.',
-    en: 'No selected row has an address that you can write to.',
+    fr: 'Aucun destinataire sélectionné n’a d’adresse utilisable.',
+    en: 'None of the selected recipients has a usable address.',
   },
   TOO_MANY: {
     fr: `Vous pouvez écrire à ${recipientsMax} destinataires à la fois. Filtrez la liste pour envoyer en plusieurs fois.`,

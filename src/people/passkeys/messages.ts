@@ -3,7 +3,7 @@ import { passkeysMax } from './rules.ts';
 export const passkeyWords = {
   title: { fr: 'Mes clés d’accès', en: 'My passkeys' },
   lead: {
-    fr: 'Une clé d’accès vous connecte sans courriel, avec le code, l’empreinte digitale ou la clé de sécurité de votre appareil.',
+    fr: 'Une clé d’accès permet de vous connecter sans courriel, avec le code de votre appareil, votre empreinte digitale ou une clé de sécurité.',
     en: 'A passkey lets you sign in with your device’s PIN, fingerprint or security key instead of an e-mail link.',
   },
   required: {
@@ -41,7 +41,7 @@ export const passkeyWords = {
   remove: { fr: 'Retirer', en: 'Remove' },
   removeTitle: { fr: 'Retirer la clé', en: 'Remove the passkey' },
   removeLead: {
-    fr: 'Cette clé ne servira plus, et les autres connexions qu’elle a ouvertes seront fermées.',
+    fr: 'Cette clé ne sera plus utilisable. Les autres connexions ouvertes avec elle seront fermées.',
     en: 'This passkey will stop working, and the other sessions opened with it will end.',
   },
   approve: { fr: 'Valider', en: 'Approve' },
@@ -55,11 +55,11 @@ export const passkeyWords = {
   byLink: { fr: 'Se connecter par un lien', en: 'Sign in with a link' },
   confirm: { fr: 'Confirmer avec ma clé d’accès', en: 'Confirm with my passkey' },
   confirmLead: {
-    fr: 'Rien n’est encore enregistré. Cette page garde ce que vous avez saisi.',
+    fr: 'Rien n’est encore enregistré. Votre saisie est conservée sur cette page.',
     en: 'Nothing has been saved yet. What you entered is kept on this page.',
   },
   noApproved: {
-    fr: 'Il faut pour cela une clé d’accès validée, et vous n’en avez pas. Gardez cette page ouverte, ajoutez une clé et faites-la valider par un administrateur.',
+    fr: 'Cette action nécessite une clé d’accès validée, et vous n’en avez pas. Gardez cette page ouverte, ajoutez une clé et faites-la valider par un administrateur.',
     en: 'You need an approved passkey to do this, and you do not have one. Keep this page open, add a passkey and ask an administrator to approve it.',
   },
   openPasskeys: { fr: 'Mes clés d’accès (nouvel onglet)', en: 'My passkeys (new tab)' },
@@ -114,7 +114,7 @@ export const passkeyAdminWords = {
     fr: 'Pour modifier ce réglage ou valider une clé, il vous faut une clé validée. Adressez-vous à un autre administrateur, ou à la personne qui gère le serveur.',
     en: 'To change this setting or approve a passkey you need an approved one. Ask another administrator, or whoever runs the server.',
   },
-  holder: { fr: 'Titulaire', en: 'Proxy holder' },
+  holder: { fr: 'Titulaire', en: 'Holder' },
   person: { fr: 'Personne', en: 'Person' },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
   missing: {
@@ -137,7 +137,7 @@ export const protectedActions = {
   sendPayments: { fr: 'Créer un fichier de virements', en: 'Create a bank transfer file' },
   award: { fr: 'Attribuer un financement', en: 'Award funding' },
   refuseApplication: { fr: 'Refuser une demande de financement', en: 'Refuse a funding application' },
-  decommit: { fr: 'Dégager un financement', en: 'Release unused funding' },
+  decommit: { fr: 'Libérer un financement non utilisé', en: 'Release unused funding' },
   signDecision: { fr: 'Signer une décision', en: 'Sign a decision' },
   answerAppeal: { fr: 'Répondre à un recours', en: 'Respond to an appeal' },
   suspendLabel: {
@@ -161,7 +161,7 @@ export const passkeyRefusals = {
     en: 'The passkey’s response could not be verified, or was already used.',
   },
   CHALLENGE_CLOSED: {
-    fr: 'Cette demande a expiré, a déjà servi ou portait sur autre chose. Réessayez.',
+    fr: 'Cette demande a expiré, a déjà servi ou concernait une autre action. Réessayez.',
     en: 'This request has expired, has already been used or was for a different action. Try again.',
   },
   PASSKEY_UNKNOWN: {
@@ -169,7 +169,7 @@ export const passkeyRefusals = {
     en: 'This passkey is not registered on this site, or was removed.',
   },
   USE_PROVIDER: {
-    fr: 'Ce compte se connecte par le fournisseur d’identité. Une clé d’accès ne permet de s’y connecter qu’une fois validée par un administrateur.',
+    fr: 'Ce compte utilise le fournisseur d’identité du site. Pour vous connecter avec une clé d’accès, faites-la d’abord valider par un administrateur.',
     en: 'This account signs in through the identity provider. A passkey can be used only once an administrator has approved it.',
   },
   NOT_APPROVED: {

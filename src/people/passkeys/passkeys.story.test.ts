@@ -125,7 +125,7 @@ onPeople('adding says what is missing, and refuses a known key or a certificate 
   const certified = Object.assign(new Authenticator(), { format: 'android-key' });
   says(await certified.submit(who, page), 422, 'n’a pas pu être vérifiée');
   const other = await new Authenticator().fill(await world.enter('mandate/auditor'), page);
-  says(await who.post(other.action, other.fields), 422, 'portait sur autre chose');
+  says(await who.post(other.action, other.fields), 422, 'concernait une autre action');
 
   const plain = new Visitor(createApp({ ...world.parts, publicUrl: 'http://totem.example.org' }));
   await plain.post(`/connexion/${await appointAdministrator(world.ctx, anna)}`, {});

@@ -20,7 +20,7 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
     en: 'The name and address given for a letter of support, to review a draft application or to correct a profile, and the links received',
   },
   contact: {
-    fr: 'Les coordonnées enregistrées par l’équipe d’un territoire, les notes liées à ce contact, ses coordonnées de contact presse, ses demandes d’ajout à l’annuaire ou de mise en relation et son nom sur les réponses aux enquêtes, ainsi que le nom et l’adresse sur les adhésions et les inscriptions aux événements',
+    fr: 'Les coordonnées et les notes enregistrées par l’équipe d’un territoire ; les contacts presse ; les demandes d’ajout à l’annuaire ou de mise en relation ; le nom sur les réponses aux enquêtes ; le nom et l’adresse sur les adhésions et les inscriptions aux événements',
     en: 'Contact details and notes kept by a territory’s team; press contact details; requests to join the directory; introduction requests; names on survey answers; names and addresses on memberships and event registrations',
   },
   mandates: { fr: 'Rôles', en: 'Roles' },
@@ -46,7 +46,7 @@ export const keptReasons: Readonly<Record<KeptKind, Said>> = {
   },
   council: {
     fr: 'Ils établissent la régularité des délibérations. Le procès-verbal nomme les présents et, au scrutin public, chaque votant et son vote (L2121-15 et L2121-21 CGCT ; RGPD, art. 17.3.b). Un bulletin secret n’est lié à personne.',
-    en: 'They show that resolutions were lawful. The minutes name those present and, in a public ballot, each voter and their vote (L2121-15 and L2121-21 CGCT; GDPR art. 17(3)(b)). Secret ballots are not linked to anyone.',
+    en: 'They show that resolutions were lawful. The minutes name those present and, in a roll-call vote, each voter and their vote (L2121-15 and L2121-21 CGCT; GDPR art. 17(3)(b)). Secret ballots are not linked to anyone.',
   },
   jury: {
     fr: 'Ils prouvent l’impartialité de l’examen en cas de recours (L100-2 CRPA ; RGPD, art. 17.3.e).',
@@ -77,7 +77,7 @@ export const keptReasons: Readonly<Record<KeptKind, Said>> = {
 export const nameGroundWords: Readonly<Record<NameGround, Said>> = {
   minutes: {
     fr: 'Membre d’une assemblée publique : ses procès-verbaux et ses scrutins publics sont nominatifs, sans limite de durée (L2121-15 et L2121-21 CGCT).',
-    en: 'Member of a public assembly: names are kept indefinitely in its minutes and public ballots (L2121-15 and L2121-21 CGCT).',
+    en: 'Member of a public assembly: names are kept indefinitely in its minutes and roll-call votes (L2121-15 and L2121-21 CGCT).',
   },
   decision: {
     fr: 'Signataire d’une décision : elle porte le nom et la qualité de son auteur (L212-1 CRPA).',
@@ -95,7 +95,7 @@ export const moduleNames: Readonly<Record<string, Said>> = {
   funding: { fr: 'Financements', en: 'Funding' },
   register: { fr: 'Registre des acteurs', en: 'Directory' },
   evidence: { fr: 'Chiffres, engagements et pièces', en: 'Figures, commitments and documents' },
-  champions: { fr: 'Sélection des champions', en: 'Selecting champions' },
+  champions: { fr: 'Sélection des champions', en: 'Champion selection' },
   events: { fr: 'Événements', en: 'Events' },
   reports: { fr: 'Rapports annuels', en: 'Annual reports' },
   outreach: { fr: 'International', en: 'International' },

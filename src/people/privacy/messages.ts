@@ -67,8 +67,8 @@ export const privacyWords = {
     en: 'This name also appears in records that erasure does not change',
   },
   mentionsHint: {
-    fr: 'Ce peut être un homonyme. Demandez aux équipes concernées de corriger ce qui peut l’être.',
-    en: 'This may be someone else with the same name. Ask the teams concerned to correct what can be corrected.',
+    fr: 'Il peut s’agir d’un homonyme. Demandez aux équipes concernées de corriger ces enregistrements si possible.',
+    en: 'This may be someone else with the same name. Ask the teams concerned to correct these records where possible.',
   },
   mentionCount: {
     fr: (module: string, count: number) => `${module} : ${count}`,

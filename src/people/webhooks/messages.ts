@@ -14,8 +14,8 @@ export const webhookWords = {
     en: 'A webhook notifies another program when your data changes. It sends identifiers only: the program then reads the data through the API.',
   },
   none: {
-    fr: 'Vous n’avez aucun webhook. Pour en ajouter un, demandez son adresse au logiciel à prévenir.',
-    en: 'You have no webhooks. To add one, get its address from the program that you want to notify.',
+    fr: 'Vous n’avez aucun webhook. Pour en ajouter un, munissez-vous de l’adresse fournie par le logiciel destinataire.',
+    en: 'You have no webhooks. To add one, you need the URL provided by the receiving software.',
   },
   add: { fr: 'Ajouter un webhook', en: 'Add a webhook' },
   addButton: { fr: 'Ajouter', en: 'Add' },
@@ -25,7 +25,7 @@ export const webhookWords = {
     fr: 'Par exemple https://exemple.org/totem',
     en: 'For example https://example.org/totem',
   },
-  resources: { fr: 'Données suivies', en: 'Data to follow' },
+  resources: { fr: 'Données suivies', en: 'Data to monitor' },
   role: { fr: 'Rôle', en: 'Role' },
   roleHint: {
     fr: 'Le webhook a les droits de ce rôle et s’arrête à la fin de ce rôle.',
@@ -92,7 +92,7 @@ export const webhookWords = {
   noDeliveries: { fr: 'Aucun envoi', en: 'No deliveries' },
   noDeliveriesHint: {
     fr: 'Un envoi apparaît ici quelques secondes après un test ou une modification des données suivies.',
-    en: 'A delivery appears here a few seconds after a test, or after a change to the data that you follow.',
+    en: 'A delivery appears here a few seconds after a test, or after a change to the monitored data.',
   },
   event: { fr: 'Événement', en: 'Event' },
   date: { fr: 'Date', en: 'Date' },
@@ -222,7 +222,7 @@ export const webhookRefusals = {
   },
   NO_RESOURCE: { fr: 'Cochez au moins une case.', en: 'Tick at least one box.' },
   RESOURCE_NOT_OFFERED: {
-    fr: 'Ce rôle ne peut pas suivre toutes les données cochées. Décochez-en, ou choisissez un autre rôle.',
+    fr: 'Ce rôle n’a pas accès à toutes les données cochées. Décochez-en, ou choisissez un autre rôle.',
     en: 'This role does not have access to all the data you ticked. Untick some boxes, or choose another role.',
   },
   TOO_MANY: {

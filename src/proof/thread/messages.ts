@@ -35,8 +35,8 @@ export const stepWords: Readonly<Record<StepName, { readonly name: Said; readonl
 export const threadWords = {
   title: { fr: 'Des sources aux paiements', en: 'From sources to payments' },
   lead: {
-    fr: 'Les sources de cette candidature, son vote, la décision, les engagements et les paiements. Chaque case ouvre sa fiche.',
-    en: 'This application’s sources, vote, decision, commitments and payments. Each box opens its record.',
+    fr: 'Les sources de cette candidature, son vote, la décision, les engagements et les paiements. Sélectionnez une case pour voir le détail.',
+    en: 'This application’s sources, vote, decision, commitments and payments. Select a box to see the details.',
   },
   candidatures: { fr: 'Candidatures', en: 'Applications' },
   legend: {
@@ -82,7 +82,7 @@ export const threadWords = {
     en: 'The figures cited in the application are not public.',
   },
   published: {
-    fr: 'Ils sont remplacés par toutes les valeurs publiées par le territoire pour les indicateurs de l’appel, quelle que soit leur date.',
+    fr: 'Cette page affiche à la place toutes les valeurs publiées par le territoire pour les indicateurs de l’appel, quelle que soit leur date.',
     en: 'Instead, this page shows all the values that the territory has published for the call’s indicators, regardless of date.',
   },
   criterion: { fr: (rank: number) => `Critère ${rank}`, en: (rank: number) => `Criterion ${rank}` },
@@ -115,7 +115,7 @@ export const threadWords = {
     en: (amount: string, title: string) => `of ${amount} committed: ${title}`,
   },
   awardsNote: {
-    fr: 'Les sommes payées sont les aides du programme à la même équipe, à toute date : elles ne sont pas rattachées à une candidature.',
+    fr: 'Les sommes payées comprennent toutes les aides du programme à cette équipe, quelle que soit leur date. Elles ne sont pas rattachées à une candidature précise.',
     en: 'The amounts paid cover all the programme’s awards to this team, regardless of date. They are not linked to a particular application.',
   },
 } as const;

@@ -164,7 +164,7 @@ story('what is no list is refused by name, with its place, and nothing is kept o
     ['Nom;Ville', 'liste.xlsx', /Le contenu ne correspond pas à l’extension/],
     ['Nom;Ville', 'liste.xls', /finir par \.csv, \.tsv, \.txt, \.xlsx/],
     ['', 'liste.csv', /Ce fichier est vide/],
-    [bytes('Nom;V\u0000\u0001'), 'liste.csv', /Ce n’est pas un texte/],
+    [bytes('Nom;V\u0000\u0001'), 'liste.csv', /Ce fichier n’est ni un fichier texte/],
     ['Nom;Ville\n1;"ouvert', 'liste.csv', /n’est pas refermé \(ligne 2\)/],
     [bomb, 'liste.xlsx', /dépasserait 200 fois sa taille/],
   ];

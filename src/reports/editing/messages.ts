@@ -59,7 +59,7 @@ export const editWords = {
     fr: 'Ce brouillon sera une nouvelle édition, avec les chiffres d’aujourd’hui. Les éditions précédentes ne changent pas.',
     en: 'This draft will be a new edition, with today’s figures. Earlier editions do not change.',
   },
-  correctionReason: { fr: 'Ce que corrige cette édition', en: 'What this edition corrects' },
+  correctionReason: { fr: 'Corrections apportées par cette édition', en: 'Corrections in this edition' },
   isPublic: { fr: 'Ce texte est public.', en: 'This text is public.' },
   deleteDraft: { fr: 'Supprimer le brouillon', en: 'Delete the draft' },
   deleteLead: {

@@ -64,8 +64,8 @@ export const editorWords = {
   save: { fr: 'Enregistrer', en: 'Save' },
   title: { fr: 'Titre', en: 'Title' },
   titleHint: {
-    fr: 'Sans titre, la page porte le nom du site.',
-    en: 'Without a title, the page uses the site’s name.',
+    fr: 'Si le titre est vide, le nom du site est utilisé.',
+    en: 'If the title is blank, the site’s name is used.',
   },
   kicker: { fr: 'Surtitre', en: 'Line above the title' },
   introduction: { fr: 'Introduction', en: 'Introduction' },
@@ -74,7 +74,7 @@ export const editorWords = {
   mountains: { fr: 'Montagnes', en: 'Mountains' },
   text: { fr: 'Texte', en: 'Text' },
   textHint: {
-    fr: 'Une ligne vide sépare deux paragraphes ; « - » commence une ligne de liste, « # » un titre ; **gras** met en gras. Un lien s’écrit [les acteurs](/acteurs). Pas de HTML.',
+    fr: 'Séparez les paragraphes par une ligne vide. Commencez une ligne par « - » pour une liste ou par « # » pour un titre. Écrivez **gras** pour du gras et [les acteurs](/acteurs) pour un lien. Le HTML n’est pas accepté.',
     en: 'Leave an empty line between paragraphs. Start a line with “- ” for a list item or “# ” for a heading. Use **bold** for bold text. Write a link as [directory](/acteurs). HTML is not allowed.',
   },
   position: { fr: 'Position dans la page', en: 'Position on the page' },

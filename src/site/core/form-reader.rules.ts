@@ -30,7 +30,7 @@ export const siteRefusals = {
     en: 'Enter the French text too, or clear the English text.',
   },
   ACTOR_UNKNOWN: {
-    fr: 'Introuvable parmi les acteurs listés : {text}. Collez le lien de la fiche.',
+    fr: 'Introuvable dans l’annuaire : {text}. Collez le lien de la fiche.',
     en: 'Not found in the directory: {text}. Paste the link to the profile.',
   },
   CHANGED_MEANWHILE: {

@@ -16,8 +16,8 @@ export const siteWords = {
   sourceTitle: { fr: 'Source : titre', en: 'Source: title' },
   sourceUrl: { fr: 'Source : lien', en: 'Source: link' },
   paragraphs: {
-    fr: 'Une ligne vide sépare deux paragraphes. Pour un lien, collez son adresse ou écrivez [texte](https://…).',
-    en: 'An empty line separates two paragraphs. For a link, paste its address or write [text](https://…).',
+    fr: 'Séparez les paragraphes par une ligne vide. Pour un lien, collez son adresse ou écrivez [texte](https://…).',
+    en: 'Leave an empty line between paragraphs. For a link, paste its address or write [text](https://…).',
   },
   publish: { fr: 'Publier', en: 'Publish' },
   source: { fr: 'Source', en: 'Source' },
@@ -52,7 +52,7 @@ export const siteWords = {
     en: 'You can check the post and add images before publishing it.',
   },
   draft: { fr: 'Brouillon : seule votre équipe le voit.', en: 'Draft: only your team sees it.' },
-  writtenAt: { fr: 'Écrit le', en: 'Dated' },
+  writtenAt: { fr: 'Écrit le', en: 'Written on' },
   publishLead: {
     fr: 'L’actualité et ses images seront publiées sur le site, à la date d’aujourd’hui.',
     en: 'The post and its images appear on the site, with today’s date.',
@@ -70,8 +70,8 @@ export const siteWords = {
   altFr: { fr: 'Description de l’image en français', en: 'Description of the image in French' },
   altEn: { fr: 'Description de l’image en anglais', en: 'Description of the image in English' },
   altHint: {
-    fr: 'Ce qu’elle montre, pour les personnes qui ne la voient pas.',
-    en: 'What it shows, for people who cannot see it.',
+    fr: 'Décrivez l’image pour les personnes qui ne peuvent pas la voir.',
+    en: 'Describe the image for people who cannot see it.',
   },
   credit: { fr: 'Légende ou crédit', en: 'Caption or credit' },
   removeImage: { fr: 'Retirer l’image', en: 'Remove the image' },

@@ -13,12 +13,12 @@ export const searchPageWords = {
   title: { fr: 'Recherche', en: 'Search' },
   field: { fr: 'Mots à chercher', en: 'Words to search for' },
   hint: {
-    fr: 'Parmi les acteurs, les actualités, les appels, les délibérations et les aides.',
+    fr: 'La recherche porte sur les acteurs, les actualités, les appels, les délibérations et les aides.',
     en: 'Searches organisations, news, calls, resolutions and awards.',
   },
   submit: { fr: 'Chercher', en: 'Search' },
   cut: {
-    fr: (length: number) => `Seuls les ${length} premiers caractères sont cherchés.`,
+    fr: (length: number) => `Seuls les ${length} premiers caractères sont pris en compte.`,
     en: (length: number) => `Only the first ${length} characters are searched.`,
   },
   kinds: { fr: 'Types de résultat', en: 'Result types' },

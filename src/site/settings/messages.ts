@@ -14,8 +14,8 @@ export const settingsWords = {
   personName: { fr: 'Votre nom', en: 'Your name' },
   email: { fr: 'Votre adresse électronique', en: 'Your e-mail address' },
   emailHint: {
-    fr: 'Elle sert à vous connecter. Sans serveur de messagerie, la commande « totem sign-in-link » vous donnera un lien.',
-    en: 'You will use it to sign in. If there is no mail server, run “totem sign-in-link” to get a link.',
+    fr: 'Cette adresse sert à vous connecter. Sans serveur de messagerie, lancez « totem sign-in-link » pour obtenir un lien.',
+    en: 'You will use this address to sign in. If there is no mail server, run “totem sign-in-link” to get a link.',
   },
   runs: { fr: 'Que gérez-vous ?', en: 'What do you run?' },
   runsHint: {
@@ -71,8 +71,8 @@ export const settingsWords = {
   homeLabel: { fr: 'Libellé de l’accueil dans le menu', en: 'Home page label in the menu' },
   identity: { fr: 'Nom, logo et couleur du site', en: 'Name, logo and colour of the site' },
   identityLead: {
-    fr: 'Ils apparaissent en tête des pages. Sans nouveau fichier, le logo reste le même.',
-    en: 'They appear at the top of every page. The logo stays the same unless you upload a new file.',
+    fr: 'Le nom, le logo et la couleur apparaissent en haut des pages. Le logo ne change que si vous choisissez un nouveau fichier.',
+    en: 'The name, logo and colour appear at the top of every page. The logo stays the same unless you upload a new file.',
   },
   settings: { fr: 'Activités et fuseau horaire', en: 'Activities and time zone' },
   settingsLead: {

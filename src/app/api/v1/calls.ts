@@ -65,7 +65,7 @@ export const applicationResource: Resource = declareResource({
   record: applicationRecord,
   filters: {
     kind: kindFilter,
-    call: { shape: z.uuid(), said: { fr: 'Id de l’appel', en: 'Id of the call' } },
+    call: { shape: z.uuid(), said: { fr: 'Identifiant de l’appel', en: 'Call ID' } },
     state: { shape: z.array(z.enum(applicationStates)), said: stateWords },
   },
   list: async (request, { kind, call, state }, page) => {

@@ -41,7 +41,7 @@ export const deliberationResource: Resource = declareResource<ApiRecord, Filters
   singular: 'Deliberation',
   title: { fr: 'Délibérations', en: 'Resolutions' },
   description: {
-    fr: 'Celles de toutes les assemblées. Celles d’un comité à huis clos sont réservées à ses membres.',
+    fr: 'Les délibérations de toutes les assemblées. Celles d’un comité à huis clos sont réservées à ses membres.',
     en: 'Resolutions of all assemblies. If a committee meets in private, only its members can see its resolutions.',
   },
   byTerritory: false,
@@ -56,7 +56,10 @@ export const deliberationResource: Resource = declareResource<ApiRecord, Filters
     outcome: { shape: z.array(deliberationShape.shape.outcome), said: { fr: 'Résultat', en: 'Outcome' } },
     standing: {
       shape: deliberationShape.shape.standing,
-      said: { fr: 'Réelle, historique ou de répétition', en: 'Real, historical or from a practice run' },
+      said: {
+        fr: 'Délibération réelle, historique ou d’essai',
+        en: 'Real, historical or from a practice run',
+      },
     },
   },
   list: async (request, { council, year, outcome, standing }, page) => {

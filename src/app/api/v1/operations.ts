@@ -39,11 +39,11 @@ const words = {
     en: `A key of your choice. For ${idempotencyHours} hours, repeating the request with the same key returns the original response`,
   },
   'If-Match': {
-    fr: 'L’ETag lu : la requête est refusée si l’enregistrement a changé depuis',
+    fr: 'Le dernier ETag reçu. La requête est refusée si l’enregistrement a changé depuis',
     en: 'The ETag you last received. The request is rejected if the record has changed since then',
   },
   'If-None-Match': {
-    fr: 'L’ETag lu : la réponse est 304 si l’enregistrement n’a pas changé',
+    fr: 'Le dernier ETag reçu. La réponse est 304 si l’enregistrement n’a pas changé',
     en: 'The ETag you last received. The response is 304 if the record has not changed',
   },
 } as const satisfies Record<string, Said>;
