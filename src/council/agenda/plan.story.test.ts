@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { markdownWords } from '#kit/forms/messages.ts';
 import { addItem, draftSitting } from '../../../test/harness/convocation-steps.ts';
 import { lawful, sevenMembers } from '../../../test/harness/seven-members.ts';
 import { story } from '../../../test/harness/world.ts';
@@ -33,6 +34,7 @@ story('two people who edit one agenda item keep both changes', async (world) => 
   const item = await addItem(secretary, await draftSitting(secretary, { day: lawful }), 'Vœu');
   const save = 'Enregistrer le point';
   const [first, second] = [await secretary.get(item.path), await secretary.get(item.path)];
+  assert.ok(first.body.includes(markdownWords.hint.fr));
   await secretary.submit(first, save, { Objet: 'Objet corrigé' });
   const late = await secretary.submit(second, save, { 'Titre en français': 'Vœu corrigé' });
   assert.equal(late.status, 409);

@@ -23,8 +23,10 @@ export const bulkGroupForm: ActScreens = bulkForm<HoldingNow>({
     return {
       list: membersList(visit, members),
       applies: (row) => row.endsOn === null && !hidden.has(row.personId),
+      isDone: (row, { form }) => row.groupId === form.text('group'),
       page: {
         title: memberWords.changeGroup[lang],
+        lead: memberFormWords.bulkGroupLead[lang],
         questions: groupChangeQuestions(lang, members),
         values: { day: members.day },
       },

@@ -2,6 +2,7 @@ import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { plainWords } from '#kit/base/text.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -9,6 +10,7 @@ import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
+import { lastSittingDay } from '../assemblies/renewals.queries.ts';
 import { memberPermissions } from '../core/permissions.ts';
 import type { AssemblyNow, MemberGroup } from '../model/assembly.rules.ts';
 import type { MemberTables } from '../model/member.tables.ts';
@@ -30,7 +32,10 @@ export interface GroupChange {
   readonly once: string;
 }
 
-/** The member keeps seat and mandate, and sits in another group from that day: the past stays in the former one. */
+/**
+ * The member keeps seat and mandate, and sits in another group from that day: the past stays in the former one.
+ * Dated the holding's first day, it corrects the group, unless the assembly has met since.
+ */
 export async function changeGroup(
   ctx: Ctx,
   viewer: Viewer,
@@ -45,18 +50,27 @@ export async function changeGroup(
     work: async (tx, assembly): Promise<Result<readonly JournalEvent[], MemberFault>> => {
       const held = heldNow(assembly, given.number, given.holdingId);
       if ('code' in held) return refuse(held);
-      const faults = groupChangeFaults(assembly, held, given);
+      const corrects =
+        given.day === held.startsOn &&
+        given.groupId !== held.groupId &&
+        ((await lastSittingDay(tx, assembly.id)) ?? '') < held.startsOn;
+      const faults = groupChangeFaults(assembly, held, given).filter(
+        (fault) => !corrects || fault.code !== 'END_BEFORE_START',
+      );
       if (faults.length > 0) return refuse(...faults);
-      const endedBy = 'changes_group' as const;
+      // As for a corrected renewal, a holding is cancelled by an end of term on its first day.
+      const endedBy = corrects ? 'term_ended' : 'changes_group';
       const left = await storeEnd(tx, assembly, held, { endsOn: given.day, endedBy });
       const next = {
         number: held.number,
         personId: held.personId,
         groupId: given.groupId,
         startsOn: given.day,
-        begunBy: endedBy,
+        begunBy: corrects ? held.begunBy : ('changes_group' as const),
       };
-      return ok([left, await storeHolding(tx, assembly, next, at)]);
+      const events = [left, await storeHolding(tx, assembly, next, at)];
+      const data = { seat: held.number, person: held.personId, fields: 'group' };
+      return ok(corrects ? [...events, memberEvent('member.corrected', assembly, data)] : events);
     },
     events: (events) => events,
     constraints: memberConstraints,
@@ -88,6 +102,10 @@ export type GroupFault = Fault<
   NonNullable<ReturnType<typeof groupNameFault>> | 'GROUP_NAME_TAKEN' | 'ALREADY_DONE'
 >;
 
+function comparableName(name: string): string {
+  return plainWords(name).replaceAll(' ', '');
+}
+
 /** Creates a political group in the viewer's own assembly (L2121-28 CGCT). Two groups of one name are one. */
 export async function createGroup(
   ctx: Ctx,
@@ -103,6 +121,8 @@ export async function createGroup(
     work: async (tx, assembly): Promise<Result<JournalEvent, GroupFault>> => {
       const code = groupNameFault(given.name, assembly.standing);
       if (code !== null) return refuse<GroupFault>({ field: 'name', code });
+      if (assembly.groups.some((group) => comparableName(group.name) === comparableName(given.name)))
+        return refuse<GroupFault>({ field: 'name', code: 'GROUP_NAME_TAKEN' });
       return ok((await storeGroup(tx, assembly, given.name, at)).event);
     },
     events: (event) => event,

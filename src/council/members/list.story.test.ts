@@ -85,4 +85,14 @@ story('several members change group at once', async (world) => {
   );
   assert.equal((await clerk.post(action, { ...fields, group: to })).status, 200);
   assert.deepEqual([await count(from), await count(to)], [0, moving + staying]);
+
+  // These members joined their group today, so this corrects it. Sent again, it leads back to the list.
+  const everybody = await clerk.get(`${path}/selection/groupe?selection=tout`);
+  const whole = everybody.form(memberWords.changeGroup.fr);
+  assert.match(
+    (await clerk.post(whole.action, { ...whole.fields, group: from })).text,
+    /124 lignes modifiées/,
+  );
+  const repeated = await clerk.post(whole.action, { ...whole.fields, group: from });
+  assert.deepEqual([repeated.status, rowNames(repeated).length, await count(from)], [200, 124, 124]);
 });

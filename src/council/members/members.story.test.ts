@@ -129,6 +129,8 @@ story('a member changes group from a day: before it, they stay in the former one
     'Nom du groupe': 'groupe 8 (fictif)',
   });
   assert.match(twice.text, /Un groupe porte déjà ce nom/);
+  const alike = await secretariat.submit(twice, 'Créer', { 'Nom du groupe': 'groupé8 (fictif)' });
+  assert.match(alike.text, /Un groupe porte déjà ce nom/);
   const real = await secretariat.submit(twice, 'Créer', { 'Nom du groupe': 'Un vrai groupe' });
   assert.match(real.text, /En répétition, le nom doit finir par « \(fictif\) »/);
 
@@ -176,6 +178,19 @@ story(
       'Membre à partir du': '2026-11-23',
     });
     assert.match(seat.text, /Membre Membre 3 \(fictif\).*membre-3@exemple\.invalid/);
+    await secretariat.submit(await secretariat.get('/conseil/groupes/nouveau'), 'Créer', {
+      'Nom du groupe': 'Groupe B',
+    });
+    const move = async (group: string, day: string) =>
+      act(secretariat, '3/groupe', 'Changer de groupe', {
+        'Nouveau groupe': await groupId(secretariat, '3/groupe', group),
+        'Dans ce groupe à partir du': day,
+      });
+    const corrected = await move('Groupe B', '2026-11-23');
+    assert.match(corrected.text, /Groupe Groupe B Depuis le 23 novembre 2026 Motif d’arrivée Installation/);
+    assert.doesNotMatch(corrected.text, /Groupe A|Fin du mandat/);
+    assert.match((await move('Groupe A', '2026-12-01')).text, /Groupe A/);
+    assert.doesNotMatch((await move('Groupe B', '2026-12-01')).text, /Groupe A/);
     const member = await signIn(world, 'membre-3@exemple.invalid');
     assert.match((await member.get(members)).text, /Membre 3 \(fictif\)/);
     const outsider = await world.visitor().get(`${members}?assemblee=metropole-d-essai`);

@@ -188,6 +188,14 @@ export const memberFormWords = {
     en: 'Resignation: the day the president receives it (L2121-4 CGCT). Death: the day after.',
   },
   day: { fr: 'Dans ce groupe à partir du', en: 'In this group from' },
+  dayHint: {
+    fr: 'Pour corriger une erreur de groupe, saisissez la date d’entrée dans ce groupe. C’est possible si aucune séance n’a eu lieu depuis.',
+    en: 'To correct a wrong group, enter the date the member joined it. You can do so if no meeting has been held since.',
+  },
+  bulkGroupLead: {
+    fr: 'Pour modifier un changement de groupe déjà prévu, ouvrez le siège du membre.',
+    en: 'To edit a change of group that is already scheduled, open the member’s seat.',
+  },
   groupName: { fr: 'Nom du groupe', en: 'Name of the group' },
   groupNameFictitious: {
     fr: 'Dans une assemblée de répétition, le nom doit finir par « (fictif) ».',

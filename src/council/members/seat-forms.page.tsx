@@ -185,7 +185,7 @@ function departureQuestions(lang: Lang): Question[] {
 export function groupChangeQuestions(lang: Lang, members: MembersFound): Question[] {
   return [
     groupQuestion(lang, members, memberFormWords.newGroup[lang]),
-    { kind: 'day', name: 'day', label: memberFormWords.day[lang] },
+    { kind: 'day', name: 'day', label: memberFormWords.day[lang], hint: memberFormWords.dayHint[lang] },
   ];
 }
 

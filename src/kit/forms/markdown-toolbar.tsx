@@ -13,11 +13,16 @@ export function MarkdownToolbar({ lang, field }: { readonly lang: Lang; readonly
     </button>
   ));
   return (
-    <div class="markdown-tools">
-      {h('markdown-toolbar', { for: field, 'aria-label': w.toolbar }, buttons)}
-      <button type="button" aria-pressed="false" data-preview={field}>
-        {w.preview}
-      </button>
-    </div>
+    <>
+      <noscript>
+        <p class="field-hint">{w.hint}</p>
+      </noscript>
+      <div class="markdown-tools">
+        {h('markdown-toolbar', { for: field, 'aria-label': w.toolbar }, buttons)}
+        <button type="button" aria-pressed="false" data-preview={field}>
+          {w.preview}
+        </button>
+      </div>
+    </>
   );
 }

@@ -59,6 +59,10 @@ export const formWords = {
 
 export const markdownWords = {
   toolbar: { fr: 'Mise en forme', en: 'Formatting' },
+  hint: {
+    fr: 'En début de ligne, tapez # pour un intertitre ou - pour une puce, puis une espace.',
+    en: 'Start a line with # for a heading or - for a bullet, followed by a space.',
+  },
   'header-2': { fr: 'Intertitre', en: 'Heading' },
   bold: { fr: 'Gras', en: 'Bold' },
   italic: { fr: 'Italique', en: 'Italic' },

@@ -14,6 +14,8 @@ interface Bulk<Row> {
   readonly list: List<Row>;
   /** The other selected rows are named, and left as they are. */
   applies(row: Row): boolean;
+  /** Whether the row is already as the form asks. For an action that changes its rows' keys, so that a repeat is recognised. */
+  isDone?(row: Row, sent: Sent): boolean;
   readonly page: Omit<ActPage, 'crumbs' | 'closed' | 'hidden' | 'before'>;
   /** An action built on `runForEach`. Answers how many rows changed. */
   act(
@@ -71,7 +73,8 @@ export function bulkForm<Row>({ load, refusals, faultFields }: Options<Row>): Ac
     ): Promise<Result<number, FormRefusal<'ALREADY_DONE' | 'SELECTION_CHANGED'>>> => {
       const { lang } = visit;
       if (rows.length === 0) return refuse('ALREADY_DONE');
-      if (sent.form.text('seen') !== seen) return refuse('SELECTION_CHANGED');
+      if (sent.form.text('seen') !== seen)
+        return refuse(rows.every((row) => bulk.isDone?.(row, sent)) ? 'ALREADY_DONE' : 'SELECTION_CHANGED');
       const { key, name } = bulk.list;
       // Two selections that overlap then lock their rows in the same order.
       const done = await bulk.act(
