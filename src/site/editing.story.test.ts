@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { formWords } from '#kit/forms/messages.ts';
 import { mainOrganisation } from '#people/public.ts';
 import { leadOfNewTerritory, newUser, setUpWith, typedIn } from '../../test/harness/site-steps.ts';
 import { onEmpty, onPeople, story } from '../../test/harness/world.ts';
@@ -61,8 +62,20 @@ onPeople('of two editors, the second is warned before replacing the first one’
     const [first, second] = [await editor.get(path), await editor.get(path)];
     await editor.submit(first, 'Enregistrer', { Titre: 'Premier' });
     const warned = await editor.submit(second, 'Enregistrer', { Titre: 'Second' });
-    assert.match(warned.text, /modifié ce contenu entre-temps/);
+    assert.ok(warned.body.includes(formWords.changedMeanwhile.fr), path);
     assert.equal((await editor.submit(warned, 'Enregistrer')).root.querySelector('h1')?.text, 'Second');
+  }
+  const { content } = await findPage(world.ctx, 'home', 'latest');
+  const section = `/territoire/pages/accueil/sections/${content.sections[0]?.id}`;
+  for (const path of ['/territoire/pages/accueil/en-tete', section, '/actualites/un/modifier']) {
+    const open = async () => (await editor.get(path)).form('Enregistrer').fields;
+    const [first, second] = [await open(), await open()];
+    await editor.post(path, { ...first, titleFr: 'Autre titre' });
+    const merged = await editor.post(path, { ...second, titleEn: 'Other title' });
+    assert.equal(merged.status, 409, path);
+    await editor.submit(merged, 'Enregistrer');
+    const { titleFr, titleEn } = await open();
+    assert.deepEqual([titleFr, titleEn], ['Autre titre', 'Other title'], path);
   }
 });
 

@@ -39,9 +39,10 @@ story('the second of two edits is told, and saving again keeps both people’s c
 });
 
 story('a form with its own version number warns of an edit when it is refused for a field', async (world) => {
+  // With `_version`, the first two would be merged instead.
   const cases = [
-    [lead, '/actualites/le-totem-ouvre/modifier', 'titleFr', { happenedOn: '31/31/2026' }],
-    [lead, '/territoire/pages/accueil/en-tete', 'titleFr', { titleFr: 'x'.repeat(3000) }],
+    [lead, '/actualites/le-totem-ouvre/modifier', 'titleFr', { happenedOn: '31/31/2026', _version: '' }],
+    [lead, '/territoire/pages/accueil/en-tete', 'titleFr', { titleFr: 'x'.repeat(3000), _version: '' }],
     [
       'mandate/council-secretariat',
       '/conseil/deliberations/soutien-digital-grenoble-2014/complement',

@@ -53,6 +53,17 @@ export async function namedActors(ctx: Reader, text: string): Promise<readonly N
   return rows.filter((one) => one.rank === best).map(({ id, slug, name }) => ({ id, slug, name }));
 }
 
+/** For a refusal: the link to type for each of these profiles, and what tells it from the others. */
+export async function describeNamesakes(
+  db: ReadDb,
+  actors: readonly { readonly id: string }[],
+): Promise<string> {
+  const { rows } = await sql<{ slug: string; details: string }>`
+    select slug, concat_ws(', ', name, commune, 'SIREN ' || siren, website) as details from register.actor
+    where id = any(${idArray(actors.map((one) => one.id))}) order by slug collate "C" limit 20`.execute(db);
+  return rows.map(({ slug, details }) => `/acteurs/${slug} (${details})`).join(', ');
+}
+
 /** A profile as an act on it needs it, whatever became of it. */
 export interface ProfileNow {
   readonly id: string;

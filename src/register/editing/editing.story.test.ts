@@ -13,6 +13,8 @@ import {
 import { territoryLead } from '../../../test/harness/territories.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { findActor } from '../actors/actor.queries.ts';
+import { factFormWords } from '../company-facts/messages.ts';
+import { figureWords } from '../figures/messages.ts';
 import { editWords } from './messages.ts';
 
 const list = 'Nom,Commune,Site,Domaines,Sigle\nAlgolab,Brest,https://algolab.example,energy,ALG\n';
@@ -58,6 +60,10 @@ onPeople('an actor is added once; bad input is named and kept; a duplicate is qu
   assert.match((await saveForm(lead, '/acteurs/nouveau', twin)).text, /« Algolab » est déjà au registre/);
   await saveForm(lead, '/acteurs/nouveau', { ...twin, distinct: 'yes' });
   assert.deepEqual(await listedNames(lead), ['Algolab', 'ALGOLAB SAS']);
+  const fact = (await lead.get('/acteurs/algolab/faits/nouveau?type=headcount')).form(factFormWords.save.fr);
+  await lead.post(fact.action, { ...fact.fields, date: '2025', value: '731' });
+  const { text } = await lead.get('/acteurs/algolab');
+  assert.deepEqual([text.includes('731'), text.includes(figureWords.none.fr)], [true, false]);
 });
 
 onPeople(

@@ -5,9 +5,10 @@ import { ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import type { Particulars } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import { listedActor, type NamedActor, namedActors } from '../actors/lookup.queries.ts';
+import { describeNamesakes, listedActor, type NamedActor, namedActors } from '../actors/lookup.queries.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { linkPermissions } from '../core/permissions.ts';
 import { storeSource } from '../sources/actions.ts';
@@ -17,7 +18,8 @@ import { storeLinks } from './store.actions.ts';
 
 export type AddLinkRefusal = LinkFault<
   LinkFaultCode | 'OTHER_UNKNOWN' | 'OTHER_AMBIGUOUS' | 'OTHER_ITSELF' | 'LINK_STANDS' | 'ALREADY_DONE'
->;
+> &
+  Particulars;
 
 /** Adds a link from this actor to another, as the team's own entry unless it cites a source. Answers its id. */
 export async function addLink(
@@ -32,7 +34,7 @@ export async function addLink(
   const cited = orTeamSource(given.source, acting.organisationName, civilDay(at));
   const read = readLinkForm({ ...given, source: cited }, civilDay(at));
   const ends = given.to === '' ? [] : await namedActors(ctx, given.to);
-  const refusals: AddLinkRefusal[] = [...read.faults, ...otherFaults(given, actor.id, ends)];
+  const refusals: AddLinkRefusal[] = [...read.faults, ...(await otherFaults(ctx, given, actor.id, ends))];
   if (refusals.length > 0) return { ok: false, refusals };
   const { type, fromDate, untilDate } = read;
   const link = { type: present(type, 'a form without faults has a type'), fromDate, untilDate };
@@ -57,10 +59,16 @@ export async function addLink(
   });
 }
 
-function otherFaults(given: LinkForm, from: string, ends: readonly NamedActor[]): AddLinkRefusal[] {
+async function otherFaults(
+  ctx: Ctx,
+  given: LinkForm,
+  from: string,
+  ends: readonly NamedActor[],
+): Promise<AddLinkRefusal[]> {
   if (given.to === '') return [];
   if (ends.length === 0) return [{ field: 'to', code: 'OTHER_UNKNOWN' }];
-  if (ends.length > 1) return [{ field: 'to', code: 'OTHER_AMBIGUOUS' }];
+  if (ends.length > 1)
+    return [{ field: 'to', code: 'OTHER_AMBIGUOUS', text: await describeNamesakes(ctx.db, ends) }];
   return ends[0]?.id === from ? [{ field: 'to', code: 'OTHER_ITSELF' }] : [];
 }
 

@@ -53,8 +53,8 @@ export const linkFaultWords = {
   },
   OTHER_UNKNOWN: { fr: 'Aucune fiche ne porte ce nom.', en: 'No profile has this name.' },
   OTHER_AMBIGUOUS: {
-    fr: 'Plusieurs fiches portent ce nom. Choisissez parmi les suggestions, ou collez le lien vers la fiche.',
-    en: 'Several profiles have this name. Choose from the suggestions, or paste the link to the profile.',
+    fr: 'Plusieurs fiches portent ce nom. Saisissez l’un de ces liens à la place du nom : {text}.',
+    en: 'Several profiles have this name. Enter one of these links instead of the name: {text}.',
   },
   OTHER_ITSELF: {
     fr: 'Un acteur ne peut pas être lié à lui-même.',

@@ -11,17 +11,23 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ImportFile, ShortImport } from '#kit/imports/short-import.tsx';
 import { isEmail } from '#people/public.ts';
+import { describeNamesakes } from '../actors/lookup.queries.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { linkFaultWords } from '../links/messages.ts';
 import { actorSuggestions } from '../search/suggestions.component.ts';
 import { changeMemberships, saveMembership, setPublicYear } from './actions.ts';
 import { membersTarget, planImport } from './import.rules.ts';
 import { askedYear, thisYear, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
-import { actorFinder, membershipYears, publicYear, readMemberships } from './queries.ts';
+import { actorFinder, actorsWithName, membershipYears, publicYear, readMemberships } from './queries.ts';
 import { type Membership, type MembershipValues, membersPath } from './rules.ts';
 
-export const refusals = { ...memberRefusals, ADDRESS_INVALID: contactRefusals.ADDRESS_INVALID };
+export const refusals = {
+  ...memberRefusals,
+  ADDRESS_INVALID: contactRefusals.ADDRESS_INVALID,
+  ACTOR_AMBIGUOUS: linkFaultWords.OTHER_AMBIGUOUS,
+};
 
 /** `row` is the membership that is corrected: it stays on its profile while it keeps that name. */
 export async function readMembership(
@@ -39,6 +45,10 @@ export async function readMembership(
       ? { id: row.actorId, name: typed }
       : (await actorFinder(ctx))(typed, isSiren ? typed : '');
   if (isSiren && !actor) read.object('organisation', 'SIREN_UNKNOWN');
+  const isNewName = !actor && organisation !== null && organisation !== row?.organisation;
+  const namesakes = isNewName ? await actorsWithName(ctx, typed) : [];
+  if (namesakes.length > 1)
+    read.object('organisation', 'ACTOR_AMBIGUOUS', { text: await describeNamesakes(ctx.db, namesakes) });
   const isErased = row !== null && (row.organisation ?? row.name) === null;
   if ((organisation ?? name) === null && !isErased) read.object('organisation', 'MEMBER_UNNAMED');
   if (email !== null && !isEmail(email)) read.object('email', 'ADDRESS_INVALID');

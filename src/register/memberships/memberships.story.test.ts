@@ -10,6 +10,7 @@ import { exported, mailedTo, openMail, rowNames, sendMail } from '../../../test/
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { linkWords } from '../links/messages.ts';
 import { eraseExpiredMembers } from './actions.ts';
 import { memberWords as w } from './messages.ts';
 import { actorFinder, readMemberships } from './queries.ts';
@@ -141,6 +142,23 @@ onPeople(
     assert.equal((await membershipYear(ctx, 2026))?.notRenewed, 0);
     await separateProfile(lead, 'algolab');
     assert.deepEqual(await filtered('yes'), ['Algolab']);
+
+    await saveForm(lead, '/acteurs/nouveau', {
+      name: 'Cryo',
+      kind: 'sme',
+      commune: 'Brest',
+      distinct: 'yes',
+    });
+    const link = (await lead.get('/acteurs/abaque/liens')).form(linkWords.save.fr);
+    for (const refused of [
+      await saveForm(lead, `${list}/nouvelle`, { organisation: 'Cryo' }),
+      await lead.post(link.action, { ...link.fields, to: 'Cryo' }),
+    ]) {
+      assert.equal(refused.status, 422);
+      assert.match(refused.text, /\/acteurs\/cryo \(Cryo\), \/acteurs\/cryo-\S+ \(Cryo, Brest\)/);
+    }
+    await saveForm(lead, `${list}/nouvelle`, { organisation: '/acteurs/cryo' });
+    assert.deepEqual(await filtered('yes'), ['Algolab', 'Cryo']);
   },
 );
 

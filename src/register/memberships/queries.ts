@@ -126,6 +126,14 @@ export async function actorFinder(ctx: Reader): Promise<FindActor> {
   };
 }
 
+/** The organisations with this name, compared as `actorFinder` compares them. */
+export async function actorsWithName(ctx: Reader, name: string): Promise<{ id: string }[]> {
+  const { rows } = await sql<{ id: string; name: string }>`
+    select id, name from register.actor where state = 'listed' and ${owned(ctx)}`.execute(ctx.db);
+  const key = nameKey(name);
+  return rows.filter((row) => nameKey(row.name) === key);
+}
+
 /** What an import or a bulk action changed, and nothing has changed since. */
 export async function countChanged(
   ctx: Reader,

@@ -197,6 +197,9 @@ export const showVersion: Screen = async (visit) => {
         )}
         <p>{w.printHint}</p>
         <FileTable visit={visit} number={version.number} files={files} />
+        <p>
+          {w.factsHint} <a href={visit.href('/acteurs/faits-entreprises.csv')}>faits-entreprises.csv</a>.
+        </p>
         <p>{w.licenceHint}</p>
       </>
     ),

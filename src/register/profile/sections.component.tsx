@@ -266,7 +266,6 @@ export function ProfileFigures({ visit, slug, told, enters }: Props) {
   return (
     <section class="stack" data-gap="small" aria-labelledby="figures">
       <h2 id="figures">{w.short}</h2>
-      {standing.length === 0 && <p>{w.none}</p>}
       {standing.length > 0 && (
         <dl class="facts">
           {standing.map(({ indicator, years }) => (

@@ -166,11 +166,12 @@ interface PageSection extends Page {
 
 export const headingScreens = actScreens<Page, SiteRefusal, string>({
   load: loadPage,
+  checksVersion: true,
   page: (visit, edited) => ({
     ...formPage(visit, edited),
     title: editorWords.editHeading[visit.lang],
     questions: [...headingQuestions(visit.lang, edited), ...draftQuestions(visit, edited)],
-    values: formValues(edited.content.heading),
+    saved: formValues(edited.content.heading),
   }),
   act: (visit, edited, sent) => {
     const read = new SiteReader(sent.form);
@@ -183,6 +184,7 @@ export const headingScreens = actScreens<Page, SiteRefusal, string>({
 
 export const sectionScreens = actScreens<PageSection, SiteRefusal, string>({
   load: loadSection,
+  checksVersion: true,
   page: (visit, edited) => ({
     ...formPage(visit, edited),
     title: editorWords[edited.position ? 'editSection' : 'addSection'][visit.lang],
@@ -190,7 +192,7 @@ export const sectionScreens = actScreens<PageSection, SiteRefusal, string>({
       ...sectionQuestions(visit, edited.section.kind, edited.indicators),
       ...draftQuestions(visit, edited),
     ],
-    values: {
+    [edited.position ? 'saved' : 'values']: {
       ...formValues(edited.section),
       position: String(edited.position || edited.content.sections.length + 1),
     },

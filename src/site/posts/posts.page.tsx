@@ -203,6 +203,7 @@ export const showFeed: Screen = async (visit) => {
 /** Writes a new post, or corrects the one that the address names. */
 export const postScreens = actScreens<Post | null, SiteRefusal, string>({
   load: loadPost,
+  checksVersion: true,
   page: postPage,
   act: async ({ ctx, viewer }, post, { form, once }) => {
     const read = new SiteReader(form);
@@ -263,13 +264,15 @@ function postPage(visit: Visit, post: Post | null): ActPage {
     button: post ? w.save : w.publish,
     crumbs: crumbsTo(visit, post),
     hidden: post ? { version: String(post.number) } : {},
-    values: {
-      ...saidValues('title', post?.title),
-      ...saidValues('body', post?.body),
-      happenedOn: post?.happenedOn ?? '',
-      sourceTitle: post?.source?.title ?? '',
-      sourceUrl: post?.source?.url ?? '',
-    },
+    saved: post
+      ? {
+          ...saidValues('title', post.title),
+          ...saidValues('body', post.body),
+          happenedOn: post.happenedOn ?? '',
+          sourceTitle: post.source?.title ?? '',
+          sourceUrl: post.source?.url ?? '',
+        }
+      : undefined,
     questions: [
       { kind: 'text', name: 'titleFr', label: w.titleFr },
       { kind: 'long', name: 'bodyFr', label: w.bodyFr, hint: w.paragraphs, lines: 8, markdown: true },
