@@ -51,7 +51,11 @@ onPeople(
     says(await administrator.key.submit(operator, asked), 428, 'pas l’une de vos clés validées');
     const { action, fields } = await holder.key.fill(operator, asked);
     says(await operator.post(action, { ...fields, checked: 'yes' }), 428, 'concernait une autre action');
-    says(await operator.post(action.replace(/[0-9a-f-]{36}/, exampleId('none')), fields), 428, 'autre chose');
+    says(
+      await operator.post(action.replace(/[0-9a-f-]{36}/, exampleId('none')), fields),
+      428,
+      'autre action',
+    );
     says(
       await (await world.enter('mandate/operator')).post(action, fields),
       428,

@@ -165,7 +165,7 @@ onEmpty('a company and a year count once, whichever way the headcount came in', 
   );
   assert.match(
     (await visitor.get('/acteurs/beta/chiffres')).text,
-    /15 unités affichée Affichée car saisie dans.*12 unités/,
+    /15 unités affichée Affichée car elle a été saisie dans.*12 unités/,
   );
   assert.match(
     (await visitor.get('/acteurs/gamma/chiffres')).text,

@@ -168,7 +168,7 @@ story('an association declares its statutes with their article, and nobody else 
   const rules = await secretariat.get('/conseil/regles');
   assert.match(
     rules.text,
-    /Régime : association \(loi de 1901\).*Majorité de l’ensemble des membres et de chaque collège .*articles 9 et 11 des statuts déclaré/,
+    /Régime : association \(loi de 1901\).*Majorité de l’ensemble des membres et de chaque collège .*articles 9 et 11 des statuts saisi/,
   );
   assert.match(
     rules.text,

@@ -241,7 +241,7 @@ story(
         'Séance d’adoption': 'repetition-2',
       },
     );
-    assert.match(moved.text, /Les secrétaires ont changé depuis cette version .*\(L2121-15 CGCT\)/);
+    assert.match(moved.text, /Les secrétaires ont changé depuis cette version\..*\(L2121-15 CGCT\)/);
     world.at('2026-12-14T17:02:00Z');
     await secretariat.submit(await secretariat.get(address), 'Arrêter le projet');
 

@@ -340,7 +340,7 @@ export const substituteArticles: Readonly<Record<SubstituteRefusal, Article>> = 
   SUBSTITUTES_NOT_KNOWN: {
     article: 'L5211-6 CGCT',
     fr: 'seule la commune qui n’a qu’un conseiller dans une communauté de communes ou d’agglomération a un suppléant',
-    en: 'only a commune with a single councillor in a communauté de communes or d’agglomération has a substitute',
+    en: 'a municipality has a substitute only if it has a single seat on the council of a communauté de communes or a communauté d’agglomération',
   },
   SUBSTITUTE_UNKNOWN: substitute,
   SUBSTITUTE_SITS: substitute,

@@ -16,7 +16,7 @@ export const openingWords = {
     fr: {
       open: (until: string | null) =>
         until === null
-          ? 'Permanent, sans date butoir.'
+          ? 'Permanent, sans date limite.'
           : `Ouvert jusqu’au ${until} à minuit, ${timeZoneName('fr')}. Le dossier doit être déposé avant minuit.`,
       to_come: (day: string) => `Ouvre le ${day}.`,
       closed: (day: string) => `Fermé depuis le ${day} à minuit, ${timeZoneName('fr')}.`,

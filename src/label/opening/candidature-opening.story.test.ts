@@ -34,7 +34,7 @@ async function publish(
 story('a lead opens a candidature: the template is recorded, and nobody else learns of it', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const calls = await lead.get('/candidatures/nouvelle');
-  assert.match(calls.text, /Répondre à .* Appel permanent, sans date limite/);
+  assert.match(calls.text, /Répondre à .* Permanent, sans date limite/);
   assert.match(calls.text, /Fermé depuis le 11 avril 2016 à minuit, heure de Paris/);
   const form = await lead.get('/candidatures/nouvelle?appel=french-tech-2014');
   const opened = await lead.submit(form, 'Ouvrir le brouillon', names);
@@ -265,7 +265,7 @@ story('the printed edition says what is sent first and each period, set or not',
   const printed = async (slug: string) => (await world.visitor().get(`/appels/${slug}/imprimer`)).text;
   assert.match(
     await printed('appel-2015'),
-    /envoi une synthèse.*visite 1 jour .*envisagé 21 jours.*d’audit 8 jours/,
+    /envoi une synthèse.*visite 1 jour .*projet de refus 21 jours.*d’audit 8 jours/,
   );
   assert.match(await printed('french-tech-2014'), /envoi le dossier complet.*visite 15 jours par défaut/);
 });

@@ -15,7 +15,7 @@ story(
     const list = await office.submit(await office.get('/instruction'), 'Répéter la vague de 2014');
     assert.match(list.text, /15 dossiers/);
     assert.equal(list.root.querySelectorAll('tbody tr').length, 15);
-    assert.equal(list.text.match(/Répétition Déposée|Déposée Répétition/g)?.length, 15);
+    assert.equal(list.text.match(/Déposée Candidature d’essai/g)?.length, 15);
     assert.match(list.text, /Territoire 3 \(fictif\), pour Grenoble/);
     assert.match(list.text, /Les quinze dossiers sont déposés/);
 

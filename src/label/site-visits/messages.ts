@@ -138,7 +138,7 @@ export const visitWords = {
     fr: (day: string) => `Définitif depuis le ${day}.`,
     en: (day: string) => `Final since ${day}.`,
   },
-  hash: { fr: 'Empreinte du compte rendu', en: 'Report checksum' },
+  hash: { fr: 'Empreinte du compte rendu', en: 'Checksum of this report' },
   // The team's side.
   yours: { fr: 'Visites de la Mission', en: 'Programme office visits' },
   reply: { fr: 'Votre réponse', en: 'Your reply' },

@@ -77,7 +77,7 @@ story(
     assert.equal(found.root.querySelectorAll('a[href="/acteurs/minalogic"]').length, 1);
     assert.equal((await lead.get('/acteurs/doublons')).text.includes('Minalogic Partenaires'), false);
     const around = await world.visitor().get('/acteurs/graphe?annee=toutes&autour=minalogic-partenaires');
-    assert.match(around.text, /autour de Minalogic/i);
+    assert.match(around.text, /Liens de Minalogic/);
   },
 );
 

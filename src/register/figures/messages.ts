@@ -155,7 +155,7 @@ export const figureFormWords = {
     fr: 'Par exemple 2025, 02/2025 ou 14/02/2025.',
     en: 'For example 2025, 02/2025 or 14/02/2025.',
   },
-  sLicence: { fr: 'Licence, attribution demandée', en: 'Licence and required attribution' },
+  sLicence: { fr: 'Licence et mention de la source à indiquer', en: 'Licence and required attribution' },
   readOn: { fr: 'Consultée le', en: 'Checked on' },
   worth: { fr: 'Fiabilité', en: 'Reliability' },
   indicator: { fr: 'Chiffre', en: 'Figure' },

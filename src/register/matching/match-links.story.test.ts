@@ -163,7 +163,7 @@ story(
       SIREN: sirenOf.soitec,
     });
     const blocked = await lead.get(applied.path);
-    assert.match(blocked.text, /Zéphyr des cimes : l’équipe l’a liée à une unité légale/);
+    assert.match(blocked.text, /Zéphyr des cimes : l’équipe l’a liée à un SIREN/);
     const forced = await lead.post(`${applied.path}/annulation`, { once: 'une-cle-de-forcage' });
     assert.equal(forced.status, 422);
     const decisions = await lead.get(`${queue}/decisions?par=equipe`);
