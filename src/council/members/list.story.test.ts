@@ -88,6 +88,7 @@ story('several members change group at once', async (world) => {
 
   // These members joined their group today, so this corrects it. Sent again, it leads back to the list.
   const everybody = await clerk.get(`${path}/selection/groupe?selection=tout`);
+  assert.equal(everybody.root.querySelectorAll('main details li').length, 124, 'a long selection is folded');
   const whole = everybody.form(memberWords.changeGroup.fr);
   assert.match(
     (await clerk.post(whole.action, { ...whole.fields, group: from })).text,

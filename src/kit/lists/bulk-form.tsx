@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang, type Said } from '../base/i18n.ts';
 import { sha256 } from '../base/ids.ts';
 import { type Result, refuse } from '../base/result.ts';
@@ -32,6 +33,22 @@ interface Options<Row> {
   readonly faultFields?: Readonly<Record<string, string>>;
 }
 
+/** More names would push the form off the screen. */
+const namesShown = 10;
+
+function FoldedNames({ summary, names }: { summary: string; names: readonly string[] }): VNode {
+  return (
+    <details>
+      <summary>{summary}</summary>
+      <ul>
+        {names.map((name, rank) => (
+          <li key={rank}>{name}</li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
 /** The form of a list's action that does to each selected row what can be done to one. */
 export function bulkForm<Row>({ load, refusals, faultFields }: Options<Row>): ActScreens {
   return actScreens({
@@ -60,8 +77,16 @@ export function bulkForm<Row>({ load, refusals, faultFields }: Options<Row>): Ac
         hidden: { list: query, seen },
         before: rows.length > 0 && (
           <>
-            <p>{w.named(list.count(rows.length), rows.map(list.name))}</p>
-            {leftOut.length > 0 && <Notice kind="info" text={w.named(w.leftOut, leftOut.map(list.name))} />}
+            {rows.length > namesShown ? (
+              <FoldedNames summary={list.count(rows.length)} names={rows.map(list.name)} />
+            ) : (
+              <p>{w.named(list.count(rows.length), rows.map(list.name))}</p>
+            )}
+            {leftOut.length > namesShown ? (
+              <FoldedNames summary={`${w.leftOut} (${leftOut.length})`} names={leftOut.map(list.name)} />
+            ) : (
+              leftOut.length > 0 && <Notice kind="info" text={w.named(w.leftOut, leftOut.map(list.name))} />
+            )}
           </>
         ),
       };
