@@ -19,6 +19,7 @@ import { benchLedgerBalances, benchLedgerCrash, benchLedgerHistories } from './l
 import { benchLinkage } from './linkage.ts';
 import { benchMatching } from './matching.ts';
 import { benchPages } from './pages.ts';
+import { benchPagesBaseline } from './pages-baseline.ts';
 import { benchPeer } from './peer.ts';
 import { benchSite } from './site.ts';
 import { benchStarts } from './starts.ts';
@@ -30,6 +31,7 @@ import { benchVerify } from './verify.ts';
 const benches = {
   page: benchActorPage,
   pages: benchPages,
+  'pages-baseline': benchPagesBaseline,
   peer: benchPeer,
   site: benchSite,
   campaign: benchCampaign,
