@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { z } from 'zod';
 import { inLang, type Said } from '#kit/base/i18n.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { json } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -20,11 +21,17 @@ interface Props {
   readonly operation: ApiOperation;
 }
 
+/** A shape with two names gets the first. */
+const shapeNames = memoize((api: PublicApi): ReadonlyMap<unknown, string> => {
+  const named = Object.entries(api.shapes).map(([name, shape]) => [shape, name] as const);
+  return new Map(named.reverse());
+});
+
 /** One address of the API: what it takes, what it answers. */
 export function OperationCard({ visit, api, operation }: Props) {
   const { lang } = visit;
   const w = inLang(apiWords, lang);
-  const nameOf = (shape: unknown) => Object.entries(api.shapes).find(([, one]) => one === shape)?.[0];
+  const nameOf = (shape: unknown) => shapeNames(api).get(shape);
   const { id, method, path, title, description, token, parameters, fields, body, answers } = operation;
   return (
     <details id={`op-${id}`}>

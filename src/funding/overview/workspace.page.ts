@@ -78,10 +78,10 @@ export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
       ...applications.flatMap((one) => applicantTasks(hand, one)),
       ...(await applyingTasks(hand, calls, applications)),
     ];
-  const envelopes = await readEnvelopes(ctx);
   const examined = applications.filter((one) => !isInterested(hand, one));
   const tasks = [...examined.flatMap((one) => examinationTasks(hand, one)), ...(await statementTasks(hand))];
   if (!may(viewer, fundingPermissions, 'orders.answer')) return tasks;
+  const envelopes = await readEnvelopes(ctx);
   tasks.push(
     ...(await intakeTasks(hand, calls, examined)),
     ...(await envelopeTasks(hand, envelopes, calls)),

@@ -47,6 +47,10 @@ interface Row {
 export const isFiled = sql`c.standing <> 'historical' and c.known_from <> 'never' and c.state not in ('summary_received', 'invited', 'draft')
   and (c.state not in ('abandoned', 'closed') or exists (select from label.deposit as d where d.candidature_id = c.id))`;
 
+/** To materialize before a join: a call's content is long, and would be decompressed again for each candidature. */
+export const callSummaries = sql`
+  select id, slug, name_fr, name_en, content -> 'parameters' as parameters, content -> 'variants' as variants from label.edition`;
+
 /** The months that each edition gives to check a file: read once, whatever the number of candidatures. */
 export const withEditions = sql`with edition as materialized (
   select id, (content #>> '{parameters,completenessMonths}')::int as months from label.edition)`;

@@ -3,6 +3,7 @@ import { isWithdrawn, piecesOf } from '#evidence/public.ts';
 import { languages, type Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { listDeposits } from '../candidatures/deposits.queries.ts';
+import { callSummaries } from '../candidatures/progress.queries.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
 import { actSlot, actSubject } from './decision.rules.ts';
 import { type GrantStep, givesLabel, grantsOf, type LabelGrant } from './grants.rules.ts';
@@ -29,15 +30,16 @@ interface Row extends Omit<GrantedLabel, 'grants'>, Pick<CallContent, 'parameter
 /** Every label, or the one at this slug. Rehearsals are left out. */
 export async function grantedLabels(ctx: Pick<Ctx, 'db'>, slug?: string): Promise<GrantedLabel[]> {
   const { rows } = await sql<Row>`
+    with e as materialized (${callSummaries})
     select c.id, c.slug, c.carrier, c.variant, c.state = 'suspended' as suspended, t.steps,
       (select count(*)::int from evidence.correction where c.standing = 'historical'
         and kind in ('label/candidature', 'label/step') and split_part(record_id, '/', 1) = c.id::text) as corrections,
       jsonb_build_object('fr', c.title_fr, 'en', c.title_en) as title,
       jsonb_build_object('fr', e.name_fr, 'en', e.name_en) as call,
-      e.content -> 'parameters' as parameters, coalesce(e.content -> 'variants', '[]') as variants,
+      e.parameters, coalesce(e.variants, '[]') as variants,
       (select coalesce(jsonb_agg(code order by code), '[]') from label.candidature_territory where candidature_id = c.id) as territory
     from label.candidature as c
-    join label.edition as e on e.id = c.edition_id
+    join e on e.id = c.edition_id
     join lateral (
       select bool_or(event in ('labelled', 'confirmed', 'renewed')) as labelled,
         jsonb_agg(jsonb_build_object('number', number, 'event', event, 'at', at, 'knownDate', known_date,

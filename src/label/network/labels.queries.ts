@@ -3,6 +3,7 @@ import { isWithdrawn } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { departmentOf } from '#register/public.ts';
+import { callSummaries } from '../candidatures/progress.queries.ts';
 import type { CallContent, SourceRef } from '../model/call-content.rules.ts';
 import type { TransitionDetails } from '../model/candidature-states.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
@@ -67,14 +68,15 @@ async function readCandidatures(
   ctx: Pick<Ctx, 'db'>,
 ): Promise<(Row & { readonly dated: readonly DatedStep[] })[]> {
   const { rows } = await sql<Row>`
-    select c.slug, c.title_fr, c.title_en, e.slug as call_slug, e.name_fr, e.name_en, e.content -> 'parameters' as parameters,
+    with e as materialized (${callSummaries})
+    select c.slug, c.title_fr, c.title_en, e.slug as call_slug, e.name_fr, e.name_en, e.parameters,
       case when c.city is not null then jsonb_build_object('city', c.city, 'country', c.country) end as abroad,
       coalesce((select jsonb_agg(jsonb_build_object('event', t.event, 'to', t.to_state, 'at', t.at, 'knownDate', t.known_date,
         'details', t.details, 'sources', t.sources) order by t.number)
         from label.corrected_transition as t where t.candidature_id = c.id), '[]') as steps
-    from label.candidature as c join label.edition as e on e.id = c.edition_id
+    from label.candidature as c join e on e.id = c.edition_id
     where c.standing <> 'rehearsal' and c.known_from <> 'never' and not ${isWithdrawn('label/candidature', 'c.id')}
-      and (select bool_or((v ->> 'isLabel')::boolean) from jsonb_array_elements(e.content -> 'variants') as v
+      and (select bool_or((v ->> 'isLabel')::boolean) from jsonb_array_elements(e.variants) as v
         where c.variant is null or v ->> 'key' = c.variant) is not false
       and (c.known_from = 'opening' or exists (select from label.deposit as d where d.candidature_id = c.id)) order by c.title_fr, c.slug`.execute(
     ctx.db,
