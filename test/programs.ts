@@ -1,6 +1,8 @@
 // Installs the programs that the tests need and the machine lacks, and says so on stderr.
 import { spawnSync } from 'node:child_process';
 
+export class MissingProgram extends Error {}
+
 /** False where there is no apt-get, no right to use it (root or passwordless sudo), or the installation failed. */
 export function installDebian(packages: string[]): boolean {
   const sudo = process.getuid?.() === 0 ? [] : ['sudo', '--non-interactive'];

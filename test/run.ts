@@ -5,9 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromiumPath } from './browser/chromium-path.ts';
 import { startApp } from './browser/start-app.ts';
+import { withoutPdftotext } from './harness/pdf-text.ts';
 import { type Kind, kindNames, root, select, split, stories, withoutServer, writeLeaks } from './kinds.ts';
 import { inPool, type Job, processesAtOnce } from './pool.ts';
 import { analyze, freshDatabase, type PostgresServer, postgresServer } from './postgres/server.ts';
+import { installDebian } from './programs.ts';
 import { type Run, readResult, summary } from './summary.ts';
 import { withoutWasmInlining } from './v8-flags.ts';
 
@@ -38,6 +40,7 @@ const checkJobs: Job[] = selection.checks ? checks.map((check) => ({ run: () => 
 if (selection.checks && kinds.includes(stories)) checkJobs.unshift({ run: prepareTemplate });
 // Found once, so that two test files never install it at the same time.
 if (kinds.some((kind) => kind.browser)) process.stdout.write(`Chromium for the tests: ${findChromium()}\n`);
+if (withoutPdftotext && selection.checks && kinds.includes(stories)) installDebian(['poppler-utils']);
 const needsServer = kinds.some((kind) => kind.server);
 const server = needsServer ? await postgresServer({ tuned: true }) : null;
 if (needsServer)

@@ -1,9 +1,11 @@
 import { execFileSync, spawnSync } from 'node:child_process';
+import { MissingProgram } from '../programs.ts';
 
 /** The `skip` option of a test that reads a PDF's text. */
 export const withoutPdftotext = spawnSync('pdftotext', ['-v']).error ? 'pdftotext is not here' : false;
 
-/** The text of a PDF in reading order, spaces folded. */
+/** The text of a PDF in reading order, spaces folded. Without the program, a story stops there and is counted as skipped. */
 export function pdfText(input: Uint8Array): string {
+  if (withoutPdftotext) throw new MissingProgram(withoutPdftotext);
   return execFileSync('pdftotext', ['-raw', '-', '-'], { input }).toString().replace(/\s+/g, ' ');
 }

@@ -1,4 +1,4 @@
-import { after, test } from 'node:test';
+import { after, type TestContext, test } from 'node:test';
 import { type AppParts, contextOf, createApp } from '#app/app.ts';
 import { loadExample } from '#app/example.ts';
 import { exampleId } from '#kit/base/ids.ts';
@@ -9,6 +9,7 @@ import { createDiskStore } from '#kit/files/disk-store.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
 import { createLive } from '#kit/live/live.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
+import { MissingProgram } from '../programs.ts';
 import { probe } from '../write-leaks/probe.ts';
 import { filesFolder } from './files-folder.ts';
 import { memoryKeyFile } from './key-file.ts';
@@ -47,17 +48,17 @@ const loaders = {
 
 /** A test on a migrated, empty database, rolled back at its end. */
 export function onEmpty(name: string, work: Work): void {
-  test(name, () => play('empty', work));
+  test(name, (t) => play(t, 'empty', work));
 }
 
 /** A test where the people of the example begin with nothing, rolled back at its end. */
 export function onPeople(name: string, work: Work): void {
-  test(name, () => play('people', work));
+  test(name, (t) => play(t, 'people', work));
 }
 
 /** A test on the Grenoble example, rolled back at its end. */
 export function story(name: string, work: Work): void {
-  test(name, () => play('example', work));
+  test(name, (t) => play(t, 'example', work));
 }
 
 /** A story that is given the path of a file of ../shared/data, and is skipped where that file is absent. */
@@ -71,13 +72,16 @@ export function storyWithData(
   else story(name, (world) => work(world, path));
 }
 
-async function play(content: keyof typeof loaders, work: Work): Promise<void> {
+async function play(t: TestContext, content: keyof typeof loaders, work: Work): Promise<void> {
   const example = content === 'example';
   const base = await testDatabase(content, async (source) => {
     const { ctx } = worldOn(source, { example, sandbox: false });
     await loaders[content]({ ...ctx, author: { kind: 'system', id: 'example', mandateId: null } });
   });
-  await inSandbox(base, (source) => work(worldOn(source, { example })));
+  await inSandbox(base, (source) => work(worldOn(source, { example }))).catch((error: unknown) => {
+    if (!(error instanceof MissingProgram)) throw error;
+    t.skip(error.message);
+  });
 }
 
 /** The program on this database. What is done in a sandbox is rolled back; `publicUrl`: where a browser reaches it. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
 import { correct, linkWith } from '../../../test/harness/corrections.ts';
-import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { newAssembly } from '../../../test/harness/real-assembly.ts';
 import { proclaimedDeliberation } from '../../../test/harness/rehearsal-deliberation.ts';
 import { fileEverything } from '../../../test/harness/territories.ts';
@@ -94,7 +94,6 @@ story(
     await correct(clerk, `${path}/retrait`, 'withdraw');
     lead = await world.enter('mandate/territory-lead');
     assert.doesNotMatch((await lead.get(file)).text, /Halle aux grains/);
-    if (withoutPdftotext) return;
     const pdf = new Uint8Array(await (await lead.raw(`${submitted}/dossier.pdf`)).arrayBuffer());
     assert.match(pdfText(pdf), /Halle aux grains – adopté .* a retiré cette saisie le 24 novembre 2026/);
   },

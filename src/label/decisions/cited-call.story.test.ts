@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { sha256 } from '#kit/base/ids.ts';
 import { bringToAdvice, decided, handOn } from '../../../test/harness/decision-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
-import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { callAtSubmission } from './record.queries.ts';
@@ -38,7 +38,6 @@ story('a decision also cites the version of the call in force at the first submi
     await sqlOn(world, `select data -> 'sha256' as hashes from journal.entry where event = 'decision.taken'`),
     [{ hashes: { fr: sha256(fr), en: sha256(en) } }],
   );
-  if (withoutPdftotext) return;
   assert.match(pdfText(fr), /version 1 ;.*version 2, en vigueur lors du premier dépôt, le 23 novembre 2026/);
   assert.match(pdfText(en), /version 1;.*version 2, in force when .* on 23 November 2026/);
   assert.doesNotMatch(pdfText(fr), /version [34]/);
