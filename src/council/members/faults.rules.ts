@@ -1,3 +1,4 @@
+import { plainWords } from '#kit/base/text.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
 import type { ProfileRules } from '../law/profile.rules.ts';
@@ -250,6 +251,12 @@ export function groupNameFault(
   if (name.length > 120) return 'GROUP_NAME_TOO_LONG';
   if (standing === 'rehearsal' && !name.endsWith('(fictif)')) return 'GROUP_NOT_FICTITIOUS';
   return null;
+}
+
+/** Whether one of these groups has this name, accents, case, punctuation and spaces aside. */
+export function isGroupNameTaken(name: string, groups: readonly { readonly name: string }[]): boolean {
+  const comparable = (text: string): string => plainWords(text).replaceAll(' ', '');
+  return groups.some((group) => comparable(group.name) === comparable(name));
 }
 
 export interface NewSubstitute {

@@ -2,7 +2,6 @@ import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
-import { plainWords } from '#kit/base/text.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -18,6 +17,7 @@ import {
   groupChangeFaults,
   groupNameFault,
   heldNow,
+  isGroupNameTaken,
   type MemberFault,
   memberConstraints,
 } from './faults.rules.ts';
@@ -102,10 +102,6 @@ export type GroupFault = Fault<
   NonNullable<ReturnType<typeof groupNameFault>> | 'GROUP_NAME_TAKEN' | 'ALREADY_DONE'
 >;
 
-function comparableName(name: string): string {
-  return plainWords(name).replaceAll(' ', '');
-}
-
 /** Creates a political group in the viewer's own assembly (L2121-28 CGCT). Two groups of one name are one. */
 export async function createGroup(
   ctx: Ctx,
@@ -121,7 +117,7 @@ export async function createGroup(
     work: async (tx, assembly): Promise<Result<JournalEvent, GroupFault>> => {
       const code = groupNameFault(given.name, assembly.standing);
       if (code !== null) return refuse<GroupFault>({ field: 'name', code });
-      if (assembly.groups.some((group) => comparableName(group.name) === comparableName(given.name)))
+      if (isGroupNameTaken(given.name, assembly.groups))
         return refuse<GroupFault>({ field: 'name', code: 'GROUP_NAME_TAKEN' });
       return ok((await storeGroup(tx, assembly, given.name, at)).event);
     },

@@ -6,7 +6,7 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { those } from '#kit/http/route-line.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
 import { memberPermissions } from '../core/permissions.ts';
-import { groupNameFault } from '../members/faults.rules.ts';
+import { groupNameFault, isGroupNameTaken } from '../members/faults.rules.ts';
 import type { AssemblyNow } from '../model/assembly.rules.ts';
 
 type Refusal = NonNullable<ReturnType<typeof groupNameFault>> | 'GROUP_NAME_TAKEN';
@@ -30,7 +30,10 @@ export function correctName(
       return { name };
     },
     apply: async (tx, { content }) => {
-      await lockAssembly(tx, viewer);
+      const { groups } = await lockAssembly(tx, viewer);
+      const others = groups.filter((group) => group.id !== id);
+      if (isGroup && content && isGroupNameTaken(content.name, others))
+        return { field: 'name', code: 'GROUP_NAME_TAKEN' };
       const table = sql.table(isGroup ? 'council.political_group' : 'council.assembly');
       if (content) await sql`update ${table} set name = ${content.name} where id = ${id}`.execute(tx);
       return undefined;

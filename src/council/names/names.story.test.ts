@@ -12,5 +12,9 @@ story('the clerk corrects the name of the assembly and of a group', async (world
   says(await correct(clerk, assembly, 'save', { name: 'Conseil rectifié' }), 200, 'Conseil rectifié');
   says(await correct(clerk, first, 'save', { name: 'Centre (fictif)' }), 200, 'Centre (fictif)');
   assert.equal((await correct(clerk, second, 'save', { name: 'centre (fictif)' })).status, 422);
+  assert.equal((await correct(clerk, second, 'save', { name: 'CÉNTRE (fictif)' })).status, 422);
+  says(await correct(clerk, first, 'save', { name: 'Céntre (fictif)' }), 200, 'Céntre (fictif)');
+  assert.equal((await correct(clerk, second, 'save', { name: 'Centre (fictif)' })).status, 422);
+  says(await correct(clerk, first, 'save', { name: 'Centre (fictif)' }), 200, 'Centre (fictif)');
   says(await clerk.get('/conseil/membres'), 200, 'Centre (fictif)');
 });
