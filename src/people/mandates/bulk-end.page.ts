@@ -3,12 +3,15 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import { bulkForm } from '#kit/lists/bulk-form.tsx';
+import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows } from '#kit/lists/rows.ts';
 import { mayKeepMandate } from '../core/permissions.ts';
 import { endEachMandate } from './bulk-end.actions.ts';
-import { mandatesList } from './list.page.tsx';
+import { isKept as isKeptUnderAnyRole, mandatesList } from './list.page.tsx';
 import type { MandateHeld } from './mandates.queries.ts';
 import { mandateRefusals, mandateWords } from './messages.ts';
+
+const namesShown = 10;
 
 /** /mandats/selection/fin */
 export const bulkEndForm: ActScreens = bulkForm<MandateHeld>({
@@ -17,14 +20,18 @@ export const bulkEndForm: ActScreens = bulkForm<MandateHeld>({
     const list = await mandatesList(visit);
     const isKept = (row: MandateHeld): boolean => mayKeepMandate(visit.viewer, row.role, row.organisationId);
     const selected = await selectedRows(visit, list);
+    const keepsNone = selected.length > 0 && !selected.some(isKept);
+    const otherRoleKeepsSome = selected.some((row) => isKeptUnderAnyRole(visit, row));
     // The request is then tried under the person's other roles.
-    if (selected.length > 0 && !selected.some(isKept)) throw new Stop('FORBIDDEN');
+    if (keepsNone && (otherRoleKeepsSome || visit.request.method === 'POST')) throw new Stop('FORBIDDEN');
+    const names = selected.slice(0, namesShown).map(list.name);
+    if (selected.length > namesShown) names.push('…');
     return {
       list,
       applies: (row) => row.state !== 'ended' && isKept(row),
       page: {
         title: w.endSelected,
-        lead: w.endSelectedLead,
+        lead: keepsNone ? listWords.named[visit.lang](w.noneKept, names) : w.endSelectedLead,
         questions: [{ kind: 'day', name: 'day', label: w.ends, hint: w.endHint }],
         values: { day: civilDay(visit.ctx.now()) },
         button: { label: w.endSelected, kind: 'danger' },

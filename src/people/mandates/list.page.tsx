@@ -57,7 +57,7 @@ export async function mandatesList(visit: Visit): Promise<List<MandateHeld>> {
 }
 
 /** Whether the viewer may open this mandate's page, which shows its holder's address. */
-function isKept({ viewer }: Visit, row: MandateHeld): boolean {
+export function isKept({ viewer }: Visit, row: MandateHeld): boolean {
   return eachMandate(viewer).some((one) => mayKeepMandate(one, row.role, row.organisationId));
 }
 

@@ -162,3 +162,14 @@ onPeople('several roles end at once, or none if one is the last administrator’
   const lead = await world.enter('mandate/territory-lead');
   assert.match((await lead.get(path('expert'))).text, /Aucune ligne n’est sélectionnée/);
 });
+
+onPeople('a selection of roles that the reader does not manage says so, and names them', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const shown = await lead.get(`/mandats/selection/fin?ligne=${exampleId('mandate/territory-lead')}`);
+  assert.equal(shown.status, 200);
+  assert.match(
+    shown.text,
+    /Vous ne pouvez mettre fin à aucun des rôles sélectionnés.*responsable de la candidature/,
+  );
+  assert.equal(shown.root.querySelector('main input[name=day]'), null);
+});

@@ -115,6 +115,10 @@ export const mandateWords = {
     en: 'From that day, the person no longer has this role. Their past actions stay in the audit log.',
   },
   endSelected: { fr: 'Mettre fin aux rôles', en: 'End the roles' },
+  noneKept: {
+    fr: 'Vous ne pouvez mettre fin à aucun des rôles sélectionnés, car vous ne les gérez pas',
+    en: 'You cannot end any of the selected roles, because you do not manage them',
+  },
   endSelectedLead: {
     fr: 'À partir de ce jour, ces personnes n’ont plus ces rôles. Un rôle qui finit plus tôt garde sa date de fin.',
     en: 'From this day, these people no longer have these roles. A role that ends sooner keeps its end date.',
