@@ -3,25 +3,17 @@ import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
-import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
 import { lastSittingDay } from '../assemblies/renewals.queries.ts';
 import { memberPermissions } from '../core/permissions.ts';
 import type { AssemblyNow, MemberGroup } from '../model/assembly.rules.ts';
 import type { MemberTables } from '../model/member.tables.ts';
-import {
-  groupChangeFaults,
-  groupNameFault,
-  heldNow,
-  isGroupNameTaken,
-  type MemberFault,
-  memberConstraints,
-} from './faults.rules.ts';
-import { memberEvent, storeEnd, storeHolding } from './seats.actions.ts';
+import { groupChangeFaults, groupNameFault, heldNow, isGroupNameTaken } from './faults.rules.ts';
+import { changeMembers, type MembersChanged, memberEvent, storeEnd, storeHolding } from './seats.actions.ts';
 
 export interface GroupChange {
   readonly number: number;
@@ -36,44 +28,31 @@ export interface GroupChange {
  * The member keeps seat and mandate, and sits in another group from that day: the past stays in the former one.
  * Dated the holding's first day, it corrects the group, unless the assembly has met since.
  */
-export async function changeGroup(
-  ctx: Ctx,
-  viewer: Viewer,
-  given: GroupChange,
-): Promise<Result<readonly JournalEvent[], MemberFault>> {
-  if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
-  const at = ctx.now();
-  return runAction(ctx, {
-    allowed: those(memberPermissions, 'members.keep'),
-    once: given.once,
-    lock: (tx) => lockAssembly(tx, viewer),
-    work: async (tx, assembly): Promise<Result<readonly JournalEvent[], MemberFault>> => {
-      const held = heldNow(assembly, given.number, given.holdingId);
-      if ('code' in held) return refuse(held);
-      const corrects =
-        given.day === held.startsOn &&
-        given.groupId !== held.groupId &&
-        ((await lastSittingDay(tx, assembly.id)) ?? '') < held.startsOn;
-      const faults = groupChangeFaults(assembly, held, given).filter(
-        (fault) => !corrects || fault.code !== 'END_BEFORE_START',
-      );
-      if (faults.length > 0) return refuse(...faults);
-      // As for a corrected renewal, a holding is cancelled by an end of term on its first day.
-      const endedBy = corrects ? 'term_ended' : 'changes_group';
-      const left = await storeEnd(tx, assembly, held, { endsOn: given.day, endedBy });
-      const next = {
-        number: held.number,
-        personId: held.personId,
-        groupId: given.groupId,
-        startsOn: given.day,
-        begunBy: corrects ? held.begunBy : ('changes_group' as const),
-      };
-      const events = [left, await storeHolding(tx, assembly, next, at)];
-      const data = { seat: held.number, person: held.personId, fields: 'group' };
-      return ok(corrects ? [...events, memberEvent('member.corrected', assembly, data)] : events);
-    },
-    events: (events) => events,
-    constraints: memberConstraints,
+export function changeGroup(ctx: Ctx, viewer: Viewer, given: GroupChange): Promise<MembersChanged> {
+  return changeMembers(ctx, viewer, given.once, async (tx, assembly, at) => {
+    const held = heldNow(assembly, given.number, given.holdingId);
+    if ('code' in held) return refuse(held);
+    const corrects =
+      given.day === held.startsOn &&
+      given.groupId !== held.groupId &&
+      ((await lastSittingDay(tx, assembly.id)) ?? '') < held.startsOn;
+    const faults = groupChangeFaults(assembly, held, given).filter(
+      (fault) => !corrects || fault.code !== 'END_BEFORE_START',
+    );
+    if (faults.length > 0) return refuse(...faults);
+    // As for a corrected renewal, a holding is cancelled by an end of term on its first day.
+    const endedBy = corrects ? 'term_ended' : 'changes_group';
+    const left = await storeEnd(tx, assembly, held, { endsOn: given.day, endedBy });
+    const next = {
+      number: held.number,
+      personId: held.personId,
+      groupId: given.groupId,
+      startsOn: given.day,
+      begunBy: corrects ? held.begunBy : ('changes_group' as const),
+    };
+    const events = [left, await storeHolding(tx, assembly, next, at)];
+    const data = { seat: held.number, person: held.personId, fields: 'group' };
+    return ok(corrects ? [...events, memberEvent('member.corrected', assembly, data)] : events);
   });
 }
 
@@ -108,10 +87,9 @@ export async function createGroup(
   viewer: Viewer,
   given: { readonly name: string; readonly once: string },
 ): Promise<Result<JournalEvent, GroupFault>> {
-  if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
   return runAction(ctx, {
-    allowed: those(memberPermissions, 'members.keep'),
+    allowed: hidden(memberPermissions, 'members.keep'),
     once: given.once,
     lock: (tx) => lockAssembly(tx, viewer),
     work: async (tx, assembly): Promise<Result<JournalEvent, GroupFault>> => {

@@ -4,10 +4,9 @@ import type { JournalEvent } from '#journal/record.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { plainWords } from '#kit/base/text.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
 import { memberPermissions } from '../core/permissions.ts';
 import type { AssemblyNow } from '../model/assembly.rules.ts';
@@ -42,10 +41,9 @@ export async function importMembers(
   given: MembersFile,
   notice: Notice,
 ): Promise<Result<readonly JournalEvent[], ImportRefusal | Repeated>> {
-  if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
   return runAction(ctx, {
-    allowed: those(memberPermissions, 'members.keep'),
+    allowed: hidden(memberPermissions, 'members.keep'),
     once: given.once,
     lock: (tx) => lockAssembly(tx, viewer),
     work: async (tx, assembly): Promise<Result<readonly JournalEvent[], ImportRefusal>> => {

@@ -3,11 +3,10 @@ import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { addMessage, endMandates, enterPerson, openMandate } from '#people/writes.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
 import { memberPermissions } from '../core/permissions.ts';
@@ -162,93 +161,86 @@ export function memberEvent(
   return { event, subject: `council/assembly/${assembly.id}`, ...(data === undefined ? {} : { data }) };
 }
 
-/** Installs a member in a seat that nobody holds from that day on, in the viewer's own assembly. */
-export async function installMember(
+export type MembersChanged = Result<JournalEvent | readonly JournalEvent[], MemberFault>;
+
+/** Runs an action on the members of the viewer's own assembly, with that assembly locked. */
+export function changeMembers(
   ctx: Ctx,
   viewer: Viewer,
-  given: NewMember & { readonly once: string },
-  notice: Notice,
-): Promise<Result<JournalEvent, MemberFault>> {
-  if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
+  once: string,
+  work: (tx: Tx, assembly: AssemblyNow, at: Date) => Promise<MembersChanged>,
+): Promise<MembersChanged> {
   const at = ctx.now();
-  return runAction(ctx, {
-    allowed: those(memberPermissions, 'members.keep'),
-    once: given.once,
+  return runAction<JournalEvent | readonly JournalEvent[], MemberFault, AssemblyNow>(ctx, {
+    allowed: hidden(memberPermissions, 'members.keep'),
+    once,
     lock: (tx) => lockAssembly(tx, viewer),
-    work: async (tx, assembly): Promise<Result<JournalEvent, MemberFault>> => {
-      const faults = seatingFaults(assembly, given);
-      if (faults.length > 0) return refuse(...faults);
-      const how = { begunBy: 'installed', grantedBy: viewer.acting?.id ?? '', notice } as const;
-      return ok(await storeMember(tx, assembly, given, how, at));
-    },
-    events: (event) => event,
+    work: (tx, assembly) => work(tx, assembly, at),
+    events: (events) => events,
     constraints: memberConstraints,
   });
 }
 
+/** Installs a member in a seat that nobody holds from that day on, in the viewer's own assembly. */
+export function installMember(
+  ctx: Ctx,
+  viewer: Viewer,
+  given: NewMember & { readonly once: string },
+  notice: Notice,
+): Promise<MembersChanged> {
+  return changeMembers(ctx, viewer, given.once, async (tx, assembly, at) => {
+    const faults = seatingFaults(assembly, given);
+    if (faults.length > 0) return refuse(...faults);
+    const how = { begunBy: 'installed', grantedBy: viewer.acting?.id ?? '', notice } as const;
+    return ok(await storeMember(tx, assembly, given, how, at));
+  });
+}
+
 /** Records that a member left: the seat is vacant from that day, and the member's mandates here end with it. */
-export async function recordDeparture(
+export function recordDeparture(
   ctx: Ctx,
   viewer: Viewer,
   given: Departing & { readonly number: number; readonly once: string },
-): Promise<Result<JournalEvent, MemberFault>> {
-  if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
-  const at = ctx.now();
-  return runAction(ctx, {
-    allowed: those(memberPermissions, 'members.keep'),
-    once: given.once,
-    lock: (tx) => lockAssembly(tx, viewer),
-    work: async (tx, assembly): Promise<Result<JournalEvent, MemberFault>> => {
-      const held = heldNow(assembly, given.number, given.holdingId);
-      if ('code' in held) return refuse(held);
-      const faults = departureFaults(held, given, civilDay(at));
-      if (faults.length > 0) return refuse(...faults);
-      const { endsOn } = given;
-      const endedBy = present(
-        departures.find((one) => one === given.cause),
-        'a departure without faults has its cause',
-      );
-      await storeMandatesEnd(tx, assembly, held, endsOn, at);
-      const lapsedProxies = await lapseProxies(tx, held.id, endsOn, at);
-      return ok(await storeEnd(tx, assembly, held, { endsOn, endedBy, lapsedProxies }));
-    },
-    events: (event) => event,
-    constraints: memberConstraints,
+): Promise<MembersChanged> {
+  return changeMembers(ctx, viewer, given.once, async (tx, assembly, at) => {
+    const held = heldNow(assembly, given.number, given.holdingId);
+    if ('code' in held) return refuse(held);
+    const faults = departureFaults(held, given, civilDay(at));
+    if (faults.length > 0) return refuse(...faults);
+    const { endsOn } = given;
+    const endedBy = present(
+      departures.find((one) => one === given.cause),
+      'a departure without faults has its cause',
+    );
+    await storeMandatesEnd(tx, assembly, held, endsOn, at);
+    const lapsedProxies = await lapseProxies(tx, held.id, endsOn, at);
+    return ok(await storeEnd(tx, assembly, held, { endsOn, endedBy, lapsedProxies }));
   });
 }
 
 export type Replacement = Departing & NewMember & { readonly once: string };
 
 /** One leaves and another takes the seat, that day or later: both are written, or neither. Every fault of both at once. */
-export async function replaceMember(
+export function replaceMember(
   ctx: Ctx,
   viewer: Viewer,
   given: Replacement,
   notice: Notice,
-): Promise<Result<readonly JournalEvent[], MemberFault>> {
-  if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
-  const at = ctx.now();
-  return runAction(ctx, {
-    allowed: those(memberPermissions, 'members.keep'),
-    once: given.once,
-    lock: (tx) => lockAssembly(tx, viewer),
-    work: async (tx, assembly): Promise<Result<readonly JournalEvent[], MemberFault>> => {
-      const held = heldNow(assembly, given.number, given.holdingId);
-      if ('code' in held) return refuse(held);
-      const { endsOn } = given;
-      const faults = replacementFaults(assembly, held, given, civilDay(at));
-      if (faults.length > 0) return refuse(...faults);
-      const endedBy = present(
-        departures.find((one) => one === given.cause),
-        'a departure without faults has its cause',
-      );
-      const lapsedProxies = await lapseProxies(tx, held.id, endsOn, at);
-      const left = await storeEnd(tx, assembly, held, { endsOn, endedBy, lapsedProxies });
-      await storeMandatesEnd(tx, assembly, held, endsOn, at);
-      const how = { begunBy: 'replaces', grantedBy: viewer.acting?.id ?? '', notice } as const;
-      return ok([left, await storeMember(tx, assembly, given, how, at)]);
-    },
-    events: (events) => events,
-    constraints: memberConstraints,
+): Promise<MembersChanged> {
+  return changeMembers(ctx, viewer, given.once, async (tx, assembly, at) => {
+    const held = heldNow(assembly, given.number, given.holdingId);
+    if ('code' in held) return refuse(held);
+    const { endsOn } = given;
+    const faults = replacementFaults(assembly, held, given, civilDay(at));
+    if (faults.length > 0) return refuse(...faults);
+    const endedBy = present(
+      departures.find((one) => one === given.cause),
+      'a departure without faults has its cause',
+    );
+    const lapsedProxies = await lapseProxies(tx, held.id, endsOn, at);
+    const left = await storeEnd(tx, assembly, held, { endsOn, endedBy, lapsedProxies });
+    await storeMandatesEnd(tx, assembly, held, endsOn, at);
+    const how = { begunBy: 'replaces', grantedBy: viewer.acting?.id ?? '', notice } as const;
+    return ok([left, await storeMember(tx, assembly, given, how, at)]);
   });
 }

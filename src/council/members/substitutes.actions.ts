@@ -1,17 +1,12 @@
-import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import { ok, present, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
 import { addMessage, endMandates, enterPerson, openMandate } from '#people/writes.ts';
-import { lockAssembly } from '../assemblies/lock.actions.ts';
 import { readRules } from '../assemblies/profile.queries.ts';
-import { memberPermissions } from '../core/permissions.ts';
 import {
   type AssemblyNow,
   fictitiousSubstitute,
@@ -21,14 +16,8 @@ import {
 import type { ProfileTables } from '../model/member.tables.ts';
 import type { SubstituteTables } from '../model/sitting.tables.ts';
 import { substituteEndings } from '../model/substitute.rules.ts';
-import {
-  type MemberFault,
-  memberConstraints,
-  type NewSubstitute,
-  namingEndFaults,
-  namingFaults,
-} from './faults.rules.ts';
-import { memberEvent, type Notice, noticeDays } from './seats.actions.ts';
+import { type NewSubstitute, namingEndFaults, namingFaults } from './faults.rules.ts';
+import { changeMembers, type MembersChanged, memberEvent, type Notice, noticeDays } from './seats.actions.ts';
 
 // What the acts on substitutes write, inside the transaction that locked their assembly. The journal names seats.
 
@@ -93,27 +82,18 @@ export async function storeSubstituteEnd(
 }
 
 /** Names who sits in a seat when its member is away: the commune has no other one (L5211-6 CGCT). */
-export async function nameSubstitute(
+export function nameSubstitute(
   ctx: Ctx,
   viewer: Viewer,
   given: NewSubstitute & { readonly once: string },
   notice: Notice,
-): Promise<Result<JournalEvent, MemberFault>> {
-  if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
-  const at = ctx.now();
-  return runAction(ctx, {
-    allowed: those(memberPermissions, 'members.keep'),
-    once: given.once,
-    lock: (tx) => lockAssembly(tx, viewer),
-    work: async (tx, assembly): Promise<Result<JournalEvent, MemberFault>> => {
-      const rules = await readRules(tx.withTables<ProfileTables>(), assembly);
-      const faults = namingFaults(assembly, rules, given);
-      if (faults.length > 0) return refuse(...faults);
-      const how = { grantedBy: viewer.acting?.id ?? '', notice };
-      return ok(await storeSubstitute(tx, assembly, given, how, at));
-    },
-    events: (event) => event,
-    constraints: memberConstraints,
+): Promise<MembersChanged> {
+  return changeMembers(ctx, viewer, given.once, async (tx, assembly, at) => {
+    const rules = await readRules(tx.withTables<ProfileTables>(), assembly);
+    const faults = namingFaults(assembly, rules, given);
+    if (faults.length > 0) return refuse(...faults);
+    const how = { grantedBy: viewer.acting?.id ?? '', notice };
+    return ok(await storeSubstitute(tx, assembly, given, how, at));
   });
 }
 
@@ -128,29 +108,16 @@ export interface EndedSubstitute {
 }
 
 /** Records that a substitute is one no longer: the seat has none from that day, and their mandate here ends with it. */
-export async function endSubstitute(
-  ctx: Ctx,
-  viewer: Viewer,
-  given: EndedSubstitute,
-): Promise<Result<JournalEvent, MemberFault>> {
-  if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
-  const at = ctx.now();
-  return runAction(ctx, {
-    allowed: those(memberPermissions, 'members.keep'),
-    once: given.once,
-    lock: (tx) => lockAssembly(tx, viewer),
-    work: async (tx, assembly): Promise<Result<JournalEvent, MemberFault>> => {
-      const named = openSubstitute(assembly, given.number);
-      if (named?.id !== given.substituteId) return refuse({ field: null, code: 'SUBSTITUTE_CHANGED' });
-      const faults = namingEndFaults(named, given, civilDay(at));
-      if (faults.length > 0) return refuse(...faults);
-      const endedBy = present(
-        substituteEndings.find((one) => one === given.cause),
-        'an end without faults has its cause',
-      );
-      return ok(await storeSubstituteEnd(tx, assembly, named, { endsOn: given.endsOn, endedBy }, at));
-    },
-    events: (event) => event,
-    constraints: memberConstraints,
+export function endSubstitute(ctx: Ctx, viewer: Viewer, given: EndedSubstitute): Promise<MembersChanged> {
+  return changeMembers(ctx, viewer, given.once, async (tx, assembly, at) => {
+    const named = openSubstitute(assembly, given.number);
+    if (named?.id !== given.substituteId) return refuse({ field: null, code: 'SUBSTITUTE_CHANGED' });
+    const faults = namingEndFaults(named, given, civilDay(at));
+    if (faults.length > 0) return refuse(...faults);
+    const endedBy = present(
+      substituteEndings.find((one) => one === given.cause),
+      'an end without faults has its cause',
+    );
+    return ok(await storeSubstituteEnd(tx, assembly, named, { endsOn: given.endsOn, endedBy }, at));
   });
 }

@@ -2,14 +2,13 @@ import type { CorrectionRequest } from '#evidence/public.ts';
 import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
 import { recordPermissions } from '../core/permissions.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
@@ -45,7 +44,6 @@ export interface Adoption {
  * for and the result if it voted. Once: afterwards their text does not change.
  */
 export function adoptMinutes(ctx: Ctx, viewer: Viewer, given: Adoption): Promise<RecordActed> {
-  if (!may(viewer, recordPermissions, 'minutes.adopt')) throw new Stop('NOT_FOUND');
   return inRecord(ctx, viewer, 'minutes.adopt', given, async (tx, { sitting, secretariesNamedAt }, at) => {
     const adopting = await laterSitting(tx, sitting, given.adoptingSlug);
     const life = await readMinutesLife(tx, sitting.id);
@@ -128,7 +126,6 @@ export function signMinutes(
     readonly once: string;
   },
 ): Promise<RecordActed> {
-  if (!may(viewer, recordPermissions, 'minutes.adopt')) throw new Stop('NOT_FOUND');
   return inRecord(ctx, viewer, 'minutes.adopt', given, async (tx, kept, at) => {
     const { sitting } = kept;
     const life = await readMinutesLife(tx, sitting.id);

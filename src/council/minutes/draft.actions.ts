@@ -7,7 +7,7 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
-import { those } from '#kit/http/route-line.ts';
+import { hidden, those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { recordPermissions } from '../core/permissions.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
@@ -33,12 +33,11 @@ export function inRecord(
 ): Promise<RecordActed> {
   const at = ctx.now();
   return runAction(ctx, {
-    allowed: those(recordPermissions, verb),
+    allowed: hidden(recordPermissions, verb),
     once: given.once,
     lock: (tx) => lockSitting(tx, viewer, given.slug, at),
-    work: async (tx, locked): Promise<Result<readonly JournalEvent[], RecordRefused>> => {
-      return work(tx, await readRecord(tx, locked.id, civilDay(at)), at);
-    },
+    work: async (tx, locked): Promise<Result<readonly JournalEvent[], RecordRefused>> =>
+      work(tx, await readRecord(tx, locked.id, civilDay(at)), at),
     events: (events) => events,
     constraints: recordConstraints,
   });
@@ -60,7 +59,6 @@ export function nameSecretaries(
     readonly once: string;
   },
 ): Promise<RecordActed> {
-  if (!may(viewer, recordPermissions, 'secretaries.name')) throw new Stop('NOT_FOUND');
   return inRecord(ctx, viewer, 'secretaries.name', given, async (tx, kept, at) => {
     const { sitting } = kept;
     const life = await readMinutesLife(tx, sitting.id);
@@ -195,7 +193,6 @@ export function settleMinutes(
   viewer: Viewer,
   given: { readonly slug: string; readonly version: number; readonly once: string },
 ): Promise<RecordActed> {
-  if (!may(viewer, recordPermissions, 'minutes.write')) throw new Stop('NOT_FOUND');
   return inRecord(ctx, viewer, 'minutes.write', given, async (tx, kept, at) => {
     const { sitting } = kept;
     const life = await readMinutesLife(tx, sitting.id);

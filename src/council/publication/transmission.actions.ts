@@ -104,7 +104,6 @@ export function recordSending(
     readonly once: string;
   },
 ): Promise<RecordActed> {
-  if (!may(viewer, recordPermissions, 'act.transmit')) throw new Stop('NOT_FOUND');
   return inRecord(ctx, viewer, 'act.transmit', given, async (tx, { sitting }, at) => {
     const { closedAt } = momentsOf(sitting);
     const { adoption } = await readMinutesLife(tx, sitting.id);
