@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { refusalsIn } from '../core/form.rules.ts';
 import { citation, titleSaid } from '../core/wording.rules.ts';
@@ -146,31 +147,16 @@ export function PlanFacts({ visit, draft, live }: { visit: Visit; draft: Draft; 
   const w = inLang(preparationWords, visit.lang);
   return (
     <dl class="facts">
-      <div>
-        <dt>{w.day}</dt>
-        <dd>
-          <time datetime={draft.plannedAt.toISOString()}>{formatInstant(draft.plannedAt, visit.lang)}</time>
-        </dd>
-      </div>
-      <div>
-        <dt>{w[draft.venue]}</dt>
-        <dd>{draft.place}</dd>
-      </div>
-      <div>
-        <dt>{w.notice}</dt>
-        <dd>{w[draft.notice]}</dd>
-      </div>
+      <Fact term={w.day}>
+        <time datetime={draft.plannedAt.toISOString()}>{formatInstant(draft.plannedAt, visit.lang)}</time>
+      </Fact>
+      <Fact term={w[draft.venue]}>{draft.place}</Fact>
+      <Fact term={w.notice}>{w[draft.notice]}</Fact>
       {(live !== null || draft.venue === 'video') && (
-        <div>
-          <dt>{videoWords.title[visit.lang]}</dt>
-          <dd>{live ?? videoWords.notGiven[visit.lang]}</dd>
-        </div>
+        <Fact term={videoWords.title[visit.lang]}>{live ?? videoWords.notGiven[visit.lang]}</Fact>
       )}
       {draft.notice === 'urgent' && draft.urgencyReason !== null && (
-        <div>
-          <dt>{w.urgencyReason}</dt>
-          <dd>{draft.urgencyReason}</dd>
-        </div>
+        <Fact term={w.urgencyReason}>{draft.urgencyReason}</Fact>
       )}
     </dl>
   );

@@ -7,6 +7,7 @@ import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { WordedRefusal } from '#kit/forms/faults.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { NoteText, PieceLine } from '../agenda/item.component.tsx';
 import { DeclarationsToReview } from '../attendance/interests.component.tsx';
@@ -176,64 +177,41 @@ export function ConvocationFacts({ visit, slug, convocation }: ConvocationFactsP
       <p>{w.convened(w[convocation.notice], formatInstant(convocation.sentAt, lang))}.</p>
       {convocation.notice === 'second' && <Notice kind="info" text={w.notNeeded} />}
       <dl class="facts">
-        <div>
-          <dt>{w.when}</dt>
-          <dd>{formatInstant(convocation.plannedAt, lang)}</dd>
-        </div>
-        <div>
-          <dt>{w.place}</dt>
-          <dd>
-            {convocation.place}
-            {convocation.venue === 'video' && ` (${w.byVideo})`}
-          </dd>
-        </div>
-        <div>
-          <dt>{w.clearDays}</dt>
-          <dd>
-            {w.daysOf(convocation.clearDays, convocation.requiredDays)} ({citation(convocation.article, lang)}
-            )
-          </dd>
-        </div>
-        <div>
-          <dt>{w.members}</dt>
-          <dd>{convocation.members}</dd>
-        </div>
-        <div>
-          <dt>{w.register}</dt>
-          <dd>{isPublic ? <a href={visit.href('/conseil/convocations')}>{number}</a> : number}</dd>
-        </div>
+        <Fact term={w.when}>{formatInstant(convocation.plannedAt, lang)}</Fact>
+        <Fact term={w.place}>
+          {convocation.place}
+          {convocation.venue === 'video' && ` (${w.byVideo})`}
+        </Fact>
+        <Fact term={w.clearDays}>
+          {w.daysOf(convocation.clearDays, convocation.requiredDays)} ({citation(convocation.article, lang)})
+        </Fact>
+        <Fact term={w.members}>{convocation.members}</Fact>
+        <Fact term={w.register}>
+          {isPublic ? <a href={visit.href('/conseil/convocations')}>{number}</a> : number}
+        </Fact>
         {convocation.followsSlug !== null && (
-          <div>
-            <dt>{w.follows}</dt>
-            <dd>
-              <a href={visit.href(`/conseil/seances/${convocation.followsSlug}`)}>{w.followsLink}</a>
-            </dd>
-          </div>
+          <Fact term={w.follows}>
+            <a href={visit.href(`/conseil/seances/${convocation.followsSlug}`)}>{w.followsLink}</a>
+          </Fact>
         )}
         {convocation.replacesSlug !== null && (
-          <div>
-            <dt>{cancellationWords.replaces[lang]}</dt>
-            <dd>
-              <a href={visit.href(`/conseil/seances/${convocation.replacesSlug}`)}>
-                {cancellationWords.replacesLink[lang]}
-              </a>
-            </dd>
-          </div>
+          <Fact term={cancellationWords.replaces[lang]}>
+            <a href={visit.href(`/conseil/seances/${convocation.replacesSlug}`)}>
+              {cancellationWords.replacesLink[lang]}
+            </a>
+          </Fact>
         )}
         {owesCopy(convocation) && <Copy visit={visit} slug={slug} convocation={convocation} />}
         {convocation.notice === 'urgent' && <Urgency visit={visit} convocation={convocation} />}
-        <div>
-          <dt>{w.fingerprint}</dt>
-          <dd>
-            <code class="hash">sha256:{convocation.agendaSha256}</code>
-            {isPublic && (
-              <>
-                <br />
-                <a href={visit.href(`${base}/ordre-du-jour.json`)}>{w.agendaJson}</a>
-              </>
-            )}
-          </dd>
-        </div>
+        <Fact term={w.fingerprint}>
+          <code class="hash">sha256:{convocation.agendaSha256}</code>
+          {isPublic && (
+            <>
+              <br />
+              <a href={visit.href(`${base}/ordre-du-jour.json`)}>{w.agendaJson}</a>
+            </>
+          )}
+        </Fact>
       </dl>
       {isPublic && (
         <p>
@@ -269,18 +247,12 @@ function Urgency({ visit, convocation }: { visit: Visit; convocation: Convocatio
   const { ruling, urgencyReason } = convocation;
   return (
     <>
-      <div>
-        <dt>{w.reason}</dt>
-        <dd>{urgencyReason}</dd>
-      </div>
-      <div>
-        <dt>{w.ruling}</dt>
-        <dd>
-          {ruling === null
-            ? w.to_rule
-            : `${w[ruling.outcome]}, ${formatInstant(ruling.at, visit.lang)}. ${ruling.account}`}
-        </dd>
-      </div>
+      <Fact term={w.reason}>{urgencyReason}</Fact>
+      <Fact term={w.ruling}>
+        {ruling === null
+          ? w.to_rule
+          : `${w[ruling.outcome]}, ${formatInstant(ruling.at, visit.lang)}. ${ruling.account}`}
+      </Fact>
     </>
   );
 }

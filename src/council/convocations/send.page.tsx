@@ -3,6 +3,7 @@ import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
@@ -55,30 +56,15 @@ export function NoticeJudged({ visit, draft, notice }: Props) {
         </span>
       </p>
       <dl class="facts">
-        <div>
-          <dt>{w.sentToday}</dt>
-          <dd>{formatDay(visit.ctx.now(), lang)}</dd>
-        </div>
-        <div>
-          <dt>{w.sittingOn}</dt>
-          <dd>{formatDay(draft.plannedAt, lang)}</dd>
-        </div>
-        <div>
-          <dt>{w.lastSending}</dt>
-          <dd>{dayOf(notice.lastSending, visit)}</dd>
-        </div>
-        <div>
-          <dt>{w.article}</dt>
-          <dd>
-            {citation(notice.article, lang)}
-            {lang === 'fr' ? ' : ' : ': '}
-            {rule.says[lang]}. {notice.mark === 'I' && <span class="badge">{w.inferred}</span>}
-          </dd>
-        </div>
-        <div>
-          <dt>{w.profile}</dt>
-          <dd>{profile.name[lang]}</dd>
-        </div>
+        <Fact term={w.sentToday}>{formatDay(visit.ctx.now(), lang)}</Fact>
+        <Fact term={w.sittingOn}>{formatDay(draft.plannedAt, lang)}</Fact>
+        <Fact term={w.lastSending}>{dayOf(notice.lastSending, visit)}</Fact>
+        <Fact term={w.article}>
+          {citation(notice.article, lang)}
+          {lang === 'fr' ? ' : ' : ': '}
+          {rule.says[lang]}. {notice.mark === 'I' && <span class="badge">{w.inferred}</span>}
+        </Fact>
+        <Fact term={w.profile}>{profile.name[lang]}</Fact>
       </dl>
       <p class="muted">{w.howCounted}</p>
       {!lawful && <LawfulWays visit={visit} draft={draft} notice={notice} />}

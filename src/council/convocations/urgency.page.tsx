@@ -4,6 +4,7 @@ import type { Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { acceptRepeat } from '../core/form.rules.ts';
 import { conducts } from '../sittings/conduct.rules.ts';
 import { addressOf, sittingOf } from '../sittings/request.page.ts';
@@ -43,10 +44,7 @@ export const rulingForm: ActScreens = actScreens({
       ],
       before: (
         <dl class="facts">
-          <div>
-            <dt>{w.reason}</dt>
-            <dd>{reason}</dd>
-          </div>
+          <Fact term={w.reason}>{reason}</Fact>
         </dl>
       ),
       questions: [

@@ -197,12 +197,9 @@ export function DeliberationAttendance({ visit, deliberation }: Props) {
         {printedLines(deliberation.mode, attendance)
           .filter((line) => borne.includes(line))
           .map((line) => (
-            <div key={line}>
-              <dt>{blockWords[line][visit.lang]}</dt>
-              <dd>
-                <Counted visit={visit} count={block[line]} />
-              </dd>
-            </div>
+            <Fact key={line} term={blockWords[line][visit.lang]}>
+              <Counted visit={visit} count={block[line]} />
+            </Fact>
           ))}
       </dl>
       <p class="muted">
@@ -283,19 +280,16 @@ export function DeliberationVersions({ visit, deliberation }: InLang & { deliber
             </h3>
             <dl class="facts">
               {changedLines(before, after).map((line) => (
-                <div key={line}>
-                  <dt>{nameOf(visit, line)}</dt>
-                  <dd>
-                    <del>
-                      <span class="visually-hidden">{w.before} </span>
-                      <Value visit={visit} line={line} version={before} />
-                    </del>{' '}
-                    <ins>
-                      <span class="visually-hidden">{w.now} </span>
-                      <Value visit={visit} line={line} version={after} />
-                    </ins>
-                  </dd>
-                </div>
+                <Fact key={line} term={nameOf(visit, line)}>
+                  <del>
+                    <span class="visually-hidden">{w.before} </span>
+                    <Value visit={visit} line={line} version={before} />
+                  </del>{' '}
+                  <ins>
+                    <span class="visually-hidden">{w.now} </span>
+                    <Value visit={visit} line={line} version={after} />
+                  </ins>
+                </Fact>
               ))}
             </dl>
           </li>

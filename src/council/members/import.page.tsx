@@ -16,6 +16,7 @@ import { sheetFaultSentence } from '#kit/tables/messages.ts';
 import { SheetFault } from '#kit/tables/sheet.ts';
 import { tableExtensions, tableUpload } from '#kit/tables/upload.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
@@ -145,10 +146,9 @@ export function ImportColumns({ visit }: { visit: Visit }) {
       <p>{w.columnsHint}</p>
       <dl class="facts">
         {memberColumns.map((column) => (
-          <div key={column}>
-            <dt>{columnNames[column]}</dt>
-            <dd>{columnHints[column][visit.lang]}</dd>
-          </div>
+          <Fact key={column} term={columnNames[column]}>
+            {columnHints[column][visit.lang]}
+          </Fact>
         ))}
       </dl>
       <p>

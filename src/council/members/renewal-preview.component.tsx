@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
 import { membersImportWords } from './import.messages.ts';
 import { renewalWords } from './renewal.messages.ts';
 import type { ElectedRow, RenewalPlan } from './renewal.rules.ts';
@@ -57,10 +58,9 @@ export function RenewalChanges({ visit, plan, seatsBefore }: Props): VNode {
       {corrected && <p>{w.replaces(formatPartialDate(corrected.startsOn, lang))}</p>}
       <dl class="facts">
         {facts.map(([label, value]) => (
-          <div key={label}>
-            <dt>{label}</dt>
-            <dd>{value}</dd>
-          </div>
+          <Fact key={label} term={label}>
+            {value}
+          </Fact>
         ))}
       </dl>
       {table(

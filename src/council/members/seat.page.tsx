@@ -3,6 +3,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { bracketed, citation } from '../core/wording.rules.ts';
 import { type HoldingNow, openSubstitute } from '../model/assembly.rules.ts';
@@ -147,35 +148,22 @@ function HolderFacts({ visit, members, held }: SeatProps & { held: HoldingNow })
   const email = members.people.get(held.personId)?.email;
   return (
     <dl class="facts">
-      <div>
-        <dt>{w.member}</dt>
-        <dd>
-          <MemberName visit={visit} members={members} personId={held.personId} />
-        </dd>
-      </div>
-      <div>
-        <dt>{w.group}</dt>
-        <dd>{assembly.groups.find((one) => one.id === held.groupId)?.name}</dd>
-      </div>
-      <div>
-        <dt>{w.since}</dt>
-        <dd>
-          {formatPartialDate(held.startsOn, visit.lang)}
-          {held.endsOn !== null && <> ({w.endsSoon(formatPartialDate(held.endsOn, visit.lang))})</>}
-        </dd>
-      </div>
-      <div>
-        <dt>{w.beganBy}</dt>
-        <dd>
-          {begunWords[held.begunBy][visit.lang]} ({citation(law.article, visit.lang)}
-          {law.mark === 'I' && <>, {w.inference}</>})
-        </dd>
-      </div>
+      <Fact term={w.member}>
+        <MemberName visit={visit} members={members} personId={held.personId} />
+      </Fact>
+      <Fact term={w.group}>{assembly.groups.find((one) => one.id === held.groupId)?.name}</Fact>
+      <Fact term={w.since}>
+        {formatPartialDate(held.startsOn, visit.lang)}
+        {held.endsOn !== null && <> ({w.endsSoon(formatPartialDate(held.endsOn, visit.lang))})</>}
+      </Fact>
+      <Fact term={w.beganBy}>
+        {begunWords[held.begunBy][visit.lang]} ({citation(law.article, visit.lang)}
+        {law.mark === 'I' && <>, {w.inference}</>})
+      </Fact>
       {mayKeep(visit, assembly) && (
-        <div>
-          <dt>{w.email}</dt>
-          <dd>{email ?? (assembly.standing === 'rehearsal' ? w.emailFictitious : w.emailUnknown)}</dd>
-        </div>
+        <Fact term={w.email}>
+          {email ?? (assembly.standing === 'rehearsal' ? w.emailFictitious : w.emailUnknown)}
+        </Fact>
       )}
     </dl>
   );

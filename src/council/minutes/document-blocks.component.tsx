@@ -1,5 +1,6 @@
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import { asFacts, type PdfBlock } from '#kit/pdf/pdf-document.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 
@@ -31,10 +32,9 @@ function Block({ block, top }: { block: PdfBlock; top: number }) {
       return (
         <dl class="facts">
           {block.rows.map(({ label, value }) => (
-            <div key={label}>
-              <dt>{label}</dt>
-              <dd>{value}</dd>
-            </div>
+            <Fact key={label} term={label}>
+              {value}
+            </Fact>
           ))}
         </dl>
       );

@@ -1,5 +1,6 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { type Outcome, outcomeOf } from '../law/outcome.rules.ts';
 import { RuleSaid } from '../law/rule.component.tsx';
 import { councilWords } from '../model/messages.ts';
@@ -231,44 +232,25 @@ function CountFacts({
   return (
     <>
       <dl class="facts">
-        <div>
-          <dt>{w.present}</dt>
-          <dd>{count.present}</dd>
-        </div>
+        <Fact term={w.present}>{count.present}</Fact>
         {count.represented > 0 && (
-          <div>
-            <dt>{v.represented}</dt>
-            <dd>
-              {count.represented} <RepresentedSeats visit={visit} sitting={sitting} count={count} />
-            </dd>
-          </div>
+          <Fact term={v.represented}>
+            {count.represented} <RepresentedSeats visit={visit} sitting={sitting} count={count} />
+          </Fact>
         )}
         {vote.mode === 'secret' && (
           <>
-            <div>
-              <dt>{v.blanks}</dt>
-              <dd>{counted.blank}</dd>
-            </div>
-            <div>
-              <dt>{v.nulls}</dt>
-              <dd>{counted.null}</dd>
-            </div>
+            <Fact term={v.blanks}>{counted.blank}</Fact>
+            <Fact term={v.nulls}>{counted.null}</Fact>
           </>
         )}
         {namedPositions(vote).map(({ position, seatIds }) => (
-          <div key={position}>
-            <dt>{rollCallWords[position][visit.lang]}</dt>
-            <dd>{seatIds.map((id) => nameOfSeat(sitting, id, visit.lang)).join(', ')}</dd>
-          </div>
+          <Fact key={position} term={rollCallWords[position][visit.lang]}>
+            {seatIds.map((id) => nameOfSeat(sitting, id, visit.lang)).join(', ')}
+          </Fact>
         ))}
-        <div>
-          <dt>{w.cast}</dt>
-          <dd>{outcome.votesCast}</dd>
-        </div>
-        <div>
-          <dt>{w.majority}</dt>
-          <dd>{outcome.majority ?? w.noMajority}</dd>
-        </div>
+        <Fact term={w.cast}>{outcome.votesCast}</Fact>
+        <Fact term={w.majority}>{outcome.majority ?? w.noMajority}</Fact>
       </dl>
       <p>
         <small>
@@ -322,10 +304,9 @@ function Names({ visit, sitting, votes }: { visit: Visit; sitting: SittingNow; v
         {lines.map(([sense, label]) => {
           const numbers = votes.filter((vote) => vote.sense === sense).map((vote) => vote.number);
           return (
-            <div key={sense}>
-              <dt>{label}</dt>
-              <dd>{numbers.length === 0 ? w.noSeat : (namesOf(sitting, numbers) ?? w.seats(numbers))}</dd>
-            </div>
+            <Fact key={sense} term={label}>
+              {numbers.length === 0 ? w.noSeat : (namesOf(sitting, numbers) ?? w.seats(numbers))}
+            </Fact>
           );
         })}
       </dl>

@@ -1,5 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { answerOf, roundOf } from '../model/nomination-round.rules.ts';
 import { namesOf } from '../model/seat-names.rules.ts';
 import {
@@ -97,10 +98,9 @@ function RoundFacts({
     <>
       <dl class="facts">
         {facts.map(([term, value]) => (
-          <div key={term}>
-            <dt>{term}</dt>
-            <dd>{value}</dd>
-          </div>
+          <Fact key={term} term={term}>
+            {value}
+          </Fact>
         ))}
       </dl>
       <p>
@@ -139,10 +139,9 @@ function Names({
       <summary>{w.who}</summary>
       <dl class="facts">
         {lines.map(([label, numbers]) => (
-          <div key={label}>
-            <dt>{label}</dt>
-            <dd>{numbers.length === 0 ? w.nobody : (namesOf(sitting, numbers) ?? r.seats(numbers))}</dd>
-          </div>
+          <Fact key={label} term={label}>
+            {numbers.length === 0 ? w.nobody : (namesOf(sitting, numbers) ?? r.seats(numbers))}
+          </Fact>
         ))}
       </dl>
     </details>

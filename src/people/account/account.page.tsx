@@ -4,6 +4,7 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { found } from '#kit/http/stop.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { isDemoVisitor } from '../core/demo.queries.ts';
 import { fictitiousSeat, isDemoAddress } from '../core/demo.rules.ts';
 import { peopleWords } from '../core/messages.ts';
@@ -51,9 +52,10 @@ export const accountForm: ActScreens = actScreens({
           </p>
           {pending && (
             <>
-              <div class="notice" data-kind="info">
-                <p>{w.pending(pending.email, formatInstant(pending.expires_at, visit.lang))}</p>
-              </div>
+              <Notice
+                kind="info"
+                text={w.pending(pending.email, formatInstant(pending.expires_at, visit.lang))}
+              />
               <MailNotice visit={visit} email={pending.email} />
             </>
           )}

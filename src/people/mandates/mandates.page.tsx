@@ -7,6 +7,7 @@ import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listView } from '#kit/lists/list-view.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
 import { organisationNameIn } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
 import { hiddenFromDemo } from '../core/demo.queries.ts';
@@ -139,17 +140,13 @@ function MandateFacts({ visit, mandate }: { visit: Visit; mandate: MandateHeld }
   return (
     <dl class="facts">
       {facts.map(([term, value]) => (
-        <div key={term}>
-          <dt>{term}</dt>
-          <dd>{value}</dd>
-        </div>
+        <Fact key={term} term={term}>
+          {value}
+        </Fact>
       ))}
-      <div>
-        <dt>{w.state}</dt>
-        <dd>
-          <MandateBadge visit={visit} state={mandate.state} />
-        </dd>
-      </div>
+      <Fact term={w.state}>
+        <MandateBadge visit={visit} state={mandate.state} />
+      </Fact>
     </dl>
   );
 }

@@ -125,13 +125,8 @@ export function signOutAt(provider: IdentityProvider | null): Screen {
     const forget = (response: Response): Response => withCookie(visit, response, idTokenCookie, '', 0);
     if (url.ok)
       return forget(url.value ? forward(visit, w.signedOut, provider, url.value) : redirect(visit, '/'));
-    const body = (
-      <>
-        <h1>{w.signedOut}</h1>
-        <p class="lead">{w.stillSignedIn(provider.name)}</p>
-      </>
-    );
-    return forget(page(visit, { title: w.signedOut, headers: noStore, body }));
+    const heading = { lead: w.stillSignedIn(provider.name) };
+    return forget(page(visit, { title: w.signedOut, headers: noStore, heading, body: null }));
   };
 }
 
@@ -197,16 +192,13 @@ function refused(visit: Visit, provider: IdentityProvider, code: Refusal = 'ANSW
       title: w.failed,
       status: down ? 503 : 422,
       headers: { ...noStore, ...(down ? { 'retry-after': '60' } : {}) },
+      heading: { lead: worded(oidcRefusals[why], { text: provider.name }, visit.lang) },
       body: (
-        <>
-          <h1>{w.failed}</h1>
-          <p class="lead">{worded(oidcRefusals[why], { text: provider.name }, visit.lang)}</p>
-          <p>
-            <a class="button" href={visit.href(path)}>
-              {label}
-            </a>
-          </p>
-        </>
+        <p>
+          <a class="button" href={visit.href(path)}>
+            {label}
+          </a>
+        </p>
       ),
     },
   );

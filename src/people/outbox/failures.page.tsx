@@ -7,6 +7,7 @@ import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { setting, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { isDemoVisitor } from '../core/demo.queries.ts';
 import { peopleWords } from '../core/messages.ts';
@@ -31,11 +32,7 @@ export const showFailedMail: Screen = async (visit) => {
     body: (
       <>
         <MailNotice visit={visit} />
-        {/^\d{1,6}$/.test(queued) && (
-          <div class="notice" data-kind="info" role="status">
-            <p>{w.queued(Number(queued))}</p>
-          </div>
-        )}
+        {/^\d{1,6}$/.test(queued) && <Notice kind="info" role="status" text={w.queued(Number(queued))} />}
         {messages.some(
           (one) => one.canBeResent && one.state !== 'sending' && one.failure !== 'permanent',
         ) && <resendForm.Form visit={visit} thing={null} button={w.resendAll} intro={w.resendAllHint} />}

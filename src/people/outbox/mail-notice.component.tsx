@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { signInWords } from '../core/messages.ts';
 
 interface Props {
@@ -29,7 +30,7 @@ export function MailNotice({ visit, email, forCompany, forNews }: Props): VNode 
       )}
     </p>
   ) : (
-    <div class="notice" data-kind="warning">
+    <Notice kind="warning">
       <p>
         <strong>{w.noMail}.</strong>{' '}
         {forCompany || forNews ? (
@@ -40,6 +41,6 @@ export function MailNotice({ visit, email, forCompany, forNews }: Props): VNode 
           </>
         )}
       </p>
-    </div>
+    </Notice>
   );
 }

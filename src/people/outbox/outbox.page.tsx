@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { isDemoAddress } from '../core/demo.rules.ts';
 import { signInWords } from '../core/messages.ts';
@@ -42,10 +43,9 @@ export const showOutbox: Screen = async (visit) => {
   return page(visit, {
     title: w.outboxTitle,
     headers: { 'cache-control': 'no-store' },
+    heading: { lead: w.outboxLead },
     body: (
       <>
-        <h1>{w.outboxTitle}</h1>
-        <p class="lead">{w.outboxLead}</p>
         <p>
           {w.realAccountLink} <code>totem sign-in-link {w.addressArgument}</code>
         </p>
@@ -66,18 +66,12 @@ export const showOutbox: Screen = async (visit) => {
                 <article class="panel">
                   <h2 class="panel-title">{message.subject}</h2>
                   <dl class="facts">
-                    <div>
-                      <dt>{w.to}</dt>
-                      <dd>{message.recipient}</dd>
-                    </div>
-                    <div>
-                      <dt>{w.writtenAt}</dt>
-                      <dd>
-                        <time datetime={message.createdAt.toISOString()}>
-                          {formatInstant(message.createdAt, visit.lang)}
-                        </time>
-                      </dd>
-                    </div>
+                    <Fact term={w.to}>{message.recipient}</Fact>
+                    <Fact term={w.writtenAt}>
+                      <time datetime={message.createdAt.toISOString()}>
+                        {formatInstant(message.createdAt, visit.lang)}
+                      </time>
+                    </Fact>
                   </dl>
                   <MessageText body={message.body} publicUrl={visit.site.publicUrl} />
                 </article>

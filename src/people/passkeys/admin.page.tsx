@@ -5,6 +5,7 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { hiddenFromDemo, isDemoVisitor } from '../core/demo.queries.ts';
 import { peopleWords } from '../core/messages.ts';
@@ -36,10 +37,10 @@ export const showAllPasskeys: Screen = async (visit) => {
     heading: { lead: w.lead },
     body: (
       <>
-        <div class="notice" data-kind="info">
+        <Notice kind="info">
           <p>{required ? passkeyWords.required[lang] : w.notRequired}</p>
           {!equipped && <p>{required ? w.ownKeyLost : w.ownKeyFirst}</p>}
-        </div>
+        </Notice>
         <p>
           {equipped ? (
             <a class="button" href={visit.href(`${passkeyAdminPath}/exigence`)}>

@@ -78,10 +78,6 @@ async function confirmationPage(
   const state = { values: {}, faults: refusals.map((code) => ({ field: null, code })) };
   const body = (
     <>
-      <header class="page-head">
-        <h1>{title}</h1>
-        <p class="lead">{w.confirmLead}</p>
-      </header>
       <ErrorSummary lang={lang} state={state} sentences={inLang(passkeyRefusals, lang)} />
       {equipped ? (
         <PasskeyForm
@@ -114,5 +110,8 @@ async function confirmationPage(
     </>
   );
   // Some of these addresses have no page for the language links to lead to.
-  return page({ ...visit, address: '/mon-espace' }, { title, status: 428, body });
+  return page(
+    { ...visit, address: '/mon-espace' },
+    { title, heading: { lead: w.confirmLead }, status: 428, body },
+  );
 }

@@ -6,6 +6,7 @@ import { redirect } from '#kit/http/answers.ts';
 import { type FormState, untouched } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { accountCrumbs } from '../core/account-crumbs.component.ts';
 import { isDemoVisitor } from '../core/demo.queries.ts';
@@ -49,10 +50,10 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
     body: (
       <>
         <ErrorSummary lang={lang} state={state} sentences={inLang(passkeyRefusals, lang)} />
-        <div class="notice" data-kind="info">
+        <Notice kind="info">
           <p>{required ? w.required : w.approvalOptional}</p>
           <p>{w.approvalHint}</p>
-        </div>
+        </Notice>
         <PasskeyTable visit={visit} passkeys={passkeys} reader="holder" />
         <section aria-labelledby="new-passkey">
           <h2 id="new-passkey">{w.addTitle}</h2>

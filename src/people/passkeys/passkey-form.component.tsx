@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { passkeyRefusals, passkeyWords } from './messages.ts';
 import { answerField, type Purpose, supportsPasskeys } from './rules.ts';
 
@@ -26,12 +27,7 @@ export function PasskeyForm({
   children,
 }: Props): VNode {
   const w = inLang(passkeyWords, visit.lang);
-  if (!supportsPasskeys(visit.site.publicUrl))
-    return (
-      <div class="notice" data-kind="warning">
-        <p>{w.needsHttps}</p>
-      </div>
-    );
+  if (!supportsPasskeys(visit.site.publicUrl)) return <Notice kind="warning" text={w.needsHttps} />;
   const { origin } = new URL(visit.site.publicUrl);
   return (
     <form

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { erasedKinds, keptKinds, type NameGround, nameGrounds } from './inventory.rules.ts';
 import { keptReasons, kindNames, nameGroundWords } from './kinds.messages.ts';
 import { privacyWords, retentionWords } from './messages.ts';
@@ -54,10 +55,9 @@ export function ErasureNotice({ lang, grounds }: { lang: Lang; grounds?: readonl
   return (
     <>
       {grounds && grounds.length > 0 && (
-        <div class="notice" data-kind="warning">
-          <p class="notice-title">{w.nameKept}</p>
+        <Notice kind="warning" title={w.nameKept}>
           {cases}
-        </div>
+        </Notice>
       )}
       <section class="prose" aria-labelledby="efface">
         <h2 id="efface">{w.erasedTitle}</h2>

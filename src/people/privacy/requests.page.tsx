@@ -10,6 +10,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { setting, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { isDemoVisitor } from '../core/demo.queries.ts';
 import { peopleWords } from '../core/messages.ts';
@@ -59,13 +60,9 @@ export const showSearch: Screen = async (visit) => {
     headers: noStore,
     crumbs: [{ path: '/mon-espace', label: peopleWords.spaceTitle[lang] }],
     heading: { lead: w.lead },
+    notice: visit.url.searchParams.has('efface') && { kind: 'success', text: w.done },
     body: (
       <>
-        {visit.url.searchParams.has('efface') && (
-          <div class="notice" data-kind="success" role="status">
-            <p>{w.done}</p>
-          </div>
-        )}
         <form class="form" method="get" action={visit.href(base)}>
           <TextField
             name="q"
@@ -117,16 +114,13 @@ export const showSubject: Screen = async (visit) => {
     title: nameOf(subject, lang),
     headers: noStore,
     crumbs: [searchCrumb(lang)],
+    heading: {
+      lead: subject.erasedAt
+        ? w.erasedOn(formatInstant(subject.erasedAt, lang))
+        : (subject.email ?? w.noEmail),
+    },
     body: (
       <>
-        <header class="page-head">
-          <h1>{nameOf(subject, lang)}</h1>
-          <p class="lead">
-            {subject.erasedAt
-              ? w.erasedOn(formatInstant(subject.erasedAt, lang))
-              : (subject.email ?? w.noEmail)}
-          </p>
-        </header>
         <form
           class="form"
           method="post"
@@ -141,11 +135,7 @@ export const showSubject: Screen = async (visit) => {
             {!obstacle && <a href={visit.href(`${base}/${subject.id}/effacement`)}>{w.erase}</a>}
           </div>
         </form>
-        {obstacle && (
-          <div class="notice" data-kind="info">
-            <p>{eraseRefusals[obstacle][lang]}</p>
-          </div>
-        )}
+        {obstacle && <Notice kind="info" text={eraseRefusals[obstacle][lang]} />}
         <ErasureNotice lang={lang} grounds={grounds} />
       </>
     ),
@@ -166,15 +156,14 @@ function Mentions({
   const w = inLang(privacyWords, lang);
   if (mentions.length === 0) return null;
   return (
-    <div class="notice" data-kind="info">
-      <p class="notice-title">{w.mentions}</p>
+    <Notice kind="info" title={w.mentions}>
       <ul>
         {mentions.map(({ module, count }) => (
           <li key={module}>{w.mentionCount(moduleNames[module]?.[lang] ?? module, count)}</li>
         ))}
       </ul>
       <p>{w.mentionsHint}</p>
-    </div>
+    </Notice>
   );
 }
 

@@ -140,19 +140,15 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
     title: w.enterTitle,
     description: w.enterLead,
     status: state.faults.length > 0 ? 422 : 200,
-    body: (
-      <>
-        <h1>{w.enterTitle}</h1>
-        <p class="lead">{w.enterLead}</p>
-        {players.length === 0 ? (
-          <div class="empty">
-            <h2>{w.none}</h2>
-            <p>{w.noneHint}</p>
-          </div>
-        ) : (
-          <PlayerGroups visit={visit} players={players} state={state} />
-        )}
-      </>
-    ),
+    heading: { lead: w.enterLead },
+    body:
+      players.length === 0 ? (
+        <div class="empty">
+          <h2>{w.none}</h2>
+          <p>{w.noneHint}</p>
+        </div>
+      ) : (
+        <PlayerGroups visit={visit} players={players} state={state} />
+      ),
   });
 }

@@ -6,6 +6,7 @@ import { redirect } from '#kit/http/answers.ts';
 import { type FormState, readForm, untouched } from '#kit/http/form.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { signInWords } from '../core/messages.ts';
 import {
@@ -57,10 +58,9 @@ function draw(visit: Visit, state: FormState, goal: string, others: readonly Oth
     title: w.title,
     description: w.lead,
     status: state.faults.length > 0 ? 422 : 200,
+    heading: { lead: w.lead },
     body: (
       <>
-        <h1>{w.title}</h1>
-        <p class="lead">{w.lead}</p>
         {visit.site.mail === 'none' && <MailNotice visit={visit} />}
         <form class="form" method="post" action={visit.href('/connexion')} novalidate>
           <ErrorSummary lang={visit.lang} state={state} sentences={w} />
@@ -84,11 +84,11 @@ function draw(visit: Visit, state: FormState, goal: string, others: readonly Oth
         <ProviderNotice visit={visit} />
         {others.map((other) => other(visit, localPath(goal) ?? ''))}
         {visit.site.demo && (
-          <div class="notice" data-kind="info">
+          <Notice kind="info">
             <p>
               {w.demoInstead} <a href={visit.href('/entrer-comme')}>{w.demoEnterAs}</a>
             </p>
-          </div>
+          </Notice>
         )}
       </>
     ),
@@ -151,16 +151,13 @@ export const showUseLink: Screen = async (visit) => {
   return page(visit, {
     title: w.useTitle,
     headers,
+    heading: { lead: w.useLead },
     body: (
-      <>
-        <h1>{w.useTitle}</h1>
-        <p class="lead">{w.useLead}</p>
-        <form class="form" method="post" action={visit.href(visit.path)}>
-          <button type="submit" class="button">
-            {w.use}
-          </button>
-        </form>
-      </>
+      <form class="form" method="post" action={visit.href(visit.path)}>
+        <button type="submit" class="button">
+          {w.use}
+        </button>
+      </form>
     ),
   });
 };
@@ -182,10 +179,9 @@ function drawRefused(visit: Visit, code: LinkRefusal): Response {
     title: w[code],
     headers,
     status: code === 'LINK_UNKNOWN' ? 404 : 410,
+    heading: { lead: w.refusedWhy[code] },
     body: (
       <>
-        <h1>{w[code]}</h1>
-        <p class="lead">{w.refusedWhy[code]}</p>
         <ProviderNotice visit={visit} />
         <p>
           <a class="button" href={visit.href('/connexion')}>
