@@ -7,7 +7,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { acceptRepeat, readFields, refusalsIn } from '../core/form.rules.ts';
 import { convocationPermissions } from '../core/permissions.ts';
-import { bracketed } from '../core/wording.rules.ts';
+import { RuleSaid } from '../law/rule.component.tsx';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { broadcastForm } from '../sittings/broadcast.rules.ts';
 import { addressOf } from '../sittings/request.page.ts';
@@ -89,14 +89,12 @@ function AfterClosing({ visit, sitting }: { visit: Visit; sitting: SittingNow })
   const { lang } = visit;
   const w = inLang(videoWords, lang);
   const { recording } = sitting.rules;
-  const says = recording.says[lang];
   return (
     <>
       {sitting.venue === 'video' && (
         <Notice kind="info">
           <p>
-            {says.charAt(0).toUpperCase() + says.slice(1)}
-            {bracketed(recording.article, lang)}.{' '}
+            <RuleSaid visit={visit} rule={recording} />{' '}
             {recording.mark === 'I' && <span class="badge">{w.inferred}</span>}
           </p>
         </Notice>

@@ -6,7 +6,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { refusalsIn } from '../core/form.rules.ts';
-import { citation, titleSaid } from '../core/wording.rules.ts';
+import { capitalised, citation, titleSaid } from '../core/wording.rules.ts';
 import { needsNote } from '../law/dated-law.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
 import { type Draft, type DraftItem, noteOf } from '../model/draft.rules.ts';
@@ -77,7 +77,7 @@ function DraftLine({ visit, draft, item }: { visit: Visit; draft: Draft; item: D
         {draft.notice === 'second' && (
           <>
             <br />
-            {capital(rule.says[visit.lang])} ({citation(rule.article, visit.lang)})
+            {capitalised(rule.says[visit.lang])} ({citation(rule.article, visit.lang)})
           </>
         )}
       </p>
@@ -136,10 +136,6 @@ function LineActs({ visit, draft, item }: { visit: Visit; draft: Draft; item: Dr
       <removalForm.Form {...shared} thing={line} />
     </div>
   );
-}
-
-function capital(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** What is planned of a sitting: when, where, which convocation, and where it is followed live. */

@@ -1,6 +1,6 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatHour } from '#kit/dates/instant.ts';
-import { citation } from '../core/wording.rules.ts';
+import { capitalised, citation } from '../core/wording.rules.ts';
 import { type Quorum, quorumOf } from '../law/quorum.rules.ts';
 import { councilWords } from '../model/messages.ts';
 import { quorumRequiredNow } from '../model/quorum-required.rules.ts';
@@ -24,7 +24,7 @@ export function QuorumFoundLine({
     const rule = quorumRequiredNow(sitting, item, at);
     if (rule.required === 'yes') return null;
     const says = rule.says[lang];
-    return `${says.charAt(0).toUpperCase()}${says.slice(1)} (${citation(rule.article, lang)}).`;
+    return `${capitalised(says)} (${citation(rule.article, lang)}).`;
   };
   return (
     <ul class="muted">

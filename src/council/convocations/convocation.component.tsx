@@ -12,7 +12,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { NoteText, PieceLine } from '../agenda/item.component.tsx';
 import { DeclarationsToReview } from '../attendance/interests.component.tsx';
 import { convocationPermissions } from '../core/permissions.ts';
-import { bracketed, citation } from '../core/wording.rules.ts';
+import { bracketed, capitalised, citation } from '../core/wording.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
 import { quorumRequired } from '../model/quorum-required.rules.ts';
 import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
@@ -43,7 +43,7 @@ export function ConvenedItemMore({ visit, slug, convocation, item }: ConvenedIte
     <div class="stack" data-gap="small">
       {convocation.notice === 'second' && (
         <p class="agenda-meta">
-          {rule.says[lang].charAt(0).toUpperCase() + rule.says[lang].slice(1)} ({citation(rule.article, lang)}
+          {capitalised(rule.says[lang])} ({citation(rule.article, lang)}
           ).{' '}
           {sent.carriedFrom && (
             <a href={visit.href(`/conseil/seances/${sent.carriedFrom.slug}`)}>

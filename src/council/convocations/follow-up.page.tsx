@@ -228,7 +228,7 @@ interface DeliveryProps extends Pick<SendingFollowed, 'handedOn' | 'message'> {
 /** What is known of a delivery; where it is not by e-mail, or that failed, the handing over to be noted. */
 function Delivery({ visit, handover, handedOn, message, last }: DeliveryProps): VNode {
   const w = inLang(convocationWords, visit.lang);
-  if (handedOn !== null) return <>{w.handedOn(dayOf(handedOn, visit))}</>;
+  if (handedOn !== null) return <>{w.handedOn(formatPartialDate(handedOn, visit.lang))}</>;
   const state = message?.state ?? null;
   if (state === 'sent' && message?.sentAt) {
     const late = last !== null && civilDay(message.sentAt) > last;
@@ -264,10 +264,6 @@ function Delivery({ visit, handover, handedOn, message, last }: DeliveryProps): 
 /** The last day on which this convocation could lawfully leave. */
 function lastDay(convocation: Convocation): string {
   return addDays(civilDay(convocation.plannedAt), -convocation.requiredDays - 1);
-}
-
-function dayOf(day: string, visit: Visit): string {
-  return formatPartialDate(day, visit.lang);
 }
 
 /** The copies that substitutes received: by e-mail, or to be handed over by the secretariat. */

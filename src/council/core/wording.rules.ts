@@ -24,6 +24,10 @@ export function bracketed(article: string | null, lang: Lang): string {
   return article === null ? '' : ` (${citation(article, lang)})`;
 }
 
+export function capitalised(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
 // Made once per zone and language: a full hall reads its receipts at the same second.
 const formats = new Map<string, Intl.DateTimeFormat>();
 

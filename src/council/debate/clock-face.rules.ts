@@ -1,4 +1,5 @@
 import type { Lang } from '#kit/base/i18n.ts';
+import { capitalised } from '../core/wording.rules.ts';
 import { clockAt } from '../sittings/clock.rules.ts';
 
 /** A speaker's clock as it is shown: the server and the browser draw the same from the same numbers. */
@@ -44,11 +45,12 @@ const faceStates = { calm: 'running', warning: 'late', over: 'over' } as const;
 
 function sentence({ quotaMs, state }: ClockInput, seconds: number, lang: Lang): string {
   const paused = state === 'paused' ? { fr: 'En pause, ', en: 'Paused, ' }[lang] : '';
-  if (quotaMs === null) return capital(`${paused}${{ fr: 'sans durée fixée', en: 'no time limit' }[lang]}`);
+  if (quotaMs === null)
+    return capitalised(`${paused}${{ fr: 'sans durée fixée', en: 'no time limit' }[lang]}`);
   const left = Math.round(quotaMs / 1000) - seconds;
-  if (left <= 0) return capital(`${paused}${{ fr: 'temps dépassé', en: 'over time' }[lang]}`);
+  if (left <= 0) return capitalised(`${paused}${{ fr: 'temps dépassé', en: 'over time' }[lang]}`);
   const share = Math.floor((seconds * 100_000) / quotaMs);
-  return capital(
+  return capitalised(
     lang === 'fr'
       ? `${paused}${share}\u00a0% du temps\u00a0: reste ${inWords(left)}`
       : `${paused}${share}% of the time: ${inWords(left)} left`,
@@ -60,10 +62,6 @@ function inWords(seconds: number): string {
   const rest = seconds % 60;
   const parts = [...(minutes > 0 ? [`${minutes}\u00a0min`] : []), ...(rest > 0 ? [`${rest}\u00a0s`] : [])];
   return parts.join(' ');
-}
-
-function capital(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 interface Time {

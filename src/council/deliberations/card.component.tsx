@@ -2,6 +2,7 @@ import { Mark } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { capitalised } from '../core/wording.rules.ts';
 import type { CitedDeliberation, Deliberation } from '../model/deliberation.rules.ts';
 import { deliberationWords, outcomeWords, standingWords } from './messages.ts';
 
@@ -68,11 +69,6 @@ export function DeliberationCard({ visit, deliberation, level = 3 }: Props) {
       )}
     </article>
   );
-}
-
-/** The wording as it opens a sentence. */
-export function capitalised(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 function nonBreaking({ lang }: Pick<Visit, 'lang'>): string {

@@ -8,6 +8,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
+import { capitalised } from '../core/wording.rules.ts';
 import { ballotModes } from '../law/ballot-mode.rules.ts';
 import { amendmentStates } from '../model/amendment-state.rules.ts';
 import {
@@ -21,7 +22,7 @@ import {
 import { SourceTitle } from '../model/source.component.tsx';
 import { debateWords } from '../sittings/debate.messages.ts';
 import { resultWords } from '../votes/messages.ts';
-import { capitalised, DeliberationDate } from './card.component.tsx';
+import { DeliberationDate } from './card.component.tsx';
 import { changedLines } from './complete.rules.ts';
 import type { AmendmentResult } from './detail.queries.ts';
 import { type BlockLine, blockLinesOf, headerBlock, printedLines } from './figures.rules.ts';

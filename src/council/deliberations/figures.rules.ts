@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { capitalised } from '../core/wording.rules.ts';
 import { quorumOf } from '../law/quorum.rules.ts';
 import { type Deliberation, hasSides, type MarkedCount } from '../model/deliberation.rules.ts';
 
@@ -145,13 +146,9 @@ export function deliberationSentence(
       en: `The council makes the appointment. ${wording.en}.`,
     };
   // The wording has the council for its subject, and no vote to introduce.
-  if (outcome === 'noted') return { fr: `${capital(wording.fr)}.`, en: `${capital(wording.en)}.` };
+  if (outcome === 'noted') return { fr: `${capitalised(wording.fr)}.`, en: `${capitalised(wording.en)}.` };
   return {
     fr: `Le conseil, après en avoir délibéré, se prononce ainsi : projet de délibération ${wording.fr}.`,
     en: `The council, having deliberated, decides as follows: draft resolution ${wording.en}.`,
   };
-}
-
-function capital(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }

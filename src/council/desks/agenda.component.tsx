@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { councilPermissions } from '../core/permissions.ts';
+import { capitalised } from '../core/wording.rules.ts';
 import { type BallotEvent, ballotStates } from '../law/ballot-state.rules.ts';
 import { statesOf } from '../model/amendment-state.rules.ts';
 import { type ItemEvent, itemStates } from '../model/item-state.rules.ts';
@@ -95,7 +96,7 @@ export function ItemBadge({ visit, item }: { visit: Visit; item: ItemNow }) {
   const said = itemStates.states[item.state][lang];
   return (
     <span class="badge" data-tone={tones[item.state]}>
-      {said.charAt(0).toUpperCase() + said.slice(1)}
+      {capitalised(said)}
     </span>
   );
 }

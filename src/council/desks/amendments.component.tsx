@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatHour } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { capitalised } from '../core/wording.rules.ts';
 import { amendmentStates } from '../model/amendment-state.rules.ts';
 import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
 import { debateWords } from '../sittings/debate.messages.ts';
@@ -109,7 +110,7 @@ function AmendmentBadge({ visit, amendment, item }: Given & { amendment: ItemNow
   const said = moot ? debateWords.moot[lang] : amendmentStates.states[amendment.state][lang];
   return (
     <span class="badge" data-tone={amendment.state === 'voting' ? 'info' : undefined}>
-      {said.charAt(0).toUpperCase() + said.slice(1)}
+      {capitalised(said)}
     </span>
   );
 }

@@ -5,6 +5,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { QuorumFoundLine } from '../attendance/quorum.component.tsx';
 import { CancelLink } from '../convocations/cancellation.component.tsx';
 import { ConvocationConduct } from '../convocations/convocation.component.tsx';
+import { capitalised } from '../core/wording.rules.ts';
 import { ClosedSessionDesk } from '../debate/closed-session.component.tsx';
 import { GroupsTime } from '../debate/group-times.component.tsx';
 import { Speakers } from '../debate/speakers.component.tsx';
@@ -300,7 +301,7 @@ function SittingPanel({ visit, sitting }: ConductProps) {
   const steps = offered.filter((step) => step.event !== 'cancel');
   const label = (event: SittingEvent) => {
     const said = sittingStates.events[event][visit.lang];
-    return said.charAt(0).toUpperCase() + said.slice(1);
+    return capitalised(said);
   };
   return (
     <section class="panel">

@@ -1,13 +1,12 @@
 import type { Visit } from '#kit/http/visit.ts';
-import { bracketed } from '../core/wording.rules.ts';
+import { bracketed, capitalised } from '../core/wording.rules.ts';
 import type { Sourced } from './profile.rules.ts';
 
 /** A rule of the assembly in a sentence, with its article: « Majorité absolue des suffrages exprimés (L2121-20 CGCT). » */
 export function RuleSaid({ visit, rule }: { visit: Pick<Visit, 'lang'>; rule: Sourced }) {
-  const says = rule.says[visit.lang];
   return (
     <>
-      {says.charAt(0).toUpperCase() + says.slice(1)}
+      {capitalised(rule.says[visit.lang])}
       {bracketed(rule.article, visit.lang)}.
     </>
   );

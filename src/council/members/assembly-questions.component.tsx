@@ -1,5 +1,6 @@
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import type { Question } from '#kit/forms/questions.tsx';
+import { capitalised } from '../core/wording.rules.ts';
 import { statutesSay } from '../law/association.rules.ts';
 import { profileWords, ruleWords } from '../law/profile.messages.ts';
 import { type ProfileName, profileNames } from '../law/profile.rules.ts';
@@ -59,5 +60,5 @@ function statutesQuestion(lang: Lang): Question {
 /** The EPCI first: its profile is named after the common law, which says little to who chooses. */
 function profileLabel(name: ProfileName, lang: Lang): string {
   const label = name === 'common' ? memberFormWords.common[lang] : profiles[name].name[lang];
-  return label.charAt(0).toUpperCase() + label.slice(1);
+  return capitalised(label);
 }

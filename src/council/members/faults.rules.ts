@@ -1,6 +1,5 @@
 import { plainWords } from '#kit/base/text.ts';
-import { addDays } from '#kit/dates/calendar.ts';
-import { isPartialDate } from '#kit/dates/partial-date.ts';
+import { addDays, isPlainDate } from '#kit/dates/calendar.ts';
 import type { ProfileRules } from '../law/profile.rules.ts';
 import type { AssemblyNow, HoldingNow, SubstituteSeen } from '../model/assembly.rules.ts';
 import {
@@ -68,17 +67,12 @@ export interface Departing {
 
 const address = /^[^\s@]+@[^\s@]+\.[^\s@]+$/;
 
-/** True for a real day, YYYY-MM-DD. */
-export function isCivilDay(text: string): boolean {
-  return text.length === 10 && isPartialDate(text);
-}
-
 /** Everything that forbids seating this member, at once: no two holdings of one seat share a day (half-open intervals). */
 export function seatingFaults(assembly: AssemblyNow, given: NewMember): MemberFault[] {
   const faults: MemberFault[] = assembly.standing === 'rehearsal' ? [] : nameFaults(given);
   faults.push(...groupFaults(assembly, given.groupId));
   if (given.number < 1 || given.number > assembly.seats) faults.push({ field: null, code: 'SEAT_UNKNOWN' });
-  if (!isCivilDay(given.startsOn)) faults.push({ field: 'starts', code: 'START_INVALID' });
+  if (!isPlainDate(given.startsOn)) faults.push({ field: 'starts', code: 'START_INVALID' });
   else if (heldFrom(assembly.holdings, given.number, given.startsOn))
     faults.push({ field: 'starts', code: 'SEAT_HELD' });
   return faults;
@@ -140,7 +134,7 @@ export function groupChangeFaults(
 }
 
 function boundaryFaults(held: HoldingNow, day: string, field: 'ends' | 'day'): MemberFault[] {
-  if (!isCivilDay(day)) return [{ field, code: field === 'ends' ? 'END_INVALID' : 'START_INVALID' }];
+  if (!isPlainDate(day)) return [{ field, code: field === 'ends' ? 'END_INVALID' : 'START_INVALID' }];
   const faults: MemberFault[] = [];
   if (day <= held.startsOn) faults.push({ field, code: 'END_BEFORE_START' });
   if (held.seenOn !== null && day <= held.seenOn) faults.push({ field, code: 'SAT_SINCE' });
@@ -282,7 +276,7 @@ export function namingFaults(
   if (given.number < 1 || given.number > assembly.seats) faults.push({ field: null, code: 'SEAT_UNKNOWN' });
   else if (openHolding(assembly.holdings, given.number) === null)
     faults.push({ field: null, code: 'SUBSTITUTE_OF_NOBODY' });
-  if (!isCivilDay(given.startsOn)) faults.push({ field: 'starts', code: 'START_INVALID' });
+  if (!isPlainDate(given.startsOn)) faults.push({ field: 'starts', code: 'START_INVALID' });
   else if (namedFrom(assembly, given)) faults.push({ field: 'starts', code: 'SUBSTITUTE_NAMED' });
   return faults;
 }
@@ -303,7 +297,7 @@ export function namingEndFaults(
   const { endsOn } = given;
   const cause = substituteEndings.find((one) => one === given.cause);
   if (cause === undefined) faults.push({ field: 'cause', code: 'CAUSE_REQUIRED' });
-  if (!isCivilDay(endsOn)) return [...faults, { field: 'ends', code: 'END_INVALID' }];
+  if (!isPlainDate(endsOn)) return [...faults, { field: 'ends', code: 'END_INVALID' }];
   if (endsOn <= named.startsOn) faults.push({ field: 'ends', code: 'END_BEFORE_START' });
   if (named.seenOn !== null && endsOn <= named.seenOn) faults.push({ field: 'ends', code: 'SAT_SINCE' });
   const last = named.seenOn === today ? nextDay(today) : today;

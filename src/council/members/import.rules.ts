@@ -1,4 +1,5 @@
 import { plainWords } from '#kit/base/text.ts';
+import { isPlainDate } from '#kit/dates/calendar.ts';
 import {
   type DateOrder,
   dateOrderOf,
@@ -8,7 +9,7 @@ import {
 } from '#kit/dates/parse-date.ts';
 import type { AssemblyNow } from '../model/assembly.rules.ts';
 import { overlap } from '../model/holding.rules.ts';
-import { heldFrom, isCivilDay, nameFaults } from './faults.rules.ts';
+import { heldFrom, nameFaults } from './faults.rules.ts';
 
 /** The columns of a file of members; all but the e-mail must be there. */
 export const memberColumns = ['number', 'name', 'group', 'starts', 'email'] as const;
@@ -130,7 +131,7 @@ export function judgeMembers(
 export function civilDayOf(text: string, order: DateOrder = 'day-first'): string | null {
   const read = parseDate(text, order);
   const day = read.ok ? read.value : parseDayNumber(text);
-  return day !== null && isCivilDay(day) ? day : null;
+  return day !== null && isPlainDate(day) ? day : null;
 }
 
 /** U+FFFD, or « Ã© »: UTF-8 once read as something else, that no later reading repairs with certainty. */

@@ -1,11 +1,11 @@
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { isPlainDate } from '#kit/dates/calendar.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { PersonCard } from '#people/public.ts';
 import { seatsMax } from '../assemblies/new-assembly.rules.ts';
 import { isConvenedFrom, lastSittingDay } from '../assemblies/renewals.queries.ts';
 import type { AssemblyNow } from '../model/assembly.rules.ts';
-import { isCivilDay } from './faults.rules.ts';
 import { readMembers } from './import-file.rules.ts';
 import { correctable, earliestDay, planRenewal, type RenewalPlan } from './renewal.rules.ts';
 
@@ -34,7 +34,7 @@ export async function judgeRenewal(
   const earliest = earliestDay(assembly, lastSitting, corrected);
   const faults: RenewalFault[] = [];
   if (corrects && last === null) faults.push({ code: 'NOT_CORRECTABLE' });
-  if (!isCivilDay(day)) faults.push({ code: 'DAY_INVALID' });
+  if (!isPlainDate(day)) faults.push({ code: 'DAY_INVALID' });
   else if (day < earliest) faults.push({ code: 'DAY_TOO_EARLY', earliest });
   else if (
     await isConvenedFrom(db, assembly.id, corrected && corrected.startsOn < day ? corrected.startsOn : day)

@@ -5,7 +5,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { bracketed, citation } from '../core/wording.rules.ts';
+import { bracketed, capitalised, citation } from '../core/wording.rules.ts';
 import { type HoldingNow, openSubstitute } from '../model/assembly.rules.ts';
 import { holdsOn, openHolding } from '../model/holding.rules.ts';
 import { correctionWords } from './correction.messages.ts';
@@ -48,7 +48,7 @@ export function SeatSubstitute({ visit, members, number, keeps }: SeatSubstitute
       )}
       <p class="muted">
         <small>
-          {says.charAt(0).toUpperCase() + says.slice(1)}
+          {capitalised(says)}
           {bracketed(substitutesRule.article, visit.lang)}.
         </small>
       </p>

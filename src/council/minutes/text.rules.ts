@@ -2,7 +2,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatDay, formatHour, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
-import { citation } from '../core/wording.rules.ts';
+import { capitalised, citation } from '../core/wording.rules.ts';
 import { deliberationSentence } from '../deliberations/figures.rules.ts';
 import { ballotModes } from '../law/ballot-mode.rules.ts';
 import { itemStates } from '../model/item-state.rules.ts';
@@ -228,7 +228,7 @@ function paragraph(text: string): PdfBlock {
 
 /** A fragment as a sentence: a capital, a full stop. */
 export function sentence(text: string): string {
-  const begun = text.charAt(0).toUpperCase() + text.slice(1);
+  const begun = capitalised(text);
   return begun.endsWith('.') ? begun : `${begun}.`;
 }
 

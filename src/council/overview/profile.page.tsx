@@ -8,7 +8,7 @@ import { page } from '#kit/ui/page.tsx';
 import { insideOrganisation } from '../assemblies/closed-doors.rules.ts';
 import { findRules } from '../assemblies/profile.queries.ts';
 import { convocationPermissions } from '../core/permissions.ts';
-import { citation } from '../core/wording.rules.ts';
+import { capitalised, citation } from '../core/wording.rules.ts';
 import { datedLawWords } from '../law/dated-law.messages.ts';
 import {
   budgetRule,
@@ -50,10 +50,10 @@ export function RuleCard({ visit, title, value, rule }: RuleCardProps) {
       <p>
         <strong>{value}</strong>
       </p>
-      <p>{capital(rule.says[lang])}.</p>
+      <p>{capitalised(rule.says[lang])}.</p>
       <p>
         <small>
-          {rule.article === null ? capital(w.noArticle) : citation(rule.article, lang)}{' '}
+          {rule.article === null ? capitalised(w.noArticle) : citation(rule.article, lang)}{' '}
           <span class="badge" data-tone={tones[rule.mark]}>
             {markWords[rule.mark][lang]}
           </span>
@@ -70,10 +70,6 @@ export function RuleCard({ visit, title, value, rule }: RuleCardProps) {
       )}
     </li>
   );
-}
-
-function capital(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** GET /conseil/regles?assemblee=: the rules that this assembly applies, each with its article and where it comes from. */

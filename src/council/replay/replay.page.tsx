@@ -2,7 +2,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import { preciseHour } from '../core/wording.rules.ts';
+import { capitalised, preciseHour } from '../core/wording.rules.ts';
 import { ItemEnded } from '../desks/agenda.component.tsx';
 import { ballotModes } from '../law/ballot-mode.rules.ts';
 import { councilWords } from '../model/messages.ts';
@@ -54,7 +54,7 @@ export function ReplayStepBody({ visit, sitting, step }: Props) {
       const { inOffice, notCounted, present } = step.found;
       const count = { inOffice, notCountedL1111_6_II: notCounted, present, proxies: 0 };
       const sentence = quorumSentence(count)[lang];
-      return <p>{`${sentence.charAt(0).toUpperCase()}${sentence.slice(1)} (L2121-17 CGCT).`}</p>;
+      return <p>{`${capitalised(sentence)} (L2121-17 CGCT).`}</p>;
     }
     case 'called':
       return <p>{step.vote.state === 'annulled' ? w.annulledNote : w.calledNote}</p>;

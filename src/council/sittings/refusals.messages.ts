@@ -1,6 +1,7 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { numberWords } from '../core/number-words.rules.ts';
+import { capitalised } from '../core/wording.rules.ts';
 import { substituteRefusalWords } from '../members/substitutes.messages.ts';
 import type { AmendmentGuard, NominationGuard } from '../model/item-state.rules.ts';
 import type { DebateRefusal, NominationRefusal, RefusalCode, Refused } from '../model/refusals.rules.ts';
@@ -515,7 +516,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
 export function sayRefusal(refused: Refused, lang: Lang): string {
   if (refused.code === 'QUORUM_NOT_REACHED' && refused.quorum) {
     const sentence = quorumSentence({ ...refused.quorum, proxies: 0 })[lang];
-    return `${sentence.charAt(0).toUpperCase()}${sentence.slice(1)}.`;
+    return `${capitalised(sentence)}.`;
   }
   if (refused.plannedAt)
     return `${refusalWords[refused.code][lang]}, ${formatInstant(refused.plannedAt, lang)}.`;

@@ -4,7 +4,7 @@ import type { ActScreens } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { findRules } from '../assemblies/profile.queries.ts';
 import { refusalsIn } from '../core/form.rules.ts';
-import { bracketed } from '../core/wording.rules.ts';
+import { bracketed, capitalised } from '../core/wording.rules.ts';
 import { profileWords, semesterNames } from '../law/profile.messages.ts';
 import type { SemesterReading } from '../law/profile.rules.ts';
 import { semesterReadings } from '../law/video-law.rules.ts';
@@ -29,7 +29,7 @@ export const semesterForm: ActScreens = actScreens({
       return {
         value,
         label: semesterNames[value][lang] + (value === 'half_year' ? ` (${w.byDefault})` : ''),
-        hint: `${says[lang].charAt(0).toUpperCase()}${says[lang].slice(1)}${bracketed(article, lang)}.`,
+        hint: `${capitalised(says[lang])}${bracketed(article, lang)}.`,
       };
     });
     return {

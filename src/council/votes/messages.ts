@@ -1,3 +1,5 @@
+import { capitalised } from '../core/wording.rules.ts';
+
 /** What a counted ballot and a proclaimed result say. */
 export const resultWords = {
   proclaimed: {
@@ -87,5 +89,5 @@ export const resultWords = {
 /** « M. » stays with the name: a verdict is written large, and breaks often. */
 function capital(text: string): string {
   const bound = text.replace(/(?<![\p{L}\d])(M\.|MM\.|Mme|Mmes|Mlle) /gu, '$1\u00a0');
-  return bound.charAt(0).toUpperCase() + bound.slice(1);
+  return capitalised(bound);
 }

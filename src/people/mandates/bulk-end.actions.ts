@@ -1,9 +1,9 @@
 import { type EachResult, runForEach } from '#journal/action.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
+import { isPlainDate } from '#kit/dates/calendar.ts';
 import { type EndRefusal, endMandate } from './mandates.actions.ts';
 import type { MandateHeld } from './mandates.queries.ts';
-import { isDay } from './rules.ts';
 
 /** Ends these mandates on that day. One that ends by then is not extended. */
 export function endEachMandate(
@@ -12,6 +12,6 @@ export function endEachMandate(
   rows: readonly MandateHeld[],
   day: string,
 ): Promise<EachResult<MandateHeld, EndRefusal>> {
-  const ending = rows.filter((row) => row.endsOn === null || row.endsOn > day || !isDay(day));
+  const ending = rows.filter((row) => row.endsOn === null || row.endsOn > day || !isPlainDate(day));
   return runForEach(ctx, ending, (joined, row) => endMandate(joined, viewer, { mandateId: row.id, day }));
 }

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { roles } from '#kit/context/viewer.ts';
+import { isPlainDate } from '#kit/dates/calendar.ts';
 import { organisationKinds, roleFits } from '../core/roles.rules.ts';
-import { isDay, judgeEnd, mandateState, organisationSlug, readGrant } from './rules.ts';
+import { judgeEnd, mandateState, organisationSlug, readGrant } from './rules.ts';
 
 const choices = { kinds: new Map([['council', 'council' as const]]), roles: [...roles] };
 const good = {
@@ -51,7 +52,7 @@ test('each fault alone', () => {
 
 test('a day is a real one', () => {
   assert.deepEqual(
-    ['2026-12-01', '2024-02-29', '2026-02-29', '2026-12', '2026', '01/12/2026', ''].map(isDay),
+    ['2026-12-01', '2024-02-29', '2026-02-29', '2026-12', '2026', '01/12/2026', ''].map(isPlainDate),
     [true, true, false, false, false, false, false],
   );
 });

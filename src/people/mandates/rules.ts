@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { ok, type Result } from '#kit/base/result.ts';
 import { type Role, roles } from '#kit/context/viewer.ts';
-import { isPartialDate } from '#kit/dates/partial-date.ts';
+import { isPlainDate } from '#kit/dates/calendar.ts';
 import { type OrganisationKind, roleFits } from '../core/roles.rules.ts';
 
 /** A mandate to give. Days are YYYY-MM-DD; `endsOn` is the first day it no longer holds, null while no end is known. */
@@ -54,10 +54,10 @@ export function readGrant(text: (field: string) => string, choices: GrantChoices
   else if (kind !== undefined && !roleFits(role, kind))
     faults.push({ field: 'role', code: 'ROLE_DOES_NOT_FIT' });
   const startsOn = text('starts');
-  if (!isDay(startsOn)) faults.push({ field: 'starts', code: 'START_INVALID' });
+  if (!isPlainDate(startsOn)) faults.push({ field: 'starts', code: 'START_INVALID' });
   const ends = text('ends');
-  if (ends !== '' && !isDay(ends)) faults.push({ field: 'ends', code: 'END_INVALID' });
-  else if (ends !== '' && isDay(startsOn) && ends <= startsOn)
+  if (ends !== '' && !isPlainDate(ends)) faults.push({ field: 'ends', code: 'END_INVALID' });
+  else if (ends !== '' && isPlainDate(startsOn) && ends <= startsOn)
     faults.push({ field: 'ends', code: 'END_BEFORE_START' });
   if (faults.length > 0 || role === undefined) return { ok: false, refusals: faults };
   return ok({ email, name, organisationId, role, startsOn, endsOn: ends === '' ? null : ends });
@@ -65,11 +65,6 @@ export function readGrant(text: (field: string) => string, choices: GrantChoices
 
 export function isEmail(text: string): boolean {
   return address.safeParse(text).success;
-}
-
-/** True for a real day, YYYY-MM-DD. */
-export function isDay(text: string): boolean {
-  return text.length === 10 && isPartialDate(text);
 }
 
 export type Position = Pick<Grant, 'organisationId' | 'role'>;
@@ -116,7 +111,7 @@ export type EndCode = 'END_INVALID' | 'END_IN_PAST' | 'END_BEFORE_START' | 'ALRE
  */
 export function judgeEnd(mandate: Dates, day: string, today: string): EndCode[] {
   if (mandateState(mandate, today) === 'ended') return ['ALREADY_ENDED'];
-  if (!isDay(day)) return ['END_INVALID'];
+  if (!isPlainDate(day)) return ['END_INVALID'];
   const codes: EndCode[] = [];
   if (day < today) codes.push('END_IN_PAST');
   if (day < mandate.startsOn) codes.push('END_BEFORE_START');
