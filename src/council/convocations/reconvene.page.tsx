@@ -6,7 +6,7 @@ import { preparationWords } from '../agenda/messages.ts';
 import type { PlanPage } from '../agenda/plan.page.ts';
 import { planScreens } from '../agenda/plan.page.ts';
 import { draftOf } from '../agenda/request.page.ts';
-import { addressOf, sittingOf } from '../sittings/request.page.ts';
+import { sittingCrumbs, sittingOf } from '../sittings/request.page.ts';
 import { leftWithoutQuorum } from './checks.rules.ts';
 import { cancellationWords } from './messages.ts';
 import { conveneAnew, reconveneSitting } from './reconvene.actions.ts';
@@ -26,10 +26,7 @@ async function newDatePage(visit: Visit): Promise<PlanPage> {
     title: w.anewTitle,
     lead: w.anewLead,
     kicker: sitting.assembly.name,
-    crumbs: [
-      { path: '/conseil/seances', label: w.sittings },
-      { path: addressOf(sitting), label: sitting.title[lang] },
-    ],
+    crumbs: sittingCrumbs(visit, sitting),
     before:
       sitting.state === 'cancelled' ? (
         <section class="panel" aria-labelledby="taken-up">
@@ -71,10 +68,7 @@ async function secondConvocationPage(visit: Visit): Promise<PlanPage> {
     title: w.secondTitle,
     lead: w.secondLead,
     kicker: sitting.assembly.name,
-    crumbs: [
-      { path: '/conseil/seances', label: w.sittings },
-      { path: addressOf(sitting), label: sitting.title[visit.lang] },
-    ],
+    crumbs: sittingCrumbs(visit, sitting),
     before:
       left.length === 0 ? (
         <Notice kind="warning" text={w.NOTHING_LEFT} />

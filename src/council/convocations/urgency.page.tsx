@@ -7,7 +7,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { acceptRepeat } from '../core/form.rules.ts';
 import { conducts } from '../sittings/conduct.rules.ts';
-import { addressOf, sittingOf } from '../sittings/request.page.ts';
+import { addressOf, sittingCrumbs, sittingOf } from '../sittings/request.page.ts';
 import { convocationRefusals, convocationWords, urgencyWords } from './messages.ts';
 import { findConvocation } from './queries.ts';
 import { ruleUrgency } from './urgency.actions.ts';
@@ -38,10 +38,7 @@ export const rulingForm: ActScreens = actScreens({
       kicker: sitting.title[lang],
       title: w.urgencyTitle,
       lead: w.urgencyLead,
-      crumbs: [
-        { path: '/conseil/seances', label: w.sittings },
-        { path: addressOf(sitting), label: sitting.title[lang] },
-      ],
+      crumbs: sittingCrumbs(visit, sitting),
       before: (
         <dl class="facts">
           <Fact term={w.reason}>{reason}</Fact>

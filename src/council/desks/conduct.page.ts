@@ -2,7 +2,6 @@ import { isId, sha256 } from '#kit/base/ids.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { redirect } from '#kit/http/answers.ts';
 import type { Form } from '#kit/http/form.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -27,13 +26,13 @@ import type { Refused } from '../model/refusals.rules.ts';
 import type { SpeechEventName } from '../model/speech-state.rules.ts';
 import { simulateBallots } from '../rehearsal/simulate.actions.ts';
 import { openItem } from '../sittings/items.actions.ts';
-import { addressOf, onceOf, ownSittingOf, rankOf } from '../sittings/request.page.ts';
+import { rankOf, submissionOf } from '../sittings/request.page.ts';
 import { moveSitting, type SittingMove } from '../sittings/sitting.actions.ts';
 import { annulVote, callVote } from '../votes/call.actions.ts';
 import { closeVote } from '../votes/close.actions.ts';
 import { answerAct } from './desks.page.tsx';
 import { numberIn } from './form-reading.page.ts';
-import { drawOwnSeat } from './member.page.tsx';
+import { answerSeat } from './member.page.tsx';
 
 /** POST /conseil/seances/:slug/ouverture */
 export const postSittingOpening = move('open');
@@ -48,7 +47,7 @@ export const postLackOfQuorum = move('record_lack_of_quorum');
 
 function move(event: SittingMove): Screen {
   return async (visit) => {
-    const given = { slug: visit.params['slug'] ?? '', event, once: await onceOf(visit) };
+    const given = { ...(await submissionOf(visit)), event };
     return answerAct(visit, await moveSitting(visit.ctx, visit.viewer, given));
   };
 }
@@ -71,7 +70,7 @@ export const postItemReopening = act((ctx, viewer, given) =>
 export const postVote: Screen = async (visit) => {
   const mode = modeOf((await visit.form()).text('mode'));
   if (mode === null) return answerAct(visit, refuse<Refused>({ code: 'MODE_UNKNOWN' }));
-  const given = { slug: visit.params['slug'] ?? '', rank: rankOf(visit), once: await onceOf(visit) };
+  const given = { ...(await submissionOf(visit)), rank: rankOf(visit) };
   return answerAct(visit, await callVote(visit.ctx, visit.viewer, { ...given, mode }));
 };
 
@@ -106,11 +105,10 @@ export const postSimulation: Screen = async (visit) => {
   const form = await visit.form();
   const count = (name: string) => (/^\d{1,3}$/.test(form.text(name)) ? Number(form.text(name)) : 0);
   const given = {
-    slug: visit.params['slug'] ?? '',
+    ...(await submissionOf(visit)),
     rank: rankOf(visit),
     against: count('against'),
     abstain: count('abstain'),
-    once: await onceOf(visit),
   };
   return answerAct(visit, await simulateBallots(visit.ctx, visit.viewer, given));
 };
@@ -119,7 +117,7 @@ function act(
   carryOut: (ctx: Ctx, viewer: Viewer, given: Given) => Promise<Result<unknown, Refused>>,
 ): Screen {
   return async (visit) => {
-    const given = { slug: visit.params['slug'] ?? '', rank: rankOf(visit), once: await onceOf(visit) };
+    const given = { ...(await submissionOf(visit)), rank: rankOf(visit) };
     return answerAct(visit, await carryOut(visit.ctx, visit.viewer, given));
   };
 }
@@ -131,17 +129,17 @@ function act(
  */
 export const postPresences: Screen = async (visit) => {
   const form = await visit.form();
-  const slug = visit.params['slug'] ?? '';
+  const { slug, once: key } = await submissionOf(visit);
   const substituted = form.text('substitute');
   if (substituted !== '') {
-    const once = `${await onceOf(visit)} substitute ${substituted}`;
+    const once = `${key} substitute ${substituted}`;
     const given = { slug, number: numberIn(substituted), once };
     return answerAct(visit, await seatSubstitute(visit.ctx, visit.viewer, given));
   }
   const kind: PresenceKind = form.text('arrived') === '' ? 'left' : 'arrived';
   const whose = whoseOf(form, form.text(kind));
   // All the seats share one form: two arrivals noted one right after the other are two acts, not one sent twice.
-  const once = `${await onceOf(visit)} ${kind} ${sha256(JSON.stringify(whose))}`;
+  const once = `${key} ${kind} ${sha256(JSON.stringify(whose))}`;
   const given = { slug, kind, whose, once };
   return answerAct(visit, await notePresence(visit.ctx, visit.viewer, given));
 };
@@ -175,45 +173,43 @@ export const postIntervention: Screen = async (visit) => {
     return answerAct(visit, refuse({ code: 'MINUTES_INVALID' as const }));
   }
   const asked = {
-    slug: visit.params['slug'] ?? '',
+    ...(await submissionOf(visit)),
     rank: rankOf(visit),
     // A text that is no number names no seat: the act says so.
     seatNumber: /^\d{1,4}$/.test(seat) ? Number(seat) : 0,
     kind: form.text('order') === 'yes' ? ('point_of_order' as const) : ('group' as const),
     minutes: minutesRead,
-    once: await onceOf(visit),
   };
   return answerAct(visit, await addIntervention(visit.ctx, visit.viewer, asked));
 };
 
 function time(event: Exclude<SpeechEventName, 'withdraw'>): Screen {
   return async (visit) => {
-    const interventionId = visit.params['id'] ?? '';
-    if (!isId(interventionId)) throw new Stop('NOT_FOUND');
-    const given = { slug: visit.params['slug'] ?? '', interventionId, event, once: await onceOf(visit) };
+    const interventionId = interventionOf(visit);
+    const given = { ...(await submissionOf(visit)), interventionId, event };
     return answerAct(visit, await timeIntervention(visit.ctx, visit.viewer, given));
   };
 }
 
 /** POST /conseil/seances/:slug/code: another presence code on the hall screen. */
 export const postPresenceCode: Screen = async (visit) =>
-  answerAct(visit, await drawPresenceCode(visit.ctx, visit.viewer, await given(visit)));
+  answerAct(visit, await drawPresenceCode(visit.ctx, visit.viewer, await submissionOf(visit)));
 
 /** POST /conseil/seances/:slug/huis-clos/fin */
 export const postClosedSessionEnd: Screen = async (visit) =>
-  answerAct(visit, await endClosedSession(visit.ctx, visit.viewer, await given(visit)));
+  answerAct(visit, await endClosedSession(visit.ctx, visit.viewer, await submissionOf(visit)));
 
 /** POST /conseil/seances/:slug/interventions/:id/ordre: `direction` is up or down. */
 export const postSpeakerOrder: Screen = async (visit) => {
   const direction = (await visit.form()).text('direction');
   if (direction !== 'up' && direction !== 'down') throw new Stop('BODY_UNREADABLE');
-  const moved = { ...(await given(visit)), interventionId: interventionOf(visit), direction } as const;
+  const moved = { ...(await submissionOf(visit)), interventionId: interventionOf(visit), direction } as const;
   return answerAct(visit, await moveSpeakerOnList(visit.ctx, visit.viewer, moved));
 };
 
 /** POST /conseil/seances/:slug/interventions/:id/retrait: the desk takes a waiting speaker off the list. */
 export const postSpeakerRemoval: Screen = async (visit) => {
-  const taken = { ...(await given(visit)), interventionId: interventionOf(visit) };
+  const taken = { ...(await submissionOf(visit)), interventionId: interventionOf(visit) };
   return answerAct(visit, await withdrawIntervention(visit.ctx, visit.viewer, taken));
 };
 
@@ -221,31 +217,22 @@ export const postSpeakerRemoval: Screen = async (visit) => {
 export const postFloorRequest: Screen = async (visit) => {
   const asked = (await visit.form()).text('kind');
   const kind = asked === 'point_of_order' ? 'point_of_order' : 'group';
-  return answerSeat(visit, await askForFloor(visit.ctx, visit.viewer, { ...(await given(visit)), kind }));
+  return answerSeat(
+    visit,
+    await askForFloor(visit.ctx, visit.viewer, { ...(await submissionOf(visit)), kind }),
+  );
 };
 
 /** POST /conseil/seances/:slug/ma-place/parole/:id/retrait: a member takes their own name off. */
 export const postFloorWithdrawal: Screen = async (visit) => {
-  const taken = { ...(await given(visit)), interventionId: interventionOf(visit) };
+  const taken = { ...(await submissionOf(visit)), interventionId: interventionOf(visit) };
   return answerSeat(visit, await withdrawIntervention(visit.ctx, visit.viewer, taken));
 };
-
-async function given(visit: Visit): Promise<{ readonly slug: string; readonly once: string }> {
-  return { slug: visit.params['slug'] ?? '', once: await onceOf(visit) };
-}
 
 function interventionOf(visit: Visit): string {
   const id = visit.params['id'] ?? '';
   if (!isId(id)) throw new Stop('NOT_FOUND');
   return id;
-}
-
-async function answerSeat(visit: Visit, done: Result<unknown, Refused>): Promise<Response> {
-  const slug = visit.params['slug'] ?? '';
-  if (done.ok || done.refusals.every((one) => one.code === 'ALREADY_DONE'))
-    return redirect(visit, addressOf({ slug }, '/ma-place'));
-  const sitting = await ownSittingOf(visit, 'seat.take');
-  return drawOwnSeat(visit, sitting, { refusals: done.refusals, picked: null }, 422);
 }
 
 export type { Recount };

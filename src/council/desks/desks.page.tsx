@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
 import { redirect } from '#kit/http/answers.ts';
@@ -7,7 +8,6 @@ import { page } from '#kit/ui/page.tsx';
 import { PresenceCodeDesk } from '../attendance/own-presence.component.tsx';
 import { BulkPresence, filterOf, GroupPresence, PresenceTable } from '../attendance/presence.component.tsx';
 import { findPresenceCode } from '../attendance/queries.ts';
-import { councilWords } from '../model/messages.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { sittingIsOver } from '../model/sitting-state.rules.ts';
@@ -15,11 +15,46 @@ import { keepsBothDesks, RefusalNotice } from '../sittings/act-button.component.
 import { isActingChair } from '../sittings/conduct.rules.ts';
 import { deskWords } from '../sittings/desk.messages.ts';
 import { withNames } from '../sittings/names.page.ts';
-import { addressOf, deskOf, followedSittingOf, liveOf, ownSittingOf } from '../sittings/request.page.ts';
+import {
+  addressOf,
+  deskOf,
+  followedSittingOf,
+  liveOf,
+  ownSittingOf,
+  sittingCrumbs,
+} from '../sittings/request.page.ts';
 import { ChairPanel, chairChoiceOf } from './chair-form.page.tsx';
 import { Conduct } from './conduct.component.tsx';
 import { itemToEnter, LastResult, VoteEntry } from './enter-vote.page.tsx';
 import { DeskLinks, SittingHead } from './head.component.tsx';
+
+interface DeskContent {
+  readonly title: string;
+  readonly lead: string;
+  readonly refusals: readonly Refused[];
+  readonly status: number;
+  readonly body: ComponentChildren;
+}
+
+/** A desk's page: the sitting's head, the links to its other desks, the refusals of the last action, then `body`. */
+export function deskPage(visit: Visit, sitting: SittingNow, content: DeskContent): Response {
+  const { title, lead, refusals, status, body } = content;
+  return page(visit, {
+    title,
+    status,
+    live: liveOf(sitting),
+    crumbs: sittingCrumbs(visit, sitting),
+    body: (
+      <>
+        <SittingHead visit={visit} sitting={sitting} title={title} />
+        <p class="lead">{lead}</p>
+        <DeskLinks visit={visit} sitting={sitting} />
+        <RefusalNotice lang={visit.lang} refusals={refusals} />
+        {body}
+      </>
+    ),
+  });
+}
 
 /** GET /conseil/seances/:slug/bureau: the president runs the sitting; buttons come from the tables of states. */
 export const showChairDesk: Screen = async (visit) =>
@@ -36,23 +71,12 @@ export async function drawChairDesk(
   // A refused act is shown on the desk: its links lead to the desk, not to the address of the act.
   const visit = { ...from, path: addressOf(sitting, '/bureau') };
   const w = inLang(deskWords, visit.lang);
-  return page(visit, {
+  return deskPage(visit, sitting, {
     title: w.chairTitle,
+    lead: w.chairLead,
+    refusals,
     status,
-    live: liveOf(sitting),
-    crumbs: [
-      { path: '/conseil/seances', label: councilWords.sittings[visit.lang] },
-      { path: addressOf(sitting), label: sitting.title[visit.lang] },
-    ],
-    body: (
-      <>
-        <SittingHead visit={visit} sitting={sitting} title={w.chairTitle} />
-        <p class="lead">{w.chairLead}</p>
-        <DeskLinks visit={visit} sitting={sitting} />
-        <RefusalNotice lang={visit.lang} refusals={refusals} />
-        <Conduct visit={visit} sitting={sitting} />
-      </>
-    ),
+    body: <Conduct visit={visit} sitting={sitting} />,
   });
 }
 
@@ -80,10 +104,7 @@ export async function drawSecretariat(
     title: w.secretariatTitle,
     status,
     live: liveOf(sitting),
-    crumbs: [
-      { path: '/conseil/seances', label: councilWords.sittings[visit.lang] },
-      { path: addressOf(sitting), label: sitting.title[visit.lang] },
-    ],
+    crumbs: sittingCrumbs(visit, sitting),
     body: (
       <>
         <div class="clerk-head">

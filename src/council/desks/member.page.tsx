@@ -33,7 +33,7 @@ import { debateWords } from '../sittings/debate.messages.ts';
 import { seatWords } from '../sittings/desk.messages.ts';
 import { itemName } from '../sittings/item.component.tsx';
 import { withNames } from '../sittings/names.page.ts';
-import { addressOf, liveOf, onceOf, ownSittingOf } from '../sittings/request.page.ts';
+import { addressOf, liveOf, ownSittingOf, submissionOf } from '../sittings/request.page.ts';
 import { castBallot } from '../votes/ballot.actions.ts';
 import { chosenName, OwnBallots, type PickedBallot } from '../votes/ballot.component.tsx';
 import type { BallotChoice } from '../votes/ballot.rules.ts';
@@ -222,27 +222,24 @@ export async function drawOwnSeat(
 export const postOwnPresence: Screen = async (visit) => {
   const form = await visit.form();
   const kind = form.text('kind') === 'left' ? 'left' : 'arrived';
-  const once = await onceOf(visit);
   const given = {
-    slug: visit.params['slug'] ?? '',
+    ...(await submissionOf(visit)),
     kind,
     whose: { by: 'own', code: form.text('code') },
-    once,
   } as const;
-  return answer(visit, await notePresence(visit.ctx, visit.viewer, given), null);
+  return answerSeat(visit, await notePresence(visit.ctx, visit.viewer, given));
 };
 
 /** POST /conseil/seances/:slug/ma-place/pouvoir: `holder`, the seat of the colleague who will vote. */
 export const postOwnProxy: Screen = async (visit) => {
   const given = {
-    slug: visit.params['slug'] ?? '',
+    ...(await submissionOf(visit)),
     grantor: 'own',
     holder: numberIn((await visit.form()).text('holder')),
     writtenOn: null,
     illness: 'none',
-    once: await onceOf(visit),
   } as const;
-  return answer(visit, await giveProxy(visit.ctx, visit.viewer, given), null);
+  return answerSeat(visit, await giveProxy(visit.ctx, visit.viewer, given));
 };
 
 /** POST /conseil/seances/:slug/ma-place/revocation: ends the proxy that this member gave. */
@@ -250,22 +247,21 @@ export const postOwnRevocation: Screen = async (visit) => {
   const sitting = await ownSittingOf(visit, 'seat.take');
   const seat = seatOf(sitting, visit.viewer.personId);
   const proxy = sitting.proxies.find((one) => one.grantorSeatId === seat?.id && one.state === 'in_force');
-  if (!proxy) return answer(visit, { ok: false, refusals: [{ code: 'PROXY_ENDED' }] }, null);
-  const given = { slug: sitting.slug, proxyId: proxy.id, once: await onceOf(visit) };
-  return answer(visit, await endProxy(visit.ctx, visit.viewer, given), null);
+  if (!proxy) return answerSeat(visit, { ok: false, refusals: [{ code: 'PROXY_ENDED' }] });
+  const given = { ...(await submissionOf(visit)), proxyId: proxy.id };
+  return answerSeat(visit, await endProxy(visit.ctx, visit.viewer, given));
 };
 
 /** POST /conseil/seances/:slug/ma-place/interet: `rank`, `kind`. */
 export const postOwnInterest: Screen = async (visit) => {
   const form = await visit.form();
   const given = {
-    slug: visit.params['slug'] ?? '',
+    ...(await submissionOf(visit)),
     rank: numberIn(form.text('rank')),
     seat: 'own',
     kind: interestIn(form.text('kind')),
-    once: await onceOf(visit),
   } as const;
-  return answer(visit, await declareInterest(visit.ctx, visit.viewer, given), null);
+  return answerSeat(visit, await declareInterest(visit.ctx, visit.viewer, given));
 };
 
 /** POST /conseil/seances/:slug/ma-place/demande: `rank`, `wanted`. */
@@ -273,29 +269,27 @@ export const postOwnRequest: Screen = async (visit) => {
   const form = await visit.form();
   const wanted = form.text('wanted');
   const given = {
-    slug: visit.params['slug'] ?? '',
+    ...(await submissionOf(visit)),
     rank: numberIn(form.text('rank')),
     seats: 'own',
     wanted: wanted === 'public' || wanted === 'secret' ? wanted : 'none',
-    once: await onceOf(visit),
   } as const;
-  return answer(visit, await requestBallot(visit.ctx, visit.viewer, given), null);
+  return answerSeat(visit, await requestBallot(visit.ctx, visit.viewer, given));
 };
 
 /** POST /conseil/seances/:slug/ma-place/bulletin: `vote`, `seat`, `choice`: a side, none, or the id of a candidacy. */
 export const postBallot: Screen = async (visit) => {
   const form = await visit.form();
   const chosen = choiceOf(form.text('choice'));
-  if (chosen === null) return answer(visit, { ok: false, refusals: [{ code: 'CHOICE_MISSING' }] }, null);
+  if (chosen === null) return answerSeat(visit, { ok: false, refusals: [{ code: 'CHOICE_MISSING' }] });
   const seat = numberIn(form.text('seat'));
   const cast = {
-    slug: visit.params['slug'] ?? '',
+    ...(await submissionOf(visit)),
     voteId: form.text('vote'),
     seatNumber: seat,
     ...chosen,
-    once: await onceOf(visit),
   };
-  return answer(visit, await castBallot(visit.ctx, visit.viewer, cast), { seat, ...chosen });
+  return answerSeat(visit, await castBallot(visit.ctx, visit.viewer, cast), { seat, ...chosen });
 };
 
 function choiceOf(text: string): { choice: BallotChoice; candidacyId: string | null } | null {
@@ -304,10 +298,11 @@ function choiceOf(text: string): { choice: BallotChoice; candidacyId: string | n
   return side ? { choice: text, candidacyId: null } : null;
 }
 
-async function answer(
+/** After an action from a member's seat: back to it, or the same page with every refusal. */
+export async function answerSeat(
   visit: Visit,
   done: Result<unknown, Refused>,
-  picked: PickedBallot | null,
+  picked: PickedBallot | null = null,
 ): Promise<Response> {
   const slug = visit.params['slug'] ?? '';
   if (done.ok || done.refusals.every((one) => one.code === 'ALREADY_DONE'))

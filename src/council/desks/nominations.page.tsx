@@ -5,7 +5,6 @@ import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { page } from '#kit/ui/page.tsx';
 import type { VoicesPanel } from '../attendance/proxies.component.tsx';
 import { appointSingle, proclaimVote } from '../deliberations/proclaim.actions.ts';
 import { councilWords } from '../model/messages.ts';
@@ -22,16 +21,14 @@ import {
 import { birthTyped, candidaciesOpen } from '../nominations/candidates.rules.ts';
 import { nominationWords } from '../nominations/messages.ts';
 import { simulateRound } from '../rehearsal/simulate.actions.ts';
-import { RefusalNotice } from '../sittings/act-button.component.tsx';
 import { MemberPicker } from '../sittings/member-picker.component.tsx';
 import { namedSittingOf, withNames } from '../sittings/names.page.ts';
-import { addressOf, liveOf, onceOf, ownSittingOf, rankOf } from '../sittings/request.page.ts';
+import { addressOf, ownSittingOf, rankOf, submissionOf } from '../sittings/request.page.ts';
 import type { SittingActed } from '../sittings/transaction.actions.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 import { ItemBadge } from './agenda.component.tsx';
-import { answerAct } from './desks.page.tsx';
+import { answerAct, deskPage } from './desks.page.tsx';
 import { countIn, numberIn } from './form-reading.page.ts';
-import { DeskLinks, SittingHead } from './head.component.tsx';
 import { itemChoices } from './voices-forms.page.tsx';
 
 /** What was typed in a form that was refused, by the name of its field. */
@@ -264,20 +261,13 @@ export async function drawNominations(
   const visit = { ...from, path: addressOf(sitting, '/nominations') };
   const w = inLang(nominationWords, visit.lang);
   const nominations = sitting.items.filter((item) => item.nomination !== null);
-  return page(visit, {
+  return deskPage(visit, sitting, {
     title: w.title,
+    lead: w.lead,
+    refusals,
     status,
-    live: liveOf(sitting),
-    crumbs: [
-      { path: '/conseil/seances', label: councilWords.sittings[visit.lang] },
-      { path: addressOf(sitting), label: sitting.title[visit.lang] },
-    ],
     body: (
       <>
-        <SittingHead visit={visit} sitting={sitting} title={w.title} />
-        <p class="lead">{w.lead}</p>
-        <DeskLinks visit={visit} sitting={sitting} />
-        <RefusalNotice lang={visit.lang} refusals={refusals} />
         {nominations.length === 0 && <p>{w.noNomination}</p>}
         {nominations.map(
           (item) =>
@@ -303,7 +293,7 @@ export const postNomination: Screen = async (visit) => {
   const form = await visit.form();
   const typed = { rank: form.text('rank'), post: form.text('post') };
   const given = {
-    ...(await headOf(visit)),
+    ...(await submissionOf(visit)),
     rank: numberIn(typed.rank),
     post: form.text('take') === 'back' ? null : folded(typed.post),
   };
@@ -318,7 +308,7 @@ export const postCandidacy: Screen = async (visit) => {
   const seat = form.text('seat') === '' ? null : numberIn(form.text('seat'));
   const { seats } = await namedSittingOf(visit, 'presence.note');
   const given = {
-    ...(await headOf(visit)),
+    ...(await submissionOf(visit)),
     rank: numberIn(form.text('rank')),
     name: folded(form.text('name')) || (seats.find((one) => one.number === seat)?.name ?? ''),
     seat,
@@ -334,7 +324,7 @@ export const postCandidacyReturn = move('restored');
 
 function move(to: 'withdrawn' | 'restored'): Screen {
   return async (visit) => {
-    const given = { ...(await headOf(visit)), candidacyId: visit.params['id'] ?? '', to };
+    const given = { ...(await submissionOf(visit)), candidacyId: visit.params['id'] ?? '', to };
     return answer(visit, await moveCandidacy(visit.ctx, visit.viewer, given), {});
   };
 }
@@ -342,7 +332,7 @@ function move(to: 'withdrawn' | 'restored'): Screen {
 /** POST /conseil/seances/:slug/candidatures/:id/naissance: `born`. */
 export const postBirth: Screen = async (visit) => {
   const born = birthTyped((await visit.form()).text('born'));
-  const given = { ...(await headOf(visit)), candidacyId: visit.params['id'] ?? '', born };
+  const given = { ...(await submissionOf(visit)), candidacyId: visit.params['id'] ?? '', born };
   return answer(visit, await noteBirth(visit.ctx, visit.viewer, given), {});
 };
 
@@ -350,7 +340,7 @@ export const postBirth: Screen = async (visit) => {
 export const postSecrecy: Screen = async (visit) => {
   const form = await visit.form();
   const given = {
-    ...(await headOf(visit)),
+    ...(await submissionOf(visit)),
     rank: rankOf(visit),
     against: countIn(form.text('against')),
     abstain: countIn(form.text('abstain')),
@@ -361,13 +351,13 @@ export const postSecrecy: Screen = async (visit) => {
 
 /** POST …/points/:rank/effet: the president reads out the single candidacy. */
 export const postEffect: Screen = async (visit) => {
-  const given = { ...(await headOf(visit)), rank: rankOf(visit) };
+  const given = { ...(await submissionOf(visit)), rank: rankOf(visit) };
   return answerAct(visit, await appointSingle(visit.ctx, visit.viewer, given));
 };
 
 /** POST …/points/:rank/tour: the president proclaims a round that elects nobody. */
 export const postRound: Screen = async (visit) => {
-  const given = { ...(await headOf(visit)), rank: rankOf(visit), event: 'proclaim_round' as const };
+  const given = { ...(await submissionOf(visit)), rank: rankOf(visit), event: 'proclaim_round' as const };
   return answerAct(visit, await proclaimVote(visit.ctx, visit.viewer, given));
 };
 
@@ -377,13 +367,9 @@ export const postRoundSimulation: Screen = async (visit) => {
   const votes = Object.entries(form.values)
     .filter(([name]) => name.startsWith('votes-'))
     .map(([name, text]) => [name.slice('votes-'.length), text.trim() === '' ? 0 : countIn(text)] as const);
-  const given = { ...(await headOf(visit)), rank: rankOf(visit), votes: Object.fromEntries(votes) };
+  const given = { ...(await submissionOf(visit)), rank: rankOf(visit), votes: Object.fromEntries(votes) };
   return answerAct(visit, await simulateRound(visit.ctx, visit.viewer, given));
 };
-
-async function headOf(visit: Visit): Promise<{ slug: string; once: string }> {
-  return { slug: visit.params['slug'] ?? '', once: await onceOf(visit) };
-}
 
 /** Spaces of any kind folded: two spellings of one name are one name. */
 function folded(text: string): string {

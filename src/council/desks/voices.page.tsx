@@ -1,28 +1,24 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { page } from '#kit/ui/page.tsx';
 import { InterestsPanel, ItemChairs } from '../attendance/interests.component.tsx';
 import { endProxy } from '../attendance/proxies.actions.ts';
 import type { VoicesPanel } from '../attendance/proxies.component.tsx';
 import { ProxiesPanel } from '../attendance/proxies.component.tsx';
 import { acceptRepeat } from '../core/form.rules.ts';
 import type { Choice } from '../law/outcome.rules.ts';
-import { councilWords } from '../model/messages.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import { currentItem } from '../model/sitting.rules.ts';
-import { RefusalNotice } from '../sittings/act-button.component.tsx';
 import { itemKindWords } from '../sittings/desk.messages.ts';
 import type { ClassifiableKind } from '../sittings/item.rules.ts';
 import { namedSittingOf } from '../sittings/names.page.ts';
-import { addressOf, liveOf, onceOf, rankOf } from '../sittings/request.page.ts';
+import { addressOf, rankOf, submissionOf } from '../sittings/request.page.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 import { RequestsPanel } from '../votes/call.component.tsx';
 import { closeVote, enterCount } from '../votes/close.actions.ts';
 import { chairChoiceOf, chairForm } from './chair-form.page.tsx';
-import { answerAct, showSecretariat } from './desks.page.tsx';
+import { answerAct, deskPage, showSecretariat } from './desks.page.tsx';
 import { countIn } from './form-reading.page.ts';
-import { DeskLinks, SittingHead } from './head.component.tsx';
 import { interestForm, isClassifiable, kindForm, proxyForm, requestForm } from './voices-forms.page.tsx';
 
 /** GET /conseil/seances/:slug/pouvoirs: the secretariat notes who votes for whom, who takes no part, who asks, who chairs. */
@@ -42,20 +38,13 @@ async function drawVoices(from: Visit, refusals: readonly Refused[], status: num
   );
   // While an item is discussed, members ask for a ballot aloud: what is noted next comes first.
   const discussed = currentItem(sitting)?.state === 'under_discussion';
-  return page(visit, {
+  return deskPage(visit, sitting, {
     title: w.title,
+    lead: w.lead,
+    refusals,
     status,
-    live: liveOf(sitting),
-    crumbs: [
-      { path: '/conseil/seances', label: councilWords.sittings[visit.lang] },
-      { path: addressOf(sitting), label: sitting.title[visit.lang] },
-    ],
     body: (
       <>
-        <SittingHead visit={visit} sitting={sitting} title={w.title} />
-        <p class="lead">{w.lead}</p>
-        <DeskLinks visit={visit} sitting={sitting} />
-        <RefusalNotice lang={visit.lang} refusals={refusals} />
         {discussed && requests}
         <ProxiesPanel {...given}>
           <proxyForm.Form {...form} />
@@ -83,7 +72,7 @@ export const postItemChair: Screen = chairForm.postOn((visit, { onDesk }) =>
 
 /** POST /conseil/seances/:slug/pouvoirs/:id/revocation */
 export const postProxyEnd: Screen = async (visit) => {
-  const given = { ...(await headOf(visit)), proxyId: visit.params['id'] ?? '' };
+  const given = { ...(await submissionOf(visit)), proxyId: visit.params['id'] ?? '' };
   const done = acceptRepeat(await endProxy(visit.ctx, visit.viewer, given));
   return done.ok ? redirect(visit, addressOf(given, '/pouvoirs')) : drawVoices(visit, done.refusals, 422);
 };
@@ -92,7 +81,7 @@ export const postProxyEnd: Screen = async (visit) => {
 export const postCount: Screen = async (visit) => {
   const form = await visit.form();
   const given = {
-    ...(await headOf(visit)),
+    ...(await submissionOf(visit)),
     rank: rankOf(visit),
     against: countIn(form.text('against')),
     abstain: countIn(form.text('abstain')),
@@ -110,10 +99,6 @@ export const postCount: Screen = async (visit) => {
 
 function choiceIn(text: string): Choice | null {
   return text === 'for' || text === 'against' || text === 'abstain' ? text : null;
-}
-
-async function headOf(visit: Visit): Promise<{ slug: string; once: string }> {
-  return { slug: visit.params['slug'] ?? '', once: await onceOf(visit) };
 }
 
 /** What each item decides, where the law votes it otherwise; said before it opens. */

@@ -7,13 +7,13 @@ import type { ActScreens } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { memberName } from '../model/member-list.rules.ts';
-import { addressOf } from '../sittings/request.page.ts';
+import { addressOf, sittingCrumbs } from '../sittings/request.page.ts';
 import { adoptMinutes, correctAdoption } from './adoption.actions.ts';
 import { adoptionKind, signatureField, voteFields, votesOf } from './adoption.rules.ts';
 import { memberBy } from './build.rules.ts';
 import { recordRefusals, recordWords } from './messages.ts';
 import { findMinutes, type LaterSitting, listLaterSittings } from './queries.ts';
-import { keptSittingOf, recordCrumbs } from './request.page.ts';
+import { keptSittingOf } from './request.page.ts';
 
 /** /conseil/seances/:slug/proces-verbal/approbation: which later sitting adopted the minutes, and how. */
 export const adoptionForm: ActScreens = actScreens({
@@ -32,7 +32,7 @@ export const adoptionForm: ActScreens = actScreens({
       title: w.adoptTitle,
       lead: w.adoptLead(version),
       button: w.adopt,
-      crumbs: recordCrumbs(visit, sitting, [
+      crumbs: sittingCrumbs(visit, sitting, [
         { path: addressOf(sitting, '/proces-verbal'), label: w.draftMinutes },
       ]),
       before: later.length === 0 && <Notice kind="warning" text={w.noLater} />,
@@ -100,7 +100,7 @@ export const adoptionCorrection: ActScreens = correctionScreens({
     );
     return {
       record: { kind: adoptionKind, id: sitting.id, title: recordWords.adoptTitle, listedOn: path },
-      crumbs: recordCrumbs(visit, sitting, [{ path, label: w.minutes }]),
+      crumbs: sittingCrumbs(visit, sitting, [{ path, label: w.minutes }]),
       lead: isPublished ? undefined : w.correctAdoptionLead,
       closed: isPublished ? w.adoptionFinal : null,
       withdrawable: false,

@@ -9,12 +9,12 @@ import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { readFields } from '../core/form.rules.ts';
 import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
-import { addressOf, rankOf } from '../sittings/request.page.ts';
+import { addressOf, rankOf, sittingCrumbs } from '../sittings/request.page.ts';
 import { saveItemRecord } from './draft.actions.ts';
 import { recordRefusals, recordWords } from './messages.ts';
 import type { ItemWritten } from './minutes.rules.ts';
 import { findMinutes } from './queries.ts';
-import { keptSittingOf, recordCrumbs } from './request.page.ts';
+import { keptSittingOf } from './request.page.ts';
 
 export interface MyRecord {
   readonly report: string;
@@ -160,7 +160,7 @@ export async function showItemRecord(visit: Visit): Promise<Response> {
       text: item.title[lang],
       lead: saved && w.savedVersion(saved.version, formatInstant(saved.editedAt, lang)),
     },
-    crumbs: recordCrumbs(visit, sitting, [
+    crumbs: sittingCrumbs(visit, sitting, [
       { path: addressOf(sitting, '/proces-verbal'), label: w.draftMinutes },
     ]),
     notice: adopted && { kind: 'info', text: w.closedToWriting },

@@ -5,14 +5,14 @@ import { present } from '#kit/base/result.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import { addressOf, sittingOf } from '../sittings/request.page.ts';
+import { addressOf, sittingCrumbs, sittingOf } from '../sittings/request.page.ts';
 import { CorrectionsNotice } from './corrections.component.tsx';
 import { MinutesAdopted, MinutesDesk, MinutesSignatures } from './desk.page.tsx';
 import { DocumentBlocks } from './document-blocks.component.tsx';
 import { settlingForm, signatureForm } from './forms.page.ts';
 import { minutesStates, recordWords } from './messages.ts';
 import { findMinutes, findSettled, type MinutesFound } from './queries.ts';
-import { checkDemoAccess, mayKeep, recordCrumbs } from './request.page.ts';
+import { checkDemoAccess, mayKeep } from './request.page.ts';
 import type { MinutesText } from './text.rules.ts';
 
 /** GET /conseil/seances/:slug/proces-verbal: the desk's draft; for everybody else the published minutes, or nothing. */
@@ -32,7 +32,7 @@ export async function showMinutes(from: Visit): Promise<Response> {
   const corrections = settled === null ? [] : await correctionsOn(visit.ctx, visit.path);
   return page(visit, {
     title,
-    crumbs: recordCrumbs(visit, sitting),
+    crumbs: sittingCrumbs(visit, sitting),
     heading: { kicker: sitting.assembly.name, lead: minutesStates[found.state][visit.lang] },
     body: (
       <>

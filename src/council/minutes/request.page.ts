@@ -3,9 +3,8 @@ import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { hiddenFromDemo } from '#people/public.ts';
 import { recordPermissions } from '../core/permissions.ts';
-import { councilWords } from '../model/messages.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
-import { addressOf, sittingOf } from '../sittings/request.page.ts';
+import { sittingOf } from '../sittings/request.page.ts';
 import { recordWords } from './messages.ts';
 
 /** May this viewer do it in the sitting's own assembly? */
@@ -23,19 +22,6 @@ export async function keptSittingOf(visit: Visit, verb: keyof typeof recordPermi
   if (!mayKeep(visit, sitting, verb)) throw new Stop('NOT_FOUND');
   await checkDemoAccess(visit, sitting);
   return sitting;
-}
-
-/** The way back from a page of the record: the sittings, this sitting, then the pages given. */
-export function recordCrumbs(
-  visit: Visit,
-  sitting: Pick<SittingNow, 'slug' | 'title'>,
-  more: readonly { readonly path: string; readonly label: string }[] = [],
-) {
-  return [
-    { path: '/conseil/seances', label: councilWords.sittings[visit.lang] },
-    { path: addressOf(sitting), label: sitting.title[visit.lang] },
-    ...more,
-  ];
 }
 
 /** Minutes name every member and their settled text is hashed, so a demo visitor is refused instead of shown masked names. */

@@ -4,11 +4,12 @@ import type { Question } from '#kit/forms/questions.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { seatChoice } from '../core/seat-choice.rules.ts';
 import { memberList } from '../model/member-list.rules.ts';
+import { sittingCrumbs } from '../sittings/request.page.ts';
 import { memberBy } from './build.rules.ts';
 import { nameSecretaries } from './draft.actions.ts';
 import { recordRefusals, recordWords } from './messages.ts';
 import { findMinutes } from './queries.ts';
-import { keptSittingOf, recordCrumbs } from './request.page.ts';
+import { keptSittingOf } from './request.page.ts';
 
 /** A program may also send every seat number in `seats`, separated by commas. */
 const otherFields = ['seats2', 'seats3', 'seats4', 'seats5'];
@@ -36,7 +37,7 @@ export const secretariesForm: ActScreens = actScreens({
       title: w.secretaries,
       lead: w.secretariesLead,
       button: w.nameThem,
-      crumbs: recordCrumbs(visit, record.sitting),
+      crumbs: sittingCrumbs(visit, record.sitting),
       before: <p>{named.length === 0 ? w.noSecretary : w.secretariesAre(memberList(named, visit.lang))}</p>,
       hidden: { namings: String(record.namings) },
       questions: [

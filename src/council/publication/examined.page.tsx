@@ -16,9 +16,8 @@ import { correctionBlocks } from '../minutes/corrections.rules.ts';
 import { type ExaminedList, examinedList } from '../minutes/examined.rules.ts';
 import { fateWords, recordWords } from '../minutes/messages.ts';
 import { readNumbers } from '../minutes/queries.ts';
-import { recordCrumbs } from '../minutes/request.page.ts';
 import type { Correction, SittingNow } from '../model/sitting.rules.ts';
-import { addressOf, sittingOf } from '../sittings/request.page.ts';
+import { addressOf, sittingCrumbs, sittingOf } from '../sittings/request.page.ts';
 import { deadlineOf } from './deadlines.rules.ts';
 import { extractWords } from './messages.ts';
 import { registerWords } from './register.messages.ts';
@@ -32,7 +31,7 @@ export const showExamined: Screen = async (visit) => {
   return page(visit, {
     title: w.listed,
     description: w.listedLead,
-    crumbs: recordCrumbs(visit, sitting),
+    crumbs: sittingCrumbs(visit, sitting),
     heading: {
       kicker: sitting.title[visit.lang],
       lead: w.listedLead,

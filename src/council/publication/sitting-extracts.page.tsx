@@ -13,9 +13,9 @@ import { page } from '#kit/ui/page.tsx';
 import { recordPermissions } from '../core/permissions.ts';
 import { isPublished } from '../deliberations/numbering.queries.ts';
 import { readDeliberation } from '../deliberations/queries.ts';
-import { recordCrumbs } from '../minutes/request.page.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { deliberationSlugOf, type ItemNow, type SittingNow } from '../model/sitting.rules.ts';
+import { sittingCrumbs } from '../sittings/request.page.ts';
 import { extractBytes } from './extract.page.tsx';
 import { type HeldRecord, readExtractDetails, readHeldRecord } from './extract.queries.ts';
 import type { ExtractDetails } from './extract.rules.ts';
@@ -92,7 +92,7 @@ export async function showSittingExtracts(visit: Visit): Promise<Response> {
   const publishes = mayWithAny(viewer, recordPermissions, 'act.transmit', sitting.assembly.organisationId);
   return page(visit, {
     title: w.extracts,
-    crumbs: recordCrumbs(visit, sitting),
+    crumbs: sittingCrumbs(visit, sitting),
     heading: { kicker: sitting.title[lang], lead: w.extractsLead },
     actions: [all.length > 0 && { path: `${extractsPath(sitting.slug)}.zip`, label: w.zip }],
     notice: all.length > 0 && unpublished.length === 0 && { kind: 'success', text: w.allPublished },

@@ -11,7 +11,7 @@ import { seatVotes } from '../model/vote-count.rules.ts';
 import { findHeldSitting } from '../sittings/history.queries.ts';
 import { withPublicNames } from '../sittings/names.page.ts';
 import { quorumSentence } from '../sittings/quorum-alarm.rules.ts';
-import { addressOf } from '../sittings/request.page.ts';
+import { addressOf, sittingCrumbs } from '../sittings/request.page.ts';
 import { Hemicycle } from '../votes/hemicycle.component.tsx';
 import { resultWords } from '../votes/messages.ts';
 import { GroupVotesTable, SeatKey, VoteCounts } from '../votes/result.component.tsx';
@@ -130,10 +130,7 @@ export const showReplay: Screen = async (visit) => {
   return page(visit, {
     title: `${w.title}, ${sitting.title[visit.lang]}`,
     description: w.lead,
-    crumbs: [
-      { path: '/conseil/seances', label: councilWords.sittings[visit.lang] },
-      { path: addressOf(sitting), label: sitting.title[visit.lang] },
-    ],
+    crumbs: sittingCrumbs(visit, sitting),
     heading: { kicker: sitting.title[visit.lang], text: w.title, lead: w.lead },
     notice: sitting.standing === 'rehearsal' && {
       kind: 'info',

@@ -3,8 +3,10 @@ import { idempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { withMandate } from '#kit/http/with-mandate.ts';
+import type { Crumb } from '#kit/ui/page.tsx';
 import { placeIn, withoutOwnInterests } from '../assemblies/closed-doors.rules.ts';
 import { councilPermissions } from '../core/permissions.ts';
+import { councilWords } from '../model/messages.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { isActingChair } from './conduct.rules.ts';
 import { findSitting } from './sitting.queries.ts';
@@ -50,14 +52,27 @@ export function addressOf(sitting: Pick<SittingNow, 'slug'>, desk = ''): string 
   return `/conseil/seances/${sitting.slug}${desk}`;
 }
 
+/** The way back from a page of a sitting: the sittings, this sitting, then the pages given. */
+export function sittingCrumbs(
+  visit: Visit,
+  sitting: Pick<SittingNow, 'slug' | 'title'>,
+  more: readonly Crumb[] = [],
+): Crumb[] {
+  return [
+    { path: '/conseil/seances', label: councilWords.sittings[visit.lang] },
+    { path: addressOf(sitting), label: sitting.title[visit.lang] },
+    ...more,
+  ];
+}
+
 /** The live subject of a sitting's pages. */
 export function liveOf(sitting: Pick<SittingNow, 'id'>): string {
   return `council/sitting/${sitting.id}`;
 }
 
-/** The key of the submission; a form that lost it gets a fresh one, so that it is simply done. */
-export async function onceOf(visit: Visit): Promise<string> {
-  return idempotencyKey(visit, (await visit.form()).text('once'));
+/** The sitting that the address names, and the key of the submission; a form that lost it gets a fresh one, so that it is simply done. */
+export async function submissionOf(visit: Visit): Promise<{ readonly slug: string; readonly once: string }> {
+  return { slug: visit.params['slug'] ?? '', once: idempotencyKey(visit, (await visit.form()).text('once')) };
 }
 
 /** The rank that the address names, or « introuvable ». */
