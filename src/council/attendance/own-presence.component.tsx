@@ -7,19 +7,13 @@ import { substituteWords } from '../members/substitutes.messages.ts';
 import type { SeatNow, SittingNow } from '../model/sitting.rules.ts';
 import { sittingIsOver } from '../model/sitting-state.rules.ts';
 import { isSubstituteOf, sitterOf } from '../model/substitute.rules.ts';
+import { ActButton } from '../sittings/act-button.component.tsx';
 import { debateWords } from '../sittings/debate.messages.ts';
 import { seatWords } from '../sittings/desk.messages.ts';
+import type { SittingProps } from '../sittings/props.component.ts';
 
 /** The code on the hall screen, as the secretariat sees it, and the button that draws another. */
-export function PresenceCodeDesk({
-  visit,
-  sitting,
-  code,
-}: {
-  visit: Visit;
-  sitting: SittingNow;
-  code: string | null;
-}) {
+export function PresenceCodeDesk({ visit, sitting, code }: SittingProps & { code: string | null }) {
   const w = inLang(debateWords, visit.lang);
   if (sittingIsOver(sitting.state) || sitting.state === 'drafted') return null;
   return (
@@ -35,12 +29,12 @@ export function PresenceCodeDesk({
       ) : (
         <p>{w.codeNone}</p>
       )}
-      <form method="post" action={visit.href(`/conseil/seances/${sitting.slug}/code`)}>
-        <IdempotencyKey visit={visit} />
-        <button class="button" data-kind="secondary" type="submit">
-          {w.drawCode}
-        </button>
-      </form>
+      <ActButton
+        visit={visit}
+        action={`/conseil/seances/${sitting.slug}/code`}
+        kind="secondary"
+        label={w.drawCode}
+      />
       <p class="muted">
         <small>{w.drawCodeHint}</small>
       </p>

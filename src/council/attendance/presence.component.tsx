@@ -6,22 +6,15 @@ import type { Visit } from '#kit/http/visit.ts';
 import { substituteWords } from '../members/substitutes.messages.ts';
 import { keepsProxy, proxiesInForce } from '../model/item-voices.rules.ts';
 import { nameOfSeat, seatName } from '../model/seat-names.rules.ts';
-import { presentSeats, type SeatNow, type SittingNow } from '../model/sitting.rules.ts';
+import { presentSeats, type SeatNow } from '../model/sitting.rules.ts';
 import { sittingIsOver } from '../model/sitting-state.rules.ts';
 import { sitterOf } from '../model/substitute.rules.ts';
 import { deskWords } from '../sittings/desk.messages.ts';
 import { NameSearch } from '../sittings/name-search.component.tsx';
+import type { SittingProps } from '../sittings/props.component.ts';
 
 /** Every member with a box to tick, their presence and one button: arrival or departure. `group` is the rank of the group shown, or null. */
-export function PresenceTable({
-  visit,
-  sitting,
-  group,
-}: {
-  visit: Visit;
-  sitting: SittingNow;
-  group: number | null;
-}) {
+export function PresenceTable({ visit, sitting, group }: SittingProps & { group: number | null }) {
   const w = inLang(deskWords, visit.lang);
   const shown = sitting.groups.filter((one) => group === null || one.rank === group);
   const seats = sitting.seats.filter((seat) => shown.some((one) => one.id === seat.groupId));
@@ -167,7 +160,7 @@ export function filterOf(group: number | null): string {
 }
 
 /** In a rehearsal, seats arrive and leave by the dozen, so that one person can play the sitting. */
-export function BulkPresence({ visit, sitting }: { visit: Visit; sitting: SittingNow }) {
+export function BulkPresence({ visit, sitting }: SittingProps) {
   const w = inLang(deskWords, visit.lang);
   const action = visit.href(`/conseil/seances/${sitting.slug}/presences`);
   return (
@@ -208,7 +201,7 @@ export function BulkPresence({ visit, sitting }: { visit: Visit; sitting: Sittin
 }
 
 /** Marks everybody, or a whole group, at once. */
-export function GroupPresence({ visit, sitting }: { visit: Visit; sitting: SittingNow }): VNode {
+export function GroupPresence({ visit, sitting }: SittingProps): VNode {
   const w = inLang(deskWords, visit.lang);
   const arrivesFrom = (groupId?: string): boolean =>
     sitting.seats.some(

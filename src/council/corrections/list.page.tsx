@@ -27,6 +27,7 @@ import { FilePrint } from '../publication/stamp.component.tsx';
 import { correctionsPath, isCorrectable } from '../sittings/corrections.rules.ts';
 import { itemHeading } from '../sittings/item.component.tsx';
 import { withNames } from '../sittings/names.page.ts';
+import type { SittingProps } from '../sittings/props.component.ts';
 import { addressOf, sittingOf } from '../sittings/request.page.ts';
 import { recordCorrectionSent } from './actions.ts';
 import { isProclaimed } from './count.rules.ts';
@@ -120,12 +121,7 @@ export async function showCorrections(from: Visit): Promise<Response> {
   });
 }
 
-interface Props {
-  readonly visit: Visit;
-  readonly sitting: SittingNow;
-}
-
-interface ShownProps extends Props {
+interface ShownProps extends SittingProps {
   readonly correction: Correction;
   readonly extracts: readonly IssuedExtract[];
   readonly sentOn: string | null;
@@ -179,7 +175,7 @@ function CorrectionShown({ visit, sitting, correction, extracts, sentOn, isClerk
   );
 }
 
-function WhatToCorrect({ visit, sitting }: Props): VNode {
+function WhatToCorrect({ visit, sitting }: SittingProps): VNode {
   const { lang } = visit;
   const w = inLang(correctionWords, lang);
   const base = correctionsPath(sitting.slug);

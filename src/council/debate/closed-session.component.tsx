@@ -1,17 +1,13 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { bracketed } from '../core/wording.rules.ts';
 import { namesOf } from '../model/seat-names.rules.ts';
-import { closedSessionNow, type SittingNow } from '../model/sitting.rules.ts';
+import { closedSessionNow } from '../model/sitting.rules.ts';
+import { ActButton } from '../sittings/act-button.component.tsx';
+import type { SittingProps } from '../sittings/props.component.ts';
 import { videoWords } from '../video/messages.ts';
 import { closedSessionWords } from './closed-session.messages.ts';
-
-interface Given {
-  readonly visit: Visit;
-  readonly sitting: SittingNow;
-}
 
 /** All that the public and the hall screen are shown while a closed session lasts. */
 export function ClosedToPublic({ visit, hall }: { visit: Visit; hall?: 'hall' }) {
@@ -29,7 +25,7 @@ export function ClosedToPublic({ visit, hall }: { visit: Visit; hall?: 'hall' })
 }
 
 /** On a desk: where one decides of a closed session, or ends the one under way. */
-export function ClosedSessionDesk({ visit, sitting }: Given) {
+export function ClosedSessionDesk({ visit, sitting }: SittingProps) {
   const w = inLang(closedSessionWords, visit.lang);
   const closed = closedSessionNow(sitting);
   const base = `/conseil/seances/${sitting.slug}/huis-clos`;
@@ -43,12 +39,7 @@ export function ClosedSessionDesk({ visit, sitting }: Given) {
         <details>
           <summary>{w.end}</summary>
           <p>{w.endHint}</p>
-          <form method="post" action={visit.href(`${base}/fin`)}>
-            <IdempotencyKey visit={visit} />
-            <button class="button" data-kind="danger" type="submit">
-              {w.endNow}
-            </button>
-          </form>
+          <ActButton visit={visit} action={`${base}/fin`} kind="danger" label={w.endNow} />
         </details>
       </Notice>
     );
@@ -61,7 +52,7 @@ export function ClosedSessionDesk({ visit, sitting }: Given) {
 }
 
 /** The requests for a closed session and what was decided: a fact of the sitting, public once it is over. */
-export function ClosedSessionHistory({ visit, sitting }: Given) {
+export function ClosedSessionHistory({ visit, sitting }: SittingProps) {
   const { lang } = visit;
   const w = inLang(closedSessionWords, lang);
   const askedBy = (numbers: readonly number[]): string => {

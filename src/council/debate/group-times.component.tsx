@@ -1,22 +1,16 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { councilWords } from '../model/messages.ts';
-import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
 import { debateWords } from '../sittings/debate.messages.ts';
+import type { ItemProps } from '../sittings/props.component.ts';
 import { groupTimeCells } from './clock-face.rules.ts';
 import { type GroupTimeLine, groupTimes } from './group-times.rules.ts';
-
-interface Given {
-  readonly visit: Visit;
-  readonly sitting: SittingNow;
-  readonly item: ItemNow;
-}
 
 /**
  * What each group has spoken on the item, against the time it was given. Nothing when no group is to speak, save on a desk,
  * which may give the time.
  */
-export function GroupsTime({ visit, sitting, item, desk }: Given & { desk?: 'desk' }) {
+export function GroupsTime({ visit, sitting, item, desk }: ItemProps & { desk?: 'desk' }) {
   const w = inLang(councilWords, visit.lang);
   const silent = groupTimes(sitting, item, visit.ctx.now()).length === 0;
   if (silent && !desk) return null;
@@ -36,7 +30,7 @@ export function GroupsTime({ visit, sitting, item, desk }: Given & { desk?: 'des
 }
 
 /** The same as a table alone, for the hall screen too. */
-export function GroupsTimeTable({ visit, sitting, item }: Given) {
+export function GroupsTimeTable({ visit, sitting, item }: ItemProps) {
   const w = inLang(councilWords, visit.lang);
   const lines = groupTimes(sitting, item, visit.ctx.now());
   if (lines.length === 0) return null;

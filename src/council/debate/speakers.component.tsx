@@ -3,7 +3,7 @@ import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { councilWords } from '../model/messages.ts';
 import type { Refused } from '../model/refusals.rules.ts';
-import type { InterventionNow, ItemNow, SeatNow, SittingNow } from '../model/sitting.rules.ts';
+import type { InterventionNow, SeatNow, SittingNow } from '../model/sitting.rules.ts';
 import { presentSeats } from '../model/sitting.rules.ts';
 import { type SpeechEventName, speechStateOf, speechStates } from '../model/speech-state.rules.ts';
 import { ActButton, BlockedReason } from '../sittings/act-button.component.tsx';
@@ -13,6 +13,7 @@ import { askingOf } from '../sittings/conduct.rules.ts';
 import { debateWords } from '../sittings/debate.messages.ts';
 import { deskWords } from '../sittings/desk.messages.ts';
 import { MemberPicker } from '../sittings/member-picker.component.tsx';
+import type { ItemProps, SittingProps } from '../sittings/props.component.ts';
 import { offeredSteps } from '../sittings/steps.rules.ts';
 import { type ClockInput, clockFace } from './clock-face.rules.ts';
 
@@ -59,10 +60,7 @@ function clockInput(speech: InterventionNow, now: Date): ClockInput | null {
   return { elapsedMs, quotaMs, state };
 }
 
-interface SpeakerOrderProps {
-  readonly visit: Visit;
-  readonly sitting: SittingNow;
-  readonly item: ItemNow;
+interface SpeakerOrderProps extends ItemProps {
   readonly speech: InterventionNow;
   /** What stands against taking this speaker off the list. */
   readonly refusals: readonly Refused[];
@@ -131,8 +129,26 @@ const nouns: Readonly<Record<Exclude<SpeechEventName, 'withdraw'>, string>> = {
 /** Said once above the list, rather than beside each waiting speaker. */
 const reasonId = 'why-another-speaks';
 
+/** Who has the floor, with their clock. */
+export function CurrentSpeaker({
+  visit,
+  sitting,
+  speech,
+}: SittingProps & { speech: InterventionNow | undefined }) {
+  if (!speech) return <p>{councilWords.nobodySpeaks[visit.lang]}</p>;
+  return (
+    <>
+      <p>
+        <strong>{speech.speaker}</strong>{' '}
+        <span class="speaker-group">{chargedTo(visit.lang, sitting, speech)}</span>
+      </p>
+      <SpeakerClock lang={visit.lang} speech={speech} now={visit.ctx.now()} />
+    </>
+  );
+}
+
 /** Who has the floor, with the clock, then the list of speakers with what the desk can do for each. */
-export function Speakers({ visit, sitting, item }: { visit: Visit; sitting: SittingNow; item: ItemNow }) {
+export function Speakers({ visit, sitting, item }: ItemProps) {
   const w = inLang(councilWords, visit.lang);
   const speech = item.interventions.find((one) => {
     const state = speechStateOf(one);
@@ -143,17 +159,7 @@ export function Speakers({ visit, sitting, item }: { visit: Visit; sitting: Sitt
   return (
     <section class="panel" data-state={speech ? 'live' : undefined}>
       <h2 class="panel-title">{w.speaking}</h2>
-      {speech ? (
-        <>
-          <p>
-            <strong>{speech.speaker}</strong>{' '}
-            <span class="speaker-group">{chargedTo(visit.lang, sitting, speech)}</span>
-          </p>
-          <SpeakerClock lang={visit.lang} speech={speech} now={visit.ctx.now()} />
-        </>
-      ) : (
-        <p>{w.nobodySpeaks}</p>
-      )}
+      <CurrentSpeaker visit={visit} sitting={sitting} speech={speech} />
       {running && <BlockedReason visit={visit} id={reasonId} refusals={[{ code: 'ANOTHER_SPEAKING' }]} />}
       <ol class="speakers">
         {listed.map((one) => (
@@ -168,17 +174,7 @@ export function Speakers({ visit, sitting, item }: { visit: Visit; sitting: Sitt
   );
 }
 
-function Speaker({
-  visit,
-  sitting,
-  item,
-  speech,
-}: {
-  visit: Visit;
-  sitting: SittingNow;
-  item: ItemNow;
-  speech: InterventionNow;
-}) {
+function Speaker({ visit, sitting, item, speech }: ItemProps & { speech: InterventionNow }) {
   const w = inLang(deskWords, visit.lang);
   const asking = askingOf(sitting, visit.viewer);
   const steps = offeredSteps(
@@ -237,7 +233,7 @@ export function chargedTo(
   return speech.kind === 'point_of_order' ? `${group}, ${w.pointOfOrder.toLocaleLowerCase(lang)}` : group;
 }
 
-function AddSpeaker({ visit, sitting, item }: { visit: Visit; sitting: SittingNow; item: ItemNow }) {
+function AddSpeaker({ visit, sitting, item }: ItemProps) {
   const w = inLang(deskWords, visit.lang);
   return (
     <details>

@@ -10,13 +10,7 @@ import { type ItemEvent, itemStates } from '../model/item-state.rules.ts';
 import { councilWords } from '../model/messages.ts';
 import { nextRound } from '../model/nomination-round.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
-import {
-  deliberationSlugOf,
-  type ItemNow,
-  lastVote,
-  type SittingNow,
-  standing,
-} from '../model/sitting.rules.ts';
+import { deliberationSlugOf, type ItemNow, lastVote, standing } from '../model/sitting.rules.ts';
 import { nominationWords } from '../nominations/messages.ts';
 import { ActButton } from '../sittings/act-button.component.tsx';
 import { itemChecks } from '../sittings/checks.rules.ts';
@@ -24,6 +18,7 @@ import { askingOf } from '../sittings/conduct.rules.ts';
 import { debateWords } from '../sittings/debate.messages.ts';
 import { deskWords } from '../sittings/desk.messages.ts';
 import { actLabel } from '../sittings/item.component.tsx';
+import type { ItemProps } from '../sittings/props.component.ts';
 import { offeredSteps } from '../sittings/steps.rules.ts';
 import { resultWords } from '../votes/messages.ts';
 import { countRefusals } from '../votes/ordinary-count.rules.ts';
@@ -123,12 +118,6 @@ const tones = {
   postponed: undefined,
 } as const;
 
-interface ItemActsProps {
-  readonly visit: Visit;
-  readonly sitting: SittingNow;
-  readonly item: ItemNow;
-}
-
 const itemNouns: Readonly<Record<ItemEvent, string>> = {
   open: 'ouverture',
   reopen: 'reouverture',
@@ -167,7 +156,7 @@ const kinds: Partial<Record<ItemEvent, 'quiet' | 'secondary' | 'danger'>> = {
  * What can be done with an item now: its buttons are drawn from the table that the acts obey. Putting it to the vote asks
  * for a mode too, and has a form of its own.
  */
-export function ItemActs({ visit, sitting, item, only }: ItemActsProps & { only?: readonly ItemEvent[] }) {
+export function ItemActs({ visit, sitting, item, only }: ItemProps & { only?: readonly ItemEvent[] }) {
   const w = inLang(deskWords, visit.lang);
   const presides = mayWithAny(
     visit.viewer,
@@ -200,7 +189,6 @@ export function ItemActs({ visit, sitting, item, only }: ItemActsProps & { only?
           action={`/conseil/seances/${sitting.slug}/points/${item.rank}/ouverture`}
           label={w.find_lack(item.rank)}
           kind="secondary"
-          refusals={[]}
         />
       )}
     </div>
@@ -227,7 +215,7 @@ function lacksQuorumOnly(step: {
 }
 
 /** What can be done with the open ballot of an item: close it. Annulling and proclaiming are acts on the item. */
-export function BallotActs({ visit, sitting, item }: ItemActsProps) {
+export function BallotActs({ visit, sitting, item }: ItemProps) {
   const w = inLang(deskWords, visit.lang);
   const vote = lastVote(item);
   if (!vote) return null;

@@ -28,6 +28,7 @@ import { itemChecks, quorumCountNow } from '../sittings/checks.rules.ts';
 import { roleIn } from '../sittings/conduct.rules.ts';
 import { deskWords } from '../sittings/desk.messages.ts';
 import { itemHeading } from '../sittings/item.component.tsx';
+import type { ItemProps } from '../sittings/props.component.ts';
 import { quorumAlarm } from '../sittings/quorum-alarm.rules.ts';
 import { sittingSteps } from '../sittings/steps.rules.ts';
 import { BroadcastDesk } from '../video/broadcast.component.tsx';
@@ -40,17 +41,7 @@ import { AmendmentsDesk } from './amendments.component.tsx';
 import { NominationDiscussed } from './nomination.component.tsx';
 
 /** In a rehearsal: how the seats left vote, candidate by candidate. */
-export function RoundSimulation({
-  visit,
-  sitting,
-  item,
-  vote,
-}: {
-  visit: Visit;
-  sitting: SittingNow;
-  item: ItemNow;
-  vote: VoteNow;
-}) {
+export function RoundSimulation({ visit, sitting, item, vote }: ItemProps & { vote: VoteNow }) {
   const d = inLang(deskWords, visit.lang);
   const w = inLang(nominationWords, visit.lang);
   return (
@@ -83,14 +74,8 @@ export function RoundSimulation({
   );
 }
 
-interface BallotPanelProps {
-  readonly visit: Visit;
-  readonly sitting: SittingNow;
-  readonly item: ItemNow;
-}
-
 /** The ballot seen from a desk: how many came, never how they went; then the result to proclaim. */
-export function BallotPanel({ visit, sitting, item }: BallotPanelProps) {
+export function BallotPanel({ visit, sitting, item }: ItemProps) {
   const d = inLang(deskWords, visit.lang);
   const vote = lastVote(item);
   if (!vote) return null;
@@ -148,7 +133,7 @@ function verdictEvent(sitting: SittingNow, item: ItemNow): 'proclaim' | 'proclai
 }
 
 /** How many ballots came, or the form of the clerk who counts hands. */
-function BallotProgress({ visit, sitting, item, vote }: BallotPanelProps & { vote: VoteNow }) {
+function BallotProgress({ visit, sitting, item, vote }: ItemProps & { vote: VoteNow }) {
   const w = inLang(councilWords, visit.lang);
   const d = inLang(deskWords, visit.lang);
   if (vote.mode === 'ordinary')
@@ -171,7 +156,7 @@ function BallotProgress({ visit, sitting, item, vote }: BallotPanelProps & { vot
   );
 }
 
-function Simulation({ visit, sitting, item }: BallotPanelProps) {
+function Simulation({ visit, sitting, item }: ItemProps) {
   const d = inLang(deskWords, visit.lang);
   return (
     <section class="panel">

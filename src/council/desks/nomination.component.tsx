@@ -1,22 +1,16 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { nextRound } from '../model/nomination-round.rules.ts';
-import { type ItemNow, type SittingNow, standing } from '../model/sitting.rules.ts';
+import { standing } from '../model/sitting.rules.ts';
 import { NominationCandidates, RoundRule } from '../nominations/candidates.component.tsx';
 import { nominationWords } from '../nominations/messages.ts';
+import type { ItemProps } from '../sittings/props.component.ts';
 import { CallVote } from '../votes/call.component.tsx';
 import { RoundResult } from '../votes/round-result.component.tsx';
 
-interface Given {
-  readonly visit: Visit;
-  readonly sitting: SittingNow;
-  readonly item: ItemNow;
-}
-
 /** A nomination under discussion, seen from a desk: who stands, the last round, the next ballot, or no ballot at all. */
-export function NominationDiscussed({ visit, sitting, item }: Given) {
+export function NominationDiscussed({ visit, sitting, item }: ItemProps) {
   const w = inLang(nominationWords, visit.lang);
   const round = nextRound(item);
   const alone = standing(item.nomination).length === 1 && round === 1;
@@ -42,7 +36,7 @@ export function NominationDiscussed({ visit, sitting, item }: Given) {
 }
 
 /** What the council decided about secrecy, abstentions flagged; nothing when it decided nothing. */
-export function SecrecyDecision({ visit, item }: Pick<Given, 'visit' | 'item'>) {
+export function SecrecyDecision({ visit, item }: Pick<ItemProps, 'visit' | 'item'>) {
   const w = inLang(nominationWords, visit.lang);
   const decided = item.nomination?.secrecy;
   if (!decided) return null;
@@ -56,7 +50,7 @@ export function SecrecyDecision({ visit, item }: Pick<Given, 'visit' | 'item'>) 
   );
 }
 
-function SecrecyForm({ visit, sitting, item }: Given) {
+function SecrecyForm({ visit, sitting, item }: ItemProps) {
   const w = inLang(nominationWords, visit.lang);
   const id = (name: string) => `secrecy-${name}-${item.rank}`;
   const counts = [

@@ -11,7 +11,7 @@ import { findConvocation, findReplacement } from '../convocations/queries.ts';
 import { recordPermissions } from '../core/permissions.ts';
 import { ClosedSessionHistory, ClosedToPublic } from '../debate/closed-session.component.tsx';
 import { GroupsTime } from '../debate/group-times.component.tsx';
-import { chargedTo, SpeakerClock } from '../debate/speakers.component.tsx';
+import { CurrentSpeaker } from '../debate/speakers.component.tsx';
 import { Agenda, ItemEnded, isShown } from '../desks/agenda.component.tsx';
 import { Amendments, AmendmentText } from '../desks/amendments.component.tsx';
 import { DeskLinks, SittingHead } from '../desks/head.component.tsx';
@@ -32,7 +32,6 @@ import {
   closedSessionNow,
   currentItem,
   type InterventionNow,
-  type ItemNow,
   lastVote,
   type SittingNow,
   seatOf,
@@ -49,6 +48,7 @@ import { replayWords } from '../replay/messages.ts';
 import { correctionsPath, isCorrectable } from '../sittings/corrections.rules.ts';
 import { itemHeading } from '../sittings/item.component.tsx';
 import { withPublicNames } from '../sittings/names.page.ts';
+import type { ItemProps, SittingProps } from '../sittings/props.component.ts';
 import { followedSittingOf, liveOf } from '../sittings/request.page.ts';
 import { Broadcast } from '../video/broadcast.component.tsx';
 import { Derived } from '../votes/ordinary-count.component.tsx';
@@ -137,14 +137,8 @@ export function AfterSitting({
   );
 }
 
-interface Given {
-  readonly visit: Visit;
-  readonly sitting: SittingNow;
-  readonly item: ItemNow;
-}
-
 /** An item as the public follows it, from its opening to its result. */
-export function ItemFollowed({ visit, sitting, item }: Given) {
+export function ItemFollowed({ visit, sitting, item }: ItemProps) {
   const { lang } = visit;
   const w = inLang(councilWords, lang);
   const vote = lastVote(item);
@@ -173,7 +167,7 @@ export function ItemFollowed({ visit, sitting, item }: Given) {
   );
 }
 
-function Floor({ visit, sitting, item }: Given) {
+function Floor({ visit, sitting, item }: ItemProps) {
   const w = inLang(councilWords, visit.lang);
   const speech =
     item.interventions.find((one) => speechStateOf(one) === 'running') ??
@@ -182,17 +176,7 @@ function Floor({ visit, sitting, item }: Given) {
   return (
     <div class="panel" data-state={speech ? 'live' : undefined}>
       <h3 class="panel-title">{w.speaking}</h3>
-      {speech ? (
-        <>
-          <p>
-            <strong>{speech.speaker}</strong>{' '}
-            <span class="speaker-group">{chargedTo(visit.lang, sitting, speech)}</span>
-          </p>
-          <SpeakerClock lang={visit.lang} speech={speech} now={visit.ctx.now()} />
-        </>
-      ) : (
-        <p>{w.nobodySpeaks}</p>
-      )}
+      <CurrentSpeaker visit={visit} sitting={sitting} speech={speech} />
       {next.length > 0 && (
         <p>
           {w.next}
@@ -210,7 +194,7 @@ function asked(one: Pick<InterventionNow, 'kind' | 'speaker'>, lang: Lang): stri
   return `${one.speaker} (${councilWords.pointOfOrder[lang].toLocaleLowerCase(lang)})`;
 }
 
-function BallotUnderWay({ visit, sitting, item, vote }: Given & { vote: VoteNow }) {
+function BallotUnderWay({ visit, sitting, item, vote }: ItemProps & { vote: VoteNow }) {
   const w = inLang(councilWords, visit.lang);
   return (
     <div class="panel" data-state="live">
@@ -230,7 +214,7 @@ function BallotUnderWay({ visit, sitting, item, vote }: Given & { vote: VoteNow 
 }
 
 /** What a sitting leaves behind: its replay once closed, its files once opened. */
-export function SittingFiles({ visit, sitting }: { visit: Visit; sitting: SittingNow }) {
+export function SittingFiles({ visit, sitting }: SittingProps) {
   const w = inLang(exportWords, visit.lang);
   if (sitting.transitions.every((one) => one.event !== 'open')) return null;
   const base = `/conseil/seances/${sitting.slug}`;

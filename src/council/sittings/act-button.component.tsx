@@ -15,14 +15,14 @@ export interface ActButtonProps {
   readonly label: ComponentChildren;
   readonly kind?: 'secondary' | 'quiet' | 'danger';
   /** What stands against it now: the button stays, and says why. */
-  readonly refusals: readonly Refused[];
+  readonly refusals?: readonly Refused[];
   readonly large?: boolean;
   /** Where the reason is already written on the page, once for several buttons; else it is written beside this one. */
   readonly reasonAt?: string;
 }
 
 /** One act, one button: it posts, or it stays visible with the reason why not. */
-export function ActButton({ visit, action, label, kind, refusals, large, reasonAt }: ActButtonProps) {
+export function ActButton({ visit, action, label, kind, refusals = [], large, reasonAt }: ActButtonProps) {
   const size = large ? 'large' : undefined;
   if (refusals.length === 0) {
     return (

@@ -1,19 +1,14 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
-import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { convocationPermissions } from '../core/permissions.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { broadcastShown, mustBroadcast } from '../sittings/broadcast.rules.ts';
+import type { SittingProps } from '../sittings/props.component.ts';
 import { videoWords } from './messages.ts';
 
-interface Given {
-  readonly visit: Visit;
-  readonly sitting: SittingNow;
-}
-
 /** Where anybody follows the sitting from afar, or sees it again; nothing while the council sits in closed session. */
-export function Broadcast({ visit, sitting }: Given) {
+export function Broadcast({ visit, sitting }: SittingProps) {
   const w = inLang(videoWords, visit.lang);
   const { live, recording } = broadcastShown(sitting);
   const closed = sitting.state === 'closed';
@@ -31,7 +26,7 @@ export function Broadcast({ visit, sitting }: Given) {
 }
 
 /** On a desk: what is missing of the broadcast, and where it is given. */
-export function BroadcastDesk({ visit, sitting }: Given) {
+export function BroadcastDesk({ visit, sitting }: SittingProps) {
   const w = inLang(videoWords, visit.lang);
   if (!mayWithAny(visit.viewer, convocationPermissions, 'broadcast.keep', sitting.assembly.organisationId))
     return null;

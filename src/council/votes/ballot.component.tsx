@@ -10,6 +10,7 @@ import type { BallotNow, ItemNow, SeatNow, SittingNow, VoteNow } from '../model/
 import { RoundRule } from '../nominations/candidates.component.tsx';
 import { nominationWords } from '../nominations/messages.ts';
 import { seatWords } from '../sittings/desk.messages.ts';
+import type { ItemProps } from '../sittings/props.component.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 import type { BallotChoice } from './ballot.rules.ts';
 import { resultWords } from './messages.ts';
@@ -222,10 +223,7 @@ export interface PickedBallot {
   readonly candidacyId: string | null;
 }
 
-interface OwnBallotsProps {
-  readonly visit: Visit;
-  readonly sitting: SittingNow;
-  readonly item: ItemNow;
+interface OwnBallotsProps extends ItemProps {
   readonly vote: VoteNow;
   readonly seat: SeatNow;
   readonly changing: number | null;

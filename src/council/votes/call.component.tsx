@@ -1,29 +1,23 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import type { Visit } from '#kit/http/visit.ts';
 import type { VoicesPanel } from '../attendance/proxies.component.tsx';
 import { bracketed } from '../core/wording.rules.ts';
 import type { BallotMode } from '../law/ballot-mode.rules.ts';
 import { statesOf } from '../model/amendment-state.rules.ts';
-import { currentItem, type ItemNow, type SittingNow } from '../model/sitting.rules.ts';
+import { currentItem } from '../model/sitting.rules.ts';
 import { ActButton, BlockedReason } from '../sittings/act-button.component.tsx';
 import { itemChecks } from '../sittings/checks.rules.ts';
 import { askingOf } from '../sittings/conduct.rules.ts';
 import { actLabel } from '../sittings/item.component.tsx';
+import type { ItemProps } from '../sittings/props.component.ts';
 import { offeredSteps } from '../sittings/steps.rules.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 import { callableModes, proposedMode, requestsNow } from './callable-modes.rules.ts';
 
-interface Given {
-  readonly visit: Visit;
-  readonly sitting: SittingNow;
-  readonly item: ItemNow;
-}
-
 const order: readonly BallotMode[] = ['public', 'ordinary', 'secret'];
 
 /** Puts the item to the vote: the modes the law allows now, the others with their reason, the two counters beside them. */
-export function CallVote({ visit, sitting, item }: Given) {
+export function CallVote({ visit, sitting, item }: ItemProps) {
   const w = inLang(voiceWords, visit.lang);
   const action = `/conseil/seances/${sitting.slug}/points/${item.rank}/scrutin`;
   const asking = askingOf(sitting, visit.viewer, item);
@@ -83,7 +77,7 @@ export function CallVote({ visit, sitting, item }: Given) {
 }
 
 /** The two counters on members present, shown at all times (L2121-21 CGCT). */
-export function RequestCounters({ visit, sitting, item }: Given) {
+export function RequestCounters({ visit, sitting, item }: ItemProps) {
   const w = inLang(voiceWords, visit.lang);
   if (sitting.personalVotes) return null;
   const requests = requestsNow(sitting, item);

@@ -1,15 +1,12 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import type { Visit } from '#kit/http/visit.ts';
 import { itemVoices } from '../model/item-voices.rules.ts';
-import type { ItemNow, SittingNow, VoteNow } from '../model/sitting.rules.ts';
+import type { VoteNow } from '../model/sitting.rules.ts';
+import type { ItemProps } from '../sittings/props.component.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 import { resultWords } from './messages.ts';
 
-interface Given {
-  readonly visit: Visit;
-  readonly sitting: SittingNow;
-  readonly item: ItemNow;
+interface Given extends ItemProps {
   readonly vote: VoteNow;
 }
 

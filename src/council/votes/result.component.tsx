@@ -16,6 +16,7 @@ import {
 import { outcomeBy, type SeatSense, type SeatVote, seatVotes, tallyOf } from '../model/vote-count.rules.ts';
 import { debateWords } from '../sittings/debate.messages.ts';
 import { itemName } from '../sittings/item.component.tsx';
+import type { SittingProps } from '../sittings/props.component.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 import { Hemicycle } from './hemicycle.component.tsx';
 import { groupVotes } from './hemicycle.rules.ts';
@@ -270,15 +271,7 @@ function CountFacts({
 }
 
 /** Who spoke for whom: the minutes name both. */
-function RepresentedSeats({
-  visit,
-  sitting,
-  count,
-}: {
-  visit: Visit;
-  sitting: SittingNow;
-  count: VoteCount;
-}) {
+function RepresentedSeats({ visit, sitting, count }: SittingProps & { count: VoteCount }) {
   const v = inLang(voiceWords, visit.lang);
   const seatOf = (id: string) => sitting.seats.find((seat) => seat.id === id) ?? { number: 0 };
   const pairs = count.representedSeats.map((one) => v.representedBy(seatOf(one.grantor), seatOf(one.holder)));

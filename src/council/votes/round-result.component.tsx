@@ -13,13 +13,11 @@ import {
 import { CandidateVotes } from '../nominations/candidates.component.tsx';
 import { nominationWords } from '../nominations/messages.ts';
 import { proposedRound } from '../nominations/proclamation.rules.ts';
+import type { ItemProps } from '../sittings/props.component.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 import { resultWords } from './messages.ts';
 
-interface RoundResultProps {
-  readonly visit: Visit;
-  readonly sitting: SittingNow;
-  readonly item: ItemNow;
+interface RoundResultProps extends ItemProps {
   readonly vote: VoteNow;
   readonly count: VoteCount;
   /** The wording shown before it is proclaimed: on the chair's desk only. */
