@@ -300,7 +300,7 @@ export function drawPresenceCode(
   ctx: Ctx,
   viewer: Viewer,
   given: { readonly slug: string; readonly once: string },
-): Promise<Result<readonly JournalEvent[], Refused>> {
+): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, given, {
     work: async (tx, sitting, at) => {
       if (!may(viewer, debatePermissions, 'presence_code.draw', sitting.assembly.organisationId))

@@ -1,6 +1,5 @@
-import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { found } from '#kit/http/stop.ts';
@@ -10,7 +9,7 @@ import type { GroupNow, ItemNow, SeatNow, SittingNow } from '../model/sitting.ru
 import type { CouncilTables, DebateTables } from '../model/sitting.tables.ts';
 import { conducts } from '../sittings/conduct.rules.ts';
 import { amendmentTitle } from '../sittings/item.rules.ts';
-import { runSittingAction, sittingEvent } from '../sittings/transaction.actions.ts';
+import { runSittingAction, type SittingActed, sittingEvent } from '../sittings/transaction.actions.ts';
 
 const textMax = 20_000;
 
@@ -29,11 +28,7 @@ export interface ReceivedAmendment {
  * Receives an amendment to an item that is not yet voted, numbered under it in the order of reception. When and how they
  * are tabled is a matter of the internal rules (L2121-8 CGCT) [I].
  */
-export function receiveAmendment(
-  ctx: Ctx,
-  viewer: Viewer,
-  given: ReceivedAmendment,
-): Promise<Result<readonly JournalEvent[], Refused>> {
+export function receiveAmendment(ctx: Ctx, viewer: Viewer, given: ReceivedAmendment): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => found(sitting.items.find((one) => one.rank === given.rank)),
     work: async (tx, sitting, at, item) => {

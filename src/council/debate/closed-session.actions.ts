@@ -1,6 +1,6 @@
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -10,7 +10,7 @@ import { closedSessionNow, currentItem, type SeatNow, type SittingNow } from '..
 import type { DebateTables } from '../model/sitting.tables.ts';
 import { speechStateOf } from '../model/speech-state.rules.ts';
 import { conducts } from '../sittings/conduct.rules.ts';
-import { runSittingAction, sittingEvent } from '../sittings/transaction.actions.ts';
+import { runSittingAction, type SittingActed, sittingEvent } from '../sittings/transaction.actions.ts';
 import { type ClosedSessionCounts, closedSession, countsRefusals } from './closed-session.rules.ts';
 
 export interface AskedClosedSession {
@@ -33,7 +33,7 @@ export function decideClosedSession(
   ctx: Ctx,
   viewer: Viewer,
   asked: AskedClosedSession,
-): Promise<Result<readonly JournalEvent[], Refused>> {
+): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, asked, {
     work: async (tx, sitting, at) => {
       const requesters = asked.requestedBy === 'president' ? [] : seatsOf(sitting, asked.requesters);
@@ -128,7 +128,7 @@ export function endClosedSession(
   ctx: Ctx,
   viewer: Viewer,
   given: { readonly slug: string; readonly once: string },
-): Promise<Result<readonly JournalEvent[], Refused>> {
+): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, given, {
     work: async (tx, sitting, at) => {
       if (!conducts(sitting, viewer)) return refuse<Refused>({ code: 'ROLE_NOT_ALLOWED' });

@@ -1,5 +1,4 @@
-import type { JournalEvent } from '#journal/record.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { found } from '#kit/http/stop.ts';
@@ -7,7 +6,7 @@ import type { Refused } from '../model/refusals.rules.ts';
 import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
 import type { DebateTables } from '../model/sitting.tables.ts';
 import { conducts } from '../sittings/conduct.rules.ts';
-import { runSittingAction, sittingEvent } from '../sittings/transaction.actions.ts';
+import { runSittingAction, type SittingActed, sittingEvent } from '../sittings/transaction.actions.ts';
 import { readMinutes, shareTime } from './group-times.rules.ts';
 
 export interface GivenTimes {
@@ -21,11 +20,7 @@ export interface GivenTimes {
 }
 
 /** Gives each group its time on an item: shared by seats, or as the chair says (internal rules, L2121-16 CGCT). */
-export function giveGroupTimes(
-  ctx: Ctx,
-  viewer: Viewer,
-  given: GivenTimes,
-): Promise<Result<readonly JournalEvent[], Refused>> {
+export function giveGroupTimes(ctx: Ctx, viewer: Viewer, given: GivenTimes): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => found(sitting.items.find((one) => one.rank === given.rank)),
     work: async (tx, sitting, at, item) => {

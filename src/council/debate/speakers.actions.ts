@@ -1,7 +1,6 @@
 import { sql } from 'kysely';
-import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -27,7 +26,12 @@ import { speechChecks } from '../sittings/checks.rules.ts';
 import { askingOf, conducts } from '../sittings/conduct.rules.ts';
 import { moveSpeaker } from '../sittings/speaker-order.rules.ts';
 import { takeStep } from '../sittings/steps.rules.ts';
-import { runSittingAction, sittingEvent, storeSpeechEvent } from '../sittings/transaction.actions.ts';
+import {
+  runSittingAction,
+  type SittingActed,
+  sittingEvent,
+  storeSpeechEvent,
+} from '../sittings/transaction.actions.ts';
 import { speechEffects } from './speech-effects.rules.ts';
 
 export interface NewIntervention {
@@ -85,11 +89,7 @@ export interface AskedIntervention {
 }
 
 /** Puts a member on the list of speakers of an item, charged to their group unless it is a point of order. */
-export function addIntervention(
-  ctx: Ctx,
-  viewer: Viewer,
-  asked: AskedIntervention,
-): Promise<Result<readonly JournalEvent[], Refused>> {
+export function addIntervention(ctx: Ctx, viewer: Viewer, asked: AskedIntervention): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, asked, {
     find: (sitting) => found(sitting.items.find((one) => one.rank === asked.rank)),
     work: async (tx, sitting, at, item) => {
@@ -131,11 +131,7 @@ export interface AskedFloor {
 }
 
 /** A member asks for the floor from their own seat, on the item under discussion; the chair gives it (L2121-16 CGCT). */
-export function askForFloor(
-  ctx: Ctx,
-  viewer: Viewer,
-  asked: AskedFloor,
-): Promise<Result<readonly JournalEvent[], Refused>> {
+export function askForFloor(ctx: Ctx, viewer: Viewer, asked: AskedFloor): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, asked, {
     work: async (tx, sitting, at) => {
       const item = sitting.items.find((one) => one.state === 'under_discussion');
@@ -179,7 +175,7 @@ export function moveSpeakerOnList(
     readonly direction: 'up' | 'down';
     readonly once: string;
   },
-): Promise<Result<readonly JournalEvent[], Refused>> {
+): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => interventionOf(sitting, given.interventionId),
     work: async (tx, sitting, at, { item, speech }) => {
@@ -223,7 +219,7 @@ export function timeIntervention(
     readonly event: Exclude<SpeechEventName, 'withdraw'>;
     readonly once: string;
   },
-): Promise<Result<readonly JournalEvent[], Refused>> {
+): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => interventionOf(sitting, given.interventionId),
     work: async (tx, sitting, at, { item, speech }) => {
@@ -252,7 +248,7 @@ export function withdrawIntervention(
   ctx: Ctx,
   viewer: Viewer,
   given: { readonly slug: string; readonly interventionId: string; readonly once: string },
-): Promise<Result<readonly JournalEvent[], Refused>> {
+): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => interventionOf(sitting, given.interventionId),
     work: async (tx, sitting, at, { item, speech }) => {

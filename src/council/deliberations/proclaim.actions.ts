@@ -1,8 +1,7 @@
 import { sql } from 'kysely';
-import type { JournalEvent } from '#journal/record.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
@@ -97,7 +96,7 @@ export function proclaimVote(
     readonly event?: 'proclaim' | 'proclaim_round';
   },
   recount?: Recount,
-): Promise<Result<readonly JournalEvent[], Refused>> {
+): Promise<SittingActed> {
   const { event = 'proclaim' } = given;
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => found(itemAt(sitting, given.rank)),
@@ -204,7 +203,7 @@ export function settleItem(
     readonly event: Settling;
     readonly once: string;
   },
-): Promise<Result<readonly JournalEvent[], Refused>> {
+): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => found(itemAt(sitting, given.rank)),
     work: async (tx, sitting, at, item) => {

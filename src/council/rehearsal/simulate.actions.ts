@@ -1,6 +1,5 @@
 import { runAction } from '#journal/action.ts';
-import type { JournalEvent } from '#journal/record.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -27,11 +26,7 @@ export interface SimulatedBallots {
  * In a rehearsal only: the fictitious seats that are present and have not voted get a ballot, so that one person can
  * run a whole sitting. Each is marked simulated, and no real sitting can reach this.
  */
-export function simulateBallots(
-  ctx: Ctx,
-  viewer: Viewer,
-  given: SimulatedBallots,
-): Promise<Result<readonly JournalEvent[], Refused>> {
+export function simulateBallots(ctx: Ctx, viewer: Viewer, given: SimulatedBallots): Promise<SittingActed> {
   const at = ctx.now();
   return runAction(ctx, {
     allowed: those(councilPermissions, 'sitting.chair'),
@@ -41,7 +36,7 @@ export function simulateBallots(
       const item = found(itemAt(sitting, given.rank));
       return { sitting, item };
     },
-    work: async (tx, { sitting, item }): Promise<Result<readonly JournalEvent[], Refused>> => {
+    work: async (tx, { sitting, item }): Promise<SittingActed> => {
       const vote = lastVote(item);
       const refusals = [...simulateBallotsRefusals(sitting, vote, viewer)];
       if (refusals.length > 0 || !vote) return refuse(...refusals);

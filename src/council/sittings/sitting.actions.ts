@@ -1,5 +1,4 @@
-import type { JournalEvent } from '#journal/record.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Refused } from '../model/refusals.rules.ts';
@@ -8,7 +7,13 @@ import type { SittingEvent } from '../model/sitting-state.rules.ts';
 import { quorumCountNow } from './checks.rules.ts';
 import { roleIn } from './conduct.rules.ts';
 import { sittingSteps } from './steps.rules.ts';
-import { runSittingAction, sittingEvent, stopSpeeches, storeSittingStep } from './transaction.actions.ts';
+import {
+  runSittingAction,
+  type SittingActed,
+  sittingEvent,
+  stopSpeeches,
+  storeSittingStep,
+} from './transaction.actions.ts';
 
 /** Cancelling is an act of its own: it wants a reason, and tells the members. */
 export type SittingMove = Exclude<SittingEvent, 'cancel'>;
@@ -27,7 +32,7 @@ export function moveSitting(
   ctx: Ctx,
   viewer: Viewer,
   given: { readonly slug: string; readonly event: SittingMove; readonly once: string },
-): Promise<Result<readonly JournalEvent[], Refused>> {
+): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, given, {
     work: async (tx, sitting, at) => {
       const quorum = quorumCountNow(sitting);

@@ -1,5 +1,4 @@
 import { type Selectable, sql } from 'kysely';
-import type { JournalEvent } from '#journal/record.ts';
 import { type Accepted, recordTogether } from '#journal/record-together.ts';
 import { isId } from '#kit/base/ids.ts';
 import { assert, ok, type Result, refuse } from '#kit/base/result.ts';
@@ -17,7 +16,7 @@ import { type SeatNow, seatOf } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
 import { sittingDay } from '../sittings/day.rules.ts';
 import { readSeats } from '../sittings/sitting.queries.ts';
-import { sittingEvent } from '../sittings/transaction.actions.ts';
+import { type SittingActed, sittingEvent } from '../sittings/transaction.actions.ts';
 import { chairsOfTheDay, readItemVoices, readProxies } from '../sittings/voices.queries.ts';
 import { readCandidacyIds } from '../sittings/votes.queries.ts';
 import { type BallotChoice, ballotRefusals, type VoteHall, voiceSeat } from './ballot.rules.ts';
@@ -241,11 +240,7 @@ interface Asked {
  * put in the box once. The journal says who voted and not how: that comes out at the close, or never. Ballots of one
  * second are carried out together, each decided for itself and acknowledged after the commit.
  */
-export function castBallot(
-  ctx: Ctx,
-  viewer: Viewer,
-  cast: CastBallot,
-): Promise<Result<readonly JournalEvent[], Refused>> {
+export function castBallot(ctx: Ctx, viewer: Viewer, cast: CastBallot): Promise<SittingActed> {
   const asked = { viewer, cast, today: civilDay(ctx.now()) };
   return castTogether(ctx, { key: cast.slug, once: cast.once, asked });
 }

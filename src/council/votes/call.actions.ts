@@ -1,6 +1,5 @@
-import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -51,7 +50,7 @@ export function callVote(
     readonly mode: BallotMode;
     readonly once: string;
   },
-): Promise<Result<readonly JournalEvent[], Refused>> {
+): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => found(itemAt(sitting, given.rank)),
     work: (tx, sitting, at, item) => callVoteStep({ tx, viewer, sitting, item, at }, given.mode),
@@ -112,7 +111,7 @@ export function annulVote(
   ctx: Ctx,
   viewer: Viewer,
   given: { readonly slug: string; readonly rank: number; readonly once: string },
-): Promise<Result<readonly JournalEvent[], Refused>> {
+): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => found(itemAt(sitting, given.rank)),
     work: async (tx, sitting, at, item) => {

@@ -1,5 +1,4 @@
-import type { JournalEvent } from '#journal/record.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -68,7 +67,7 @@ export function closeVote(
   ctx: Ctx,
   viewer: Viewer,
   given: { readonly slug: string; readonly rank: number; readonly once: string },
-): Promise<Result<readonly JournalEvent[], Refused>> {
+): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => found(itemAt(sitting, given.rank)),
     work: (tx, sitting, at, item) => closeVoteStep({ tx, viewer, sitting, item, at }),
