@@ -251,7 +251,6 @@ export const deliberationFormWords = {
     en: 'For example: register of resolutions, or Sirene status notice.',
   },
   sourceUrl: { fr: 'Lien vers ce document', en: 'Link to this document' },
-  optional: { fr: '(facultatif)', en: '(optional)' },
   save: { fr: 'Enregistrer', en: 'Save' },
   completeTitle: { fr: 'Compléter d’après une source', en: 'Add details from a source' },
   completeLead: {

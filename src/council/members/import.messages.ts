@@ -38,7 +38,6 @@ export const membersImportWords = {
     en: 'Columns can be in any order. Accents and capitals in headings do not matter. First names can have their own column. Files from the Répertoire national des élus work as they are.',
   },
   column: { fr: 'Colonne', en: 'Column' },
-  whatToWrite: { fr: 'Contenu attendu', en: 'What to enter' },
   template: { fr: 'Télécharger un modèle (CSV)', en: 'Download a template (CSV)' },
   templateName: { fr: 'Membre 1 (exemple à remplacer)', en: 'Membre 1 (exemple à remplacer)' },
   templateGroup: { fr: 'Groupe 1 (exemple à remplacer)', en: 'Groupe 1 (exemple à remplacer)' },

@@ -88,7 +88,6 @@ export const memberWords = {
   historyCaption: { fr: 'Départs et changements de groupe', en: 'Departures and changes of group' },
   historyNone: { fr: 'Aucun départ ni changement de groupe.', en: 'No departures or changes of group.' },
   seatHistory: { fr: 'Historique du siège', en: 'Seat history' },
-  upcoming: { fr: 'À venir', en: 'Upcoming' },
   vacant: { fr: 'Siège vacant', en: 'Vacant seat' },
   vacantToday: {
     fr: 'Ce siège est vacant : il n’est pas compté dans les membres en exercice.',

@@ -103,7 +103,6 @@ export const councilWords = {
   hallSuspended: { fr: 'Séance suspendue', en: 'Meeting suspended' },
   hallClosed: { fr: 'Séance levée', en: 'Meeting closed' },
   hallBetween: { fr: 'La séance est ouverte.', en: 'The meeting is open.' },
-  hallFirst: { fr: 'À l’ordre du jour', en: 'On the agenda' },
   noJs: {
     fr: 'Cette page se met à jour automatiquement. Si JavaScript est désactivé, actualisez-la.',
     en: 'This page updates automatically. If JavaScript is turned off, refresh it.',

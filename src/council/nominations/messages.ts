@@ -44,7 +44,6 @@ export const nominationWords = {
     en: 'Member of the assembly, if the candidate is one',
   },
   seat: { fr: 'Siège', en: 'Seat' },
-  notMember: { fr: 'aucun', en: 'none' },
   born: { fr: 'Date de naissance', en: 'Date of birth' },
   bornOptional: { fr: 'Date de naissance', en: 'Date of birth' },
   bornHint: {
@@ -161,10 +160,6 @@ export const nominationWords = {
   },
   noName: { fr: 'Blanc', en: 'Blank' },
   publicLegend: { fr: 'Votre vote, en votre nom', en: 'Your vote, in your own name' },
-  proclaimNext: {
-    fr: 'Personne n’est élu : proclamez le résultat pour reprendre la discussion, puis lancez le tour suivant.',
-    en: 'Nobody was elected. Announce the result to resume the discussion, then start the next round.',
-  },
   whereBirths: {
     fr: 'Le secrétariat peut la saisir sur la page des nominations.',
     en: 'The secretariat can enter it on the appointments page.',

@@ -42,7 +42,6 @@ export const debateWords = {
   takeOff: { fr: 'Retirer de la liste', en: 'Remove from the list' },
   up: { fr: 'Monter', en: 'Move up' },
   down: { fr: 'Descendre', en: 'Move down' },
-  askedFromSeat: { fr: 'a demandé la parole depuis sa place', en: 'asked to speak from their seat' },
   orderNote: {
     fr: 'Pendant un rappel au règlement, le temps de l’orateur et celui de son groupe sont mis en pause.',
     en: 'During a point of order, the timers of the speaker and their group are paused.',

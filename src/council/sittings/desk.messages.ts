@@ -12,7 +12,6 @@ export const deskWords = {
   secretariatTitle: { fr: 'Secrétariat de séance', en: 'Clerk’s desk' },
   sittingPanel: { fr: 'Séance', en: 'Meeting' },
   votePanel: { fr: 'Scrutin', en: 'Ballot' },
-  itemPanel: { fr: 'Point en cours', en: 'Current item' },
   noItem: {
     fr: 'Aucun point n’est en discussion. Ouvrez-en un dans l’ordre du jour.',
     en: 'No item is under discussion. Open one in the agenda.',

@@ -275,7 +275,6 @@ export const voiceWords = {
     fr: 'Vous vous retirez pendant le vote des comptes (L2121-14 CGCT).',
     en: 'You must leave during the vote on the accounts (L2121-14 CGCT).',
   },
-  ownProxy: { fr: 'Pouvoir', en: 'Proxy' },
   ownGiven: {
     fr: ({ name, number }: Named) =>
       `Vous avez donné pouvoir ${name ? `à ${name}` : `au siège ${number}`}. Il cesse dès que vous arrivez.`,
