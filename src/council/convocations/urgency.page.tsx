@@ -23,7 +23,8 @@ export const rulingForm: ActScreens = actScreens({
     if (convocation.notice !== 'urgent') throw new Stop('NOT_FOUND');
     return { sitting, reason: convocation.urgencyReason };
   },
-  page: ({ lang }, { sitting, reason }) => {
+  page: (visit, { sitting, reason }) => {
+    const { lang } = visit;
     const w = inLang({ ...convocationWords, ...urgencyWords }, lang);
     const items = sitting.items
       .filter((item) => item.state === 'scheduled')

@@ -25,7 +25,7 @@ export function RenewalChanges({ visit, plan, seatsBefore }: Props): VNode {
   const { groupToCreate, emailUnknown } = inLang(membersImportWords, lang);
   const { asked, rows, leaving, corrected } = plan;
   const president = rows.find((row) => row.rank === 0);
-  const facts = [
+  const facts: readonly (readonly [string, string | number])[] = [
     [w.day, formatPartialDate(asked.day, lang)],
     [w.seats, w.change(seatsBefore, asked.seats)],
     [w.vacant, asked.seats - rows.length],
