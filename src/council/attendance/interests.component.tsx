@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
+import { Panel } from '../core/panel.component.tsx';
 import { DatedRuleText } from '../law/dated-law.component.tsx';
 import { isAfterReform, representativesRule } from '../law/dated-law.rules.ts';
 import { isUnfinished } from '../model/chair.rules.ts';
@@ -22,10 +23,7 @@ export function InterestsPanel({ visit, sitting, children }: VoicesPanel) {
   const day = dayOf({ visit, sitting });
   const rule = sitting.assembly.openTo === 'everybody' && representativesRule(sitting.profile, day);
   return (
-    <section class="panel stack" aria-labelledby="interests">
-      <h2 class="panel-title" id="interests">
-        {w.interests}
-      </h2>
+    <Panel id="interests" title={w.interests}>
       <p>
         {w.interestsLead} {isAfterReform(day) && w.silentPresence}
       </p>
@@ -45,7 +43,7 @@ export function InterestsPanel({ visit, sitting, children }: VoicesPanel) {
         ))}
       </ul>
       {sitting.items.some(isOpen) && children}
-    </section>
+    </Panel>
   );
 }
 
@@ -87,10 +85,7 @@ function TakeBack({ visit, sitting, item, seatId }: VoicesPanel & { item: ItemNo
 export function ItemChairs({ visit, sitting, children }: VoicesPanel) {
   const w = inLang(voiceWords, visit.lang);
   return (
-    <section class="panel stack" aria-labelledby="chairs">
-      <h2 class="panel-title" id="chairs">
-        {w.chairs}
-      </h2>
+    <Panel id="chairs" title={w.chairs}>
       <p>{w.chairsLead}</p>
       <ul>
         {sitting.items.map((item) => (
@@ -103,6 +98,6 @@ export function ItemChairs({ visit, sitting, children }: VoicesPanel) {
         ))}
       </ul>
       {sitting.items.some(isUnfinished) && !sittingIsOver(sitting.state) && children}
-    </section>
+    </Panel>
   );
 }

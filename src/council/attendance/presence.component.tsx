@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatHour } from '#kit/dates/instant.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { Panel } from '../core/panel.component.tsx';
 import { substituteWords } from '../members/substitutes.messages.ts';
 import { keepsProxy, proxiesInForce } from '../model/item-voices.rules.ts';
 import { nameOfSeat, seatName } from '../model/seat-names.rules.ts';
@@ -164,10 +165,7 @@ export function BulkPresence({ visit, sitting }: SittingProps) {
   const w = inLang(deskWords, visit.lang);
   const action = visit.href(`/conseil/seances/${sitting.slug}/presences`);
   return (
-    <section class="panel stack" aria-labelledby="bulk">
-      <h2 class="panel-title" id="bulk">
-        {w.bulkTitle}
-      </h2>
+    <Panel id="bulk" title={w.bulkTitle}>
       <p>{w.bulkHint}</p>
       <form method="post" action={action}>
         <IdempotencyKey visit={visit} />
@@ -196,7 +194,7 @@ export function BulkPresence({ visit, sitting }: SittingProps) {
           <Bulk kind="left" of="range" label={w.rangeLeaves} />
         </div>
       </form>
-    </section>
+    </Panel>
   );
 }
 

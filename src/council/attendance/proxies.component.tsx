@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { Panel } from '../core/panel.component.tsx';
 import { substituteWords } from '../members/substitutes.messages.ts';
 import { councilWords } from '../model/messages.ts';
 import { nameOfSeat, seatName } from '../model/seat-names.rules.ts';
@@ -23,15 +24,12 @@ export interface VoicesPanel {
 export function ProxiesPanel({ visit, sitting, children }: VoicesPanel) {
   const w = inLang(voiceWords, visit.lang);
   return (
-    <section class="panel stack" aria-labelledby="proxies">
-      <h2 class="panel-title" id="proxies">
-        {w.proxies}
-      </h2>
+    <Panel id="proxies" title={w.proxies}>
       <p>{sitting.personalVotes ? sayRefusal({ code: 'PERSONAL_VOTES_ONLY' }, visit.lang) : w.proxiesLead}</p>
       {sitting.rules.substitutes.value !== 'none' && <p>{substituteWords.proxyWarning[visit.lang]}</p>}
       {sitting.proxies.length === 0 ? <p>{w.noProxy}</p> : <ProxyTable visit={visit} sitting={sitting} />}
       {!sittingIsOver(sitting.state) && !sitting.personalVotes && children}
-    </section>
+    </Panel>
   );
 }
 

@@ -11,6 +11,7 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { NoteText, PieceLine } from '../agenda/item.component.tsx';
 import { DeclarationsToReview } from '../attendance/interests.component.tsx';
+import { Panel } from '../core/panel.component.tsx';
 import { convocationPermissions } from '../core/permissions.ts';
 import { bracketed, capitalised, citation } from '../core/wording.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
@@ -170,10 +171,7 @@ export function ConvocationFacts({ visit, slug, convocation }: ConvocationFactsP
   const isPublic = convocation.openTo === 'everybody';
   const number = w.registerNumber(convocation.number);
   return (
-    <section class="panel stack" aria-labelledby="convened">
-      <h2 class="panel-title" id="convened">
-        {w.convenedTitle}
-      </h2>
+    <Panel id="convened" title={w.convenedTitle}>
       <p>{w.convened(w[convocation.notice], formatInstant(convocation.sentAt, lang))}.</p>
       {convocation.notice === 'second' && <Notice kind="info" text={w.notNeeded} />}
       <dl class="facts">
@@ -220,7 +218,7 @@ export function ConvocationFacts({ visit, slug, convocation }: ConvocationFactsP
           </a>
         </p>
       )}
-    </section>
+    </Panel>
   );
 }
 

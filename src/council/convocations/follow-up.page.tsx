@@ -13,6 +13,7 @@ import { page } from '#kit/ui/page.tsx';
 import { MailFailureReason, MailNotice } from '#people/parts.tsx';
 import { hiddenFromDemo } from '#people/public.ts';
 import { draftOf } from '../agenda/request.page.ts';
+import { Panel } from '../core/panel.component.tsx';
 import { convocationPermissions } from '../core/permissions.ts';
 import { titleSaid } from '../core/wording.rules.ts';
 import { memberWords } from '../members/messages.ts';
@@ -57,10 +58,7 @@ export function ExpectedPresence({
   const { counts } = found;
   const colon = visit.lang === 'fr' ? ' : ' : ': ';
   return (
-    <section class="panel stack" aria-labelledby="expected">
-      <h2 class="panel-title" id="expected">
-        {w.expectedTitle}
-      </h2>
+    <Panel id="expected" title={w.expectedTitle}>
       <p>
         <strong>{w.expected(found.expected, found.inOffice)}.</strong> {w.expectedQuorum(found.required)}{' '}
         {found.quorum === 'expected' ? w.expectedYes : w.expectedNo}
@@ -80,7 +78,7 @@ export function ExpectedPresence({
         </li>
       </ul>
       <Notice kind="warning" text={w.onTheSpot} />
-    </section>
+    </Panel>
   );
 }
 

@@ -11,6 +11,7 @@ import { hiddenFromDemo } from '#people/public.ts';
 import { isKeptFrom } from '../assemblies/closed-doors.rules.ts';
 import { readMembers } from '../assemblies/queries.ts';
 import { acceptRepeat } from '../core/form.rules.ts';
+import { Panel } from '../core/panel.component.tsx';
 import { seatChoice } from '../core/seat-choice.rules.ts';
 import type { Answer } from '../model/convocation.tables.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
@@ -107,10 +108,7 @@ const replyForm = declareForm({
 function OwnReading({ visit, own: { key, sending } }: Props): VNode {
   const w = inLang(convocationWords, visit.lang);
   return (
-    <section class="panel stack" aria-labelledby="reading">
-      <h2 class="panel-title" id="reading">
-        {w.reading}
-      </h2>
+    <Panel id="reading" title={w.reading}>
       <p>{w.ownSent(formatInstant(sending.at, visit.lang))}</p>
       {sending.readAt ? (
         <p>
@@ -121,7 +119,7 @@ function OwnReading({ visit, own: { key, sending } }: Props): VNode {
       ) : (
         <readingForm.Form visit={visit} thing={key} />
       )}
-    </section>
+    </Panel>
   );
 }
 
@@ -132,10 +130,7 @@ function OwnReply({ visit, own }: Props): VNode {
   const last = sending.replies.at(-1) ?? null;
   const open = sitting.state === 'convened';
   return (
-    <section class="panel stack" aria-labelledby="reply">
-      <h2 class="panel-title" id="reply">
-        {w.replyTitle}
-      </h2>
+    <Panel id="reply" title={w.replyTitle}>
       {last && (
         <p>
           <strong>{replySaid(visit, last)}</strong>
@@ -161,7 +156,7 @@ function OwnReply({ visit, own }: Props): VNode {
           </ul>
         </details>
       )}
-    </section>
+    </Panel>
   );
 }
 

@@ -9,6 +9,7 @@ import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { draftCrumbs, draftOf, preparationPath } from '../agenda/request.page.ts';
 import { membersInOffice } from '../assemblies/queries.ts';
+import { Panel } from '../core/panel.component.tsx';
 import { citation } from '../core/wording.rules.ts';
 import { DatedRuleText } from '../law/dated-law.component.tsx';
 import { copiesRule } from '../law/dated-law.rules.ts';
@@ -44,10 +45,7 @@ export function NoticeJudged({ visit, draft, notice }: Props) {
   const rule = profile.notice[draft.notice];
   const lawful = notice.lawful === 'yes';
   return (
-    <section class="panel stack" aria-labelledby="notice">
-      <h2 class="panel-title" id="notice">
-        {w.noticeTitle}
-      </h2>
+    <Panel id="notice" title={w.noticeTitle}>
       <p>
         <span class="badge" data-tone={lawful ? 'success' : 'error'}>
           {w.clearDays}
@@ -68,7 +66,7 @@ export function NoticeJudged({ visit, draft, notice }: Props) {
       </dl>
       <p class="muted">{w.howCounted}</p>
       {!lawful && <LawfulWays visit={visit} draft={draft} notice={notice} />}
-    </section>
+    </Panel>
   );
 }
 
@@ -167,21 +165,15 @@ async function drawCheck(visit: Visit, draft: Draft): Promise<Response> {
         <NoticeJudged visit={visit} draft={draft} notice={ready.notice} />
         <SemesterNotice visit={visit} found={await findSemester(visit.ctx, draft)} />
         {draft.venue === 'video' && <LiveAddress visit={visit} draft={draft} live={live} />}
-        <section class="panel stack" aria-labelledby="members">
-          <h2 class="panel-title" id="members">
-            {w.toMembers}
-          </h2>
+        <Panel id="members" title={w.toMembers}>
           <ul>
             <li>{w.membersCount(members.length)}</li>
             <li>{w.byEmail(withAddress)}</li>
             {members.length > withAddress && <li>{w.byHand(members.length - withAddress)}</li>}
           </ul>
           <CopyReminder visit={visit} draft={draft} />
-        </section>
-        <section class="panel stack" aria-labelledby="frozen">
-          <h2 class="panel-title" id="frozen">
-            {w.agenda}
-          </h2>
+        </Panel>
+        <Panel id="frozen" title={w.agenda}>
           <ol>
             {draft.items.map((item) => (
               <li key={item.id}>{item.titleFr}</li>
@@ -191,7 +183,7 @@ async function drawCheck(visit: Visit, draft: Draft): Promise<Response> {
             {w.fingerprint} <code class="hash">sha256:{agenda.sha256}</code>
           </p>
           <p class="muted">{w.fingerprintHint}</p>
-        </section>
+        </Panel>
         <sendForm.Form
           visit={visit}
           thing={draft}

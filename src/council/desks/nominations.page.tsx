@@ -6,6 +6,7 @@ import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { VoicesPanel } from '../attendance/proxies.component.tsx';
+import { Panel } from '../core/panel.component.tsx';
 import { appointSingle, proclaimVote } from '../deliberations/proclaim.actions.ts';
 import { councilWords } from '../model/messages.ts';
 import { answerOf } from '../model/nomination-round.rules.ts';
@@ -40,10 +41,7 @@ export function DeclareNomination({ visit, sitting, typed }: Desk) {
   const w = inLang(nominationWords, visit.lang);
   const free = (item: ItemNow) => item.state === 'scheduled' && item.kind === 'deliberation';
   return (
-    <section class="panel stack" aria-labelledby="declare">
-      <h2 class="panel-title" id="declare">
-        {w.declareTitle}
-      </h2>
+    <Panel id="declare" title={w.declareTitle}>
       <p>{w.declareHint}</p>
       {!sitting.items.some(free) && <p>{w.noneToDeclare}</p>}
       {sitting.items.some(free) && (
@@ -76,7 +74,7 @@ export function DeclareNomination({ visit, sitting, typed }: Desk) {
           </button>
         </form>
       )}
-    </section>
+    </Panel>
   );
 }
 

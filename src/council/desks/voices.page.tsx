@@ -6,6 +6,7 @@ import { endProxy } from '../attendance/proxies.actions.ts';
 import type { VoicesPanel } from '../attendance/proxies.component.tsx';
 import { ProxiesPanel } from '../attendance/proxies.component.tsx';
 import { acceptRepeat } from '../core/form.rules.ts';
+import { Panel } from '../core/panel.component.tsx';
 import type { Choice } from '../law/outcome.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import { currentItem } from '../model/sitting.rules.ts';
@@ -107,10 +108,7 @@ export function ItemKinds({ visit, sitting }: VoicesPanel) {
   const special = sitting.items.filter((item) => item.kind !== 'deliberation' && item.kind !== 'nomination');
   const said = (kind: ClassifiableKind) => itemKindWords[kind][visit.lang];
   return (
-    <section class="panel stack" aria-labelledby="kinds">
-      <h2 class="panel-title" id="kinds">
-        {w.kinds}
-      </h2>
+    <Panel id="kinds" title={w.kinds}>
       <p>{w.kindsLead}</p>
       <ul>
         {special.map((item) => (
@@ -122,6 +120,6 @@ export function ItemKinds({ visit, sitting }: VoicesPanel) {
         ))}
       </ul>
       {sitting.items.some(isClassifiable) && <kindForm.Form visit={visit} thing={sitting} />}
-    </section>
+    </Panel>
   );
 }

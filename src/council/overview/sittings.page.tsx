@@ -12,6 +12,7 @@ import { insideOrganisation } from '../assemblies/closed-doors.rules.ts';
 import { ownHref, ownPath } from '../assemblies/link.component.ts';
 import { assemblyOfOrganisation } from '../assemblies/queries.ts';
 import { convocationWords } from '../convocations/messages.ts';
+import { Panel } from '../core/panel.component.tsx';
 import { convocationPermissions, councilPermissions } from '../core/permissions.ts';
 import { sittingTones } from '../desks/head.component.tsx';
 import { councilWords } from '../model/messages.ts';
@@ -122,10 +123,7 @@ export function PreparedList({ visit, prepared }: { visit: Visit; prepared: read
   const w = inLang(preparationWords, visit.lang);
   if (!may(visit.viewer, convocationPermissions, 'sitting.prepare')) return null;
   return (
-    <section class="panel stack" aria-labelledby="prepared">
-      <h2 class="panel-title" id="prepared">
-        {w.preparing}
-      </h2>
+    <Panel id="prepared" title={w.preparing}>
       <p class="muted">{w.preparingHint}</p>
       {prepared.length > 0 && (
         <ul>
@@ -142,7 +140,7 @@ export function PreparedList({ visit, prepared }: { visit: Visit; prepared: read
           {w.prepareNew}
         </a>
       </p>
-    </section>
+    </Panel>
   );
 }
 

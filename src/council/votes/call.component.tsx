@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { VoicesPanel } from '../attendance/proxies.component.tsx';
+import { Panel } from '../core/panel.component.tsx';
 import { bracketed } from '../core/wording.rules.ts';
 import type { BallotMode } from '../law/ballot-mode.rules.ts';
 import { statesOf } from '../model/amendment-state.rules.ts';
@@ -99,10 +100,7 @@ export function RequestsPanel({ visit, sitting, children }: VoicesPanel) {
   const item = currentItem(sitting);
   const discussed = item?.state === 'under_discussion' ? item : null;
   return (
-    <section class="panel stack" aria-labelledby="requests">
-      <h2 class="panel-title" id="requests">
-        {w.requests}
-      </h2>
+    <Panel id="requests" title={w.requests}>
       <p>{w.requestsLead}</p>
       {discussed ? (
         <>
@@ -112,6 +110,6 @@ export function RequestsPanel({ visit, sitting, children }: VoicesPanel) {
       ) : (
         <p>{w.noDiscussion}</p>
       )}
-    </section>
+    </Panel>
   );
 }
