@@ -1,6 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { SelectField } from '#kit/forms/fields.tsx';
+import { type FieldProps, SelectField, TextField } from '#kit/forms/fields.tsx';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -36,6 +36,11 @@ import { itemChoices } from './voices-forms.page.tsx';
 type Typed = Readonly<Record<string, string>>;
 type Desk = VoicesPanel & { readonly typed: Typed };
 
+/** A field holds what was typed; the refusals are shown above the desk, not beside it. */
+function refilled(values: Typed): Pick<FieldProps, 'state' | 'sentences'> {
+  return { state: { values, faults: [] }, sentences: {} };
+}
+
 /** The form that says an item is a nomination, while it can still be said. */
 export function DeclareNomination({ visit, sitting, typed }: Desk) {
   const w = inLang(nominationWords, visit.lang);
@@ -51,24 +56,10 @@ export function DeclareNomination({ visit, sitting, typed }: Desk) {
             id="nomination-item"
             name="rank"
             label={voiceWords.item[visit.lang]}
-            state={{ values: typed, faults: [] }}
-            sentences={{}}
+            {...refilled(typed)}
             choices={itemChoices(visit.lang, sitting.items.filter(free))}
           />
-          <div class="field">
-            <label for="nomination-post">{w.post}</label>
-            <p class="field-hint" id="nomination-post-hint">
-              {w.postHint}
-            </p>
-            <input
-              id="nomination-post"
-              name="post"
-              type="text"
-              autocomplete="off"
-              aria-describedby="nomination-post-hint"
-              value={typed['post'] ?? ''}
-            />
-          </div>
+          <TextField id="nomination-post" name="post" label={w.post} hint={w.postHint} {...refilled(typed)} />
           <button class="button" data-kind="secondary" type="submit">
             {w.declare}
           </button>
@@ -201,20 +192,7 @@ function CandidacyForm({ visit, sitting, item, typed }: Given) {
       <IdempotencyKey visit={visit} />
       <input type="hidden" name="rank" value={item.rank} />
       <h3>{w.addTitle}</h3>
-      <div class="field">
-        <label for={id('name')}>{w.name}</label>
-        <p class="field-hint" id={id('name-hint')}>
-          {w.nameHint}
-        </p>
-        <input
-          id={id('name')}
-          name="name"
-          type="text"
-          autocomplete="off"
-          aria-describedby={id('name-hint')}
-          value={mine['name'] ?? ''}
-        />
-      </div>
+      <TextField id={id('name')} name="name" label={w.name} hint={w.nameHint} {...refilled(mine)} />
       <MemberPicker
         lang={visit.lang}
         id={id('seat')}
@@ -223,19 +201,15 @@ function CandidacyForm({ visit, sitting, item, typed }: Given) {
         seats={sitting.seats}
         value={mine['seat']}
       />
-      <div class="field" data-width="short">
-        <label for={id('born')}>{w.bornOptional}</label>
-        <p class="field-hint" id={id('born-hint')}>
-          {w.bornHint}
-        </p>
-        <input
-          id={id('born')}
-          name="born"
-          type="date"
-          aria-describedby={id('born-hint')}
-          value={mine['born'] ?? ''}
-        />
-      </div>
+      <TextField
+        id={id('born')}
+        name="born"
+        type="date"
+        width="short"
+        label={w.bornOptional}
+        hint={w.bornHint}
+        {...refilled(mine)}
+      />
       <button class="button" data-kind="secondary" type="submit">
         {w.add}
         <span class="visually-hidden">{w.ofItem(item.rank)}</span>

@@ -6,6 +6,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { councilPermissions } from '../core/permissions.ts';
+import type { Choice } from '../law/outcome.rules.ts';
 import { type Refused, sittingConstraints } from '../model/refusals.rules.ts';
 import { itemAt, lastVote, type SittingNow, type VoteNow } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
@@ -41,7 +42,8 @@ export function simulateBallots(ctx: Ctx, viewer: Viewer, given: SimulatedBallot
       const refusals = [...simulateBallotsRefusals(sitting, vote, viewer)];
       if (refusals.length > 0 || !vote) return refuse(...refusals);
       const voices = missingVoices(sitting, item, vote).toReversed();
-      if (voices.length > 0) await storeSimulatedBallots(tx, vote, voices, given, at);
+      const choices = voices.map((_, index) => ({ choice: choiceAt(index, given), candidacy_id: null }));
+      await storeSimulated(tx, vote, voices, choices, at);
       const seats = voices.map((voice) => voice.seat);
       const numbers = seats.map((seat) => seat.number).toReversed();
       return ok([sittingEvent(sitting, 'ballots.simulated', { vote: vote.id, seats: numbers })]);
@@ -49,40 +51,6 @@ export function simulateBallots(ctx: Ctx, viewer: Viewer, given: SimulatedBallot
     events: (events) => events,
     constraints: sittingConstraints,
   });
-}
-
-async function storeSimulatedBallots(
-  tx: Tx,
-  vote: VoteNow,
-  voices: readonly MissingVoice[],
-  given: SimulatedBallots,
-  at: Date,
-): Promise<void> {
-  const db = tx.withTables<CouncilTables>();
-  const vote_id = vote.id;
-  if (vote.mode === 'secret') {
-    await db
-      .insertInto('council.secret_voter')
-      .values(voices.map(({ seat, castBy }) => ({ vote_id, seat_id: seat.id, cast_by_seat_id: castBy })))
-      .execute();
-    const choices = voices.map((_, index) => ({ vote_id, choice: choiceAt(index, given) }));
-    await db.insertInto('council.secret_ballot').values(choices).execute();
-    return;
-  }
-  await db
-    .insertInto('council.ballot')
-    .values(
-      voices.map(({ seat, castBy }, index) => ({
-        vote_id,
-        seat_id: seat.id,
-        attempt: 1,
-        choice: choiceAt(index, given),
-        cast_at: at,
-        origin: 'simulated' as const,
-        cast_by_seat_id: castBy,
-      })),
-    )
-    .execute();
 }
 
 function choiceAt(index: number, given: SimulatedBallots): 'for' | 'against' | 'abstain' {
@@ -122,7 +90,8 @@ export function simulateRound(ctx: Ctx, viewer: Viewer, given: SimulatedRound): 
     const voices = vote ? missingVoices(sitting, item, vote) : [];
     const refusals = [...simulateRoundRefusals(sitting, vote, viewer, given, voices.length)];
     if (refusals.length > 0 || !vote) return refuse(...refusals);
-    if (voices.length > 0) await storeSimulatedRound(tx, vote, voices, namesOf(vote, given), at);
+    const choices = namesOf(vote, given).map((id) => ({ choice: 'candidate' as const, candidacy_id: id }));
+    await storeSimulated(tx, vote, voices, choices, at);
     const seats = voices.map((voice) => voice.seat.number);
     return ok([sittingEvent(sitting, 'ballots.simulated', { vote: vote.id, seats })]);
   });
@@ -133,13 +102,15 @@ function namesOf(vote: VoteNow, given: SimulatedRound): readonly string[] {
   return vote.candidates.flatMap(({ id }) => Array.from({ length: given.votes[id] ?? 0 }, () => id));
 }
 
-async function storeSimulatedRound(
+/** Gives each voice the choice of the same rank. Those left over vote blank in secret, and abstain in public. */
+async function storeSimulated(
   tx: Tx,
   vote: VoteNow,
   voices: readonly MissingVoice[],
-  names: readonly string[],
+  choices: readonly { readonly choice: Choice | 'candidate'; readonly candidacy_id: string | null }[],
   at: Date,
 ): Promise<void> {
+  if (voices.length === 0) return;
   const db = tx.withTables<CouncilTables>();
   const vote_id = vote.id;
   if (vote.mode === 'secret') {
@@ -149,7 +120,7 @@ async function storeSimulatedRound(
       .execute();
     await db
       .insertInto('council.secret_ballot')
-      .values(voices.map((_, index) => ({ vote_id, ...chosen(names[index], 'blank') })))
+      .values(voices.map((_, index) => ({ vote_id, ...(choices[index] ?? { choice: 'blank' as const }) })))
       .execute();
     return;
   }
@@ -160,19 +131,13 @@ async function storeSimulatedRound(
         vote_id,
         seat_id: seat.id,
         attempt: 1,
-        ...chosen(names[index], 'abstain'),
+        ...(choices[index] ?? { choice: 'abstain' as const }),
         cast_at: at,
         origin: 'simulated' as const,
         cast_by_seat_id: castBy,
       })),
     )
     .execute();
-}
-
-function chosen<None extends 'blank' | 'abstain'>(name: string | undefined, none: None) {
-  return name === undefined
-    ? { choice: none, candidacy_id: null }
-    : { choice: 'candidate' as const, candidacy_id: name };
 }
 
 function* simulateRoundRefusals(
