@@ -5,7 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import { assemblyOfOrganisation } from '../assemblies/queries.ts';
 import { deliberationPermissions } from '../core/permissions.ts';
 import type { NamedSource } from '../model/deliberation.rules.ts';
@@ -31,8 +31,7 @@ export async function enterSiret(
   given: SiretGiven,
 ): Promise<Result<string, SiretRefusal>> {
   if (!may(viewer, deliberationPermissions, 'assembly.identify')) throw new Stop('NOT_FOUND');
-  const assembly = await assemblyOfOrganisation(ctx, viewer.acting?.organisationId ?? '');
-  if (!assembly) throw new Stop('NOT_FOUND');
+  const assembly = found(await assemblyOfOrganisation(ctx, viewer.acting?.organisationId ?? ''));
   const siret = identifierDigits(given.siret);
   if (!isSiret(siret))
     return refuse({ field: 'siret', code: /^\d{14}$/.test(siret) ? 'SIRET_LUHN' : 'SIRET_PATTERN' });

@@ -223,19 +223,17 @@ function noAssembly(visit: Visit): Response {
     crumbs: [{ path: '/conseil', label: w.council }],
     heading: {},
     body: (
-      <>
-        <div class="empty">
-          <h2>{w.noAssembly}</h2>
-          <p>{w.noAssemblyHint}</p>
-          {may(visit.viewer, memberPermissions, 'assembly.create') && (
-            <p>
-              <a class="button" href={ownHref(visit, '/conseil/assemblee')}>
-                {w.createAssembly}
-              </a>
-            </p>
-          )}
-        </div>
-      </>
+      <div class="empty">
+        <h2>{w.noAssembly}</h2>
+        <p>{w.noAssemblyHint}</p>
+        {may(visit.viewer, memberPermissions, 'assembly.create') && (
+          <p>
+            <a class="button" href={ownHref(visit, '/conseil/assemblee')}>
+              {w.createAssembly}
+            </a>
+          </p>
+        )}
+      </div>
     ),
   });
 }

@@ -252,20 +252,18 @@ function noAssembly(visit: Visit, others: boolean): Response {
     title: w.council,
     heading: {},
     body: (
-      <>
-        <div class="empty">
-          <h2>{w.empty}</h2>
-          <p>{w.emptyHint}</p>
-          {others && (
-            <p>
-              <a href={visit.href('/assemblees')}>{w.allAssemblies}</a>
-            </p>
-          )}
+      <div class="empty">
+        <h2>{w.empty}</h2>
+        <p>{w.emptyHint}</p>
+        {others && (
           <p>
-            <a href={visit.href('/conseil/membres')}>{memberWords.title[visit.lang]}</a>
+            <a href={visit.href('/assemblees')}>{w.allAssemblies}</a>
           </p>
-        </div>
-      </>
+        )}
+        <p>
+          <a href={visit.href('/conseil/membres')}>{memberWords.title[visit.lang]}</a>
+        </p>
+      </div>
     ),
   });
 }
