@@ -3,6 +3,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Role, Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { demoAddressSuffix, isDemoAddress } from './demo.rules.ts';
+import { inForceOn } from './in-force.queries.ts';
 import type { PeopleTables } from './tables.ts';
 
 /** The other domains that RFC 2606 reserves. */
@@ -106,7 +107,6 @@ export interface Player {
 
 /** The mandates in force today of fictitious people, by name. */
 export async function listPlayers(ctx: Pick<Ctx, 'db' | 'now'>): Promise<Player[]> {
-  const today = civilDay(ctx.now());
   return ctx.db
     .withTables<PeopleTables>()
     .selectFrom('people.mandate as mandate')
@@ -119,8 +119,7 @@ export async function listPlayers(ctx: Pick<Ctx, 'db' | 'now'>): Promise<Player[
       'organisation.name as organisationName',
     ])
     .where('person.standing', '=', 'fictitious')
-    .where('mandate.starts_on', '<=', today)
-    .where((where) => where.or([where('mandate.ends_on', 'is', null), where('mandate.ends_on', '>', today)]))
+    .where(inForceOn(civilDay(ctx.now())))
     .orderBy('person.name')
     .orderBy('mandate.id')
     .execute();

@@ -4,6 +4,7 @@ import type { Role } from '#kit/context/viewer.ts';
 import { civilDay, timeZone } from '#kit/dates/instant.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { among } from '#kit/db/parameters.ts';
+import { inForceOn } from '../core/in-force.queries.ts';
 import type { PeopleTables } from '../core/tables.ts';
 
 /** Who holds a mandate of this role today, whatever the organisation: « Expert 2 » before « Expert 10 ». An erased name is null. */
@@ -74,7 +75,6 @@ export interface TeamMember {
 
 /** Who holds a mandate on this organisation today, oldest mandate first. */
 export async function teamOf(ctx: Pick<Ctx, 'db' | 'now'>, organisationId: string): Promise<TeamMember[]> {
-  const today = civilDay(ctx.now());
   return ctx.db
     .withTables<PeopleTables>()
     .selectFrom('people.mandate as mandate')
@@ -88,8 +88,7 @@ export async function teamOf(ctx: Pick<Ctx, 'db' | 'now'>, organisationId: strin
       'mandate.ends_on as endsOn',
     ])
     .where('mandate.organisation_id', '=', organisationId)
-    .where('mandate.starts_on', '<=', today)
-    .where((where) => where.or([where('mandate.ends_on', 'is', null), where('mandate.ends_on', '>', today)]))
+    .where(inForceOn(civilDay(ctx.now())))
     .orderBy('mandate.starts_on')
     .orderBy('person.name')
     .execute();
@@ -152,15 +151,13 @@ export function addressesOfHolders(
   organisationIds: readonly string[] | null,
   roles: readonly Role[],
 ) {
-  const today = civilDay(ctx.now());
   return ctx.db
     .withTables<PeopleTables>()
     .selectFrom('people.mandate as mandate')
     .innerJoin('people.person as person', 'person.id', 'mandate.person_id')
     .select(['person.email', 'mandate.role', 'mandate.organisation_id as organisationId'])
     .where('mandate.role', 'in', roles)
-    .where('mandate.starts_on', '<=', today)
-    .where((where) => where.or([where('mandate.ends_on', 'is', null), where('mandate.ends_on', '>', today)]))
+    .where(inForceOn(civilDay(ctx.now())))
     .where('person.email', 'is not', null)
     .$if(organisationIds !== null, (query) =>
       query.where(among('mandate.organisation_id', organisationIds ?? [])),

@@ -4,6 +4,7 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { everybody } from '#kit/http/route-line.ts';
+import { inForceOn } from '../core/in-force.queries.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { openSession } from '../writes.ts';
 
@@ -30,7 +31,6 @@ export async function enterAs(ctx: Ctx, mandateId: string): Promise<Result<strin
 }
 
 async function findPlayer(ctx: Ctx, mandateId: string): Promise<{ person_id: string } | undefined> {
-  const today = civilDay(ctx.now());
   return ctx.db
     .withTables<PeopleTables>()
     .selectFrom('people.mandate as mandate')
@@ -38,7 +38,6 @@ async function findPlayer(ctx: Ctx, mandateId: string): Promise<{ person_id: str
     .select('mandate.person_id')
     .where('mandate.id', '=', mandateId)
     .where('person.standing', '=', 'fictitious')
-    .where('mandate.starts_on', '<=', today)
-    .where((where) => where.or([where('mandate.ends_on', 'is', null), where('mandate.ends_on', '>', today)]))
+    .where(inForceOn(civilDay(ctx.now())))
     .executeTakeFirst();
 }

@@ -5,6 +5,7 @@ import { type Mandate, nobody, roles, type Viewer } from '#kit/context/viewer.ts
 import { civilDay } from '#kit/dates/instant.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { isDemoAccount } from '../core/demo.queries.ts';
+import { inForceOn } from '../core/in-force.queries.ts';
 import type { SignInMethod } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
 
@@ -78,7 +79,6 @@ function viewerOf(rows: readonly SessionRow[]): Viewer {
 
 /** The mandates a person holds today, oldest first. */
 export async function mandatesInForce(ctx: Pick<Ctx, 'db' | 'now'>, personId: string): Promise<Mandate[]> {
-  const today = civilDay(ctx.now());
   return ctx.db
     .withTables<PeopleTables>()
     .selectFrom('people.mandate as mandate')
@@ -91,8 +91,7 @@ export async function mandatesInForce(ctx: Pick<Ctx, 'db' | 'now'>, personId: st
       'organisation.name as organisationName',
     ])
     .where('mandate.person_id', '=', personId)
-    .where('mandate.starts_on', '<=', today)
-    .where((where) => where.or([where('mandate.ends_on', 'is', null), where('mandate.ends_on', '>', today)]))
+    .where(inForceOn(civilDay(ctx.now())))
     .orderBy('mandate.starts_on')
     .orderBy(creationOrder)
     .execute();
