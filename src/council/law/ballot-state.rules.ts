@@ -1,4 +1,4 @@
-import { type StateTable, take } from '../core/state-table.rules.ts';
+import type { StateTable } from '../core/state-table.rules.ts';
 
 export type BallotState = 'open' | 'closed' | 'proclaimed' | 'annulled';
 export type BallotEvent = 'close' | 'proclaim' | 'annul';
@@ -28,8 +28,3 @@ export const ballotStates: StateTable<BallotState, BallotEvent, never> = {
     { from: ['open', 'closed'], event: 'annul', to: 'annulled', who: desk, guards: [] },
   ],
 };
-
-/** Takes an event of a ballot: the row that applies, or EVENT_NOT_ALLOWED. */
-export function ballotTransition(state: BallotState, event: BallotEvent) {
-  return take(ballotStates, state, event, {});
-}

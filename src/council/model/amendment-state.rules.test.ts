@@ -4,7 +4,7 @@ import { eventsFrom, take } from '../core/state-table.rules.ts';
 import { amendmentChecks } from '../sittings/checks.rules.ts';
 import { amendmentTitle } from '../sittings/item.rules.ts';
 import { amendmentRank, amendmentStates } from './amendment-state.rules.ts';
-import { type ItemEvent, type ItemState, itemTransition } from './item-state.rules.ts';
+import { type ItemEvent, type ItemState, itemStates } from './item-state.rules.ts';
 import type { ItemNow } from './sitting.rules.ts';
 
 const paths: Readonly<Record<string, ItemState>> = {
@@ -93,7 +93,7 @@ test('a text waits until each of its amendments is voted or withdrawn', () => {
   const one = text('voting', 'scheduled');
   const checks = amendmentChecks({ items: [one] }, one);
   for (const event of ['reopen', 'take_note', 'withdraw', 'postpone'] as const) {
-    const taken = itemTransition('under_discussion', event, {
+    const taken = take(itemStates, 'under_discussion', event, {
       SITTING_NOT_OPEN: 'clear',
       QUORUM_NOT_REACHED: 'clear',
       NOMINATION_NOT_NOTED: 'clear',

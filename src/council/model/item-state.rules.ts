@@ -1,4 +1,4 @@
-import { type Checks, type StateTable, take } from '../core/state-table.rules.ts';
+import type { StateTable } from '../core/state-table.rules.ts';
 
 /** What may stand against the acts of a nomination (L2121-21 CGCT): codes of refusal, found by `nominationFaults`. */
 export type NominationGuard =
@@ -158,8 +158,3 @@ export const itemStates: StateTable<ItemState, ItemEvent, ItemGuard> = {
     },
   ],
 };
-
-/** Takes an event of an item: the row that applies, or every refusal at once (QUORUM_NOT_REACHED among them). */
-export function itemTransition(state: ItemState, event: ItemEvent, checks: Checks<ItemGuard> = {}) {
-  return take(itemStates, state, event, checks);
-}

@@ -1,4 +1,4 @@
-import { type Checks, type StateTable, take } from '../core/state-table.rules.ts';
+import type { StateTable } from '../core/state-table.rules.ts';
 import type { InterventionNow } from './sitting.rules.ts';
 
 export type SpeechState = 'waiting' | 'running' | 'paused' | 'ended' | 'withdrawn';
@@ -70,13 +70,4 @@ const stateAfter = {
 export function speechStateOf(intervention: Pick<InterventionNow, 'events'>): SpeechState {
   const last = intervention.events.at(-1);
   return last ? stateAfter[last.kind] : 'waiting';
-}
-
-/** Takes an event of an intervention: the row that applies, or every refusal at once. */
-export function speechTransition(
-  state: SpeechState,
-  event: SpeechEventName,
-  checks: Checks<SpeechGuard> = {},
-) {
-  return take(speechStates, state, event, checks);
 }

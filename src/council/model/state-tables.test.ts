@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type CouncilRole, eventsFrom, type StateTable } from '../core/state-table.rules.ts';
-import { ballotStates, ballotTransition } from '../law/ballot-state.rules.ts';
-import { type ItemState, itemStates, itemTransition } from './item-state.rules.ts';
+import { type CouncilRole, eventsFrom, type StateTable, take } from '../core/state-table.rules.ts';
+import { ballotStates } from '../law/ballot-state.rules.ts';
+import { type ItemState, itemStates } from './item-state.rules.ts';
 import {
   type SittingEvent,
   type SittingState,
@@ -87,7 +87,7 @@ test('a sitting: every state by every event', () => {
 test('an item: every state by every event', () => {
   for (const state of keysOf(itemStates.states)) {
     for (const event of keysOf(itemStates.events)) {
-      const taken = itemTransition(state, event, itemClear);
+      const taken = take(itemStates, state, event, itemClear);
       const expected = itemPaths[`${state} ${event}`];
       if (expected) assert.equal(taken.ok && taken.value.to, expected, `${state} ${event}`);
       else assert.deepEqual(taken, { ok: false, refusals: ['EVENT_NOT_ALLOWED'] }, `${state} ${event}`);
@@ -98,7 +98,7 @@ test('an item: every state by every event', () => {
 test('a ballot: every state by every event', () => {
   for (const state of keysOf(ballotStates.states)) {
     for (const event of keysOf(ballotStates.events)) {
-      const taken = ballotTransition(state, event);
+      const taken = take(ballotStates, state, event, {});
       const expected = ballotPaths[`${state} ${event}`];
       if (expected) assert.equal(taken.ok && taken.value.to, expected, `${state} ${event}`);
       else assert.deepEqual(taken, { ok: false, refusals: ['EVENT_NOT_ALLOWED'] }, `${state} ${event}`);
@@ -117,7 +117,7 @@ test('who may: no member moves a sitting, and the clerk can record every decisio
 });
 
 test('a guard nobody checked counts as raised, and every raised guard is said', () => {
-  assert.deepEqual(itemTransition('scheduled', 'open'), {
+  assert.deepEqual(take(itemStates, 'scheduled', 'open', {}), {
     ok: false,
     refusals: [
       'SITTING_NOT_OPEN',
@@ -127,7 +127,7 @@ test('a guard nobody checked counts as raised, and every raised guard is said', 
       'CHAIR_NOT_ELECTED',
     ],
   });
-  const short = itemTransition('scheduled', 'open', { ...itemClear, QUORUM_NOT_REACHED: 'raised' });
+  const short = take(itemStates, 'scheduled', 'open', { ...itemClear, QUORUM_NOT_REACHED: 'raised' });
   assert.deepEqual(short, { ok: false, refusals: ['QUORUM_NOT_REACHED'] });
   const guarded: readonly [SittingState, SittingEvent, ...string[]][] = [
     ['drafted', 'convene', 'NOTICE_TOO_SHORT'],

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { take } from '../core/state-table.rules.ts';
 import { itemStates } from '../model/item-state.rules.ts';
 import { articleBehind, sittingConstraints } from '../model/refusals.rules.ts';
 import {
@@ -7,7 +8,6 @@ import {
   type SpeechState,
   speechStateOf,
   speechStates,
-  speechTransition,
 } from '../model/speech-state.rules.ts';
 import { offeredSteps, takeStep } from './steps.rules.ts';
 
@@ -70,11 +70,11 @@ test('an intervention: every state by every event', () => {
   const free = { ITEM_NOT_UNDER_DISCUSSION: 'clear', ANOTHER_SPEAKING: 'clear' } as const;
   for (const state of Object.keys(speechStates.states) as SpeechState[]) {
     for (const event of Object.keys(speechStates.events) as SpeechEventName[]) {
-      const taken = speechTransition(state, event, free);
+      const taken = take(speechStates, state, event, free);
       assert.equal(taken.ok && taken.value.to, paths[`${state} ${event}`] ?? false, `${state} ${event}`);
     }
   }
-  assert.deepEqual(speechTransition('waiting', 'start', {}), {
+  assert.deepEqual(take(speechStates, 'waiting', 'start', {}), {
     ok: false,
     refusals: ['ITEM_NOT_UNDER_DISCUSSION', 'ANOTHER_SPEAKING'],
   });

@@ -7,7 +7,6 @@ import { councilWords } from '../model/messages.ts';
 import { nameOfSeat, namesOf } from '../model/seat-names.rules.ts';
 import {
   type Counted,
-  type ItemNow,
   type SittingNow,
   seatOf,
   type VoteCount,
@@ -24,7 +23,7 @@ import { resultWords } from './messages.ts';
 import { prose } from './prose.rules.ts';
 import { rollCallWords } from './roll-call.messages.ts';
 import { namedPositions } from './roll-call.rules.ts';
-import { RoundResult } from './round-result.component.tsx';
+import { type CountedVote, RoundResult } from './round-result.component.tsx';
 
 /** What the hemicycle shows, by group, as a table. */
 export function GroupVotesTable({
@@ -145,16 +144,6 @@ export function SeatKey({ lang }: { lang: Lang }) {
       ))}
     </ul>
   );
-}
-
-export interface CountedVote {
-  readonly visit: Visit;
-  readonly sitting: SittingNow;
-  readonly item: ItemNow;
-  readonly vote: VoteNow;
-  readonly count: VoteCount;
-  /** The wording shown before it is proclaimed: on the chair's desk only. */
-  readonly proposal?: { readonly title: string; readonly note: string };
 }
 
 /** A counted ballot: the verdict once proclaimed (or proposed, on the chair's desk), the numbers, the hall, each vote. */

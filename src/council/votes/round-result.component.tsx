@@ -17,7 +17,7 @@ import type { ItemProps } from '../sittings/props.component.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 import { resultWords } from './messages.ts';
 
-interface RoundResultProps extends ItemProps {
+export interface CountedVote extends ItemProps {
   readonly vote: VoteNow;
   readonly count: VoteCount;
   /** The wording shown before it is proclaimed: on the chair's desk only. */
@@ -25,7 +25,7 @@ interface RoundResultProps extends ItemProps {
 }
 
 /** A counted round: the verdict once proclaimed (or proposed, on the chair's desk), votes by candidate, the majority. */
-export function RoundResult({ visit, sitting, item, vote, count, proposal }: RoundResultProps) {
+export function RoundResult({ visit, sitting, item, vote, count, proposal }: CountedVote) {
   const { lang } = visit;
   const r = inLang(resultWords, lang);
   const w = inLang(nominationWords, lang);
@@ -56,7 +56,7 @@ export function RoundResult({ visit, sitting, item, vote, count, proposal }: Rou
 }
 
 /** A tie that waits for dates of birth says whose; else the president is about to proclaim. */
-export function TieOrWait({ visit, item, vote }: Pick<RoundResultProps, 'visit' | 'item' | 'vote'>) {
+export function TieOrWait({ visit, item, vote }: Pick<CountedVote, 'visit' | 'item' | 'vote'>) {
   const r = inLang(resultWords, visit.lang);
   const w = inLang(nominationWords, visit.lang);
   const answer = answerOf(item, vote);
@@ -69,12 +69,7 @@ export function TieOrWait({ visit, item, vote }: Pick<RoundResultProps, 'visit' 
   );
 }
 
-function RoundFacts({
-  visit,
-  item,
-  vote,
-  count,
-}: Pick<RoundResultProps, 'visit' | 'item' | 'vote' | 'count'>) {
+function RoundFacts({ visit, item, vote, count }: Pick<CountedVote, 'visit' | 'item' | 'vote' | 'count'>) {
   const w = inLang(nominationWords, visit.lang);
   const r = inLang(resultWords, visit.lang);
   const v = inLang(voiceWords, visit.lang);
@@ -113,12 +108,7 @@ function RoundFacts({
 }
 
 /** The public ballot seat by seat: L2121-21 CGCT wants the names and how each voted. */
-function Names({
-  visit,
-  sitting,
-  vote,
-  count,
-}: Pick<RoundResultProps, 'visit' | 'sitting' | 'vote' | 'count'>) {
+function Names({ visit, sitting, vote, count }: Pick<CountedVote, 'visit' | 'sitting' | 'vote' | 'count'>) {
   const w = inLang(nominationWords, visit.lang);
   const r = inLang(resultWords, visit.lang);
   const number = new Map(sitting.seats.map((seat) => [seat.id, seat.number]));
