@@ -11,16 +11,15 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ImportFile, ShortImport } from '#kit/imports/short-import.tsx';
 import { isEmail } from '#people/public.ts';
-import { describeNamesakes } from '../actors/lookup.queries.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { linkFaultWords } from '../links/messages.ts';
 import { actorSuggestions } from '../search/suggestions.component.ts';
 import { changeMemberships, saveMembership, setPublicYear } from './actions.ts';
-import { membersTarget, planImport } from './import.rules.ts';
+import { membersTarget, organisationName, planImport } from './import.rules.ts';
 import { askedYear, thisYear, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
-import { actorFinder, actorsWithName, membershipYears, publicYear, readMemberships } from './queries.ts';
+import { actorFinder, membershipYears, publicYear, readMemberships, sharedNames } from './queries.ts';
 import { type Membership, type MembershipValues, membersPath } from './rules.ts';
 
 export const refusals = {
@@ -46,9 +45,8 @@ export async function readMembership(
       : (await actorFinder(ctx))(typed, isSiren ? typed : '');
   if (isSiren && !actor) read.object('organisation', 'SIREN_UNKNOWN');
   const isNewName = !actor && organisation !== null && organisation !== row?.organisation;
-  const namesakes = isNewName ? await actorsWithName(ctx, typed) : [];
-  if (namesakes.length > 1)
-    read.object('organisation', 'ACTOR_AMBIGUOUS', { text: await describeNamesakes(ctx.db, namesakes) });
+  const links = isNewName && (await sharedNames(ctx, [typed])).get(typed);
+  if (links) read.object('organisation', 'ACTOR_AMBIGUOUS', { text: links });
   const isErased = row !== null && (row.organisation ?? row.name) === null;
   if ((organisation ?? name) === null && !isErased) read.object('organisation', 'MEMBER_UNNAMED');
   if (email !== null && !isEmail(email)) read.object('email', 'ADDRESS_INVALID');
@@ -166,7 +164,9 @@ async function plannerOf(
   file: ImportFile,
 ): Promise<(all: readonly Membership[]) => ReturnType<typeof planImport>> {
   const findActor = await actorFinder(ctx);
-  return (all) => planImport(all, file, { findActor, lang, newId: () => newId(ctx.now()) });
+  const names = file.rows.map(({ cells }) => organisationName(cells));
+  const shared = await sharedNames(ctx, names);
+  return (all) => planImport(all, file, { findActor, shared, lang, newId: () => newId(ctx.now()) });
 }
 
 export const membersImport: ShortImport<number> = {

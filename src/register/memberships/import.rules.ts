@@ -43,6 +43,12 @@ const words = {
   isPaid: { fr: 'payée', en: 'paid' },
   unpaid: { fr: 'non payée', en: 'not paid' },
   unlisted: { fr: 'absente de l’annuaire', en: 'not in the directory' },
+  ambiguous: {
+    fr: (links: string) =>
+      `Plusieurs fiches portent ce nom. Ajoutez le SIREN, ou remplacez le nom par l’un de ces liens : ${links}.`,
+    en: (links: string) =>
+      `Several profiles have this name. Add the SIREN, or replace the name with one of these links: ${links}.`,
+  },
 } as const;
 
 /** The one listed organisation with this SIREN, or else this name, or else this name apart from legal forms and spaces. */
@@ -51,12 +57,24 @@ export type FindActor = (
   siren?: string,
 ) => { readonly id: string; readonly name: string } | null;
 
+interface Planning {
+  readonly findActor: FindActor;
+  /** The file's names that several listed organisations share, each with the links to choose from. */
+  readonly shared: ReadonlyMap<string, string>;
+  readonly newId: () => string;
+  readonly lang: Lang;
+}
+
+/** The name that a row gives to look up in the directory. In a list of companies, « Nom » is the company's. */
+export function organisationName(cells: Cells): string {
+  return personOf(cells).organisation ?? (cells('firstName') === '' ? cells('name') : '');
+}
+
 function memberOf(cells: Cells, findActor: FindActor): Member {
   const person = personOf(cells);
-  // In a list of companies, « Nom » is the company's.
-  const isAlone = person.organisation === null && cells('firstName') === '';
-  const actor = findActor(person.organisation ?? (isAlone ? cells('name') : ''), cells('siren'));
+  const actor = findActor(organisationName(cells), cells('siren'));
   if (!actor) return { ...person, actorId: null };
+  const isAlone = person.organisation === null && cells('firstName') === '';
   return { ...person, name: isAlone ? null : person.name, organisation: actor.name, actorId: actor.id };
 }
 
@@ -85,10 +103,10 @@ function readRow(
   return { ...member, year: Number(year), category: cells('category') || null, duesCents: dues.value, paid };
 }
 
-function describe(row: MembershipValues, lang: Lang): string {
+function describe(row: MembershipValues, isShared: boolean, lang: Lang): string {
   const w = inLang(words, lang);
   const dues = row.duesCents !== null && formatAmount(row.duesCents, lang);
-  const isUnlisted = row.organisation !== null && row.actorId === null;
+  const isUnlisted = row.organisation !== null && row.actorId === null && !isShared;
   return [row.year, row.category, dues, row.paid ? w.isPaid : w.unpaid, isUnlisted && w.unlisted]
     .filter(Boolean)
     .join(', ');
@@ -98,7 +116,7 @@ function describe(row: MembershipValues, lang: Lang): string {
 export function planImport(
   all: readonly Membership[],
   { rows, answers }: ImportFile,
-  { findActor, newId, lang }: { findActor: FindActor; newId: () => string; lang: Lang },
+  { findActor, shared, newId, lang }: Planning,
 ): { preview: PreviewRow[]; writes: Membership[] } {
   const w = inLang(shortImportWords, lang);
   const index = new MemberIndex(all);
@@ -113,6 +131,9 @@ export function planImport(
     if (isCancelledOrder(cells))
       return ['skipped', held && stored.has(held) ? w.cancelledButListed : w.cancelled];
     if (held && seen.has(held.id)) return ['skipped', w.repeated];
+    const links = member.actorId === null ? shared.get(organisationName(cells)) : undefined;
+    // A membership that was recorded under the bare name is this row's; one on a profile may be a namesake's.
+    if (links !== undefined && held?.actorId !== null) return ['skipped', words.ambiguous[lang](links)];
     const row: Membership = held
       ? {
           ...held,
@@ -122,10 +143,10 @@ export function planImport(
         }
       : { ...values, id: newId(), holder: known[0]?.holder ?? newId(), slug: null };
     seen.add(row.id);
-    if (held && (held.paid || !values.paid)) return ['unchanged', describe(held, lang)];
+    if (held && (held.paid || !values.paid)) return ['unchanged', describe(held, links !== undefined, lang)];
     if (!held) index.add(row);
     writes.push(row);
-    return [held ? 'updated' : 'added', describe(row, lang)];
+    return [held ? 'updated' : 'added', describe(row, links !== undefined, lang)];
   };
   const preview = rows.map(({ line, cells }) => {
     const member = memberOf(cells, findActor);

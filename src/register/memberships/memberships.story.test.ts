@@ -163,6 +163,34 @@ onPeople(
 );
 
 onPeople(
+  'an imported name that several profiles share is left out until a link settles it',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    await saveForm(lead, `${list}/nouvelle`, { organisation: 'Cryo', year: '2025' });
+    await confirmImport(lead, await judgeList(lead, 'Nom,Type\nCryo,PME\n'));
+    await saveForm(lead, '/acteurs/nouveau', {
+      name: 'Cryo',
+      kind: 'sme',
+      commune: 'Brest',
+      distinct: 'yes',
+    });
+    const preview = (rows: string) =>
+      previewList(lead, `${list}/import`, `Organisation;Année;Payée\n${rows}`);
+    const shared = await preview('Cryo;2026;oui\nKerlum;2026;oui\n');
+    assert.match(
+      shared.text,
+      /Non importées \(1\).*Plusieurs fiches portent ce nom.*SIREN.*\/acteurs\/cryo \(Cryo\), \/acteurs\/cryo-\S+ \(Cryo, Brest\)/s,
+    );
+    assert.equal(shared.text.match(/absente de l’annuaire/g)?.length, 1);
+    const settled = await preview('/acteurs/cryo;2026;oui\nCryo;2025;oui\n');
+    assert.doesNotMatch(settled.text, /Non importées|absente de l’annuaire/);
+    await lead.submit(settled, shortImportWords.import.fr);
+    const rows = (await readMemberships(world.ctx)).map((row) => `${row.year} ${row.slug} ${row.paid}`);
+    assert.deepEqual(rows.sort(), ['2025 null true', '2026 cryo true']);
+  },
+);
+
+onPeople(
   'a rule set selects the members of its own year, and names the criterion only if members are public',
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import { identifierDigits } from '#kit/base/siren.ts';
-import { slugInLink } from '../actors/lookup.queries.ts';
+import { describeNamesakes, slugInLink } from '../actors/lookup.queries.ts';
 import { nameKey } from '../actors/name-index.rules.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -126,12 +126,17 @@ export async function actorFinder(ctx: Reader): Promise<FindActor> {
   };
 }
 
-/** The organisations with this name, compared as `actorFinder` compares them. */
-export async function actorsWithName(ctx: Reader, name: string): Promise<{ id: string }[]> {
+/** Those of these names that several organisations share, compared as `actorFinder` compares them, each with the links to choose from. */
+export async function sharedNames(ctx: Reader, names: readonly string[]): Promise<Map<string, string>> {
   const { rows } = await sql<{ id: string; name: string }>`
     select id, name from register.actor where state = 'listed' and ${owned(ctx)}`.execute(ctx.db);
-  const key = nameKey(name);
-  return rows.filter((row) => nameKey(row.name) === key);
+  const byKey = Map.groupBy(rows, (row) => nameKey(row.name));
+  const shared = new Map<string, string>();
+  for (const name of new Set(names)) {
+    const namesakes = name === '' ? [] : (byKey.get(nameKey(name)) ?? []);
+    if (namesakes.length > 1) shared.set(name, await describeNamesakes(ctx.db, namesakes));
+  }
+  return shared;
 }
 
 /** What an import or a bulk action changed, and nothing has changed since. */
