@@ -13,7 +13,6 @@ export const opendataWords = {
     fr: 'Utiliser ces données dans un logiciel ou dans OpenRefine : l’API publique',
     en: 'Use this data in software or in OpenRefine: the public API',
   },
-  download: { fr: 'Télécharger', en: 'Download' },
   address: { fr: 'Adresse', en: 'Link' },
   format: { fr: 'Format', en: 'Format' },
   standard: { fr: 'Standard', en: 'Standard' },

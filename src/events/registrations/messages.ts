@@ -1,4 +1,5 @@
 import { counted } from '#kit/base/grammar.ts';
+import { listWords } from '#kit/lists/messages.ts';
 
 export const registrationWords = {
   count: {
@@ -118,8 +119,5 @@ export const registrationRefusals = {
     fr: 'Trop de demandes ont été faites avec cette adresse. Consultez vos courriels, ou réessayez demain.',
     en: 'Too many requests have been made with this e-mail address. Check your inbox, or try again tomorrow.',
   },
-  SELECTION_CHANGED: {
-    fr: 'La sélection a changé. Vérifiez-la, puis confirmez de nouveau.',
-    en: 'The selection has changed. Check it, then confirm again.',
-  },
+  SELECTION_CHANGED: listWords.selectionChanged,
 } as const;

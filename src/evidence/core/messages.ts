@@ -30,10 +30,6 @@ export const evidenceWords = {
     fr: (name: string, count: number) => `${name} : ${count} valeurs différentes`,
     en: (name: string, count: number) => `${name}: ${count} different values`,
   },
-  seriesTitle: {
-    fr: (name: string, count: number) => `${name} : ${count} valeurs, de dates ou de périmètres différents`,
-    en: (name: string, count: number) => `${name}: ${count} values with different dates or scopes`,
-  },
   minority: { fr: 'Valeur d’une minorité de sources', en: 'Value given by a minority of sources' },
   mostSources: { fr: 'Valeur de la plupart des sources', en: 'Value given by most sources' },
   corrected: { fr: 'Ancienne valeur, corrigée', en: 'Previous value, corrected' },

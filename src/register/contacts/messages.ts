@@ -1,4 +1,5 @@
 import { counted } from '#kit/base/grammar.ts';
+import { listWords } from '#kit/lists/messages.ts';
 
 export const contactWords = {
   title: { fr: 'Contacts', en: 'Contacts' },
@@ -97,8 +98,5 @@ export const contactRefusals = {
     fr: 'Ces éléments ont déjà été restaurés ou supprimés définitivement.',
     en: 'These items have already been restored or deleted permanently.',
   },
-  SELECTION_CHANGED: {
-    fr: 'La sélection a changé. Vérifiez-la, puis confirmez de nouveau.',
-    en: 'The selection has changed. Check it, then confirm again.',
-  },
+  SELECTION_CHANGED: listWords.selectionChanged,
 } as const;

@@ -62,7 +62,6 @@ export const inclusionWords = {
     fr: (known: string, total: string) => `Acteurs dont le motif est connu : ${known} sur ${total}.`,
     en: (known: string, total: string) => `Organisations with a known reason: ${known} of ${total}.`,
   },
-  emptyTitle: { fr: 'Le registre est vide', en: 'The directory is empty' },
   actors: { fr: 'Acteurs', en: 'Organisations' },
   nobody: { fr: 'Aucun acteur.', en: 'No organisations.' },
   seeList: { fr: 'Voir tous les acteurs', en: 'See all organisations' },

@@ -2,7 +2,6 @@ import { counted } from '#kit/base/grammar.ts';
 
 /** What the dashboard says. */
 export const dashboardWords = {
-  nextTo: { fr: 'Périmètre', en: 'Scope' },
   perimeter: { fr: 'Périmètre', en: 'Area' },
   year: { fr: 'Année', en: 'Year' },
   apply: { fr: 'Afficher', en: 'Show' },
@@ -85,7 +84,6 @@ export const dashboardWords = {
   ownSource: { fr: 'les fiches du registre', en: 'the directory’s profiles' },
   readOn: { fr: 'Dernière mise à jour', en: 'Last updated' },
   registerOn: { fr: 'Données à jour au', en: 'Data as of' },
-  behind: { fr: 'Voir le détail', en: 'See the details' },
   byYear: { fr: 'Année par année', en: 'Year by year' },
   byYearNote: {
     fr: 'Chaque total additionne les valeurs connues et indique le nombre d’organisations couvertes. « – » signifie non connu, et non zéro.',
@@ -102,8 +100,6 @@ export const dashboardWords = {
     fr: 'une organisation est comptée dans chacun de ses domaines',
     en: 'an organisation is counted in each of its sectors',
   },
-  noEpci: { fr: 'hors intercommunalité', en: 'not in a group of towns' },
-  unplaced: { fr: 'commune non connue', en: 'town not known' },
   others: {
     fr: (count: string) => counted(count, 'fr', 'autre commune', 'autres communes'),
     en: (count: string) => counted(count, 'en', 'other town'),

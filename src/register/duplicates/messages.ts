@@ -35,7 +35,6 @@ export const mergeWords = {
       `${counted(links, 'en', 'link')}, ${counted(sources, 'en', 'source')}`,
   },
   score: { fr: (text: string) => `score ${text} sur 1`, en: (text: string) => `score ${text} out of 1` },
-  look: { fr: 'Comparer', en: 'Compare' },
   and: { fr: 'et', en: 'and' },
   saidOn: { fr: (day: string) => `décidé le ${day}`, en: (day: string) => `decided on ${day}` },
   emptyTitle: { fr: 'Aucun doublon à vérifier', en: 'No duplicates to review' },

@@ -1,3 +1,4 @@
+import { siteWords } from '../links/messages.ts';
 import { importFaultWords } from '../sources/messages.ts';
 import { claimWords } from '../updates/claims.messages.ts';
 
@@ -24,10 +25,7 @@ export const editWords = {
     fr: 'En degrés décimaux : 45.1885, 5.7245. Cette position est publique : n’indiquez pas le domicile d’une personne.',
     en: 'In decimal degrees: 45.1885, 5.7245. This location is public, so do not use anyone’s home address.',
   },
-  postcodeHint: {
-    fr: 'Seulement si plusieurs communes portent ce nom.',
-    en: 'Only needed if several towns have this name.',
-  },
+  postcodeHint: siteWords.postcodeHint,
   dateHint: {
     fr: 'Année, mois ou jour : 2024, 06/2024 ou 24/06/2024.',
     en: 'Year, month or day: 2024, 06/2024 or 24/06/2024.',

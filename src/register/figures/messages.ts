@@ -1,3 +1,5 @@
+import { valueWords } from '../actors/values.messages.ts';
+
 /** What is said of the figures of an actor, and of what the territory counts. */
 export const figureWords = {
   short: { fr: 'Chiffres', en: 'Figures' },
@@ -33,10 +35,7 @@ export const figureWords = {
   enteredBy: { fr: 'Saisie par', en: 'Entered by' },
   byTeam: { fr: (day: string) => `l’équipe, ${day}`, en: (day: string) => `the team, ${day}` },
   shown: { fr: 'affichée', en: 'shown' },
-  rivals: {
-    fr: (count: number) => `${count} valeurs différentes`,
-    en: (count: number) => `${count} different values`,
-  },
+  rivals: valueWords.rivals,
   only: { fr: 'Seule valeur connue.', en: 'The only value known.' },
   agreed: { fr: 'Les sources concordent.', en: 'The sources agree.' },
   known: {
@@ -47,18 +46,9 @@ export const figureWords = {
     fr: 'Affichée car c’est la valeur la plus récente de l’année.',
     en: 'Shown because it has the latest date in the year.',
   },
-  mark: {
-    fr: 'Affichée car sa source est la plus fiable.',
-    en: 'Shown because its source is the most reliable.',
-  },
-  latest: {
-    fr: 'Affichée car sa source est aussi fiable que les autres et a été consultée plus récemment.',
-    en: 'Shown because its source is equally reliable and was checked most recently.',
-  },
-  first: {
-    fr: 'Affichée car elle a été saisie en premier. La fiabilité et la date sont identiques.',
-    en: 'Shown because it was entered first; reliability and dates are equal.',
-  },
+  mark: valueWords.because_mark,
+  latest: valueWords.latest,
+  first: valueWords.first,
   public: {
     fr: 'Affichée car l’autre valeur est confidentielle.',
     en: 'Shown because the other value is confidential.',

@@ -1,5 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { linkWords } from '../links/messages.ts';
 import type { MatchState } from '../model/match-state.rules.ts';
+import { answerRefusals, questionWords } from './question.messages.ts';
 
 /** What a profile says of its legal units, and the form that adds one. */
 export const unitLinkWords = {
@@ -64,16 +66,10 @@ export const unitLinkWords = {
   },
   siren: { fr: 'SIREN', en: 'SIREN' },
   otherSiren: { fr: 'Ou un autre SIREN', en: 'Or another SIREN' },
-  sirenHint: {
-    fr: '9 chiffres. Ce SIREN doit figurer dans les données Sirene importées, ou dans les résultats d’une recherche en ligne des dernières 24 heures.',
-    en: '9 digits. The SIREN must be in the imported SIRENE data, or in online search results from the last 24 hours.',
-  },
+  sirenHint: questionWords.typedHint,
   fromDate: { fr: 'Depuis', en: 'From' },
   untilDate: { fr: 'Jusqu’à', en: 'Until' },
-  dateHint: {
-    fr: 'Jour, mois ou année : 31/12/2024, 12/2024 ou 2024.',
-    en: 'Day, month or year: 31/12/2024, 12/2024 or 2024.',
-  },
+  dateHint: linkWords.dateHint,
   save: { fr: 'Lier cette unité', en: 'Link this unit' },
   undoWhere: {
     fr: 'Annuler un lien depuis la page « Dernières décisions »',
@@ -119,14 +115,8 @@ export const unitRefusals = {
     en: 'You chose a candidate and entered another SIREN. Keep only one.',
   },
   NOTHING_CHOSEN: { fr: 'Saisissez un SIREN.', en: 'Enter a SIREN.' },
-  SIREN_KEY_WRONG: {
-    fr: 'Ce SIREN n’est pas valide. Vérifiez ses 9 chiffres.',
-    en: 'This SIREN is not valid. Check its 9 digits.',
-  },
-  NOT_IN_REFERENCE: {
-    fr: 'Ce SIREN ne figure ni dans les données Sirene importées, ni dans une recherche en ligne des dernières 24 heures, ou il appartient à une personne physique et n’est pas public.',
-    en: 'This SIREN is not in the imported data or in online search results from the last 24 hours, or it belongs to an individual and is not public.',
-  },
+  SIREN_KEY_WRONG: answerRefusals.SIREN_KEY_WRONG,
+  NOT_IN_REFERENCE: answerRefusals.NOT_IN_REFERENCE,
   FROM_UNREAD: {
     fr: 'Saisissez une date, par exemple 31/12/2024, 12/2024 ou 2024.',
     en: 'Enter a date, for example 31/12/2024, 12/2024 or 2024.',

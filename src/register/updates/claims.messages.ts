@@ -1,10 +1,11 @@
+import { siteWords } from '../links/messages.ts';
+
 /** What somebody who claims a profile reads, from the address to the answer. */
 export const claimWords = {
   title: {
     fr: (name: string) => `Corriger ou revendiquer la fiche : ${name}`,
     en: (name: string) => `Correct or claim the profile: ${name}`,
   },
-  short: { fr: 'Corriger ou revendiquer', en: 'Correct or claim' },
   lead: {
     fr: 'Vous travaillez pour cette organisation ? Corrigez sa fiche, confirmez-la ou demandez son retrait. L’équipe du territoire examine votre demande et vous répond.',
     en: 'Do you work for this organisation? You can correct its profile, confirm it or ask for its removal. The territory’s team will review your request and reply.',
@@ -122,10 +123,7 @@ export const claimWords = {
   },
   unchanged: { fr: 'Ne rien changer', en: 'No change' },
   postcode: { fr: 'Code postal', en: 'Postcode' },
-  postcodeHint: {
-    fr: 'Seulement si plusieurs communes portent ce nom.',
-    en: 'Only needed if several towns have this name.',
-  },
+  postcodeHint: siteWords.postcodeHint,
   reason: { fr: 'Motif ou commentaire', en: 'Reason or comment' },
   reasonHint: {
     fr: 'Visible seulement par l’équipe. N’indiquez pas de données personnelles. 2 000 caractères au plus.',

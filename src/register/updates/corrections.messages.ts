@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { CorrectionKind } from '../model/updates.rules.ts';
+import { proposalWords } from './proposals.messages.ts';
 
 export const correctionKindWords: Readonly<Record<CorrectionKind, Said>> = {
   corrects: { fr: 'corrections', en: 'corrections' },
@@ -99,10 +100,7 @@ export const correctionWords = {
     fr: 'Obligatoire pour un refus.',
     en: 'Required for a refusal.',
   },
-  show: {
-    fr: 'Afficher les valeurs acceptées même si une autre source est prioritaire',
-    en: 'Show the accepted values even if another source has priority',
-  },
+  show: proposalWords.show,
   send: { fr: 'Envoyer la réponse', en: 'Send the reply' },
   accepted: { fr: 'accepté', en: 'accepted' },
   refused: { fr: 'refusé', en: 'refused' },
@@ -115,10 +113,7 @@ export const correctionWords = {
     fr: (day: string) => `Les modifications acceptées ont été annulées le ${day}.`,
     en: (day: string) => `The accepted changes were undone on ${day}.`,
   },
-  instead: {
-    fr: (text: string) => `La fiche affiche encore « ${text} ».`,
-    en: (text: string) => `The profile still shows "${text}".`,
-  },
+  instead: proposalWords.instead,
   choose: { fr: 'Voir les valeurs et choisir', en: 'See the values and choose' },
   ANSWER_REQUIRED: { fr: 'Choisissez « Accepter » ou « Refuser ».', en: 'Choose "Accept" or "Refuse".' },
   REASON_REQUIRED: {
