@@ -5,7 +5,7 @@ import { ok } from '#kit/base/result.ts';
 import { onEmpty, onPeople, story, type World } from '../../test/harness/world.ts';
 import { commitmentsOf, findCommitment } from './commitments/queries.ts';
 import { listEvents } from './events/queries.ts';
-import { grenobleTopic, loadEvidenceExample } from './example/example.ts';
+import { loadEvidenceExample } from './example/example.ts';
 import { findIndicator } from './figures/queries.ts';
 import { findPiece, pieceStream, piecesOf } from './pieces/queries.ts';
 import {
@@ -49,7 +49,7 @@ onPeople(
       commitments.map((one) => one.amountCents),
       [null, null, null, null, null, null],
     );
-    const events = await listEvents(world.ctx, grenobleTopic);
+    const events = await listEvents(world.ctx, 'digital-grenoble');
     assert.deepEqual(
       events.map((one) => one.key),
       Array.from({ length: 17 }, (_, rank) => `G${rank + 1}`),

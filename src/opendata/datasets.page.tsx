@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { json } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { lastChange, type ScopedFile, scopedFiles } from './datasets.queries.ts';
 import type { LeftOut, Link, OpenDataset } from './datasets.rules.ts';
@@ -28,47 +29,31 @@ export function DatasetCard({ visit, dataset, others, changedAt, leftOut }: Prop
       </h2>
       <p>{dataset.holds[visit.lang]}</p>
       <dl class="facts">
-        <div>
-          <dt>{w.address}</dt>
-          <dd>
-            <a href={visit.href(dataset.address)}>
-              <code>{dataset.address}</code>
-            </a>
-          </dd>
-        </div>
-        <div>
-          <dt>{w.format}</dt>
-          <dd>{dataset.format === 'Parquet' ? dataset.format : `${dataset.format}, UTF-8`}</dd>
-        </div>
-        <div>
-          <dt>{w.standard}</dt>
-          <dd>
-            {dataset.standard === null ? w.ownColumns : <External visit={visit} link={dataset.standard} />}
-          </dd>
-        </div>
-        <div>
-          <dt>{w.licence}</dt>
-          <dd>
-            <External visit={visit} link={dataset.licence} />
-          </dd>
-        </div>
-        <div>
-          <dt>{w.lastChange}</dt>
-          <dd>
-            {changedAt === null ? (
-              w.noChange
-            ) : (
-              <time datetime={changedAt.toISOString()}>{formatInstant(changedAt, visit.lang)}</time>
-            )}
-          </dd>
-        </div>
+        <Fact term={w.address}>
+          <a href={visit.href(dataset.address)}>
+            <code>{dataset.address}</code>
+          </a>
+        </Fact>
+        <Fact term={w.format}>
+          {dataset.format === 'Parquet' ? dataset.format : `${dataset.format}, UTF-8`}
+        </Fact>
+        <Fact term={w.standard}>
+          {dataset.standard === null ? w.ownColumns : <External visit={visit} link={dataset.standard} />}
+        </Fact>
+        <Fact term={w.licence}>
+          <External visit={visit} link={dataset.licence} />
+        </Fact>
+        <Fact term={w.lastChange}>
+          {changedAt === null ? (
+            w.noChange
+          ) : (
+            <time datetime={changedAt.toISOString()}>{formatInstant(changedAt, visit.lang)}</time>
+          )}
+        </Fact>
         {dataset.versions && (
-          <div>
-            <dt>{w.versions}</dt>
-            <dd>
-              <a href={visit.href(dataset.versions)}>{w.versionsLink}</a>
-            </dd>
-          </div>
+          <Fact term={w.versions}>
+            <a href={visit.href(dataset.versions)}>{w.versionsLink}</a>
+          </Fact>
         )}
       </dl>
       {others.length > 0 && <Others visit={visit} others={others} />}
@@ -144,15 +129,16 @@ export function showOpenData(datasets: readonly OpenDataset[]): Screen {
     return page(visit, {
       title: w.title,
       description: w.description,
+      heading: {
+        lead: w.lead,
+        details: (
+          <p>
+            <a href={visit.href('/api')}>{w.api}</a>
+          </p>
+        ),
+      },
       body: (
         <>
-          <header class="page-head">
-            <h1>{w.title}</h1>
-            <p class="lead">{w.lead}</p>
-            <p>
-              <a href={visit.href('/api')}>{w.api}</a>
-            </p>
-          </header>
           {listed.map((one) => (
             <DatasetCard key={one.dataset.address} visit={visit} {...one} />
           ))}

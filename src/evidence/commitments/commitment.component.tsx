@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import type { Commitment, Wording } from '../core/commitment.rules.ts';
 import { evidenceWords } from '../core/messages.ts';
 import { Mark, SourceLine } from '../sources/citation.component.tsx';
@@ -31,45 +32,30 @@ export function CommitmentCard({ visit, commitment, level = 3, linked = true, he
       </div>
       <Amount visit={visit} commitment={commitment} />
       <dl class="facts">
-        <div>
-          <dt>{w.by}</dt>
-          <dd>{commitment.owner}</dd>
-        </div>
-        <div>
-          <dt>{w.kind}</dt>
-          <dd>{w[commitment.kind]}</dd>
-        </div>
+        <Fact term={w.by}>{commitment.owner}</Fact>
+        <Fact term={w.kind}>{w[commitment.kind]}</Fact>
         <Due visit={visit} commitment={commitment} />
         {commitment.now.fulfilledAt && (
           <>
-            <div>
-              <dt>{w.fulfilledAt}</dt>
-              <dd>
-                <time datetime={commitment.now.fulfilledAt}>
-                  {formatPartialDate(commitment.now.fulfilledAt, visit.lang)}
-                </time>
-              </dd>
-            </div>
-            <div>
-              <dt>{w.slippage}</dt>
-              <dd>
-                {commitment.now.slippageMonths === null ? (
-                  <span class="unknown">{w.unknownSlippage}</span>
-                ) : (
-                  w.months(commitment.now.slippageMonths)
-                )}
-              </dd>
-            </div>
+            <Fact term={w.fulfilledAt}>
+              <time datetime={commitment.now.fulfilledAt}>
+                {formatPartialDate(commitment.now.fulfilledAt, visit.lang)}
+              </time>
+            </Fact>
+            <Fact term={w.slippage}>
+              {commitment.now.slippageMonths === null ? (
+                <span class="unknown">{w.unknownSlippage}</span>
+              ) : (
+                w.months(commitment.now.slippageMonths)
+              )}
+            </Fact>
           </>
         )}
         {commitment.source && (
-          <div>
-            <dt>{w.saidIn}</dt>
-            <dd>
-              <SourceLine visit={visit} source={commitment.source} />{' '}
-              <Mark visit={visit} mark={commitment.mark} />
-            </dd>
-          </div>
+          <Fact term={w.saidIn}>
+            <SourceLine visit={visit} source={commitment.source} />{' '}
+            <Mark visit={visit} mark={commitment.mark} />
+          </Fact>
         )}
       </dl>
     </article>
@@ -110,24 +96,16 @@ function Due({ visit, commitment }: Props) {
   const words = dueWords?.[visit.lang] ?? (due === null ? null : formatPartialDate(due, visit.lang));
   return (
     <>
-      <div>
-        <dt>{w.due}</dt>
-        <dd>
-          {words ?? <span class="unknown">{w.unknownDue}</span>}
-          {dueMark && (
-            <>
-              {' '}
-              <Mark visit={visit} mark={dueMark} />
-            </>
-          )}
-        </dd>
-      </div>
-      {now.due !== due && (
-        <div>
-          <dt>{w.dueNow}</dt>
-          <dd>{formatPartialDate(now.due, visit.lang)}</dd>
-        </div>
-      )}
+      <Fact term={w.due}>
+        {words ?? <span class="unknown">{w.unknownDue}</span>}
+        {dueMark && (
+          <>
+            {' '}
+            <Mark visit={visit} mark={dueMark} />
+          </>
+        )}
+      </Fact>
+      {now.due !== due && <Fact term={w.dueNow}>{formatPartialDate(now.due, visit.lang)}</Fact>}
     </>
   );
 }

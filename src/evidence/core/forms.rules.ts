@@ -60,7 +60,9 @@ export interface EventEntry {
   readonly at: PartialDate | null;
   readonly notBefore: PartialDate | null;
   readonly notAfter: PartialDate | null;
+  /** The date as the source says it, when a date alone would say too much: « été 2014 ». */
   readonly dateWords: Said | null;
+  /** How well the date is established, when that differs from the fact. */
   readonly dateMark: Mark | null;
   readonly title: Said;
   readonly text: Said | null;

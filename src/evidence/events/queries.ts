@@ -1,25 +1,13 @@
-import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { PartialDate } from '#kit/dates/partial-date.ts';
-import type { Mark, Source } from '../core/figure.rules.ts';
-import { inDateOrder } from '../core/forms.rules.ts';
+import type { Source } from '../core/figure.rules.ts';
+import { type EventEntry, inDateOrder } from '../core/forms.rules.ts';
 import type { EvidenceTables } from '../core/tables.ts';
 import { bothOrNull, sourcesById } from '../sources/queries.ts';
 
 /** Something that happened. `at` is null when only bounds, or nothing, are known of its date. */
-export interface TimelineEvent {
+export interface TimelineEvent extends EventEntry {
   readonly id: string;
   readonly key: string;
-  readonly at: PartialDate | null;
-  readonly notBefore: PartialDate | null;
-  readonly notAfter: PartialDate | null;
-  /** The date as the source says it, when a date alone would say too much: « été 2014 ». */
-  readonly dateWords: Said | null;
-  /** How well the date is established, when that differs from the fact. */
-  readonly dateMark: Mark | null;
-  readonly title: Said;
-  readonly text: Said | null;
-  readonly mark: Mark;
   readonly sources: readonly Source[];
 }
 

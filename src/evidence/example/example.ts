@@ -16,9 +16,6 @@ import { sourcesById } from '../sources/queries.ts';
 import { addCommitment, addCommitmentEvent, publishCommitments } from '../writes.ts';
 import { type FactsFile, readFactsFile } from './facts-file.rules.ts';
 
-/** The topic of the example's timeline. */
-export const grenobleTopic = 'digital-grenoble';
-
 const addedBy = 'system/example';
 const file = new URL('../../../example/facts.json', import.meta.url);
 

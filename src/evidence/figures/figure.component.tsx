@@ -2,6 +2,7 @@ import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
 import {
   bareWords,
   type Figure,
@@ -126,28 +127,17 @@ function Proof({
         <dt>{w.perimeter}</dt>
         <dd lang={untranslated(figure.perimeter, visit.lang)}>{figure.perimeter[visit.lang]}</dd>
       </div>
-      <div>
-        <dt>{w.source}</dt>
-        <dd>
-          <SourceLine visit={visit} source={figure.source} />
-        </dd>
-      </div>
-      <div>
-        <dt>{w.date}</dt>
-        <dd>
-          {figure.asOf ? (
-            <time datetime={figure.asOf}>{formatPartialDate(figure.asOf, visit.lang)}</time>
-          ) : (
-            <span class="unknown">{w.unknownDate}</span>
-          )}
-        </dd>
-      </div>
-      {note && (
-        <div>
-          <dt>{w.note}</dt>
-          <dd>{note}</dd>
-        </div>
-      )}
+      <Fact term={w.source}>
+        <SourceLine visit={visit} source={figure.source} />
+      </Fact>
+      <Fact term={w.date}>
+        {figure.asOf ? (
+          <time datetime={figure.asOf}>{formatPartialDate(figure.asOf, visit.lang)}</time>
+        ) : (
+          <span class="unknown">{w.unknownDate}</span>
+        )}
+      </Fact>
+      {note && <Fact term={w.note}>{note}</Fact>}
     </dl>
   );
 }

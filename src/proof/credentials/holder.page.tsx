@@ -8,6 +8,7 @@ import { redirect } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { grantedLabels } from '#label/public.ts';
@@ -50,20 +51,10 @@ export const showHolder: Screen = async (visit) => {
   return page(visit, {
     title,
     crumbs: [{ path: checkPath, label: w.title }],
+    heading: { kicker: shown && w.number(shown.number), text: title },
     body: (
       <>
-        <header class="page-head">
-          {shown && <p class="page-kicker">{w.number(shown.number)}</p>}
-          <h1>{title}</h1>
-        </header>
-        {notices.map(
-          (text) =>
-            text && (
-              <div key={text} class="notice" data-kind="info">
-                <p>{text}</p>
-              </div>
-            ),
-        )}
+        {notices.map((text) => text && <Notice key={text} kind="info" text={text} />)}
         {report && <ReportView report={report} lang={lang} />}
         {shown && (
           <>

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import {
   answerNames,
   checkNames,
@@ -13,8 +14,12 @@ import type { Report } from '../verifier/report.rules.ts';
 import { words } from './messages.ts';
 
 const tones = {
-  ...{ valid: 'success', consistent: 'warning', invalid: 'error' },
-  ...{ yes: 'success', no: 'error', unverifiable: 'warning' },
+  valid: 'success',
+  consistent: 'warning',
+  invalid: 'error',
+  yes: 'success',
+  no: 'error',
+  unverifiable: 'warning',
 } as const;
 
 export function ReportView({ report, lang }: { report: Report; lang: Lang }): JSX.Element {
@@ -24,12 +29,11 @@ export function ReportView({ report, lang }: { report: Report; lang: Lang }): JS
   const cause = open.find((one) => one.answer === 'no') ?? open[0];
   return (
     <section class="credential stack">
-      <div class="notice" data-kind={tones[verdict]} role="status">
-        <p class="notice-title">{headline(report, lang)}</p>
+      <Notice kind={tones[verdict]} role="status" title={headline(report, lang)}>
         {cause && <p>{reasonText(cause, lang)}</p>}
         {credential && <p>{claimText(credential, lang)}</p>}
         {verdict === 'consistent' && <p>{commandWords.asOf[lang]}</p>}
-      </div>
+      </Notice>
       <DataTable
         caption={w.results}
         note={w.limits}

@@ -5,13 +5,14 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { json } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
 import { legalFormWords, sectionWords } from '../core/codes.messages.ts';
 import { departmentNames } from '../matching/territories.rules.ts';
 import { nomenclatureWords, unitWords } from '../units/messages.ts';
 import { referenceStanding } from '../units/queries.ts';
-import { type Edition, masked, type Unit } from '../units/unit.rules.ts';
+import { editionsOf, masked, type Unit } from '../units/unit.rules.ts';
 import { Activity, titleOf, Value } from '../units/values.component.tsx';
 import { foundJson } from './json.rules.ts';
 import { searchWords } from './messages.ts';
@@ -95,14 +96,14 @@ export function unitFacetLabel(facet: UnitFacet, value: string, lang: Lang): str
   }
 }
 
-interface UnitFacetsProps {
+interface Shown {
   readonly visit: Visit;
   readonly query: UnitQuery;
   readonly found: FoundUnits;
 }
 
 /** The facets as links: each leads to the same search with one value more, or, being on, with it taken off. */
-export function UnitFacets({ visit, query, found }: UnitFacetsProps) {
+export function UnitFacets({ visit, query, found }: Shown) {
   const w = inLang(searchWords, visit.lang);
   const shown = unitFacets.filter((facet) => found.facets[facet].length > 0);
   if (shown.length === 0) return null;
@@ -115,7 +116,7 @@ export function UnitFacets({ visit, query, found }: UnitFacetsProps) {
   );
 }
 
-function Values({ visit, query, found, facet }: UnitFacetsProps & { readonly facet: UnitFacet }) {
+function Values({ visit, query, found, facet }: Shown & { readonly facet: UnitFacet }) {
   const { lang } = visit;
   const w = inLang(searchWords, lang);
   const chosen = query.facets[facet];
@@ -158,17 +159,10 @@ export const searchUnitsScreen: Screen = async (visit) => {
   return page(visit, {
     title: query.text === '' ? w.title : `${query.text}, ${w.title}`,
     description: w.lead,
+    heading: { text: w.title, lead: w.lead },
+    notice: ignored.length > 0 && { kind: 'warning', text: w.ignored(ignored.join(', ')) },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
-        {ignored.length > 0 && (
-          <div class="notice" data-kind="warning">
-            <p>{w.ignored(ignored.join(', '))}</p>
-          </div>
-        )}
         <SearchForm visit={visit} query={query} />
         {!holds && <NothingRead visit={visit} />}
         {holds && unitFacets.some((facet) => found.facets[facet].length > 0) ? (
@@ -183,12 +177,6 @@ export const searchUnitsScreen: Screen = async (visit) => {
     ),
   });
 };
-
-interface Shown {
-  readonly visit: Visit;
-  readonly query: UnitQuery;
-  readonly found: FoundUnits;
-}
 
 /** Words are asked anew, the facets that are on stay. */
 function SearchForm({ visit, query }: Pick<Shown, 'visit' | 'query'>) {
@@ -239,9 +227,7 @@ function Results({ visit, query, found }: Shown) {
       </h2>
       <FiltersOn visit={visit} query={query} />
       {(found.counted === 'most' || found.total > countedMax) && (
-        <div class="notice" data-kind="info">
-          <p>{found.counted === 'most' ? w.mostNotice(most) : w.firstNotice(most)}</p>
-        </div>
+        <Notice kind="info" text={found.counted === 'most' ? w.mostNotice(most) : w.firstNotice(most)} />
       )}
       {found.units.length === 0 ? (
         <div class="empty">
@@ -276,12 +262,6 @@ function Results({ visit, query, found }: Shown) {
       </p>
     </section>
   );
-}
-
-/** The files that what is shown comes from, each once. */
-function editionsOf(units: readonly Unit[]): readonly Edition[] {
-  const all = units.flatMap((unit) => [unit.edition, ...unit.establishments.map((one) => one.edition)]);
-  return [...new Map(all.map((one) => [`${one.title} ${one.publishedOn}`, one])).values()];
 }
 
 /** What is on, each to be taken off by itself. */

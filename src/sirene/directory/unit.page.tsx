@@ -5,12 +5,13 @@ import { json } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { legalFormWords, sizeWords } from '../core/codes.messages.ts';
 import { unitWords } from '../units/messages.ts';
 import { findUnit } from '../units/queries.ts';
-import { type Edition, type Establishment, masked, type Unit } from '../units/unit.rules.ts';
-import { Activity, Fact, titleOf, Value, Values } from '../units/values.component.tsx';
+import { type Establishment, editionsOf, masked, type Unit } from '../units/unit.rules.ts';
+import { Activity, titleOf, Value, Values } from '../units/values.component.tsx';
 import { unitJson } from './json.rules.ts';
 
 /** The establishments of a unit, one a line. */
@@ -134,22 +135,13 @@ export const showUnit: Screen = async (visit) => {
   return page(visit, {
     title: `${titleOf(unit, lang)}, SIREN ${formatSiren(unit.siren)}`,
     description: w.lead,
+    heading: { kicker: w.kicker, text: titleOf(unit, lang), lead: w.lead },
+    notice: unit.state === 'ceased' && {
+      kind: 'warning',
+      text: unit.ceasedOn === null ? w.ceasedNoDay : w.ceasedNotice(formatPartialDate(unit.ceasedOn, lang)),
+    },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{w.kicker}</p>
-          <h1>{titleOf(unit, lang)}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
-        {unit.state === 'ceased' && (
-          <div class="notice" data-kind="warning">
-            <p>
-              {unit.ceasedOn === null
-                ? w.ceasedNoDay
-                : w.ceasedNotice(formatPartialDate(unit.ceasedOn, lang))}
-            </p>
-          </div>
-        )}
         <div class="with-aside">
           <section class="stack" aria-labelledby="facts">
             <h2 id="facts">{w.facts}</h2>
@@ -157,7 +149,7 @@ export const showUnit: Screen = async (visit) => {
           </section>
           <aside class="aside">
             <h2>{w.source}</h2>
-            {editionsOf(unit).map((edition) => (
+            {editionsOf([unit]).map((edition) => (
               <p key={edition.title}>
                 {w.attribution(edition.title, formatPartialDate(edition.publishedOn, lang))}
               </p>
@@ -187,9 +179,3 @@ export const showUnit: Screen = async (visit) => {
     ),
   });
 };
-
-/** The files that what is shown comes from, each once. */
-function editionsOf({ edition, establishments }: Unit): readonly Edition[] {
-  const all = [edition, ...establishments.map((one) => one.edition)];
-  return [...new Map(all.map((one) => [`${one.title} ${one.publishedOn}`, one])).values()];
-}

@@ -3,12 +3,14 @@ import { memoize } from '#kit/base/memoize.ts';
 import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { foldName } from '../core/fold-name.rules.ts';
-import { asMayBeTold, type Establishment, type TellableUnit, type Unit } from '../units/unit.rules.ts';
+import { asMayBeTold, type Establishment, type Unit } from '../units/unit.rules.ts';
 import {
+  asLegalUnit,
   buildUnitIndex,
   type LegalUnit,
   type NameStarts,
   nameStarts,
+  type ToldNames,
   type UnitIndex,
 } from './unit-index.rules.ts';
 
@@ -25,12 +27,6 @@ type PlaceRow = Pick<Establishment, 'role' | 'signs' | 'postcode' | 'commune' | 
   readonly trade_name: string | null;
   readonly commune_code: string | null;
 };
-
-/** What a unit is found by, as it may be told. */
-export type ToldNames = Pick<
-  TellableUnit,
-  'siren' | 'legalName' | 'acronym' | 'names' | 'postcode' | 'commune' | 'communeCode'
->;
 
 /**
  * The names and the place of every legal unit that may be told, in the order of their SIREN, page by page: only the columns that an
@@ -141,23 +137,4 @@ function namesOfAll(units: readonly LegalUnit[]) {
       .filter((name) => name !== '')
       .map((name) => [foldName(name), rank] as const),
   );
-}
-
-function asLegalUnit(unit: ToldNames): LegalUnit {
-  return {
-    siren: unit.siren,
-    legalName: unit.legalName ?? '',
-    acronym: unit.acronym ?? '',
-    tradeNames: unit.names,
-    commune: unit.commune ?? '',
-    postcode: unit.postcode ?? '',
-    department: departmentOf(unit.communeCode),
-    region: '',
-    website: '',
-  };
-}
-
-/** The department of a commune by its INSEE code. */
-function departmentOf(communeCode: string | null): string {
-  return communeCode === null ? '' : communeCode.slice(0, communeCode.startsWith('97') ? 3 : 2);
 }

@@ -1,4 +1,5 @@
 import { foldName } from '../core/fold-name.rules.ts';
+import type { TellableUnit } from '../units/unit.rules.ts';
 import { isNoName, joiningWords, type NameForm, nameForm, namesInCell } from './name-form.rules.ts';
 import type { NameKind, WeightOf } from './score.rules.ts';
 import { hostLabel, ownHost } from './website-host.rules.ts';
@@ -330,4 +331,29 @@ export function nameStarts(names: readonly (readonly [string, number])[]): NameS
       return [...found].slice(from);
     },
   };
+}
+
+/** What a unit is found by, as it may be told. */
+export type ToldNames = Pick<
+  TellableUnit,
+  'siren' | 'legalName' | 'acronym' | 'names' | 'postcode' | 'commune' | 'communeCode'
+>;
+
+export function asLegalUnit(unit: ToldNames): LegalUnit {
+  return {
+    siren: unit.siren,
+    legalName: unit.legalName ?? '',
+    acronym: unit.acronym ?? '',
+    tradeNames: unit.names,
+    commune: unit.commune ?? '',
+    postcode: unit.postcode ?? '',
+    department: departmentOf(unit.communeCode),
+    region: '',
+    website: '',
+  };
+}
+
+/** The department of a commune by its INSEE code. */
+function departmentOf(communeCode: string | null): string {
+  return communeCode === null ? '' : communeCode.slice(0, communeCode.startsWith('97') ? 3 : 2);
 }

@@ -7,7 +7,7 @@ import {
   type NameQuery,
 } from '../matching/match-name.rules.ts';
 import type { Territories } from '../matching/place.rules.ts';
-import { buildUnitIndex } from '../matching/unit-index.rules.ts';
+import { asLegalUnit, buildUnitIndex } from '../matching/unit-index.rules.ts';
 import type { OnlineUnit } from './api.rules.ts';
 
 /** A unit of the online register that the name may be, and why; `score` from 0 to 1. */
@@ -28,20 +28,7 @@ export function scoreOnline(
   territories: Territories,
 ): readonly OnlineCandidate[] {
   const bySiren = new Map(units.map((unit) => [unit.siren, unit]));
-  const rows = [...bySiren.values()];
-  const index = buildUnitIndex(
-    rows.map((unit) => ({
-      siren: unit.siren,
-      legalName: unit.legalName ?? '',
-      acronym: unit.acronym ?? '',
-      tradeNames: unit.names,
-      commune: unit.commune ?? '',
-      postcode: unit.postcode ?? '',
-      department: unit.communeCode?.slice(0, unit.communeCode.startsWith('97') ? 3 : 2) ?? '',
-      region: '',
-      website: '',
-    })),
-  );
+  const index = buildUnitIndex([...bySiren.values()].map(asLegalUnit));
   const { candidates } = matchName(index, territories, query);
   return candidates.flatMap((one) => {
     const unit = bySiren.get(one.siren);

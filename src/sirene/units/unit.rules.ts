@@ -151,3 +151,9 @@ export function asMayBeTold(unit: Unit): TellableUnit | null {
 function told(value: string | null): string | null {
   return value === masked ? null : value;
 }
+
+/** The files that what is shown comes from, each once. */
+export function editionsOf(units: readonly Unit[]): readonly Edition[] {
+  const all = units.flatMap((unit) => [unit.edition, ...unit.establishments.map((one) => one.edition)]);
+  return [...new Map(all.map((one) => [`${one.title} ${one.publishedOn}`, one])).values()];
+}

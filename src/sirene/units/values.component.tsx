@@ -1,19 +1,9 @@
-import type { ComponentChildren } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { sectionWords } from '../core/codes.messages.ts';
 import { type NafCode, nafSection } from '../core/naf.rules.ts';
 import { naturalPersonForm } from '../stock/rows.rules.ts';
 import { nomenclatureWords, unitWords } from './messages.ts';
 import { masked, type Unit } from './unit.rules.ts';
-
-export function Fact({ term, children }: { term: string; children: ComponentChildren }) {
-  return (
-    <div>
-      <dt>{term}</dt>
-      <dd>{children}</dd>
-    </div>
-  );
-}
 
 /** A text of the reference: as it is, masked, or not known, which are three things. */
 export function Value({ text, lang }: { text: string | null; lang: Lang }) {

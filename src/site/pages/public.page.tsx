@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PrivacyNotice } from '#people/parts.tsx';
 import { findRetention, hasAdministrator } from '#people/public.ts';
@@ -157,9 +158,7 @@ export function showPage(name: PageName): Screen {
           <Hero {...top} signature={signature} />
           <div class="page">
             {!(await hasAdministrator(visit.ctx)) && (
-              <p class="notice" data-kind="info">
-                {pageWords.notSetUp[visit.lang]}
-              </p>
+              <Notice kind="info" text={pageWords.notSetUp[visit.lang]} />
             )}
             {drawn}
           </div>

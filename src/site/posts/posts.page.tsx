@@ -7,7 +7,9 @@ import { type ActPage, actScreens } from '#kit/forms/act-screens.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { JsonLd } from '#kit/ui/json-ld.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
 import { requireEditor } from '../core/editor.actions.ts';
@@ -95,33 +97,23 @@ export const showPost: Screen = async (visit) => {
           <h1 lang={langOf(post.title, visit)}>{post.title[visit.lang]}</h1>
           {writes && <PostActions visit={visit} post={post} />}
         </header>
-        {post.withdrawn && (
-          <p class="notice" data-kind="warning">
-            {post.draft ? w.draft : w.unpublished}
-          </p>
-        )}
+        {post.withdrawn && <Notice kind="warning" text={post.draft ? w.draft : w.unpublished} />}
         {figures[0]}
         <PageText visit={visit} text={post.body} topHeading={2} />
         {figures.slice(1)}
         <dl class="facts">
-          <div>
-            <dt>{post.draft ? w.writtenAt : w.publishedAt}</dt>
-            <dd>
-              {formatDay(post.publishedAt, visit.lang)}
-              {post.number > 1 &&
-                post.versionAt >= post.publishedAt &&
-                `, ${w.corrected} ${formatDay(post.versionAt, visit.lang)}`}
-            </dd>
-          </div>
+          <Fact term={post.draft ? w.writtenAt : w.publishedAt}>
+            {formatDay(post.publishedAt, visit.lang)}
+            {post.number > 1 &&
+              post.versionAt >= post.publishedAt &&
+              `, ${w.corrected} ${formatDay(post.versionAt, visit.lang)}`}
+          </Fact>
           {post.source && (
-            <div>
-              <dt>{w.source}</dt>
-              <dd>
-                <TextLink visit={visit} address={post.source.url}>
-                  {post.source.title}
-                </TextLink>
-              </dd>
-            </div>
+            <Fact term={w.source}>
+              <TextLink visit={visit} address={post.source.url}>
+                {post.source.title}
+              </TextLink>
+            </Fact>
           )}
         </dl>
         {!post.withdrawn && <JsonLd data={articleData(visit, post)} />}

@@ -4,6 +4,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
 import { canEdit } from '../core/scope.page.ts';
@@ -51,11 +52,7 @@ export const showSearch: Screen = async (visit) => {
             {w.submit}
           </button>
         </form>
-        {typed.length > queryLengthMax && (
-          <p class="notice" data-kind="info">
-            {w.cut(queryLengthMax)}
-          </p>
-        )}
+        {typed.length > queryLengthMax && <Notice kind="info" text={w.cut(queryLengthMax)} />}
         {query && (await answer({ visit, query, only }))}
       </>
     ),

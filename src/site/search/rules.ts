@@ -1,6 +1,7 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
+import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { searchWords, stemOf, wordsOf } from '#register/public.ts';
 
@@ -58,12 +59,8 @@ export function matchEntries(entries: readonly Entry[], query: string): Entry[] 
   return entries
     .filter((entry) => holdsAll(entryWords(entry).all))
     .map((entry) => ({ entry, inTitle: Number(holdsAll(entryWords(entry).title)) }))
-    .sort((a, b) => b.inTitle - a.inTitle || compare(b.entry.date ?? '', a.entry.date ?? ''))
+    .sort((a, b) => b.inTitle - a.inTitle || compareTexts(b.entry.date ?? '', a.entry.date ?? ''))
     .map(({ entry }) => entry);
-}
-
-function compare(a: string, b: string): number {
-  return a < b ? -1 : Number(a > b);
 }
 
 /** One text in each language. */
