@@ -3,7 +3,8 @@ import { parse } from 'csv-parse/sync';
 import { record } from '#journal/record.ts';
 import { ok, present } from '#kit/base/result.ts';
 import { storeHeadcounts } from '#register/company-facts/headcounts.actions.ts';
-import { latestFigures } from '#register/figure-data/figures.queries.ts';
+import { readFacts } from '#register/figure-data/figures.queries.ts';
+import { latestOf } from '#register/figure-data/summary.rules.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';
 import { addFact, importFacts } from '../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList, someSource } from '../../test/harness/import-steps.ts';
@@ -198,7 +199,8 @@ onEmpty('a company and a year count once, whichever way the headcount came in', 
     );
   await set({ [beta]: null, [gamma]: 8, [delta]: null });
   await set({ [delta]: 102 });
-  const latest = await latestFigures(world.ctx, 'team', [alpha, beta, gamma, delta]);
+  const stored = await readFacts(world.ctx, 'team', [alpha, beta, gamma, delta]);
+  const latest = new Map([...stored].map(([id, facts]) => [id, latestOf(facts)]));
   assert.deepEqual(
     [alpha, beta, gamma, delta].map((id) => latest.get(id)?.headcount?.number),
     [40, undefined, 8, 102],

@@ -8,6 +8,7 @@ import { actorIdOf, owned, type Reader } from '../core/territory.queries.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
 import { type ActorColumns, storedColumns } from '../model/actor-fields.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
+import type { RegisterTables } from '../model/tables.ts';
 import { standingFields } from './display.rules.ts';
 import { facetNames } from './subdomains.queries.ts';
 
@@ -66,15 +67,7 @@ export function linkCount(those: Narrowing): RawBuilder<unknown> {
 }
 
 /** A source as `to_jsonb(s)` gives it. */
-export interface SourceJson {
-  readonly slug: string;
-  readonly title: string;
-  readonly publisher: string;
-  readonly url: string | null;
-  readonly published: PartialDate | null;
-  readonly consulted_on: string;
-  readonly licence: string | null;
-}
+export type SourceJson = Readonly<Omit<RegisterTables['register.source'], 'id'>>;
 
 /** An actor as the statements of this module select it. */
 export interface ActorDbRow extends ActorColumns {

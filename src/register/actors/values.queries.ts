@@ -130,8 +130,6 @@ export interface FieldTold {
   readonly because: ShownBecause | 'adds_up';
   /** Among values that add up, those that a denial hides, and the denials themselves. */
   readonly hidden: ReadonlySet<ToldValue>;
-  /** The choice of the team that decides, if one does. */
-  readonly chosenAt: Date | null;
 }
 
 interface Row {
@@ -184,13 +182,12 @@ export function tellFields(readings: ActorReadings): FieldTold[] {
     if (values.length === 0) return [];
     if (addsUp(field)) {
       const hidden = new Set([...deniedValues(values), ...values.filter(isOfDenial)]);
-      return [{ field, values, shownId: null, because: 'adds_up', hidden, chosenAt: null }];
+      return [{ field, values, shownId: null, because: 'adds_up', hidden }];
     }
     const choice = readings.choices.get(field);
     const shown = shownValue(values, choice?.valueId ?? null);
     if (shown === null) return [];
-    const chosenAt = shown.because === 'chosen' ? (choice?.at ?? null) : null;
-    return [{ field, values, shownId: shown.value.id, because: shown.because, hidden: new Set(), chosenAt }];
+    return [{ field, values, shownId: shown.value.id, because: shown.because, hidden: new Set() }];
   });
 }
 

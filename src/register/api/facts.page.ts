@@ -14,7 +14,7 @@ import { companiesWithConfidentialFacts, companiesWithPublicFacts } from '../com
 import { factFaultWords } from '../company-facts/messages.ts';
 import { readFact } from '../company-facts/read-fact.rules.ts';
 import { figurePermissions } from '../core/permissions.ts';
-import type { Company, FactType } from '../figure-data/fact.rules.ts';
+import { type Company, type FactType, isAmount } from '../figure-data/fact.rules.ts';
 import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
 import type { GivenFigureSource } from '../figures/forms.rules.ts';
 import { sourceFaultWords } from '../sources/messages.ts';
@@ -27,7 +27,6 @@ import {
   factRecordOf,
   factRows,
   factTypeShape,
-  isAmount,
   typedFact,
   unusedFields,
 } from './facts.rules.ts';

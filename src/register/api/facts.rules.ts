@@ -10,6 +10,7 @@ import {
   factKinds,
   factTypes,
   hasParties,
+  isAmount,
   kindsOf,
   measures,
 } from '../figure-data/fact.rules.ts';
@@ -98,10 +99,6 @@ export function factRecordOf({ id, actorId, report, counted }: FactRow, territor
     mark: report.mark,
     readOn: report.readOn,
   };
-}
-
-export function isAmount(type: FactType): boolean {
-  return measures[type] === 'deal' || measures[type] === 'amount';
 }
 
 /** The fields that were given and that this type of fact does not have. The form does not ask for them. */

@@ -4,13 +4,14 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { HiddenFields } from '#kit/lists/filter-form.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { survivorOf } from '../actors/lookup.queries.ts';
 import { datePhrase } from '../core/date-phrase.rules.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { relationTypes } from '../core/vocabulary.rules.ts';
 import { relationFileColumns } from '../model/export-columns.rules.ts';
-import { type ActorFilters, facets, otherFilters } from '../model/filters.rules.ts';
+import { type ActorFilters, filterParameters } from '../model/filters.rules.ts';
 import { picturePaths } from '../model/pictures.rules.ts';
 import type { Position } from '../places/contours.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
@@ -50,15 +51,7 @@ export function GraphForm({ visit, filters, request, view, today }: FormProps) {
       action={visit.href(picturePaths.graph)}
       aria-label={w.typeLegend}
     >
-      {filters.q !== '' && <input type="hidden" name="q" value={filters.q} />}
-      {otherFilters(filters).map(([name, value]) => (
-        <input key={`${name} ${value}`} type="hidden" name={name} value={value} />
-      ))}
-      {facets.flatMap((facet) =>
-        filters[facet].map((value) => (
-          <input key={`${facet} ${value}`} type="hidden" name={facet} value={value} />
-        )),
-      )}
+      <HiddenFields parameters={filterParameters(filters)} />
       <fieldset>
         <legend>{w.typeLegend}</legend>
         <ul class="choice-row">

@@ -7,7 +7,8 @@ import { kilometresBetween } from '../places/geometry.rules.ts';
 import { type MapView, viewsOf } from '../places/views.rules.ts';
 import { franceLayout } from './france.rules.ts';
 import { layoutOf } from './map-layout.rules.ts';
-import { overlap, placeDiscs } from './map-marks.rules.ts';
+import { placeDiscs } from './map-marks.rules.ts';
+import { overlap } from './placement.rules.ts';
 
 function viewsFor(counts: Readonly<Record<string, number>>): MapView[] {
   return viewsOf(

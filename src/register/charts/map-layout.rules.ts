@@ -14,17 +14,9 @@ import {
 } from '../places/geometry.rules.ts';
 import { franceBounds, mainland, outlinesOf, worldOutline } from '../places/outlines.rules.ts';
 import type { MapView } from '../places/views.rules.ts';
-import {
-  type Box,
-  type Disc,
-  type Name,
-  type NameWish,
-  nameOf,
-  placeDiscs,
-  placeNames,
-} from './map-marks.rules.ts';
+import { type Disc, type Name, type NameWish, nameOf, placeDiscs, placeNames } from './map-marks.rules.ts';
 import { fitMercator, type MapFrame } from './mercator.rules.ts';
-import { tenth } from './placement.rules.ts';
+import { type Box, tenth } from './placement.rules.ts';
 
 /** `side` and `foot` are kept clear of the territory, for the locator and the scale. */
 const formats = {

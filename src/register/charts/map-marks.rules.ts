@@ -1,4 +1,4 @@
-import { type PlacedLabel, tenth } from './placement.rules.ts';
+import { type Box, overlap, type PlacedLabel, tenth } from './placement.rules.ts';
 
 /** A commune's number, at its place on a drawing. */
 export interface Count {
@@ -99,13 +99,6 @@ function placesFor(wish: Disc, near: readonly Disc[], shift: number): Disc | nul
   return null;
 }
 
-export interface Box {
-  readonly left: number;
-  readonly top: number;
-  readonly right: number;
-  readonly bottom: number;
-}
-
 /** `held`: a commune with actors. `town`: another, which gets a dot. `region`: a department, written across its middle. */
 export type NameKind = 'held' | 'town' | 'region';
 
@@ -161,10 +154,6 @@ export function placeNames(
     towns += 1;
   }
   return names;
-}
-
-export function overlap(a: Box, b: Box): boolean {
-  return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
 function touches(box: Box, { x, y, radius }: Pick<Disc, 'x' | 'y' | 'radius'>): boolean {

@@ -1,6 +1,7 @@
 import type { Map as LiveMap } from 'maplibre-gl';
 import type { NamedPoint } from './map-layers.rules.ts';
-import { type Box, type Name, type NameWish, nameSizes, placeNames } from './map-marks.rules.ts';
+import { type Name, type NameWish, nameSizes, placeNames } from './map-marks.rules.ts';
+import type { Box } from './placement.rules.ts';
 
 /** A mark of the interactive map, and what is written beside it. */
 export interface NamedMark extends NamedPoint {

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -19,60 +20,43 @@ export function MapTables({ visit, map, filters }: TableProps) {
   );
 }
 
+type CommuneRow = { name: ComponentChildren; epci?: string; code?: string; count: number };
+
 function CommuneTable({ visit, map, filters }: TableProps) {
   const { lang } = visit;
   const w = inLang(mapWords, lang);
   const held = map.communes.filter((one) => one.count > 0).sort((a, b) => b.count - a.count);
-  const listOf = (code: string) =>
-    visit.href(addressOf('/acteurs', { filters: { ...filters, commune: [code] } }));
+  const link = (code: string, text: string) => (
+    <a href={visit.href(addressOf('/acteurs', { filters: { ...filters, commune: [code] } }))}>{text}</a>
+  );
+  const rows: CommuneRow[] = held.map((one) => ({
+    name: (
+      <>
+        {link(one.code, one.name)}
+        {one.centre === null && <small class="muted"> ({w.notDrawn})</small>}
+        {one.approximate && <small class="muted"> ({w.approximate})</small>}
+      </>
+    ),
+    epci: one.epci?.name ?? w.noEpci,
+    code: one.code,
+    count: one.count,
+  }));
+  if (map.unplaced > 0) rows.push({ name: link(unknownValue, w.unplaced), count: map.unplaced });
   return (
-    <section class="table-scroll" aria-labelledby="communes" tabindex={0}>
-      <table class="table" data-density="dense">
-        <caption id="communes">{w.caption}</caption>
-        <thead>
-          <tr>
-            <th scope="col">{w.commune}</th>
-            <th scope="col">{w.epci}</th>
-            <th scope="col">{w.insee}</th>
-            <th scope="col" class="num">
-              {w.count}
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {held.map((one) => (
-            <tr key={one.code}>
-              <th scope="row">
-                <a href={listOf(one.code)}>{one.name}</a>
-                {one.centre === null && <small class="muted"> ({w.notDrawn})</small>}
-                {one.approximate && <small class="muted"> ({w.approximate})</small>}
-              </th>
-              <td>{one.epci?.name ?? w.noEpci}</td>
-              <td>{one.code}</td>
-              <td class="num">{formatNumber(one.count, lang)}</td>
-            </tr>
-          ))}
-          {map.unplaced > 0 && (
-            <tr>
-              <th scope="row">
-                <a href={listOf(unknownValue)}>{w.unplaced}</a>
-              </th>
-              <td />
-              <td />
-              <td class="num">{formatNumber(map.unplaced, lang)}</td>
-            </tr>
-          )}
-        </tbody>
-        <tfoot>
-          <tr>
-            <th scope="row">{w.total}</th>
-            <td />
-            <td />
-            <td class="num">{formatNumber(map.total, lang)}</td>
-          </tr>
-        </tfoot>
-      </table>
-    </section>
+    <DataTable<CommuneRow>
+      id="communes"
+      caption={w.caption}
+      dense
+      scroll
+      rows={rows}
+      total={{ name: w.total, count: map.total }}
+      columns={[
+        { head: w.commune, cell: (row) => row.name },
+        { head: w.epci, cell: (row) => row.epci },
+        { head: w.insee, cell: (row) => row.code },
+        { head: w.count, num: true, cell: (row) => formatNumber(row.count, lang) },
+      ]}
+    />
   );
 }
 

@@ -17,7 +17,7 @@ export interface PlacedLabel {
   readonly anchor: 'start' | 'middle' | 'end';
 }
 
-interface Box {
+export interface Box {
   readonly left: number;
   readonly top: number;
   readonly right: number;
@@ -74,7 +74,7 @@ function boxOf({ text, x, y, anchor }: PlacedLabel, size: number): Box {
   return { left, top: y - size * 0.85, right: left + wide, bottom: y + size * 0.25 };
 }
 
-function overlap(a: Box, b: Box): boolean {
+export function overlap(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 

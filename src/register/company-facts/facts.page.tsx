@@ -13,7 +13,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { listedActor, type NamedActor } from '../actors/lookup.queries.ts';
-import { registerCrumbs } from '../core/layout.page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
 import { noFacts } from '../figure-data/count-once.rules.ts';
@@ -42,7 +42,7 @@ async function actorOf(visit: Visit): Promise<NamedActor> {
 }
 
 function crumbsOf(visit: Visit, actor: NamedActor): Crumb[] {
-  return registerCrumbs(visit, { path: `/acteurs/${actor.slug}`, label: actor.name });
+  return directoryCrumbs(visit.lang, actor);
 }
 
 function Summary({ visit, facts }: { visit: Visit; facts: FactsByType }): VNode {

@@ -5,7 +5,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { registerCrumbs } from '../core/layout.page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { type Company, factTypes } from '../figure-data/fact.rules.ts';
 import { factText } from './display.rules.ts';
 import { Latest, Total } from './facts.component.tsx';
@@ -63,7 +63,7 @@ export const showOverview: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
-    crumbs: registerCrumbs(visit),
+    crumbs: directoryCrumbs(visit.lang),
     actions: [
       { path: '/acteurs/imports/nouveau?contenu=facts', label: w.importFacts, main: true },
       companies.length === 0 && { path: '/acteurs/imports/nouveau', label: w.importActors },

@@ -5,17 +5,16 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
-import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { listedActor } from '../actors/lookup.queries.ts';
-import { registerCrumbs } from '../core/layout.page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import { allReports, type FactReport, type FactsByType } from '../figure-data/fact.rules.ts';
-import { type ClaimFound, findClaim } from '../updates/corrections.queries.ts';
+import { behindOpenLink, claimOf, claimPath } from '../updates/claim-link.page.ts';
 import { reasonMax } from '../updates/corrections.rules.ts';
 import { factText } from './display.rules.ts';
 import { FactTables, hasFacts } from './facts.component.tsx';
@@ -26,14 +25,6 @@ import { factAsGiven, givenFact } from './read-fact.rules.ts';
 import { answerFactRequest, sendFactRequest } from './requests.actions.ts';
 import { requestFaultWords, requestWords } from './requests.messages.ts';
 import { type FactRequest, findRequest, requestsOfClaim } from './requests.queries.ts';
-
-async function claimOf({ ctx, params: { slug = '', token = '' } }: Visit): Promise<ClaimFound> {
-  return found(/^[a-z0-9-]+$/.test(slug) ? await findClaim(ctx.db, slug, token, ctx.now()) : null);
-}
-
-function linkPath({ params }: Visit): string {
-  return `/acteurs/${params['slug']}/correction/${params['token']}`;
-}
 
 function SoFar({
   visit,
@@ -95,7 +86,7 @@ const proposal = actScreens({
       title: disputed ? w.disputeTitle : w.propose,
       lead: disputed ? w.disputeLead : w.proposeLead,
       crumbs: [
-        { path: linkPath(visit), label: w.back },
+        { path: claimPath(visit), label: w.back },
         ...(disputed ? [{ path: visit.path, label: w.propose }] : []),
       ],
       before: !disputed && (
@@ -144,23 +135,8 @@ const proposal = actScreens({
   next: (path: string) => path,
 });
 
-/** A used or expired link goes to the page that says so. The address is a secret: it is neither cached nor indexed. */
-function behindLink(screen: Screen): Screen {
-  return async (visit) => {
-    const response =
-      (await claimOf(visit)).door === 'open' ? await screen(visit) : redirect(visit, linkPath(visit));
-    response.headers.set('cache-control', 'private, no-store');
-    response.headers.set('x-robots-tag', 'noindex');
-    return response;
-  };
-}
-
 /** /acteurs/:slug/correction/:token/faits */
-export const proposalForm: ActScreens = {
-  ...proposal,
-  show: behindLink(proposal.show),
-  post: behindLink(proposal.post),
-};
+export const proposalForm: ActScreens = behindOpenLink(proposal);
 
 function RequestDetails(props: {
   visit: Visit;
@@ -207,10 +183,10 @@ export const answerForm: ActScreens = actScreens({
       kicker: request.name,
       title: w.answerTitle,
       lead: w.answerLead,
-      crumbs: registerCrumbs(visit, {
-        path: '/acteurs/faits-entreprises',
-        label: overviewWords.title[visit.lang],
-      }),
+      crumbs: [
+        ...directoryCrumbs(visit.lang),
+        { path: '/acteurs/faits-entreprises', label: overviewWords.title[visit.lang] },
+      ],
       before: <RequestDetails visit={visit} request={request} disputed={disputed} />,
       closed: request.answer && w.answered,
       questions: [

@@ -10,7 +10,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { activeIn, createdIn } from '../actors/active-years.rules.ts';
 import { lookingWords } from '../charts/messages.ts';
-import { listWords } from '../core/messages.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { definitionText, FigureCell } from '../figures/table.component.tsx';
 import { sumSaid } from '../figures/totals.rules.ts';
@@ -178,10 +178,7 @@ function drawPage(visit: Visit, board: Board, said: Said): Response {
   const all = board.numbers.total;
   return page(visit, {
     title,
-    crumbs: [
-      { path: '/acteurs', label: listWords.title[lang] },
-      { path: picturePaths.dashboard, label: lookingWords.dashboard[lang] },
-    ],
+    crumbs: [...directoryCrumbs(lang), { path: picturePaths.dashboard, label: lookingWords.dashboard[lang] }],
     heading: {
       kicker: (
         <>

@@ -2,6 +2,8 @@ import { Fragment } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { type Column, DataTable } from '#kit/ui/data-table.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
 import type { Sketch } from '../charts/drawing.component.tsx';
 import { fitted } from '../charts/placement.rules.ts';
 import { definitionText } from '../figures/table.component.tsx';
@@ -10,8 +12,8 @@ import { everyActor } from '../model/filters.rules.ts';
 import { periodSaid } from '../model/indicator.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
 import { comparisonWords } from './comparison.messages.ts';
-import type { ComparedLine, ComparedSide, Comparison } from './comparison.queries.ts';
-import type { Known } from './comparison.rules.ts';
+import type { ComparedSide, Comparison } from './comparison.queries.ts';
+import type { ComparedLine, Known } from './comparison.rules.ts';
 import { PerimeterSelect } from './form.component.tsx';
 import { dashboardWords } from './messages.ts';
 import { dashboardExtra, type Perimeter } from './request.rules.ts';
@@ -234,34 +236,24 @@ type ComparisonTableProps = { visit: Visit; sides: Sides; lines: readonly Compar
 export function ComparisonTable({ visit, sides, lines }: ComparisonTableProps) {
   const { lang } = visit;
   const w = inLang(comparisonWords, lang);
-  const heads = [w.figure, sideName(sides[0], null, lang), sideName(sides[1], null, lang), w.difference];
+  const sideColumn = (side: ComparedSide, key: 'a' | 'b'): Column<ComparedLine> => ({
+    head: sideName(side, null, lang),
+    num: true,
+    cell: (line) => <SideCell visit={visit} line={line} side={side} known={line[key]} />,
+  });
   return (
-    <section class="table-scroll" aria-labelledby="side-by-side" tabindex={0}>
-      <table class="table" data-density="dense" data-narrow="cards">
-        <caption id="side-by-side">{w.caption}</caption>
-        <thead>
-          <tr>
-            {heads.map((label, rank) => (
-              <th key={`${rank} ${label}`} scope="col" class={rank === 0 || rank === 3 ? undefined : 'num'}>
-                {label}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {lines.map((line) => (
-            <tr key={line.code}>
-              <th scope="row">{lineName(line, lang)}</th>
-              <SideCell {...{ visit, line }} side={sides[0]} known={line.a} label={heads[1] ?? ''} />
-              <SideCell {...{ visit, line }} side={sides[1]} known={line.b} label={heads[2] ?? ''} />
-              <td data-label={w.difference}>
-                <DifferenceSaid visit={visit} line={line} />
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </section>
+    <DataTable
+      id="side-by-side"
+      caption={w.caption}
+      dense
+      rows={lines}
+      columns={[
+        { head: w.figure, cell: (line) => lineName(line, lang) },
+        sideColumn(sides[0], 'a'),
+        sideColumn(sides[1], 'b'),
+        { head: w.difference, cell: (line) => <DifferenceSaid visit={visit} line={line} /> },
+      ]}
+    />
   );
 }
 
@@ -273,10 +265,9 @@ export function ComparisonDefinitions({ visit, lines }: Omit<ComparisonTableProp
       <h2 id="definitions">{comparisonWords.definitionsAre[lang]}</h2>
       <dl class="facts">
         {lines.map((line) => (
-          <div key={line.code}>
-            <dt>{lineName(line, lang)}</dt>
-            <dd>{lineDefinition(line, visit)}</dd>
-          </div>
+          <Fact key={line.code} term={lineName(line, lang)}>
+            {lineDefinition(line, visit)}
+          </Fact>
         ))}
       </dl>
     </section>
@@ -289,10 +280,10 @@ function lineDefinition(line: ComparedLine, visit: Visit): string {
   return line.code === 'actives' ? w.activeDefinition : w.createdDefinition;
 }
 
-type CellProps = { visit: Visit; line: ComparedLine; side: ComparedSide; known: Known; label: string };
+type CellProps = { visit: Visit; line: ComparedLine; side: ComparedSide; known: Known };
 
 /** A value leads to the list behind it, save of a view, whose filters the dashboard shows. */
-function SideCell({ visit, line, side, known, label }: CellProps) {
+function SideCell({ visit, line, side, known }: CellProps) {
   const { lang } = visit;
   const w = inLang(comparisonWords, lang);
   const said = lineValue(line, known.value, lang);
@@ -304,11 +295,11 @@ function SideCell({ visit, line, side, known, label }: CellProps) {
     extra,
   );
   return (
-    <td class="num" data-label={label}>
+    <>
       {known.value === null ? <span class="unknown">{said}</span> : <a href={visit.href(path)}>{said}</a>}
       <br />
       <small class="muted">{w.known(formatNumber(known.known, lang), formatNumber(known.of, lang))}</small>
-    </td>
+    </>
   );
 }
 

@@ -5,12 +5,13 @@ import { csvDownload } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import { svgFile } from '#kit/http/svg-file.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { creditLines } from '../charts/frame.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { registerDate } from '../core/last-change.queries.ts';
-import { listWords } from '../core/messages.ts';
 import { definitionText } from '../figures/table.component.tsx';
 import { picturePaths } from '../model/pictures.rules.ts';
 import {
@@ -41,10 +42,7 @@ export const showComparison: Screen = async (visit) => {
   return page(visit, {
     title,
     description: w.lead,
-    crumbs: [
-      { path: '/acteurs', label: listWords.title[lang] },
-      { path: picturePaths.dashboard, label: lookingWords.dashboard[lang] },
-    ],
+    crumbs: [...directoryCrumbs(lang), { path: picturePaths.dashboard, label: lookingWords.dashboard[lang] }],
     heading: { kicker: sides !== null && w.title, lead: w.lead },
     body: (
       <>
@@ -135,10 +133,9 @@ function Refused({ visit, comparison }: { visit: Visit; comparison: Comparison }
       {refusals.includes('UNLIKE_DEFINITIONS') && named.length > 0 && (
         <dl class="facts">
           {named.map((one) => (
-            <div key={one.code}>
-              <dt>{one.name[lang]}</dt>
-              <dd>{definitionText(one, visit)}</dd>
-            </div>
+            <Fact key={one.code} term={one.name[lang]}>
+              {definitionText(one, visit)}
+            </Fact>
           ))}
         </dl>
       )}

@@ -7,6 +7,7 @@ import { noTotal, sumText, yearQuantity, yearsOf } from '../figures/totals.rules
 import type { ActorFilters } from '../model/filters.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import {
+  type ComparedLine,
   type CompareRefusal,
   compareRefusals,
   type Difference,
@@ -32,16 +33,6 @@ export interface SideChoice {
 export interface ComparedSide extends SideChoice {
   readonly perimeter: Perimeter;
   readonly numbers: DashboardNumbers;
-}
-
-/** One thing on both sides: a count of the register, or an indicator. */
-export interface ComparedLine {
-  readonly code: string;
-  /** Null for what the register counts by itself. */
-  readonly indicator: Indicator | null;
-  readonly a: Known;
-  readonly b: Known;
-  readonly difference: Difference;
 }
 
 export interface ComparisonNotice {

@@ -100,8 +100,10 @@ function scaled(text: string, scale: number): bigint {
   return BigInt(whole.replace(/^-/, '') + part.padEnd(scale, '0')) * (text.startsWith('-') ? -1n : 1n);
 }
 
-interface FiledLine {
+/** One thing on both sides: a count of the register, or an indicator. */
+export interface ComparedLine {
   readonly code: string;
+  /** Null for what the register counts by itself. */
   readonly indicator: Indicator | null;
   readonly a: Known;
   readonly b: Known;
@@ -134,7 +136,7 @@ export const comparisonColumns = [
 /** A comparison as a table: empty where nothing is known, and the reason where no difference is computed. */
 export function comparisonRows(
   [a, b]: readonly [FiledSide, FiledSide],
-  lines: readonly FiledLine[],
+  lines: readonly ComparedLine[],
 ): (string | null)[][] {
   return lines.map((line) => {
     const measure = line.indicator?.measure ?? 'number';

@@ -1,7 +1,8 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { facets, otherFilters } from '../model/filters.rules.ts';
+import { HiddenFields } from '#kit/lists/filter-form.tsx';
+import { filterParameters } from '../model/filters.rules.ts';
 import { picturePaths } from '../model/pictures.rules.ts';
 import type { Board } from './dashboard.queries.ts';
 import { dashboardWords } from './messages.ts';
@@ -27,15 +28,7 @@ export function DashboardForm({ visit, board, years, views }: FormProps) {
       action={visit.href(picturePaths.dashboard)}
       aria-label={w.perimeter}
     >
-      {asked.q !== '' && <input type="hidden" name="q" value={asked.q} />}
-      {otherFilters(asked).map(([name, value]) => (
-        <input key={`${name} ${value}`} type="hidden" name={name} value={value} />
-      ))}
-      {facets.flatMap((facet) =>
-        asked[facet].map((value) => (
-          <input key={`${facet} ${value}`} type="hidden" name={facet} value={value} />
-        )),
-      )}
+      <HiddenFields parameters={filterParameters(asked)} />
       <div class="row">
         <div class="field">
           <label for="perimetre">{w.perimeter}</label>

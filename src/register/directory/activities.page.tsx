@@ -4,7 +4,8 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { SectionText } from '#sirene/parts.tsx';
-import { listWords } from '../core/messages.ts';
+import { ActorLink } from '../core/actor-link.component.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { activityWords } from './activities.messages.ts';
 import { type Activities, listActivities } from './activities.queries.ts';
 
@@ -24,7 +25,7 @@ export const showActivities: Screen = async (visit) => {
   const named = { NAFRev2: w.rev2, NAF2025: w.naf2025 };
   return page(visit, {
     title: w.title,
-    crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+    crumbs: directoryCrumbs(lang),
     heading: { lead: w.lead },
     body: (
       <>
@@ -113,10 +114,7 @@ function Sections({ visit, nomenclature, found, section }: SectionsProps) {
           <ul>
             {actors.map((actor) => (
               <li key={actor.slug}>
-                <a href={visit.href(`/acteurs/${actor.slug}`)}>
-                  <bdi>{actor.name}</bdi>
-                </a>{' '}
-                <small class="muted">{actor.code}</small>
+                <ActorLink visit={visit} actor={actor} /> <small class="muted">{actor.code}</small>
               </li>
             ))}
           </ul>

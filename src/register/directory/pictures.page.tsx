@@ -15,8 +15,8 @@ import { drawLandscape } from '../charts/landscape.page.tsx';
 import { drawMap } from '../charts/map.page.tsx';
 import { lookingWords } from '../charts/messages.ts';
 import { drawTimeline } from '../charts/timeline.page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { registerDate } from '../core/last-change.queries.ts';
-import { listWords } from '../core/messages.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { drawDashboard } from '../dashboards/dashboard.page.tsx';
 import { filtersSaid, namesIn } from '../model/facet-label.rules.ts';
@@ -52,7 +52,7 @@ export function showPicture(picture: Drawn): Screen {
     return page(visit, {
       title: drawing.title,
       description: drawing.lead,
-      crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+      crumbs: directoryCrumbs(lang),
       heading: { lead: drawing.lead },
       body: (
         <>

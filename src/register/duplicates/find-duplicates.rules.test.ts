@@ -1,15 +1,25 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mergedLinks } from '../links/links.rules.ts';
-import { byConsequence, recognisedBy, standingVerdict } from '../model/pair.rules.ts';
+import { byConsequence, type DuplicatePair, recognisedBy, standingVerdict } from '../model/pair.rules.ts';
 import { linkKey } from './find-duplicates.rules.ts';
 import {
   type ComparedActor,
   createPairIndex,
-  findDuplicates,
+  type DuplicateReach,
   keyBearersMax,
   rarestAmong,
 } from './pair-index.rules.ts';
+
+/** Every pair of a register, in the order in which they are to be looked at. */
+function findDuplicates(
+  actors: readonly ComparedActor[],
+  reach: DuplicateReach = 'near names',
+): DuplicatePair[] {
+  const index = createPairIndex(reach, rarestAmong(actors.length));
+  for (const actor of actors) index.add(actor);
+  return actors.flatMap(({ id }) => index.pairsOf(id, () => true)).sort(byConsequence);
+}
 
 let count = 0;
 const actor = (name: string, more: Partial<ComparedActor> & { other?: string } = {}): ComparedActor => {

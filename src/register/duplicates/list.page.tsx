@@ -10,7 +10,7 @@ import { askedPage, PageLinks } from '#kit/ui/paged.tsx';
 import { findActor } from '../actors/actor.queries.ts';
 import { actorNames } from '../actors/lookup.queries.ts';
 import type { Actor } from '../core/actor.rules.ts';
-import { registerCrumbs } from '../core/layout.page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { type PairVerdict, pairVerdicts } from '../model/pair.rules.ts';
@@ -48,7 +48,7 @@ export const showDuplicates: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
-    crumbs: registerCrumbs(visit),
+    crumbs: directoryCrumbs(visit.lang),
     tabs: shownParts.map((one) => ({
       path: one === 'open' ? doublesPath : `${doublesPath}?voir=${parts[one]}`,
       label: w[one](list.byVerdict[one].length),
@@ -137,31 +137,25 @@ function PairTable({ visit, pairs }: { visit: Visit; pairs: readonly ListedPair[
         columns={[
           {
             head: w.pair,
-            cell: (pair) => {
-              const { a, b } = pair;
-              return (
-                <>
-                  <a href={visit.href(`${doublesPath}/${a.slug}/${b.slug}`)}>
-                    <bdi>{a.name}</bdi> {w.and} <bdi>{b.name}</bdi>
-                  </a>
-                  {pair.saidAt !== undefined && (
-                    <>
-                      {' '}
-                      <small class="muted">{w.saidOn(formatDay(pair.saidAt, lang))}</small>
-                    </>
-                  )}
-                </>
-              );
-            },
+            cell: ({ a, b, saidAt }) => (
+              <>
+                <a href={visit.href(`${doublesPath}/${a.slug}/${b.slug}`)}>
+                  <bdi>{a.name}</bdi> {w.and} <bdi>{b.name}</bdi>
+                </a>
+                {saidAt !== undefined && (
+                  <>
+                    {' '}
+                    <small class="muted">{w.saidOn(formatDay(saidAt, lang))}</small>
+                  </>
+                )}
+              </>
+            ),
           },
           { head: w.certainty, cell: (pair) => <CertaintyBadge visit={visit} pair={pair} /> },
           { head: w.why, cell: (pair) => <DuplicateReasons visit={visit} reasons={pair.reasons} /> },
           {
             head: w.consequence,
-            cell: (pair) => {
-              const { a, b } = pair;
-              return w.consequenceOf(a.links + b.links, a.sources + b.sources);
-            },
+            cell: ({ a, b }) => w.consequenceOf(a.links + b.links, a.sources + b.sources),
           },
         ]}
       />
@@ -188,7 +182,7 @@ export const showMergeWith: Screen = async (visit) => {
   return page(visit, {
     title: w.searchTitle,
     heading: { lead: <bdi>{actor.name}</bdi> },
-    crumbs: registerCrumbs(visit, { path: `/acteurs/${slug}`, label: actor.name }),
+    crumbs: directoryCrumbs(visit.lang, { slug, name: actor.name }),
     body: (
       <>
         <p>{w.searchLead}</p>

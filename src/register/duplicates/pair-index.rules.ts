@@ -1,7 +1,7 @@
 // Finds duplicates without comparing everybody with everybody: two actors are compared when they share a key. The pairs depend on
 // the actors alone, not on the order in which they came, so that an index that was updated gives those of a new one.
 import { wordClass } from '#sirene/public.ts';
-import { byConsequence, type DuplicateActor, type DuplicatePair } from '../model/pair.rules.ts';
+import type { DuplicateActor, DuplicatePair } from '../model/pair.rules.ts';
 import { judgePair, type PairTerms, type Traits, traitsOf } from './find-duplicates.rules.ts';
 
 /** Profiles under one SIREN beyond which it says nothing: a university bears dozens of institutions. */
@@ -147,14 +147,4 @@ function fragmentsOf(text: string): string[] {
     .flatMap((length) => [`${text.slice(0, length)}-`, `-${text.slice(-length)}`]);
   if (text.length < 4 || text.length > 10) return ends;
   return [...ends, text, ...Array.from(text, (_letter, at) => text.slice(0, at) + text.slice(at + 1))];
-}
-
-/** Every pair of a register, in the order in which they are to be looked at. */
-export function findDuplicates(
-  actors: readonly ComparedActor[],
-  reach: DuplicateReach = 'near names',
-): DuplicatePair[] {
-  const index = createPairIndex(reach, rarestAmong(actors.length));
-  for (const actor of actors) index.add(actor);
-  return actors.flatMap(({ id }) => index.pairsOf(id, () => true)).sort(byConsequence);
 }

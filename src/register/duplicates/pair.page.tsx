@@ -15,7 +15,8 @@ import { actorFieldNames } from '../actors/fields.messages.ts';
 import { survivorOf } from '../actors/lookup.queries.ts';
 import { becauseText, contentText } from '../actors/values.component.tsx';
 import { type FieldTold, shownOf } from '../actors/values.queries.ts';
-import { registerCrumbs } from '../core/layout.page.tsx';
+import { ActorLink } from '../core/actor-link.component.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { profileWords } from '../core/profile.messages.ts';
 import { RelationGroups } from '../links/lists.component.tsx';
 import { type ActorField, actorFields } from '../model/actor-fields.rules.ts';
@@ -46,9 +47,7 @@ export function PairTable({ visit, pair }: PairTableProps) {
             <th scope="col">{w.fact}</th>
             {[a, b].map(({ profile: { actor } }) => (
               <th key={actor.slug} scope="col">
-                <a href={visit.href(`/acteurs/${actor.slug}`)}>
-                  <bdi>{actor.name}</bdi>
-                </a>
+                <ActorLink visit={visit} actor={actor} />
               </th>
             ))}
             <th scope="col">{w.merged}</th>
@@ -253,7 +252,7 @@ async function draw(visit: Visit): Promise<Response> {
   const { lang } = visit;
   const w = inLang(mergeWords, lang);
   const pair = await tellPair(visit.ctx, slugsOf(visit));
-  const crumbs = registerCrumbs(visit, { path: doublesPath, label: w.title });
+  const crumbs = [...directoryCrumbs(visit.lang), { path: doublesPath, label: w.title }];
   // Refused because one of them has gone: there is nothing to compare any more, and the reason is still told.
   if (pair === null && hasRefusedForm(visit))
     return page(visit, { title: w.pairTitle, heading: {}, crumbs, body: null });

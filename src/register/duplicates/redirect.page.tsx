@@ -3,7 +3,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { actorNames } from '../actors/lookup.queries.ts';
-import { registerCrumbs } from '../core/layout.page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { addressedActor } from '../core/territory.queries.ts';
 import { MergeNotice } from './history.component.tsx';
 import { mergeActWords } from './merge.messages.ts';
@@ -54,7 +54,7 @@ async function refused(visit: Visit, survivor: string, from: string, rest: strin
     title: w.mergedMeanwhile,
     status: 409,
     heading: {},
-    crumbs: registerCrumbs(visit),
+    crumbs: directoryCrumbs(visit.lang),
     body: (
       <Notice kind="warning" role="alert" text={w.nothingWritten}>
         <p>

@@ -8,7 +8,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { profilesNow } from '../actors/lookup.queries.ts';
-import { registerCrumbs } from '../core/layout.page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import type { ActorField } from '../model/actor-fields.rules.ts';
 import { importWords } from '../sources/messages.ts';
 import { unmergeActors } from './actions.ts';
@@ -36,14 +36,14 @@ export async function showSeparation(visit: Visit): Promise<Response> {
   const standing = merges.findLast((one) => one.absorbed.slug === slug && one.undone === null);
   if (profile.survivor === null || standing === undefined) {
     if (!hasRefusedForm(visit)) return redirect(visit, `/acteurs/${slug}`);
-    return page(visit, { title: w.undoTitle, heading: {}, crumbs: registerCrumbs(visit), body: null });
+    return page(visit, { title: w.undoTitle, heading: {}, crumbs: directoryCrumbs(visit.lang), body: null });
   }
   const blockers = await mergeBlockers(visit.ctx.db, profile.id);
   const { absorbed, survivor } = standing;
   return page(visit, {
     title: w.undoTitle,
     heading: { lead: <bdi>{w.undoLead(absorbed.name, survivor.name)}</bdi> },
-    crumbs: registerCrumbs(visit, { path: `/acteurs/${survivor.slug}`, label: survivor.name }),
+    crumbs: directoryCrumbs(visit.lang, survivor),
     body: (
       <>
         <p>

@@ -12,7 +12,7 @@ import { listView } from '#kit/lists/list-view.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { profilesNow } from '../actors/lookup.queries.ts';
-import { listWords } from '../core/messages.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { setArchived } from './actions.ts';
 import { editWords } from './messages.ts';
 import { type ArchivedActor, archivedActors } from './queries.ts';
@@ -27,7 +27,7 @@ export const archiveForm: ActScreens = actScreens({
       title: w.archive,
       lead: w.archiveLead,
       crumbs: [
-        { path: '/acteurs', label: listWords.title[lang] },
+        ...directoryCrumbs(lang),
         state === 'listed'
           ? { path: `/acteurs/${slug}`, label: name }
           : { path: '/territoire/archives', label: w.archived },
@@ -100,7 +100,7 @@ export async function showArchived(visit: Visit, notice: ComponentChildren): Pro
   const w = inLang(editWords, visit.lang);
   return page(visit, {
     title: w.archived,
-    crumbs: [{ path: '/acteurs', label: listWords.title[visit.lang] }],
+    crumbs: directoryCrumbs(visit.lang),
     heading: { lead: w.archivedLead },
     body: (
       <>

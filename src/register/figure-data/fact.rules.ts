@@ -71,6 +71,10 @@ export function hasParties(type: FactType): boolean {
   return measures[type] === 'deal' || type === 'held_share';
 }
 
+export function isAmount(type: FactType): boolean {
+  return measures[type] === 'deal' || measures[type] === 'amount';
+}
+
 /** An investor, lender, buyer or shareholder. `slug` is null for one that the register does not list. */
 export interface Party {
   readonly name: string;

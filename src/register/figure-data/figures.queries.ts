@@ -10,7 +10,6 @@ import { owned, type Reader } from '../core/territory.queries.ts';
 import { type ContentColumns, contentOf } from '../model/figure.rules.ts';
 import type { FactReport, FactsByType, Party } from './fact.rules.ts';
 import { type ActorFigures, combineFigures, type IndicatorFigure, type YearlyType } from './figures.rules.ts';
-import { type LatestFigures, latestOf } from './summary.rules.ts';
 
 /** The team also reads confidential facts. */
 export type Audience = 'public' | 'team';
@@ -163,13 +162,4 @@ export async function readFacts(
       Object.values(facts).some((one) => one.length > 0) ? [[id, facts]] : [],
     ),
   );
-}
-
-/** The latest headcount and turnover, and the funds raised in all, by actor id. An actor with no fact is absent. */
-export async function latestFigures(
-  ctx: Reader,
-  audience: Audience,
-  ids: readonly string[] | 'all',
-): Promise<Map<string, LatestFigures>> {
-  return new Map([...(await readFacts(ctx, audience, ids))].map(([id, facts]) => [id, latestOf(facts)]));
 }

@@ -1,4 +1,5 @@
-import { type ActorFigure, eurosText, type FigureContent, plainNumber } from '../model/figure.rules.ts';
+import { decimalEuros } from '#kit/base/money.ts';
+import { type ActorFigure, type FigureContent, plainNumber } from '../model/figure.rules.ts';
 import { yearOf } from '../model/indicator.rules.ts';
 import { countOnce, noFacts } from './count-once.rules.ts';
 import type { FactReport, FactsByType } from './fact.rules.ts';
@@ -82,7 +83,7 @@ function contentOfFact({ number, euroCents, cents, currency }: FactReport): Figu
   if (number !== null) return { is: 'number', number: String(number) };
   if (euroCents !== null) return { is: 'money', cents: euroCents };
   if (cents === null) return { is: 'unknown', reason: 'not_published' };
-  return { is: 'words', words: `${plainNumber(eurosText(cents))} ${currency}` };
+  return { is: 'words', words: `${plainNumber(decimalEuros(cents))} ${currency}` };
 }
 
 function asFigure(fact: FactReport): Figure {

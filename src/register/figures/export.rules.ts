@@ -1,11 +1,12 @@
 import { z } from 'zod';
 import type { Lang } from '#kit/base/i18n.ts';
+import { decimalEuros } from '#kit/base/money.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { attributionsOf } from '../actors/json.rules.ts';
 import type { ActorName, FactSource, Mark } from '../core/actor.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import type { Column } from '../model/export-columns.rules.ts';
-import { eurosText, type FigureContent } from '../model/figure.rules.ts';
+import type { FigureContent } from '../model/figure.rules.ts';
 import { figureKinds, type Indicator, unknownReasons } from '../model/indicator.rules.ts';
 
 /** A figure as files hold it: rivals are lines of their own, and `shown` says which one pages show. */
@@ -80,7 +81,7 @@ export const figureFileColumns: readonly FigureColumn[] = [
     'amount_eur',
     'Somme en euros',
     'Sum in euros',
-    (f) => (f.content.is === 'money' ? eurosText(f.content.cents) : null),
+    (f) => (f.content.is === 'money' ? decimalEuros(f.content.cents) : null),
     {
       type: 'number',
     },

@@ -9,6 +9,7 @@ import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
+import { listedActor } from '../actors/lookup.queries.ts';
 import type { ValuesOrigin } from '../actors/values.actions.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { columnsOf, type FigureContent } from '../model/figure.rules.ts';
@@ -119,7 +120,7 @@ export async function enterFigure(
       data: { actor: draft.slug, indicator: indicator.code, period, replaces: draft.replaces || null },
     }),
     work: async (tx) => {
-      const actorId = await listedActor(tx, draft.slug);
+      const actorId = found(await listedActor(tx, draft.slug)).id;
       const before = draft.replaces === '' ? null : await figureOf(tx, draft.replaces, actorId);
       if (before !== null && !isSame(before, read.value))
         return refuse({ field: null, code: 'NOT_THE_SAME' });
@@ -133,18 +134,6 @@ export async function enterFigure(
     },
     constraints: { figure_replaced_once: { field: null, code: 'CORRECTED_ALREADY' } },
   });
-}
-
-async function listedActor(tx: Tx, slug: string): Promise<string> {
-  const actor = await tx
-    .withTables<RegisterTables>()
-    .selectFrom('register.actor')
-    .select('id')
-    .where('slug', '=', slug)
-    .where('state', '=', 'listed')
-    .executeTakeFirst();
-  if (actor === undefined) throw new Stop('NOT_FOUND');
-  return actor.id;
 }
 
 interface Before {

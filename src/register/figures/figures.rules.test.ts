@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { decimalEuros } from '#kit/base/money.ts';
 import { byShownRule, whyShown } from '../figure-data/shown.rules.ts';
-import { eurosText, type FigureContent, figureSaid, plainNumber } from '../model/figure.rules.ts';
+import { type FigureContent, figureSaid, plainNumber } from '../model/figure.rules.ts';
 import { isPeriodOf, lastWholeYear, periodSaid } from '../model/indicator.rules.ts';
 import { type NumberFault, type ReadNumber, readNumber } from './read-number.rules.ts';
 
@@ -86,7 +87,7 @@ test('money is integer cents, whatever its unit, without a float', () => {
     assert.deepEqual(money(text, power), { is: 'money', cents }, text);
   assert.equal(money('1,005 7 €'), 'NUMBER_UNREAD');
   assert.equal(money('0,005'), 'NUMBER_TOO_FINE');
-  assert.equal(eurosText(-5n), '-0.05');
+  assert.equal(decimalEuros(-5n), '-0.05');
 });
 
 function shownFigure(figures: readonly ActorFigure[]) {

@@ -8,8 +8,9 @@ import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import type { Choice } from '#kit/forms/fields.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { listWords } from '../core/messages.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { settingsWords } from '../core/settings.messages.ts';
 import { figureKinds, type Indicator } from '../model/indicator.rules.ts';
@@ -43,7 +44,7 @@ export async function showIndicators(visit: Visit): Promise<Response> {
   return page(visit, {
     title: w.indicators,
     description: w.indicatorsLead,
-    crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+    crumbs: directoryCrumbs(lang),
     heading: { lead: w.indicatorsLead },
     actions: [
       defines && { path: '/acteurs/indicateurs/nouveau', label: w.define, main: true },
@@ -85,18 +86,9 @@ function IndicatorFacts({ visit, indicator }: { visit: Visit; indicator: Indicat
         <dt>{w.definition}</dt>
         <dd lang={untranslated(indicator.definition, lang)}>{indicator.definition[lang]}</dd>
       </div>
-      <div>
-        <dt>{w.counted}</dt>
-        <dd>{indicator.counted[lang]}</dd>
-      </div>
-      <div>
-        <dt>{w.unit}</dt>
-        <dd>{indicator.unit[lang]}</dd>
-      </div>
-      <div>
-        <dt>{w.kind}</dt>
-        <dd>{figureKinds[indicator.kind][lang]}</dd>
-      </div>
+      <Fact term={w.counted}>{indicator.counted[lang]}</Fact>
+      <Fact term={w.unit}>{indicator.unit[lang]}</Fact>
+      <Fact term={w.kind}>{figureKinds[indicator.kind][lang]}</Fact>
       <div>
         <dt>{w.definedIn}</dt>
         {source === null ? (
@@ -124,10 +116,7 @@ export const indicatorForm: ActScreens = actScreens({
   page: ({ ctx, lang }, { sources, published }) => ({
     title: figureFormWords.defineTitle[lang],
     lead: figureFormWords.defineLead[lang],
-    crumbs: [
-      { path: '/acteurs', label: listWords.title[lang] },
-      { path: '/acteurs/indicateurs', label: figureWords.indicators[lang] },
-    ],
+    crumbs: [...directoryCrumbs(lang), { path: '/acteurs/indicateurs', label: figureWords.indicators[lang] }],
     questions: [...indicatorQuestions(lang, published), sourceQuestions(lang, sources)],
     values: { readOn: civilDay(ctx.now()) },
     button: figureFormWords.saveDefinition[lang],

@@ -6,7 +6,7 @@ import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { findActor } from '../actors/actor.queries.ts';
-import { listWords } from '../core/messages.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { figureSaid, rawContent } from '../model/figure.rules.ts';
 import { figureKinds, type Indicator, periodSaid, unknownReasons } from '../model/indicator.rules.ts';
 import { sourceFaultWords } from '../sources/messages.ts';
@@ -43,11 +43,7 @@ export const figureForm: ActScreens = actScreens({
       ...(corrected
         ? { kicker: actor.name, lead: figureFormWords.correcting[lang](corrected.said) }
         : { lead: actor.name }),
-      crumbs: [
-        { path: '/acteurs', label: listWords.title[lang] },
-        { path: `/acteurs/${actor.slug}`, label: actor.name },
-        { path: `/acteurs/${actor.slug}/chiffres`, label: w.short },
-      ],
+      crumbs: [...directoryCrumbs(lang, actor), { path: `/acteurs/${actor.slug}/chiffres`, label: w.short }],
       ...(indicators.length === 0 && {
         before: (
           <p>

@@ -1,8 +1,8 @@
 import type { Lang } from '#kit/base/i18n.ts';
-import { formatAmount } from '#kit/base/money.ts';
+import { decimalEuros, formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { ActorFigures, TotalledType, YearFigures, YearlyType } from '../figure-data/figures.rules.ts';
-import { eurosText, type FigureContent, plainNumber, sameFigure } from '../model/figure.rules.ts';
+import { type FigureContent, plainNumber, sameFigure } from '../model/figure.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import type { TypedIndicator } from './built-in.rules.ts';
 
@@ -78,7 +78,7 @@ export function sumShort(sum: string, measure: Indicator['measure'], lang: Lang)
 /** As a file writes it: euros, or a number in its unit; empty when not known. */
 export function sumRaw(sum: string | null, measure: Indicator['measure']): string | null {
   if (sum === null) return null;
-  return measure === 'money' ? eurosText(BigInt(sum)) : plainNumber(sum);
+  return measure === 'money' ? decimalEuros(BigInt(sum)) : plainNumber(sum);
 }
 
 /** Numbers have at most six decimals, and are added exactly as millionths. */

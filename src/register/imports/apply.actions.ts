@@ -6,7 +6,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import { removeDiscardedUploads } from '#people/writes.ts';
 import { listAgain, showValues, storeActors, storeValues } from '../actors/values.actions.ts';
 import { importPermissions } from '../core/permissions.ts';
@@ -103,8 +103,7 @@ export async function applyImport(
         data: { ...counts },
       }),
       work: async (tx) => {
-        const held = await holdImport(tx, acting.organisationId, given.id);
-        if (held === null) throw new Stop('NOT_FOUND');
+        const held = found(await holdImport(tx, acting.organisationId, given.id));
         if (!mayImport(held.state, 'apply')) return refuse('NOT_A_DRAFT');
         const judged = await judgedAgain({ ...ctx, db: tx }, held, given, () => tell('judging', 0, null));
         if (!judged.ok) return judged;

@@ -5,8 +5,10 @@ import { formatBytes, formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { choiceWords } from '#kit/imports/messages.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { formatSiret } from '#sirene/public.ts';
+import { ActorLink } from '../core/actor-link.component.tsx';
 import { datePhrase } from '../core/date-phrase.rules.ts';
 import { relationTypes } from '../core/vocabulary.rules.ts';
 import { siteWords } from '../links/messages.ts';
@@ -28,27 +30,18 @@ export function ImportSource({ visit, one }: { visit: Visit; one: ImportNow }) {
   const filtered = one.judged?.columns.find((column) => column.keep);
   return (
     <dl class="facts">
-      <div>
-        <dt>{w.colSource}</dt>
-        <dd>
-          <Mark visit={{ lang }} mark={mark} />{' '}
-          <SourceLine source={{ ...source, slug: '', consulted: readOn }} lang={lang} />
-        </dd>
-      </div>
-      <div>
-        <dt>{w.colFile}</dt>
-        <dd>
-          <bdi>{one.fileName}</bdi> <small class="muted">{formatBytes(one.fileBytes, lang)}</small>{' '}
-          <code class="hash">{one.fileSha256.slice(0, 16)}</code>
-        </dd>
-      </div>
+      <Fact term={w.colSource}>
+        <Mark visit={{ lang }} mark={mark} />{' '}
+        <SourceLine source={{ ...source, slug: '', consulted: readOn }} lang={lang} />
+      </Fact>
+      <Fact term={w.colFile}>
+        <bdi>{one.fileName}</bdi> <small class="muted">{formatBytes(one.fileBytes, lang)}</small>{' '}
+        <code class="hash">{one.fileSha256.slice(0, 16)}</code>
+      </Fact>
       {filtered && (
-        <div>
-          <dt>{importStepsWords.filtered[lang]}</dt>
-          <dd>
-            <bdi>{filtered.heading}</bdi> = <bdi>{filtered.keep}</bdi>
-          </dd>
-        </div>
+        <Fact term={importStepsWords.filtered[lang]}>
+          <bdi>{filtered.heading}</bdi> = <bdi>{filtered.keep}</bdi>
+        </Fact>
       )}
     </dl>
   );
@@ -244,9 +237,7 @@ export function UndoBlockers({ visit, blockers }: { visit: Visit; blockers: read
       <ul>
         {blockers.slice(0, shownMax).map(({ code, slug, name, number }) => (
           <li key={`${code} ${slug} ${number}`}>
-            <a href={visit.href(`/acteurs/${slug}`)}>
-              <bdi>{name}</bdi>
-            </a>
+            <ActorLink visit={visit} actor={{ slug, name }} />
             {visit.lang === 'fr' ? ' : ' : ': '}
             {w[code]}
             {code === 'LATER_IMPORT' && number === null && ` (${w.archiveFirst})`}

@@ -9,7 +9,7 @@ import { headingReader } from '#kit/tables/read-table.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { parseFactKind, parseFactType, saysNothing } from '../company-facts/read-fact.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
-import { type FactType, factKinds, factTypes, measures } from '../figure-data/fact.rules.ts';
+import { type FactType, factKinds, factTypes, isAmount, measures } from '../figure-data/fact.rules.ts';
 
 /** Each column's name in French and English, then its other headings. */
 const columns = {
@@ -84,10 +84,6 @@ const plainColumn = headingReader<string>(
 
 export function isFactType(name: string | null): name is FactType {
   return name !== null && Object.hasOwn(factTypes, name);
-}
-
-function isMoney(type: FactType): boolean {
-  return measures[type] === 'deal' || measures[type] === 'amount';
 }
 
 const unitWords =
@@ -192,7 +188,7 @@ export const factsTarget: ImportTarget = {
       label: { fr, en },
       type: types[name],
       isAmountIn: ({ cells }: SheetRow) =>
-        cells.map(parseFactType).every((type) => type === null || isMoney(type)),
+        cells.map(parseFactType).every((type) => type === null || isAmount(type)),
       repeats: name === 'year' || name === 'unit',
       vocabulary: vocabularies[name],
     })),
@@ -202,7 +198,7 @@ export const factsTarget: ImportTarget = {
         (name): TargetField => ({
           name,
           label: { fr: `valeur : ${factTypes[name].fr}`, en: `value: ${factTypes[name].en}` },
-          type: isMoney(name) ? 'amount' : undefined,
+          type: isAmount(name) ? 'amount' : undefined,
           repeats: true,
         }),
       ),

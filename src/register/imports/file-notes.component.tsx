@@ -8,6 +8,7 @@ import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { importWords } from '../sources/messages.ts';
 import { factImportWords } from './facts.messages.ts';
+import type { EarlierImport } from './queries.ts';
 
 /** How a file was understood: encoding, separator, sheets, and the lines that are in another encoding. */
 export function FileNotes({ visit, seen }: { visit: Visit; seen: SheetsSeen }) {
@@ -35,12 +36,6 @@ export function FileNotes({ visit, seen }: { visit: Visit; seen: SheetsSeen }) {
       )}
     </>
   );
-}
-
-interface EarlierImport {
-  readonly id: string;
-  readonly number: string;
-  readonly at: Date;
 }
 
 /** Warns that the same file was imported before. */

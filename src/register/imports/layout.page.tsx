@@ -1,7 +1,7 @@
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
-import { registerCrumbs } from '../core/layout.page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { importWords } from '../sources/messages.ts';
 import { findImport, type ImportNow } from './queries.ts';
 
@@ -16,5 +16,9 @@ export async function ownImport(visit: Visit): Promise<ImportNow> {
 }
 
 export function importCrumbs(visit: Visit, ...below: Crumb[]): Crumb[] {
-  return registerCrumbs(visit, { path: importsPath, label: importWords.title[visit.lang] }, ...below);
+  return [
+    ...directoryCrumbs(visit.lang),
+    { path: importsPath, label: importWords.title[visit.lang] },
+    ...below,
+  ];
 }

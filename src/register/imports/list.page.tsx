@@ -4,7 +4,7 @@ import { formatDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { registerCrumbs } from '../core/layout.page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { outcomes } from '../model/import-plan.rules.ts';
 import { importWords } from '../sources/messages.ts';
 import { earlierImports } from './facts.page.tsx';
@@ -18,7 +18,7 @@ export const showImports: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
-    crumbs: registerCrumbs(visit),
+    crumbs: directoryCrumbs(visit.lang),
     actions: [{ path: `${importsPath}/nouveau`, label: w.new, main: true }],
     body: (
       <>

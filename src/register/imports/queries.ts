@@ -39,17 +39,8 @@ export interface ImportNow {
   readonly fileName: string;
   readonly fileSha256: string;
   readonly fileBytes: number;
-  readonly fileKind: SheetKind;
   readonly seen: SheetsSeen;
-  readonly source: {
-    readonly title: string;
-    readonly publisher: string;
-    readonly url: string | null;
-    readonly published: PartialDate | null;
-    readonly readOn: string;
-    readonly licence: string | null;
-    readonly mark: Mark;
-  };
+  readonly source: ImportSource;
   readonly judged: Judged | null;
   /** It was previewed as company facts, which `company_fact_import` keeps under the same id. */
   readonly holdsFacts: boolean;
@@ -141,7 +132,6 @@ function importOf(row: Row): ImportNow {
     fileName: row.file_name,
     fileSha256: row.file_sha256,
     fileBytes: Number(row.file_bytes),
-    fileKind: row.file_kind,
     seen: row.seen,
     source: {
       title: row.source_title,

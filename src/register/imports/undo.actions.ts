@@ -5,7 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import { removeDiscardedUploads } from '#people/writes.ts';
 import { showValues, withdrawActors } from '../actors/values.actions.ts';
 import { importPermissions } from '../core/permissions.ts';
@@ -48,8 +48,7 @@ export async function undoImport(
       data: { ...undone },
     }),
     work: async (tx) => {
-      const held = await holdImport(tx, acting.organisationId, given.id);
-      if (held === null) throw new Stop('NOT_FOUND');
+      const held = found(await holdImport(tx, acting.organisationId, given.id));
       if (!mayImport(held.state, 'undo') || held.holdsFacts) return refuse('NOT_APPLIED');
       if ((await undoBlockers(tx, held.id)).length > 0) return refuse('DECISIONS_REST_ON_IT');
       await endDecisions(tx, await linksOfImport(tx, held.id), held.id, { mandateId: acting.id, at });
@@ -118,8 +117,7 @@ export async function abandonImport(
     once: null,
     events: { event: 'import.abandoned', subject: `register/import/${id}` },
     work: async (tx) => {
-      const held = await holdImport(tx, acting.organisationId, id);
-      if (held === null) throw new Stop('NOT_FOUND');
+      const held = found(await holdImport(tx, acting.organisationId, id));
       if (!mayImport(held.state, 'abandon')) return refuse('NOT_A_DRAFT');
       await sql`select register.abandon_import(${id})`.execute(tx);
       await discardFile(tx, held, at);

@@ -29,8 +29,7 @@ export async function addLink(
 ): Promise<Result<string, AddLinkRefusal>> {
   const acting = found(viewer.acting);
   const at = ctx.now();
-  const actor = await listedActor(ctx.db, given.slug);
-  if (actor === null) throw new Stop('NOT_FOUND');
+  const actor = found(await listedActor(ctx.db, given.slug));
   const cited = orTeamSource(given.source, acting.organisationName, civilDay(at));
   const read = readLinkForm({ ...given, source: cited }, civilDay(at));
   const ends = given.to === '' ? [] : await namedActors(ctx, given.to);

@@ -7,6 +7,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { listedActor } from '../actors/lookup.queries.ts';
+import { ActorLink } from '../core/actor-link.component.tsx';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { datePhrase } from '../core/date-phrase.rules.ts';
 import { codesOf, relationTypes } from '../core/vocabulary.rules.ts';
@@ -81,6 +82,7 @@ export function LinksKept({ visit, slug, links }: Props) {
   const { lang } = visit;
   const w = inLang(linkWords, lang);
   if (links.length === 0) return <p>{w.none}</p>;
+  const typeOf = (link: KeptLink): string => relationTypes[link.type][link.direction][lang];
   return (
     <PagedTable
       visit={visit}
@@ -92,59 +94,44 @@ export function LinksKept({ visit, slug, links }: Props) {
       columns={[
         {
           head: w.link,
-          cell: (link) => {
-            const said = relationTypes[link.type][link.direction][lang];
-            return (
-              <>
-                {said}
-                {lang === 'fr' ? ' : ' : ': '}
-                <a href={visit.href(`/acteurs/${link.other.slug}`)}>
-                  <bdi>{link.other.name}</bdi>
-                </a>
-              </>
-            );
-          },
+          cell: (link) => (
+            <>
+              {typeOf(link)}
+              {lang === 'fr' ? ' : ' : ': '}
+              <ActorLink visit={visit} actor={link.other} />
+            </>
+          ),
         },
         { head: w.dates, cell: (link) => datePhrase(link.type, link.fromDate, link.untilDate, lang) },
         {
           head: w.source,
-          cell: (link) => {
-            const { source } = link;
-            return (
-              <>
-                <Mark visit={{ lang }} mark={link.mark} />{' '}
-                <SourceLink source={source} title={source.title}>
-                  {source.publisher}
-                </SourceLink>
-              </>
-            );
-          },
+          cell: ({ source, mark }) => (
+            <>
+              <Mark visit={{ lang }} mark={mark} />{' '}
+              <SourceLink source={source} title={source.title}>
+                {source.publisher}
+              </SourceLink>
+            </>
+          ),
         },
         {
           head: w.entered,
-          cell: (link) => {
-            const { importNumber, enteredAt } = link;
-            const by =
-              importNumber !== null
-                ? w.byImport(importNumber)
-                : enteredAt === null
-                  ? w.byLoading
-                  : w.byTeam(formatDay(enteredAt, lang));
-            return by;
-          },
+          cell: ({ importNumber, enteredAt }) =>
+            importNumber !== null
+              ? w.byImport(importNumber)
+              : enteredAt === null
+                ? w.byLoading
+                : w.byTeam(formatDay(enteredAt, lang)),
         },
         {
           head: w.act,
-          cell: (link) => {
-            const said = relationTypes[link.type][link.direction][lang];
-            return (
-              <linkWithdrawal.Form
-                visit={visit}
-                thing={{ slug, id: link.id }}
-                about={`${said} ${link.other.name}`}
-              />
-            );
-          },
+          cell: (link) => (
+            <linkWithdrawal.Form
+              visit={visit}
+              thing={{ slug, id: link.id }}
+              about={`${typeOf(link)} ${link.other.name}`}
+            />
+          ),
         },
       ]}
     />

@@ -25,8 +25,7 @@ export async function addSite(
 ): Promise<Result<string, AddSiteRefusal>> {
   const acting = found(viewer.acting);
   const at = ctx.now();
-  const actor = await listedActor(ctx.db, given.slug);
-  if (actor === null) throw new Stop('NOT_FOUND');
+  const actor = found(await listedActor(ctx.db, given.slug));
   const cited = orTeamSource(given.source, acting.organisationName, civilDay(at));
   const { site, faults } = readSiteForm({ ...given, source: cited }, civilDay(at));
   if (faults.length > 0) return { ok: false, refusals: [...faults] };

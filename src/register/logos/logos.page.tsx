@@ -4,15 +4,13 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
-import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { shownActor } from '../actors/values.queries.ts';
-import { registerCrumbs } from '../core/layout.page.tsx';
-import { listWords } from '../core/messages.ts';
-import { type ClaimFound, findClaim } from '../updates/corrections.queries.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
+import { behindOpenLink, claimOf, claimPath } from '../updates/claim-link.page.ts';
 import { answerLogo, proposeLogo, requireLogoEditor, setLogo, storeLogo } from './actions.ts';
 import { Logo } from './logo.component.tsx';
 import { batchWords, logoRefusals, logoWords } from './messages.ts';
@@ -43,10 +41,7 @@ export const logoForm: ActScreens = actScreens({
       kicker: actor.name,
       title: w.change,
       lead: w.changeLead,
-      crumbs: [
-        { path: '/acteurs', label: listWords.title[lang] },
-        { path: `/acteurs/${actor.slug}`, label: actor.name },
-      ],
+      crumbs: directoryCrumbs(lang, actor),
       before: (
         <p class="row">
           <Logo name={actor.name} logo={logo} size="large" /> {w.current}
@@ -68,12 +63,6 @@ export const logoForm: ActScreens = actScreens({
   refusals: logoRefusals,
   files: logoLimits,
 });
-
-async function claimOf({ ctx, params: { slug = '', token = '' } }: Visit): Promise<ClaimFound> {
-  return found(await findClaim(ctx.db, slug, token, ctx.now()));
-}
-
-const claimPath = ({ params }: Visit): string => `/acteurs/${params['slug']}/correction/${params['token']}`;
 
 const proposalForm = actScreens({
   load: async (visit) => {
@@ -104,23 +93,8 @@ const proposalForm = actScreens({
   files: logoLimits,
 });
 
-/** A link that is used or expired leads to the page that explains it. The address is a secret: no cache or index keeps it. */
-function behindOpenLink(screen: Screen): Screen {
-  return async (visit) => {
-    if ((await claimOf(visit)).door !== 'open') return redirect(visit, claimPath(visit));
-    const response = await screen(visit);
-    response.headers.set('cache-control', 'private, no-store');
-    response.headers.set('x-robots-tag', 'noindex');
-    return response;
-  };
-}
-
 /** /acteurs/:slug/correction/:token/logo */
-export const logoProposalForm: ActScreens = {
-  upload: true,
-  show: behindOpenLink(proposalForm.show),
-  post: behindOpenLink(proposalForm.post),
-};
+export const logoProposalForm: ActScreens = behindOpenLink(proposalForm);
 
 /** GET /territoire/logos */
 export const showWaitingLogos: Screen = async (visit) => {
@@ -131,7 +105,7 @@ export const showWaitingLogos: Screen = async (visit) => {
     title: w.queue,
     heading: { lead: w.queueLead },
     actions: [{ path: `${queuePath}/import`, label: batchWords.title[lang], main: true }],
-    crumbs: registerCrumbs(visit),
+    crumbs: directoryCrumbs(visit.lang),
     body: (
       <PagedTable
         visit={visit}

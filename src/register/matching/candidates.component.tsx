@@ -4,6 +4,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { formatSiren, sayReason, type TellableUnit } from '#sirene/public.ts';
+import { ActorLink } from '../core/actor-link.component.tsx';
 import { reconciliationTypes } from '../model/entity-types.rules.ts';
 import type { LinkReason } from '../model/match-state.rules.ts';
 import { onlineWords } from './online.messages.ts';
@@ -167,9 +168,7 @@ function CandidateFacts({ visit, candidate }: CandidateProps) {
           {bearers.map((one, rank) => (
             <span key={one.slug}>
               {rank > 0 && ', '}
-              <a href={visit.href(`/acteurs/${one.slug}`)}>
-                <bdi>{one.name}</bdi>
-              </a>
+              <ActorLink visit={visit} actor={one} />
             </span>
           ))}
         </Fact>

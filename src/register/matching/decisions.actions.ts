@@ -7,7 +7,7 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { earliestDay, isPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Edition } from '#sirene/public.ts';
 import { showValues, storeValues } from '../actors/values.actions.ts';
 import { holdValues } from '../actors/values.queries.ts';
@@ -283,8 +283,7 @@ export async function addUnit(
     }),
     work: async (tx) => {
       await holdValues(tx);
-      const question = await findQuestion(tx, given.slug);
-      if (question === null) throw new Stop('NOT_FOUND');
+      const question = found(await findQuestion(tx, given.slug));
       if (question.state === 'not_a_unit') return refuse('NOT_A_UNIT_STANDS');
       const { siren, edition, heard } = unit.value;
       const link = {

@@ -10,6 +10,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { askedPage, PageLinks } from '#kit/ui/paged.tsx';
+import { ActorLink } from '../core/actor-link.component.tsx';
 import { whoText } from '../core/author.component.ts';
 import { type WhoDecided, whoDecided } from '../core/author.queries.ts';
 import { LinkReasons, reasonText, scoreText } from './candidates.component.tsx';
@@ -91,14 +92,7 @@ export function DecisionTable({ visit, decisions, who }: Props) {
       dense
       rows={decisions}
       columns={[
-        {
-          head: w.colActor,
-          cell: (one) => (
-            <a href={visit.href(`/acteurs/${one.slug}`)}>
-              <bdi>{one.name}</bdi>
-            </a>
-          ),
-        },
+        { head: w.colActor, cell: (one) => <ActorLink visit={visit} actor={one} /> },
         {
           head: w.colDecision,
           cell: (one) => (
@@ -183,9 +177,7 @@ export async function afterAnswer(visit: Visit): Promise<VNode | null> {
   return (
     <Notice kind="success">
       <p>
-        <a href={visit.href(`/acteurs/${last.slug}`)}>
-          <bdi>{last.name}</bdi>
-        </a>
+        <ActorLink visit={visit} actor={last} />
         {visit.lang === 'fr' ? ' : ' : ': '}
         {decisionText(last, visit.lang)}.
       </p>

@@ -1,13 +1,17 @@
 import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
-import { registerCrumbs } from '../core/layout.page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { isOpen, type MatchState, matchStates } from '../model/match-state.rules.ts';
 import { matchingWords } from './messages.ts';
 
 export const matchingPath = '/acteurs/rapprochements';
 
 export function matchingCrumbs(visit: Visit, ...below: Crumb[]): Crumb[] {
-  return registerCrumbs(visit, { path: matchingPath, label: matchingWords.title[visit.lang] }, ...below);
+  return [
+    ...directoryCrumbs(visit.lang),
+    { path: matchingPath, label: matchingWords.title[visit.lang] },
+    ...below,
+  ];
 }
 
 /** The state whose list is walked through: the one asked for, else what waits for an answer. */

@@ -3,7 +3,7 @@ import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import { type LookedUp, lookUp, type OnlineRefusal, type OnlineRegister } from '#sirene/public.ts';
 import { keepOnlineAnswers } from '#sirene/writes.ts';
 import { matchPermissions } from '../core/permissions.ts';
@@ -26,8 +26,7 @@ export async function askOnline(
   given: { readonly slug: string; readonly about: 'question' | 'further_unit' },
 ): Promise<Result<OnlineRefusal | null, AskRefusal>> {
   if (viewer.acting === null || !may(viewer, matchPermissions, 'match.decide')) throw new Stop('NOT_FOUND');
-  const question = await findQuestion(ctx.db, given.slug);
-  if (question === null) throw new Stop('NOT_FOUND');
+  const question = found(await findQuestion(ctx.db, given.slug));
   if (given.about === 'question' && !isOpen(question.state)) return refuse('DECIDED_MEANWHILE');
   if (register === null) return refuse('OFFLINE');
   const facts = present(await onlineFacts(ctx, given.slug), 'who is asked about is listed');

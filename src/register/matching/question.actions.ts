@@ -26,8 +26,7 @@ export async function takeQuestion(
   slug: string,
 ): Promise<Result<null, TakeRefusal>> {
   const acting = found(viewer.acting);
-  const question = await findQuestion(ctx.db, slug);
-  if (question === null) throw new Stop('NOT_FOUND');
+  const question = found(await findQuestion(ctx.db, slug));
   if (!isOpen(question.state)) return refuse('NOT_OPEN');
   const at = ctx.now();
   const { actorId } = question;

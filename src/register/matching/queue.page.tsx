@@ -13,7 +13,7 @@ import { askedPage, PageLinks } from '#kit/ui/paged.tsx';
 import { type ReferenceStanding, referenceStanding } from '#sirene/public.ts';
 import { whoText } from '../core/author.component.ts';
 import { type WhoDecided, whoDecided } from '../core/author.queries.ts';
-import { registerCrumbs } from '../core/layout.page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { type ImportProgress, importProgress } from '../core/progress.actions.ts';
 import { inAMoment } from '../core/progress.page.ts';
 import { codesOf, kinds } from '../core/vocabulary.rules.ts';
@@ -221,7 +221,7 @@ export async function showMatching(visit: Visit): Promise<Response> {
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead, details: reference !== null && <p class="muted">{w.runHint}</p> },
-    crumbs: registerCrumbs(visit),
+    crumbs: directoryCrumbs(visit.lang),
     actions: [reference !== null && <Actions key="actions" visit={visit} totals={totals} />],
     body: (
       <>

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { askedPage } from '#kit/ui/paged.tsx';
@@ -42,8 +42,7 @@ export const selectionForm: DeclaredForm<null> = declareForm({
 export const selectionUndo: DeclaredForm<DecisionBatch> = declareForm({
   load: async (visit: Visit) => {
     const form = await visit.form();
-    const batch = readBatch(form.text('lot'), form.text('n'));
-    if (batch === null) throw new Stop('NOT_FOUND');
+    const batch = found(readBatch(form.text('lot'), form.text('n')));
     return batch;
   },
   form: ({ lang }, { lastId, count }) => ({

@@ -7,6 +7,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { formatSiren } from '#sirene/public.ts';
 import type { Actor, ActorName } from '../core/actor.rules.ts';
+import { ActorLink } from '../core/actor-link.component.tsx';
 import { matchPermissions } from '../core/permissions.ts';
 import { isOpen } from '../model/match-state.rules.ts';
 import { LinkReasons, reasonText, scoreText, UnitState } from './candidates.component.tsx';
@@ -133,9 +134,7 @@ function Names({ visit, actors }: { visit: Visit; actors: readonly ActorName[] }
   return actors.map((one, rank) => (
     <span key={one.slug}>
       {rank > 0 && ', '}
-      <a href={visit.href(`/acteurs/${one.slug}`)}>
-        <bdi>{one.name}</bdi>
-      </a>
+      <ActorLink visit={visit} actor={one} />
     </span>
   ));
 }

@@ -1,5 +1,5 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
-import { formatAmount } from '#kit/base/money.ts';
+import { decimalEuros, formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { FactSource, Mark } from '../core/actor.rules.ts';
@@ -62,14 +62,8 @@ export function sameFigure(a: FigureContent, b: FigureContent): boolean {
 /** As a file writes it: a number in its unit, an amount in euros; words and reasons as they are. */
 export function rawContent(content: FigureContent): string {
   if (content.is === 'number') return content.number;
-  if (content.is === 'money') return eurosText(content.cents);
+  if (content.is === 'money') return decimalEuros(content.cents);
   return content.is === 'words' ? content.words : content.reason;
-}
-
-/** Cents as euros in decimal text: « 1234.50 ». */
-export function eurosText(cents: bigint): string {
-  const text = String(cents < 0n ? -cents : cents).padStart(3, '0');
-  return `${cents < 0n ? '-' : ''}${text.slice(0, -2)}.${text.slice(-2)}`;
 }
 
 /** A value with its unit in the reader's language: « 1 234 étudiants », « 12 000 € », « env. 40 », « non connu : confidentiel ». */

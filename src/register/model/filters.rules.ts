@@ -91,13 +91,18 @@ export function withoutValues(filters: ActorFilters, left: readonly FacetAsked[]
   return left.reduce((now, { facet, value }) => withoutFilter(now, facet, value), filters);
 }
 
+/** Every filter as a parameter of an address, or a hidden field of a form. */
+export function filterParameters(filters: ActorFilters): [string, string][] {
+  const parameters: [string, string][] = filters.q === '' ? [] : [['q', filters.q]];
+  for (const facet of facets) for (const value of filters[facet]) parameters.push([facet, value]);
+  for (const [name, value] of otherFilters(filters)) parameters.push([name, value]);
+  return parameters;
+}
+
 /** The address of a list: only what differs from the plain list is written, so that one list has one address. */
 export function addressOf(path: string, request: Partial<ActorRequest>): string {
   const { filters = everyActor, page = 1 } = request;
-  const query = new URLSearchParams();
-  if (filters.q !== '') query.set('q', filters.q);
-  for (const facet of facets) for (const value of filters[facet]) query.append(facet, value);
-  for (const [name, value] of otherFilters(filters)) query.append(name, value);
+  const query = new URLSearchParams(filterParameters(filters));
   if (request.sort !== undefined && request.sort !== defaultSort(filters)) query.set('sort', request.sort);
   if (page > 1) query.set('page', String(page));
   const text = query.toString();

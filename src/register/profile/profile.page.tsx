@@ -25,7 +25,7 @@ import { actorValues } from '../actors/values.queries.ts';
 import { CompanyFacts } from '../company-facts/facts.component.tsx';
 import { factWords } from '../company-facts/messages.ts';
 import type { Actor, ActorName } from '../core/actor.rules.ts';
-import { listWords } from '../core/messages.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import {
   figurePermissions,
   linkPermissions,
@@ -167,7 +167,7 @@ async function drawProfile(
   return page(visit, {
     title: actor.name,
     description: summaryIn(actor, lang)?.text ?? kindText(actor, lang),
-    crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+    crumbs: directoryCrumbs(lang),
     body: (
       <>
         <JsonLd data={{ ...jsonLd(actor, territoryUrl(visit), lang), logo: logoUrl }} />
@@ -305,7 +305,7 @@ function withdrawnPage(visit: Visit, at: Date, why: WithdrawalCause): Response {
   return page(visit, {
     title: w.withdrawn,
     status: 410,
-    crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+    crumbs: directoryCrumbs(lang),
     body: (
       <div class="empty">
         <h1>{w.withdrawn}</h1>

@@ -269,23 +269,20 @@ export function ProfileFigures({ visit, slug, told, enters }: Props) {
       {standing.length > 0 && (
         <dl class="facts">
           {standing.map(({ indicator, years }) => (
-            <div key={indicator.code}>
-              <dt>{indicator.name[lang]}</dt>
-              <dd>
-                <ul>
-                  {years.slice(0, yearsMax).map((year) => (
-                    <li key={year.year}>
-                      {periodSaid(indicator.kind, year.figures[0]?.period ?? String(year.year), lang)}
-                      {lang === 'fr' ? ' : ' : ': '}
-                      <ShownValue visit={visit} indicator={indicator} year={year} />
-                    </li>
-                  ))}
-                </ul>
-                <small class="muted" lang={untranslated(indicator.definition, lang)}>
-                  {definitionText(indicator, visit)}
-                </small>
-              </dd>
-            </div>
+            <Fact key={indicator.code} term={indicator.name[lang]}>
+              <ul>
+                {years.slice(0, yearsMax).map((year) => (
+                  <li key={year.year}>
+                    {periodSaid(indicator.kind, year.figures[0]?.period ?? String(year.year), lang)}
+                    {lang === 'fr' ? ' : ' : ': '}
+                    <ShownValue visit={visit} indicator={indicator} year={year} />
+                  </li>
+                ))}
+              </ul>
+              <small class="muted" lang={untranslated(indicator.definition, lang)}>
+                {definitionText(indicator, visit)}
+              </small>
+            </Fact>
           ))}
         </dl>
       )}

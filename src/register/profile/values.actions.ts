@@ -4,13 +4,14 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import { listedActor } from '../actors/lookup.queries.ts';
 import { showValues } from '../actors/values.actions.ts';
 import { holdValues, standingValues } from '../actors/values.queries.ts';
 import { addsUp } from '../actors/values.rules.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { type ActorField, actorFields } from '../model/actor-fields.rules.ts';
-import type { ImportTables, RegisterTables } from '../model/tables.ts';
+import type { ImportTables } from '../model/tables.ts';
 
 export type ChooseRefusal = Repeated | 'FIELD_ADDS_UP' | 'VALUE_GONE';
 
@@ -30,8 +31,7 @@ export async function chooseValue(
 ): Promise<Result<string, ChooseRefusal>> {
   const { acting } = viewer;
   if (acting === null || !may(viewer, importPermissions, 'value.choose')) throw new Stop('NOT_FOUND');
-  const field = actorFields.find((one) => one === given.field);
-  if (field === undefined) throw new Stop('NOT_FOUND');
+  const field = found(actorFields.find((one) => one === given.field));
   if (addsUp(field)) return refuse('FIELD_ADDS_UP');
   const at = ctx.now();
   return runAction<string, ChooseRefusal>(ctx, {
@@ -40,14 +40,7 @@ export async function chooseValue(
     events: (actorId) => eventOf(actorId, field, given.valueId),
     work: async (tx) => {
       await holdValues(tx);
-      const actor = await tx
-        .withTables<RegisterTables>()
-        .selectFrom('register.actor')
-        .select('id')
-        .where('slug', '=', given.slug)
-        .where('state', '=', 'listed')
-        .executeTakeFirst();
-      if (actor === undefined) throw new Stop('NOT_FOUND');
+      const actor = found(await listedActor(tx, given.slug));
       const values = (await standingValues(tx, [actor.id])).get(actor.id)?.values ?? [];
       const chosen = values.find((one) => one.id === given.valueId && one.field === field);
       if (given.valueId !== null && chosen === undefined) return refuse('VALUE_GONE');

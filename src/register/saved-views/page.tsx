@@ -15,7 +15,6 @@ import { facetNames } from '../actors/subdomains.queries.ts';
 import { lookingWords } from '../charts/messages.ts';
 import { findSavedView, listSavedViews } from '../charts/saved-views.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
-import { listWords } from '../core/messages.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { filtersSaid } from '../model/facet-label.rules.ts';
@@ -38,7 +37,7 @@ export const showSavedViews: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     description: w.lead,
-    crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+    crumbs: directoryCrumbs(lang),
     heading: { lead: w.lead },
     body: (
       <>
@@ -79,10 +78,7 @@ export const showSavedView: Screen = async (visit) => {
   const l = inLang(lookingWords, lang);
   const view = found(await findSavedView(visit.ctx, visit.params['slug'] ?? ''));
   const title = view.name[lang];
-  const crumbs = [
-    { path: '/acteurs', label: listWords.title[lang] },
-    { path: '/vues', label: w.title },
-  ];
+  const crumbs = [...directoryCrumbs(lang), { path: '/vues', label: w.title }];
   if (view.withdrawnAt !== null) {
     const gone = w.withdrawn(formatDay(view.withdrawnAt, lang));
     return page(visit, { title, heading: {}, crumbs, status: 410, body: <p>{gone}</p> });

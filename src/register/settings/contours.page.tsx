@@ -3,7 +3,7 @@ import { present, refuse } from '#kit/base/result.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { listWords } from '../core/messages.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { contourRefusals, settingsWords } from '../core/settings.messages.ts';
 import { importWords } from '../sources/messages.ts';
 import { sourceQuestionWords } from '../sources/questions.page.ts';
@@ -21,7 +21,7 @@ export const contoursForm: ActScreens = actScreens<null, ContourRefusal['code'],
     return {
       title: w.contours,
       lead: w.contoursLead,
-      crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+      crumbs: directoryCrumbs(lang),
       before: placed && ignored && (
         <Notice kind="success">
           <p>

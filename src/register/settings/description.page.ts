@@ -3,8 +3,8 @@ import { inLang } from '#kit/base/i18n.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Question } from '#kit/forms/questions.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { readDescription } from '../core/description.queries.ts';
-import { listWords } from '../core/messages.ts';
 import { settingsWords } from '../core/settings.messages.ts';
 import { editWords } from '../editing/messages.ts';
 import { describeRegister } from './actions.ts';
@@ -27,7 +27,7 @@ export const descriptionForm: ActScreens = actScreens({
     return {
       title: w.describe,
       lead: w.describeLead,
-      crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+      crumbs: directoryCrumbs(lang),
       questions: [
         { kind: 'long', name: 'leadFr', label: w.leadFr, optional: true },
         { kind: 'long', name: 'leadEn', label: w.leadEn, optional: true },

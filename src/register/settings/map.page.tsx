@@ -2,7 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
-import { listWords } from '../core/messages.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { settingsWords } from '../core/settings.messages.ts';
 import { editWords } from '../editing/messages.ts';
 import { isMapOnline, registerGround } from '../places/ground.queries.ts';
@@ -21,7 +21,7 @@ export const mapSettingsForm: ActScreens = actScreens({
     return {
       title: w.title,
       lead: w.lead,
-      crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+      crumbs: directoryCrumbs(lang),
       before: (
         <Notice kind="info" role="status">
           <p>

@@ -7,6 +7,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
+import { ActorLink } from '../core/actor-link.component.tsx';
 import { territoryWords } from '../core/messages.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { inclusionWords } from '../core/profile.messages.ts';
@@ -67,9 +68,7 @@ export const showPerimeter: Screen = async (visit) => {
             <ul>
               {rows.map(({ slug, name }) => (
                 <li key={slug}>
-                  <a href={visit.href(`/acteurs/${slug}`)}>
-                    <bdi>{name}</bdi>
-                  </a>
+                  <ActorLink visit={visit} actor={{ slug, name }} />
                 </li>
               ))}
             </ul>

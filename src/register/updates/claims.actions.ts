@@ -7,7 +7,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import { addMessage, countMailboxRequest, forgetRecipients } from '#people/writes.ts';
 import { legalStandings } from '#sirene/public.ts';
 import { type ShownActor, shownActor } from '../actors/values.queries.ts';
@@ -179,8 +179,7 @@ export interface GivenCorrection {
  */
 export async function sendCorrection(ctx: Ctx, given: GivenCorrection): Promise<Result<string, SendFault>> {
   const at = ctx.now();
-  const claim = await findClaim(ctx.db, given.slug, given.token, at);
-  if (claim === null) throw new Stop('NOT_FOUND');
+  const claim = found(await findClaim(ctx.db, given.slug, given.token, at));
   const gone = { field: null, code: 'LINK_GONE' } as const;
   const actor = await shownActor(ctx.db, given.slug);
   if (claim.door !== 'open' || actor === null) return { ok: false, refusals: [gone] };

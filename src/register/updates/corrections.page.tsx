@@ -6,6 +6,7 @@ import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { mayInvite } from '#people/public.ts';
@@ -13,6 +14,7 @@ import { actorFieldNames } from '../actors/fields.messages.ts';
 import { contentText } from '../actors/values.component.tsx';
 import { shownInstead } from '../actors/values.queries.ts';
 import { addsUp } from '../actors/values.rules.ts';
+import { ActorLink } from '../core/actor-link.component.tsx';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { websiteStanding } from '../core/website.rules.ts';
@@ -136,33 +138,27 @@ function Asked({ visit, asked, of }: AnswersProps & { of: Answerable }) {
   const isName = change.field === 'name' || change.field === 'other_names';
   return (
     <dl class="facts">
-      <div>
-        <dt>{w.before}</dt>
-        <dd>
-          {before !== null ? (
-            <bdi>{contentText(change.field, before, lang)}</bdi>
-          ) : (
-            <span class="muted">{addsUp(change.field) ? w.addition : w.unknown}</span>
-          )}
-        </dd>
-      </div>
-      <div>
-        <dt>{w.after}</dt>
-        <dd>
-          <bdi>{contentText(change.field, after, lang)}</bdi>{' '}
-          {isName && typeof after === 'string' && looksLikePerson(after) && (
-            <span class="badge" data-tone="warning">
-              {w.looksLikePerson}
-            </span>
-          )}
-          {denies && (
-            <p class="field-hint">
-              {addsUp(change.field) ? w.denialOfOne : w.denialAsked}{' '}
-              {change.field === 'siren' && w.denialOfSiren}
-            </p>
-          )}
-        </dd>
-      </div>
+      <Fact term={w.before}>
+        {before !== null ? (
+          <bdi>{contentText(change.field, before, lang)}</bdi>
+        ) : (
+          <span class="muted">{addsUp(change.field) ? w.addition : w.unknown}</span>
+        )}
+      </Fact>
+      <Fact term={w.after}>
+        <bdi>{contentText(change.field, after, lang)}</bdi>{' '}
+        {isName && typeof after === 'string' && looksLikePerson(after) && (
+          <span class="badge" data-tone="warning">
+            {w.looksLikePerson}
+          </span>
+        )}
+        {denies && (
+          <p class="field-hint">
+            {addsUp(change.field) ? w.denialOfOne : w.denialAsked}{' '}
+            {change.field === 'siren' && w.denialOfSiren}
+          </p>
+        )}
+      </Fact>
     </dl>
   );
 }
@@ -287,44 +283,29 @@ function Facts({ visit, asked }: CorrectionProps) {
   const unchecked = asked.website !== null && websiteStanding(asked.website) === 'unchecked';
   return (
     <dl class="facts">
-      <div>
-        <dt>{w.colActor}</dt>
-        <dd>
-          <a href={visit.href(`/acteurs/${asked.slug}`)}>
-            <bdi>{asked.name}</bdi>
-          </a>
-        </dd>
-      </div>
-      <div>
-        <dt>{w.received}</dt>
-        <dd>{formatDay(asked.at, lang)}</dd>
-      </div>
-      <div>
-        <dt>{w.from}</dt>
-        <dd>{asked.email === null ? <em>{w.erased}</em> : <bdi>{asked.email}</bdi>}</dd>
-      </div>
-      <div>
-        <dt>{w.proof}</dt>
-        <dd>
-          {asked.proof === 'own_domain' ? w.proofOwn : w.proofNone}
-          {asked.askedFor !== null && (
-            <>
-              {' '}
-              <bdi>{w.askedFor(asked.askedFor)}</bdi>
-            </>
-          )}
-          {asked.proof === 'own_domain' && unchecked && (
-            <>
-              {' '}
-              <strong>{w.proofUnchecked}</strong>
-            </>
-          )}
-        </dd>
-      </div>
-      <div>
-        <dt>{w.reason}</dt>
-        <dd>{asked.reason === '' ? <span class="muted">{w.noReason}</span> : <bdi>{asked.reason}</bdi>}</dd>
-      </div>
+      <Fact term={w.colActor}>
+        <ActorLink visit={visit} actor={asked} />
+      </Fact>
+      <Fact term={w.received}>{formatDay(asked.at, lang)}</Fact>
+      <Fact term={w.from}>{asked.email === null ? <em>{w.erased}</em> : <bdi>{asked.email}</bdi>}</Fact>
+      <Fact term={w.proof}>
+        {asked.proof === 'own_domain' ? w.proofOwn : w.proofNone}
+        {asked.askedFor !== null && (
+          <>
+            {' '}
+            <bdi>{w.askedFor(asked.askedFor)}</bdi>
+          </>
+        )}
+        {asked.proof === 'own_domain' && unchecked && (
+          <>
+            {' '}
+            <strong>{w.proofUnchecked}</strong>
+          </>
+        )}
+      </Fact>
+      <Fact term={w.reason}>
+        {asked.reason === '' ? <span class="muted">{w.noReason}</span> : <bdi>{asked.reason}</bdi>}
+      </Fact>
     </dl>
   );
 }

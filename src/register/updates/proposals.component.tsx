@@ -4,10 +4,12 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
 import { Activity } from '#sirene/parts.tsx';
 import { formatSiren } from '#sirene/public.ts';
 import { contentText } from '../actors/values.component.tsx';
+import { ActorLink } from '../core/actor-link.component.tsx';
 import { answerWords, proposalKindWords, proposalWords } from './proposals.messages.ts';
 import type { DecisionTold, ProposalGroup, ProposalsPage, ToldProposal } from './proposals.queries.ts';
 import { mayAccept } from './proposals.rules.ts';
@@ -16,79 +18,81 @@ type TableProps = { visit: Visit; group: ProposalGroup; ticked: ReadonlySet<stri
 
 /** One group of proposals: what is known beside what the reference says, and the three answers for each. */
 export function ProposalTable({ visit, group, ticked }: TableProps) {
-  const w = inLang(proposalWords, visit.lang);
-  const id = `groupe-${group.kind}`;
+  const { lang } = visit;
+  const w = inLang(proposalWords, lang);
   return (
-    <section class="table-scroll" aria-labelledby={id} tabindex={0}>
-      <table class="table" data-density="dense" data-narrow="cards">
-        <caption id={id} class="visually-hidden">
-          {proposalKindWords[group.kind].name[visit.lang]} ({group.total})
-        </caption>
-        <thead>
-          <tr>
-            {[w.colTick, w.colActor, w.colKnown, w.colSaid, w.colSource, w.colDecide].map((label) => (
-              <th key={label} scope="col">
-                {label}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {group.proposals.map((one) => (
-            <ProposalLine key={one.key} visit={visit} one={one} ticked={ticked.has(one.key)} />
-          ))}
-        </tbody>
-      </table>
-    </section>
+    <DataTable
+      id={`groupe-${group.kind}`}
+      caption={`${proposalKindWords[group.kind].name[lang]} (${group.total})`}
+      hideCaption
+      dense
+      rows={group.proposals}
+      columns={[
+        {
+          head: w.colTick,
+          cell: ({ key, name }) => (
+            <input
+              type="checkbox"
+              name="take"
+              value={key}
+              checked={ticked.has(key)}
+              aria-label={w.tick(name)}
+            />
+          ),
+        },
+        {
+          head: w.colActor,
+          rowHeader: true,
+          cell: (one) => (
+            <>
+              <ActorLink visit={visit} actor={one} />
+              <br />
+              <small class="muted">
+                <a href={visit.href(`/repertoire/${one.siren}`)}>{formatSiren(one.siren)}</a>
+              </small>
+            </>
+          ),
+        },
+        { head: w.colKnown, cell: (one) => <KnownText visit={visit} one={one} /> },
+        {
+          head: w.colSaid,
+          text: true,
+          cell: (one) => (
+            <>
+              <SaidText visit={visit} one={one} />{' '}
+              {one.beside !== null && one.enters !== null && (
+                <small class="muted">
+                  <bdi>{w.beside(contentText(one.enters.field, one.beside, lang))}</bdi>
+                </small>
+              )}
+            </>
+          ),
+        },
+        {
+          head: w.colSource,
+          text: true,
+          cell: ({ edition }) => (
+            <>
+              <span lang="fr">{edition.title}</span>, {formatPartialDate(edition.publishedOn, lang)}
+            </>
+          ),
+        },
+        {
+          head: w.colDecide,
+          cell: (one) => (
+            <div class="row">
+              {mayAccept(one) && <Answer answer="accepted" label={w.accept} one={one} visit={visit} />}
+              <Answer answer="refused" label={w.refuse} one={one} visit={visit} />
+              {one.state === 'open' && <Answer answer="later" label={w.later} one={one} visit={visit} />}
+            </div>
+          ),
+        },
+      ]}
+    />
   );
 }
 
 type LineProps = { visit: Visit; one: ToldProposal };
-
-function ProposalLine({ visit, one, ticked }: LineProps & { ticked: boolean }) {
-  const { lang } = visit;
-  const w = inLang(proposalWords, lang);
-  return (
-    <tr>
-      <td data-label={w.colTick}>
-        <input type="checkbox" name="take" value={one.key} checked={ticked} aria-label={w.tick(one.name)} />
-      </td>
-      <th scope="row">
-        <a href={visit.href(`/acteurs/${one.slug}`)}>
-          <bdi>{one.name}</bdi>
-        </a>
-        <br />
-        <small class="muted">
-          <a href={visit.href(`/repertoire/${one.siren}`)}>{formatSiren(one.siren)}</a>
-        </small>
-      </th>
-      <td data-label={w.colKnown}>
-        <KnownText visit={visit} one={one} />
-      </td>
-      <td data-label={w.colSaid} data-flow="text">
-        <SaidText visit={visit} one={one} />
-        {one.beside !== null && one.enters !== null && (
-          <>
-            {' '}
-            <small class="muted">
-              <bdi>{w.beside(contentText(one.enters.field, one.beside, lang))}</bdi>
-            </small>
-          </>
-        )}
-      </td>
-      <td data-label={w.colSource} data-flow="text">
-        <span lang="fr">{one.edition.title}</span>, {formatPartialDate(one.edition.publishedOn, lang)}
-      </td>
-      <td data-label={w.colDecide}>
-        <div class="row">
-          {mayAccept(one) && <Answer answer="accepted" label={w.accept} one={one} visit={visit} />}
-          <Answer answer="refused" label={w.refuse} one={one} visit={visit} />
-          {one.state === 'open' && <Answer answer="later" label={w.later} one={one} visit={visit} />}
-        </div>
-      </td>
-    </tr>
-  );
-}
 
 function Answer({ visit, one, answer, label }: LineProps & { answer: string; label: string }) {
   const w = inLang(proposalWords, visit.lang);
@@ -234,9 +238,7 @@ function DecisionLine({ visit, one, undo }: { visit: Visit; one: DecisionTold; u
   const kind = proposalKindWords[one.kind].name[lang];
   return (
     <li>
-      <a href={visit.href(`/acteurs/${one.slug}`)}>
-        <bdi>{one.name}</bdi>
-      </a>
+      <ActorLink visit={visit} actor={one} />
       {lang === 'fr' ? ' : ' : ': '}
       {w.recentLine(kind, answerWords[one.answer][lang], formatDay(one.at, lang))}.{' '}
       {one.instead !== null && one.field !== null && (

@@ -2,7 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { ok } from '#kit/base/result.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -62,8 +62,7 @@ export const readingForm: DeclaredForm<null> = declareForm({
 /** Undoes one answer or, with `n`, the answers saved with it. One that was already undone is no error. */
 export const decisionUndo: DeclaredForm<DecisionBatch> = declareForm({
   load: async (visit: Visit) => {
-    const batch = readBatch(visit.params['id'] ?? '', (await visit.form()).text('n') || '1');
-    if (batch === null) throw new Stop('NOT_FOUND');
+    const batch = found(readBatch(visit.params['id'] ?? '', (await visit.form()).text('n') || '1'));
     return batch;
   },
   form: ({ lang }, { lastId, count }) => ({

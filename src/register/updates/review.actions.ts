@@ -6,10 +6,11 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
+import { listedActor } from '../actors/lookup.queries.ts';
 import { cleanCell } from '../core/cells.rules.ts';
 import { livingPermissions } from '../core/permissions.ts';
 import { ownedActor } from '../core/territory.queries.ts';
-import type { LivingTables, RegisterTables } from '../model/tables.ts';
+import type { LivingTables } from '../model/tables.ts';
 import { type ConfirmationFault, confirmationFaults, type GivenConfirmation } from './review.rules.ts';
 
 type Refusal = ConfirmationFault | { readonly field: null; readonly code: 'ALREADY_DONE' };
@@ -30,14 +31,7 @@ export async function confirmActor(
     once: given.once,
     events: (actorId) => ({ event: 'actor.confirmed', subject: `register/actor/${actorId}` }),
     work: async (tx) => {
-      const actor = await tx
-        .withTables<RegisterTables>()
-        .selectFrom('register.actor')
-        .select('id')
-        .where('slug', '=', given.slug)
-        .where('state', '=', 'listed')
-        .executeTakeFirst();
-      if (actor === undefined) throw new Stop('NOT_FOUND');
+      const actor = found(await listedActor(tx, given.slug));
       await tx
         .withTables<LivingTables>()
         .insertInto('register.actor_confirmation')

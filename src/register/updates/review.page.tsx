@@ -14,6 +14,7 @@ import { findActor } from '../actors/actor.queries.ts';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { contentText } from '../actors/values.component.tsx';
 import { actorValues, type FieldTold, shownOf } from '../actors/values.queries.ts';
+import { ActorLink } from '../core/actor-link.component.tsx';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { codesOf, type Kind, kinds } from '../core/vocabulary.rules.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
@@ -107,14 +108,7 @@ function StaleTable({ visit, list }: ListProps) {
       dense
       rows={list.actors}
       columns={[
-        {
-          head: w.colActor,
-          cell: (one) => (
-            <a href={visit.href(`/acteurs/${one.slug}`)}>
-              <bdi>{one.name}</bdi>
-            </a>
-          ),
-        },
+        { head: w.colActor, cell: (one) => <ActorLink visit={visit} actor={one} /> },
         { head: w.colKind, cell: (one) => kinds[one.kind][lang] },
         {
           head: w.colDay,

@@ -1,10 +1,12 @@
 // The top of a preview: what changes, what is left out, and who left the list.
+
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { actorFieldNames } from '../../actors/fields.messages.ts';
 import { contentText } from '../../actors/values.component.tsx';
+import { ActorLink } from '../../core/actor-link.component.tsx';
 import { isAlert, isFault, type RowCode } from '../../model/import-row.rules.ts';
 import { tablePath } from '../../table/change.rules.ts';
 import { nameInRow } from '../detail.component.tsx';
@@ -136,9 +138,7 @@ export function Left({ visit, left }: { visit: Visit; left: Departures | null })
       <ul class="row">
         {actors.map(({ slug, name }) => (
           <li key={slug}>
-            <a href={visit.href(`/acteurs/${slug}`)}>
-              <bdi>{name}</bdi>
-            </a>
+            <ActorLink visit={visit} actor={{ slug, name }} />
           </li>
         ))}
       </ul>
