@@ -145,6 +145,8 @@ export const newFactForm = actScreens({
 export const editSheetForm = actScreens({
   refusals,
   load,
+  reloads: true,
+  checksVersion: true,
   page: ({ lang }, sheet) => {
     const w = inLang(factFormWords, lang);
     const { name, facts, version } = sheet;
@@ -160,7 +162,7 @@ export const editSheetForm = actScreens({
       lead: name[lang],
       crumbs: crumbsOf(lang),
       hidden: { seen: `${version}` },
-      values: { nameFr: name.fr, nameEn: name.en === name.fr ? '' : name.en },
+      saved: { nameFr: name.fr, nameEn: name.en === name.fr ? '' : name.en },
       questions: [
         { kind: 'said', name: 'name', label: w.name },
         { kind: 'group', name: 'withdraw', label: w.withdraw, hint: w.withdrawHint, questions },

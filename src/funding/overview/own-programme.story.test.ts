@@ -256,4 +256,11 @@ onEmpty('the office publishes sourced facts, then withdraws one', async (world) 
   });
   assert.match(text, /Payé ?non connu/);
   assert.doesNotMatch(text, /3 000 000/);
+
+  const { fields, action } = (await office.get(edit)).form('Modifier la fiche');
+  await office.post(action, { ...fields, nameFr: 'Plan de la Région' });
+  const second = await office.post(action, { ...fields, nameEn: 'Regional plan', once: 'a-colleague-s-key' });
+  assert.equal(second.status, 409);
+  const merged = second.form('Modifier la fiche').fields;
+  assert.deepEqual([merged['nameFr'], merged['nameEn']], ['Plan de la Région', 'Regional plan']);
 });

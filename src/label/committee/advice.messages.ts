@@ -1,5 +1,6 @@
 import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import { formWords } from '#kit/forms/messages.ts';
 import type { AdviceOutcome } from '../model/advice.rules.ts';
 
 export const outcomeNames: Readonly<Record<AdviceOutcome, Said>> = {
@@ -93,7 +94,6 @@ export const adviceWords = {
     fr: (at: string) => `Version enregistrée le ${at}.`,
     en: (at: string) => `Version saved on ${at}.`,
   },
-  theirs: { fr: 'Version actuellement enregistrée', en: 'Current saved version' },
   given: { fr: (at: string) => `Rendu le ${at}.`, en: (at: string) => `Given on ${at}.` },
   print: { fr: 'Empreinte', en: 'Checksum' },
   pdf: { fr: 'Télécharger l’avis (PDF)', en: 'Download the opinion (PDF)' },
@@ -146,10 +146,7 @@ export const adviceRefusals = {
     fr: 'Cet avis contredit le vote du comité.',
     en: 'This opinion contradicts the committee’s vote.',
   },
-  CHANGED_MEANWHILE: {
-    fr: 'Quelqu’un d’autre a enregistré l’avis entre-temps : les deux textes sont sur cette page.',
-    en: 'Someone else saved the opinion while you were editing. Both versions are shown on this page.',
-  },
+  CHANGED_MEANWHILE: formWords.changedSinceOpened,
   ALREADY_FINAL: {
     fr: 'Cet avis est définitif et ne peut plus être modifié.',
     en: 'This opinion is final and cannot be edited.',

@@ -43,34 +43,43 @@ interface Writing {
   readonly session: JurySession;
   readonly dossier: CommitteeDossier;
   readonly draft: AdviceDraft | null;
+  /** A final advice cannot be saved again, so a refused form is not merged with it. */
+  readonly isFinal: boolean;
   readonly criteria: readonly CallCriterion[];
   readonly scores: ReadonlyMap<string, readonly number[]>;
+  /** What a first draft starts from: the reasons of the experts, criterion by criterion. */
+  readonly first: FormState['values'];
 }
 
-async function writingOf({ ctx }: Visit, session: JurySession, dossier: CommitteeDossier): Promise<Writing> {
+async function writingOf(visit: Visit, session: JurySession, dossier: CommitteeDossier): Promise<Writing> {
+  const { ctx, viewer, lang } = visit;
   return {
     session,
     dossier,
     draft: await adviceDraft(ctx, dossier.placeId),
+    isFinal: (await givenAdvices(ctx, { placeId: dossier.placeId })).length > 0,
     criteria: found(await findCandidature(ctx, dossier.slug)).call.content.criteria,
     scores: await expertScores(ctx, { sessionId: session.id, candidatureId: dossier.candidatureId }),
+    first: mayKeepJury(viewer) ? firstValues(await reasonsFor(ctx.db, dossier.candidatureId), lang) : {},
   };
 }
 
-/** Saves a version of the draft, or makes it final. `first`: what a first draft starts from. */
-export const adviceForm = declareForm<Writing & { readonly first?: FormState['values'] }, string, unknown>({
+/** Saves a version of the draft, or makes it final. */
+export const adviceForm = declareForm<Writing, string, unknown>({
   load: async (visit) => {
     const { session, dossier } = await adviceOfVisit(visit);
     return writingOf(visit, session, dossier);
   },
   reloads: true,
-  form: ({ lang, path }, { draft, criteria, scores, first }) => {
+  checksVersion: true,
+  form: ({ lang, path }, { draft, isFinal, criteria, scores, first }) => {
     const w = inLang(adviceWords, lang);
     const choices = adviceOutcomes.map((value) => ({ value, label: outcomeNames[value][lang] }));
+    const saved = draft ? adviceValues(draft.text) : first;
     return {
       path,
       hidden: { version: String(draft?.version ?? 0) },
-      values: draft ? adviceValues(draft.text) : first,
+      saved: isFinal ? undefined : saved,
       questions: [
         { kind: 'choice', name: 'outcome', label: w.outcome, width: 'medium', choices },
         {
@@ -216,14 +225,7 @@ export async function showAdvice(visit: Visit): Promise<Response> {
             </p>
           </>
         ) : (
-          <Draft
-            visit={visit}
-            reader={reader}
-            writing={await writingOf(visit, session, dossier)}
-            first={
-              reader === 'office' ? firstValues(await reasonsFor(ctx.db, dossier.candidatureId), lang) : {}
-            }
-          />
+          <Draft visit={visit} reader={reader} writing={await writingOf(visit, session, dossier)} />
         )}
       </>
     ),
@@ -234,12 +236,10 @@ interface DraftProps {
   readonly visit: Visit;
   readonly reader: AdviceReader;
   readonly writing: Writing;
-  /** What a first draft starts from: the reasons of the experts, criterion by criterion. */
-  readonly first: FormState['values'];
 }
 
 /** Before it is final: the office writes, the members who may take part read what is written, the authority waits. */
-function Draft({ visit, reader, writing, first }: DraftProps) {
+function Draft({ visit, reader, writing }: DraftProps) {
   const { dossier, draft, criteria } = writing;
   const { lang } = visit;
   const w = inLang(adviceWords, lang);
@@ -250,7 +250,6 @@ function Draft({ visit, reader, writing, first }: DraftProps) {
       name: criteria.find((one) => one.key === point.criterion)?.name ?? { fr: '', en: '' },
     })),
   };
-  const clash = wasRefusedWith(visit, 'CHANGED_MEANWHILE');
   if (reader === 'authority' || (reader !== 'office' && named === null))
     return (
       <div class="empty">
@@ -272,13 +271,7 @@ function Draft({ visit, reader, writing, first }: DraftProps) {
       {dossier.hearing.kind === 'to_come' && <p>{w.waiting}</p>}
       {draft && <p class="muted">{w.saved(formatInstant(draft.at, lang))}</p>}
       {reader === 'member' && named && <AdviceRead visit={visit} text={named} />}
-      {clash && named && (
-        <details open>
-          <summary>{w.theirs}</summary>
-          <AdviceRead visit={visit} text={named} />
-        </details>
-      )}
-      {reader === 'office' && <adviceForm.Form visit={visit} thing={{ ...writing, first }} />}
+      {reader === 'office' && <adviceForm.Form visit={visit} thing={writing} />}
     </>
   );
 }

@@ -289,12 +289,14 @@ story('an advice is refused with every reason, and never changes once given', as
   const theirs = await keeper.get(adviceOf('brest'));
   const colleague = await keeper.submit(theirs, 'Enregistrer le projet', {
     'Synthèse des débats': 'La leur.',
+    'Note retenue': '61',
   });
   assert.equal(colleague.status, 200);
   const form = noReason.form('Rendre l’avis définitif');
   const clash = await keeper.post(form.action, { ...form.fields, 'reason-C2': 'Vu.', version: '0' });
-  assert.equal(clash.status, 422);
-  assert.match(clash.text, /Quelqu’un d’autre a enregistré l’avis entre-temps.*La leur\./);
+  assert.equal(clash.status, 409);
+  assert.match(clash.text, /L’autre personne a enregistré « La leur\. »/);
+  assert.equal(clash.form('Rendre l’avis définitif').fields['score-C1'], '61');
 
   const given = await keeper.submit(clash, 'Rendre l’avis définitif');
   assert.match(given.text, /Définitif/);

@@ -112,10 +112,14 @@ story(
       await expert.get('/expertise/profil'),
     ];
     const organisation = 'Organisation où vous travaillez';
-    await office.submit(one, 'Enregistrer le profil', { [organisation]: 'Vu par la Mission' });
+    await office.submit(one, 'Enregistrer le profil', {
+      [organisation]: 'Vu par la Mission',
+      'SIREN de l’organisation': '200040715',
+    });
     const clash = await expert.submit(other, 'Enregistrer le profil', { [organisation]: 'Vu par l’expert' });
-    assert.equal(clash.status, 422);
-    assert.match(clash.text, /une autre version entre-temps.*Vu par la Mission/);
+    assert.equal(clash.status, 409);
+    assert.match(clash.text, /L’autre personne a enregistré « Vu par la Mission »/);
+    assert.equal(clash.form('Enregistrer le profil').fields['siren'], '200040715');
     assert.equal(clash.form('Enregistrer le profil').fields['organisation'], 'Vu par l’expert');
     assert.equal((await expert.submit(clash, 'Enregistrer le profil')).path, '/expertise');
   },

@@ -105,13 +105,37 @@ story('two people who write one draft lose nothing', async (world) => {
   await bringToAdvice(world);
   const office = await world.enter('mandate/programme-office');
   const before = await office.get(`${decided}/projet`);
-  await office.submit(before, 'Enregistrer', { 'Autres motifs': 'Le premier texte.' });
+  const first = { 'Autres motifs': 'Le premier texte.', Recommandations: 'Recruter.' };
+  await office.submit(before, 'Enregistrer', first);
   const second = await office.submit(before, 'Enregistrer', { 'Autres motifs': 'Le second texte.' });
-  assert.equal(second.status, 422);
-  assert.match(second.text, /La version enregistrée entre-temps .*Le premier texte/);
+  assert.equal(second.status, 409);
+  assert.match(second.text, /L’autre personne a enregistré « Le premier texte\. »/);
   assert.equal(second.form('Enregistrer').fields['considerations'], 'Le second texte.');
   const over = await office.submit(second, 'Enregistrer');
   assert.match(over.text, /Le second texte/);
+  assert.match(over.text, /Recruter\./);
+});
+
+story('a draft that is saved but not handed on is not shown as a colleague’s change', async (world) => {
+  await bringToAdvice(world);
+  const { page } = await handOn(world, 'labelled', { outcome: '', recommendations: '- Recruter.' });
+  assert.equal(page.status, 422);
+  assert.doesNotMatch(page.text, /autre personne/);
+  assert.ok(page.form('Enregistrer').fields['_version']);
+});
+
+story('two people who change one chain keep each other’s steps', async (world) => {
+  const office = await world.enter('mandate/programme-office');
+  const button = 'Enregistrer le circuit';
+  const { fields, action } = (await office.get('/decisions/circuit')).form(button);
+  await office.post(action, { ...fields, 'capacity-1': 'Directrice' });
+  const second = await office.post(action, { ...fields, 'capacity-2': 'Ministre' });
+  assert.equal(second.status, 409);
+  const saved = (await office.submit(second, button)).form(button).fields;
+  assert.deepEqual(
+    [saved['capacity-1'], saved['capacity-2'], saved['seen']],
+    ['Directrice', 'Ministre', '2'],
+  );
 });
 
 const others = [
@@ -179,7 +203,9 @@ story(
     assert.match(last.text, /La dernière étape revient à l’autorité qui décide/);
     const written = await office.post(action, { ...fields, ...three });
     assert.match(written.text, /Directrice de la Mission Ministre déléguée/);
-    assert.match((await office.post(action, { ...fields, ...three })).text, /modifié ce circuit entre-temps/);
+    const again = await office.post(action, { ...fields, ...three });
+    assert.equal(again.status, 409);
+    assert.match(again.text, /Quelqu’un a modifié ces informations/);
     await handOn(world, 'labelled');
     const authority = await world.enter('mandate/deciding-authority');
     assert.match((await authority.get('/decisions')).text, /Action attendue : Autorité qui décide/);

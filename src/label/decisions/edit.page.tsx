@@ -1,13 +1,13 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
-import { wasChangedMeanwhile } from '#kit/forms/page-forms.tsx';
+import { formWords } from '#kit/forms/messages.ts';
+import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { forStep } from '../candidatures/route-guards.page.ts';
 import { type ChainStep, mandateFor } from '../model/approval-chain.rules.ts';
-import { DecisionSaid } from './decision.component.tsx';
 import {
   type FirstReason,
   firstReasons,
@@ -31,6 +31,8 @@ interface Writing extends DecisionFile {
   readonly first: readonly FirstReason[];
 }
 
+const requestsThatSaved = new WeakSet<Request>();
+
 /** /decisions/:slug/projet: saves the draft, and sends it for approval when asked to and nothing is missing. */
 export const decisionDraft = actScreens<Writing, string, unknown>({
   load: async (visit) => {
@@ -49,6 +51,7 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
     return { ...file, steps, first: firstReasons(advice) };
   },
   reloads: true,
+  checksVersion: true,
   page: (visit, { candidature, draft, steps, first }) => {
     const { lang } = visit;
     const w = inLang(writeDecisionWords, lang);
@@ -57,6 +60,15 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
       [`side-${one.criterion}`, one.weighs],
       [`reason-${one.criterion}`, one.text],
     ]);
+    const stored = {
+      outcome: text?.outcome,
+      until: text?.until,
+      recommendations: text?.recommendations,
+      considerations: text?.considerations,
+      ...Object.fromEntries(reasons),
+    };
+    // Saving tidies what was typed: merging the two would show the person's own text as a colleague's.
+    const isOwnSave = requestsThatSaved.has(visit.request) && !hasRefusedForm(visit);
     return {
       title: w.title,
       lead: w.lead,
@@ -64,20 +76,8 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
         { path: '/decisions', label: decisionWords.title[lang] },
         { path: decisionPath(visit), label: candidature.title[lang] },
       ],
-      before: text && wasChangedMeanwhile(visit) && (
-        <section class="panel">
-          <h2 class="panel-title">{w.theirs}</h2>
-          <DecisionSaid visit={visit} call={candidature.call.content} text={text} />
-        </section>
-      ),
       hidden: { seen: String(text?.version ?? 0) },
-      values: {
-        outcome: text?.outcome,
-        until: text?.until,
-        recommendations: text?.recommendations,
-        considerations: text?.considerations,
-        ...Object.fromEntries(reasons),
-      },
+      saved: isOwnSave ? undefined : stored,
       questions: questionsOf(lang, candidature),
       button: [
         { label: steps.length === 1 ? w.handOnAlone : w.handOn, name: 'act', value: 'hand-on' },
@@ -93,12 +93,17 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
     if (faults.length > 0) return refuse(...faults);
     const saved = await writeDecision(ctx, viewer, { slug, text, seen: Number(form.text('seen')) });
     if (!saved.ok || form.text('act') !== 'hand-on') return saved;
+    requestsThatSaved.add(visit.request);
     const { version } = saved.value;
     const approval = { answer: 'approved', comment: '', place: decisionPlace(visit, candidature) } as const;
     const handed = await signDecision(ctx, viewer, { ...approval, slug, version }, keepAct(visit));
     return handed.ok ? handed : refuse<string>('SAVED_ONLY', ...handed.refusals);
   },
-  refusals: { ...writeDecisionRefusals, SAVED_ONLY: writeDecisionWords.saved },
+  refusals: {
+    ...writeDecisionRefusals,
+    TEXT_CHANGED: formWords.changedSinceOpened,
+    SAVED_ONLY: writeDecisionWords.saved,
+  },
 });
 
 function questionsOf(lang: Lang, candidature: Candidature): Question[] {

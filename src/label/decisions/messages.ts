@@ -305,7 +305,6 @@ export const writeDecisionWords = {
     fr: 'Le projet est enregistré, mais il n’est pas transmis.',
     en: 'The draft was saved, but not sent for approval.',
   },
-  theirs: { fr: 'La version enregistrée entre-temps', en: 'Version saved by someone else' },
 } as const;
 
 export const writeDecisionRefusals = {

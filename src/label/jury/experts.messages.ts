@@ -1,3 +1,5 @@
+import { formWords } from '#kit/forms/messages.ts';
+
 /** What an expert reads on their own page. Nothing here counts what they do not see. */
 export const expertiseWords = {
   title: { fr: 'Mes évaluations', en: 'My reviews' },
@@ -119,8 +121,5 @@ export const profileRefusals = {
     fr: 'Saisissez « nom ; SIREN ; date de fin » sur chaque ligne, avec un SIREN valide et une année ou une date (2019 ou 30/06/2019).',
     en: 'Enter “name ; SIREN ; end date” on each line, with a valid SIREN and a year or a date (2019 or 2019-06-30).',
   },
-  PROFILE_CHANGED: {
-    fr: 'Quelqu’un a enregistré une autre version entre-temps. Votre saisie est conservée dans le formulaire. Comparez les deux versions, puis enregistrez.',
-    en: 'Someone saved another version while you were editing. Your entries are still in the form. Compare them, then save.',
-  },
+  PROFILE_CHANGED: formWords.changedSinceOpened,
 } as const;

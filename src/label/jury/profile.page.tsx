@@ -1,12 +1,9 @@
-import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
 import { actScreens } from '#kit/forms/act-screens.tsx';
-import { wasChangedMeanwhile } from '#kit/forms/page-forms.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
-import { Fact } from '#kit/ui/fact.tsx';
-import { expertiseKeys, expertiseNames, expertises } from '../model/expertises.rules.ts';
+import { expertiseKeys, expertises } from '../model/expertises.rules.ts';
 import { readProfile, typedProfile } from './expert-profile.rules.ts';
 import { saveProfile } from './experts.actions.ts';
 import { profileRefusals, profileWords } from './experts.messages.ts';
@@ -29,6 +26,7 @@ export function profileScreens(
   return actScreens<KnownExpert, string, unknown>({
     load,
     reloads: true,
+    checksVersion: true,
     page: (visit, expert) => {
       const w = inLang(profileWords, visit.lang);
       const ties = (['mandates', 'funders', 'others'] as const).map(
@@ -37,14 +35,9 @@ export function profileScreens(
       return {
         ...frame(visit, expert),
         headers: { 'cache-control': 'private, no-store' },
-        before: (
-          <>
-            <p>{w.version(expert.version)}</p>
-            {wasChangedMeanwhile(visit) && <SavedProfile lang={visit.lang} expert={expert} />}
-          </>
-        ),
+        before: <p>{w.version(expert.version)}</p>,
         hidden: { read: String(expert.version) },
-        values: expert.version === 0 ? {} : typedProfile(expert),
+        saved: expert.version === 0 ? {} : typedProfile(expert),
         questions: [
           {
             kind: 'text',
@@ -70,20 +63,4 @@ export function profileScreens(
     },
     refusals: { ...juryRefusals, ...profileRefusals },
   });
-}
-
-function SavedProfile({ lang, expert }: { lang: Lang; expert: KnownExpert }): VNode {
-  const w = inLang(profileWords, lang);
-  return (
-    <dl class="facts">
-      {Object.entries(typedProfile(expert))
-        .filter(([name, value]) => value !== '' && !name.startsWith('expertise-'))
-        .map(([name, value]) => (
-          <Fact key={name} term={w[name as 'organisation']}>
-            {value}
-          </Fact>
-        ))}
-      <Fact term={w.expertises}>{expertiseNames(expert.expertises, lang)}</Fact>
-    </dl>
-  );
 }

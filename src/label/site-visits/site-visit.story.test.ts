@@ -100,10 +100,11 @@ story(
       /Saisissez l’heure/,
     );
 
-    await planVisit(office, page, { Heure: '11:00' });
+    await planVisit(office, page, { Heure: '11:00', 'Lieux, dans l’ordre': 'Le campus' });
     const stale = await planVisit(office, page, { Heure: '12:00' });
-    assert.equal(stale.status, 422);
-    assert.match(stale.text, /Quelqu’un a modifié le programme entre-temps/);
+    assert.equal(stale.status, 409);
+    assert.match(stale.text, /L’autre personne a enregistré « 11:00 »/);
+    assert.equal(stale.form('Enregistrer le programme').fields['places'], 'Le campus');
     assert.match(stale.text, /à 11:00/);
     assert.match((await planVisit(office, stale, { Heure: '12:00' })).text, /à 12:00/);
 

@@ -44,13 +44,15 @@ const shared = {
 
 export const planChange = declareForm({
   ...shared,
+  reloads: true,
+  checksVersion: true,
   form: ({ lang }, { here, site, call }) => ({
     path: here,
     folded: visitWords.change[lang],
     intro: visitWords.changeUntil[lang],
     hidden: { version: String(site.plan.version) },
     questions: planQuestions(lang, call),
-    values: planValues(site),
+    saved: planValues(site),
     button: visitWords.changeNow[lang],
   }),
   act: async (visit, { site }, { form, once }) => {

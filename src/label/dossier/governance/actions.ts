@@ -9,12 +9,10 @@ import { labelPermissions, ownCandidature } from '../../core/permissions.ts';
 import type { GovernanceContent } from '../../model/governance.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { CandidatureTables, LabelTables } from '../../model/tables.ts';
-import { findGovernance, type SavedGovernance } from './queries.ts';
+import { findGovernance } from './queries.ts';
 
-export type SaveGovernanceRefusal =
-  | { readonly code: 'DRAFT_CLOSED' }
-  /** A colleague composed meanwhile: theirs is kept and shown, nothing of it was overwritten. */
-  | { readonly code: 'STALE'; readonly theirs: SavedGovernance | null };
+/** `STALE`: a colleague composed meanwhile, and nothing of theirs was overwritten. */
+export type SaveGovernanceRefusal = 'DRAFT_CLOSED' | 'STALE';
 
 /** Keeps the steering body as another version, if nobody changed it since the one the writer saw (0: none). */
 export async function saveGovernance(
@@ -26,11 +24,11 @@ export async function saveGovernance(
   const { state } = present(await findCandidature(ctx, input.slug), 'an owned candidature exists');
   const before = await findGovernance(ctx, id);
   if (before && textOf(before.content) === textOf(input.content)) return ok(null);
-  if (!mayStillChange(state)) return refuse({ code: 'DRAFT_CLOSED' });
-  if ((before?.version ?? 0) !== input.version) return refuse({ code: 'STALE', theirs: before });
+  if (!mayStillChange(state)) return refuse('DRAFT_CLOSED');
+  if ((before?.version ?? 0) !== input.version) return refuse('STALE');
   const version = input.version + 1;
   const event = { event: 'governance.composed', subject: `label/draft/${id}`, data: { version } };
-  const saved = await runAction<null, 'STALE'>(ctx, {
+  return runAction<null, 'STALE'>(ctx, {
     allowed: hidden(labelPermissions, 'candidature.edit'),
     once: null,
     events: event,
@@ -55,7 +53,6 @@ export async function saveGovernance(
     },
     constraints: { governance_version: 'STALE' },
   });
-  return saved.ok ? saved : refuse({ code: 'STALE', theirs: await findGovernance(ctx, id) });
 }
 
 const textOf = (content: GovernanceContent): string => canonicalJson(content as unknown as Json);
