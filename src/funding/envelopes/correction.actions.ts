@@ -3,11 +3,10 @@ import type { CorrectionRequest } from '#evidence/public.ts';
 import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { those } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { axes, type Envelope } from '../model/envelope.rules.ts';
 import { type IdentifierRefusal, readSiret } from '../model/identifiers.rules.ts';
-import { fundingPermissions, keepsBooks } from '../model/rights.rules.ts';
+import { fundingPermissions } from '../model/rights.rules.ts';
 
 type Refusal = IdentifierRefusal | 'FIXED_BY_AWARD';
 
@@ -17,7 +16,6 @@ export function correctEnvelope(
   envelope: Envelope,
   request: CorrectionRequest,
 ): CorrectionResult<Refusal> {
-  if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const { id } = envelope;
   const isNewSiret = 'siret' in request.former;
   return correctRecord<Refusal>(hand.ctx, request, {

@@ -5,7 +5,6 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
-import { Stop } from '#kit/http/stop.ts';
 import { endSecretariat } from '../committee/members.actions.ts';
 import { balancesOn, selectEntries } from '../ledger/entries.queries.ts';
 import { readEnvelopes, whoMayManage } from '../ledger/envelopes.queries.ts';
@@ -13,13 +12,11 @@ import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import { axes, type Envelope, paymentMethods, standings } from '../model/envelope.rules.ts';
 import { type IdentifierRefusal, readIban, readSiret } from '../model/identifiers.rules.ts';
-import { keepsBooks } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { postEntry } from './entries.actions.ts';
 
 /** Opens an envelope by an act, with its manager, its first commitment authorisations and any payment appropriations. Answers its address. */
 export async function openEnvelope(hand: ActionContext, sent: Sent) {
-  if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const managers = (await whoMayManage(hand.ctx)).map((one) => one.id);
   const read = new FormReader<IdentifierRefusal | 'NAME_TAKEN'>(sent.form);
   const name = read.said('name');
@@ -75,7 +72,6 @@ export async function openEnvelope(hand: ActionContext, sent: Sent) {
 
 /** Brings authorisations or appropriations to an envelope by an act: new ones, or those of another envelope. */
 export async function endowEnvelope(hand: ActionContext, { id }: Envelope, { form, once }: Sent) {
-  if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const others = (await readEnvelopes(hand.ctx)).map((one) => one.id).filter((one) => one !== id);
   const read = new FormReader(form);
   const kind = read.choice('kind', ['authorisation', 'appropriation']);
@@ -94,7 +90,6 @@ export async function endowEnvelope(hand: ActionContext, { id }: Envelope, { for
 /** Names another manager, from today or later: what the last one did stays theirs (FND-05). */
 export async function entrustEnvelope(hand: ActionContext, envelope: Envelope, sent: Sent) {
   const { id } = envelope;
-  if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const managers = (await whoMayManage(hand.ctx)).map((one) => one.id);
   return recordAct(hand, 'books.keep', sent, async (tx) => {
     const read = new FormReader<'DAY_BEFORE'>(sent.form);
@@ -157,7 +152,6 @@ export function changePaymentMethod(
 
 /** Closes the books through a past day, for good, and writes the balances of that day in the journal. */
 export async function closePeriod(hand: ActionContext, { id }: Envelope, sent: Sent) {
-  if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const read = new FormReader<'DAY_NOT_OVER'>(sent.form);
   const through = read.day('day');
   if (through >= hand.today) read.object('day', 'DAY_NOT_OVER');

@@ -7,19 +7,16 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
-import { Stop } from '#kit/http/stop.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import { piecesSeal } from '../ledger/seals.rules.ts';
 import type { Award } from '../model/application.rules.ts';
 import { standings } from '../model/envelope.rules.ts';
-import { keepsBooks } from '../model/rights.rules.ts';
 import type { InKindRefusal } from './messages.ts';
 import { type InKind, inKindSubject } from './rules.ts';
 import type { InKindTables } from './tables.ts';
 
 /** Adds a row to the book in kind, which may go with one of `awards`. It posts nothing to the ledger (L13). */
 export async function recordInKind(hand: ActionContext, awards: readonly Award[], sent: Sent) {
-  if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const typed = readRow(sent, awards, hand.today);
   if (!typed.ok) return typed;
   await storeFiles(hand.ctx, sent.files);
@@ -83,7 +80,6 @@ function readRow({ form, files }: Sent, awards: readonly Award[], today: string)
 
 /** Takes a row out of every sum, once; it stays readable. */
 export async function reverseInKind(hand: ActionContext, { id }: InKind, sent: Sent) {
-  if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const read = new FormReader(sent.form);
   const typed = read.result({
     in_kind_id: id,

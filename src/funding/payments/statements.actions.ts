@@ -7,7 +7,6 @@ import { mediaTypes } from '#kit/files/file-types.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import { Stop } from '#kit/http/stop.ts';
 import { tell } from '../applications/notify.actions.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
@@ -15,7 +14,7 @@ import { recordAct } from '../ledger/record.actions.ts';
 import type { Envelope, Standing } from '../model/envelope.rules.ts';
 import { formatIban } from '../model/identifiers.rules.ts';
 import { bankId } from '../model/order.rules.ts';
-import { keepsBooks, stopIfInterested } from '../model/rights.rules.ts';
+import { stopIfInterested } from '../model/rights.rules.ts';
 import type { BankRefusal } from './messages.ts';
 import { paymentOf } from './orders.actions.ts';
 import type { Statement, StatementFormat } from './statement.rules.ts';
@@ -34,7 +33,6 @@ export async function recordStatements(
   hand: ActionContext,
   sent: Sent,
 ): Promise<Result<Standing, Objection<BankRefusal>>> {
-  if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const [file] = sent.files;
   if (!file) return refuse({ field: 'files', code: 'REQUIRED' });
   const read = await readStatementFiles({ name: file.name, bytes: await readFile(file.path) });
@@ -138,7 +136,6 @@ async function addIfNew(
 
 /** Says, once, why a line of a statement answers no entry. It moves nothing in the books. */
 export async function explainLine(hand: ActionContext, line: ReconciledLine, sent: Sent) {
-  if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   if (line.order) stopIfInterested(hand, line.order.award);
   const read = new FormReader<'NOTHING_TO_EXPLAIN'>(sent.form);
   if (line.finding === 'matched' || line.repeats || line.explanation) read.object(null, 'NOTHING_TO_EXPLAIN');

@@ -10,12 +10,12 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { hidden } from '#kit/http/route-line.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import { holdCandidature, holdJury } from '../candidatures/locks.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
-import { mayKeepJury, officePermissions } from '../core/office.permissions.ts';
+import { officePermissions } from '../core/office.permissions.ts';
 import { type outsideAdviceRefusals, outsideAdviceWords } from '../core/outside-advice.messages.ts';
 import { signature } from '../core/permissions.ts';
 import { type CommitteeDossier, committeeDossiers } from '../jury/committee.queries.ts';
@@ -57,7 +57,6 @@ export async function writeAdvice(
   viewer: Viewer,
   typed: AdviceTyped,
 ): Promise<Result<JournalEvent, AdviceFault>> {
-  if (!mayKeepJury(viewer)) throw new Stop('NOT_FOUND');
   const session = found(await findSession(ctx, typed.session));
   const dossiers = await committeeDossiers(ctx, session.id);
   const dossier = found(dossiers.find((one) => one.slug === typed.slug));
@@ -186,7 +185,6 @@ export async function recordOutsideAdvice(
   slug: string,
   { form, once }: Sent,
 ): Promise<Result<null, Refusal>> {
-  if (!mayKeepJury(viewer)) throw new Stop('NOT_FOUND');
   const { id: candidatureId } = found(await fileOnDesk(ctx, slug));
   const at = ctx.now();
   const read = new FormReader<Code>(form);

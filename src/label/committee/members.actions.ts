@@ -9,9 +9,9 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { hidden } from '#kit/http/route-line.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import { endMandates, openMandate } from '#people/writes.ts';
-import { mayKeepJury, officePermissions } from '../core/office.permissions.ts';
+import { officePermissions } from '../core/office.permissions.ts';
 import { findSessionCommittee } from '../jury/committee.queries.ts';
 import { findSession } from '../jury/sessions.queries.ts';
 import { committeeWords } from './messages.ts';
@@ -34,7 +34,6 @@ export async function constituteCommittee(
   viewer: Viewer,
   typed: CommitteeTyped,
 ): Promise<Result<readonly JournalEvent[], Fault>> {
-  if (!mayKeepJury(viewer)) throw new Stop('NOT_FOUND');
   const session = found(await findSession(ctx, typed.session));
   const { organisation, experts } = found(
     await findSessionCommittee(ctx, session.id, [], typed.organisation),
@@ -100,7 +99,6 @@ export async function keepCommittee(
   viewer: Viewer,
   given: CommitteeKept,
 ): Promise<Result<readonly JournalEvent[], Fault>> {
-  if (!mayKeepJury(viewer)) throw new Stop('NOT_FOUND');
   const session = found(await findSession(ctx, given.session));
   const committee = found(await findSessionCommittee(ctx, session.id, [], given.organisation));
   const { organisation, experts, president: before } = committee;

@@ -5,7 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import { lastDeposit } from '../candidatures/deposits.queries.ts';
 import { holdFile } from '../candidatures/locks.queries.ts';
 import { tellTeam } from '../candidatures/notifications.queries.ts';
@@ -13,7 +13,7 @@ import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
 import { instructionMail } from '../core/mail.messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
-import { mayInstruct, officePermissions } from '../core/office.permissions.ts';
+import { officePermissions } from '../core/office.permissions.ts';
 import { type ProposalRefusal, proposalRefusals } from '../model/request-life.rules.ts';
 import { openVisits } from '../site-visits/queries.ts';
 
@@ -28,7 +28,6 @@ export async function proposeCandidature(
   viewer: Viewer,
   input: { slug: string; seen: string; once: string; linkTo: (path: string) => string },
 ): Promise<Result<{ deposit: number }, Refusal | Repeated>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const at = ctx.now();
   return runAction<{ deposit: number }, Refusal>(ctx, {

@@ -10,12 +10,12 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { hidden } from '#kit/http/route-line.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import { teamOf } from '#people/public.ts';
 import { holdJury } from '../candidatures/locks.queries.ts';
 import { teamMemberIds } from '../candidatures/membership.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
-import { mayKeepJury, officePermissions } from '../core/office.permissions.ts';
+import { officePermissions } from '../core/office.permissions.ts';
 import {
   type CommitteeDossier,
   committeeDossiers,
@@ -47,7 +47,6 @@ export async function putOnSitting(
   viewer: Viewer,
   typed: SittingTyped,
 ): Promise<Result<readonly JournalEvent[], Fault>> {
-  if (!mayKeepJury(viewer)) throw new Stop('NOT_FOUND');
   const session = found(await findSession(ctx, typed.session));
   const dossiers = await committeeDossiers(ctx, session.id);
   const committee = await findSessionCommittee(ctx, session.id, dossiers, typed.organisation);
@@ -163,7 +162,6 @@ export async function noteConflicts(
   viewer: Viewer,
   given: { readonly session: string; readonly once: string },
 ): Promise<Result<readonly JournalEvent[], Fault>> {
-  if (!mayKeepJury(viewer)) throw new Stop('NOT_FOUND');
   const session = found(await findSession(ctx, given.session));
   const dossiers = await committeeDossiers(ctx, session.id);
   const unnoted = unnotedConflicts(dossiers, await findSessionCommittee(ctx, session.id, dossiers));

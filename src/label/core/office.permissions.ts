@@ -97,8 +97,3 @@ export async function entrustedReview(
   if (!row) throw new Stop('NOT_FOUND');
   return row;
 }
-
-/** The office alone sees what a jury gives: for anybody else there is no such page. */
-export function keepsJury(viewer: Viewer): void {
-  if (!may(viewer, officePermissions, 'jury.keep')) throw new Stop('NOT_FOUND');
-}

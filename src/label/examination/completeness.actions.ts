@@ -5,7 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly } from '#kit/db/database.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import { holdFile } from '../candidatures/locks.queries.ts';
 import { tellPeople, tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
@@ -13,7 +13,6 @@ import { resolveRequests, storeRequests } from '../candidatures/request-storage.
 import { takeStep } from '../candidatures/steps.actions.ts';
 import { instructionMail } from '../core/mail.messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
-import { mayInstruct } from '../core/office.permissions.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { nameContact } from './contact.actions.ts';
@@ -28,7 +27,6 @@ export async function acceptCompleteness(
   viewer: Viewer,
   input: { slug: string; contactId: string; once: string; linkTo: (path: string) => string },
 ): Promise<Result<null, AcceptCompletenessRefusal | Repeated>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { contactId, linkTo } = input;
   const office = present(viewer.acting, 'the office acts under a mandate').organisationId;
@@ -86,7 +84,6 @@ export async function refuseCompleteness(
   viewer: Viewer,
   input: MissingListed & { slug: string; once: string; linkTo: (path: string) => string },
 ): Promise<Result<null, RefuseCompletenessRefusal | Repeated>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { items, others, said, due } = input;
   const at = ctx.now();

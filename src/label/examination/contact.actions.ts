@@ -5,12 +5,11 @@ import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import { holdFile } from '../candidatures/locks.queries.ts';
 import { tellPeople, tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { instructionMail } from '../core/mail.messages.ts';
-import { mayInstruct } from '../core/office.permissions.ts';
 import type { InstructionTables } from '../model/examination.tables.ts';
 import { instructionKeep } from './permissions.ts';
 import { officePeople } from './queries.ts';
@@ -54,7 +53,6 @@ export async function changeContact(
   viewer: Viewer,
   input: { slug: string; contactId: string; once: string; linkTo: (path: string) => string },
 ): Promise<Result<null, ChangeContactRefusal | Repeated>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { contactId, linkTo } = input;
   const office = present(viewer.acting, 'the office acts under a mandate').organisationId;

@@ -4,9 +4,8 @@ import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
-import { mayInstruct } from '../core/office.permissions.ts';
 import type { InstructionTables } from '../model/examination.tables.ts';
 import { instructionKeep } from './permissions.ts';
 
@@ -16,7 +15,6 @@ export async function addOfficeNote(
   viewer: Viewer,
   input: { slug: string; said: string; once: string },
 ): Promise<Result<null, Repeated>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const file = found(await fileOnDesk(ctx, input.slug));
   const at = ctx.now();
   const id = newId(at);

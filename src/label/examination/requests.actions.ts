@@ -30,7 +30,6 @@ import {
 import { takeStep } from '../candidatures/steps.actions.ts';
 import { instructionMail } from '../core/mail.messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
-import { mayInstruct } from '../core/office.permissions.ts';
 import { labelPermissions, ownCandidature } from '../core/permissions.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
@@ -77,7 +76,6 @@ export async function openRequest(
   viewer: Viewer,
   input: { slug: string; request: RequestDraft; once: string; linkTo: (path: string) => string },
 ): Promise<Result<{ id: string }, OpenRequestRefusal | Repeated>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { request } = input;
   const at = ctx.now();
@@ -165,7 +163,6 @@ export async function repeatRequest(
     linkTo: (path: string) => string;
   },
 ): Promise<Result<null, RepeatRequestRefusal | Repeated>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { requestId, said, due } = input;
   const at = ctx.now();
@@ -206,7 +203,6 @@ export async function resolveRequest(
     linkTo: (path: string) => string;
   },
 ): Promise<Result<null, ResolveRequestRefusal | Repeated>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { requestId, resolution, said } = input;
   const at = ctx.now();

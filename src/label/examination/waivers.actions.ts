@@ -5,14 +5,13 @@ import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import { holdFile } from '../candidatures/locks.queries.ts';
 import { tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
 import { instructionMail } from '../core/mail.messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
-import { mayInstruct } from '../core/office.permissions.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
@@ -27,7 +26,6 @@ export async function grantWaiver(
   viewer: Viewer,
   input: { slug: string; waiver: WaiverDraft; once: string; linkTo: (path: string) => string },
 ): Promise<Result<null, GrantWaiverRefusal | Repeated>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { item, reason, reason_en: english, basis } = input.waiver;
   const by = present(viewer.acting, 'the office acts under a mandate').organisationName;

@@ -6,7 +6,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { hidden } from '#kit/http/route-line.ts';
-import { keepsJury, officePermissions } from '../core/office.permissions.ts';
+import { officePermissions } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
@@ -21,7 +21,6 @@ export async function keepWhatIf(
   jury: ReviewedJurySession,
   input: { readonly name: string; readonly asked: WhatIf; readonly once: string },
 ): Promise<Result<{ readonly id: string }, KeepWhatIfRefusal | Repeated>> {
-  keepsJury(viewer);
   const { name, asked, once } = input;
   if (name === '') return refuse({ field: 'nom', code: 'NAME_WANTED' });
   if (name.length > 200) return refuse({ field: 'nom', code: 'NAME_TOO_LONG' });

@@ -7,9 +7,8 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
-import { mayInstruct } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
 import { instructionKeep } from '../examination/permissions.ts';
 import type { VisitTables } from '../model/examination.tables.ts';
@@ -25,7 +24,6 @@ export async function addVisitPhoto(
   viewer: Viewer,
   input: { slug: string; visitId: string; file: IncomingFile; photo: PhotoDraft; once: string },
 ): Promise<Result<string, AddPhotoRefusal | Repeated>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId, file, photo } = input;
   const at = ctx.now();

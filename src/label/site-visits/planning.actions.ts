@@ -7,11 +7,10 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { momentOf } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import { holdFile } from '../candidatures/locks.queries.ts';
 import { tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
-import { mayInstruct } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
 import { instructionKeep } from '../examination/permissions.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
@@ -33,7 +32,6 @@ export async function planSiteVisit(
   viewer: Viewer,
   input: { slug: string; draft: PlanDraft; once: string; linkTo: (path: string) => string },
 ): Promise<Result<{ id: string }, PlanVisitRefusal | Repeated>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { plan, names, day, hour } = input.draft;
   const at = ctx.now();
@@ -145,7 +143,6 @@ export async function cancelSiteVisit(
   viewer: Viewer,
   input: { slug: string; visitId: string; once: string; linkTo: (path: string) => string },
 ): Promise<Result<null, 'VISIT_OVER' | Repeated>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId } = input;
   const at = ctx.now();

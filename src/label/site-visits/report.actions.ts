@@ -12,7 +12,6 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { tellPeople, tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
-import { mayInstruct } from '../core/office.permissions.ts';
 import { labelPermissions, ownCandidature, signature } from '../core/permissions.ts';
 import { instructionKeep } from '../examination/permissions.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
@@ -98,7 +97,6 @@ export async function sendVisitReport(
   viewer: Viewer,
   input: { slug: string; visitId: string; seen: string; once: string; linkTo: (path: string) => string },
 ): Promise<Result<null, SendReportRefusal | Repeated>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId } = input;
   const at = ctx.now();
@@ -200,7 +198,6 @@ export async function closeSiteVisit(
     linkTo: (path: string) => string;
   },
 ): Promise<Result<{ sha256: string }, CloseVisitRefusal | Repeated>> {
-  if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId, conclusion } = input;
   const at = ctx.now();
