@@ -120,7 +120,6 @@ export const openingWords = {
     en: (title: string, href: string) =>
       `Hello,\n\nThe programme office has read the summary of “${title}”. You can now start a full application here:\n\n${href}`,
   },
-  readSummary: { fr: 'Lire la synthèse', en: 'Read the summary' },
   REQUIRED: { fr: 'Remplissez ce champ.', en: 'Fill in this field.' },
   TOO_LONG: { fr: '150 caractères au plus.', en: 'Maximum 150 characters.' },
   TERRITORY_REQUIRED: {

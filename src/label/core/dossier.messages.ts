@@ -22,7 +22,6 @@ export const dossierWords = {
   },
   pieces: { fr: 'Pièces', en: 'Documents' },
   team: { fr: 'L’équipe', en: 'Team' },
-  teamRole: { fr: 'Rôle', en: 'Role' },
   since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
   erased: { fr: 'personne effacée', en: 'deleted person' },
   missing: { fr: 'Éléments manquants', en: 'Missing information' },
@@ -45,7 +44,6 @@ export const dossierWords = {
   download: { fr: 'Télécharger le dossier', en: 'Download the application' },
   withAttachments: { fr: 'ZIP avec les pièces', en: 'ZIP with attachments' },
   earlierValues: { fr: 'Valeurs antérieures :', en: 'Earlier values:' },
-  toPublic: { fr: 'Page publique', en: 'Public page' },
   reason: { fr: (reason: string) => `Raison : ${reason}`, en: (reason: string) => `Reason: ${reason}` },
   closed: {
     fr: 'Le dossier ne peut plus être modifié dans l’état actuel de la candidature.',
@@ -85,7 +83,6 @@ export const dossierWords = {
   },
   blankReason: { fr: 'Raison de l’absence de réponse', en: 'Reason for leaving it blank' },
   blankButton: { fr: 'Laisser vide', en: 'Leave blank' },
-  isBlank: { fr: 'Laissée vide', en: 'Left blank' },
   saved: {
     fr: (when: string, who: string) => `Enregistré le ${when} par ${who}`,
     en: (when: string, who: string) => `Saved on ${when} by ${who}`,
@@ -179,7 +176,6 @@ export const dossierWords = {
   checkInProgress: { fr: 'Réponses encore en cours', en: 'Answers still in progress' },
   checkBlanks: { fr: 'Éléments laissés vides avec une explication', en: 'Left blank, with a reason' },
   checkWaived: { fr: 'Éléments faisant l’objet d’une dispense', en: 'Waived items' },
-  checkReady: { fr: 'le dossier peut être déposé', en: 'the application can be submitted' },
   goFile: { fr: 'Passer au dépôt', en: 'Go to submission' },
   TEXT_TOO_LONG: { fr: 'La réponse dépasse 50 000 caractères.', en: 'The answer is over 50,000 characters.' },
   REASON_TOO_LONG: { fr: 'La raison dépasse 2 000 caractères.', en: 'The reason is over 2,000 characters.' },

@@ -58,8 +58,6 @@ export const labelWords = {
   },
   rehearsalBadge: { fr: 'Candidature d’essai (fictive)', en: 'Practice run (fictitious)' },
   historicalBadge: { fr: 'Faits historiques', en: 'Historical record' },
-  knownLimits: { fr: 'Informations manquantes', en: 'Missing information' },
-  aboutTitle: { fr: 'À savoir', en: 'Note' },
   waived: { fr: 'Dispense', en: 'Waiver' },
   waivedBy: {
     fr: (who: string, when: string) => `Accordée par ${who}, ${when}.`,
@@ -87,7 +85,6 @@ export const labelWords = {
   commitmentsNone: { fr: 'Aucun engagement publié.', en: 'No published commitments.' },
   letters: { fr: 'Lire les lettres de soutien publiées', en: 'Read the published letters of support' },
   openDossier: { fr: 'Ouvrir le dossier', en: 'Open the application' },
-  readCall: { fr: 'Lire l’appel', en: 'Read the call' },
   call: { fr: 'L’appel', en: 'Call' },
   callLead: {
     fr: (who: string) => `Les conditions de l’appel et leurs sources. Il s’adresse à ${who}.`,
@@ -132,7 +129,6 @@ export const labelWords = {
   conflicts: { fr: 'Contradictions entre les sources', en: 'Contradictions between sources' },
   unknowns: { fr: 'Informations manquantes', en: 'Missing information' },
   asJson: { fr: 'Cet appel en JSON', en: 'This call as JSON' },
-  notKnown: { fr: 'non connue', en: 'not known' },
   dateNotKnown: { fr: 'date non connue', en: 'date not known' },
 } as const;
 

@@ -75,7 +75,6 @@ export const pieceWords = {
   file: { fr: 'Fichier', en: 'File' },
   fileFor: { fr: (name: string) => `Fichier pour « ${name} »`, en: (name: string) => `File for “${name}”` },
   upload: { fr: 'Joindre', en: 'Attach' },
-  uploadMore: { fr: 'Joindre un autre fichier', en: 'Attach another file' },
   withdraw: { fr: 'Retirer', en: 'Withdraw' },
   blankTitle: { fr: 'Laisser vide et indiquer pourquoi', en: 'Leave blank and explain why' },
   blankReason: {
