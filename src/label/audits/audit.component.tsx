@@ -5,6 +5,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
 import { mayInstruct } from '../core/office.permissions.ts';
 import type { Audit, Finding } from '../decisions/audit.queries.ts';
 import { isOpenFinding } from '../decisions/audit.queries.ts';
@@ -39,67 +40,40 @@ export function AuditComparison({ visit, audit, call }: AuditComparisonProps) {
       </p>
       <section>
         <h2 id="chiffres">{w.figures}</h2>
-        <Sides visit={visit} first={w.figure} labelledBy="chiffres">
-          {compareFigures(before, after).map((one) => (
-            <FigureRow key={one.indicator} visit={visit} call={call} row={one} />
-          ))}
-        </Sides>
+        <Figures visit={visit} call={call} rows={compareFigures(before, after)} />
       </section>
       <section>
         <h2 id="engagements">{w.commitments}</h2>
-        <Sides visit={visit} first={w.commitment} labelledBy="engagements">
-          {compareCommitments(before, after).map((one) => (
-            <CommitmentRow key={one.id} visit={visit} row={one} />
-          ))}
-        </Sides>
+        <Commitments visit={visit} rows={compareCommitments(before, after)} />
       </section>
     </>
   );
 }
 
-function Sides({
+function Figures({
   visit,
-  first,
-  labelledBy,
-  children,
+  call,
+  rows,
 }: {
   visit: Visit;
-  first: string;
-  labelledBy: string;
-  children: preact.ComponentChildren;
+  call: CallContent;
+  rows: readonly ComparedFigure[];
 }) {
   const w = inLang(auditWords, visit.lang);
+  const nameOf = (key: string): string =>
+    call.indicators.find((one) => one.key === key)?.name[visit.lang] ?? key;
   return (
-    <section class="table-scroll" aria-labelledby={labelledBy} tabindex={0}>
-      <table class="table" data-narrow="cards">
-        <thead>
-          <tr>
-            <th scope="col">{first}</th>
-            <th scope="col">{w.before}</th>
-            <th scope="col">{w.after}</th>
-            <th scope="col">{w.change}</th>
-          </tr>
-        </thead>
-        <tbody>{children}</tbody>
-      </table>
-    </section>
-  );
-}
-
-function FigureRow({ visit, call, row }: { visit: Visit; call: CallContent; row: ComparedFigure }) {
-  const w = inLang(auditWords, visit.lang);
-  const name = call.indicators.find((one) => one.key === row.indicator)?.name[visit.lang] ?? row.indicator;
-  return (
-    <tr>
-      <th scope="row">{name}</th>
-      <td data-label={w.before}>
-        <FigureSide visit={visit} side={row.before} />
-      </td>
-      <td data-label={w.after}>
-        <FigureSide visit={visit} side={row.after} />
-      </td>
-      <td data-label={w.change}>{changeSaid(visit, row.change)}</td>
-    </tr>
+    <DataTable
+      caption={w.figures}
+      hideCaption
+      rows={rows}
+      columns={[
+        { head: w.figure, cell: (row) => nameOf(row.indicator) },
+        { head: w.before, cell: (row) => <FigureSide visit={visit} side={row.before} /> },
+        { head: w.after, cell: (row) => <FigureSide visit={visit} side={row.after} /> },
+        { head: w.change, cell: (row) => changeSaid(visit, row.change) },
+      ]}
+    />
   );
 }
 
@@ -121,40 +95,47 @@ function changeSaid({ lang }: Visit, change: FigureChange): string {
   return w[change.kind];
 }
 
-function CommitmentRow({ visit, row }: { visit: Visit; row: ComparedCommitment }) {
+function Commitments({ visit, rows }: { visit: Visit; rows: readonly ComparedCommitment[] }) {
   const w = inLang(auditWords, visit.lang);
-  const { before, after, changed } = row;
-  const wording = after?.wording ?? before?.wording;
-  const changes: string[] = changed.map((one) => (one === 'amount' ? w.amountChanged : w.dueChanged));
-  if (after?.standing && after.standing !== 'announced' && after.standing !== 'valued')
-    changes.unshift(w.became(standingNames[after.standing][visit.lang].toLowerCase()));
   return (
-    <tr>
-      <th scope="row">
-        <span lang={visit.lang === 'en' && wording?.en ? 'en' : 'fr'}>
-          {(visit.lang === 'en' ? wording?.en : null) ?? wording?.fr}
-        </span>
-      </th>
-      <td data-label={w.before}>
-        <CommitmentSide visit={visit} side={before} />
-      </td>
-      <td data-label={w.after}>
-        <CommitmentSide visit={visit} side={after} />
-      </td>
-      <td data-label={w.change} data-flow="text">
-        <p>
-          {before === null
-            ? w.isNew
-            : after === null
-              ? w.isGone
-              : changes.length > 0
-                ? changes.join(', ')
-                : w.same}
-        </p>
-        {after !== null && <Facts visit={visit} side={after} />}
-      </td>
-    </tr>
+    <DataTable
+      caption={w.commitments}
+      hideCaption
+      rows={rows}
+      columns={[
+        {
+          head: w.commitment,
+          cell: ({ before, after }) => {
+            const wording = after?.wording ?? before?.wording;
+            const english = visit.lang === 'en' ? wording?.en : null;
+            return <span lang={english ? 'en' : 'fr'}>{english ?? wording?.fr}</span>;
+          },
+        },
+        { head: w.before, cell: (row) => <CommitmentSide visit={visit} side={row.before} /> },
+        { head: w.after, cell: (row) => <CommitmentSide visit={visit} side={row.after} /> },
+        {
+          head: w.change,
+          text: true,
+          cell: (row) => (
+            <>
+              <p>{commitmentChange(visit, row)}</p>
+              {row.after !== null && <Facts visit={visit} side={row.after} />}
+            </>
+          ),
+        },
+      ]}
+    />
   );
+}
+
+function commitmentChange({ lang }: Visit, { before, after, changed }: ComparedCommitment): string {
+  const w = inLang(auditWords, lang);
+  if (before === null) return w.isNew;
+  if (after === null) return w.isGone;
+  const changes: string[] = changed.map((one) => (one === 'amount' ? w.amountChanged : w.dueChanged));
+  if (after.standing && after.standing !== 'announced' && after.standing !== 'valued')
+    changes.unshift(w.became(standingNames[after.standing][lang].toLowerCase()));
+  return changes.join(', ') || w.same;
 }
 
 function CommitmentSide({ visit, side }: { visit: Visit; side: CopiedCommitment | null }) {

@@ -12,6 +12,7 @@ import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { renewalsOf } from '../candidatures/renewal.queries.ts';
 import { asAuthority } from '../candidatures/route-guards.page.ts';
 import { StateBadge } from '../candidatures/status.component.tsx';
+import { Empty } from '../core/empty.component.tsx';
 import { readNotices } from '../decisions/audit.queries.ts';
 import { deskTabs } from '../examination/desk.component.tsx';
 import { programmeEvents } from '../model/candidature-steps.rules.ts';
@@ -127,12 +128,7 @@ export async function showLabelActs(visit: Visit): Promise<Response> {
             </p>
           </Notice>
         )}
-        {acts.length === 0 && !elsewhere && (
-          <div class="empty">
-            <h2>{w.none}</h2>
-            <p>{w.noneHint}</p>
-          </div>
-        )}
+        {acts.length === 0 && !elsewhere && <Empty title={w.none} hint={w.noneHint} />}
         {acts.map((act) => (
           <section key={act} class="panel" aria-labelledby={`acte-${act}`}>
             <h2 id={`acte-${act}`}>{actNames[act][lang]}</h2>

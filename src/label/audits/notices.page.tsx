@@ -8,6 +8,7 @@ import { page } from '#kit/ui/page.tsx';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { fileCrumbs } from '../candidatures/navigation.component.tsx';
 import { findCandidature } from '../candidatures/queries.ts';
+import { Empty } from '../core/empty.component.tsx';
 import { labelPermissions, ownCandidature } from '../core/permissions.ts';
 import { asReported, readAudit, readNotices } from '../decisions/audit.queries.ts';
 import { decisionPlace } from '../decisions/mail-link.page.ts';
@@ -67,12 +68,7 @@ export async function showNotices(visit: Visit): Promise<Response> {
     heading: { kicker: candidature.title[lang], lead: w.lead },
     body: (
       <>
-        {notices.length === 0 && (
-          <div class="empty">
-            <h2>{w.none}</h2>
-            <p>{w.noneHint}</p>
-          </div>
-        )}
+        {notices.length === 0 && <Empty title={w.none} hint={w.noneHint} />}
         {notices.length > 0 && (
           <section aria-labelledby="dit">
             <h2 id="dit">{w.saidToYou}</h2>

@@ -73,19 +73,16 @@ export function CallVariants({ visit, call }: CallRulesProps) {
       <h2 id="variants">{w.variants}</h2>
       <dl class="facts">
         {call.content.variants.map((one) => (
-          <div key={one.key}>
-            <dt>{one.name[lang]}</dt>
-            <dd>
-              {[
-                one.isLabel ? null : w.notALabel,
-                one.given === null ? null : w.given(formatNumber(one.given, lang)),
-              ]
-                .filter((said) => said !== null)
-                .join(lang === 'fr' ? '\u00a0; ' : '; ')}
-              {one.given === null && <span class="unknown">{w.unknown}</span>}
-              <Cited visit={visit} sources={one.sources} />
-            </dd>
-          </div>
+          <Fact key={one.key} term={one.name[lang]}>
+            {[
+              one.isLabel ? null : w.notALabel,
+              one.given === null ? null : w.given(formatNumber(one.given, lang)),
+            ]
+              .filter((said) => said !== null)
+              .join(lang === 'fr' ? '\u00a0; ' : '; ')}
+            {one.given === null && <span class="unknown">{w.unknown}</span>}
+            <Cited visit={visit} sources={one.sources} />
+          </Fact>
         ))}
       </dl>
     </section>
@@ -267,13 +264,10 @@ export const showCall: Screen = async (visit) => {
               </Fact>
             )}
             {call.content.pieces.map((one) => (
-              <div key={one.slot}>
-                <dt>{one.name[lang]}</dt>
-                <dd>
-                  {one.why[lang]}
-                  <Cited visit={visit} sources={one.sources} />
-                </dd>
-              </div>
+              <Fact key={one.slot} term={one.name[lang]}>
+                {one.why[lang]}
+                <Cited visit={visit} sources={one.sources} />
+              </Fact>
             ))}
           </dl>
         </section>

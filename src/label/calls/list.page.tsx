@@ -1,10 +1,11 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { Unknown } from '#kit/ui/fact.tsx';
+import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { Day } from '../core/day.component.tsx';
+import { Empty } from '../core/empty.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { callPermissions } from '../core/permissions.ts';
 import { draftCallWords, publishCallWords } from './editor.messages.ts';
@@ -29,10 +30,7 @@ export const showCalls: Screen = async (visit) => {
       : [],
     body:
       calls.length === 0 ? (
-        <div class="empty">
-          <h2>{w.noCall}</h2>
-          <p>{w.noCallHint}</p>
-        </div>
+        <Empty title={w.noCall} hint={w.noCallHint} />
       ) : (
         <Editions visit={visit} calls={calls} />
       ),
@@ -45,62 +43,36 @@ function Editions({ visit, calls }: { readonly visit: Visit; readonly calls: rea
   return (
     <div>
       <h2 id="compared">{w.compared}</h2>
-      <section class="table-scroll" aria-labelledby="compared" tabindex={0}>
-        <table class="table">
-          <caption class="visually-hidden">{w.compared}</caption>
-          <thead>
-            <tr>
-              <th scope="col">{w.edition}</th>
-              <th scope="col">{w.opening}</th>
-              <th scope="col">{label.closesOn}</th>
-              <th scope="col">{w.kinds}</th>
-              <th scope="col">{label.validity}</th>
-              <th scope="col">{label.criteria}</th>
-              <th scope="col">{w.rulesCount}</th>
-              <th scope="col">{w.unknownsCount}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {calls.map((call) => (
-              <EditionRow key={call.slug} visit={visit} call={call} />
-            ))}
-          </tbody>
-        </table>
-      </section>
+      <DataTable
+        caption={w.compared}
+        hideCaption
+        scroll
+        rows={calls}
+        columns={[
+          {
+            head: w.edition,
+            cell: (call) => <a href={visit.href(`/appels/${call.slug}`)}>{call.name[lang]}</a>,
+          },
+          { head: w.opening, cell: (call) => <Day visit={visit} date={call.opens} /> },
+          { head: label.closesOn, cell: (call) => <CallClosing visit={visit} call={call} /> },
+          {
+            head: w.kinds,
+            cell: ({ content }) =>
+              content.variants.length === 0
+                ? content.territory[lang]
+                : content.variants.map((one) => (
+                    <p key={one.key}>
+                      {one.name[lang]}
+                      {!one.isLabel && ` (${w.notALabel})`}
+                    </p>
+                  )),
+          },
+          { head: label.validity, cell: (call) => <CallDuration visit={visit} call={call} /> },
+          { head: label.criteria, cell: (call) => formatNumber(call.content.criteria.length, lang) },
+          { head: w.rulesCount, cell: (call) => formatNumber(call.content.rules.length, lang) },
+          { head: w.unknownsCount, cell: (call) => formatNumber(call.content.unknowns.length, lang) },
+        ]}
+      />
     </div>
-  );
-}
-
-function EditionRow({ visit, call }: { readonly visit: Visit; readonly call: Call }) {
-  const { lang } = visit;
-  const w = inLang(callWords, lang);
-  const { variants, criteria, rules, unknowns } = call.content;
-  const opens = formatPartialDate(call.opens, lang);
-  return (
-    <tr>
-      <th scope="row">
-        <a href={visit.href(`/appels/${call.slug}`)}>{call.name[lang]}</a>
-      </th>
-      <td>{call.opens === null ? <Unknown text={opens} /> : opens}</td>
-      <td>
-        <CallClosing visit={visit} call={call} />
-      </td>
-      <td>
-        {variants.length === 0
-          ? call.content.territory[lang]
-          : variants.map((one) => (
-              <p key={one.key}>
-                {one.name[lang]}
-                {!one.isLabel && ` (${w.notALabel})`}
-              </p>
-            ))}
-      </td>
-      <td>
-        <CallDuration visit={visit} call={call} />
-      </td>
-      <td class="number">{formatNumber(criteria.length, lang)}</td>
-      <td class="number">{formatNumber(rules.length, lang)}</td>
-      <td class="number">{formatNumber(unknowns.length, lang)}</td>
-    </tr>
   );
 }

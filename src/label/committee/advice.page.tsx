@@ -17,6 +17,7 @@ import { type Crumb, page } from '#kit/ui/page.tsx';
 import { programmeLetterhead } from '#people/public.ts';
 import { eyesOf } from '../candidatures/access.page.ts';
 import { findCandidature } from '../candidatures/queries.ts';
+import { Empty } from '../core/empty.component.tsx';
 import { mayKeepJury, officePermissions } from '../core/office.permissions.ts';
 import { decisionWords } from '../decisions/messages.ts';
 import { teamDecisionWords } from '../decisions/team.messages.ts';
@@ -251,12 +252,7 @@ function Draft({ visit, reader, writing }: DraftProps) {
     })),
   };
   if (reader === 'authority' || (reader !== 'office' && named === null))
-    return (
-      <div class="empty">
-        <h2>{w.notGiven}</h2>
-        <p>{w.notGivenHint}</p>
-      </div>
-    );
+    return <Empty title={w.notGiven} hint={w.notGivenHint} />;
   return (
     <>
       <dl class="facts">

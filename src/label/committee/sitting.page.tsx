@@ -3,6 +3,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { Empty } from '../core/empty.component.tsx';
 import type { SessionCommittee } from '../jury/committee.queries.ts';
 import { juryWords } from '../jury/messages.ts';
 import type { JurySession } from '../jury/sessions.queries.ts';
@@ -117,20 +118,14 @@ export async function showCommitteeSitting(visit: Visit): Promise<Response> {
           <Notice key={one.slug} kind="warning" text={w.chairKeptOut(one.title[visit.lang])} />
         ))}
         {committee === null ? (
-          <div class="empty">
-            <h2>{w.noJury}</h2>
-            <p>{w.noJuryHint}</p>
-          </div>
+          <Empty title={w.noJury} hint={w.noJuryHint} />
         ) : (
           <CommitteePanel visit={visit} session={session} committee={committee} />
         )}
         <SittingPanel visit={visit} dossiers={dossiers} />
         {committee?.assembly &&
           (planned.plan.items.length === 0 ? (
-            <div class="empty">
-              <h2>{w.orderNone}</h2>
-              <p>{w.orderNoneHint}</p>
-            </div>
+            <Empty title={w.orderNone} hint={w.orderNoneHint} />
           ) : (
             <section class="stack" aria-labelledby="order">
               <SessionOrder visit={visit} planned={planned} nameOf={nameOf} />

@@ -7,6 +7,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { Empty } from '../core/empty.component.tsx';
 import { idIn } from '../core/id-param.page.ts';
 import { recomputeConflicts } from '../jury/conflict-refresh.actions.ts';
 import { groundNames, originNames } from '../jury/find-conflicts.rules.ts';
@@ -133,10 +134,7 @@ export async function showConflicts(visit: Visit): Promise<Response> {
       <>
         {unknown !== '' && <Notice kind="warning" text={w.unknownPlace(unknown)} />}
         {desk.conflicts.length === 0 ? (
-          <div class="empty">
-            <h2>{w.none}</h2>
-            <p>{w.noneHint}</p>
-          </div>
+          <Empty title={w.none} hint={w.noneHint} />
         ) : (
           <ConflictTable visit={visit} path={path} desk={desk} />
         )}

@@ -4,6 +4,7 @@ import { present } from '#kit/base/result.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { stateNames } from '../core/messages.ts';
@@ -123,12 +124,9 @@ function Reasons({ visit, call, title, reasons }: ReasonsProps) {
       <h3>{title}</h3>
       <dl class="facts">
         {reasons.map((one) => (
-          <div key={one.criterion}>
-            <dt>{w.criterion(one.criterion, nameOf(one.criterion))}</dt>
-            <dd>
-              <TypedText text={one.text} />
-            </dd>
-          </div>
+          <Fact key={one.criterion} term={w.criterion(one.criterion, nameOf(one.criterion))}>
+            <TypedText text={one.text} />
+          </Fact>
         ))}
       </dl>
     </>

@@ -3,6 +3,7 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { personName } from '#people/public.ts';
@@ -71,56 +72,47 @@ export function DecisionFacts({ visit, slug, record }: DecisionFactsProps) {
     <section aria-labelledby="file">
       <h2 id="file">{w.file}</h2>
       <dl class="facts">
-        <div>
-          <dt>{w.deposit}</dt>
-          <dd>
-            {deposit ? (
-              <a href={visit.href(`/candidatures/${slug}/depots/${deposit.number}`)}>
-                {w.depositLink(deposit.number, formatDay(deposit.at, lang))}
-              </a>
-            ) : (
-              <span class="unknown">{w.depositNone}</span>
-            )}
-          </dd>
-        </div>
-        <div>
-          <dt>{w.advice}</dt>
-          <dd>
-            {advice ? (
-              <>
-                {!written && `${advice.basis[lang]} `}
-                <span class="muted">
-                  {advice.at ? formatDay(advice.at, lang) : formatPartialDate(advice.knownDate, lang)}
-                </span>
-              </>
-            ) : (
-              <span class="unknown">{w.adviceNone}</span>
-            )}
-            {record.outside && <OutsideAdviceText lang={lang} advice={record.outside} />}
-            {written && <DecisionAdvice visit={visit} advice={written} />}
-          </dd>
-        </div>
-        <div>
-          <dt>{w.openPoints}</dt>
-          <dd>
-            {open.length === 0 ? (
-              w.openPointsNone
-            ) : (
-              <details>
-                <summary>{w.openPointsCount(open.length)}</summary>
-                <ul>
-                  {open.map((one) => (
-                    <li key={one.key}>
-                      {one.blank === null
-                        ? w.waivedPoint(one.name[lang])
-                        : w.blankPoint(one.name[lang], one.blank)}
-                    </li>
-                  ))}
-                </ul>
-              </details>
-            )}
-          </dd>
-        </div>
+        <Fact term={w.deposit}>
+          {deposit ? (
+            <a href={visit.href(`/candidatures/${slug}/depots/${deposit.number}`)}>
+              {w.depositLink(deposit.number, formatDay(deposit.at, lang))}
+            </a>
+          ) : (
+            <span class="unknown">{w.depositNone}</span>
+          )}
+        </Fact>
+        <Fact term={w.advice}>
+          {advice ? (
+            <>
+              {!written && `${advice.basis[lang]} `}
+              <span class="muted">
+                {advice.at ? formatDay(advice.at, lang) : formatPartialDate(advice.knownDate, lang)}
+              </span>
+            </>
+          ) : (
+            <span class="unknown">{w.adviceNone}</span>
+          )}
+          {record.outside && <OutsideAdviceText lang={lang} advice={record.outside} />}
+          {written && <DecisionAdvice visit={visit} advice={written} />}
+        </Fact>
+        <Fact term={w.openPoints}>
+          {open.length === 0 ? (
+            w.openPointsNone
+          ) : (
+            <details>
+              <summary>{w.openPointsCount(open.length)}</summary>
+              <ul>
+                {open.map((one) => (
+                  <li key={one.key}>
+                    {one.blank === null
+                      ? w.waivedPoint(one.name[lang])
+                      : w.blankPoint(one.name[lang], one.blank)}
+                  </li>
+                ))}
+              </ul>
+            </details>
+          )}
+        </Fact>
       </dl>
     </section>
   );

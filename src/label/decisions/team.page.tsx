@@ -13,6 +13,7 @@ import { DossierNav, publicCrumbs } from '../candidatures/navigation.component.t
 import type { Candidature } from '../candidatures/queries.ts';
 import { OutsideAdviceText } from '../committee/advice.component.tsx';
 import { givenAdvices, type OutsideAdvice, outsideAdvices } from '../committee/advice.queries.ts';
+import { Empty } from '../core/empty.component.tsx';
 import { eventNames } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { atField } from '../jury/reason-form.page.ts';
@@ -220,12 +221,7 @@ async function draw(visit: Visit, status: number): Promise<Response> {
     body: (
       <>
         <DossierNav visit={visit} slug={slug} />
-        {taken.length === 0 && !intended && (
-          <div class="empty">
-            <h2>{w.none}</h2>
-            <p>{w.noneHint}</p>
-          </div>
-        )}
+        {taken.length === 0 && !intended && <Empty title={w.none} hint={w.noneHint} />}
         {intended && <TeamIntention visit={visit} candidature={candidature} decision={intended} />}
         {taken.map((decision, rank) => (
           <TeamDecision

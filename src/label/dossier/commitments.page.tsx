@@ -12,12 +12,14 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { findCandidature, pastSources } from '../candidatures/queries.ts';
 import { commitmentsPath, newAmendment, newCommitment } from '../commitments/forms.page.ts';
 import { commitmentWords } from '../commitments/messages.ts';
+import { Empty } from '../core/empty.component.tsx';
 import { candidatureFor } from '../core/permissions.ts';
 import { LetterPromiseFacts } from '../letters/letter.component.tsx';
 import { lettersInForce, type SignedLetter } from '../letters/queries.ts';
@@ -69,18 +71,12 @@ export function CommitmentTotals({
         {w.totals}
       </h2>
       <dl class="facts">
-        <div>
-          <dt>{w.totalCash}</dt>
-          <dd>
-            <Total visit={visit} sum={books.cash} />
-          </dd>
-        </div>
-        <div>
-          <dt>{w.totalInKind}</dt>
-          <dd>
-            <Total visit={visit} sum={books.inKind} />
-          </dd>
-        </div>
+        <Fact term={w.totalCash}>
+          <Total visit={visit} sum={books.cash} />
+        </Fact>
+        <Fact term={w.totalInKind}>
+          <Total visit={visit} sum={books.inKind} />
+        </Fact>
       </dl>
       <p class="muted">{w.totalsHint}</p>
     </section>
@@ -124,10 +120,7 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
     body: (
       <>
         {commitments.length === 0 ? (
-          <div class="empty">
-            <h2>{w.none}</h2>
-            <p>{w.noneHint}</p>
-          </div>
+          <Empty title={w.none} hint={w.noneHint} />
         ) : (
           <>
             <CommitmentTotals visit={visit} commitments={commitments} />

@@ -7,6 +7,7 @@ import { SelectField } from '#kit/forms/fields.tsx';
 import { untouched } from '#kit/http/form.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
@@ -209,10 +210,9 @@ function Both<T>({ visit, change, say }: BothProps<T>) {
       {(['before', 'after'] as const).map((side) => {
         const value = change[side];
         return (
-          <div key={side}>
-            <dt>{w[side]}</dt>
-            <dd>{value === null ? <span class="muted">{w.absent}</span> : say(value)}</dd>
-          </div>
+          <Fact key={side} term={w[side]}>
+            {value === null ? <span class="muted">{w.absent}</span> : say(value)}
+          </Fact>
         );
       })}
     </dl>

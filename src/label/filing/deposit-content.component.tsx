@@ -5,6 +5,7 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { dossierWords } from '../core/dossier.messages.ts';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import { letterAddress, pieceAddress } from '../dossier/pieces/slots.component.tsx';
@@ -87,19 +88,16 @@ export function FrozenFigures({ visit, indicators, figures }: FigureProps) {
       {indicators.map((indicator) => {
         const figure = figures.find((one) => one.indicator === indicator.key)?.figure;
         return (
-          <div key={indicator.key}>
-            <dt>{indicator.name[lang]}</dt>
-            <dd>
-              {figure && 'given' in figure && (
-                <>
-                  <strong>{figureText(figure.given, lang)}</strong>
-                  <FigureProof visit={visit} figure={figure.given} />
-                  <EarlierValues visit={visit} figure={figure.given} />
-                </>
-              )}
-              <Blank visit={visit} filled={figure} />
-            </dd>
-          </div>
+          <Fact key={indicator.key} term={indicator.name[lang]}>
+            {figure && 'given' in figure && (
+              <>
+                <strong>{figureText(figure.given, lang)}</strong>
+                <FigureProof visit={visit} figure={figure.given} />
+                <EarlierValues visit={visit} figure={figure.given} />
+              </>
+            )}
+            <Blank visit={visit} filled={figure} />
+          </Fact>
         );
       })}
     </dl>
@@ -126,30 +124,27 @@ export function FrozenPieces({ visit, slug, call, content, reader, pieceAt }: Fr
       <h2 id="frozen-pieces">{w.files}</h2>
       <dl class="facts">
         {content.pieces.map(({ slot, piece }) => (
-          <div key={slot}>
-            <dt>{call.pieces.find((one) => one.slot === slot)?.name[lang] ?? slot}</dt>
-            <dd>
-              {'given' in piece &&
-                piece.given.map((one) => (
-                  <p key={one.id}>
-                    {reader === 'guest' ? (
-                      one.filename
-                    ) : (
-                      <a
-                        href={visit.href(pieceAt?.(one.id) ?? pieceAddress(slug, one.id))}
-                        download={one.filename}
-                        data-turbo="false"
-                      >
-                        {one.filename}
-                      </a>
-                    )}
-                    <br />
-                    <code class="hash">sha256:{one.sha256}</code>
-                  </p>
-                ))}
-              <Blank visit={visit} filled={piece} />
-            </dd>
-          </div>
+          <Fact key={slot} term={call.pieces.find((one) => one.slot === slot)?.name[lang] ?? slot}>
+            {'given' in piece &&
+              piece.given.map((one) => (
+                <p key={one.id}>
+                  {reader === 'guest' ? (
+                    one.filename
+                  ) : (
+                    <a
+                      href={visit.href(pieceAt?.(one.id) ?? pieceAddress(slug, one.id))}
+                      download={one.filename}
+                      data-turbo="false"
+                    >
+                      {one.filename}
+                    </a>
+                  )}
+                  <br />
+                  <code class="hash">sha256:{one.sha256}</code>
+                </p>
+              ))}
+            <Blank visit={visit} filled={piece} />
+          </Fact>
         ))}
       </dl>
     </section>
@@ -251,14 +246,11 @@ function Recommendations({ visit, content }: FrozenSupportProps) {
       <h2 id="frozen-recommendations">{w.recommendations}</h2>
       <dl class="facts">
         {recommendations.map((one) => (
-          <div key={one.number}>
-            <dt>{one.asked}</dt>
-            <dd>
-              {one.how === null && <span class="unknown">{w.unanswered}</span>}
-              {one.how === 'corrected' && `${w.correctedHere} `}
-              {one.answer}
-            </dd>
-          </div>
+          <Fact key={one.number} term={one.asked}>
+            {one.how === null && <span class="unknown">{w.unanswered}</span>}
+            {one.how === 'corrected' && `${w.correctedHere} `}
+            {one.answer}
+          </Fact>
         ))}
       </dl>
     </section>

@@ -4,6 +4,7 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import { json } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { personName } from '#people/public.ts';
 import { answeredCall } from '../calls/queries.ts';
@@ -84,31 +85,19 @@ function Facts({ visit, candidature, deposit, filedBy }: FactsProps & { readonly
   return (
     <>
       <dl class="facts">
-        <div>
-          <dt>{w.filedAt}</dt>
-          <dd>
-            <time datetime={deposit.at.toISOString()}>{formatInstant(deposit.at, lang)}</time>
-          </dd>
-        </div>
-        <div>
-          <dt>{w.filedBy}</dt>
-          <dd>{filedBy ?? w.formerMember}</dd>
-        </div>
-        <div>
-          <dt>{inLang(labelWords, lang).call}</dt>
-          <dd>
-            <a href={visit.href(`/appels/${call.slug}?version=${call.version}`)}>
-              {w.callVersion(candidature.call.name[lang], call.version)}
-            </a>
-          </dd>
-        </div>
-        <div>
-          <dt>{w.hash}</dt>
-          <dd>
-            <code class="hash">sha256:{deposit.sha256}</code>
-            <p class="muted">{w.hashHelp}</p>
-          </dd>
-        </div>
+        <Fact term={w.filedAt}>
+          <time datetime={deposit.at.toISOString()}>{formatInstant(deposit.at, lang)}</time>
+        </Fact>
+        <Fact term={w.filedBy}>{filedBy ?? w.formerMember}</Fact>
+        <Fact term={inLang(labelWords, lang).call}>
+          <a href={visit.href(`/appels/${call.slug}?version=${call.version}`)}>
+            {w.callVersion(candidature.call.name[lang], call.version)}
+          </a>
+        </Fact>
+        <Fact term={w.hash}>
+          <code class="hash">sha256:{deposit.sha256}</code>
+          <p class="muted">{w.hashHelp}</p>
+        </Fact>
         <div>
           <dt>{w.attested}</dt>
           <dd lang="fr">{deposit.content.attests}</dd>

@@ -5,6 +5,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Day } from '../core/day.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import type { CommitmentStanding, Slippage } from '../model/commitment-standing.rules.ts';
 import { type CommitmentFact, commitmentFacts } from './commitment-facts.rules.ts';
@@ -42,12 +43,12 @@ export function FollowedCard({ visit, slug, followed, notePath, level = 3 }: Fol
       <dl class="facts">
         <Fact term={w.by}>{commitment.owner}</Fact>
         <Fact term={w.firstDue}>
-          <Day visit={visit} date={commitment.due} words={commitment.dueWords?.[lang]} />{' '}
+          <DayOrWords visit={visit} date={commitment.due} words={commitment.dueWords?.[lang]} />{' '}
           {commitment.dueMark !== null && <Mark visit={visit} mark={commitment.dueMark} />}
         </Fact>
         {commitment.now.due !== commitment.due && (
           <Fact term={w.nowDue}>
-            <Day visit={visit} date={commitment.now.due} />
+            <DayOrWords visit={visit} date={commitment.now.due} />
           </Fact>
         )}
       </dl>
@@ -89,10 +90,16 @@ function slipSaid(visit: Visit, { months, to }: Slippage): string | null {
   return months > 0 ? w.slipPlanned(months) : null;
 }
 
-function Day({ visit, date, words }: { visit: Visit; date: PartialDate | null; words?: string | undefined }) {
-  if (words !== undefined) return <span>{words}</span>;
-  const said = formatPartialDate(date, visit.lang);
-  return date === null ? <span class="unknown">{said}</span> : <time datetime={date}>{said}</time>;
+function DayOrWords({
+  visit,
+  date,
+  words,
+}: {
+  visit: Visit;
+  date: PartialDate | null;
+  words?: string | undefined;
+}) {
+  return words === undefined ? <Day visit={visit} date={date} /> : <span>{words}</span>;
 }
 
 function Happened({ visit, slug, fact }: { visit: Visit; slug: string; fact: CommitmentFact }) {
@@ -102,7 +109,7 @@ function Happened({ visit, slug, fact }: { visit: Visit; slug: string; fact: Com
   return (
     <li class="moment" data-certainty={fact.at === null ? 'unknown' : 'exact'}>
       <p class="moment-date">
-        <Day visit={visit} date={fact.at} />
+        <DayOrWords visit={visit} date={fact.at} />
       </p>
       <p>
         {fact.what !== 'note' && <strong>{w[fact.what]}. </strong>}

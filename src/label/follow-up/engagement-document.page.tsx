@@ -15,6 +15,7 @@ import { candidatureHistory } from '../candidatures/history.queries.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { StandingNotice } from '../candidatures/status.component.tsx';
+import { Empty } from '../core/empty.component.tsx';
 import { labelPermissions } from '../core/permissions.ts';
 import { publishEngagements } from './actions.ts';
 import { publicationRefusals } from './engagement-document.rules.ts';
@@ -125,10 +126,7 @@ export async function showEngagementDocument(visit: Visit): Promise<Response> {
       <>
         <StandingNotice visit={visit} candidature={candidature} />
         {published.length === 0 ? (
-          <div class="empty">
-            <h2>{w.none}</h2>
-            <p>{w.noneHint}</p>
-          </div>
+          <Empty title={w.none} hint={w.noneHint} />
         ) : (
           <section>
             <h2 id="engagements">{w.list}</h2>

@@ -4,6 +4,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { formatSiren } from '#sirene/public.ts';
+import { Empty } from '../core/empty.component.tsx';
 import { onlyExpert } from '../core/office.permissions.ts';
 import { expertiseNames } from '../model/expertises.rules.ts';
 import { expertiseWords, profileWords } from './experts.messages.ts';
@@ -24,10 +25,7 @@ export const showExperts: Screen = async (visit) => {
     body: (
       <>
         {experts.length === 0 ? (
-          <div class="empty">
-            <h2>{w.noExpert}</h2>
-            <p>{w.noExpertHint}</p>
-          </div>
+          <Empty title={w.noExpert} hint={w.noExpertHint} />
         ) : (
           <DataTable
             caption={w.people(experts.length)}

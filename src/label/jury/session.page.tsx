@@ -5,7 +5,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
+import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
@@ -129,15 +129,13 @@ function DossierTable({
   );
 }
 
-const seats: Readonly<
-  Record<SeatState, readonly [word: 'free' | 'invited' | 'saidYes' | 'declined' | 'removed', tone: string]>
-> = {
-  free: ['free', 'blank'],
-  invited: ['invited', 'todo'],
-  accepted: ['saidYes', 'success'],
-  declined: ['declined', 'warning'],
-  removed: ['removed', 'warning'],
-};
+const seats = {
+  free: { word: 'free', tone: 'blank' },
+  invited: { word: 'invited', tone: 'todo' },
+  accepted: { word: 'saidYes', tone: 'success' },
+  declined: { word: 'declined', tone: 'warning' },
+  removed: { word: 'removed', tone: 'warning' },
+} as const satisfies Record<SeatState, unknown>;
 
 /** Every expert beside a session: their conflicts are read before the invitation leaves (JRY-07). `path`: `/jury/:session`. */
 export function SessionExperts({
@@ -159,69 +157,62 @@ export function SessionExperts({
           <p>{w.noExpertHint}</p>
         </div>
       ) : (
-        <section class="table-scroll" aria-labelledby="experts" tabindex={0}>
-          <table class="table" data-narrow="cards">
-            <thead>
-              <tr>
-                {[w.expert, w.expertises, w.apart, w.entrusted, w.state, w.act].map((label) => (
-                  <th key={label} scope="col">
-                    {label}
-                  </th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {experts.map((one) => (
-                <ExpertLine key={one.expert.id} visit={visit} path={path} one={one} />
-              ))}
-            </tbody>
-          </table>
-        </section>
+        <DataTable caption={w.experts} hideCaption rows={experts} columns={expertColumns(visit, path)} />
       )}
     </section>
   );
 }
 
-function ExpertLine({ visit, path, one }: { visit: Visit; path: string; one: SeatedExpert }) {
+function expertColumns(visit: Visit, path: string): Column<SeatedExpert>[] {
   const { lang } = visit;
   const w = inLang(juryWords, lang);
-  const { expert, state, since, apart } = one;
-  const name = expert.name ?? '–';
-  const [word, tone] = seats[state];
-  return (
-    <tr>
-      <th scope="row">
-        <a href={visit.href(`/jury/experts/${expert.id}`)}>{name}</a>
-        <p class="muted">{expert.version === 0 ? w.noProfile : expert.organisation}</p>
-      </th>
-      <td data-label={w.expertises}>{expertiseNames(expert.expertises, lang) || w.noNeeds}</td>
-      <td data-label={w.apart} data-flow="text">
-        {apart.length === 0 ? w.noConflict : apart.map((dossier) => dossier.title[lang]).join(', ')}
-      </td>
-      <td data-label={w.entrusted}>{one.entrusted}</td>
-      <td data-label={w.state}>
-        <span class="badge" data-tone={tone}>
-          {w[word]}
-        </span>
-        {since && <small class="muted"> {formatDay(since, lang)}</small>}
-      </td>
-      <td data-label={w.act} data-flow="text">
-        {state === 'invited' || state === 'accepted' ? (
+  return [
+    {
+      head: w.expert,
+      cell: ({ expert }) => (
+        <>
+          <a href={visit.href(`/jury/experts/${expert.id}`)}>{expert.name ?? '–'}</a>
+          <p class="muted">{expert.version === 0 ? w.noProfile : expert.organisation}</p>
+        </>
+      ),
+    },
+    { head: w.expertises, cell: ({ expert }) => expertiseNames(expert.expertises, lang) || w.noNeeds },
+    {
+      head: w.apart,
+      text: true,
+      cell: ({ apart }) => apart.map((one) => one.title[lang]).join(', ') || w.noConflict,
+    },
+    { head: w.entrusted, cell: (one) => one.entrusted },
+    {
+      head: w.state,
+      cell: ({ state, since }) => (
+        <>
+          <span class="badge" data-tone={seats[state].tone}>
+            {w[seats[state].word]}
+          </span>
+          {since && <small class="muted"> {formatDay(since, lang)}</small>}
+        </>
+      ),
+    },
+    {
+      head: w.act,
+      text: true,
+      cell: ({ expert: { id, name }, state, apart }) =>
+        state === 'invited' || state === 'accepted' ? (
           <expertRemoval.Form
             visit={visit}
-            thing={{ path: `${path}/experts/${expert.id}/retrait` }}
-            about={name}
+            thing={{ path: `${path}/experts/${id}/retrait` }}
+            about={name ?? '–'}
           />
         ) : (
           <invitation.Form
             visit={visit}
-            thing={{ expert: expert.id, seen: String(apart.length) }}
-            about={name}
+            thing={{ expert: id, seen: String(apart.length) }}
+            about={name ?? '–'}
           />
-        )}
-      </td>
-    </tr>
-  );
+        ),
+    },
+  ];
 }
 
 export const sessionPath = (visit: Visit) => `/jury/${visit.params['session'] ?? ''}`;

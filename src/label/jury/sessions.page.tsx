@@ -10,6 +10,7 @@ import { page } from '#kit/ui/page.tsx';
 import { listCalls } from '../calls/queries.ts';
 import { sessionConflicts } from '../candidatures/membership.queries.ts';
 import { OfficeLink } from '../candidatures/navigation.component.tsx';
+import { Empty } from '../core/empty.component.tsx';
 import { acceptedExperts } from './jury.queries.ts';
 import { juryRefusals, juryWords } from './messages.ts';
 import { type CreateSessionRefusal, createSession } from './sessions.actions.ts';
@@ -90,10 +91,7 @@ export async function showSessions(visit: Visit): Promise<Response> {
     body: (
       <>
         {rows.length === 0 ? (
-          <div class="empty">
-            <h2>{w.none}</h2>
-            <p>{w.noneHint}</p>
-          </div>
+          <Empty title={w.none} hint={w.noneHint} />
         ) : (
           <SessionTable visit={visit} rows={rows} />
         )}

@@ -1,8 +1,9 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
+import { Day } from '../core/day.component.tsx';
 import { type LetterContent, type LetterPromise, letterParagraphs } from './letter.rules.ts';
 import type { AlsoSupported } from './queries.ts';
 import { letterSigningWords } from './signing.messages.ts';
@@ -29,33 +30,20 @@ export function LetterPromiseFacts({ visit, promise }: { visit: Visit; promise: 
   const w = inLang(letterSigningWords, visit.lang);
   return (
     <dl class="facts">
-      <div>
-        <dt>{w.promised}</dt>
-        <dd>
-          {w[promise.kind]}
-          {w.colon} {promise.wording}
-        </dd>
-      </div>
-      <div>
-        <dt>{w.amount}</dt>
-        <dd>
-          {promise.amountCents === null ? (
-            <span class="unknown">{formatAmount(null, visit.lang)}</span>
-          ) : (
-            formatAmount(promise.amountCents, visit.lang)
-          )}
-        </dd>
-      </div>
-      <div>
-        <dt>{w.dueShort}</dt>
-        <dd>
-          {promise.due === null ? (
-            <span class="unknown">{formatPartialDate(null, visit.lang)}</span>
-          ) : (
-            <time datetime={promise.due}>{formatPartialDate(promise.due, visit.lang)}</time>
-          )}
-        </dd>
-      </div>
+      <Fact term={w.promised}>
+        {w[promise.kind]}
+        {w.colon} {promise.wording}
+      </Fact>
+      <Fact term={w.amount}>
+        {promise.amountCents === null ? (
+          <span class="unknown">{formatAmount(null, visit.lang)}</span>
+        ) : (
+          formatAmount(promise.amountCents, visit.lang)
+        )}
+      </Fact>
+      <Fact term={w.dueShort}>
+        <Day visit={visit} date={promise.due} />
+      </Fact>
     </dl>
   );
 }

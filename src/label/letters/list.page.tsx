@@ -18,6 +18,7 @@ import { actorSuggestions } from '#register/parts.tsx';
 import { namedActors, slugInLink } from '#register/public.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { findCandidature } from '../candidatures/queries.ts';
+import { Empty } from '../core/empty.component.tsx';
 import { candidatureFor } from '../core/permissions.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { inviteLetter, remindLetter, revokeLetter } from './invitation.actions.ts';
@@ -297,10 +298,7 @@ export async function showLetters(visit: Visit): Promise<Response> {
         )}
         <p>{oneSignatoryPerStructure === 'yes' ? w.ruleOne : w.ruleAny}</p>
         {letters.length === 0 ? (
-          <div class="empty">
-            <h2>{w.none}</h2>
-            <p>{w.noneHint}</p>
-          </div>
+          <Empty title={w.none} hint={w.noneHint} />
         ) : (
           <LetterTable visit={visit} path={path} letters={letters} changes={changes} />
         )}

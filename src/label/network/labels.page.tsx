@@ -30,7 +30,11 @@ export const showLabels: Screen = async (visit) => {
         <h2 id="labels-on">{w.on(formatPartialDate(day, lang))}</h2>
         <p>{w.count(count('held', 'suspended'), count('perhaps', 'undated'))}</p>
         {rows.some(standing) ? (
-          <LabelTable visit={visit} rows={rows.filter(standing)} labelledBy="labels-on" />
+          <LabelTable
+            visit={visit}
+            rows={rows.filter(standing)}
+            caption={w.on(formatPartialDate(day, lang))}
+          />
         ) : (
           <div class="empty">
             <p>{w.none}</p>
@@ -39,11 +43,7 @@ export const showLabels: Screen = async (visit) => {
         {rows.some((one) => !standing(one)) && (
           <>
             <h2 id="labels-without">{w.others}</h2>
-            <LabelTable
-              visit={visit}
-              rows={rows.filter((one) => !standing(one))}
-              labelledBy="labels-without"
-            />
+            <LabelTable visit={visit} rows={rows.filter((one) => !standing(one))} caption={w.others} />
           </>
         )}
         <p class="no-print">

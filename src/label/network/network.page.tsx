@@ -1,12 +1,13 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { departmentNames } from '#sirene/public.ts';
 import { Cited } from '../core/citation.component.tsx';
+import { Day } from '../core/day.component.tsx';
 import { DayChoice, dayAsked } from './day-choice.component.tsx';
 import { FranceMap } from './france-map.component.tsx';
 import { labelTones } from './label-table.component.tsx';
@@ -67,11 +68,6 @@ function Places({ visit, row }: { visit: Visit; row: NetworkRow }) {
     return <span class="unknown">{visit.lang === 'fr' ? 'non connu' : 'not known'}</span>;
   const names = row.departments.map((code) => `${departmentNames().get(code) ?? code} (${code})`);
   return <span>{names.join(', ')}</span>;
-}
-
-function Day({ visit, date }: { visit: Visit; date: PartialDate | null }) {
-  const said = formatPartialDate(date, visit.lang);
-  return date === null ? <span class="unknown">{said}</span> : <time datetime={date}>{said}</time>;
 }
 
 /** GET /labels/reseau?au=2015-06-30: the labelled territories of a day, on a map and in a list, to compare. */

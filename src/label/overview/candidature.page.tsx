@@ -10,7 +10,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { Unknown } from '#kit/ui/fact.tsx';
+import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
@@ -42,6 +42,7 @@ import { listWaivers, type Waiver } from '../candidatures/waivers.queries.ts';
 import { agendaWords } from '../committee/messages.ts';
 import { committeeDay } from '../committee/session.queries.ts';
 import { Cited } from '../core/citation.component.tsx';
+import { Day } from '../core/day.component.tsx';
 import { dossierNavWords } from '../core/dossier.messages.ts';
 import { actorNames, eventNames, labelWords } from '../core/messages.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
@@ -168,8 +169,7 @@ function StepDate({ visit, step }: { visit: Visit; step: RecordedStep }) {
   const { lang } = visit;
   if (step.at !== null) return <time datetime={step.at.toISOString()}>{formatInstant(step.at, lang)}</time>;
   if (step.dateWords !== null) return <>{step.dateWords[lang]}</>;
-  if (step.knownDate === null) return <span class="unknown">{formatPartialDate(null, lang)}</span>;
-  return <time datetime={step.knownDate}>{formatPartialDate(step.knownDate, lang)}</time>;
+  return <Day visit={visit} date={step.knownDate} />;
 }
 
 function stepNames(steps: readonly Step[], lang: Lang): string {
@@ -364,14 +364,11 @@ function Deposits({ visit, deposits }: { visit: Visit; deposits: readonly Deposi
       {deposits.length > 0 && <p class="muted">{w.depositsHint}</p>}
       <dl class="facts">
         {deposits.map((one) => (
-          <div key={one.number}>
-            <dt>{w.deposit(one.number)}</dt>
-            <dd>
-              <time datetime={one.at.toISOString()}>{formatInstant(one.at, lang)}</time>
-              <br />
-              <code class="hash">sha256:{one.sha256}</code>
-            </dd>
-          </div>
+          <Fact key={one.number} term={w.deposit(one.number)}>
+            <time datetime={one.at.toISOString()}>{formatInstant(one.at, lang)}</time>
+            <br />
+            <code class="hash">sha256:{one.sha256}</code>
+          </Fact>
         ))}
       </dl>
     </section>

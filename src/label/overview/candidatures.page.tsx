@@ -7,6 +7,7 @@ import { eyesOf } from '../candidatures/access.page.ts';
 import { openingWords } from '../candidatures/messages.ts';
 import { listCandidatures } from '../candidatures/queries.ts';
 import { StandingBadge, StateBadge } from '../candidatures/status.component.tsx';
+import { Empty } from '../core/empty.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { noCallSlug } from '../model/no-call.rules.ts';
@@ -44,12 +45,7 @@ export const showCandidatures: Screen = async (visit) => {
             </p>
           )}
         </header>
-        {candidatures.length === 0 && (
-          <div class="empty">
-            <h2>{w.noCandidature}</h2>
-            <p>{w.noCandidatureHint}</p>
-          </div>
-        )}
+        {candidatures.length === 0 && <Empty title={w.noCandidature} hint={w.noCandidatureHint} />}
         <ul class="cards">
           {ours.map((one) => (
             <li key={one.id} class="card">

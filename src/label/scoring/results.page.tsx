@@ -5,8 +5,10 @@ import { declareForm } from '#kit/forms/declare-form.tsx';
 import { csvDownload, download, jsonText } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
+import { Empty } from '../core/empty.component.tsx';
 import { officeJury } from '../jury/access.page.ts';
 import { atField } from '../jury/reason-form.page.ts';
 import type { JuryDossier, ReviewedJurySession } from '../jury/sessions.queries.ts';
@@ -107,12 +109,12 @@ function Lines({ visit, results, review }: Pick<OpinionProps, 'visit' | 'results
   return (
     <dl class="facts">
       {[...review.lines, ...(review.whole ? [review.whole] : [])].map((line) => (
-        <div key={line.criterion}>
-          <dt>{line.criterion === wholeKey ? reviewWords.whole[visit.lang] : line.criterion}</dt>
-          <dd>
-            <SaidLine visit={visit} line={line} scale={results.scale} />
-          </dd>
-        </div>
+        <Fact
+          key={line.criterion}
+          term={line.criterion === wholeKey ? reviewWords.whole[visit.lang] : line.criterion}
+        >
+          <SaidLine visit={visit} line={line} scale={results.scale} />
+        </Fact>
       ))}
     </dl>
   );
@@ -155,13 +157,7 @@ export function JuryProgress({ visit, jury, results, reminders }: JuryProgressPr
   const w = inLang(juryResultsWords, visit.lang);
   const live = results.reviews.filter((one) => one.state !== 'withdrawn');
   const given = live.filter((one) => one.state === 'given').length;
-  if (live.length === 0)
-    return (
-      <div class="empty">
-        <h2>{w.nobody}</h2>
-        <p>{w.nobodyHint}</p>
-      </div>
-    );
+  if (live.length === 0) return <Empty title={w.nobody} hint={w.nobodyHint} />;
   const experts = [...Map.groupBy(live, (one) => one.expertId)];
   return (
     <section aria-labelledby="progress">

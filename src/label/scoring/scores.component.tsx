@@ -1,6 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { pointsOf, type ScoreScale } from '../model/score-scale.rules.ts';
@@ -37,7 +38,7 @@ export function JuryFigures({ visit, jury, results }: Props) {
   if (!calibration) return null;
   const without = results.dossiers.filter((one) => one.figures === null);
   return (
-    <section aria-labelledby="figures">
+    <section>
       <h2 id="figures">{w.figures}</h2>
       {!calibration.identifiable && <Notice kind="warning" title={w.apart} text={w.apartHint} />}
       {calibration.groups.map((group, rank) => (
@@ -78,50 +79,27 @@ type GroupProps = {
 function GroupTable({ visit, jury, rows, caption }: GroupProps) {
   const { lang } = visit;
   const w = inLang(juryResultsWords, lang);
-  const read = rows.flatMap(({ id, figures }) => (figures ? [{ id, figures }] : []));
-  read.sort((a, b) => a.figures.rawRank - b.figures.rawRank || (a.id < b.id ? -1 : 1));
+  const read = rows.flatMap(({ id, figures }) => (figures ? [{ ...figures, id }] : []));
+  read.sort((a, b) => a.rawRank - b.rawRank || (a.id < b.id ? -1 : 1));
   return (
-    <div class="table-scroll">
-      <table class="table" data-narrow="cards" aria-labelledby={caption === null ? 'figures' : undefined}>
-        {caption !== null && <caption>{caption}</caption>}
-        <thead>
-          <tr>
-            <th scope="col">{w.dossier}</th>
-            {[w.counted, w.raw, w.rawRank, w.calibrated, w.interval, w.rank].map((head) => (
-              <th key={head} scope="col" class="num">
-                {head}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {read.map(({ id, figures }) => (
-            <tr key={id}>
-              <th scope="row">{titleOf(jury, id, visit)}</th>
-              {(
-                [
-                  [w.counted, figures.reviews],
-                  [w.raw, meanSaid(figures.raw, lang)],
-                  [w.rawRank, figures.rawRank],
-                  [w.calibrated, meanSaid(figures.calibrated, lang)],
-                  [
-                    w.interval,
-                    figures.low === null
-                      ? '–'
-                      : w.fromTo(meanSaid(figures.low, lang), meanSaid(figures.high, lang)),
-                  ],
-                  [w.rank, rankSaid(figures, lang)],
-                ] as const
-              ).map(([label, value]) => (
-                <td key={label} class="num" data-label={label}>
-                  {value}
-                </td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <DataTable
+      caption={caption ?? w.figures}
+      hideCaption={caption === null}
+      rows={read}
+      columns={[
+        { head: w.dossier, cell: (one) => titleOf(jury, one.id, visit) },
+        { head: w.counted, num: true, cell: (one) => one.reviews },
+        { head: w.raw, num: true, cell: (one) => meanSaid(one.raw, lang) },
+        { head: w.rawRank, num: true, cell: (one) => one.rawRank },
+        { head: w.calibrated, num: true, cell: (one) => meanSaid(one.calibrated, lang) },
+        {
+          head: w.interval,
+          num: true,
+          cell: ({ low, high }) => (low === null ? '–' : w.fromTo(meanSaid(low, lang), meanSaid(high, lang))),
+        },
+        { head: w.rank, num: true, cell: (one) => rankSaid(one, lang) },
+      ]}
+    />
   );
 }
 

@@ -7,6 +7,7 @@ import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
 import { type FormState, untouched } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { officeJury } from '../jury/access.page.ts';
@@ -131,50 +132,25 @@ export function WhatIfRanking({ visit, jury, results, asked }: WhatIfRankingProp
   });
   const room = roomOf(asked);
   const limited = rows.some((one) => one.outcome !== null);
-  const heads = [w.rankIf, w.meanIf, w.rank, w.mean];
   return (
     <>
       <p class="muted">
         {w.onPaper} {room !== null && w.room(formatNumber(room, lang))}
       </p>
       {!results.calibration.identifiable && <Notice kind="warning" text={w.apart} />}
-      <div class="table-scroll">
-        <table class="table" data-narrow="cards">
-          <thead>
-            <tr>
-              <th scope="col">{w.dossier}</th>
-              {heads.map((head) => (
-                <th key={head} scope="col" class="num">
-                  {head}
-                </th>
-              ))}
-              {limited && <th scope="col">{w.outcome}</th>}
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map((row) => (
-              <tr key={row.id}>
-                <th scope="row">{titleOf(jury, row.id, visit)}</th>
-                {[
-                  row.rankIf ?? '–',
-                  meanSaid(row.meanIf, lang),
-                  row.rank ?? '–',
-                  meanSaid(row.mean, lang),
-                ].map((value, at) => (
-                  <td key={heads[at]} class="num" data-label={heads[at]}>
-                    {value}
-                  </td>
-                ))}
-                {limited && (
-                  <td>
-                    <Outcome visit={visit} outcome={row.outcome} />
-                  </td>
-                )}
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
+      <DataTable
+        caption={w.title}
+        hideCaption
+        rows={rows}
+        columns={[
+          { head: w.dossier, cell: (row) => titleOf(jury, row.id, visit) },
+          { head: w.rankIf, num: true, cell: (row) => row.rankIf ?? '–' },
+          { head: w.meanIf, num: true, cell: (row) => meanSaid(row.meanIf, lang) },
+          { head: w.rank, num: true, cell: (row) => row.rank ?? '–' },
+          { head: w.mean, num: true, cell: (row) => meanSaid(row.mean, lang) },
+          limited && { head: w.outcome, cell: (row) => <Outcome visit={visit} outcome={row.outcome} /> },
+        ]}
+      />
     </>
   );
 }

@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { FinalReport, TeamReply, VisitPhoto, VisitReport } from '../model/site-visit.rules.ts';
 import { visitWords } from './messages.ts';
@@ -80,18 +81,12 @@ export function VisitReportSaid({ visit, path, report, reply }: Props) {
           <h3>{w.gaps}</h3>
           {report.gaps.map(({ says, seen }, rank) => (
             <dl key={String(rank)} class="facts">
-              <div>
-                <dt>{w.says}</dt>
-                <dd>
-                  <TypedText text={says} />
-                </dd>
-              </div>
-              <div>
-                <dt>{w.seen}</dt>
-                <dd>
-                  <TypedText text={seen} />
-                </dd>
-              </div>
+              <Fact term={w.says}>
+                <TypedText text={says} />
+              </Fact>
+              <Fact term={w.seen}>
+                <TypedText text={seen} />
+              </Fact>
             </dl>
           ))}
         </>

@@ -4,6 +4,7 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { byField } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
@@ -29,50 +30,43 @@ type TeamMembersProps = {
 export function TeamMembers({ visit, team, keeps }: TeamMembersProps) {
   const { lang } = visit;
   const w = inLang(teamWords, lang);
-  const columns = [w.member, w.role, w.since, ...(keeps === 'yes' ? [w.came, w.acts] : [])];
   return (
-    <section class="table-scroll" aria-labelledby="members" tabindex={0}>
-      <table class="table" data-narrow="cards">
-        <caption id="members">{w.members}</caption>
-        <thead>
-          <tr>
-            {columns.map((label) => (
-              <th key={label} scope="col">
-                {label}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {team.map((one) => (
-            <tr key={one.mandateId}>
-              <th scope="row">
-                {one.name ?? w.erased}
-                {keeps === 'yes' && one.email && <p class="muted">{one.email}</p>}
-              </th>
-              <td data-label={w.role}>{roleNames[one.role][lang]}</td>
-              <td data-label={w.since}>
-                {formatPartialDate(one.startsOn, lang)}
-                {one.endsOn !== null && `, ${w.until(formatPartialDate(one.endsOn, lang))}`}
-              </td>
-              {keeps === 'yes' && (
-                <>
-                  <td data-label={w.came}>
-                    {one.cameAt === null ? w.notCame : formatDay(new Date(one.cameAt), lang)}
-                  </td>
-                  <td>
-                    {/* A lead's own role, and one with an end date, are changed on the page of roles. */}
-                    {one.role === 'territory_editor' && one.endsOn === null && (
-                      <editorRemoval.Form visit={visit} thing={one.mandateId} about={one.name ?? w.erased} />
-                    )}
-                  </td>
-                </>
-              )}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </section>
+    <DataTable
+      id="members"
+      caption={w.members}
+      rows={team}
+      columns={[
+        {
+          head: w.member,
+          cell: (one) => (
+            <>
+              {one.name ?? w.erased}
+              {keeps === 'yes' && one.email && <p class="muted">{one.email}</p>}
+            </>
+          ),
+        },
+        { head: w.role, cell: (one) => roleNames[one.role][lang] },
+        {
+          head: w.since,
+          cell: ({ startsOn, endsOn }) =>
+            formatPartialDate(startsOn, lang) +
+            (endsOn === null ? '' : `, ${w.until(formatPartialDate(endsOn, lang))}`),
+        },
+        keeps === 'yes' && {
+          head: w.came,
+          cell: (one) => (one.cameAt === null ? w.notCame : formatDay(new Date(one.cameAt), lang)),
+        },
+        keeps === 'yes' && {
+          head: w.acts,
+          // A lead's own role, and one with an end date, are changed on the page of roles.
+          cell: (one) =>
+            one.role === 'territory_editor' &&
+            one.endsOn === null && (
+              <editorRemoval.Form visit={visit} thing={one.mandateId} about={one.name ?? w.erased} />
+            ),
+        },
+      ]}
+    />
   );
 }
 
