@@ -11,6 +11,7 @@ import { holdFile } from '../candidatures/locks.queries.ts';
 import { tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
+import type { ActionInput } from '../core/action-input.rules.ts';
 import { instructionMail } from '../core/mail.messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
@@ -26,7 +27,7 @@ type Refusal = ProposalRefusal | 'NEWER_VERSION';
 export async function proposeCandidature(
   ctx: Ctx,
   viewer: Viewer,
-  input: { slug: string; seen: string; once: string; linkTo: (path: string) => string },
+  input: ActionInput & { seen: string },
 ): Promise<Result<{ deposit: number }, Refusal | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const at = ctx.now();

@@ -197,8 +197,7 @@ export const agendaForm = declareForm<Sitting, string, unknown>({
 export const conflictNoting = declareForm<null, string, unknown>({
   load: () => null,
   form: (visit) => ({ path: `${sittingPath(visit)}/deports`, button: committeeWords.noteThem[visit.lang] }),
-  act: ({ ctx, viewer, params }, _none, { once }) =>
-    noteConflicts(ctx, viewer, { session: params['session'] ?? '', once }),
+  act: ({ ctx, params }, _none, { once }) => noteConflicts(ctx, { session: params['session'] ?? '', once }),
   refusals: committeeRefusals,
   back: sittingPath,
 });

@@ -159,7 +159,6 @@ async function takeThere(
 /** Tells the sitting of conflicts found since it was drafted: from then on these members are kept out of these items. */
 export async function noteConflicts(
   ctx: Ctx,
-  viewer: Viewer,
   given: { readonly session: string; readonly once: string },
 ): Promise<Result<readonly JournalEvent[], Fault>> {
   const session = found(await findSession(ctx, given.session));

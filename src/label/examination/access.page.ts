@@ -4,6 +4,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { TeamMember } from '#people/public.ts';
 import { type FileNow, fileOnDesk } from '../candidatures/progress.queries.ts';
 import { findCandidature } from '../candidatures/queries.ts';
+import type { ActionInput } from '../core/action-input.rules.ts';
 import { type CallItem, callItems } from '../model/call-items.rules.ts';
 import { officePeople } from './queries.ts';
 
@@ -24,14 +25,6 @@ export function contactsOf({ ctx, viewer }: Visit, file: FileNow): Promise<reado
   return officePeople(ctx, present(viewer.acting, 'the gate asks for a mandate').organisationId, file.id);
 }
 
-interface ActionInput {
-  readonly slug: string;
-  readonly once: string;
-  /** Writes the full address of a path, for mails. */
-  readonly linkTo: (path: string) => string;
-}
-
-/** What an action on a candidature receives besides the answers of its declared form. */
 export function actionInput(visit: Visit, once: string): ActionInput {
   return { slug: visit.params['slug'] ?? '', once, linkTo: (path) => `${visit.site.publicUrl}${path}` };
 }

@@ -11,6 +11,7 @@ import { tellPeople, tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { resolveRequests, storeRequests } from '../candidatures/request-storage.actions.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
+import type { ActionInput } from '../core/action-input.rules.ts';
 import { instructionMail } from '../core/mail.messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { callItems } from '../model/call-items.rules.ts';
@@ -25,7 +26,7 @@ export type AcceptCompletenessRefusal = 'NOT_NOW' | 'CONTACT_REQUIRED' | 'CONTAC
 export async function acceptCompleteness(
   ctx: Ctx,
   viewer: Viewer,
-  input: { slug: string; contactId: string; once: string; linkTo: (path: string) => string },
+  input: ActionInput & { contactId: string },
 ): Promise<Result<null, AcceptCompletenessRefusal | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { contactId, linkTo } = input;
@@ -82,7 +83,7 @@ export type RefuseCompletenessRefusal = 'NOT_NOW' | 'MISSING_ITEM_REQUIRED' | 'I
 export async function refuseCompleteness(
   ctx: Ctx,
   viewer: Viewer,
-  input: MissingListed & { slug: string; once: string; linkTo: (path: string) => string },
+  input: ActionInput & MissingListed,
 ): Promise<Result<null, RefuseCompletenessRefusal | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { items, others, said, due } = input;

@@ -9,6 +9,7 @@ import { found } from '#kit/http/stop.ts';
 import { holdFile } from '../candidatures/locks.queries.ts';
 import { tellPeople, tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
+import type { ActionInput } from '../core/action-input.rules.ts';
 import { instructionMail } from '../core/mail.messages.ts';
 import type { InstructionTables } from '../model/examination.tables.ts';
 import { instructionKeep } from './permissions.ts';
@@ -51,7 +52,7 @@ export type ChangeContactRefusal =
 export async function changeContact(
   ctx: Ctx,
   viewer: Viewer,
-  input: { slug: string; contactId: string; once: string; linkTo: (path: string) => string },
+  input: ActionInput & { contactId: string },
 ): Promise<Result<null, ChangeContactRefusal | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { contactId, linkTo } = input;

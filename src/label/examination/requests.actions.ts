@@ -28,6 +28,7 @@ import {
   turnRequest,
 } from '../candidatures/request-storage.actions.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
+import type { ActionInput } from '../core/action-input.rules.ts';
 import { instructionMail } from '../core/mail.messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { labelPermissions, ownCandidature } from '../core/permissions.ts';
@@ -74,7 +75,7 @@ export type OpenRequestRefusal = 'NOT_NOW' | 'ITEM_UNKNOWN' | 'DUE_PAST';
 export async function openRequest(
   ctx: Ctx,
   viewer: Viewer,
-  input: { slug: string; request: RequestDraft; once: string; linkTo: (path: string) => string },
+  input: ActionInput & { request: RequestDraft },
 ): Promise<Result<{ id: string }, OpenRequestRefusal | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { request } = input;
@@ -109,13 +110,7 @@ export type AnswerRequestRefusal = 'NOT_NOW' | AnswerRefusal;
 export async function answerRequest(
   ctx: Ctx,
   viewer: Viewer,
-  input: {
-    slug: string;
-    requestId: string;
-    draft: AnswerDraft;
-    once: string;
-    linkTo: (path: string) => string;
-  },
+  input: ActionInput & { requestId: string; draft: AnswerDraft },
 ): Promise<Result<null, AnswerRequestRefusal | Repeated>> {
   const { id, organisationId } = await ownCandidature(ctx, viewer, input.slug);
   if (!may(viewer, labelPermissions, 'candidature.file', organisationId)) throw new Stop('FORBIDDEN');
@@ -154,14 +149,7 @@ export type RepeatRequestRefusal = 'NOT_NOW' | 'REQUEST_RESOLVED' | 'DUE_PAST';
 export async function repeatRequest(
   ctx: Ctx,
   viewer: Viewer,
-  input: {
-    slug: string;
-    requestId: string;
-    said: string;
-    due: string | null;
-    once: string;
-    linkTo: (path: string) => string;
-  },
+  input: ActionInput & { requestId: string; said: string; due: string | null },
 ): Promise<Result<null, RepeatRequestRefusal | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { requestId, said, due } = input;
@@ -194,14 +182,7 @@ export type ResolveRequestRefusal = 'REQUEST_RESOLVED' | 'NOT_ANSWERED';
 export async function resolveRequest(
   ctx: Ctx,
   viewer: Viewer,
-  input: {
-    slug: string;
-    requestId: string;
-    resolution: Resolution;
-    said: string;
-    once: string;
-    linkTo: (path: string) => string;
-  },
+  input: ActionInput & { requestId: string; resolution: Resolution; said: string },
 ): Promise<Result<null, ResolveRequestRefusal | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { requestId, resolution, said } = input;

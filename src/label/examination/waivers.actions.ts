@@ -10,6 +10,7 @@ import { holdFile } from '../candidatures/locks.queries.ts';
 import { tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
+import type { ActionInput } from '../core/action-input.rules.ts';
 import { instructionMail } from '../core/mail.messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { callItems } from '../model/call-items.rules.ts';
@@ -24,7 +25,7 @@ export type GrantWaiverRefusal = 'NOT_NOW' | 'ITEM_UNKNOWN' | 'ALREADY_WAIVED';
 export async function grantWaiver(
   ctx: Ctx,
   viewer: Viewer,
-  input: { slug: string; waiver: WaiverDraft; once: string; linkTo: (path: string) => string },
+  input: ActionInput & { waiver: WaiverDraft },
 ): Promise<Result<null, GrantWaiverRefusal | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { item, reason, reason_en: english, basis } = input.waiver;

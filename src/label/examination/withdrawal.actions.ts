@@ -8,6 +8,7 @@ import { Stop } from '#kit/http/stop.ts';
 import { holdFile, holdJury } from '../candidatures/locks.queries.ts';
 import { tellPeople } from '../candidatures/notifications.queries.ts';
 import { endExamination, takeStep } from '../candidatures/steps.actions.ts';
+import type { ActionInput } from '../core/action-input.rules.ts';
 import { instructionMail } from '../core/mail.messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { labelPermissions, ownCandidature } from '../core/permissions.ts';
@@ -17,7 +18,7 @@ import { eventsFor } from '../model/candidature-steps.rules.ts';
 export async function withdrawCandidature(
   ctx: Ctx,
   viewer: Viewer,
-  input: { slug: string; once: string; linkTo: (path: string) => string },
+  input: ActionInput,
 ): Promise<Result<null, 'NOT_NOW' | Repeated>> {
   const { id, organisationId } = await ownCandidature(ctx, viewer, input.slug);
   if (!may(viewer, labelPermissions, 'candidature.file', organisationId)) throw new Stop('FORBIDDEN');

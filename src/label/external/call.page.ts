@@ -9,11 +9,12 @@ import { callTemplates } from '../call-editor/queries.ts';
 import { publishCallWords } from '../calls/editor.messages.ts';
 import { dossierFrame, externalCallsPath } from '../candidatures/navigation.component.tsx';
 import type { CallContent } from '../model/call-content.rules.ts';
+import { emptyCall } from '../model/no-call.rules.ts';
 import { type CallDetails, editExternalCall, startExternal } from './call.actions.ts';
 import { readCallText, templateContent } from './call-file.rules.ts';
 import { callFileRefusals, externalRefusals, externalWords } from './messages.ts';
 import { loadExternal } from './outcome.page.tsx';
-import { emptyCall, outlineOf, withOutline } from './outline.rules.ts';
+import { outlineOf, withOutline } from './outline.rules.ts';
 
 type Refusal = FormRefusal<keyof typeof externalRefusals | FieldRefusal>;
 type Templates = Awaited<ReturnType<typeof callTemplates>>;

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { callTemplates } from '../call-editor/queries.ts';
+import { emptyCall } from '../model/no-call.rules.ts';
 import { readCallText, templateContent } from './call-file.rules.ts';
-import { emptyCall, outlineOf, withOutline } from './outline.rules.ts';
+import { outlineOf, withOutline } from './outline.rules.ts';
 
 const read = (before, text, lang = 'fr' as const) => {
   const result = withOutline(before, text, lang);

@@ -34,33 +34,6 @@ const prefixes = {
 
 const blank: Said = { fr: '', en: '' };
 
-/** A call that asks for nothing yet. */
-export const emptyCall: CallContent = {
-  territory: blank,
-  regulation: null,
-  scale: null,
-  threshold: null,
-  expertises: [],
-  criteria: [],
-  indicators: [],
-  pieces: [],
-  parameters: {
-    oneSignatoryPerStructure: null,
-    completenessMonths: null,
-    validityYears: null,
-    confirmationYears: null,
-    validUntil: null,
-    ceilingKnown: false,
-  },
-  variants: [],
-  rules: [],
-  cases: [],
-  effect: null,
-  facts: [],
-  conflicts: [],
-  unknowns: [],
-};
-
 export function outlineOf({ criteria, indicators, pieces }: CallContent, lang: Lang): string {
   const sections = criteria.map(({ key, name, questions }) => [
     `# ${oneLine(name[lang])}`,

@@ -1,18 +1,16 @@
 import { documentCheckpoint, withCheckpoint } from '#journal/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { may, roleNames } from '#kit/context/viewer.ts';
+import { roleNames } from '#kit/context/viewer.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { download } from '#kit/http/answers.ts';
-import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PageHead, PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { findMandate, type MandateHeld, personName, programmeLetterhead } from '#people/public.ts';
-import { knownCandidature } from '../candidatures/access.page.ts';
-import { type Deposit, findDeposit } from '../candidatures/deposits.queries.ts';
+import type { Deposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
-import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { annexSlot } from '../model/completeness.rules.ts';
+import { readableDeposit } from './deposit.page.tsx';
 import { legacyReceiptWords } from './legacy-receipt.messages.ts';
 import { receiptWords } from './messages.ts';
 
@@ -107,12 +105,9 @@ function letterBlocks(lang: Lang, { deposit, head }: ReceiptFacts): PdfBlock[] {
  * for those who examine. Drawn from what was frozen, so the same bytes whenever it is asked for.
  */
 export const downloadReceipt: Screen = async (visit) => {
-  const { ctx, viewer, lang } = visit;
-  const candidature = await knownCandidature(visit);
-  const ours = may(viewer, labelPermissions, 'candidature.edit', candidature.organisationId);
-  if (!ours && !may(viewer, examinerPermissions, 'deposit.read')) throw new Stop('NOT_FOUND');
-  const number = /^\d{1,6}$/.test(visit.params['number'] ?? '') ? Number(visit.params['number']) : 0;
-  const deposit = found(await findDeposit(ctx, candidature.id, number));
+  const { ctx, lang } = visit;
+  const { candidature, deposit } = await readableDeposit(visit);
+  const { number } = deposit;
   const names = await personName(ctx, [deposit.personId]);
   const head = await programmeLetterhead(ctx, deposit.at);
   const document = receiptDocument(lang, {

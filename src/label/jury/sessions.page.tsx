@@ -13,7 +13,7 @@ import { OfficeLink } from '../candidatures/navigation.component.tsx';
 import { Empty } from '../core/empty.component.tsx';
 import { acceptedExperts } from './jury.queries.ts';
 import { juryRefusals, juryWords } from './messages.ts';
-import { type CreateSessionRefusal, createSession } from './sessions.actions.ts';
+import { createSession } from './sessions.actions.ts';
 import { type JurySession, listSessions, sessionDossiers } from './sessions.queries.ts';
 
 export const sessionEntry = declareForm<readonly Choice[], string, string>({
@@ -52,23 +52,18 @@ export const sessionEntry = declareForm<readonly Choice[], string, string>({
     if (day !== '' && (day.length !== 10 || !isPartialDate(day)))
       faults.push({ field: 'day', code: 'DAY_INVALID' });
     if (faults.length > 0) return refuse(...faults);
-    const made = await createSession(visit.ctx, visit.viewer, {
+    return createSession(visit.ctx, visit.viewer, {
       title: { fr: title, en: form.text('title_en').slice(0, 200) || title },
       call: form.text('call'),
       sitsOn: day || null,
       standing: form.text('standing') === 'real' ? 'real' : 'rehearsal',
     });
-    return made.ok ? made : refuse(...made.refusals.map((code) => ({ field: fieldOf[code], code })));
   },
+  faultFields: { TITLE_TAKEN: 'title', CALL_UNKNOWN: 'call' },
   refusals: juryRefusals,
   next: (slug) => `/jury/${slug}`,
   back: () => '/jury',
 });
-
-const fieldOf: Readonly<Record<CreateSessionRefusal, string>> = {
-  TITLE_TAKEN: 'title',
-  CALL_UNKNOWN: 'call',
-};
 
 /** GET /jury: the sessions of the committee, and the form that opens one. */
 export async function showSessions(visit: Visit): Promise<Response> {

@@ -5,7 +5,8 @@ import type { CallContent } from './call-content.rules.ts';
 export const noCallSlug = 'appel-non-renseigne';
 export const noCallName: Said = { fr: 'Appel non renseigné', en: 'Call not provided' };
 
-export const noCallContent: CallContent = {
+/** A call that asks for nothing. */
+export const emptyCall: CallContent = {
   territory: { fr: '', en: '' },
   regulation: null,
   scale: null,

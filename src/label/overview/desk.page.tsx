@@ -1,9 +1,8 @@
 import { CorrectionLink } from '#evidence/parts.tsx';
 import { inLang, type Said } from '#kit/base/i18n.ts';
-import { ok, refuse } from '#kit/base/result.ts';
+import { ok } from '#kit/base/result.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
-import { codeOf } from '#kit/forms/faults.ts';
 import { readForm } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
@@ -16,7 +15,7 @@ import { takesOutsideAdvice } from '../committee/advice.queries.ts';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
-import { contactsOf, deskOf } from '../examination/access.page.ts';
+import { actionInput, contactsOf, deskOf } from '../examination/access.page.ts';
 import { changeContact } from '../examination/contact.actions.ts';
 import { DeskHead } from '../examination/desk.component.tsx';
 import { addOfficeNote } from '../examination/notes.actions.ts';
@@ -40,8 +39,6 @@ const noteAddition = declareForm({
   refusals: instructionRefusals as Readonly<Record<string, Said>>,
   back: (_, slug) => `/instruction/${slug}#notes`,
 });
-
-const contactFaults: readonly unknown[] = ['CONTACT_REQUIRED', 'CONTACT_NOT_OF_OFFICE', 'SAME_CONTACT'];
 
 const contactChange = declareForm({
   load: async (visit) => {
@@ -67,16 +64,9 @@ const contactChange = declareForm({
       button: { label: w.entrust, kind: 'secondary' },
     };
   },
-  act: async ({ ctx, viewer, site }, { slug }, { form, once }) => {
-    const linkTo = (path: string): string => `${site.publicUrl}${path}`;
-    const done = await changeContact(ctx, viewer, { slug, once, linkTo, contactId: form.text('contact') });
-    if (done.ok) return done;
-    return refuse(
-      ...done.refusals.map((one) =>
-        contactFaults.includes(one) ? { field: 'contact', code: codeOf(one) } : one,
-      ),
-    );
-  },
+  act: (visit, _, { form, once }) =>
+    changeContact(visit.ctx, visit.viewer, { ...actionInput(visit, once), contactId: form.text('contact') }),
+  faultFields: { CONTACT_REQUIRED: 'contact', CONTACT_NOT_OF_OFFICE: 'contact', SAME_CONTACT: 'contact' },
   refusals: instructionRefusals as Readonly<Record<string, Said>>,
   back: (_, { slug }) => `/instruction/${slug}`,
 });

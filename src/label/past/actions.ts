@@ -32,7 +32,7 @@ import { actorNames } from '../core/messages.ts';
 import { officePermissions, onlyOffice } from '../core/office.permissions.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
-import { noCallContent, noCallName, noCallSlug } from '../model/no-call.rules.ts';
+import { emptyCall, noCallName, noCallSlug } from '../model/no-call.rules.ts';
 import {
   departmentsIn,
   optionalDate,
@@ -171,7 +171,7 @@ export async function editionFor(tx: Tx, at: Date, callId: string | null): Promi
       opens: null,
       closes: null,
       numerus_clausus: null,
-      content: JSON.stringify(noCallContent),
+      content: JSON.stringify(emptyCall),
       added_at: at,
     })
     .onConflict((conflict) => conflict.doNothing())

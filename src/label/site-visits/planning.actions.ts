@@ -11,6 +11,7 @@ import { found } from '#kit/http/stop.ts';
 import { holdFile } from '../candidatures/locks.queries.ts';
 import { tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
+import type { ActionInput } from '../core/action-input.rules.ts';
 import { signature } from '../core/permissions.ts';
 import { instructionKeep } from '../examination/permissions.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
@@ -30,7 +31,7 @@ export type PlanVisitRefusal = 'NOT_NOW' | 'HOUR_REQUIRED' | 'DAY_PAST' | 'CRITE
 export async function planSiteVisit(
   ctx: Ctx,
   viewer: Viewer,
-  input: { slug: string; draft: PlanDraft; once: string; linkTo: (path: string) => string },
+  input: ActionInput & { draft: PlanDraft },
 ): Promise<Result<{ id: string }, PlanVisitRefusal | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { plan, names, day, hour } = input.draft;
@@ -140,8 +141,7 @@ function saysTheSame(
 /** A visit that will not take place, or did not. Once its report is with the team, it took place. */
 export async function cancelSiteVisit(
   ctx: Ctx,
-  viewer: Viewer,
-  input: { slug: string; visitId: string; once: string; linkTo: (path: string) => string },
+  input: ActionInput & { visitId: string },
 ): Promise<Result<null, 'VISIT_OVER' | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId } = input;

@@ -12,6 +12,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { tellPeople, tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
+import type { ActionInput } from '../core/action-input.rules.ts';
 import { labelPermissions, ownCandidature, signature } from '../core/permissions.ts';
 import { instructionKeep } from '../examination/permissions.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
@@ -95,7 +96,7 @@ export type SendReportRefusal = 'NOT_NOW' | 'VISIT_AHEAD' | 'REPORT_SENT' | 'REP
 export async function sendVisitReport(
   ctx: Ctx,
   viewer: Viewer,
-  input: { slug: string; visitId: string; seen: string; once: string; linkTo: (path: string) => string },
+  input: ActionInput & { visitId: string; seen: string },
 ): Promise<Result<null, SendReportRefusal | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId } = input;
@@ -141,13 +142,7 @@ export type ReplyToVisitRefusal = 'REPLY_EMPTY' | ReplyRefusal;
 export async function replyToVisit(
   ctx: Ctx,
   viewer: Viewer,
-  input: {
-    slug: string;
-    visitId: string;
-    reply: TeamReply;
-    once: string;
-    linkTo: (path: string) => string;
-  },
+  input: ActionInput & { visitId: string; reply: TeamReply },
 ): Promise<Result<null, ReplyToVisitRefusal | Repeated>> {
   const own = await ownCandidature(ctx, viewer, input.slug);
   if (!may(viewer, labelPermissions, 'candidature.file', own.organisationId)) throw new Stop('FORBIDDEN');
@@ -190,13 +185,7 @@ export type CloseVisitRefusal = ClosingRefusal | 'NOT_NOW';
 export async function closeSiteVisit(
   ctx: Ctx,
   viewer: Viewer,
-  input: {
-    slug: string;
-    visitId: string;
-    conclusion: string;
-    once: string;
-    linkTo: (path: string) => string;
-  },
+  input: ActionInput & { visitId: string; conclusion: string },
 ): Promise<Result<{ sha256: string }, CloseVisitRefusal | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId, conclusion } = input;

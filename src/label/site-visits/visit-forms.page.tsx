@@ -74,7 +74,7 @@ export const cancellation = declareForm({
     button: { label: visitWords.cancel[lang], kind: 'danger' },
   }),
   act: (visit, { site }, { once }) =>
-    cancelSiteVisit(visit.ctx, visit.viewer, { ...actionInput(visit, once), visitId: site.id }),
+    cancelSiteVisit(visit.ctx, { ...actionInput(visit, once), visitId: site.id }),
 });
 
 export const sending = declareForm({

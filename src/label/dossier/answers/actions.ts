@@ -9,6 +9,7 @@ import { labelPermissions, ownCandidature } from '../../core/permissions.ts';
 import type { Readiness } from '../../model/completeness.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { LabelTables } from '../../model/tables.ts';
+import { lockDraft } from '../draft.actions.ts';
 import { findAnswer, type SavedAnswer } from '../draft.queries.ts';
 
 export interface AnswerInput {
@@ -61,12 +62,7 @@ export async function saveAnswer(
     events: event,
     work: async (tx) => {
       const db = tx.withTables<LabelTables>();
-      // One row lock per candidature: whoever files at this instant freezes either all of this answer or nothing of it.
-      await db
-        .updateTable('label.candidature')
-        .set((set) => ({ version: set('version', '+', 1) }))
-        .where('id', '=', candidature.id)
-        .execute();
+      await lockDraft(tx, candidature.id);
       const values = {
         text: input.blankReason === null ? input.text : '',
         blank_reason: input.blankReason,

@@ -14,6 +14,7 @@ import { labelPermissions, ownCandidature, signature } from '../../core/permissi
 import type { CallIndicator } from '../../model/call-content.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { CandidatureTables, LabelTables } from '../../model/tables.ts';
+import { lockDraft } from '../draft.actions.ts';
 import { findFigureChoice, type SavedFigure } from '../draft.queries.ts';
 import { registerCountWords } from './messages.ts';
 import {
@@ -67,11 +68,7 @@ export async function chooseFigure(
     events: { event: 'figure.chosen', subject: `label/draft/${candidature.id}`, data },
     work: async (tx) => {
       const db = tx.withTables<LabelTables>();
-      await db
-        .updateTable('label.candidature')
-        .set((set) => ({ version: set('version', '+', 1) }))
-        .where('id', '=', candidature.id)
-        .execute();
+      await lockDraft(tx, candidature.id);
       const values = {
         figure_id: figureId,
         blank_reason: blankReason,

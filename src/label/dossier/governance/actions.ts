@@ -8,7 +8,8 @@ import { findCandidature } from '../../candidatures/queries.ts';
 import { labelPermissions, ownCandidature } from '../../core/permissions.ts';
 import type { GovernanceContent } from '../../model/governance.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
-import type { CandidatureTables, LabelTables } from '../../model/tables.ts';
+import type { CandidatureTables } from '../../model/tables.ts';
+import { lockDraft } from '../draft.actions.ts';
 import { findGovernance } from './queries.ts';
 
 /** `STALE`: a colleague composed meanwhile, and nothing of theirs was overwritten. */
@@ -33,13 +34,7 @@ export async function saveGovernance(
     once: null,
     events: event,
     work: async (tx) => {
-      // One row lock per candidature: whoever files at this instant freezes either all of this body or nothing of it.
-      await tx
-        .withTables<LabelTables>()
-        .updateTable('label.candidature')
-        .set((set) => ({ version: set('version', '+', 1) }))
-        .where('id', '=', id)
-        .execute();
+      await lockDraft(tx, id);
       await tx
         .withTables<CandidatureTables>()
         .insertInto('label.governance')
