@@ -3,7 +3,7 @@ import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { invitationForm, lateFilingForm, postApproval } from './invitation.page.tsx';
 import { confirmationForm, showSignUpSent, signUpForm } from './sign-up.page.tsx';
-import { postColleague, postColleagueRemoval, showTeam } from './team.page.tsx';
+import { postColleague, removal, showTeam } from './team.page.tsx';
 
 const manager = those(fundingPermissions, 'envelope.manage');
 const applicant = those(fundingPermissions, 'funding.apply');
@@ -16,7 +16,7 @@ export const applicantRoutes: readonly Route[] = [
   ...form('/financements/inscriptions/:token', everybody(), confirmationForm),
   at('GET', `${base}/equipe`, applicant, showTeam),
   at('POST', `${base}/equipe`, applicant, postColleague),
-  at('POST', `${base}/equipe/retrait`, applicant, postColleagueRemoval),
+  at('POST', `${base}/equipe/retrait`, applicant, removal.postOn(showTeam)),
   ...form(`${base}/invitation`, manager, invitationForm),
   at('POST', `${base}/inscriptions`, manager, postApproval),
   ...form(`${base}/depot-tardif`, manager, lateFilingForm),

@@ -61,7 +61,7 @@ const invitation = declareForm<Team, string, boolean>({
   back: (_, { call, acting }) => teamPath(call, acting.organisationId),
 });
 
-const removal = declareForm<Team & { readonly member: string }, string, unknown>({
+export const removal = declareForm<Team & { readonly member: string }, string, unknown>({
   refusals,
   load: async (visit) => {
     const member = (await visit.form()).text('member');
@@ -151,4 +151,3 @@ export const showTeam: Screen = async (visit) => {
 };
 
 export const postColleague: Screen = invitation.postOn(showTeam);
-export const postColleagueRemoval: Screen = removal.postOn(showTeam);

@@ -53,7 +53,7 @@ const upload = declareForm({
   back: (_, { draft }) => `${draftPath(draft.id)}?fait=ajout`,
 });
 
-const removal = declareForm({
+export const removal = declareForm({
   load: async (visit) => ({ ...(await load(visit)), piece: (await visit.form()).text('piece') }),
   refusals,
   form: ({ lang }, { draft, piece }) => ({
@@ -65,7 +65,7 @@ const removal = declareForm({
   back: (_, { draft }) => `${draftPath(draft.id)}?fait=retrait`,
 });
 
-const deletion = declareForm({
+export const deletion = declareForm({
   load,
   refusals,
   form: ({ lang }, { draft }) => ({
@@ -139,8 +139,6 @@ export const showDraft: Screen = async (visit) => {
 };
 
 export const postDocuments: Screen = upload.postOn(showDraft);
-export const postRemoval: Screen = removal.postOn(showDraft);
-export const postDeletion: Screen = deletion.postOn(showDraft);
 
 /** GET /financements/brouillons/:id/pieces/:piece */
 export const downloadDocument: Screen = async (visit) => {

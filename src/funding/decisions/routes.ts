@@ -7,7 +7,7 @@ import { withdrawalsForm } from '../refusal-withdrawals/forms.page.tsx';
 import { bulkForm } from './bulk.page.tsx';
 import { showResults } from './results.page.tsx';
 import { kindSlugs, resultsPath } from './rules.ts';
-import { newTemplateForm, postDeletion, showTemplates, templateForm } from './templates.page.tsx';
+import { deletion, newTemplateForm, showTemplates, templateForm } from './templates.page.tsx';
 
 const managers = those(fundingPermissions, 'envelope.manage');
 
@@ -20,5 +20,5 @@ export const decisionRoutes: readonly Route[] = [
   at('GET', `${resultsPath}/:id`, managers, showResults),
   at('GET', templatesPath, managers, showTemplates),
   ...form(`${templatesPath}/:id`, managers, templateForm),
-  at('POST', `${templatesPath}/:id/suppression`, managers, postDeletion),
+  at('POST', `${templatesPath}/:id/suppression`, managers, deletion.postOn(showTemplates)),
 ];

@@ -87,7 +87,7 @@ async function ownTemplate(visit: Visit): Promise<LetterTemplate> {
   return found((await savedTemplates(visit.ctx, visit)).find((one) => one.id === visit.params['id']));
 }
 
-const deletion = declareForm({
+export const deletion = declareForm({
   refusals: templateRefusals,
   load: ownTemplate,
   form: ({ lang }, { id }) => ({
@@ -112,5 +112,3 @@ export const templateForm: ActScreens = actScreens({
   act: (visit, { kind, id }, sent) => saveTemplate(actionContextOf(visit), kind, id, sent),
   next: () => `${templatesPath}?fait=saved`,
 });
-
-export const postDeletion: Screen = deletion.postOn(showTemplates);

@@ -5,7 +5,7 @@ import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { formWords } from '#kit/forms/messages.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
@@ -39,7 +39,7 @@ async function loadAudit(visit: Visit): Promise<AuditOnDesk> {
   return { slug, audit: await readAudit(visit.ctx, id), deliveries };
 }
 
-const opening = declareForm({
+export const opening = declareForm({
   load: ({ params }) => params['slug'] ?? '',
   form: ({ lang }, slug) => ({ path: auditPath(slug), button: auditWords.open[lang] }),
   act: async ({ ctx, viewer }, slug) => {
@@ -52,7 +52,7 @@ const opening = declareForm({
   back: (_, slug) => auditPath(slug),
 });
 
-const newFinding = declareForm({
+export const newFinding = declareForm({
   load: loadAudit,
   form: (visit, { slug, audit, deliveries }) => {
     const w = inLang(auditWords, visit.lang);
@@ -110,7 +110,7 @@ const newFinding = declareForm({
   back: (_, { slug }) => `${auditPath(slug)}#constats`,
 });
 
-const report = declareForm({
+export const report = declareForm({
   load: loadAudit,
   form: ({ lang }, { slug, audit }) => {
     const w = inLang(auditWords, lang);
@@ -141,10 +141,6 @@ const report = declareForm({
   faultFields: { REPORT_REQUIRED: 'report' },
   back: (_, { slug }) => `${auditPath(slug)}#rapport`,
 });
-
-export const postAudit: Screen = opening.postOn(showAudit);
-export const postFinding: Screen = newFinding.postOn(showAudit);
-export const postReport: Screen = report.postOn(showAudit);
 
 /** GET /instruction/:slug/audit: both frozen copies, the findings, the report and its answers. For the office and the State. */
 export async function showAudit(visit: Visit): Promise<Response> {

@@ -4,7 +4,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
@@ -25,7 +25,7 @@ import { actNames, labelActRefusals, labelActWords } from './renewal.messages.ts
 
 const actPath = (slug: string) => `/instruction/${slug}/label`;
 
-const decision = declareForm({
+export const decision = declareForm({
   load: async (visit) => {
     const sent = (await visit.form()).text('act');
     return { act: found(labelActs.find((one) => one === sent)), candidature: await knownCandidature(visit) };
@@ -71,7 +71,7 @@ const decision = declareForm({
 });
 
 /** Tells the territory why the State thinks of not renewing. */
-const announcement = declareForm({
+export const announcement = declareForm({
   load: ({ params }) => params['slug'] ?? '',
   form: ({ lang }, slug) => {
     const w = inLang(labelActWords, lang);
@@ -90,9 +90,6 @@ const announcement = declareForm({
   faultFields: { REASONS_REQUIRED: 'notice' },
   back: (_, slug) => actPath(slug),
 });
-
-export const postLabelAct: Screen = decision.postOn(showLabelActs);
-export const postNonRenewalNotice: Screen = announcement.postOn(showLabelActs);
 
 /** GET /instruction/:slug/label: the decisions that the viewer may take on this label today. */
 export async function showLabelActs(visit: Visit): Promise<Response> {

@@ -3,7 +3,7 @@ import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { fileCrumbs } from '../candidatures/navigation.component.tsx';
@@ -21,7 +21,7 @@ import { Notices } from './notices.component.tsx';
 const path = (slug: string) => `/candidatures/${slug}/dossier/observations`;
 
 /** The team's lead answers, once for each version. */
-const reply = declareForm({
+export const reply = declareForm({
   load: ownDossier,
   form: ({ lang }, { slug }) => {
     const w = inLang(noticeWords, lang);
@@ -42,8 +42,6 @@ const reply = declareForm({
   faultFields: { REPLY_REQUIRED: 'reply' },
   back: (_, { slug }) => path(slug),
 });
-
-export const postNoticeAnswer: Screen = reply.postOn(showNotices);
 
 /** GET /candidatures/:slug/dossier/observations: what the territory is told before a decision, and its answer. */
 export async function showNotices(visit: Visit): Promise<Response> {

@@ -121,7 +121,7 @@ function ActButton({ visit, draft, act, label, about }: ButtonProps): VNode {
   );
 }
 
-const draftAct = declareForm({
+export const draftAct = declareForm({
   load: openDraft,
   form: (_, { slug, version }) => ({
     path: `/appels/brouillons/${slug}`,
@@ -224,6 +224,3 @@ export const showDraft: Screen = async (visit) => {
     ),
   });
 };
-
-/** POST of the same. Refused when the draft is no longer the one that was read. */
-export const postDraftAct: Screen = draftAct.postOn(showDraft);

@@ -1,7 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, form, signedIn, those } from '#kit/http/route-line.ts';
 import { callPermissions } from '../core/permissions.ts';
-import { postDraftAct, showDraft } from './detail.page.tsx';
+import { draftAct, showDraft } from './detail.page.tsx';
 import { postDraftPage, showDraftPage } from './edit.page.tsx';
 import { draftFileForm } from './edit-file.page.ts';
 import { postDraft, showDrafts } from './list.page.tsx';
@@ -15,7 +15,7 @@ export const callEditorRoutes: readonly Route[] = [
   at('GET', '/appels/brouillons', signedIn(), showDrafts),
   at('POST', '/appels/brouillons', signedIn(), postDraft),
   at('GET', '/appels/brouillons/:slug', signedIn(), showDraft),
-  at('POST', '/appels/brouillons/:slug', signedIn(), postDraftAct),
+  at('POST', '/appels/brouillons/:slug', signedIn(), draftAct.postOn(showDraft)),
   ...form('/appels/brouillons/:slug/fichier', signedIn(), draftFileForm),
   at('GET', '/appels/brouillons/:slug/:page', signedIn(), showDraftPage),
   at('POST', '/appels/brouillons/:slug/:page', signedIn(), postDraftPage),

@@ -1,7 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { readForm } from '#kit/http/form.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { lastDeposit } from '../candidatures/deposits.queries.ts';
@@ -14,7 +14,7 @@ import { deskFrame } from './desk.component.tsx';
 import { requestRefusals } from './messages.ts';
 import { missingForm } from './requests.rules.ts';
 
-const acceptance = declareForm({
+export const acceptance = declareForm({
   load: async (visit) => {
     const file = await deskOf(visit);
     return { slug: file.slug, people: await contactsOf(visit, file) };
@@ -47,7 +47,7 @@ const acceptance = declareForm({
   back: (_, { slug }) => `/instruction/${slug}`,
 });
 
-const missing = declareForm({
+export const missing = declareForm({
   load: deskWithItems,
   form: ({ lang }, { file, items }) => {
     const w = inLang(instructionWords, lang);
@@ -73,9 +73,6 @@ const missing = declareForm({
   faultFields: { MISSING_ITEM_REQUIRED: 'others', DUE_PAST: 'due' },
   back: (_, { file }) => `/instruction/${file.slug}/demandes`,
 });
-
-export const postAcceptance: Screen = acceptance.postOn(showCheck);
-export const postMissing: Screen = missing.postOn(showCheck);
 
 /** GET /instruction/:slug/completude: says that the file is complete, with its contact, or what is missing. */
 export async function showCheck(visit: Visit): Promise<Response> {

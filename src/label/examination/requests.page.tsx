@@ -4,7 +4,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { readForm } from '#kit/http/form.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
@@ -18,7 +18,7 @@ import { aboutWhat, wording } from './request-thread.component.tsx';
 import { openRequest } from './requests.actions.ts';
 import { requestForm } from './requests.rules.ts';
 
-const newRequest = declareForm({
+export const newRequest = declareForm({
   load: deskWithItems,
   form: ({ lang }, { file, items }) => {
     const w = inLang(requestWords, lang);
@@ -51,8 +51,6 @@ const newRequest = declareForm({
   next: ({ id }, _, { file }) => `/instruction/${file.slug}/demandes/${id}`,
   back: (_, { file }) => `/instruction/${file.slug}/demandes`,
 });
-
-export const postRequest: Screen = newRequest.postOn(showRequests);
 
 /** GET /instruction/:slug/demandes: what was asked of the team, what waits first, and the form of another request. */
 export async function showRequests(visit: Visit): Promise<Response> {

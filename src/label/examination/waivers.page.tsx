@@ -3,7 +3,7 @@ import { correctionsOn } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { readForm } from '#kit/http/form.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
@@ -17,7 +17,7 @@ import { requestRefusals } from './messages.ts';
 import { waiverForm } from './requests.rules.ts';
 import { grantWaiver } from './waivers.actions.ts';
 
-const newWaiver = declareForm({
+export const newWaiver = declareForm({
   load: deskWithItems,
   form: ({ lang }, { file, items }) => {
     const w = inLang(instructionWords, lang);
@@ -42,8 +42,6 @@ const newWaiver = declareForm({
   faultFields: { ITEM_UNKNOWN: 'item', ALREADY_WAIVED: 'item' },
   back: (_, { file }) => `/instruction/${file.slug}/dispenses`,
 });
-
-export const postWaiver: Screen = newWaiver.postOn(showWaivers);
 
 /** GET /instruction/:slug/dispenses: the items waived, each with its reason and act, and the form of another. */
 export async function showWaivers(visit: Visit): Promise<Response> {

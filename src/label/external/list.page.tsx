@@ -3,7 +3,7 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { isTeamRole } from '../candidatures/membership.queries.ts';
@@ -36,7 +36,7 @@ export const deletion = declareForm({
   back: (_visit, { slug }) => `${externalCallsPath}?supprime=${slug}`,
 });
 
-const restoration = declareForm({
+export const restoration = declareForm({
   load: loadOwn,
   form: ({ lang }, { slug }) => ({
     path: `/candidatures/${slug}/externe/restauration`,
@@ -46,8 +46,6 @@ const restoration = declareForm({
   refusals: externalRefusals,
   back: () => externalCallsPath,
 });
-
-export const postRestoration: Screen = restoration.postOn(showExternalCalls);
 
 /** GET /candidatures/externes */
 export async function showExternalCalls(visit: Visit): Promise<Response> {

@@ -2,7 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, form, hidden, those } from '#kit/http/route-line.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { editCallForm, newExternalForm } from './call.page.ts';
-import { postRestoration, showExternalCalls } from './list.page.tsx';
+import { restoration, showExternalCalls } from './list.page.tsx';
 import { decisionForm, downloadDecision, filingForm, postOutcome, showOutcome } from './outcome.page.tsx';
 
 const team = hidden(labelPermissions, 'candidature.edit');
@@ -17,5 +17,5 @@ export const externalRoutes: readonly Route[] = [
   ...form('/candidatures/:slug/externe/depot', lead, filingForm),
   ...form('/candidatures/:slug/externe/decision', lead, decisionForm),
   at('GET', '/candidatures/:slug/externe/decision/document', team, downloadDecision),
-  at('POST', '/candidatures/:slug/externe/restauration', lead, postRestoration),
+  at('POST', '/candidatures/:slug/externe/restauration', lead, restoration.postOn(showExternalCalls)),
 ];

@@ -24,7 +24,7 @@ import { filingWords } from './messages.ts';
 import { MissingList } from './missing-items.component.tsx';
 import { filingDoor, readFiling } from './queries.ts';
 
-const filing = declareForm({
+export const filing = declareForm({
   // `seen` is the posted one: if the draft changed since, the page shows a new form, whose box must be ticked again.
   load: async (visit) => ({ candidature: await ownDossier(visit), seen: (await visit.form()).text('seen') }),
   form: ({ lang }, { candidature, seen }) => ({
@@ -97,9 +97,6 @@ export const showFiling: Screen = async (visit) => {
     ),
   });
 };
-
-/** POST of the same: files, or shows the summary again, up to date, with every reason at once. */
-export const postFiling: Screen = filing.postOn(showFiling);
 
 type FormProps = {
   readonly visit: Visit;

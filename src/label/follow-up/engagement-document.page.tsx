@@ -7,7 +7,7 @@ import { may } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
@@ -91,7 +91,7 @@ function Due({ visit, commitment }: { visit: Visit; commitment: Commitment }) {
   );
 }
 
-const publication = declareForm({
+export const publication = declareForm({
   load: ({ params }) => params['slug'] ?? '',
   form: ({ lang }, slug) => ({
     path: `/candidatures/${slug}/engagements`,
@@ -107,8 +107,6 @@ const publication = declareForm({
   refusals: engagementRefusals,
   back: (_, slug) => `/candidatures/${slug}/engagements`,
 });
-
-export const postEngagementDocument: Screen = publication.postOn(showEngagementDocument);
 
 /** GET /candidatures/:slug/engagements: the « document d'engagement », made from the commitments themselves. */
 export async function showEngagementDocument(visit: Visit): Promise<Response> {

@@ -5,7 +5,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { readForm } from '#kit/http/form.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
@@ -64,7 +64,7 @@ export function Meetings({
 
 export const followUpPath = (slug: string) => `/candidatures/${slug}/suivi`;
 
-const newMeeting = declareForm({
+export const newMeeting = declareForm({
   load: async ({ ctx, viewer, params: { slug = '' } }) => {
     await followedCandidature(ctx, viewer, slug);
     return slug;
@@ -88,8 +88,6 @@ const newMeeting = declareForm({
   refusals: followUpRefusals,
   back: (_, slug) => followUpPath(slug),
 });
-
-export const postMeeting: Screen = newMeeting.postOn(showFollowUp);
 
 /** GET /candidatures/:slug/suivi: what became of each commitment, and the meetings. Anybody reads it. */
 export async function showFollowUp(visit: Visit): Promise<Response> {

@@ -2,8 +2,8 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, signedIn, those } from '#kit/http/route-line.ts';
 import { lifePermissions } from '../core/permissions.ts';
 import { downloadProof, followCommitmentScreens } from './commitment.page.tsx';
-import { postEngagementDocument, showEngagementDocument } from './engagement-document.page.tsx';
-import { postMeeting, showFollowUp } from './list.page.tsx';
+import { publication, showEngagementDocument } from './engagement-document.page.tsx';
+import { newMeeting, showFollowUp } from './list.page.tsx';
 
 const followUpWrite = those(lifePermissions, 'follow-up.write');
 
@@ -11,9 +11,9 @@ export const followUpRoutes: readonly Route[] = [
   at('GET', '/candidatures/:slug/engagements', everybody(), showEngagementDocument, {
     steady: true,
   } as const),
-  at('POST', '/candidatures/:slug/engagements', signedIn(), postEngagementDocument),
+  at('POST', '/candidatures/:slug/engagements', signedIn(), publication.postOn(showEngagementDocument)),
   at('GET', '/candidatures/:slug/suivi', everybody(), showFollowUp, { steady: true } as const),
-  at('POST', '/candidatures/:slug/suivi', followUpWrite, postMeeting),
+  at('POST', '/candidatures/:slug/suivi', followUpWrite, newMeeting.postOn(showFollowUp)),
   at('GET', '/candidatures/:slug/suivi/preuves/:id', everybody(), downloadProof),
   ...form('/candidatures/:slug/suivi/:id', followUpWrite, followCommitmentScreens),
 ];

@@ -32,7 +32,7 @@ import { type TeamLetter, teamLetters } from './queries.ts';
 export const lettersPath = (slug: string) => `/candidatures/${slug}/dossier/lettres`;
 
 /** Invites a signatory; each personal datum says what it is for. */
-const invitation = declareForm({
+export const invitation = declareForm({
   load: async ({ ctx, viewer, params: { slug = '' } }) => {
     await candidatureFor(ctx, viewer, 'letter.manage', slug);
     return slug;
@@ -104,7 +104,7 @@ function invitationOf({ params: { slug = '', id = '' } }: Visit): InvitationRow 
 }
 
 /** Writes again, with a new link. */
-const reminder = declareForm({
+export const reminder = declareForm({
   load: invitationOf,
   form: ({ lang }, { slug, invitationId }) => ({
     path: `${lettersPath(slug)}/${invitationId}/rappel`,
@@ -145,8 +145,6 @@ const revocation = declareForm({
   back: (_, { slug }) => lettersPath(slug),
 });
 
-export const postLetterInvitation: Screen = invitation.postOn(showLetters);
-export const postLetterReminder: Screen = reminder.postOn(showLetters);
 export const postLetterRevocation: Screen = revocation.postOn(showLetters);
 
 const tones: Readonly<Record<LetterState, string>> = {

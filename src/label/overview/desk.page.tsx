@@ -25,7 +25,7 @@ import { DepositList } from '../filing/deposit-list.component.tsx';
 import type { CandidatureEvent } from '../model/candidature-states.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 
-const noteAddition = declareForm({
+export const noteAddition = declareForm({
   load: ({ params }) => params['slug'] ?? '',
   form: ({ lang }, slug) => ({
     path: `/instruction/${slug}/notes`,
@@ -40,7 +40,7 @@ const noteAddition = declareForm({
   back: (_, slug) => `/instruction/${slug}#notes`,
 });
 
-const contactChange = declareForm({
+export const contactChange = declareForm({
   load: async (visit) => {
     const file = await deskOf(visit);
     return { slug: file.slug, people: await contactsOf(visit, file) };
@@ -144,12 +144,6 @@ export const showDesk: Screen = async (visit) => {
     ),
   });
 };
-
-/** POST /instruction/:slug/interlocuteur: entrusts the file to somebody else. */
-export const postContact: Screen = contactChange.postOn(showDesk);
-
-/** POST /instruction/:slug/notes: keeps a note for the office. */
-export const postNote: Screen = noteAddition.postOn(showDesk);
 
 /** Where the acts that the table of steps allows are done; those of other parts of the office have their own pages. */
 const places = [

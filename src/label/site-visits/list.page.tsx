@@ -2,7 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { findCandidature } from '../candidatures/queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
@@ -16,7 +16,7 @@ import { planFaultFields, planQuestions, readPlan } from './plan-form.page.ts';
 import { planSiteVisit } from './planning.actions.ts';
 import { siteVisitsOf } from './queries.ts';
 
-const planning = declareForm({
+export const planning = declareForm({
   load: async (visit) => {
     const { slug } = await deskOf(visit);
     const { call } = found(await findCandidature(visit.ctx, slug));
@@ -37,8 +37,6 @@ const planning = declareForm({
   next: ({ id }, _, { path }) => `${path}/${id}`,
   back: (_, { path }) => path,
 });
-
-export const postSiteVisit: Screen = planning.postOn(showSiteVisits);
 
 /** GET /instruction/:slug/visites: the visits of this file, and the form of another one. */
 export async function showSiteVisits(visit: Visit): Promise<Response> {

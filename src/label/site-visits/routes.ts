@@ -11,12 +11,12 @@ import {
   postSending,
   showSiteVisit,
 } from './detail.page.tsx';
-import { postSiteVisit, showSiteVisits } from './list.page.tsx';
-import { downloadVisitPhoto, postVisitReply, showTeamVisit } from './team.page.tsx';
+import { planning, showSiteVisits } from './list.page.tsx';
+import { downloadVisitPhoto, replyForm, showTeamVisit } from './team.page.tsx';
 
 export const siteVisitsRoutes: readonly Route[] = [
   at('GET', '/instruction/:slug/visites', instructionRead, showSiteVisits),
-  at('POST', '/instruction/:slug/visites', instructionKeep, postSiteVisit),
+  at('POST', '/instruction/:slug/visites', instructionKeep, planning.postOn(showSiteVisits)),
   at('GET', '/instruction/:slug/visites/:id', instructionRead, showSiteVisit),
   at('POST', '/instruction/:slug/visites/:id', instructionKeep, postPlanChange),
   at('POST', '/instruction/:slug/visites/:id/annulation', instructionKeep, postCancellation),
@@ -26,6 +26,6 @@ export const siteVisitsRoutes: readonly Route[] = [
   at('POST', '/instruction/:slug/visites/:id/envoi', instructionKeep, postSending),
   at('POST', '/instruction/:slug/visites/:id/cloture', instructionKeep, postClosing),
   at('GET', '/candidatures/:slug/dossier/visites/:id', signedIn(), showTeamVisit),
-  at('POST', '/candidatures/:slug/dossier/visites/:id', signedIn(), postVisitReply),
+  at('POST', '/candidatures/:slug/dossier/visites/:id', signedIn(), replyForm.postOn(showTeamVisit)),
   at('GET', '/candidatures/:slug/dossier/visites/:id/photos/:photo', signedIn(), downloadVisitPhoto),
 ];

@@ -58,7 +58,7 @@ const replyField = (field: string) => `reply-${field}`;
 const pathOf = (slug: string, id: string) => `/candidatures/${slug}/dossier/visites/${id}`;
 
 /** The team's one reply, on the whole and observation by observation. */
-const replyForm = declareForm({
+export const replyForm = declareForm({
   load: readableVisit,
   form: ({ lang }, { candidature, site }) => {
     const w = inLang(visitWords, lang);
@@ -94,8 +94,6 @@ const replyForm = declareForm({
   faultFields: { REPLY_EMPTY: 'said' },
   back: (_, { candidature, site }) => pathOf(candidature.slug, site.id),
 });
-
-export const postVisitReply: Screen = replyForm.postOn(showTeamVisit);
 
 /**
  * GET /candidatures/:slug/dossier/visites/:id: for the team, the plan, then the draft report and its reply; for all who may read the
