@@ -121,6 +121,7 @@ function ActButton({ visit, draft, act, label, about }: ButtonProps): VNode {
   );
 }
 
+/** Refused when the draft is no longer the one that was read. */
 export const draftAct = declareForm({
   load: openDraft,
   form: (_, { slug, version }) => ({

@@ -24,6 +24,7 @@ import { filingWords } from './messages.ts';
 import { MissingList } from './missing-items.component.tsx';
 import { filingDoor, readFiling } from './queries.ts';
 
+/** Files, or shows the summary again, up to date, with every reason at once. */
 export const filing = declareForm({
   // `seen` is the posted one: if the draft changed since, the page shows a new form, whose box must be ticked again.
   load: async (visit) => ({ candidature: await ownDossier(visit), seen: (await visit.form()).text('seen') }),

@@ -38,7 +38,7 @@ export function JuryFigures({ visit, jury, results }: Props) {
   if (!calibration) return null;
   const without = results.dossiers.filter((one) => one.figures === null);
   return (
-    <section>
+    <section aria-labelledby="figures">
       <h2 id="figures">{w.figures}</h2>
       {!calibration.identifiable && <Notice kind="warning" title={w.apart} text={w.apartHint} />}
       {calibration.groups.map((group, rank) => (
@@ -83,7 +83,7 @@ function GroupTable({ visit, jury, rows, caption }: GroupProps) {
   read.sort((a, b) => a.rawRank - b.rawRank || (a.id < b.id ? -1 : 1));
   return (
     <DataTable
-      caption={caption ?? w.figures}
+      caption={caption ?? `${w.raw}, ${w.calibrated}`}
       hideCaption={caption === null}
       rows={read}
       columns={[
