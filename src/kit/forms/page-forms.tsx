@@ -11,7 +11,6 @@ import { TypedText } from '../ui/typed-text.tsx';
 import { ErrorSummary } from './fields.tsx';
 import { buttonsOf, type FormSpec } from './form-spec.ts';
 import { versionField } from './form-version.ts';
-import { isConflictCode } from './hidden-version.ts';
 import { formWords } from './messages.ts';
 import { fieldsOf } from './questions.tsx';
 import { typedTexts } from './typed-answers.ts';
@@ -50,11 +49,6 @@ export function hasRefusedForm(visit: Visit): boolean {
 /** Whether this page is drawn for a form that was refused with this code. */
 export function wasRefusedWith(visit: Visit, code: string): boolean {
   return refusedForms.get(visit.request)?.codes?.includes(code) ?? false;
-}
-
-/** Whether this page is drawn for a form whose record changed after it was opened. */
-export function wasChangedMeanwhile(visit: Visit): boolean {
-  return refusedForms.get(visit.request)?.codes?.some(isConflictCode) ?? false;
 }
 
 /** Where a form stands on its page. */

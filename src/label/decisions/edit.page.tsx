@@ -2,7 +2,6 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { formWords } from '#kit/forms/messages.ts';
-import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -30,8 +29,6 @@ interface Writing extends DecisionFile {
   /** What a draft that nobody saved yet starts from. */
   readonly first: readonly FirstReason[];
 }
-
-const requestsThatSaved = new WeakSet<Request>();
 
 /** /decisions/:slug/projet: saves the draft, and sends it for approval when asked to and nothing is missing. */
 export const decisionDraft = actScreens<Writing, string, unknown>({
@@ -67,8 +64,6 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
       considerations: text?.considerations,
       ...Object.fromEntries(reasons),
     };
-    // Saving tidies what was typed: merging the two would show the person's own text as a colleague's.
-    const isOwnSave = requestsThatSaved.has(visit.request) && !hasRefusedForm(visit);
     return {
       title: w.title,
       lead: w.lead,
@@ -77,7 +72,7 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
         { path: decisionPath(visit), label: candidature.title[lang] },
       ],
       hidden: { seen: String(text?.version ?? 0) },
-      saved: isOwnSave ? undefined : stored,
+      saved: stored,
       questions: questionsOf(lang, candidature),
       button: [
         { label: steps.length === 1 ? w.handOnAlone : w.handOn, name: 'act', value: 'hand-on' },
@@ -93,7 +88,6 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
     if (faults.length > 0) return refuse(...faults);
     const saved = await writeDecision(ctx, viewer, { slug, text, seen: Number(form.text('seen')) });
     if (!saved.ok || form.text('act') !== 'hand-on') return saved;
-    requestsThatSaved.add(visit.request);
     const { version } = saved.value;
     const approval = { answer: 'approved', comment: '', place: decisionPlace(visit, candidature) } as const;
     const handed = await signDecision(ctx, viewer, { ...approval, slug, version }, keepAct(visit));
