@@ -2,9 +2,9 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
+import { memoize } from '#kit/base/memoize.ts';
 import { chromiumPath } from './chromium-path.ts';
 
-/** The minified one: a page compiles it anew each time. */
 const axeSource = readFileSync(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8');
 
 /** Chromium reads only the last `--disable-features`, so ours has to repeat Playwright's. */
@@ -82,12 +82,18 @@ function shapeOfPage(): string {
 /** Axe takes half a second a page, so it does not read again a shape in which it found nothing. */
 const soundShapes = new Set<string>();
 
+const sessionOf = memoize((page: Page) => page.context().newCDPSession(page));
+
+/** The content security policy would refuse a script element, and V8 compiles the source anew for each `page.evaluate`. */
+async function loadAxe(page: Page): Promise<void> {
+  await (await sessionOf(page)).send('Runtime.evaluate', { expression: axeSource });
+}
+
 /** What axe-core finds wrong on the page by WCAG 2.2 AA and its best practices: one readable line per element, none is []. */
 export async function axeViolations(page: Page): Promise<string[]> {
   const shape = await page.evaluate(shapeOfPage);
   if (soundShapes.has(shape)) return [];
-  // Evaluated, not added as a script element: the page's own content security policy would refuse that.
-  if (!(await page.evaluate('window.axe?.version'))) await page.evaluate(axeSource);
+  if (!(await page.evaluate('window.axe?.version'))) await loadAxe(page);
   await page.evaluate(endTransitions);
   const outcome = await page.evaluate<AxeOutcome>(
     `axe.run(document, ${JSON.stringify(axeOptions)}).then(({ violations }) => ({ violations }))`,

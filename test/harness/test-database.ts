@@ -30,6 +30,9 @@ async function open(load: Load): Promise<ConnectionSource> {
     ? await openOnServer()
     : await openInThread(await preparedArchive());
   sources.push(source);
+  const connection = await source.acquire();
+  // Otherwise PostgreSQL plans each statement six times at least, which on small tables costs more than running it.
+  await connection.exec('set plan_cache_mode = force_generic_plan').finally(() => source.release(connection));
   await load(source);
   await analyzeFilledTables(source);
   return source;
@@ -72,7 +75,7 @@ export async function openForServing(): Promise<ConnectionSource> {
 
 /** The embedded database in memory and without its worker, which saves two thread switches for each statement. */
 export async function openInThread(template: string): Promise<PgliteSource> {
-  const answer = await keepingExitCode(() => startEngine({ folder: null, template }));
+  const answer = await keepingExitCode(() => startEngine({ folder: null, template, statementsKept: 5_000 }));
   return pgliteSource(async (request) => {
     // Timers and I/O run between statements, as they do with a worker.
     await setImmediate();

@@ -25,8 +25,12 @@ interface Description {
   readonly components: { schemas: Readonly<Record<string, unknown>> };
 }
 
+const descriptions = new Map<string, Description>();
+
 async function described(world: World, prefix = ''): Promise<Description> {
-  return (await (await world.visitor().raw(`${prefix}/api/openapi.json`)).json()) as Description;
+  if (!descriptions.has(prefix))
+    descriptions.set(prefix, await (await world.visitor().raw(`${prefix}/api/openapi.json`)).json());
+  return descriptions.get(prefix) as Description;
 }
 
 /** What a schema of the description makes of a value: nothing, or the first thing wrong with it. */

@@ -43,7 +43,7 @@ export async function startEngine(
   });
   if (options.shared) synced?.supervise(options.shared);
   if (onCrash) reportCrashes(database, onCrash);
-  const statements = new PreparedStatements(database);
+  const statements = new PreparedStatements(database, options.statementsKept);
   let last: Promise<unknown> = Promise.resolve();
   return (request) => {
     const answered = last.then(() => answer(database, statements, request));
@@ -74,7 +74,7 @@ async function answer(
   try {
     if (request.verb === 'query')
       return { id: request.id, ...(await statements.query(request.sql, request.parameters)) };
-    if (request.verb === 'exec') await database.exec(request.sql);
+    if (request.verb === 'exec') await statements.exec(request.sql);
     if (request.verb === 'copy')
       await database.query(`copy ${request.target} from '/dev/blob'`, [], {
         blob: new Blob([request.rows]),

@@ -5,6 +5,8 @@ export interface WorkerOptions {
   readonly template: string | null;
   /** For a folder that is thrown away, or synced as a whole once it is closed. */
   readonly unsynced?: boolean;
+  /** How many statements stay prepared, where memory matters less than in a server. */
+  readonly statementsKept?: number;
   /** Memory that the supervisor and the worker both see, even during a statement. */
   readonly shared?: Int32Array;
 }

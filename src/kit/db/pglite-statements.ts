@@ -12,7 +12,6 @@ interface Statement {
 
 type Answer = Awaited<ReturnType<Connection['query']>>;
 
-const statementsKept = 500;
 /** Longer texts grow with their data and seldom come twice. */
 const longestText = 8_000;
 /** A plan made for short lists does not suit a long one. */
@@ -33,10 +32,17 @@ const errorResponse = 'E'.charCodeAt(0);
 export class PreparedStatements {
   readonly #database: PGlite;
   readonly #kept = new Map<string, Statement>();
+  readonly #statementsKept: number;
   #count = 0;
 
-  constructor(database: PGlite) {
+  constructor(database: PGlite, statementsKept = 500) {
     this.#database = database;
+    this.#statementsKept = statementsKept;
+  }
+
+  /** Statements without parameters, whose rows are not wanted. */
+  async exec(sql: string): Promise<void> {
+    decode(await this.#send(serialize.query(sql)));
   }
 
   async query(sql: string, parameters: readonly unknown[]): Promise<Answer> {
@@ -57,7 +63,7 @@ export class PreparedStatements {
       return answer;
     } finally {
       if (!keep) await this.#drop(sql);
-      if (this.#kept.size > statementsKept) await this.#drop(this.#kept.keys().next().value ?? '');
+      if (this.#kept.size > this.#statementsKept) await this.#drop(this.#kept.keys().next().value ?? '');
     }
   }
 
