@@ -64,9 +64,9 @@ const kinds: readonly Kind[] = [
     browser: true,
   },
   { name: 'races', files: ['test/races/*.test.ts'], untracked: true, server: 'required' },
-  { name: 'upgrade', files: ['test/upgrade/*.test.ts'] },
+  { name: 'upgrade', files: ['test/upgrade/*.test.ts'], untracked: true },
   { name: 'crash', files: ['test/crash/*.test.ts'], server: 'optional', apart: true, prepared: true },
-  { name: 'rules', files: ['src/**/*.test.ts'], quick: true },
+  { name: 'rules', files: ['src/**/*.test.ts'], untracked: true, quick: true },
   { name: 'commands', files: ['test/{commands,postgres}/*.test.ts'], apart: true, prepared: true },
   { name: 'house', files: ['test/house/*.test.ts'], quick: true },
 ];
