@@ -17,7 +17,10 @@ async function faultsOf(world: World): Promise<string[]> {
 
 story('a view that multiplies amounts by ten and publishes confidential ones is named', async (world) => {
   const visitor = world.visitor();
-  assert.match((await visitor.get('/en/journal/verification')).text, /Database definitions intact: [\d,]+ /);
+  assert.match(
+    (await visitor.get('/en/journal/verification')).text,
+    /The database structure \([^)]*\) is as the software expects\. Items checked: [\d,]+\./,
+  );
   const lead = await world.enter('mandate/territory-lead');
   await addFact(lead, 'soitec', 'valuation', { date: '2025', value: '77 123 456 €', confidential: 'yes' });
   await run(
@@ -45,7 +48,7 @@ story('a view that multiplies amounts by ten and publishes confidential ones is 
   const page = await visitor.get('/journal/verification');
   assert.match(
     page.root.querySelector('.notice[role=alert]')?.text ?? '',
-    /^Des définitions de la base.*register.standing_company_fact \(vue\)\s: modification/s,
+    /^La structure de la base n’est pas conforme.*register.standing_company_fact \(vue\)\s: modification/s,
   );
 
   await run(world, `create or replace view register.standing_company_fact as ${soundQuery}`);

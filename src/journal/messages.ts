@@ -46,7 +46,7 @@ export const journalWords = {
   },
   MISSING_ROW: { fr: 'une ligne manque ou n’est pas à sa place', en: 'an entry is missing or out of order' },
   PREVIOUS_DIFFERS: {
-    fr: 'la ligne ne porte pas l’empreinte de la précédente',
+    fr: 'la ligne ne contient pas l’empreinte de la précédente',
     en: 'the entry does not contain the checksum of the previous one',
   },
   HASH_DIFFERS: {

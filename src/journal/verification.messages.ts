@@ -25,11 +25,11 @@ export const verificationWords = {
     fr: (count: string) =>
       `La structure de la base (vues, fonctions, déclencheurs, colonnes…) est conforme à celle du logiciel. Éléments vérifiés : ${count}.`,
     en: (count: string) =>
-      `Database definitions intact: ${count} (views, functions, triggers, columns…) compared with the program’s.`,
+      `The database structure (views, functions, triggers, columns…) is as the software expects. Items checked: ${count}.`,
   },
   definitionsWrong: {
     fr: (count: string) =>
-      `Des définitions de la base ne sont pas celles du programme : les pages et les exports peuvent être faux. Écarts trouvés : ${count}.`,
+      `La structure de la base n’est pas conforme à celle du logiciel : les pages et les exports peuvent être faux. Écarts trouvés : ${count}.`,
     en: (count: string) =>
       `The database structure is not as the software expects: pages and exports may be wrong. Differences found: ${count}.`,
   },

@@ -204,10 +204,10 @@ test('the reference says otherwise: read, accept by the keyboard, take back', as
   await lead.page.waitForURL('**/acteurs/corrections');
   await keys.enters('link', /^Mises à jour Sirene/);
   await lead.heading('Mises à jour Sirene');
-  await lead.reads('Cessées (1)', 'Déménagées (1)', '2 unités jamais relevées');
+  await lead.reads('Cessées (1)', 'Déménagées (1)', 'Données Sirene à enregistrer pour 2 unités légales');
   await look(lead.page);
   await keys.enters('button', 'Enregistrer les données actuelles');
-  await lead.reads('2 unités relevées.');
+  await lead.reads('Données Sirene enregistrées pour 2 unités légales.');
   for (const box of await lead.page.locator('input[name=take]').all()) await box.uncheck();
   await keys.ticks('checkbox', 'Cocher GRAIN');
   await keys.enters('button', 'Accepter les lignes cochées');

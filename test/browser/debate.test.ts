@@ -138,7 +138,7 @@ test('a debate on five screens: code, floor, point of order, amendment, closed s
   await secretariat.getByLabel('Contre').fill('20');
   await secretariat.getByLabel('Abstentions').fill('2');
   await press(secretariat, 'Enregistrer la décision');
-  await secretariat.getByText('2 membres présents ou représentés n’ont été comptés nulle part').waitFor();
+  await secretariat.getByText('2 membres présents ou représentés n’ont pas été comptés').waitFor();
   assert.deepEqual(await axeViolations(secretariat), []);
   await picture(secretariat, 'closed-session-question');
   await secretariat.getByLabel('n’ont pas pris part au vote').check({ force: true });

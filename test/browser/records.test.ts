@@ -120,7 +120,7 @@ test('published in the page, the act has a file that stays, on pages that hold',
   await page.getByLabel('Prénom et nom de l’auteur').fill('Siège 1 (fictif)');
   await page.getByLabel('Qualité').fill('président');
   await page.getByRole('button', { name: 'Publier' }).click();
-  await page.getByText('ce fichier ne change plus').waitFor();
+  await page.getByText('Ce fichier ne sera plus modifié').waitFor();
   for (const path of ['/publicite', '/extrait', '']) await look(page, act + path);
   const corrections = `${base}/rectificatifs`;
   await page.goto(`${app.url}${corrections}/points/2/scrutins/1`);

@@ -24,7 +24,9 @@ export async function quorumIsMissing(street: Street): Promise<void> {
   await president.heading('Bureau du président');
   const closed = president.page.getByRole('button', { name: 'Ouvrir le point 2' });
   assert.equal(await closed.getAttribute('aria-disabled'), 'true');
-  await president.reads('Il manque 1 membre pour le quorum : aucun point ne peut s’ouvrir (L2121-17 CGCT).');
+  await president.reads(
+    'Il manque 1 membre pour le quorum : aucun point ne peut être ouvert (L2121-17 CGCT).',
+  );
   await president.reads('Quorum de 63 non atteint (62 présents). (L2121-17 CGCT)');
 
   await secretariat.presses('Arrivée du siège 63');

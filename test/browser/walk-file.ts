@@ -128,7 +128,7 @@ export async function leadFiles(street: Street): Promise<void> {
   await lead.follows('Dépôt', lead.page.locator('.view-tabs'));
   await lead.reads('Avant de déposer, remplissez chaque élément ou indiquez pourquoi il reste vide.');
   assert.equal(await leaveTheRestBlank(lead), 9);
-  await lead.reads('Rien ne manque : tout est rempli, ou laissé vide avec une raison.');
+  await lead.reads('Rien ne manque : tout est rempli, ou laissé vide avec une explication.');
   await lead.follows('Passer au dépôt');
   await lead.heading('Déposer le dossier');
   await lead.reads('environ 30 000 emplois', 'Structure 1 (fictive)', 'dossier.pdf');

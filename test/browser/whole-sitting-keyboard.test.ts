@@ -42,7 +42,7 @@ test('proxy, interest, modes, two voices and a secret ballot, by keyboard alone'
   await typesDay(secretariat, civilDay(new Date()));
   await secretariat.keys.enters('button', 'Enregistrer ce pouvoir');
   await secretariat.walker.reads('En vigueur');
-  await member.walker.reads(/Vous portez le pouvoir du siège 100/);
+  await member.walker.reads(/Vous détenez le pouvoir du siège 100/);
 
   await secretariat.keys.picks('Membre', '12', secretariat.walker.part('Intérêts déclarés'));
   await secretariat.keys.ticks('radio', 'Intérêt personnel à l’affaire');

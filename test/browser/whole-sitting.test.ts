@@ -45,7 +45,9 @@ moment('arrivals: the desk is warned until the code of the hall brings the quoru
     await secretariat.presses('Noter l’arrivée de ces membres');
     await secretariat.reads(first === '1' ? '8 présents sur 124.' : '62 présents sur 124.');
   }
-  await president.reads('Il manque 1 membre pour le quorum : aucun point ne peut s’ouvrir (L2121-17 CGCT).');
+  await president.reads(
+    'Il manque 1 membre pour le quorum : aucun point ne peut être ouvert (L2121-17 CGCT).',
+  );
   await inOrder('1-arrivals', { president, screen, nine: seats[9] });
   const code = (await screen.page.locator('.presence-code').textContent()) ?? '';
   await seats[9].writes('Code affiché dans la salle', code);
@@ -63,13 +65,13 @@ moment('voices: one gives a proxy from home, another’s is noted, a third decla
   await seats[100].writes('Membre qui reçoit le pouvoir', '7');
   await seats[100].presses('Donner pouvoir');
   await seats[100].reads('Vous avez donné pouvoir au siège 7. Il cesse dès que vous arrivez.');
-  await seats[7].reads('Vous portez le pouvoir du siège 100 : vous voterez aussi en son nom.');
+  await seats[7].reads('Vous détenez le pouvoir du siège 100 : vous voterez aussi en son nom.');
   await secretariat.opens(`${sitting}/pouvoirs`);
   await secretariat.writes('Membre qui donne pouvoir', '90');
   await secretariat.writes('Membre qui reçoit le pouvoir', '9');
   await secretariat.writes('Pouvoir daté du', civilDay(new Date()));
   await secretariat.presses('Enregistrer ce pouvoir');
-  await seats[9].reads('Vous portez le pouvoir du siège 90 : vous voterez aussi en son nom.');
+  await seats[9].reads('Vous détenez le pouvoir du siège 90 : vous voterez aussi en son nom.');
   await seats[12].unfolds('Déclarer un intérêt');
   await seats[12].presses('Je déclare un intérêt au point 3');
   await secretariat.reads(/Point 3, siège 12\s: intérêt personnel à l’affaire/);
@@ -162,7 +164,7 @@ moment('a latecomer takes their voice back: the proxy lapses before the eyes of 
   await seats[90].writes('Code affiché dans la salle', code);
   await seats[90].presses('Je suis arrivé');
   await screen.reads('66 présents sur 124.');
-  await seats[9].page.getByText('Vous portez le pouvoir').waitFor({ state: 'detached' });
+  await seats[9].page.getByText('Vous détenez le pouvoir').waitFor({ state: 'detached' });
   await secretariat.opens(`${sitting}/pouvoirs`);
   await secretariat.reads('Caduc : le mandant est arrivé');
 });

@@ -49,7 +49,7 @@ async function toldByPage(world: World, path: string): Promise<Told> {
   const page = await world.visitor().get(path);
   assert.equal(page.root.querySelectorAll('.count, .count-number').length, 0, 'no count on the page');
   assert.doesNotMatch(page.text, /nombre de voix|nombre d’abstentions|Votants|Suffrages exprimés/);
-  assert.match(page.text, /Sans vote|Sans scrutin/);
+  assert.match(page.text, /Sans vote|Il n’y a pas eu de scrutin/);
   const fact = (label: string) =>
     page.root
       .querySelectorAll('dl.facts div')

@@ -33,7 +33,7 @@ onEmpty('a new council reaches the rules of 2025 and 2026 by links alone', async
   await anna.submit('Convoquer le conseil');
   const convened = anna.path;
   await anna.follow(/copie/i);
-  await anna.submit('Envoyer la copie ou enregistrer la date', { 'Ou copie': journey.day() });
+  await anna.submit('Envoyer la copie ou enregistrer la date', { 'Ou date d’envoi': journey.day() });
   await anna.open(convened);
   await anna.follow('Conseil communautaire', 'Pouvoirs, intérêts et demandes');
   anna.sees('Représentant non rémunéré', 'Congé de maternité');

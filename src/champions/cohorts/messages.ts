@@ -102,7 +102,7 @@ export const cohortWords = {
   withdrawn: { fr: 'Promotion retirée', en: 'Cohort withdrawn' },
   yourResult: { fr: 'Votre résultat dans les sélections', en: 'Your selection results' },
   yourResultLead: {
-    fr: 'Votre évaluation à la date de publication. Les chiffres confidentiels y sont masqués, pour vous aussi.',
+    fr: 'Votre évaluation à la date de publication. Les chiffres confidentiels sont masqués, même pour vous.',
     en: 'Your evaluation on the publication date. Confidential figures are hidden here, even from you.',
   },
   publicResultLead: {

@@ -19,11 +19,11 @@ interface Metric {
 const assessed = (fr: string, en: string): Metric => ({ name: { fr, en }, unit: 'yes_no', assessed: true });
 
 const meanOfRates: Said = {
-  fr: 'Moyenne arithmétique des taux annuels entre les derniers exercices clos : trois exercices donnent deux taux.',
+  fr: 'Moyenne des taux de croissance annuels sur les derniers exercices clos. Par exemple, sur trois exercices, c’est la moyenne de deux taux.',
   en: 'Average of the yearly growth rates over the last financial years. Three years give two rates.',
 };
 const latest: Said = {
-  fr: 'Dernière valeur à la date de référence, si elle n’est pas périmée.',
+  fr: 'Dernière valeur connue à la date de référence, sauf si elle est trop ancienne.',
   en: 'Latest value at the reference date, unless it is too old.',
 };
 

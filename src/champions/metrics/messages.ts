@@ -20,7 +20,7 @@ const gaps: Readonly<Record<Gap, Said>> = {
     en: 'no data for the {year} financial year',
   },
   zero_base: {
-    fr: 'pas de taux de croissance à partir d’un chiffre d’affaires nul en {year}',
+    fr: 'la croissance ne peut pas être calculée, car le chiffre d’affaires est nul en {year}',
     en: 'growth cannot be calculated because turnover was zero in {year}',
   },
   foreign_currency: {

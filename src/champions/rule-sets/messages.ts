@@ -63,8 +63,8 @@ export const ruleWords = {
   more: { fr: 'Alternative, source, seuil incertain', en: 'Alternative, source, uncertain threshold' },
   alternative: { fr: 'Alternative', en: 'Alternative' },
   alternativeHint: {
-    fr: 'Pour accepter plusieurs cas, donnez une lettre à chacun. L’entreprise doit remplir toutes les conditions d’une même lettre.',
-    en: 'To allow several cases, give each one a letter. A company must meet all the conditions under one letter.',
+    fr: 'Pour accepter plusieurs cas, attribuez la même lettre aux conditions de chaque cas. L’entreprise doit remplir toutes les conditions d’au moins un cas.',
+    en: 'To allow several cases, give the conditions of each case the same letter. A company must meet all the conditions of at least one case.',
   },
   always: { fr: 'Toujours exigée', en: 'Always required' },
   oneOf: { fr: 'Au moins un de ces cas :', en: 'At least one of these cases:' },

@@ -77,7 +77,7 @@ export const showcaseWords = {
   fullRule: { fr: 'Voir le résultat publié', en: 'See the published result' },
   reading: { fr: 'Comprendre les chiffres', en: 'Understanding the figures' },
   definitions: {
-    fr: 'Les fonds levés additionnent les levées publiées, hors subventions et dette. « ≥ » signale un montant non communiqué ou dans une autre devise : rien n’est converti. La croissance d’un total porte sur les entreprises dont le chiffre est connu pour les deux années. Un chiffre inconnu ou non public n’est pas affiché et ne compte dans aucun total.',
+    fr: 'Les fonds levés sont le total des levées publiées, hors subventions et dette. Le signe « ≥ » indique qu’un montant n’est pas communiqué ou est dans une autre devise. Les devises ne sont pas converties. La croissance d’un total est calculée sur les entreprises dont le chiffre est connu pour les deux années. Les chiffres inconnus ou non publics ne sont ni affichés ni comptés dans les totaux.',
     en: 'Funds raised are the total of published funding rounds, excluding grants and debt. “≥” marks an amount that is undisclosed or in another currency: nothing is converted. Growth in a total covers only companies with figures for both years. A figure that is unknown or not public is not shown, and is left out of totals.',
   },
   reuse: { fr: 'Pour la presse et les partenaires', en: 'For press and partners' },

@@ -58,7 +58,7 @@ export const preparationWords = {
   create: { fr: 'Créer le brouillon', en: 'Create the draft' },
   secondTitle: { fr: 'Seconde convocation', en: 'Second notice' },
   secondLead: {
-    fr: 'Le quorum n’a pas été atteint. Convoqué de nouveau à trois jours francs au moins, le conseil délibère sans condition de quorum, uniquement sur les points repris (L2121-17 CGCT).',
+    fr: 'Le quorum n’a pas été atteint. Le conseil peut être convoqué de nouveau, avec un délai d’au moins trois jours francs. Il délibère alors sans condition de quorum, uniquement sur les points repris (L2121-17 CGCT).',
     en: 'There was no quorum. With a new notice of at least three clear days, the council can decide without a quorum, but only on the items carried over (L2121-17 CGCT).',
   },
   secondItems: { fr: 'Points repris', en: 'Items carried over' },
@@ -133,7 +133,7 @@ export const preparationWords = {
   resolutionText: { fr: 'Texte de la délibération', en: 'Text of the resolution' },
   saveItem: { fr: 'Enregistrer le point', en: 'Save the item' },
   carriedNote: {
-    fr: 'Point repris de la séance sans quorum. Son texte n’est pas modifiable : il deviendrait un nouveau point (L2121-17 CGCT).',
+    fr: 'Ce point est repris de la séance où le quorum n’a pas été atteint. Son texte n’est pas modifiable, car une modification en ferait un nouveau point (L2121-17 CGCT).',
     en: 'This item is carried over from the meeting without a quorum. You cannot edit it, as that would make it a new item (L2121-17 CGCT).',
   },
   note: { fr: 'Note explicative de synthèse', en: 'Explanatory note' },
@@ -151,7 +151,7 @@ export const preparationWords = {
   noteTheirs: { fr: 'Version enregistrée', en: 'Saved version' },
   pieces: { fr: 'Pièces', en: 'Attachments' },
   piecesLead: {
-    fr: 'Joignez les documents à lire par les membres : projet de délibération, rapport, convention. Ils ne sont plus modifiables après l’envoi.',
+    fr: 'Joignez les documents destinés aux membres : projet de délibération, rapport, convention. Ils ne sont plus modifiables après l’envoi de la convocation.',
     en: 'Attach what members need to read: draft resolution, report, agreement. You cannot change them after the notice is sent.',
   },
   piecesNone: { fr: 'Aucune pièce jointe.', en: 'No attachments.' },

@@ -103,7 +103,7 @@ story(
     assert.match(item.text, /quorum de 3 atteint \(7 présents\)/);
     assert.match(
       item.text,
-      /Vote ordinaire[^.]*Les statuts demandent une majorité dans chaque collège : le scrutin est public/,
+      /Vote ordinaire[^.]*Les statuts exigent une majorité dans chaque collège : le vote doit donc avoir lieu au scrutin public/,
     );
     const secret = await play.president.post(`${play.base}/points/1/scrutin`, {
       mode: 'secret',
@@ -132,7 +132,7 @@ story(
     const link = /\/conseil\/deliberations\/[\w-]+/.exec(page.body)?.[0] ?? '';
     assert.match(
       (await world.visitor().get(link)).text,
-      /[Pp]as de données SCDL : ce schéma est celui des délibérations publiques/,
+      /[Pp]as de données SCDL : ce format est réservé aux délibérations des collectivités/,
     );
     const english = await world.visitor().get(`/en${play.base}`);
     assert.match(

@@ -191,7 +191,10 @@ story(
     const play = await discussing(world, 63);
     const early = await callIn(play, 'secret');
     assert.equal(early.status, 422);
-    assert.match(early.text, /Le scrutin secret n’est pas demandé par un tiers[^.]*\. L2121-21 CGCT/);
+    assert.match(
+      early.text,
+      /Moins d’un tiers des membres présents ont demandé le scrutin secret\. L2121-21 CGCT/,
+    );
     const asks = async (seats: string, wanted: string) => {
       const form = (await play.secretariat.get(`${play.base}/pouvoirs`)).form('Enregistrer ces demandes');
       return play.secretariat.post(form.action, { ...form.fields, seats, wanted });
@@ -204,7 +207,10 @@ story(
     const page = await member.get(`${play.base}/ma-place`);
     const asked = await member.submit(page, 'Je demande le scrutin secret');
     assert.match(asked.text, /Scrutin secret : 21 demandes, il en faut 21\. Accordé\./);
-    assert.match((await callIn(play, 'public')).text, /Le scrutin secret est demandé par un tiers/);
+    assert.match(
+      (await callIn(play, 'public')).text,
+      /Un tiers des membres présents a demandé le scrutin secret/,
+    );
     assert.equal((await callIn(play, 'secret')).status, 200);
 
     await cast(member, play, 'Voter', 'against');

@@ -34,7 +34,7 @@ story('a convocation one day short is refused with its article and the lawful wa
   assert.match(refused.text, /pour une séance le 29 novembre 2026 ou après/);
   assert.match(
     refused.text,
-    /Convoquer en urgence pour la date prévue, avec un motif écrit : un jour franc au moins/,
+    /Convoquer en urgence pour la date prévue, avec un motif écrit et un délai d’au moins un jour franc/,
   );
   const later = await secretary.submit(await secretary.get(`${base}/preparation/seance`), 'Enregistrer', {
     'Jour de la séance': lawful,
@@ -253,7 +253,7 @@ story('members reply until the opening; what is expected is no quorum', async (w
   const follow = (await secretary.get(`${base}/convocation`)).text;
   assert.match(
     follow,
-    /1 annoncé sur 7 membres\. Quorum : 4\. D’après les réponses, il ne serait pas atteint/,
+    /1 présent attendu sur 7 membres\. Quorum : 4\. D’après les réponses, il ne serait pas atteint/,
   );
   assert.match(follow, /Le quorum est constaté en séance.*\(L2121-17 CGCT\)/);
   world.at('2026-11-29T17:30:00Z');

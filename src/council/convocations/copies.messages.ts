@@ -13,7 +13,10 @@ export const copyWords = {
     fr: 'Collez une colonne de tableur ou une liste. Chaque adresse reçoit son propre message, avec l’ordre du jour et le lien vers les notes.',
     en: 'Paste a spreadsheet column or a list. Each address gets its own message, with the agenda and the link to the notes.',
   },
-  sentOn: { fr: 'Ou copie déjà envoyée le', en: 'Or date sent, if the copy has already gone out' },
+  sentOn: {
+    fr: 'Ou date d’envoi, si la copie a déjà été envoyée',
+    en: 'Or date sent, if the copy has already gone out',
+  },
   button: { fr: 'Envoyer la copie ou enregistrer la date', en: 'Send the copy or save the date' },
   notYet: { fr: 'Aucun envoi enregistré.', en: 'Not recorded as sent.' },
   sent: { fr: (day: string) => `Envoyée le ${day}.`, en: (day: string) => `Sent on ${day}.` },

@@ -7,7 +7,7 @@ export const lateWords = {
       count === 1 ? '1 member needs the meeting notice' : `${count} members need the meeting notice`,
   },
   law: {
-    fr: 'Chaque membre en exercice doit être convoqué, même arrivé après l’envoi (L2121-10 CGCT). Un oubli peut faire annuler les délibérations.',
+    fr: 'Chaque membre en exercice doit être convoqué, même s’il a pris ses fonctions après l’envoi de la convocation (L2121-10 CGCT). Un oubli peut entraîner l’annulation des délibérations.',
     en: 'Every member in office must receive the notice, even one who joined after it was sent (L2121-10 CGCT). Otherwise a court may annul the resolutions.',
   },
   new_member: { fr: 'nouveau membre', en: 'new member' },

@@ -45,7 +45,7 @@ export const convocationWords = {
     en: (day: string) => `Send the notice today for a meeting on ${day} or later.`,
   },
   wayUrgent: {
-    fr: 'Convoquer en urgence pour la date prévue, avec un motif écrit : un jour franc au moins, le président en rend compte à l’ouverture et le conseil se prononce (L2121-12 al. 3 CGCT).',
+    fr: 'Convoquer en urgence pour la date prévue, avec un motif écrit et un délai d’au moins un jour franc. À l’ouverture, le président rend compte de l’urgence et le conseil se prononce (L2121-12 al. 3 CGCT).',
     en: 'Send an urgent notice for the planned date, with a written reason and at least one clear day. The chair explains the urgency when the meeting opens and the council decides (L2121-12 para. 3 CGCT).',
   },
   wayUrgentLater: {
@@ -66,7 +66,9 @@ export const convocationWords = {
   },
   byHand: {
     fr: (count: number) =>
-      count === 0 ? '' : `${count} sans adresse connue : à remettre par écrit, et à noter ici`,
+      count === 0
+        ? ''
+        : `${count} sans adresse connue : remettez la convocation sur papier, puis enregistrez la remise ici`,
     en: (count: number) =>
       count === 0 ? '' : `${count} without a known address: deliver on paper, then record it here`,
   },
@@ -146,7 +148,7 @@ export const convocationWords = {
   expectedTitle: { fr: 'Présence attendue', en: 'Expected attendance' },
   expected: {
     fr: (expected: number, inOffice: number) =>
-      `${expected} annoncé${expected > 1 ? 's' : ''} sur ${counted(inOffice, 'fr', 'membre')}`,
+      `${expected} présent${expected > 1 ? 's' : ''} attendu${expected > 1 ? 's' : ''} sur ${counted(inOffice, 'fr', 'membre')}`,
     en: (expected: number, inOffice: number) =>
       `${expected} of ${counted(inOffice, 'en', 'member')} expected`,
   },
@@ -189,8 +191,8 @@ export const convocationWords = {
   },
   replyTitle: { fr: 'Serez-vous présent ?', en: 'Will you attend?' },
   replyHint: {
-    fr: 'Vous pouvez modifier votre réponse jusqu’à l’ouverture. « Représenté » ne vaut pas pouvoir : vous devez aussi donner un pouvoir écrit (L2121-20 CGCT).',
-    en: 'You can change your reply until the meeting opens. "Represented" is not a proxy: you must also give a written proxy (L2121-20 CGCT).',
+    fr: 'Vous pouvez modifier votre réponse jusqu’à l’ouverture de la séance. Répondre « Représenté » ne suffit pas : vous devez aussi donner un pouvoir écrit (L2121-20 CGCT).',
+    en: 'You can change your reply until the meeting opens. Replying "Represented" is not enough: you must also give a written proxy (L2121-20 CGCT).',
   },
   holder: { fr: 'Représenté par', en: 'Represented by' },
   answer: { fr: 'Votre réponse', en: 'Your reply' },
@@ -252,7 +254,7 @@ export const convocationWords = {
   secondLink: { fr: 'Préparer la seconde convocation', en: 'Prepare the second notice' },
   secondHint: {
     fr: (items: number) =>
-      `${items} point${items > 1 ? 's sont restés' : ' est resté'} sans quorum : le conseil peut être convoqué de nouveau, à trois jours francs au moins, sans condition de quorum pour ${items > 1 ? 'eux' : 'lui'} (L2121-17 CGCT).`,
+      `${items} point${items > 1 ? 's n’ont' : ' n’a'} pas pu faire l’objet d’une délibération, faute de quorum. Après une seconde convocation, avec un délai d’au moins trois jours francs, aucun quorum n’est exigé pour ${items > 1 ? 'ces points' : 'ce point'} (L2121-17 CGCT).`,
     en: (items: number) =>
       `${items} item${items === 1 ? ' was' : 's were'} not decided for lack of a quorum. With a second notice of at least three clear days, no quorum is needed for ${items === 1 ? 'it' : 'them'} (L2121-17 CGCT).`,
   },
@@ -354,7 +356,7 @@ export const convocationRefusals: Readonly<Record<ConvocationCode, Said>> = {
     en: 'The reason for the urgency is missing.',
   },
   NOTHING_CARRIED: {
-    fr: 'Une seconde convocation reprend au moins un point de la séance sans quorum.',
+    fr: 'Une seconde convocation doit reprendre au moins un point de la séance où le quorum n’a pas été atteint.',
     en: 'A second notice must include at least one item from the meeting without a quorum.',
   },
   VIDEO_NOT_OPEN: {

@@ -81,7 +81,10 @@ story(
       (await copy({ Adresses: 'a@example.org\nmairie.example.org' })).text,
       /« mairie\.example\.org » n’est pas/,
     );
-    assert.match((await copy({ 'Ou copie': '2026-11-22' })).text, /La copie ne peut pas être antérieure/);
+    assert.match(
+      (await copy({ 'Ou date d’envoi': '2026-11-22' })).text,
+      /La copie ne peut pas être antérieure/,
+    );
     const sent = await copy({
       Adresses: 'Mairie <Mairie@example.org>; elu@example.org\nDurand\tmairie@example.org',
     });
@@ -95,7 +98,7 @@ story(
       ['elu@example.org', 'mairie@example.org'],
     );
     assert.match(messages.rows[0]?.body ?? '', /L5211-40-2.*1\. Soutien à une candidature\n2\. Vœu/s);
-    assert.equal((await copy({ 'Ou copie': '2026-11-23' })).status, 200);
+    assert.equal((await copy({ 'Ou date d’envoi': '2026-11-23' })).status, 200);
     assert.match((await world.visitor().get(base)).text, /Envoyée le 23 novembre 2026/);
   },
 );

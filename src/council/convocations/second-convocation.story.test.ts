@@ -132,7 +132,7 @@ story(
     president = await world.enter('mandate/council-president');
     await arrive(secretary, second, [1, 2]);
     const desk = await president.get(`${second}/bureau`);
-    assert.doesNotMatch(desk.text, /aucun point ne peut s’ouvrir/);
+    assert.doesNotMatch(desk.text, /aucun point ne peut être ouvert/);
     assert.match(desk.text, /Aucun quorum n’est exigé pour les points repris : ouvrez la séance/);
     await president.submit(desk, 'Ouvrir la séance');
     const item = await president.submit(await president.get(`${second}/bureau`), 'Ouvrir le point 1');

@@ -33,7 +33,7 @@ export const correctionWords = {
   },
   reason: { fr: 'Motif', en: 'Reason' },
   reasonHint: {
-    fr: 'Le motif est public. N’y indiquez rien d’un vote secret ni d’un huis clos.',
+    fr: 'Le motif est public. Ne mentionnez ni le vote d’un membre au scrutin secret, ni les propos tenus à huis clos.',
     en: 'The reason is public. Do not mention how anyone voted in a secret ballot, or what was said in closed session.',
   },
   save: { fr: 'Enregistrer le rectificatif', en: 'Save the correction' },
@@ -160,11 +160,11 @@ export const correctionRefusals = {
     en: 'The total must equal the number of members present or represented ({text}). If that number is wrong, correct the attendance first.',
   },
   BELOW_KNOWN: {
-    fr: 'Un total est inférieur au nombre de membres déjà notés ainsi (noms, déports, départs). Vérifiez les votes par nom.',
+    fr: 'Un des totaux est inférieur au nombre de membres déjà enregistrés dans cette catégorie (votes par nom, déports, départs). Vérifiez les votes par nom.',
     en: 'One of the totals is lower than the number of members already recorded in that category (votes by name, recusals, departures). Check the votes by name.',
   },
   POSITION_REQUIRED: {
-    fr: 'Ce rectificatif ajoute une voix au point {text}. Choisissez son vote.',
+    fr: 'Ce rectificatif ajoute un votant au point {text}. Choisissez son vote.',
     en: 'This correction adds a voter to item {text}. Choose their vote.',
   },
   HOLDER_HAS_PROXY: {

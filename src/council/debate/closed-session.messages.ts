@@ -18,7 +18,7 @@ export const closedSessionWords = {
   },
   lead: {
     fr: (members: number, article: string) =>
-      `Demandé par le président ou par ${numberWords(members, 'masculine')} membres, décidé sans débat, à la majorité absolue des membres présents ou représentés : une abstention pèse comme un vote contre (${article}).`,
+      `Le président ou ${numberWords(members, 'masculine')} membres peuvent demander le huis clos. Il est décidé sans débat, à la majorité absolue des membres présents ou représentés. Une abstention a le même effet qu’un vote contre (${article}).`,
     en: (members: number, article: string) =>
       `The chair or ${members} members can request a closed session. It is decided without debate, by an absolute majority of members present or represented. An abstention counts as a vote against (${article}).`,
   },

@@ -49,14 +49,14 @@ story(
     assert.equal(blank.status, 422);
     assert.match(blank.text, /Saisissez le code affiché sur l’écran de la salle\. L2121-17 CGCT \[I\]/);
     const mistaken = await arrive(wrong);
-    assert.match(mistaken.text, /Ce code est incorrect.*4 essais encore\./);
+    assert.match(mistaken.text, /Ce code est incorrect.*Il vous reste 4 essais\./);
     assert.doesNotMatch(mistaken.body, new RegExp(code));
     await play.secretariat.submit(await play.secretary(), 'Générer un nouveau code');
     const fresh = await play.code();
     const old = await arrive(code);
     if (fresh !== code) assert.match(old.text, /Ce code n’est plus valable\. Saisissez le nouveau code/);
     const other = ['BBBB', 'CCCC'].find((one) => one !== fresh && one !== code) ?? 'DDDD';
-    for (const left of ['3 essais', '2 essais', '1 essai', 'Plus aucun essai'])
+    for (const left of ['3 essais', '2 essais', '1 essai', 'Il ne vous reste aucun essai'])
       assert.match((await arrive(other)).text, new RegExp(`${left}`));
     const locked = await arrive(fresh);
     assert.equal(locked.status, 422);
@@ -323,13 +323,13 @@ story('a closed session: asked, counted, granted; nothing of it is on the public
   assert.equal(few.status, 422);
   assert.match(
     few.text,
-    /n’est pas noté présent.*cinq membres au moins.*5 membres présents ou représentés n’ont été comptés nulle part/,
+    /n’est pas noté présent.*cinq membres au moins.*5 membres présents ou représentés n’ont pas été comptés/,
   );
   assert.match(few.text, /L2121-18, L5211-11 CGCT/);
   const body = new URLSearchParams('by=members&seats=3&seats=8');
   const ticked = await (await play.president.raw(`${play.base}/huis-clos`, { method: 'POST', body })).text();
   assert.deepEqual(ticked.match(/(?<=name="seats" value=")\d+(?=" checked)/g), ['3', '8']);
-  assert.match((await decide({ by: 'president', ...counts, for: '60' })).text, /15 voix de trop/);
+  assert.match((await decide({ by: 'president', ...counts, for: '60' })).text, /Le total dépasse de 15 voix/);
   assert.match(
     (await decide({ by: 'president', for: 'x', against: '', abstain: '' })).text,
     /Saisissez trois nombres/,

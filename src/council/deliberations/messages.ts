@@ -50,7 +50,7 @@ export const deliberationWords = {
     en: 'For an appointment, votes are counted by candidate and shown in the result (L2121-21 CGCT).',
   },
   noBallot: {
-    fr: 'Sans scrutin : une seule candidature, il n’y a donc aucune voix à compter (L2121-21 CGCT).',
+    fr: 'Il n’y a pas eu de scrutin, car il n’y avait qu’une candidature (L2121-21 CGCT).',
     en: 'There was only one candidate, so no ballot was held (L2121-21 CGCT).',
   },
   attendance: { fr: 'Chiffres de la séance', en: 'Meeting figures' },
@@ -233,7 +233,7 @@ export const deliberationFormWords = {
   },
   number: { fr: 'Numéro de la délibération', en: 'Resolution number' },
   numberHint: {
-    fr: 'Modifiable jusqu’à la publication. 15 lettres, chiffres, points ou tirets au plus. Si une autre délibération non publiée a reçu ce numéro automatiquement, les deux numéros sont échangés.',
+    fr: 'Le numéro est modifiable jusqu’à la publication. Utilisez au plus 15 caractères : lettres, chiffres, points ou tirets. Si une autre délibération non publiée a reçu ce numéro automatiquement, les deux numéros sont échangés.',
     en: 'It can be changed until publication. Use up to 15 letters, digits, dots or dashes. If another unpublished resolution was given this number automatically, the two numbers are swapped.',
   },
   numbered: {
@@ -345,7 +345,7 @@ export const deliberationFormWords = {
     en: 'There are more votes than members who could vote.',
   },
   CHANGED_MEANWHILE: {
-    fr: 'Quelqu’un d’autre a complété cette délibération entre-temps : ce qui est enregistré est rappelé sous chaque champ. Comparez, puis enregistrez de nouveau.',
+    fr: 'Quelqu’un d’autre a complété cette délibération entre-temps. Les valeurs enregistrées sont affichées sous chaque champ. Comparez-les, puis enregistrez de nouveau.',
     en: 'Someone else has just edited this resolution. The saved values are shown under each field. Compare them, then save again.',
   },
   SIRET_PATTERN: { fr: 'Un SIRET a quatorze chiffres.', en: 'A SIRET has fourteen digits.' },

@@ -199,7 +199,7 @@ story(
     assert.throws(() => opened.form('Prendre acte du point 1'), 'the button is there, and says why not');
     assert.match(
       opened.text,
-      /Prendre acte du point 1 Le conseil ne peut pas prendre acte des comptes, du budget,[^.]*\. \(L1612-12, L2312-2, L2121-21 CGCT\)/,
+      /Prendre acte du point 1 Le conseil ne peut pas se contenter de prendre acte des comptes, du budget,[^.]*\. \(L1612-12, L2312-2, L2121-21 CGCT\)/,
     );
     const forced = await play.president.post(`${play.base}/points/1/prise-acte`, { once: 'note-the-budget' });
     assert.equal(forced.status, 422);

@@ -36,7 +36,7 @@ export const associationRest: Pick<
     article: statutes,
     mark: 'I',
     says: {
-      fr: 'le quorum que les statuts demandent reste exigé même si la moitié des membres sont intéressés à l’affaire',
+      fr: 'le quorum fixé par les statuts reste exigé même si la moitié des membres sont intéressés à l’affaire',
       en: 'the quorum set by the articles of association still applies even if half of the members have an interest in the matter',
     },
     why: undeclared,
@@ -46,7 +46,7 @@ export const associationRest: Pick<
 const contract = 'loi du 1er juillet 1901, art. 1 et 5 ; statuts';
 
 const byAnalogy: Said = {
-  fr: 'la loi de 1901 laisse ce point aux statuts ; faute de clause déclarée, Totem reprend la règle des conseils',
+  fr: 'la loi de 1901 renvoie aux statuts sur ce point ; si aucune clause n’est saisie, Totem applique la règle des conseils',
   en: 'the law of 1901 leaves this to the articles of association; if no clause is entered, Totem applies the rule for councils',
 };
 const silent: Said = {
@@ -266,7 +266,7 @@ export const association: Profile = {
       article: null,
       mark: 'I',
       says: {
-        fr: 'pas de données SCDL : ce schéma est celui des délibérations publiques',
+        fr: 'pas de données SCDL : ce format est réservé aux délibérations des collectivités',
         en: 'no SCDL data: that format is for the resolutions of public bodies',
       },
       why: {

@@ -83,7 +83,7 @@ export const alsaceMoselle: Profile = {
       article: 'L2541-2 CGCT',
       mark: 'I',
       says: {
-        fr: 'trois jours au moins avant la séance ; comptés francs par prudence',
+        fr: 'trois jours au moins avant la séance ; par prudence, Totem compte des jours francs',
         en: 'at least three days before the meeting; counted as clear days, to be safe',
       },
       why: uncounted,

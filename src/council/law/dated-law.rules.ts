@@ -24,7 +24,7 @@ const representativesBefore: DatedRule = {
   mark: 'L',
   since: null,
   says: {
-    fr: 'le représentant désigné en application de la loi dans un organisme ne participe pas aux décisions qui lui attribuent un contrat de la commande publique, une garantie d’emprunt ou une aide ; il sort alors du nombre de membres en exercice',
+    fr: 'le représentant désigné en application de la loi dans un organisme ne participe pas aux décisions qui attribuent à cet organisme un contrat de la commande publique, une garantie d’emprunt ou une aide ; il n’est alors pas compté parmi les membres en exercice',
     en: 'a member appointed by law to represent the council on a body takes no part in decisions that award it a public contract, a loan guarantee or a grant, and is then not counted among the members in office',
   },
 };
@@ -33,7 +33,7 @@ const representatives: DatedRule = {
   mark: 'S',
   since: reformDay,
   says: {
-    fr: 'le représentant désigné dans un organisme, sans rémunération ni avantage particulier, vote et compte dans le quorum, même pour une subvention ; il ne se retire, et ne sort du nombre de membres en exercice, que pour l’attribution d’un contrat de la commande publique',
+    fr: 'le représentant désigné dans un organisme, sans rémunération ni avantage particulier, vote et compte dans le quorum, même pour une subvention ; il se retire uniquement pour l’attribution d’un contrat de la commande publique, et n’est alors pas compté parmi les membres en exercice',
     en: 'a member appointed to a body without pay or special benefit votes and counts in the quorum, even on a grant; they withdraw, and are not counted among the members in office, only when a public contract is awarded',
   },
 };
@@ -95,7 +95,7 @@ export const smallCommuneRule: DatedRule = {
   mark: 'S',
   since: null,
   says: {
-    fr: 'une commune de moins de 3 500 habitants ne doit la note explicative et les cinq jours francs que pour une installation classée (L511-1 du code de l’environnement)',
+    fr: 'dans une commune de moins de 3 500 habitants, la note explicative et le délai de cinq jours francs ne sont obligatoires que pour une installation classée (L511-1 du code de l’environnement)',
     en: 'in a commune with fewer than 3,500 inhabitants, the explanatory note and five clear days’ notice are required only for items about an environmentally regulated site (L511-1 of the environment code)',
   },
 };

@@ -118,7 +118,7 @@ export const epci: Profile = {
       article: 'L2121-21 CGCT',
       mark: 'L',
       says: {
-        fr: 'le scrutin est secret si le tiers des membres présents le demande ; le secret l’emporte sur le public',
+        fr: 'le scrutin est secret si le tiers des membres présents le demande ; cette demande l’emporte sur une demande de scrutin public',
         en: 'the ballot is secret if a third of the members present ask for it; a request for a secret ballot takes priority',
       },
     },
@@ -189,11 +189,11 @@ export const epci: Profile = {
       article: 'L2121-20 CGCT',
       mark: 'I',
       says: {
-        fr: 'sans aucun suffrage exprimé, le texte n’est pas adopté, comptes compris',
+        fr: 'si aucun suffrage n’est exprimé, le texte n’est pas adopté, même pour le vote des comptes',
         en: 'if no votes are cast, the text is not adopted, even in a vote on the accounts',
       },
       why: {
-        fr: 'la loi ne dit rien d’un scrutin où tous s’abstiennent : il n’y a ni majorité ni unanimité',
+        fr: 'la loi ne prévoit pas le cas où tous les membres s’abstiennent : il n’y a ni majorité ni unanimité',
         en: 'the law is silent on a ballot where all abstain: there is neither a majority nor unanimity',
       },
     },
@@ -215,7 +215,7 @@ export const epci: Profile = {
       article: null,
       mark: 'I',
       says: {
-        fr: 'dans les données ouvertes (SCDL), les bulletins blancs et nuls d’un scrutin secret restent hors de VOTE_REEL',
+        fr: 'dans les données ouvertes (SCDL), les bulletins blancs et nuls d’un scrutin secret ne sont pas comptés dans VOTE_REEL',
         en: 'in open data (SCDL), blank and spoilt ballots of a secret vote are left out of VOTE_REEL',
       },
       why: {

@@ -20,7 +20,7 @@ export const videoRuleWords: {
   videoSittings: {
     title: { fr: 'Siéger en visioconférence', en: 'Meeting by video' },
     value: (value) =>
-      value === 'yes' ? { fr: 'permis', en: 'allowed' } : { fr: 'pas permis', en: 'not allowed' },
+      value === 'yes' ? { fr: 'permis', en: 'allowed' } : { fr: 'non permis', en: 'not allowed' },
   },
   liveBroadcast: {
     title: { fr: 'Diffusion en direct', en: 'Live broadcast' },
@@ -246,10 +246,10 @@ export const profileWords = {
   inferred: {
     fr: (count: number) =>
       count > 1
-        ? `${count} de ces règles sont des inférences : les textes consultés ne les précisent pas. Elles sont signalées, avec leur justification.`
-        : `${count} de ces règles est une inférence : les textes consultés ne la précisent pas. Elle est signalée, avec sa justification.`,
+        ? `${count} de ces règles sont des interprétations : les textes consultés ne les précisent pas. Elles sont signalées, avec leur justification.`
+        : `${count} de ces règles est une interprétation : les textes consultés ne la précisent pas. Elle est signalée, avec sa justification.`,
     en: (count: number) =>
-      `${count} of these rules ${count === 1 ? 'is an inference' : 'are inferences'}: the laws we consulted do not cover ${count === 1 ? 'it' : 'them'}. ${count === 1 ? 'It is' : 'They are'} marked and explained.`,
+      `${count} of these rules ${count === 1 ? 'is an interpretation' : 'are interpretations'}: the laws we consulted do not cover ${count === 1 ? 'it' : 'them'}. ${count === 1 ? 'It is' : 'They are'} marked and explained.`,
   },
   convene: { fr: 'Convoquer', en: 'Convening' },
   recall: { fr: 'Rappel que le quorum n’est plus exigé', en: 'Reminder that no quorum is required' },
@@ -277,6 +277,6 @@ export const profileWords = {
   statutesArticle: { fr: 'Articles des statuts', en: 'Relevant articles of association' },
   statutesArticleHint: {
     fr: 'Par exemple : articles 9 et 11 des statuts. Ils sont cités à côté de chaque décision.',
-    en: 'For example: articles 9 and 11 of the articles of association. They are cited beside each decision.',
+    en: 'For example: articles 9 and 11. They are cited beside each decision.',
   },
 } as const;

@@ -28,7 +28,7 @@ export const semesterReadings: Readonly<Record<SemesterReading, ProfileRules['se
     article,
     mark: 'I',
     says: {
-      fr: 'six mois au plus, de date à date, séparent deux séances qui réunissent tous les membres en un seul lieu',
+      fr: 'les séances qui réunissent tous les membres en un seul lieu sont espacées de six mois au plus, de date à date',
       en: 'meetings with all members in one place are at most six months apart',
     },
     why: unsettled,

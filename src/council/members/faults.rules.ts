@@ -224,7 +224,7 @@ export const endingArticles: Readonly<Record<Ending, MemberArticle>> = {
   lost_mandate: {
     article: 'L273-5 du code électoral',
     mark: 'S',
-    fr: 'il faut être conseiller municipal pour siéger à l’EPCI',
+    fr: 'il faut être conseiller municipal pour siéger au conseil de l’EPCI',
     en: 'only a municipal councillor can be a member of the EPCI',
   },
   term_ended: {

@@ -67,7 +67,7 @@ export const membersImportWords = {
     en: (name: string) => `Répertoire national des élus: ${name}.`,
   },
   seatsProposed: {
-    fr: 'Ce fichier ne numérote pas les sièges : les sièges libres sont proposés dans l’ordre du fichier. S’il en manque, les dernières lignes restent sans numéro.',
+    fr: 'Ce fichier ne contient pas de numéros de siège : les sièges libres sont proposés dans l’ordre du fichier. S’il n’y a pas assez de sièges libres, les dernières lignes restent sans numéro.',
     en: 'This file has no seat numbers, so free seats are suggested in file order. If there are too few, the last rows get no number.',
   },
   groupProposed: {

@@ -164,7 +164,7 @@ export const memberFormWords = {
   },
   email: { fr: 'Adresse électronique', en: 'E-mail' },
   emailHint: {
-    fr: 'Pour se connecter et voter. Laissez vide si elle n’est pas connue.',
+    fr: 'Elle permet au membre de se connecter et de voter. Laissez vide si vous ne la connaissez pas.',
     en: 'Needed to sign in and vote. Leave blank if you do not know it.',
   },
   group: { fr: 'Groupe', en: 'Group' },
@@ -234,7 +234,7 @@ export const memberFormWords = {
   NAME_REQUIRED: { fr: 'Saisissez le nom.', en: 'Enter the name.' },
   NAME_TOO_LONG: { fr: 'Le nom dépasse 200 caractères.', en: 'The name is over 200 characters.' },
   presidentLead: {
-    fr: 'Choisissez le membre élu par l’assemblée. Il peut laisser la saisie des séances au secrétariat. Il lui faut une adresse électronique pour se connecter.',
+    fr: 'Choisissez le membre élu président par l’assemblée. Il a besoin d’une adresse électronique pour se connecter, mais peut laisser le secrétariat faire toute la saisie en séance.',
     en: 'Choose the member elected by the assembly. The president needs an e-mail address to sign in, but can leave all data entry during meetings to the clerk.',
   },
   member: { fr: 'Membre', en: 'Member' },

@@ -55,7 +55,7 @@ export const renewalWords = {
   arriving: { fr: (n: number) => `Nouveaux membres : ${n}`, en: (n: number) => `New members: ${n}` },
   leaving: { fr: (n: number) => `Membres sortants : ${n}`, en: (n: number) => `Outgoing members: ${n}` },
   effects: {
-    fr: 'Ceux qui restent gardent leur compte. Ceux qui arrivent reçoivent un message. À la date d’effet, ceux qui partent perdent leur accès, et les suppléances prennent fin.',
+    fr: 'Les membres reconduits conservent leur compte. Les nouveaux membres reçoivent un message. À la date d’effet, les membres sortants perdent leur accès et les suppléances prennent fin.',
     en: 'Continuing members keep their accounts. New members receive a message. On the effective date, outgoing members lose access and all substitutes’ appointments end.',
   },
   confirm: { fr: 'Confirmer le renouvellement', en: 'Confirm the new membership' },

@@ -14,12 +14,12 @@ export const substituteRefusalWords: Readonly<Record<SubstituteRefusal, Said>> =
     en: 'This seat has no substitute on that date. Appoint one first on the Members page.',
   },
   SUBSTITUTE_SITS: {
-    fr: 'Le suppléant siège à cette place et vote. Pour reprendre la place, le titulaire doit faire noter son arrivée.',
+    fr: 'Le suppléant occupe ce siège et vote. Pour reprendre sa place, le titulaire doit faire enregistrer son arrivée.',
     en: 'The substitute is voting for this seat. To take it back, the member must have their arrival recorded.',
   },
   SUBSTITUTE_NOT_SITTING: {
-    fr: 'Le suppléant ne siège pas en ce moment : le secrétariat le note quand le titulaire est absent.',
-    en: 'The substitute is not standing in at the moment. The secretariat records this when the member is absent.',
+    fr: 'Le suppléant ne siège pas en ce moment. Si le titulaire est absent, le secrétariat doit d’abord enregistrer que le suppléant le remplace.',
+    en: 'The substitute is not standing in at the moment. If the member is absent, the secretariat must first record that the substitute is standing in.',
   },
   TITULAR_PRESENT: {
     fr: 'Le titulaire est présent : enregistrez d’abord son départ.',
@@ -51,12 +51,12 @@ export const substituteWords = {
   none: { fr: 'Aucun suppléant n’est nommé.', en: 'No substitute has been appointed.' },
   name: { fr: 'Nommer un suppléant', en: 'Appoint a substitute' },
   nameLead: {
-    fr: 'Pour la commune qui n’a qu’un siège. Le suppléant reçoit les convocations ; il siège et vote quand le titulaire, absent, l’a annoncé au président.',
+    fr: 'Uniquement pour une commune qui n’a qu’un siège. Le suppléant reçoit les convocations. Il siège et vote quand le titulaire est absent et en a prévenu le président.',
     en: 'For a commune with only one seat. The substitute receives meeting notices, and attends and votes when the member is away and has told the president.',
   },
   unchecked: {
     fr: 'Le suppléant est désigné par la loi : le suivant de la liste, ou selon le tableau du conseil municipal (L273-10 et L273-12 du code électoral). Totem ne le vérifie pas.',
-    en: 'The law decides who the substitute is: the next person on the electoral list, or in the municipal council’s order of precedence (L273-10 and L273-12 of the electoral code). Totem does not check this.',
+    en: 'The law decides who the substitute is: the next person on the list of candidates, or in the municipal council’s order of precedence (L273-10 and L273-12 of the electoral code). Totem does not check this.',
   },
   nameGiven: {
     fr: (name: string) => `En répétition, le nom est attribué automatiquement : « ${name} ».`,
@@ -70,8 +70,8 @@ export const substituteWords = {
   },
   end: { fr: 'Mettre fin à la suppléance', en: 'End the appointment' },
   endLead: {
-    fr: 'Le siège n’a plus de suppléant à partir de cette date. Ses votes passés sont conservés.',
-    en: 'The seat has no substitute from that date. Their past votes are kept.',
+    fr: 'Le siège n’a plus de suppléant à partir de cette date. Les votes passés du suppléant sont conservés.',
+    en: 'The seat has no substitute from that date. The substitute’s past votes are kept.',
   },
   ends: { fr: 'N’est plus suppléant à partir du', en: 'No longer a substitute from' },
   history: { fr: 'Les suppléants de ce siège', en: 'Substitutes for this seat' },

@@ -80,7 +80,10 @@ story('the substitute makes the quorum and votes; the member who arrives ends it
   assert.match(waiting.text, /Suppléant au siège 12 .*Vous siégez quand le titulaire est absent/);
   const alone = await second.post(`${own(play)}/presence`, { kind: 'arrived', code: await play.code() });
   assert.equal(alone.status, 422);
-  assert.match(alone.text, /le secrétariat le note quand le titulaire est absent\. L5211-6 CGCT/);
+  assert.match(
+    alone.text,
+    /Si le titulaire est absent, le secrétariat doit d’abord enregistrer que le suppléant le remplace\. L5211-6 CGCT/,
+  );
   const short = await play.president.post(`${play.base}/ouverture`, { once: 'sixty-two-present' });
   assert.match(short.text, /Quorum de 63 non atteint \(62 présents\)/);
   const noted = await sits(play);
@@ -98,7 +101,7 @@ story('the substitute makes the quorum and votes; the member who arrives ends it
   const form = (await second.get(own(play))).form('Voter');
   const usurped = await titular.post(form.action, { ...form.fields, choice: 'against', once: 'from-afar-1' });
   assert.equal(usurped.status, 422);
-  assert.match(usurped.text, /Le suppléant siège à cette place et vote/);
+  assert.match(usurped.text, /Le suppléant occupe ce siège et vote/);
   assert.match(usurped.text, /Votre suppléant siège depuis 18:00/);
   const voted = await second.post(form.action, { ...form.fields, choice: 'for' });
   assert.match(voted.text, /Votre vote est enregistré/);
@@ -179,7 +182,7 @@ story(
       once: 'for-12-no',
     });
     assert.equal(both.status, 422);
-    assert.match(both.text, /Le suppléant siège à cette place et vote/);
+    assert.match(both.text, /Le suppléant occupe ce siège et vote/);
     await second.post(form.action, { ...form.fields, choice: 'for' });
     world.at('2026-11-23T17:20:00Z');
     await play.secretariat.submit(await play.secretary(), 'Départ du suppléant du siège 12');

@@ -96,9 +96,9 @@ export const recordWords = {
   adoptTitle: { fr: 'Adoption du procès-verbal', en: 'Adoption of the minutes' },
   adoptLead: {
     fr: (version: number) =>
-      `La version ${version} est soumise au début d’une séance suivante, qui l’adopte et peut demander des corrections (L2121-15 CGCT). Elle n’est ensuite plus modifiable.`,
+      `La version ${version} est soumise au conseil au début d’une prochaine séance. Le conseil l’adopte et peut demander des corrections (L2121-15 CGCT). Elle n’est ensuite plus modifiable.`,
     en: (version: number) =>
-      `Version ${version} is submitted at the start of a later meeting, which adopts it and may request corrections (L2121-15 CGCT). After that it cannot be edited.`,
+      `Version ${version} is submitted at the start of a later meeting. The council adopts it and may request corrections (L2121-15 CGCT). After that it cannot be edited.`,
   },
   correctAdoption: {
     fr: 'Corriger l’adoption ou une date de signature',
@@ -284,7 +284,7 @@ const sentences: Readonly<Record<RecordRefusalCode, Said>> = {
     en: 'One of these seats is vacant or does not exist.',
   },
   SECRETARY_NEVER_CAME: {
-    fr: 'Un de ces membres n’a pas été noté présent : un secrétaire est un membre qui assiste à la séance.',
+    fr: 'Un de ces membres n’a pas été noté présent. Choisissez les secrétaires parmi les membres qui assistent à la séance.',
     en: 'One of these members is not recorded as present. A secretary must attend the meeting.',
   },
   NAMED_TWICE: { fr: 'Un membre est choisi deux fois.', en: 'The same member has been selected twice.' },
@@ -309,7 +309,7 @@ const sentences: Readonly<Record<RecordRefusalCode, Said>> = {
     en: 'Finalise a version of the draft before recording its adoption.',
   },
   VERSION_NOT_LAST: {
-    fr: 'Ce n’est pas la dernière version arrêtée : relisez, puis adoptez la dernière.',
+    fr: 'Une version plus récente a été arrêtée. Relisez-la, puis enregistrez son adoption.',
     en: 'A newer version has been finalised. Check it, then record its adoption.',
   },
   NAMED_SINCE_SETTLED: {

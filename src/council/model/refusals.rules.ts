@@ -85,7 +85,7 @@ export type CouncilRefusal =
 const police: Article = {
   article: 'L2121-16 CGCT',
   fr: 'le président a seul la police de l’assemblée : il ouvre et clôt les points et les scrutins',
-  en: 'only the president keeps order, and opens and closes items and ballots',
+  en: 'only the president may keep order in the meeting and open and close items and ballots',
 };
 const quorum: Article = {
   article: 'L2121-17 CGCT',
@@ -110,7 +110,7 @@ const ballotRequests: Article = {
 };
 const video: Article = {
   article: 'L5211-11-1 CGCT',
-  fr: 'en visioconférence : ni élection ni budget primitif, et scrutin public seulement ; si le scrutin secret est accordé, le point est reporté',
+  fr: 'en visioconférence, le conseil ne peut ni procéder à une élection ni voter le budget primitif ; tous les votes ont lieu au scrutin public ; si le scrutin secret est accordé, le point est reporté',
   en: 'a video meeting cannot hold an election or vote on the initial budget, and all its votes are by roll call; if a secret ballot is granted, the item is postponed',
 };
 const broadcast: Article = {

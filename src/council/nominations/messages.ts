@@ -67,7 +67,7 @@ export const nominationWords = {
   },
   tieAsks: {
     fr: (names: string) =>
-      `Égalité en tête au troisième tour : le plus âgé est élu (L2121-21 CGCT). Date de naissance à noter : ${names}.`,
+      `Les candidats arrivés en tête au troisième tour sont à égalité : le plus âgé est élu (L2121-21 CGCT). Date de naissance à saisir : ${names}.`,
     en: (names: string) =>
       `The third round is tied, so the oldest candidate is elected (L2121-21 CGCT). Enter the date of birth of: ${names}.`,
   },
@@ -92,7 +92,7 @@ export const nominationWords = {
     en: 'The law does not provide for more than three rounds, so the third-round rule applies (Totem’s interpretation).',
   },
   lastStanding: {
-    fr: 'Il ne reste qu’un candidat, mais un vote est nécessaire : le texte ne dispense de scrutin que si une seule candidature a été « déposée » (interprétation de Totem).',
+    fr: 'Il ne reste qu’un candidat, mais un vote est nécessaire : la loi ne dispense de scrutin que s’il n’y avait qu’un candidat dès le départ (interprétation de Totem).',
     en: 'Only one candidate is left, but a vote is still needed: the law waives the ballot only if there was a single candidate from the start (Totem’s interpretation).',
   },
   votes: { fr: 'Voix', en: 'Votes' },
@@ -140,7 +140,7 @@ export const nominationWords = {
   decide: { fr: 'Enregistrer la décision', en: 'Record the decision' },
   secrecySetAside: {
     fr: (voices: number, abstain: number) =>
-      `Le conseil a décidé à l’unanimité de ne pas voter au secret (${voices} voix, aucune contre${abstain > 0 ? `, ${abstain} abstention${abstain > 1 ? 's' : ''}` : ''}).`,
+      `Le conseil a décidé à l’unanimité de ne pas voter au scrutin secret (${voices} voix, aucune contre${abstain > 0 ? `, ${abstain} abstention${abstain > 1 ? 's' : ''}` : ''}).`,
     en: (voices: number, abstain: number) =>
       `The council unanimously decided not to vote in secret (${counted(voices, 'en', 'vote')}, none against${abstain > 0 ? `, ${abstain} abstention${abstain === 1 ? '' : 's'}` : ''}).`,
   },
@@ -155,8 +155,8 @@ export const nominationWords = {
         : 'Le vote reste secret : l’unanimité n’est pas atteinte.',
     en: (against: number) =>
       against > 0
-        ? `The vote stays secret: ${against} against, unanimity is not reached.`
-        : 'The vote stays secret: unanimity is not reached.',
+        ? `The vote stays secret because the decision was not unanimous (${against} against).`
+        : 'The vote stays secret because the decision was not unanimous.',
   },
   noName: { fr: 'Blanc', en: 'Blank' },
   publicLegend: { fr: 'Votre vote, en votre nom', en: 'Your vote, in your own name' },

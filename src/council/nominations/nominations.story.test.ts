@@ -49,13 +49,13 @@ story(
     await round(play, votes(41, 40, 18));
     await play.press('Proclamer le résultat du tour (point 1)');
     const tied = await round(play, votes(39, 39, 15));
-    assert.match(tied.text, /Date de naissance à noter : Siège 12 \(fictif\), Siège 34 \(fictif\)\./);
+    assert.match(tied.text, /Date de naissance à saisir : Siège 12 \(fictif\), Siège 34 \(fictif\)\./);
     const early = await play.president.post(`${play.base}/points/1/proclamation`, {
       once: 'early-proclamation',
     });
     assert.match(
       early.text,
-      /Égalité en tête au troisième tour : notez la date de naissance[^.]*\. L2121-21 CGCT/,
+      /en tête à égalité au troisième tour : le plus âgé est élu\. Saisissez leurs dates de naissance\. L2121-21 CGCT/,
     );
     const round3 = await play.president.post(`${play.base}/points/1/tour`, { once: 'early-round' });
     assert.equal(round3.status, 422, 'a tie is not a round without an elected');
@@ -64,7 +64,7 @@ story(
       /La date de naissance ne peut pas être dans le futur/,
     );
     await clerk(play, `Enregistrer la date : ${first}`, { 'Date de naissance': '1961-02-03' });
-    assert.match((await play.desk()).text, /Date de naissance à noter : Siège 34 \(fictif\)\./);
+    assert.match((await play.desk()).text, /Date de naissance à saisir : Siège 34 \(fictif\)\./);
     await clerk(play, `Enregistrer la date : ${second}`, { 'Date de naissance': '1960-05-05' });
     await play.press('Proclamer le résultat du point 1');
 
@@ -170,7 +170,7 @@ story(
     });
     assert.equal(member.status, 403, 'not a member who does not chair');
     const noted = await play.president.post(`${play.base}/points/1/prise-acte`, { once: 'take-note-of-it' });
-    assert.match(noted.text, /ne peut pas prendre acte d’une nomination/);
+    assert.match(noted.text, /ne peut pas se contenter de prendre acte d’une nomination/);
     assert.doesNotMatch(desk.body, /points\/1\/amendements/, 'a candidacy is not amended');
     const amended = await play.secretariat.post(`${play.base}/points/1/amendements`, {
       seat: '12',

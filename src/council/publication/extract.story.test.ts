@@ -92,7 +92,7 @@ story('what was published is what is served for ever, whatever is noted afterwar
   for (const path of ['/extrait', '/publicite', '']) {
     const page = await secretariat.get(address + path);
     assert.ok(page.text.includes(sha256(kept)), path);
-    assert.match(page.text, /Publié le 26 novembre 2026 et gardé tel quel : ce fichier ne change plus\./);
+    assert.match(page.text, /Publié le 26 novembre 2026\. Ce fichier ne sera plus modifié\./);
     assert.match(page.text, /Reçu en préfecture le 25 novembre 2026/);
   }
   const one = await findDeliberation(world.ctx, slug);

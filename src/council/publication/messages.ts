@@ -113,7 +113,7 @@ export const deadlineWords = {
 export const deadlineNames: Readonly<Record<DeadlineKey, Said>> = {
   examined_list: {
     fr: 'Liste des délibérations examinées, affichée et en ligne',
-    en: 'List of resolutions considered, posted up and published online',
+    en: 'List of resolutions considered, displayed on the noticeboard and published online',
   },
   list_to_communes: {
     fr: 'Liste envoyée aux conseillers municipaux des communes membres',
@@ -210,7 +210,7 @@ export const extractWords = {
   },
   published: { fr: 'L’extrait publié (PDF)', en: 'The published extract (PDF)' },
   kept: {
-    fr: (day: string) => `Publié le ${day} et gardé tel quel : ce fichier ne change plus.`,
+    fr: (day: string) => `Publié le ${day}. Ce fichier ne sera plus modifié.`,
     en: (day: string) => `Published on ${day}. This file will not change.`,
   },
   print: { fr: 'Empreinte SHA-256', en: 'SHA-256 checksum' },
@@ -232,7 +232,10 @@ export const extractWords = {
 
 /** What the sheet is, and is not: it never passes for a signed extract of a register. */
 export const extractTitles: Readonly<Record<DeliberationStanding, Said>> = {
-  historical: { fr: 'Délibération, d’après un récit', en: 'Resolution, based on an account of the meeting' },
+  historical: {
+    fr: 'Délibération, d’après un récit de la séance',
+    en: 'Resolution, based on an account of the meeting',
+  },
   rehearsal: {
     fr: 'Extrait du registre des délibérations',
     en: 'Extract from the register of resolutions',

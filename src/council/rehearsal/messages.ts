@@ -2,7 +2,7 @@
 export const rehearsalWords = {
   title: { fr: 'Créer une assemblée de répétition', en: 'Create a practice assembly' },
   lead: {
-    fr: 'Entraînez-vous dans une assemblée fictive, publique et signalée comme telle, avec les mêmes règles que la vôtre. Vous y êtes secrétaire et président, sans délai de convocation.',
+    fr: 'Entraînez-vous dans une assemblée fictive qui a les mêmes règles que la vôtre. Elle est publique et signalée comme fictive. Vous y êtes secrétaire et président, sans délai de convocation.',
     en: 'Practise in a fictitious assembly with the same rules as yours. It is public and marked as fictitious. You act as clerk and chair, with no notice period.',
   },
   item: { fr: 'Point', en: 'Item' },

@@ -7,7 +7,7 @@ export const replayWords = {
   },
   notYet: { fr: 'La séance n’est pas levée', en: 'The meeting is not closed' },
   notYetHint: {
-    fr: 'Vous pourrez la rejouer une fois levée. En attendant, suivez-la en direct.',
+    fr: 'Vous pourrez revoir la séance une fois qu’elle sera levée. En attendant, suivez-la en direct.',
     en: 'You can replay it once it is closed. Until then, follow it live.',
   },
   follow: { fr: 'Suivre la séance', en: 'Follow the meeting' },

@@ -19,8 +19,8 @@ export const deskWords = {
   fragile: {
     fr: (spare: number) =>
       spare === 0
-        ? 'Attention : le quorum est tout juste atteint. Si un membre part, vous ne pourrez plus ouvrir de point.'
-        : `Attention : le quorum tient à ${spare} membre${spare > 1 ? 's' : ''} près. Ouvrez le point avant un départ, ou suspendez la séance.`,
+        ? 'Attention : le quorum est tout juste atteint. Si un membre part, vous ne pourrez plus ouvrir de point.'
+        : `Attention : il n’y a que ${spare} membre${spare > 1 ? 's' : ''} de plus que le quorum. Ouvrez le point avant un départ, ou suspendez la séance.`,
     en: (spare: number) =>
       spare === 0
         ? 'Warning: the quorum is only just met. If one member leaves, you cannot open another item.'
@@ -28,7 +28,7 @@ export const deskWords = {
   },
   missing: {
     fr: (missing: number) =>
-      `Il manque ${missing} membre${missing > 1 ? 's' : ''} pour le quorum : aucun point ne peut s’ouvrir (L2121-17 CGCT).`,
+      `Il manque ${missing} membre${missing > 1 ? 's' : ''} pour le quorum : aucun point ne peut être ouvert (L2121-17 CGCT).`,
     en: (missing: number) =>
       `${missing} more member${missing === 1 ? ' is' : 's are'} needed for the quorum: no item can be opened (L2121-17 CGCT).`,
   },
@@ -154,7 +154,7 @@ export const deskWords = {
     en: (present: number, seats: number) => `${present} of ${counted(seats, 'en', 'member')} present`,
   },
   recountNote: {
-    fr: 'Résultat provisoire. Avant la proclamation d’une adoption, les voix sont recomptées parmi les membres nommés : chaque bulletin manquant compte comme un vote contre.',
+    fr: 'Résultat provisoire. Avant que le point soit proclamé adopté, les voix sont recomptées parmi les membres nommés. Chaque bulletin manquant compte comme un vote contre.',
     en: 'Provisional result. Before the item is announced as adopted, the votes are recounted across the appointed members. Each missing vote counts as a vote against.',
   },
   newRehearsal: { fr: 'Lancer une nouvelle répétition', en: 'Start a new practice run' },

@@ -132,15 +132,15 @@ const counted = {
     en: `A closed session must be requested by at least ${members} members, or by the chair.`,
   }),
   PRESENCE_CODE_WRONG: (left: number): Said => ({
-    fr: `${debateRefusalWords.PRESENCE_CODE_WRONG.fr} ${left === 0 ? 'Plus aucun essai.' : `${left} essai${left > 1 ? 's' : ''} encore.`}`,
+    fr: `${debateRefusalWords.PRESENCE_CODE_WRONG.fr} ${left === 0 ? 'Il ne vous reste aucun essai.' : `Il vous reste ${left} essai${left > 1 ? 's' : ''}.`}`,
     en: `${debateRefusalWords.PRESENCE_CODE_WRONG.en} ${left === 0 ? 'No more tries.' : `${left} more ${left === 1 ? 'try' : 'tries'}.`}`,
   }),
   COUNTS_ABOVE_PRESENT: (over: number): Said => ({
-    fr: `${over} voix de trop : il y en a plus que de membres présents ou représentés. Recomptez.`,
+    fr: `Le total dépasse de ${over} voix le nombre de membres présents ou représentés. Recomptez.`,
     en: `The count is ${over} ${over === 1 ? 'vote' : 'votes'} higher than the number of members present or represented. Count again.`,
   }),
   COUNTS_TO_CONFIRM: (missing: number): Said => ({
-    fr: `${missing} membre${missing > 1 ? 's' : ''} présent${missing > 1 ? 's' : ''} ou représenté${missing > 1 ? 's' : ''} n’${missing > 1 ? 'ont été comptés' : 'a été compté'} nulle part : recomptez, ou confirmez qu’${missing > 1 ? 'ils n’ont' : 'il n’a'} pas pris part au vote.`,
+    fr: `${missing} membre${missing > 1 ? 's' : ''} présent${missing > 1 ? 's' : ''} ou représenté${missing > 1 ? 's' : ''} n’${missing > 1 ? 'ont pas été comptés' : 'a pas été compté'} : recomptez, ou confirmez qu’${missing > 1 ? 'ils n’ont' : 'il n’a'} pas pris part au vote.`,
     en: `${missing} member${missing === 1 ? '' : 's'} present or represented ${missing === 1 ? 'has' : 'have'} not been counted. Count again, or confirm that they did not take part in the vote.`,
   }),
 };
@@ -154,7 +154,7 @@ export const nominationRefusalWords: Readonly<
     en: 'There are fewer than two candidates. Add the candidates first. A sole candidate is appointed without a ballot.',
   },
   NOMINATION_NOT_NOTED: {
-    fr: 'Le conseil ne peut pas prendre acte d’une nomination. Elle est votée, ou prend effet sans scrutin s’il n’y a qu’un candidat.',
+    fr: 'Le conseil ne peut pas se contenter de prendre acte d’une nomination. Un vote est nécessaire, sauf s’il n’y a qu’un candidat.',
     en: 'An appointment cannot simply be noted. It needs a vote, unless there is only one candidate.',
   },
   CANDIDACY_NOT_SINGLE: {
@@ -170,7 +170,7 @@ export const nominationRefusalWords: Readonly<
     en: 'This round is decisive. Announce the result.',
   },
   BIRTH_DATE_UNKNOWN: {
-    fr: 'Égalité en tête au troisième tour : notez la date de naissance des candidats à égalité, le plus âgé est élu.',
+    fr: 'Des candidats sont en tête à égalité au troisième tour : le plus âgé est élu. Saisissez leurs dates de naissance.',
     en: 'The third round is tied, so the oldest candidate is elected. Enter the dates of birth of the tied candidates.',
   },
   NOMINATION_BY_PAPER: {
@@ -223,7 +223,7 @@ export const nominationRefusalWords: Readonly<
     en: 'This can only be decided while the appointment is under discussion.',
   },
   SECRECY_TEXT_UNCHECKED: {
-    fr: 'Vérifiez d’abord qu’aucun texte n’impose le secret pour ce poste.',
+    fr: 'Vérifiez d’abord qu’aucun texte n’impose le scrutin secret pour ce poste.',
     en: 'First check that no law requires a secret ballot for this post.',
   },
   VOTES_OVER_BALLOTS: {
@@ -250,7 +250,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'The meeting cannot be held before the date given in the meeting notice',
   },
   PERSONAL_VOTES_ONLY: {
-    fr: 'Dans ce comité, chaque membre vote lui-même au scrutin public : ni pouvoir, ni main levée, ni scrutin secret.',
+    fr: 'Dans ce comité, chaque membre vote lui-même, au scrutin public. Les pouvoirs, le vote à main levée et le scrutin secret ne sont pas autorisés.',
     en: 'In this committee each member votes in person, by roll call. Proxies, shows of hands and secret ballots are not allowed.',
   },
   BROADCAST_MISSING: {
@@ -373,7 +373,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   GROUP_UNKNOWN: { fr: 'Ce groupe n’existe pas.', en: 'This group does not exist.' },
   ITEM_NEEDS_VOTE: {
-    fr: 'Le conseil ne peut pas prendre acte des comptes, du budget, d’une élection ou d’une désignation : un vote est obligatoire.',
+    fr: 'Le conseil ne peut pas se contenter de prendre acte des comptes, du budget, d’une élection ou d’une désignation : un vote est obligatoire.',
     en: 'Accounts, budgets, elections and appointments cannot simply be noted. They need a vote.',
   },
   CHAIR_NOT_ELECTED: {
@@ -385,11 +385,11 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'A quarter of the members present have requested a roll-call vote.',
   },
   SECRET_BALLOT_GRANTED: {
-    fr: 'Le scrutin secret est demandé par un tiers des membres présents : il l’emporte.',
+    fr: 'Un tiers des membres présents a demandé le scrutin secret, qui est prioritaire.',
     en: 'A third of the members present have requested a secret ballot, which takes priority.',
   },
   SECRET_NOT_GRANTED: {
-    fr: 'Le scrutin secret n’est pas demandé par un tiers des membres présents.',
+    fr: 'Moins d’un tiers des membres présents ont demandé le scrutin secret.',
     en: 'Fewer than a third of the members present have requested a secret ballot.',
   },
   NOMINATION_SECRET: {
@@ -397,7 +397,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'An appointment requires a secret ballot.',
   },
   COLLEGES_BY_NAME: {
-    fr: 'Les statuts demandent une majorité dans chaque collège : le scrutin est public.',
+    fr: 'Les statuts exigent une majorité dans chaque collège : le vote doit donc avoir lieu au scrutin public.',
     en: 'The articles of association require a majority in each member category, so the vote must be by roll call.',
   },
   VIDEO_ITEM_EXCLUDED: {
@@ -472,7 +472,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'Enter a reason of 500 characters or fewer.',
   },
   VOTE_ALREADY_STARTED: {
-    fr: 'Des voix sont déjà enregistrées pour ce scrutin. Terminez-le, ou annulez-le pour saisir le vote.',
+    fr: 'Des voix sont déjà enregistrées pour ce scrutin. Terminez-le, ou annulez-le pour saisir les votes vous-même.',
     en: 'Votes have already been cast in this ballot. Finish the ballot, or cancel it to enter the votes yourself.',
   },
   ENVELOPES_NOT_VOTERS: {
@@ -488,7 +488,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'In this committee only the chair can record a decision. Ask them to do it on the “Chair’s desk” page.',
   },
   NO_VOICE: {
-    fr: 'Ce membre ne vote pas sur ce point : il est absent sans pouvoir, ou en déport.',
+    fr: 'Ce membre ne vote pas sur ce point : il est absent et n’est pas représenté, ou il est en déport.',
     en: 'This member has no vote on this item: they are absent without a proxy, or recused.',
   },
   CHAIR_MISSING: {

@@ -81,7 +81,7 @@ function tooEarly(sitting: SittingNow, at: Date): Refused[] {
   if (rehearsed || plannedAt === null || at >= plannedAt) return [];
   const law = {
     article: convocationArticle(profile),
-    fr: 'l’assemblée siège sur convocation : ses membres ne sont pas appelés pour une date antérieure',
+    fr: 'l’assemblée ne peut pas siéger avant la date indiquée dans la convocation',
     en: 'the assembly cannot meet before the date given in the meeting notice',
   };
   return [{ code: 'SITTING_NOT_DUE', plannedAt, law }];

@@ -56,7 +56,7 @@ export const voiceWords = {
     en: 'Members declare their interests for each item before the vote. Totem does not exclude anyone automatically (L2131-11 CGCT).',
   },
   silentPresence: {
-    fr: 'Un membre qui reste dans la salle sans intervenir ne prend pas part au point.',
+    fr: 'Un membre qui reste dans la salle sans intervenir n’est pas considéré comme ayant pris part à la délibération.',
     en: 'A member who stays in the room without speaking is not considered to be taking part in the item.',
   },
   noInterest: { fr: 'Aucun intérêt n’est déclaré.', en: 'No interests declared.' },
@@ -83,7 +83,7 @@ export const voiceWords = {
   },
   toReview: {
     fr: (ranks: string) =>
-      `Déclarations à revoir, point ${ranks} : depuis le 24 décembre 2025, un membre « désigné par la loi » ne se retire que pour un contrat de la commande publique (L1111-6 II CGCT). Tant que sa déclaration n’est pas notée de nouveau, il ne vote pas et le quorum est calculé sans lui.`,
+      `Déclarations à revoir, point ${ranks} : depuis le 24 décembre 2025, un membre « désigné par la loi » ne se retire que pour un contrat de la commande publique (L1111-6 II CGCT). Enregistrez de nouveau sa déclaration. En attendant, il ne vote pas et le quorum est calculé sans lui.`,
     en: (ranks: string) =>
       `Review the declarations for item ${ranks}. Since 24 December 2025, a member “appointed by law” only has to withdraw when a public contract is awarded (L1111-6 II CGCT). Until their declaration is recorded again, they cannot vote and are left out of the quorum calculation.`,
   },
@@ -92,8 +92,8 @@ export const voiceWords = {
     en: 'The member is not counted as present. The number of members in office does not change.',
   },
   designatedHint: {
-    fr: 'Le membre n’est pas non plus compté parmi les membres en exercice (L1111-6 II).',
-    en: 'The member is not counted among the members in office either (L1111-6 II).',
+    fr: 'Le membre n’est compté ni parmi les présents, ni parmi les membres en exercice (L1111-6 II).',
+    en: 'The member is not counted as present or among the members in office (L1111-6 II).',
   },
   item: { fr: 'Point', en: 'Item' },
   member: { fr: 'Membre', en: 'Member' },
@@ -161,7 +161,7 @@ export const voiceWords = {
       `Please check: the date of birth is missing for ${counted(count, 'en', 'member')} present.`,
   },
   orderUnconfirmed: {
-    fr: 'Cet ordre des vice-présidents reste à confirmer en cas de déport du président.',
+    fr: 'Il n’est pas confirmé que l’ordre des vice-présidents s’applique en cas de déport du président.',
     en: 'It has not been confirmed that this order of precedence applies when the president is recused.',
   },
   electedForAccounts: {
@@ -169,7 +169,7 @@ export const voiceWords = {
     en: 'For the accounts, record the member elected by the council (L2121-14 CGCT).',
   },
   noProposal: {
-    fr: 'Aucun vice-président connu ne peut présider. Notez le membre choisi par le conseil (L2122-17 CGCT).',
+    fr: 'Aucun des vice-présidents enregistrés ne peut présider. Indiquez le membre choisi par le conseil (L2122-17 CGCT).',
     en: 'None of the vice-presidents on record can chair. Record the member chosen by the council (L2122-17 CGCT).',
   },
   noEldest: {
@@ -196,7 +196,7 @@ export const voiceWords = {
   mode: { fr: 'Mode de scrutin', en: 'Voting method' },
   modePublic: { fr: 'Scrutin public', en: 'Roll-call vote' },
   modePublicHint: {
-    fr: 'Chaque membre vote depuis sa place, en son nom et pour le pouvoir qu’il porte. Les noms sont publiés.',
+    fr: 'Chaque membre vote depuis sa place, en son nom et, s’il détient un pouvoir, au nom de son mandant. Les noms sont publiés.',
     en: 'Members vote from their seats, for themselves and for any proxy they hold. Names are published.',
   },
   modeOrdinary: { fr: 'Vote ordinaire', en: 'Ordinary vote' },
@@ -282,8 +282,9 @@ export const voiceWords = {
   },
   ownHeld: {
     fr: ({ name, number }: Named) =>
-      `Vous portez le pouvoir ${name ? de(name) : `du siège ${number}`} : vous voterez aussi en son nom.`,
-    en: (grantor: Named) => `You hold the proxy of ${inEnglish(grantor)}: you will vote for them too.`,
+      `Vous détenez le pouvoir ${name ? de(name) : `du siège ${number}`} : vous voterez aussi en son nom.`,
+    en: (grantor: Named) =>
+      `You hold a proxy for ${inEnglish(grantor)}, so you will also vote on their behalf.`,
   },
   ownGive: { fr: 'Donner pouvoir', en: 'Give a proxy' },
   ownRevoke: { fr: 'Révoquer mon pouvoir', en: 'Revoke my proxy' },
@@ -315,7 +316,7 @@ export const voiceWords = {
     en: 'Secret ballot: no names are recorded.',
   },
   ordinaryNote: {
-    fr: 'Vote ordinaire : les voix contre et les abstentions sont comptées en séance. Toutes les autres voix sont comptées pour.',
+    fr: 'Vote ordinaire : les voix contre et les abstentions sont comptées en séance. Toutes les autres voix sont considérées comme favorables.',
     en: 'Ordinary vote: votes against and abstentions are counted in the room. All other votes count as in favour.',
   },
   recusedNote: {

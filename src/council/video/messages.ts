@@ -97,7 +97,7 @@ export const videoWords = {
     en: 'How to interpret “once every six months”',
   },
   chooseLead: {
-    fr: 'Tous les membres se réunissent en un seul lieu au moins une fois par semestre (L5211-11-1 CGCT). Aucun texte identifié ne définit ce semestre. Choisissez l’interprétation que Totem utilisera pour ses alertes.',
+    fr: 'Tous les membres se réunissent en un seul lieu au moins une fois par semestre (L5211-11-1 CGCT). Nous n’avons trouvé aucun texte qui définisse ce semestre. Choisissez l’interprétation que Totem utilisera pour ses alertes.',
     en: 'All members must meet in one place at least once every six months (L5211-11-1 CGCT). We found no law that defines this period. Choose the interpretation Totem should use for its warnings.',
   },
   chooseLegend: { fr: 'Interprétation', en: 'Interpretation' },

@@ -42,8 +42,8 @@ export const resultWords = {
   silentNote: {
     fr: (count: number) =>
       count > 1
-        ? `${count} membres présents n’ont pas voté : ils ne prennent pas part au vote, ce ne sont pas des abstentions.`
-        : 'Un membre présent n’a pas voté : il ne prend pas part au vote, ce n’est pas une abstention.',
+        ? `${count} membres présents n’ont pas voté. Ils sont comptés comme ne prenant pas part au vote, et non comme s’abstenant.`
+        : 'Un membre présent n’a pas voté. Il est compté comme ne prenant pas part au vote, et non comme s’abstenant.',
     en: (count: number) =>
       `${count} member${count === 1 ? '' : 's'} present did not vote. This counts as not taking part, not as an abstention.`,
   },

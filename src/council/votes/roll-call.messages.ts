@@ -1,7 +1,7 @@
 /** The form in which the clerk enters a whole vote. */
 export const rollCallWords = {
   lead: {
-    fr: 'Toutes les voix sont comptées pour, sauf les exceptions que vous cochez.',
+    fr: 'Toutes les voix sont comptées « pour », sauf les exceptions que vous cochez.',
     en: 'Every vote counts as in favour, except those you tick.',
   },
   ordinary: { fr: 'À main levée', en: 'Show of hands' },

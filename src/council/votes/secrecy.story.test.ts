@@ -15,7 +15,7 @@ story(
     const unchecked = await decide({ once: 'unchecked-text' });
     assert.match(
       unchecked.text,
-      /Vérifiez d’abord qu’aucun texte n’impose le secret pour ce poste\. L2121-21 CGCT/,
+      /Vérifiez d’abord qu’aucun texte n’impose le scrutin secret pour ce poste\. L2121-21 CGCT/,
     );
     const over = await decide({ abstain: '65', noText: 'checked', once: 'too-many-voices' });
     assert.match(over.text, /Le total dépasse le nombre de voix dans la salle/);
@@ -25,7 +25,7 @@ story(
     const aside = await decide({ abstain: '2', noText: 'checked', once: 'two-abstain' });
     assert.match(
       aside.text,
-      /à l’unanimité de ne pas voter au secret \(64 voix, aucune contre, 2 abstentions\)/,
+      /à l’unanimité de ne pas voter au scrutin secret \(64 voix, aucune contre, 2 abstentions\)/,
     );
     assert.match(
       aside.text,

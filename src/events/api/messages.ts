@@ -15,7 +15,7 @@ export const resourceWords = {
 
 export const stateRefusals = {
   STATE_CHANGED: {
-    fr: 'Un brouillon peut être publié, un événement publié annulé, et un événement annulé publié de nouveau.',
+    fr: 'Vous pouvez publier un brouillon, annuler un événement publié ou republier un événement annulé.',
     en: 'You can publish a draft, cancel a published event or republish a cancelled event.',
   },
 } as const;

@@ -152,8 +152,8 @@ export const entryRefusals: Readonly<Record<EntryRefusal, Said>> = {
     en: 'Enter a number without a unit, for example 1250 or 12.5. Use up to fifteen digits, including up to six decimal places.',
   },
   NUMBER_AMBIGUOUS: {
-    fr: 'Ce nombre peut être lu de deux façons. Saisissez les milliers sans séparateur (1250), ou ajoutez un zéro aux décimales (1,2500).',
-    en: 'This number could be read as thousands or as a decimal. Enter thousands without a separator (1250), or add a zero after the decimals (1.2500).',
+    fr: 'Ce nombre est ambigu. S’il s’agit de milliers, saisissez-le sans séparateur (1250). S’il s’agit de décimales, ajoutez un zéro à la fin (1,2500).',
+    en: 'This number is ambiguous. For thousands, enter it without a separator (1250). For a decimal, add a zero at the end (1.2500).',
   },
   ONE_VALUE: {
     fr: 'Saisissez soit un nombre, soit un texte, soit la raison pour laquelle le nombre n’est pas connu.',

@@ -104,7 +104,7 @@ export const figurePageWords = {
   },
   series: { fr: 'Valeurs non contestées', en: 'Undisputed values' },
   seriesLead: {
-    fr: 'Une seule valeur connue, ou plusieurs à des dates ou des périmètres différents.',
+    fr: 'Ces indicateurs ont une seule valeur connue, ou plusieurs valeurs pour des dates ou des périmètres différents.',
     en: 'These indicators have one known value, or several values for different dates or scopes.',
   },
   unknown: { fr: 'Valeurs non connues', en: 'Values not known' },
@@ -166,7 +166,7 @@ export const commitmentPageWords = {
   },
   sums: { fr: 'Totaux', en: 'Totals' },
   sumsLead: {
-    fr: 'Si un montant n’est pas connu, le total ne l’est pas non plus. Les apports en argent et en nature sont totalisés séparément.',
+    fr: 'Le total n’est calculé que si tous les montants sont connus. Les apports en argent et en nature sont totalisés séparément.',
     en: 'If one amount is not known, the total is not known. Cash and in-kind contributions are totalled separately.',
   },
   cashTotal: { fr: 'Engagements en argent', en: 'Cash commitments' },

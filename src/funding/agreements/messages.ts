@@ -8,7 +8,7 @@ export const agreementWords = {
   includes: { fr: 'Intègre l’avenant n° {text}', en: 'Includes amendment no. {text}' },
   fewerFiles: { fr: 'Il manque peut-être un document signé', en: 'A signed document may be missing' },
   fewerFilesText: {
-    fr: 'Le bénéficiaire a envoyé moins de fichiers qu’il n’y a de documents à signer. Un fichier peut en contenir plusieurs. Vérifiez que chacun de ces documents est présent et signé :',
+    fr: 'Le bénéficiaire a envoyé moins de fichiers qu’il n’y a de documents à signer. Un fichier peut contenir plusieurs documents. Vérifiez que chacun de ces documents est présent et signé :',
     en: 'The beneficiary sent fewer files than there are documents to sign. One file may contain several documents. Check that each of these is included and signed:',
   },
   noDocument: {

@@ -47,7 +47,7 @@ export const amendmentWords = {
   },
   signedCopy: { fr: 'Avenant signé', en: 'Signed amendment' },
   signedCopyHint: {
-    fr: 'Obligatoire si une subvention déjà acceptée augmente ou change de bénéficiaire, au-delà de {limit} par an.',
+    fr: 'Obligatoire si une subvention déjà acceptée augmente ou change de bénéficiaire, et que les subventions dépassent {limit} par an.',
     en: 'Required if an accepted grant is increased or transferred to another beneficiary, and grants exceed {limit} a year.',
   },
   pdfOnly: { fr: 'Un fichier PDF de 20 Mo au plus.', en: 'One PDF file of at most 20 MB.' },

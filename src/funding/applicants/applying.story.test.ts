@@ -137,7 +137,7 @@ onEmpty('a start-up signs up, drafts with a colleague, submits, and answers the 
   says(await presses(manager, await manager.get(exchanges), 'Clore'), 200, 'Clôturée');
 
   await fills(manager, `${path}/proposition`, terms);
-  says(await lea.post(`${path}/correction`, request), 422, 'si le gestionnaire vous le demande');
+  says(await lea.post(`${path}/correction`, request), 422, 'qu’à la demande du gestionnaire');
   await asks({ reason: 'incorrect', said: 'Le titre' });
   says(await fills(lea, `${path}/correction`, { cost: '100' }), 422, 'au plus');
   says(

@@ -17,7 +17,7 @@ export const applicantWords = {
     en: 'Entering a SIRET does not give you access to existing applications. Ask a colleague to invite you. If they have left, write to the contact person for the call, who can add you to the organisation.',
   },
   strangerText: {
-    fr: 'Si un tiers a utilisé votre SIRET, créez tout de même votre compte : il ne verra pas vos dossiers. Prévenez le contact de l’appel, qui vérifiera qui représente l’entreprise.',
+    fr: 'Si un tiers a utilisé votre SIRET, créez tout de même votre compte : ce tiers ne verra pas vos dossiers. Prévenez le contact de l’appel, qui vérifiera qui représente l’entreprise.',
     en: 'If someone else has used your SIRET, create your account anyway: they will not see your applications. Tell the contact person for the call, who will check who represents the company.',
   },
   checkMail: { fr: 'Consultez votre messagerie', en: 'Check your e-mail' },
@@ -65,7 +65,7 @@ export const applicantWords = {
   },
   existing: { fr: 'Structure déjà connue', en: 'Existing organisation' },
   existingHint: {
-    fr: 'Pour un successeur ou un collègue. La personne verra tous les dossiers de la structure, dont l’équipe est prévenue.',
+    fr: 'Pour ajouter un successeur ou un collègue. Cette personne verra tous les dossiers de la structure. L’équipe sera prévenue.',
     en: 'Use this to add a successor or a colleague. They will see all the organisation’s applications, and its team will be notified.',
   },
   noExisting: { fr: 'Aucune', en: 'None' },

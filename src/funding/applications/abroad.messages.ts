@@ -9,7 +9,7 @@ export const abroadWords = {
     en: 'The organisation’s number in that country’s register of companies or associations. If it has none, enter its tax number.',
   },
   holderHint: {
-    fr: 'Recopiez exactement le nom du relevé d’identité bancaire : la banque le compare à l’IBAN. Par défaut : {text}.',
+    fr: 'Recopiez le nom exactement comme il figure sur le relevé d’identité bancaire : la banque vérifie qu’il correspond à l’IBAN. Par défaut : {text}.',
     en: 'Enter the name exactly as it appears on your bank details, as the bank checks it against the IBAN. If left blank: {text}.',
   },
   noIban: { fr: 'Compte sans IBAN', en: 'Account without an IBAN' },

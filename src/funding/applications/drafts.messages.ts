@@ -45,7 +45,7 @@ export const draftWords = {
 export const filingWords = {
   submitted: { fr: 'Votre demande est déposée', en: 'Your application has been submitted' },
   submittedText: {
-    fr: 'Vous recevrez un courriel si le gestionnaire a une question, puis pour sa décision.',
+    fr: 'Vous recevrez un courriel si le gestionnaire a une question, puis lorsque la décision sera prise.',
     en: 'You will get an e-mail if the manager has a question, and when a decision is made.',
   },
   receipt: { fr: 'Récépissé de dépôt', en: 'Submission receipt' },

@@ -292,7 +292,7 @@ export const stepLeads = {
     en: 'Change the amounts, the dates or the beneficiary. The award changes only once the amendment is approved.',
   },
   approveAmendment: {
-    fr: 'La différence est engagée ou rendue à l’enveloppe. L’avenant devient public et le bénéficiaire est prévenu.',
+    fr: 'Une hausse est engagée sur l’enveloppe, une baisse lui est restituée. L’avenant devient public et le bénéficiaire est prévenu.',
     en: 'Any increase is committed from the budget, and any decrease is returned to it. The amendment becomes public and the beneficiary is notified.',
   },
   abandonAmendment: {
@@ -327,7 +327,7 @@ export const stepWords = {
   moreTranches: { fr: 'Ajouter une tranche', en: 'Add an instalment' },
   advanceHint: {
     fr: 'Pour verser une avance, prévoyez au moins deux tranches : la première est alors payée sans justificatifs. Une tranche unique est payée sur dépenses justifiées.',
-    en: 'To pay an advance, plan at least two instalments: the first is then paid without receipts. A single instalment is paid against receipts.',
+    en: 'To pay an advance, plan at least two instalments: the first is then paid without receipts. A single instalment is paid only once receipts are provided.',
   },
   withAdvance: {
     fr: 'La première tranche est une avance, payée sans justificatifs.',
@@ -335,15 +335,15 @@ export const stepWords = {
   },
   noAdvance: {
     fr: 'Cette aide sera payée sur dépenses justifiées. Pour verser une avance, proposez d’abord des conditions avec au moins deux tranches.',
-    en: 'This award will be paid against receipts. To pay an advance, first propose terms with at least two instalments.',
+    en: 'This award will be paid once receipts are provided. To pay an advance, first propose terms with at least two instalments.',
   },
   claimAdvance: {
     fr: 'La première tranche est une avance. Pour la demander, indiquez où en est le projet. Vous pouvez laisser vides les dépenses et les justificatifs.',
     en: 'The first instalment is an advance. To claim it, say how far the project has got. You can leave the spending and the receipts blank.',
   },
   claimOnCosts: {
-    fr: 'Cette aide est payée sur justificatifs : indiquez le montant dépensé et joignez-les. Si vous avez besoin d’une avance, demandez au gestionnaire un avenant qui ajoute une seconde tranche.',
-    en: 'This award is paid against actual spending. Enter the amount spent and attach the receipts. If you need an advance, ask the manager for an amendment that adds a second instalment.',
+    fr: 'Cette aide est payée sur dépenses justifiées : indiquez le montant dépensé et joignez les justificatifs. Si vous avez besoin d’une avance, demandez au gestionnaire un avenant qui ajoute une seconde tranche.',
+    en: 'This award is paid on proof of spending. Enter the amount spent and attach the receipts. If you need an advance, ask the manager for an amendment that adds a second instalment.',
   },
   morePartners: { fr: 'Ajouter un co-investisseur', en: 'Add a co-investor' },
   name: { fr: 'Nom', en: 'Name' },
@@ -358,7 +358,7 @@ export const stepWords = {
   },
   agreement: { fr: 'Convention signée', en: 'Signed agreement' },
   agreementHint: {
-    fr: 'Obligatoire si vos subventions de l’année franchissent {limit}.',
+    fr: 'Obligatoire si vos subventions de l’année franchissent le seuil de {limit}.',
     en: 'Required if your grants for the year reach {limit}.',
   },
   fileHint: {

@@ -42,7 +42,7 @@ export const callWords = {
   downloadRules: { fr: 'Télécharger le règlement (PDF)', en: 'Download the rules (PDF)' },
   addRules: { fr: 'Joindre le règlement', en: 'Attach the rules' },
   addRulesLead: {
-    fr: 'Sans ce document, les demandeurs téléchargent la page de l’appel en PDF.',
+    fr: 'Si vous ne joignez pas de règlement, les demandeurs peuvent télécharger la page de l’appel en PDF.',
     en: 'If you do not attach one, applicants can download the call’s page as a PDF instead.',
   },
   rulesAdded: { fr: 'Le règlement est publié.', en: 'The rules document is published.' },

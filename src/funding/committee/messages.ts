@@ -49,7 +49,7 @@ export const committeeWords = {
   },
   counting: {
     fr: 'Le quorum et la majorité sont calculés sur tous les membres nommés par l’opérateur. Chaque membre doit voter lui-même, sur son appareil, au scrutin public. Sinon, il est compté comme votant contre.',
-    en: 'Quorum and majority are based on all members appointed by the operator. Each member must cast their own vote from their own device, in an open ballot. A member who does not vote this way is counted as voting against.',
+    en: 'Quorum and majority are based on all members appointed by the operator. Each member must cast their own vote from their own device, in a roll-call vote. A member who does not vote this way is counted as voting against.',
   },
   members: { fr: 'Membres du comité', en: 'Members of the committee' },
   member: { fr: 'Membre', en: 'Member' },
@@ -86,7 +86,7 @@ export const committeeWords = {
     en: 'A vote applies only to the terms submitted. A new vote is needed if you change the terms, or the subject or note of the agenda item.',
   },
   noFiles: {
-    fr: 'Aucune proposition n’attend le comité.',
+    fr: 'Aucune proposition n’est à soumettre au comité.',
     en: 'No proposals are awaiting the committee’s review.',
   },
   proposed: { fr: 'Montant proposé', en: 'Amount proposed' },
@@ -100,7 +100,7 @@ export const committeeWords = {
   next: { fr: 'Prochaine étape', en: 'Next step' },
   managerCannotName: {
     fr: 'Vous gérez cette enveloppe : une autre personne de l’opérateur doit choisir les membres de son comité.',
-    en: 'You manage this budget: someone else at the operator must choose the members of its committee.',
+    en: 'You manage this budget, so someone else from the operator’s team must choose the members of its committee.',
   },
   convene: { fr: 'Convoquer le comité', en: 'Convene the committee' },
   hold: { fr: 'Tenir la séance', en: 'Hold the meeting' },

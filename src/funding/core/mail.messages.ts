@@ -62,7 +62,7 @@ export const mailWords = {
     en: 'New documents are available on your application’s page.',
   },
   accountChanged: {
-    fr: 'Le compte à créditer a changé ; il finit par {text}. Si vous ne vous y attendiez pas, vérifiez par téléphone.',
+    fr: 'Le compte à créditer a changé. Le nouveau numéro se termine par {text}. Si ce changement n’était pas prévu, vérifiez-le par téléphone.',
     en: 'The bank account for payments has changed. The new account ends in {text}. If you did not expect this, check by telephone.',
   },
   reported: { fr: 'Un rapport attend votre examen.', en: 'A report is waiting for your review.' },

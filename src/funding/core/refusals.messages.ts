@@ -64,7 +64,7 @@ export const fundingRefusals = {
     en: 'This instalment cannot be paid until a report has been accepted.',
   },
   OTHER_BOOKS: {
-    fr: 'Les transferts entre comptes de répétition et comptes réels sont impossibles.',
+    fr: 'Les transferts entre comptes d’essai et comptes réels sont impossibles.',
     en: 'You cannot transfer between practice and real accounts.',
   },
   BUSY: {
@@ -116,7 +116,7 @@ export const fundingRefusals = {
     en: 'Enter either an IBAN, or an account number and its bank.',
   },
   NAME_NOT_WRITABLE: {
-    fr: 'Ce nom ne contient aucune lettre ni aucun chiffre utilisable dans un virement. Saisissez le nom du relevé d’identité bancaire.',
+    fr: 'Ce nom ne contient aucune lettre ni aucun chiffre utilisable dans un virement. Saisissez le nom qui figure sur le relevé d’identité bancaire.',
     en: 'This name contains no letters or digits that can be used in a bank transfer. Enter the name as it appears on the bank details.',
   },
   CURRENCY_INVALID: {
@@ -136,7 +136,7 @@ export const fundingRefusals = {
     en: 'This number is ambiguous. Enter the value in euros, remove the thousands separator, or add a zero after the last decimal of the exchange rate.',
   },
   RATE_MISMATCH: {
-    fr: 'Ce montant et ce taux donnent {amount}, soit plus de {share} d’écart. Vérifiez que le taux est bien celui d’un euro.',
+    fr: 'Ce montant et ce taux donnent {amount}, soit plus de {share} d’écart. Vérifiez que vous avez saisi le taux pour 1 €.',
     en: 'This amount and exchange rate come to {amount}, a difference of more than {share}. Check that you entered the rate for one euro.',
   },
   RECEIPT_WORTHLESS: {

@@ -12,7 +12,7 @@ export const differenceWords = {
     en: 'The same beneficiary declared {amount} on {day}.',
   },
   otherHidden: {
-    fr: 'Le même bénéficiaire a déclaré davantage depuis moins de trois ans, pour une enveloppe que vous ne gérez pas. L’opérateur peut voir ce montant.',
+    fr: 'Le même bénéficiaire a déclaré un montant plus élevé au cours des trois dernières années, pour une enveloppe que vous ne gérez pas. L’opérateur peut voir ce montant.',
     en: 'The same beneficiary declared more in the last three years, for a budget that you do not manage. The operator can see that amount.',
   },
   total: {

@@ -46,7 +46,7 @@ export const bulkWords = {
   },
   terms: { fr: 'Dossiers sans conditions proposées', en: 'Applications with no proposed terms' },
   termsHint: {
-    fr: 'Sans avance, leur aide est versée en une seule tranche. Une subvention est alors payée sur dépenses justifiées.',
+    fr: 'Si aucune avance n’est prévue, l’aide est versée en une seule tranche. Une subvention est alors payée sur dépenses justifiées.',
     en: 'If there is no advance, the award is paid in a single instalment. For a grant, receipts are then required before payment.',
   },
   advance: advanceName,

@@ -21,7 +21,7 @@ export const exchangeWords = {
   sent: { fr: 'Votre message est enregistré.', en: 'Your message is saved.' },
   corrected: { fr: 'La correction est enregistrée.', en: 'The correction is saved.' },
   correctionLead: {
-    fr: 'Le gestionnaire verra les changements. Pour changer le SIRET, le volet, l’instrument ou le montant demandé, retirez la demande et déposez-en une autre. Après la clôture, demandez d’abord un dépôt tardif.',
+    fr: 'Le gestionnaire verra les changements. Pour changer le SIRET, le volet, l’instrument ou le montant demandé, retirez la demande et déposez-en une autre. Si l’appel est clos, demandez d’abord l’autorisation de déposer hors délai.',
     en: 'The manager will see the changes. To change the SIRET, track, instrument or amount requested, withdraw the application and submit a new one. If the call has closed, first ask for permission to submit late.',
   },
   sendCorrection: { fr: 'Envoyer la correction', en: 'Send the correction' },
@@ -80,7 +80,7 @@ export const exchangeRefusals = {
     en: 'The decision has been made: the form can no longer be corrected.',
   },
   NO_CORRECTION_ASKED: {
-    fr: 'Cette demande ne peut être corrigée qu’avant la décision, si le gestionnaire vous le demande.',
+    fr: 'Vous ne pouvez corriger ce dossier qu’à la demande du gestionnaire, et avant la décision.',
     en: 'You can only correct this application if the manager asks you to, and before a decision is made.',
   },
 } as const;

@@ -61,7 +61,7 @@ export const envelopeFormWords = {
   first: { fr: 'Premières autorisations d’engagement', en: 'Initial commitment authorisations' },
   credits: { fr: 'Crédits de paiement, en euros', en: 'Payment appropriations, in euros' },
   creditsHint: {
-    fr: 'Montant que le même acte permet de payer, souvent égal aux autorisations. Sans crédits, les aides peuvent être attribuées mais pas payées (LOLF, art. 8).',
+    fr: 'Montant qui peut être payé en vertu du même acte. Il est souvent égal aux autorisations d’engagement. Sans crédits, les aides peuvent être attribuées mais pas payées (LOLF, art. 8).',
     en: 'The amount that may be paid under the same decision, often equal to the authorisations. Without appropriations, awards can be made but not paid (LOLF, art. 8).',
   },
   whoPays: { fr: 'Gestionnaire et financeur', en: 'Manager and funder' },
@@ -71,7 +71,7 @@ export const envelopeFormWords = {
   promisedFor: { fr: 'Premier paiement annoncé pour le', en: 'Announced date of first payment' },
   endow: { fr: 'Ajouter ou transférer des fonds', en: 'Add or transfer funds' },
   endowLead: {
-    fr: 'Les autorisations d’engagement permettent d’attribuer ; les crédits de paiement permettent de payer (LOLF, art. 8).',
+    fr: 'Il faut des autorisations d’engagement pour attribuer des aides, et des crédits de paiement pour les payer (LOLF, art. 8).',
     en: 'You need commitment authorisations to make awards, and payment appropriations to pay them (LOLF, art. 8).',
   },
   what: { fr: 'Type de dotation', en: 'Type of funds' },
@@ -80,7 +80,7 @@ export const envelopeFormWords = {
   post: { fr: 'Enregistrer l’écriture', en: 'Save the entry' },
   close: { fr: 'Clore une période', en: 'Close a period' },
   closeLead: {
-    fr: 'Aucune écriture ne pourra plus être ajoutée jusqu’à cette date incluse. La clôture est définitive : rapprochez d’abord les relevés bancaires.',
+    fr: 'Vous ne pourrez plus ajouter d’écriture datée de ce jour ou d’un jour antérieur. La clôture est définitive : rapprochez d’abord les relevés bancaires.',
     en: 'You will no longer be able to add entries on or before this date. This cannot be undone, so reconcile the bank statements first.',
   },
   through: { fr: 'Dernier jour de la période', en: 'Last day of the period' },

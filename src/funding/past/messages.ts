@@ -106,7 +106,7 @@ export const rowFaults: Readonly<Record<RowFault, Said>> = {
   NO_BENEFICIARY: { fr: 'Le bénéficiaire manque.', en: 'The beneficiary is missing.' },
   NO_PURPOSE: { fr: 'L’objet manque.', en: 'The purpose is missing.' },
   TOO_LONG: {
-    fr: 'Un texte est trop long : 256 caractères pour l’objet, 140 pour les autres.',
+    fr: 'Une cellule est trop longue. La limite est de 256 caractères pour l’objet et de 140 pour les autres colonnes.',
     en: 'A cell is too long. The limit is 256 characters for the purpose and 140 for other columns.',
   },
   SIRET_INVALID: {
@@ -136,7 +136,7 @@ export const rowFaults: Readonly<Record<RowFault, Said>> = {
   PAID_BEFORE: { fr: 'Le versement précède l’attribution.', en: 'The payment is dated before the award.' },
   DAY_TO_COME: { fr: 'Une date est dans le futur.', en: 'A date is in the future.' },
   INSTRUMENT_UNKNOWN: {
-    fr: 'L’instrument n’est pas reconnu. Indiquez-le dans le choix des colonnes.',
+    fr: 'L’instrument n’est pas reconnu. Sélectionnez l’instrument correspondant à l’étape du choix des colonnes.',
     en: 'The instrument is not recognised. Select the matching instrument in the “Choose the columns” step.',
   },
   DE_MINIMIS_INVALID: {

@@ -121,7 +121,7 @@ onPeople('a debit that cannot be posted stays in sight and pays nothing', async 
   const bank = executed((await send()).body);
   const sworn = { Motif: 'Rejet', 'J’atteste': 'yes' };
   assert.match((await press(manager, cancel, { Motif: 'Rejet' })).text, /payée deux fois/);
-  assert.match((await press(manager, cancel, sworn)).text, /ne le remettez plus/);
+  assert.match((await press(manager, cancel, sworn)).text, /Ne remettez pas ce fichier/);
 
   world.at('2026-11-24T09:00:00Z');
   const [operator, hand] = [await world.enter('mandate/operator'), await stage.hand('operator')];

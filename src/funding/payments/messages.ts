@@ -82,7 +82,7 @@ export const paymentWords = {
   },
   confirm: { fr: 'Confirmer le paiement', en: 'Confirm the payment' },
   confirmLead: {
-    fr: 'La banque a exécuté ce virement : recopiez sa référence. Un relevé déposé ensuite ne le comptera pas deux fois.',
+    fr: 'Une fois le virement exécuté par la banque, saisissez sa référence. Le paiement ne sera pas compté deux fois si vous déposez ensuite un relevé.',
     en: 'Once the bank has made this transfer, enter its reference. The payment will not be counted twice if you upload a statement later.',
   },
   void: { fr: 'Annuler l’ordre', en: 'Cancel the order' },
@@ -107,7 +107,7 @@ export const paymentWords = {
   download: { fr: 'Télécharger le fichier', en: 'Download the file' },
   archive: { fr: 'Fichier archivé', en: 'Archived file' },
   stale: {
-    fr: 'Ce fichier contient un ordre payé, annulé ou dont le compte a changé : ne le remettez plus à la banque.',
+    fr: 'Un ordre de ce fichier a été payé ou annulé, ou son compte bancaire a changé. Ne remettez pas ce fichier à la banque.',
     en: 'A payment order in this file has been paid or cancelled, or its bank account has changed. Do not send the file to the bank.',
   },
   byHand: {
@@ -115,7 +115,7 @@ export const paymentWords = {
     en: 'This account or amount cannot be included in a transfer file. Make the transfer directly with the bank.',
   },
   news: {
-    fr: '{amount} vous ont été virés, sur le compte qui finit par {text}.',
+    fr: 'Un virement de {amount} a été effectué sur votre compte se terminant par {text}.',
     en: '{amount} has been transferred to your account ending in {text}.',
   },
 } as const;
@@ -201,7 +201,7 @@ export const bankRefusals = {
     en: 'The list of payment orders has changed. Check it, then send the form again.',
   },
   NOT_XML: {
-    fr: 'Ce fichier est endommagé, ou n’est pas du XML. Téléchargez-le de nouveau à la banque.',
+    fr: 'Ce fichier est endommagé, ou n’est pas au format XML. Téléchargez-le de nouveau depuis le site de la banque.',
     en: 'This file is damaged, or is not XML. Download it from the bank again.',
   },
   HAS_DOCTYPE: {
@@ -221,7 +221,7 @@ export const bankRefusals = {
     en: `This file is not a statement that Totem can read. ${askTheBank.en}`,
   },
   RECORD_UNREADABLE: {
-    fr: 'L’enregistrement {text}, ne suit pas le format CFONB 120. Téléchargez de nouveau le fichier à la banque.',
+    fr: 'L’enregistrement {text}, ne respecte pas le format CFONB 120. Téléchargez de nouveau le fichier depuis le site de la banque.',
     en: 'Record {text}, does not follow the CFONB 120 format. Download the file from the bank again.',
   },
   RECORD_MISPLACED: {
@@ -229,11 +229,11 @@ export const bankRefusals = {
     en: 'Record {text} is out of order. A CFONB 120 statement must list the opening balance, the transactions and then the closing balance, all for the same account.',
   },
   STATEMENT_UNFINISHED: {
-    fr: 'Le fichier s’arrête avant le solde de clôture. Téléchargez-le de nouveau à la banque.',
+    fr: 'Le fichier s’arrête avant le solde de clôture. Téléchargez-le de nouveau depuis le site de la banque.',
     en: 'The file ends before the closing balance. Download it from the bank again.',
   },
   ZIP_DAMAGED: {
-    fr: 'Cette archive zip est endommagée. Téléchargez-la de nouveau à la banque.',
+    fr: 'Cette archive zip est endommagée. Téléchargez-la de nouveau depuis le site de la banque.',
     en: 'This zip archive is damaged. Download it from the bank again.',
   },
   ZIP_ENCRYPTED: {
@@ -241,7 +241,7 @@ export const bankRefusals = {
     en: 'This archive is password-protected. Unzip it, then upload the statements inside.',
   },
   ZIP_TOO_LARGE: {
-    fr: 'Cette archive dépasse 1 000 fichiers ou 10 Mo une fois ouverte. Déposez ses relevés en plusieurs fois.',
+    fr: 'Cette archive dépasse 1 000 fichiers ou 10 Mo une fois décompressée. Déposez ses relevés en plusieurs fois.',
     en: 'This archive exceeds 1,000 files or 10 MB once unzipped. Upload the statements in smaller batches.',
   },
   ZIP_NESTED: {
@@ -289,7 +289,7 @@ export const bankRefusals = {
 export const statementWords = {
   statements: { fr: 'Les relevés bancaires', en: 'Bank statements' },
   lead: {
-    fr: 'Les relevés sont rapprochés du grand livre actuel. Les lignes sans écriture correspondante restent affichées jusqu’à leur explication.',
+    fr: 'Les relevés sont rapprochés du grand livre actuel. Les lignes sans écriture correspondante restent affichées tant qu’aucune explication n’est saisie.',
     en: 'Statements are matched against the current ledger. Lines with no matching entry are listed until they are explained.',
   },
   upload: { fr: 'Déposer un relevé', en: 'Upload a statement' },

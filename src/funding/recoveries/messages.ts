@@ -96,7 +96,7 @@ export const recoveryWords = {
   },
   publishedOn: { fr: 'Date de l’annonce au BODACC', en: 'Date of the BODACC notice' },
   publishedHint: {
-    fr: 'La date de publication, et non celle du jugement. En cas de signalement par erreur, effacez les deux dates.',
+    fr: 'Saisissez la date de publication, et non celle du jugement. Si la procédure a été signalée par erreur, effacez les deux dates.',
     en: 'The date of publication, not that of the judgment. If this was recorded by mistake, clear both dates.',
   },
   declaredOn: { fr: 'Créance déclarée le', en: 'Creditor’s claim filed on' },

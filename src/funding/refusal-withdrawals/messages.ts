@@ -1,7 +1,7 @@
 export const withdrawalWords = {
   selectionLead: {
-    fr: 'Les demandes reviennent en instruction : vous pourrez les attribuer, ou les refuser avec d’autres motifs. Les refus et leurs lettres restent dans les dossiers.',
-    en: 'The applications go back to review. You can then award them, or refuse them with other reasons. Each refusal and its letter stay on the application’s page.',
+    fr: 'Les demandes reviennent en instruction : vous pourrez accorder le financement, ou le refuser pour d’autres motifs. Les refus et leurs lettres restent dans les dossiers.',
+    en: 'The applications go back to review. You can then award the funding, or refuse it for other reasons. Each refusal and its letter stay on the application’s page.',
   },
   law: {
     fr: 'Un refus illégal peut être retiré dans les quatre mois (code des relations entre le public et l’administration, art. L243-3). Tout refus peut être abrogé à tout moment, sans effet rétroactif (art. L243-1).',

@@ -28,7 +28,7 @@ export const checkpointWords = {
     en: 'Verifying the audit log shows that each entry is correctly linked to the previous one by its checksum.',
   },
   provesPast: {
-    fr: 'Un point de contrôle valide, que vous avez gardé, montre qu’aucune ligne écrite avant lui n’a été modifiée, insérée ou retirée depuis, même par une personne ayant accès à la base de données.',
+    fr: 'Si le point de contrôle que vous avez conservé est valide, aucune ligne antérieure n’a été modifiée, insérée ou retirée depuis, même par une personne ayant accès à la base de données.',
     en: 'A valid checkpoint that you saved shows that no earlier entry has since been changed, inserted or removed, even by someone with access to the database.',
   },
   provesOrigin: {
@@ -70,7 +70,7 @@ export const checkpointWords = {
     en: 'No external authority has timestamped this audit log.',
   },
   unstamped: {
-    fr: (seq: string) => `Les lignes après la n° ${seq} ne sont pas encore horodatées.`,
+    fr: (seq: string) => `Les lignes postérieures à la ligne n° ${seq} ne sont pas encore horodatées.`,
     en: (seq: string) => `Entries after no. ${seq} are not timestamped yet.`,
   },
   timestampsNote: {

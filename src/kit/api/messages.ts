@@ -113,7 +113,7 @@ export type ProblemCode = keyof typeof problems;
 export const apiFaults = {
   REQUIRED: { fr: 'Ce champ est obligatoire.', en: 'This field is required.' },
   UNKNOWN_FIELD: { fr: 'Ce champ n’existe pas.', en: 'There is no such field.' },
-  READ_ONLY: { fr: 'Ce champ ne se modifie pas.', en: 'This field cannot be changed.' },
+  READ_ONLY: { fr: 'Ce champ ne peut pas être modifié.', en: 'This field cannot be changed.' },
   NOT_AN_OBJECT: { fr: 'Envoyez un objet JSON.', en: 'Send a JSON object.' },
   BAD_CHARACTER: {
     fr: 'Ce texte contient un caractère nul ou non valide.',

@@ -10,7 +10,7 @@ export const imageRefusals = {
     en: 'This file is not a PNG, JPEG, WebP, GIF or SVG image.',
   },
   IMAGE_BROKEN: {
-    fr: 'Cette image est abîmée ou incomplète. Exportez-la de nouveau.',
+    fr: 'Cette image est endommagée ou incomplète. Exportez-la de nouveau.',
     en: 'This image is damaged or incomplete. Export it again.',
   },
   IMAGE_TOO_BIG: {

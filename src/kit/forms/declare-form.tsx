@@ -180,7 +180,9 @@ async function refuse<Thing, Done>(
   const faults = faultsOf(placed, declaration.refusals, { lang: visit.lang, fields, values });
   // Saving tidies what was typed: a merge would show the person's own text as a colleague's.
   const merged =
-    declaration.checksVersion && !codes.includes('SAVED_ONLY') && mergedWithSaved(spec, form, posted.text(versionField), visit.lang);
+    declaration.checksVersion &&
+    !codes.includes('SAVED_ONLY') &&
+    mergedWithSaved(spec, form, posted.text(versionField), visit.lang);
   if (merged) {
     const others = faults.filter((_, rank) => !isConflictCode(codes[rank] ?? ''));
     const state = { ...merged, faults: [...merged.faults, ...others] };

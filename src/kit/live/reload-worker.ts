@@ -8,8 +8,14 @@ interface FetchEvent extends Event {
 }
 
 const words = {
-  fr: { title: 'Connexion perdue', text: 'Cette page reviendra d’elle-même dès que le serveur répondra.' },
-  en: { title: 'Connection lost', text: 'This page will come back by itself as soon as the server answers.' },
+  fr: {
+    title: 'Connexion perdue',
+    text: 'Cette page se rechargera automatiquement dès que le serveur répondra.',
+  },
+  en: {
+    title: 'Connection lost',
+    text: 'This page will reload automatically as soon as the server responds.',
+  },
 } as const;
 
 const outageFrom = 502;

@@ -44,8 +44,8 @@ export const sheetFaultWords = {
     en: 'This archive or workbook holds more than 5,000 files: send the table alone, as CSV for example.',
   },
   SHEET_ZIP_SWELLS: {
-    fr: 'Ce fichier n’a pas été lu : une fois décompressé, il dépasserait 200 fois sa taille, ou la taille indiquée dans l’archive.',
-    en: 'This file was not read: once unzipped, it would exceed 200 times its size, or its stated size.',
+    fr: 'Ce fichier n’a pas pu être lu : une fois décompressé, il serait anormalement volumineux (plus de 200 fois sa taille, ou plus que la taille indiquée dans l’archive).',
+    en: 'This file could not be read: once unzipped, it would be abnormally large (over 200 times its size, or larger than the archive states).',
   },
   SHEET_WORKBOOK_DAMAGED: {
     fr: 'Ce classeur est illisible : ouvrez-le dans un tableur et enregistrez-le à nouveau.',

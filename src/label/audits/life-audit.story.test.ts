@@ -221,7 +221,7 @@ story('the authority reads no finding that the territory was not given', async (
   await find('Pas ouvert.');
   await office.post(`${audit}/rapport`, { report: 'Premier.' });
   world.at('2027-12-01T09:05:00Z');
-  assert.match((await find('Chantier arrêté.')).text, /Le dernier constat n’est dans aucun rapport/);
+  assert.match((await find('Chantier arrêté.')).text, /Le dernier constat ne figure dans aucun rapport/);
   assert.deepEqual(await read(), [false, false]);
   await office.post(`${audit}/rapport`, { report: 'Second.' });
   assert.deepEqual(await read(), [true, true]);

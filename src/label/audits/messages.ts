@@ -58,7 +58,7 @@ export const auditWords = {
   },
   unreported: {
     fr: (count: number) =>
-      `${count === 1 ? 'Le dernier constat n’est' : `Les ${count} derniers constats ne sont`} dans aucun rapport. Le territoire et l’autorité ne voient que les constats envoyés avec un rapport.`,
+      `${count === 1 ? 'Le dernier constat ne figure' : `Les ${count} derniers constats ne figurent`} dans aucun rapport. Le territoire et l’autorité ne voient que les constats envoyés avec un rapport.`,
     en: (count: number) =>
       `${count === 1 ? 'The last finding is' : `The last ${count} findings are`} not in a report yet. The territory and the authority only see findings sent with a report.`,
   },

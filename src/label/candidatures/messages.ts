@@ -26,19 +26,19 @@ export const openingWords = {
       open: (until: string | null) =>
         until === null
           ? 'Permanent, without a deadline.'
-          : `Open until midnight at the end of ${until}, ${timeZoneName('en')}. You must submit before midnight.`,
+          : `Open until the end of ${until} (midnight, ${timeZoneName('en')}). You must submit before midnight.`,
       to_come: (day: string) => `Opens on ${day}.`,
-      closed: (day: string) => `Closed since midnight at the end of ${day}, ${timeZoneName('en')}.`,
+      closed: (day: string) => `Closed at the end of ${day} (midnight, ${timeZoneName('en')}).`,
       not_known: 'Its closing date is not known, so you cannot apply.',
     },
   },
   summaryFirst: {
-    fr: 'Cet appel demande d’abord un document de synthèse ; la Mission invite ensuite à ouvrir un dossier complet.',
+    fr: 'Cet appel demande d’abord un document de synthèse ; la Mission vous invite ensuite à ouvrir un dossier complet.',
     en: 'This call asks for a summary first. The programme office then invites you to start a full application.',
   },
   formLead: {
     fr: (version: number) =>
-      `Le dossier suivra la version ${version} du modèle de cet appel, même si une autre paraît ensuite.`,
+      `Votre dossier utilisera la version ${version} du formulaire de cet appel, même si une nouvelle version est publiée ensuite.`,
     en: (version: number) =>
       `Your application will use version ${version} of this call’s form, even if a newer one is published.`,
   },
@@ -98,11 +98,11 @@ export const openingWords = {
   summaryTitle: { fr: 'Document de synthèse', en: 'Summary document' },
   filedOn: { fr: (at: string) => `Déposé le ${at}`, en: (at: string) => `Submitted on ${at}` },
   waiting: {
-    fr: 'La Mission lit la synthèse. Si elle respecte le cahier des charges, elle vous invitera à ouvrir un dossier complet.',
+    fr: 'La Mission examine la synthèse. Si le cahier des charges est respecté, vous recevrez une invitation à ouvrir un dossier complet.',
     en: 'The programme office is reading the summary. If it meets the requirements, you will be invited to start a full application.',
   },
   invited: {
-    fr: 'La Mission vous invite à ouvrir un dossier complet. Les chiffres de la synthèse y sont déjà.',
+    fr: 'La Mission vous invite à ouvrir un dossier complet. Les chiffres de la synthèse y sont déjà reportés.',
     en: 'The programme office invites you to start a full application. The figures from your summary are already filled in.',
   },
   invite: { fr: 'Inviter à ouvrir un dossier complet', en: 'Invite to start a full application' },
@@ -177,7 +177,7 @@ export const openingWords = {
   applies: { fr: 'Territoire :', en: 'Territory:' },
   competing: { fr: 'Sur le même territoire', en: 'In the same territory' },
   competingLead: {
-    fr: 'Plusieurs candidatures à cet appel couvrent le même territoire. Cela n’en bloque aucune.',
+    fr: 'Plusieurs candidatures à cet appel couvrent le même territoire. Elles peuvent toutes suivre leur cours.',
     en: 'Several applications to this call cover the same area. This does not block any of them.',
   },
   shared: {

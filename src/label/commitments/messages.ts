@@ -14,7 +14,7 @@ export const commitmentWords = {
   },
   totals: { fr: 'Totaux', en: 'Totals' },
   totalsHint: {
-    fr: 'Les apports financiers et en nature sont totalisés séparément. Si un montant n’est pas connu, le total ne l’est pas non plus.',
+    fr: 'Les apports financiers et en nature sont totalisés séparément. S’il manque un montant, le total est indiqué comme « non connu ».',
     en: 'Cash and in-kind contributions are totalled separately. If any amount is unknown, the total is also shown as not known.',
   },
   totalCash: { fr: 'Apports financiers', en: 'Cash' },

@@ -54,7 +54,7 @@ story('five dossiers with two members in conflict, from the order to a final adv
   await openSession(world);
   const office = await onSitting(world);
   const ordered = await office.get(sittingPath);
-  assert.match(ordered.text, /2 sorties ou retours de membres, contre 5 dans l’ordre alphabétique/);
+  assert.match(ordered.text, /2 sorties ou retours de membres, contre 5 avec l’ordre alphabétique/);
   assert.match(
     ordered.text,
     /Déports : Expert 2 \(fictif\), Expert 3 \(fictif\)\. Sortie avant ce dossier : Expert 3/,
@@ -182,7 +182,7 @@ story(
     assert.match(own.text, /pas déclaré cet intérêt vous-même/);
 
     const candidature = (await applicant.get('/candidatures/angers')).text;
-    assert.match(candidature, /Devant le comité d’experts le 10 décembre 2026/);
+    assert.match(candidature, /Passage devant le comité d’experts le 10 décembre 2026/);
     assert.doesNotMatch(candidature, /prend acte/);
     for (const reader of [world.visitor(), applicant]) {
       for (const desk of [
@@ -359,7 +359,7 @@ story(
     assert.deepEqual(titles(next), ['Caen'], 'only what the first sitting put off');
     assert.match(
       (await world.visitor().get('/candidatures/caen')).text,
-      /Devant le comité d’experts le 14 janvier 2027/,
+      /Passage devant le comité d’experts le 14 janvier 2027/,
     );
   },
 );
@@ -402,11 +402,11 @@ story(
     const late = await office.get(sittingPath);
     assert.match(
       late.text,
-      /2 conflits d’intérêts connus ne sont pas encore notés.*Expert 6 \(fictif\), pour « Candidature de Evry/,
+      /2 conflits d’intérêts connus ne sont pas encore enregistrés.*Expert 6 \(fictif\), pour « Candidature de Evry/,
     );
     assert.match(late.text, /La personne qui préside doit se déporter sur « Candidature de Dijon/);
     const noted = await office.submit(late, 'Enregistrer ces déports');
-    assert.doesNotMatch(noted.text, /pas encore notés/);
+    assert.doesNotMatch(noted.text, /pas encore enregistrés/);
     const chaired = await office.submit(noted, 'Mettre à jour le comité', {
       Présidence: exampleId('person/expert-5'),
     });

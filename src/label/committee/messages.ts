@@ -11,7 +11,7 @@ export const committeeWords = {
     en: 'Set the order of the applications, and check recusals and the quorum.',
   },
   rehearsal: {
-    fr: 'Répétition : les membres sont fictifs.',
+    fr: 'Séance d’essai : les membres sont fictifs.',
     en: 'Practice run: the members are fictitious.',
   },
   noJury: { fr: 'Aucun comité n’a été créé', en: 'No committee has been set up' },
@@ -97,8 +97,8 @@ export const committeeWords = {
   unnoted: {
     fr: (n: number) =>
       n === 1
-        ? 'Un conflit d’intérêts connu n’est pas encore noté à la séance'
-        : `${n} conflits d’intérêts connus ne sont pas encore notés à la séance`,
+        ? 'Un conflit d’intérêts connu n’est pas encore enregistré pour cette séance'
+        : `${n} conflits d’intérêts connus ne sont pas encore enregistrés pour cette séance`,
     en: (n: number) =>
       n === 1
         ? 'A known conflict of interest is not yet recorded for the meeting'
@@ -122,7 +122,7 @@ export const committeeWords = {
   },
   why: {
     fr: (changes: number, alphabetical: number) =>
-      `Avec cet ordre, on compte ${counted(changes, 'fr', 'sortie ou retour', 'sorties ou retours')} de membres, contre ${alphabetical} dans l’ordre alphabétique.`,
+      `Cet ordre de passage entraîne ${counted(changes, 'fr', 'sortie ou retour', 'sorties ou retours')} de membres, contre ${alphabetical} avec l’ordre alphabétique.`,
     en: (changes: number, alphabetical: number) =>
       `With this order, members leave or return ${counted(changes, 'en', 'time')}, compared with ${alphabetical} in alphabetical order.`,
   },
@@ -257,7 +257,7 @@ export const agendaWords = {
     en: (day: string) => `On the agenda of the expert committee on ${formatPartialDate(day, 'en')}.`,
   },
   heardOn: {
-    fr: (day: string) => `Devant le comité d’experts le ${day}.`,
+    fr: (day: string) => `Passage devant le comité d’experts le ${day}.`,
     en: (day: string) => `Goes before the expert committee on ${day}.`,
   },
   adviceBasis: {

@@ -8,11 +8,12 @@ export const dossierWords = {
   },
   progressText: {
     fr: (done: number, blank: number, all: number) => {
-      const left = blank > 1 ? `, ${blank} laissés vides avec leur raison` : ', 1 laissé vide avec sa raison';
+      const left =
+        blank > 1 ? `, ${blank} laissés vides avec une explication` : ', 1 laissé vide avec une explication';
       return `${done} ${done > 1 ? 'éléments remplis' : 'élément rempli'} sur ${all}${blank === 0 ? '' : left}`;
     },
     en: (done: number, blank: number, all: number) => {
-      const left = `, ${blank} left blank with ${blank === 1 ? 'its reason' : 'their reasons'}`;
+      const left = `, ${blank} left blank with ${blank === 1 ? 'an explanation' : 'explanations'}`;
       return `${done} of ${all} filled in${blank === 0 ? '' : left}`;
     },
   },
@@ -28,7 +29,7 @@ export const dossierWords = {
   missingCount: {
     fr: (count: number) =>
       count === 0
-        ? 'Rien ne manque : tout est rempli, ou laissé vide avec une raison.'
+        ? 'Rien ne manque : tout est rempli, ou laissé vide avec une explication.'
         : count === 1
           ? 'Il manque 1 élément.'
           : `Il manque ${count} éléments.`,

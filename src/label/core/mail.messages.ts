@@ -3,7 +3,7 @@ import type { Said } from '#kit/base/i18n.ts';
 /** What happened, for whoever is told by mail. What was said stays on the page: a mail travels and lasts. */
 export const instructionMails = {
   summary: {
-    fr: 'Une synthèse attend la réponse de la Mission.',
+    fr: 'Une synthèse a été déposée. La Mission doit y répondre.',
     en: 'A summary is waiting for the programme office’s reply.',
   },
   accepted: {

@@ -194,7 +194,7 @@ export const actorNames: Readonly<Record<Actor, Said>> = {
   mission: { fr: 'la Mission du programme', en: 'the programme office' },
   committee: { fr: 'le comité d’experts', en: 'the expert committee' },
   state: { fr: 'l’autorité', en: 'the authority' },
-  clock: { fr: 'l’échéance', en: 'the deadline' },
+  clock: { fr: 'Totem (automatiquement, à l’échéance)', en: 'Totem (automatically, at the deadline)' },
 };
 
 /** The tone of a badge follows where a candidature stands; the word always comes first. */

@@ -183,7 +183,7 @@ export const instructionRefusals = {
     en: 'A request is still open: close it first.',
   },
   VISIT_OPEN: {
-    fr: 'Une visite sur place n’est pas terminée : rendez son compte rendu définitif, ou annulez-la.',
+    fr: 'Une visite sur place n’est pas terminée : finalisez son compte rendu, ou annulez la visite.',
     en: 'A site visit is still open. Finalise its report or cancel it.',
   },
   NOTHING_FILED: { fr: 'Aucune version n’a été déposée.', en: 'No version has been submitted.' },

@@ -29,7 +29,7 @@ export const outsideAdviceWords = {
 
 export const outsideAdviceRefusals = {
   NOT_NOW: {
-    fr: 'Vous pouvez consigner un avis seulement si l’appel le permet, et si le dossier est présenté au jury sans être inscrit à une séance.',
+    fr: 'Vous ne pouvez enregistrer un avis que si l’appel le permet. Le dossier doit avoir été présenté au jury et ne pas être inscrit à une séance.',
     en: 'You can record an opinion only if the call allows it, and the application has been sent to the jury but not added to a meeting.',
   },
   BEFORE_FILING: {

@@ -38,7 +38,7 @@ export const pastWords = {
   call: { fr: 'Appel', en: 'Call' },
   territory: { fr: 'Territoire', en: 'Territory' },
   territoryHint: {
-    fr: 'Pour éviter un conflit d’intérêts, les territoires dont vous êtes membre de l’équipe ne sont pas proposés.',
+    fr: 'Pour éviter un conflit d’intérêts, un territoire n’est pas proposé si vous faites partie de son équipe.',
     en: 'To avoid a conflict of interest, the list excludes territories where you are a team member.',
   },
   carrier: { fr: 'Structure porteuse', en: 'Lead organisation' },

@@ -18,7 +18,7 @@ export const deadlineNext: Readonly<Record<DeadlineKind, Said>> = {
     en: 'The programme office opens the label audit. If the label is still suspended on that day, it expires the next day.',
   },
   period_end: {
-    fr: 'La Mission ouvre le renouvellement du label au plus tard ce jour-là. Sinon, il expire automatiquement le lendemain.',
+    fr: 'La Mission ouvre le renouvellement du label au plus tard ce jour-là. Sinon, le label expire automatiquement le lendemain.',
     en: 'The programme office must put the label up for renewal by that day. Otherwise it expires automatically the next day.',
   },
   renewal_end: {

@@ -88,7 +88,7 @@ story(
     const page = await lead.get(teamDecision);
     assert.match(page.text, /jusqu’au 25 janvier 2027 inclus \(article R421-1/);
     const sent = await lead.submit(page, 'Envoyer le recours', { 'Votre recours': 'Le comité a changé.' });
-    assert.match(sent.text, /Sans réponse le 25 mars 2027, le recours est réputé rejeté \(article L411-7/);
+    assert.match(sent.text, /Sans réponse au 25 mars 2027, le recours est réputé rejeté \(article L411-7/);
     const number = { number: '1', appeal: 'Encore.', once: 'another-appeal' };
     assert.match(
       (await lead.post(`${teamDecision}/recours`, number)).text,
@@ -101,7 +101,7 @@ story(
     assert.match((await authority.submit(record, 'Accueillir le recours')).text, /Saisissez votre texte/);
     const reasons = { 'Motifs de la réponse': 'Le comité compte trois entrepreneurs de plus.' };
     const upheld = await authority.submit(record, 'Accueillir le recours', reasons);
-    assert.match(upheld.text, /Recours accepté\. .*La candidature reste « refusée »/);
+    assert.match(upheld.text, /Recours accepté\. .*La candidature reste à l’état « refusée »/);
     assert.match(
       (await authority.submit(record, 'Rejeter le recours', reasons)).text,
       /a déjà reçu une réponse/,

@@ -45,7 +45,7 @@ export const decisionWords = {
     en: (day: string) => `The applicant, who can reply until ${day}`,
   },
   appealDue: {
-    fr: (day: string) => `Sans réponse le ${day}, le recours est rejeté`,
+    fr: (day: string) => `Sans réponse au ${day}, le recours est réputé rejeté`,
     en: (day: string) => `If there is no reply by ${day}, the appeal is deemed dismissed`,
   },
   file: { fr: 'Le dossier', en: 'Application' },
@@ -159,7 +159,7 @@ export const decisionRefusals = {
     en: 'Your role does not allow you to act at this step.',
   },
   AUTHORITY_ONLY: {
-    fr: 'Votre rôle ne permet pas de décider. Cette action est réservée à l’autorité qui décide.',
+    fr: 'Votre rôle ne permet pas cette action. Elle est réservée à l’autorité qui décide.',
     en: 'Your role does not allow this. Only the deciding authority can do it.',
   },
   ANSWER_NOT_ALLOWED: {
@@ -217,7 +217,7 @@ export const decisionRefusals = {
     en: 'The draft has changed since you opened it. Check the saved version on this page.',
   },
   SIGNED_ALREADY: {
-    fr: 'Vous avez déjà approuvé ce texte à une autre étape. Une autre personne doit approuver celle-ci, même si vous avez plusieurs rôles.',
+    fr: 'Vous avez déjà approuvé ce texte à une autre étape. Même si vous avez plusieurs rôles, l’étape en cours doit être validée par une autre personne.',
     en: 'You already approved this text at another step. Someone else must approve this step, whatever roles you have.',
   },
   NOTHING_TO_DECIDE: {

@@ -69,7 +69,7 @@ export const teamDecisionWords = {
   },
   pending: {
     fr: (day: string, left: number) =>
-      `En attente de réponse. Sans réponse le ${day}, le recours est réputé rejeté (article L411-7 du code des relations entre le public et l’administration) ; il reste ${counted(left, 'fr', 'jour')}.`,
+      `En attente de réponse. Sans réponse au ${day}, le recours est réputé rejeté (article L411-7 du code des relations entre le public et l’administration) ; il reste ${counted(left, 'fr', 'jour')}.`,
     en: (day: string, left: number) =>
       `Awaiting a reply. If there is none by ${day}, the appeal is deemed dismissed (article L411-7 of the code of relations between the public and the administration). Time left: ${counted(left, 'en', 'day')}.`,
   },
@@ -87,18 +87,19 @@ export const teamDecisionWords = {
   },
   upheld: { fr: 'Recours accepté.', en: 'Appeal upheld.' },
   decideAnew: {
-    fr: (state: string) => `La candidature est « ${state} » : une nouvelle décision peut être prise.`,
+    fr: (state: string) =>
+      `La candidature est à l’état « ${state} » : une nouvelle décision peut être prise.`,
     en: (state: string) => `The application’s status is “${state}”. A new decision can now be taken.`,
   },
   goesOn: {
     fr: (state: string) =>
-      `La candidature est « ${state} » : elle suit son cours jusqu’à une nouvelle décision.`,
+      `La candidature est à l’état « ${state} » : elle suit son cours jusqu’à une nouvelle décision.`,
     en: (state: string) =>
       `The application’s status is “${state}”. It will continue through the process until a new decision is taken.`,
   },
   noWay: {
     fr: (state: string) =>
-      `La candidature reste « ${state} » : l’appel ne prévoit pas de nouvelle décision dans cet état. Il faut déposer une nouvelle candidature ou ajouter une étape au processus.`,
+      `La candidature reste à l’état « ${state} » : l’appel ne prévoit pas de nouvelle décision à ce stade. Il faut déposer une nouvelle candidature ou ajouter une étape au processus.`,
     en: (state: string) =>
       `The application’s status is still “${state}”, and the call does not allow a new decision at this stage. Either a new application must be submitted or a step must be added to the process.`,
   },

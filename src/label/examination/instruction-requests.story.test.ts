@@ -132,7 +132,7 @@ story(
     const page = await lead.get(exchanges);
     assert.match(
       page.text,
-      /Le délai de vérification est suspendu\. Il repartira à la date de votre réponse/,
+      /Le délai de vérification est suspendu\. Il recommencera à courir à la date de votre réponse/,
     );
     const answered = await lead.submit(page, 'Répondre, Demande 2', { 'Votre réponse': 'La voici.' });
     assert.equal(check.exec(answered.text)?.[1], '27 décembre');

@@ -27,7 +27,7 @@ export const requestWords = {
   ...threadWords,
   whole: { fr: 'Le dossier entier', en: 'The whole application' },
   clockReset: {
-    fr: 'Le délai de vérification est suspendu. Il repartira à la date de votre réponse.',
+    fr: 'Le délai de vérification est suspendu. Il recommencera à courir à la date de votre réponse.',
     en: 'The time limit for the completeness check is on hold. It restarts when you reply.',
   },
   goThere: { fr: 'Ouvrir ce point du dossier', en: 'Go to this item in the application' },
@@ -42,7 +42,7 @@ export const requestWords = {
   clock: { fr: 'Délai de vérification de la complétude', en: 'Time limit for the completeness check' },
   continue: { fr: 'Le délai continue de courir', en: 'The time limit keeps running' },
   reset: {
-    fr: 'Le délai repart à la réponse de l’équipe',
+    fr: 'Le délai recommence à courir dès la réponse de l’équipe',
     en: 'The time limit restarts when the team replies',
   },
   again: { fr: 'Relancer l’équipe', en: 'Ask again' },
@@ -101,7 +101,7 @@ export const requestRefusals: Readonly<Record<string, Said>> = {
   ...instructionRefusals,
   MESSAGE_REQUIRED: { fr: 'Saisissez un message pour l’équipe.', en: 'Enter a message for the team.' },
   CLOCK_REQUIRED: {
-    fr: 'Indiquez si le délai continue ou repart.',
+    fr: 'Indiquez si le délai continue de courir ou s’il recommence à la réponse de l’équipe.',
     en: 'Choose whether the time limit keeps running or restarts.',
   },
   HOW_REQUIRED: { fr: 'Choisissez le type de réponse.', en: 'Choose the type of reply.' },

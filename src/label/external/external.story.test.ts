@@ -110,7 +110,7 @@ onEmpty(
     assert.match((await lead.get(`${file}/dossier/questions/vos-atouts`)).text, /Vos grands atouts.*Le port/);
     assert.match(
       (await edit({ questions: 'Votre projet ?' })).text,
-      /« Vos grands atouts \? » est déjà rempli/,
+      /La ligne « Vos grands atouts \? » a déjà une réponse/,
     );
     assert.equal((await edit({ questions: 'Votre projet ?', drop: 'yes' })).status, 200);
     const frozen = await lead.get(`${file}/depots/1`);

@@ -126,8 +126,8 @@ export const externalRefusals = {
     en: 'The line “{text}…” is over 1,000 characters.',
   },
   DROPS_ANSWER: {
-    fr: '« {text} » est déjà rempli. Remettez cette ligne, ou cochez la case ci-dessous pour la supprimer.',
-    en: '“{text}” is already filled in. Put that line back, or tick the box below to remove it.',
+    fr: 'La ligne « {text} » a déjà une réponse. Rétablissez-la, ou cochez la case ci-dessous pour la supprimer.',
+    en: 'The line “{text}” already has an answer. Restore it, or tick the box below to remove it.',
   },
   UNTIL_BEFORE_FROM: {
     fr: 'Saisissez une date de fin postérieure au début du label.',

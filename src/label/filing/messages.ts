@@ -68,7 +68,7 @@ export const filingWords = {
     en: (number: number) => `Version ${number} has been submitted`,
   },
   livesOn: {
-    fr: 'Vous pouvez encore modifier le brouillon. Vos modifications iront dans la version suivante.',
+    fr: 'Vous pouvez encore modifier le brouillon. Vos modifications figureront dans la prochaine version déposée.',
     en: 'You can still edit the draft. Your changes will go into the next version.',
   },
   waived: { fr: 'Dispense :', en: 'Waiver:' },
@@ -124,7 +124,7 @@ export const filingBasis = (number: number): Said => ({
 export const comparisonWords = {
   title: { fr: 'Ce qui a changé', en: 'What changed' },
   fromTo: {
-    fr: (from: string, to: string) => `De ${from} à ${to}`,
+    fr: (from: string, to: string) => `Avant : ${from}. Après : ${to}`,
     en: (from: string, to: string) => `From ${from} to ${to}`,
   },
   version: { fr: (number: number) => `version ${number}`, en: (number: number) => `version ${number}` },

@@ -105,7 +105,7 @@ export const profileWords = {
   },
   others: { fr: 'Autres liens', en: 'Other interests' },
   othersWhy: {
-    fr: 'Parts dans une société, famille, association : tout lien qui pourrait faire douter de votre impartialité. Même format.',
+    fr: 'Tout lien qui pourrait faire douter de votre impartialité : parts dans une société, famille, association. Un par ligne : nom ; SIREN ; date de fin.',
     en: 'Any link that could cast doubt on your impartiality, such as shareholdings, family ties or memberships. One per line: name ; SIREN ; end date.',
   },
   save: { fr: 'Enregistrer le profil', en: 'Save the profile' },

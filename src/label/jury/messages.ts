@@ -117,7 +117,7 @@ export const juryWords = {
     en: 'French département (38), municipality (38185) or group of municipalities (200040715), separated by commas.',
   },
   needsHint: {
-    fr: 'Au moins un des experts du dossier aura chaque compétence cochée.',
+    fr: 'Pour chaque compétence cochée, le dossier sera confié à au moins un expert qui la possède.',
     en: 'Each skill you tick will be covered by at least one of the application’s experts.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },

@@ -186,5 +186,5 @@ story('an invitation names its profile by name, by link or by slug', async (worl
     ),
     ['hors-annuaire', 'inovallee', 'kalray'].map((slug) => ({ actor_slug: slug })),
   );
-  assert.match((await invite('Nulle Part')).text, /Aucune fiche ne porte ce nom/);
+  assert.match((await invite('Nulle Part')).text, /Ce nom est introuvable dans l’annuaire/);
 });

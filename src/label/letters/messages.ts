@@ -118,8 +118,8 @@ export const letterRefusals: Readonly<Record<string, Said>> = {
   },
   LANG_REQUIRED: { fr: 'Choisissez la langue du message.', en: 'Choose the language of the message.' },
   ACTOR_INVALID: {
-    fr: 'Aucune fiche ne porte ce nom, ou plusieurs le portent. Collez le lien vers la fiche, ou laissez vide.',
-    en: 'This name matches no profile, or several. Paste the link to the profile, or leave blank.',
+    fr: 'Ce nom est introuvable dans l’annuaire, ou correspond à plusieurs fiches. Collez le lien vers la fiche, ou laissez vide.',
+    en: 'This name is not in the directory, or matches several profiles. Paste the link to the profile, or leave blank.',
   },
   FILE_CLOSED: {
     fr: 'Le dossier a été transmis entre-temps : les lettres ne peuvent plus être modifiées.',

@@ -25,7 +25,7 @@ export const letterSigningWords = {
     en: 'The team, the programme office and the experts see your name and job title, so they know who is signing for the organisation. Your name is never published.',
   },
   dataPublic: {
-    fr: 'Quand le dossier devient public, la structure, la fonction, la date et l’empreinte de la lettre sont publiées. Le texte ne l’est que si vous cochez « publier ».',
+    fr: 'Quand le dossier devient public, la structure, la fonction, la date et l’empreinte de la lettre sont publiées. Le texte n’est publié que si vous cochez « Publier le texte de ma lettre ».',
     en: 'When the application becomes public, your organisation, your job title and the letter’s date and checksum are published. The text is published only if you tick “Publish the text of my letter”.',
   },
   dataExternal: {

@@ -32,7 +32,7 @@ export const labelsWords = {
     fr: 'label expiré, situation ultérieure non connue',
     en: 'label expired, later status not known',
   },
-  undated: { fr: 'labellisée, date non connue', en: 'label awarded, date not known' },
+  undated: { fr: 'labellisé, date non connue', en: 'label awarded, date not known' },
   without: { fr: 'sans label', en: 'no label' },
   outside: { fr: 'attribué hors appel', en: 'granted without a call' },
   thematic: { fr: 'label thématique pilote', en: 'pilot thematic label' },

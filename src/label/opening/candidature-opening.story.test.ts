@@ -147,14 +147,17 @@ story('a call may want a summary first: the office invites, then the team opens 
     ...{ territory: '38185', summary: 'Une ville complète.' },
   });
   assert.equal(sent.path, '/candidatures/digital-grenoble-2026/synthese');
-  assert.match(sent.text, /Synthèse reçue.*La Mission lit la synthèse.*Une ville complète/);
+  assert.match(sent.text, /Synthèse reçue.*La Mission examine la synthèse.*Une ville complète/);
   assert.equal((await world.visitor().get('/candidatures/digital-grenoble-2026')).status, 404);
 
   const office = await world.enter('mandate/programme-office');
   const list = await office.get('/instruction');
   assert.match(list.text, /Synthèses en attente de réponse Digital Grenoble 2026 ?, reçue le 23 novembre/);
   assert.ok(list.root.querySelector(`a[href="${sent.path}"]`));
-  assert.match((await world.visitor().get('/boite-locale')).text, /Une synthèse attend.*2026\/synthese/);
+  assert.match(
+    (await world.visitor().get('/boite-locale')).text,
+    /Une synthèse a été déposée.*2026\/synthese/,
+  );
   const read = await office.get(sent.path);
   const invited = await office.submit(read, 'Inviter à ouvrir un dossier complet');
   assert.match(invited.text, /Invitée à déposer un dossier/);
@@ -181,7 +184,7 @@ story('candidatures to one call on the same ground are shown on both sides, once
   for (const reader of [world.visitor(), office, isere])
     assert.match(
       (await reader.get(theirs)).text,
-      /Sur le même territoire.*Cela n’en bloque aucune.*Grenoble 2026/,
+      /Sur le même territoire.*Elles peuvent toutes suivre leur cours.*Grenoble 2026/,
     );
 });
 

@@ -163,7 +163,7 @@ onEmpty(
       minutes: 'CR',
       attest: 'yes',
     };
-    assert.match((await bruno.post(`${desk}/avis`, advice)).text, /sans être inscrit à une séance/);
+    assert.match((await bruno.post(`${desk}/avis`, advice)).text, /ne pas être inscrit à une séance/);
     assert.equal((await anna.get(`/jury/hiver/avis/${slug}`)).status, 404);
     const closed = routes.filter(
       ({ path, gate }) => /^\/(instruction|decisions|jury)\/:/.test(path) && gate.kind === 'permission',
@@ -224,7 +224,7 @@ onEmpty(
       Territoire: 'Lannion (22113)',
     });
     await erwan.follow('Acteurs recensés');
-    erwan.sees('Le registre ne permet pas de calculer ce chiffre');
+    erwan.sees('L’annuaire ne permet pas de calculer ce chiffre');
     await erwan.follow('Liste des tâches', 'Emplois');
     assert.doesNotMatch(erwan.text, /1 250|autres chiffres/);
     const { fields } = (await own.visitor('Anna').get(`/candidatures/${slug}/dossier/chiffres/emplois`)).form(

@@ -43,7 +43,7 @@ export const visitWords = {
   },
   names: { fr: 'Noms des participants', en: 'Participants’ names' },
   namesHint: {
-    fr: 'Pour préparer l’accueil. Visibles par la Mission et l’équipe, ils sont effacés à la fin de la visite.',
+    fr: 'Ces noms servent à préparer l’accueil. Seules la Mission et l’équipe les voient. Ils sont effacés à la fin de la visite.',
     en: 'Used to prepare the visit. Only the programme office and the team see them. They are deleted after the visit.',
   },
   planNow: { fr: 'Planifier la visite', en: 'Plan the visit' },

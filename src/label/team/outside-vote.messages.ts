@@ -7,7 +7,7 @@ export const outsideVoteWords = {
   editTitle: { fr: 'Modifier la délibération', en: 'Edit the resolution' },
   file: { fr: 'Délibération signée (PDF)', en: 'Signed resolution (PDF)' },
   fileHint: {
-    fr: '20 Mo au plus. Elle est aussi jointe aux pièces du dossier, tant qu’il peut être modifié.',
+    fr: '20 Mo au plus. Le fichier est aussi ajouté aux pièces du dossier, si le dossier est encore modifiable.',
     en: 'Up to 20 MB. The file is also added to the application’s documents if the application can still be edited.',
   },
   keptHint: {

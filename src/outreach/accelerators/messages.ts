@@ -7,12 +7,12 @@ export const acceleratorWords = {
   real: { fr: 'Argent public reçu', en: 'Public money received' },
   rehearsal: { fr: 'Répétition : aides fictives', en: 'Practice run: fictitious awards' },
   moneyNote: {
-    fr: 'Aides attribuées à son SIREN dans le grand livre de ce site, au {day}. Celles d’autres financeurs ne sont pas connues. Engagé : attribué, annulations déduites. Payé : effectivement versé.',
+    fr: 'Aides attribuées au SIREN de cet acteur dans le grand livre de ce site, au {day}. Les aides d’autres financeurs ne sont pas connues. Engagé : montant attribué, annulations déduites. Payé : montant effectivement versé.',
     en: 'Awards recorded for this organisation’s SIREN in this site’s ledger as of {day}. Awards from other funders are not known. Committed: awarded, less cancellations. Paid: actually paid out.',
   },
   noSiren: {
     fr: 'Argent public reçu : non connu. Cette fiche n’a pas de SIREN, nécessaire pour retrouver les aides.',
-    en: 'Public money received: not known. Its profile has no SIREN, so its awards cannot be found.',
+    en: 'Public money received: not known. This profile has no SIREN, which is needed to find its awards.',
   },
   noMoney: {
     fr: 'Aucune aide n’est enregistrée pour ce SIREN dans le grand livre de ce site. Les aides d’autres financeurs ne sont pas connues.',

@@ -88,7 +88,7 @@ export const pressWords = {
   },
   portraits: { fr: 'Quelques acteurs', en: 'Some of the organisations' },
   chosen: {
-    fr: 'Les acteurs qui ont le plus de liens dans l’annuaire, sans fin d’activité connue. Il ne s’agit pas d’un classement.',
+    fr: 'Ces acteurs sont ceux qui ont le plus de liens dans l’annuaire, hors acteurs dont la fin d’activité est connue. Il ne s’agit pas d’un classement.',
     en: 'These organisations have the most links in the directory and are not known to have closed. This is not a ranking.',
   },
   presentCohort: { fr: 'Inclure une promotion', en: 'Include a cohort' },

@@ -134,8 +134,8 @@ export const signInWords = {
     en: 'you can read its messages on the site',
   },
   realAccountLink: {
-    fr: 'Les messages d’un compte réel ne sont pas affichés (pour un essai, utilisez une adresse en « .invalid ») : ses liens sont à générer sur le serveur, avec la commande',
-    en: 'Messages to a real account are not shown (to try things, use an address ending in ".invalid"). To get its links, run this on the server:',
+    fr: 'Les messages destinés à un compte réel ne sont pas affichés. Pour un essai, utilisez une adresse qui se termine par « .invalid ». Pour obtenir le lien de connexion d’un compte réel, lancez cette commande sur le serveur :',
+    en: 'Messages to real accounts are not shown. For a test, use an address ending in ".invalid". To get a sign-in link for a real account, run this on the server:',
   },
   sentTitle: { fr: 'Consultez votre messagerie', en: 'Check your e-mail' },
   sentLead: {
@@ -159,7 +159,7 @@ export const signInWords = {
     en: 'If your account is linked to this site’s identity provider, use that provider to sign in. You will not be sent a link, and any earlier links no longer work.',
   },
   sentNothing: {
-    fr: 'Vous n’avez rien reçu ? Consultez vos courriers indésirables et vérifiez l’adresse. Après plusieurs demandes, aucun message n’est envoyé tant que le dernier lien reçu est valable : utilisez-le.',
+    fr: 'Vous n’avez rien reçu ? Consultez vos courriers indésirables et vérifiez l’adresse. Si vous avez fait plusieurs demandes, utilisez le dernier lien reçu : aucun autre ne sera envoyé tant qu’il est valable.',
     en: 'No message? Check your spam folder and the address. After several requests, no new message is sent while your last link still works, so use that one.',
   },
   openOutbox: { fr: 'Ouvrir la boîte locale', en: 'Open the local outbox' },
@@ -177,10 +177,10 @@ export const signInWords = {
   refusedWhy: {
     fr: {
       LINK_USED:
-        'Un lien ouvre une seule session. Si ce n’est pas vous qui l’avez ouvert, prévenez l’administrateur du site.',
+        'Un lien ne permet de se connecter qu’une fois. Si ce n’est pas vous qui l’avez ouvert, prévenez l’administrateur du site.',
       LINK_EXPIRED:
-        'Un lien est valable un quart d’heure (un jour s’il a été affiché par « totem sign-in-link »).',
-      LINK_UNKNOWN: 'L’adresse est peut-être coupée : copiez-la entière depuis le message.',
+        'Un lien est valable un quart d’heure (un jour s’il a été généré par « totem sign-in-link »).',
+      LINK_UNKNOWN: 'Le lien est peut-être incomplet. Copiez-le en entier depuis le message.',
     },
     en: {
       LINK_USED: 'A link opens one session only. If you did not open it, tell the site’s administrator.',

@@ -58,7 +58,7 @@ export const firstRoles: Readonly<Partial<Record<OrganisationKind, Role>>> = {
 export const functionNames = {
   steers: { fr: 'pilote le programme', en: 'runs the programme' },
   operates: { fr: 'est l’opérateur du programme', en: 'operates the programme' },
-  coordinated: { fr: 'intervient, coordonné par', en: 'is a partner coordinated by' },
+  coordinated: { fr: 'est un partenaire coordonné par', en: 'is a partner coordinated by' },
   supports_acceleration: {
     fr: 'accompagne les programmes d’accélération',
     en: 'supports acceleration programmes',

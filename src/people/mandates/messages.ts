@@ -180,7 +180,7 @@ export const mandateRefusals = {
     en: 'This person already has one of these roles: tick only the new ones',
   },
   KIND_WITHOUT_ROLE: {
-    fr: 'Ce type d’organisation n’a aucun rôle : choisissez-en un autre, ou ne nommez personne',
+    fr: 'Aucun rôle ne peut être attribué dans ce type d’organisation : choisissez un autre type, ou n’indiquez pas de premier utilisateur',
     en: 'This type of organisation has no roles: choose another, or leave the first user blank',
   },
   KIND_MISSING: { fr: 'Choisissez le type d’organisation', en: 'Choose the type of organisation' },

@@ -47,7 +47,7 @@ export const passkeyWords = {
   approve: { fr: 'Valider', en: 'Approve' },
   approveTitle: { fr: 'Valider la clé', en: 'Approve the passkey' },
   approveOwnLead: {
-    fr: 'Cette clé pourra confirmer des paiements et des décisions. Une de vos clés déjà validées vous sera demandée.',
+    fr: 'Cette clé permettra de confirmer des paiements et des décisions. Pour la valider, vous devrez utiliser une de vos clés déjà validées.',
     en: 'This passkey will be able to confirm payments and decisions. You will be asked to use one of your approved passkeys.',
   },
   alreadyApproved: { fr: 'Cette clé est déjà validée.', en: 'This passkey is already approved.' },
@@ -98,7 +98,7 @@ export const passkeyAdminWords = {
   },
   require: { fr: 'Exiger une clé d’accès', en: 'Require a passkey' },
   requireLead: {
-    fr: 'Sans clé validée, personne ne pourra plus approuver un paiement ni signer une décision. Votre propre clé vous sera demandée.',
+    fr: 'Une clé validée sera obligatoire pour approuver un paiement ou signer une décision. Vous devrez confirmer ce réglage avec votre propre clé.',
     en: 'Nobody will be able to approve a payment or sign a decision without an approved passkey. You will be asked to confirm with your own passkey.',
   },
   stopRequiring: { fr: 'Ne plus exiger de clé d’accès', en: 'Stop requiring a passkey' },
@@ -182,7 +182,7 @@ export const passkeyRefusals = {
     en: `An account can have up to ${passkeysMax} passkeys: remove one.`,
   },
   CODE_WRONG: {
-    fr: 'Ce n’est pas le code de cette clé. Si le titulaire le confirme, cette clé n’est pas la sienne : retirez-la.',
+    fr: 'Ce code ne correspond pas à cette clé. Si le titulaire confirme que le code est exact, la clé ne lui appartient pas : retirez-la.',
     en: 'This code does not match the passkey. If the holder confirms the code is correct, the passkey is not theirs and you should remove it.',
   },
   PUBLIC_DEMO: {

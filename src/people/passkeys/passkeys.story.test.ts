@@ -179,7 +179,11 @@ onPeople(
     await approve(administrator, lost);
     const next = await addKey(operator, 'Nouvelle');
     assert.ok(!(await administrator.who.get(allKeys)).body.includes(next.code));
-    says(await approve(administrator, { ...next, code: lost.code }), 422, 'Ce n’est pas le code');
+    says(
+      await approve(administrator, { ...next, code: lost.code }),
+      422,
+      'Ce code ne correspond pas à cette clé',
+    );
     await approve(administrator, { ...next, code: next.code.toLowerCase().replace('-', ' ') });
     await administrator.key.submit(
       administrator.who,

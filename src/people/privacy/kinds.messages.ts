@@ -84,8 +84,8 @@ export const nameGroundWords: Readonly<Record<NameGround, Said>> = {
     en: 'Signatory of a decision: the decision must show its author’s name and position (L212-1 CRPA).',
   },
   accounts: {
-    fr: 'Auteur d’une écriture comptable ou d’une approbation de paiement : dix ans après la fin de l’exercice (L123-22 du code de commerce).',
-    en: 'Author of an accounting entry or a payment approval: ten years from the end of the financial year (L123-22 code de commerce).',
+    fr: 'Auteur d’une écriture comptable ou d’une approbation de paiement : le nom est conservé dix ans après la fin de l’exercice (L123-22 du code de commerce).',
+    en: 'Author of an accounting entry or a payment approval: the name is kept for ten years from the end of the financial year (L123-22 code de commerce).',
   },
 };
 

@@ -54,7 +54,7 @@ export const privacyWords = {
   accountEmail: { fr: 'L’adresse électronique du compte', en: 'The account’s e-mail address' },
   keptTitle: { fr: 'Ce qu’un effacement conserve', en: 'What an erasure keeps' },
   keptLead: {
-    fr: 'Ces enregistrements restent, liés à un identifiant. Les textes saisis, les fichiers déposés et les documents signés ne sont pas réécrits : un nom qui y figure y reste.',
+    fr: 'Ces enregistrements sont conservés et liés à un identifiant. Les textes saisis, les fichiers déposés et les documents signés ne sont pas modifiés : les noms qu’ils contiennent ne sont donc pas effacés.',
     en: 'These records are kept and linked to an ID. Entered text, uploaded files and signed documents are not changed, so any names in them remain.',
   },
   nameKept: { fr: 'La loi impose de conserver le nom', en: 'The law requires the name to be kept' },
@@ -75,7 +75,7 @@ export const privacyWords = {
     en: (module: string, count: number) => `${module}: ${count}`,
   },
   exportNote: {
-    fr: '« rows » vaut null quand les enregistrements sont seulement comptés : ils appartiennent à une organisation, concernent quelqu’un d’autre ou sont réservés à la personne elle-même. Les récusations d’un expert et les choix d’affectation ne figurent pas ici : ils se demandent à la Mission du programme.',
+    fr: '« rows » vaut null quand seul le nombre d’enregistrements est indiqué. C’est le cas s’ils appartiennent à une organisation, concernent quelqu’un d’autre ou sont réservés à la personne elle-même. Les récusations d’un expert et les choix d’affectation ne sont pas inclus : demandez-les à la Mission du programme.',
     en: '“rows” is null where only the number of records is given, because they belong to an organisation, concern somebody else or are available only to the person themselves. Objections to an expert and assignment choices are not included: ask the programme office for them.',
   },
 } as const;

@@ -41,7 +41,7 @@ export const words = {
   downloadBundle: { fr: 'Télécharger le lot de vérification', en: 'Download the verification bundle' },
   downloadIssuer: { fr: 'Clés de l’émetteur (did.json)', en: 'Issuer’s keys (did.json)' },
   bundle: {
-    fr: 'Le lot de vérification contient l’attestation, son état à ce jour et les clés de l’émetteur. Un retrait ultérieur n’y figurera pas. Pour vérifier ces clés, téléchargez-les aussi séparément et comparez-les :',
+    fr: 'Le lot de vérification contient l’attestation, son état à ce jour et les clés de l’émetteur. Si l’attestation est retirée plus tard, le lot ne l’indiquera pas. Pour vérifier les clés du lot, comparez-les à celles de l’émetteur, à télécharger séparément :',
     en: 'The bundle holds the credential, the issuer’s keys and today’s status. It will not show a later revocation. To check the keys in the bundle, download the issuer’s keys separately and compare them:',
   },
   history: { fr: 'Toutes les attestations du titulaire', en: 'All the holder’s credentials' },

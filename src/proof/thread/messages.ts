@@ -65,7 +65,7 @@ export const threadWords = {
   },
   filed: {
     fr: (version: number) =>
-      `Les chiffres sont ceux de la version déposée n° ${version}, que seuls l’équipe et les instructeurs voient.`,
+      `Ces chiffres proviennent de la version déposée n° ${version}, visible uniquement par l’équipe et les instructeurs.`,
     en: (version: number) =>
       `These figures come from submitted version ${version}, which only the team and reviewers can see.`,
   },

@@ -57,7 +57,7 @@ export const columnWords = {
 export const factWords = {
   title: { fr: 'Levées de fonds et chiffres', en: 'Funding and figures' },
   description: {
-    fr: 'Chaque donnée a sa source et sa date. Seule l’équipe du territoire voit les données confidentielles. Une correction reçoit un nouvel id ; l’ancien y mène.',
+    fr: 'Chaque donnée a sa source et sa date. Seule l’équipe du territoire voit les données confidentielles. Une donnée corrigée reçoit un nouvel id, et l’ancien id renvoie vers le nouveau.',
     en: 'Each entry has a source and a date. Only the territory’s team can see confidential entries. A corrected entry gets a new id, and the old id points to it.',
   },
   removal: { fr: 'Retire la donnée.', en: 'Withdraws the entry.' },

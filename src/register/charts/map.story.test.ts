@@ -71,7 +71,7 @@ onPeople('a list with only latitudes and longitudes is drawn', async (world) => 
     ['Corse-du-Sud', 'La Réunion'],
   );
   assert.equal(drawn('.p-ended').length, 2);
-  assert.match(page.text, /2 organisations ont leur propre point/);
+  assert.match(page.text, /2 organisations sont placées à leur adresse/);
   assert.doesNotMatch(page.text, /Base Adresse Nationale/);
 });
 
@@ -169,7 +169,7 @@ onPeople('addresses become points; each doubtful line is named', async (world) =
   assert.deepEqual(await points('?q=brume'), []);
   assert.match(
     (await lead.get('/acteurs/carte')).text,
-    /1 organisation a son propre point.*Base Adresse Nationale/,
+    /1 organisation est placée à son adresse.*Base Adresse Nationale/,
   );
   const refused = await send('Brume;rue vague\nCorail;1 rue de Siam\nPersonne;1 rue\nAlgolab');
   for (const said of [

@@ -130,18 +130,22 @@ export const mapWords = {
   approximateCount: {
     fr: (count: number) =>
       count === 1
-        ? 'Une petite commune est placée près de ses voisines, à quelques kilomètres près : le tableau la signale.'
-        : `${count} petites communes sont placées près de leurs voisines, à quelques kilomètres près : le tableau les signale.`,
+        ? 'La position d’une petite commune est approximative (à quelques kilomètres près). Cette commune est signalée dans le tableau.'
+        : `La position de ${count} petites communes est approximative (à quelques kilomètres près). Ces communes sont signalées dans le tableau.`,
     en: (count: number) =>
       count === 1
-        ? 'One small town is placed near its neighbours, to within several kilometres: the table marks it.'
-        : `${count} small towns are placed near their neighbours, to within several kilometres: the table marks them.`,
+        ? 'The position of one small town is approximate (to within several kilometres). It is marked in the table.'
+        : `The positions of ${count} small towns are approximate (to within several kilometres). They are marked in the table.`,
   },
   actorCount: {
     fr: (count: number, text: string) =>
-      count === 1 ? '1 organisation a son propre point.' : `${text} organisations ont leur propre point.`,
+      count === 1
+        ? '1 organisation est placée à son adresse.'
+        : `${text} organisations sont placées à leur adresse.`,
     en: (count: number, text: string) =>
-      count === 1 ? '1 organisation has its own point.' : `${text} organisations have their own point.`,
+      count === 1
+        ? '1 organisation is shown at its address.'
+        : `${text} organisations are shown at their addresses.`,
   },
   noPlace: {
     fr: 'Aucune commune ne peut être placée sur la carte : voici la liste.',
@@ -249,8 +253,8 @@ export const graphWords = {
   beside: {
     fr: (count: number, text: string) =>
       count === 1
-        ? '1 organisation hors des filtres est affichée en clair, car elle est liée aux résultats.'
-        : `${text} organisations hors des filtres sont affichées en clair, car elles sont liées aux résultats.`,
+        ? '1 organisation ne correspond pas aux filtres, mais est liée aux résultats. Elle est représentée par un cercle vide.'
+        : `${text} organisations ne correspondent pas aux filtres, mais sont liées aux résultats. Elles sont représentées par un cercle vide.`,
     en: (count: number, text: string) =>
       count === 1
         ? '1 organisation outside the filters is shown as an outline because it is linked to the results.'

@@ -249,8 +249,8 @@ export const factFaultWords: Readonly<Record<FactFaultCode | 'CHANGED_SINCE', Sa
     en: 'Enter an amount, for example 2,500,000 or €2.5M.',
   },
   NUMBER_AMBIGUOUS: {
-    fr: 'Ce séparateur peut marquer des milliers ou des décimales : écrivez 1234 ou 1,2340.',
-    en: 'This could be a thousands separator or a decimal separator. Enter 1234 or 1.2340.',
+    fr: 'Ce séparateur peut marquer des milliers ou des décimales. Pour des milliers, retirez-le (1234). Pour des décimales, ajoutez un zéro (1,2340).',
+    en: 'This could be a thousands separator or a decimal separator. For thousands, remove it (1234). For decimals, add a zero (1.2340).',
   },
   NUMBER_ROUNDED: {
     fr: 'Un tableur a peut-être arrondi ce montant en notation scientifique : écrivez tous ses chiffres.',

@@ -58,12 +58,12 @@ export const comparisonWords = {
   over: {
     fr: (count: number, text: string) =>
       count === 1
-        ? 'sur la seule organisation connue les deux années'
-        : `sur les ${text} organisations connues les deux années`,
+        ? 'sur la seule organisation ayant un chiffre pour les deux années'
+        : `sur les ${text} organisations ayant un chiffre pour les deux années`,
     en: (count: number, text: string) =>
       count === 1
-        ? 'over the only organisation known in both years'
-        : `over the ${text} organisations known in both years`,
+        ? 'based on the only organisation with a figure for both years'
+        : `based on the ${text} organisations with a figure for both years`,
   },
   NOT_KNOWN: {
     fr: 'non calculée : une des valeurs n’est pas connue',

@@ -40,7 +40,7 @@ story('what a source tells in words enters no total, and is said', async (world)
   const page = await world.visitor().get('/acteurs/tableau/etudiants?annee=2020');
   assert.match(
     page.text,
-    /54 443 étudiants, connu pour 1 organisation sur 159 ; 1 autre n’a pas de nombre exact, hors du total/,
+    /54 443 étudiants, connu pour 1 organisation sur 159 ; 1 autre, sans chiffre exact, n’est pas comptée dans le total/,
   );
   assert.match(page.text, /Grenoble INP.+7 803 \(doubles comptes/);
   assert.match(page.text, /Non connu pour 157 organisations/);

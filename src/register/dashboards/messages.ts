@@ -30,7 +30,7 @@ export const dashboardWords = {
   organisations: { fr: 'organisations', en: 'organisations' },
   active: { fr: 'Organisations en activité', en: 'Active organisations' },
   activeDefinition: {
-    fr: 'Organisations créées au plus tard cette année-là, sans fin d’activité connue avant cette année.',
+    fr: 'Organisations créées cette année-là ou avant. Celles dont la fin d’activité connue est antérieure ne sont pas comptées.',
     en: 'Organisations that started in or before that year and are not known to have closed before it.',
   },
   activeCoverage: {
@@ -52,8 +52,8 @@ export const dashboardWords = {
   inWords: {
     fr: (count: number, text: string) =>
       count === 1
-        ? '1 autre n’a pas de nombre exact, hors du total'
-        : `${text} autres n’ont pas de nombre exact, hors du total`,
+        ? '1 autre, sans chiffre exact, n’est pas comptée dans le total'
+        : `${text} autres, sans chiffre exact, ne sont pas comptées dans le total`,
     en: (count: number, text: string) =>
       count === 1
         ? '1 more has no exact number and is not counted'

@@ -38,7 +38,7 @@ export const discoveryWords = {
   decision: { fr: 'Décision', en: 'Decision' },
   decide: { fr: 'Accepter ou écarter', en: 'Accept or dismiss' },
   decideLead: {
-    fr: 'Une nouvelle entreprise reçoit une fiche publique. Un chiffre d’affaires ou une fermeture s’ajoute à la fiche. Une procédure collective devient une note privée.',
+    fr: 'Si vous acceptez, une fiche publique est créée pour chaque nouvelle entreprise. Les chiffres d’affaires et les fermetures sont ajoutés à la fiche existante. Les procédures collectives sont enregistrées dans une note privée.',
     en: 'New companies get a public profile. Turnover figures and closures are added to the existing profile. Insolvency proceedings are saved as a private note.',
   },
   newKind: { fr: 'Type des nouvelles fiches', en: 'Type of the new profiles' },

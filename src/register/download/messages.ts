@@ -17,7 +17,7 @@ propositions.xlsx : les propositions trouvées dans les données publiques, si v
 relations.csv : les liens entre organisations
 implantations.csv : les implantations, y compris celles des organisations archivées
 faits.csv, chiffres.csv : levées de fonds, comptes et indicateurs, même confidentiels
-faits-publics.csv : les seuls faits de faits.csv qui ne sont pas confidentiels
+faits-publics.csv : les données non confidentielles de faits.csv
 sources.csv : les sources des fiches et des chiffres
 logos/, imports/ : les logos affichés et les listes importées
 champions/ : vos règles de sélection, appréciations, objectifs et promotions (promotions.csv omet les promotions retirées)
@@ -37,7 +37,7 @@ propositions.xlsx: proposals found in open data, if you have any
 relations.csv: links between organisations
 implantations.csv: locations, including those of archived organisations
 faits.csv, chiffres.csv: funding rounds, accounts and indicators, confidential ones too
-faits-publics.csv: only those facts of faits.csv that are not confidential
+faits-publics.csv: the non-confidential entries in faits.csv
 sources.csv: the sources of profiles and figures
 logos/, imports/: the logos shown and the lists imported
 champions/: your selection rules, assessments, goals and cohorts (promotions.csv leaves out withdrawn cohorts)

@@ -38,7 +38,10 @@ story(
     const lead = await withDouble(world);
     const doubles = await lead.get('/acteurs/doublons');
     assert.match(doubles.text, /À vérifier \(\d+\)/);
-    assert.match(doubles.text, /Jusqu’à 20 000 fiches, les noms proches sont aussi comparés/);
+    assert.match(
+      doubles.text,
+      /Si l’annuaire compte 20 000 fiches au plus, les noms proches sont aussi comparés/,
+    );
     assert.match(doubles.text, /Minalogic et Minalogic Partenaires très probable/);
     assert.match(
       doubles.text,

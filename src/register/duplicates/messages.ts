@@ -58,7 +58,7 @@ export const mergeWords = {
   limitsTitle: { fr: 'Limites de la recherche', en: 'Limits of the search' },
   nearUpTo: {
     fr: (near: string, most: string) =>
-      `Jusqu’à ${near} fiches, les noms proches sont aussi comparés. Au-delà, et jusqu’à ${most}, la recherche se limite aux fiches qui ont en commun un nom, un sigle, un site, un SIREN ou un mot rare.`,
+      `Si l’annuaire compte ${near} fiches au plus, les noms proches sont aussi comparés. S’il en compte davantage (${most} au maximum), la recherche se limite aux fiches qui ont en commun un nom, un sigle, un site, un SIREN ou un mot rare.`,
     en: (near: string, most: string) =>
       `In directories of up to ${near} profiles, similar names are also compared. In larger ones, up to ${most} profiles, the search only covers profiles that share a name, an acronym, a website, a SIREN or a rare word.`,
   },
@@ -69,7 +69,7 @@ export const mergeWords = {
       `The directory has ${actors} profiles. With more than ${near}, similar names (differing by one letter) are not compared. The search only covers names, acronyms, websites, SIREN numbers and words shared by no more than ${bearers} profiles.`,
   },
   limits: {
-    fr: 'Une marque et une raison sociale sans mot commun ne sont pas détectées, sauf par leur site ou leur SIREN. Un SIREN commun à plus de six fiches, ou un site commun à plus de trois, est ignoré. Des noms proches ne suffisent pas pour un doublon « très probable ».',
+    fr: 'Si une marque et une raison sociale n’ont aucun mot en commun, seul le site ou le SIREN permet de détecter le doublon. Un SIREN commun à plus de six fiches, ou un site commun à plus de trois, est ignoré. Des noms proches ne suffisent pas pour classer un doublon « très probable ».',
     en: 'A brand name and a legal name with no words in common can only be matched by website or SIREN. A SIREN shared by more than six profiles, or a website shared by more than three, is ignored. Similar names alone do not make a duplicate “very likely”.',
   },
 

@@ -92,7 +92,7 @@ onPeople(
     const { _version, ...released } = opened.fields;
     const stale = await lead.post(edit, released);
     assert.equal(stale.status, 422);
-    assert.match(stale.text, /La fiche a changé depuis/);
+    assert.match(stale.text, /La fiche a été modifiée depuis/);
     await lead.submit(stale, 'Enregistrer');
     assert.deepEqual(await facts(), imported);
     await saveForm(lead, edit, { ...changes, mark: 'I' });
@@ -124,7 +124,7 @@ onPeople('the second of two edits shows what changed, and saving again keeps bot
     ['#f-summary_fr', '#f-commune', '#f-website', '#f-domain-health', '#f-siren'],
   );
   assert.ok(told.text.includes(formWords.theirsIs.fr('Texte de Claire')));
-  assert.doesNotMatch(told.text, /La fiche a changé depuis/);
+  assert.doesNotMatch(told.text, /La fiche a été modifiée depuis/);
 
   await saveForm(lead, edit, { other_names: 'ALGO' });
   const again = await lead.post(edit, { ...told.form('Enregistrer').fields, siren: '' });

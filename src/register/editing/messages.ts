@@ -104,7 +104,7 @@ export const editRefusals = {
     en: 'This SIREN belongs to a sole trader. The directory does not list individuals.',
   },
   CHANGED_MEANWHILE: {
-    fr: 'La fiche a changé depuis que vous avez ouvert ce formulaire. Consultez-la : si vous enregistrez de nouveau, votre saisie la remplacera.',
+    fr: 'La fiche a été modifiée depuis l’ouverture de ce formulaire. Consultez-la d’abord : si vous enregistrez de nouveau, votre saisie remplacera ces modifications.',
     en: 'The profile has changed since you opened this form. Check it first: saving again will overwrite those changes.',
   },
   ALREADY_LISTED: {

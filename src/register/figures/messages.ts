@@ -9,7 +9,7 @@ export const figureWords = {
     en: 'Figures by year, with their definition and source. If two sources differ, both values are kept.',
   },
   rule: {
-    fr: 'Ordre de priorité pour l’affichage : une valeur connue, puis la date la plus tardive de l’année, la source la plus fiable (S, P, I), la plus récemment consultée, et enfin la première saisie. À égalité, un effectif ou un chiffre d’affaires saisi dans « Levées de fonds et chiffres » passe en premier. Aucune moyenne n’est calculée.',
+    fr: 'La valeur affichée est choisie selon ces critères, dans l’ordre : valeur connue, date la plus récente dans l’année, source la plus fiable (S, P, I), source consultée le plus récemment, valeur saisie en premier. En cas d’égalité, un effectif ou un chiffre d’affaires saisi dans « Levées de fonds et chiffres » est prioritaire. Aucune moyenne n’est calculée.',
     en: 'Order of priority for display: a known value, then the latest date in the year, the most reliable source (S, P, I), the most recently checked, and finally the first entered. In a tie, a headcount or turnover entered in "Funding and figures" comes first. Values are never averaged.',
   },
   none: {

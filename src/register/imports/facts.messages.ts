@@ -118,15 +118,15 @@ export const rowFaultWords: Readonly<Record<RowFaultCode, Said>> = {
     en: 'Enter the company’s name or a valid SIREN.',
   },
   COMPANY_UNKNOWN: {
-    fr: 'Aucune fiche ne porte ce nom ou ce SIREN. Ajoutez d’abord l’entreprise au registre.',
+    fr: 'Aucune fiche ne porte ce nom ou ce SIREN. Ajoutez d’abord l’entreprise à l’annuaire.',
     en: 'No profile has this name or SIREN. Add the company to the directory first.',
   },
   COMPANY_AMBIGUOUS: {
-    fr: 'Plusieurs fiches correspondent. Indiquez le SIREN, ou la fin du lien vers la fiche dans une colonne « Identifiant ».',
+    fr: 'Plusieurs fiches correspondent. Indiquez le SIREN, ou ajoutez une colonne « Identifiant » contenant la fin de l’adresse web de la fiche.',
     en: 'Several profiles match. Enter the SIREN, or the last part of the link to the profile in a column named “Identifiant”.',
   },
   SIREN_DIFFERS: {
-    fr: 'La fiche de ce nom a un autre SIREN.',
+    fr: 'La fiche qui porte ce nom a un autre SIREN.',
     en: 'The profile with this name has a different SIREN.',
   },
   TYPE_UNKNOWN: {

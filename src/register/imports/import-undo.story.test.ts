@@ -166,7 +166,7 @@ story('what is no list is refused by name, with its place, and nothing is kept o
     ['', 'liste.csv', /Ce fichier est vide/],
     [bytes('Nom;V\u0000\u0001'), 'liste.csv', /Ce fichier n’est ni un fichier texte/],
     ['Nom;Ville\n1;"ouvert', 'liste.csv', /n’est pas refermé \(ligne 2\)/],
-    [bomb, 'liste.xlsx', /dépasserait 200 fois sa taille/],
+    [bomb, 'liste.xlsx', /anormalement volumineux \(plus de 200 fois sa taille/],
   ];
   for (const [content, name, sentence] of cases) {
     const page = await sendList(lead, content, name);

@@ -109,7 +109,7 @@ export const importStepsWords = {
 
   undoTitle: { fr: 'Annuler cet import', en: 'Undo this import' },
   undoLead: {
-    fr: 'Les valeurs importées et les fiches créées sont retirées de l’annuaire. La page de ces fiches indique « retirée ». L’historique est conservé.',
+    fr: 'Les valeurs importées et les fiches créées sont retirées de l’annuaire. Ces fiches portent alors la mention « retirée ». L’historique est conservé.',
     en: 'The imported values and the new profiles are removed from the directory. Their pages show "withdrawn". The history is kept.',
   },
   undo: { fr: 'Annuler tout l’import', en: 'Undo the whole import' },

@@ -132,10 +132,10 @@ story('what is typed is checked: the key, the reference, and nobody in their own
   assert.equal(wrong.status, 422);
   assert.match(wrong.text, /Ce SIREN n’est pas valide/);
   assert.equal(wrong.root.querySelector('#f-typed')?.getAttribute('value'), '123 456 789', 'nothing is lost');
-  assert.match((await typed('732829320')).text, /Ce SIREN ne figure ni dans les données Sirene/);
+  assert.match((await typed('732829320')).text, /Ce SIREN est introuvable dans les données Sirene/);
   const person = await typed(sirenOf.person);
   assert.equal(person.status, 422);
-  assert.match(person.text, /il appartient à une personne physique et n’est pas public/);
+  assert.match(person.text, /Il peut aussi s’agir du SIREN non public d’une personne physique/);
   assert.doesNotMatch(person.text, /CAMILLE|EXEMPLE/);
   assert.equal((await typed(sirenOf.elsewhere)).status, 200);
   const profile = await lead.get('/acteurs/soitec');

@@ -68,7 +68,7 @@ export const matchingWords = {
     en: 'Nothing new: the organisations and the SIRENE data have not changed since the last search.',
   },
   order: {
-    fr: 'Classement par priorité, puis par score : SIREN proposé pour plusieurs acteurs (40 points), acteur public ou grande entreprise (30), liens avec d’autres acteurs (4 chacun, 24 au plus), unité cessée (10), homonymes (10). Les cas remis à plus tard sont en fin de liste.',
+    fr: 'Classement par priorité, puis par score. Points de priorité : SIREN proposé pour plusieurs acteurs (40), acteur public ou grande entreprise (30), liens avec d’autres acteurs (4 chacun, 24 au plus), unité cessée (10), homonymes (10). Les cas remis à plus tard sont en fin de liste.',
     en: 'Sorted by priority, then by score. Priority points: SIREN suggested for several organisations (40), public body or large company (30), links with other organisations (4 each, up to 24), closed unit (10), identical names (10). Postponed cases come last.',
   },
   empty: { fr: 'Aucun acteur', en: 'No organisations' },

@@ -40,12 +40,12 @@ export const onlineWords = {
   found: {
     fr: (count: number, key: string) =>
       count === 1
-        ? `Une unité de plus, candidat n° ${key}.`
-        : `${count} unités de plus, candidats à partir du n° ${key}.`,
+        ? `Une autre unité a été trouvée : voir le candidat n° ${key}.`
+        : `${count} autres unités ont été trouvées : voir les candidats à partir du n° ${key}.`,
     en: (count: number, key: string) =>
       count === 1
-        ? `One more unit, candidate no. ${key}.`
-        : `${count} more units, candidates from no. ${key}.`,
+        ? `One more legal unit was found: see candidate no. ${key}.`
+        : `${count} more legal units were found: see the candidates starting at no. ${key}.`,
   },
   /** Where nobody else is proposed. */
   foundAlone: {

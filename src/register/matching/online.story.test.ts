@@ -120,7 +120,7 @@ story(
     assert.match(page.text, /1\. SOITEC Source Répertoire importé .* Répertoire en ligne cessée 2\. SOITEC/);
     assert.match(
       page.text,
-      /Une unité de plus, candidat n° 3\. La recherche en ligne confirme aussi 1 candidat du répertoire importé/,
+      /Une autre unité a été trouvée : voir le candidat n° 3\. La recherche en ligne confirme aussi 1 candidat du répertoire importé/,
     );
     const chosen = await answer(lead, page, accept, { siren: sirenOf.soitec });
     assert.match(chosen.text, /lié au SIREN 500 000 021/);
@@ -154,7 +154,7 @@ story(
     for (const siren of [person.siren, partial.siren]) {
       const refused = await typed(siren);
       assert.equal(refused.status, 422);
-      assert.match(refused.text, /Ce SIREN ne figure ni dans les données Sirene/);
+      assert.match(refused.text, /Ce SIREN est introuvable dans les données Sirene/);
       assert.equal(
         (await answer(lead, page, accept, { siren })).status,
         422,

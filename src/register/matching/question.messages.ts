@@ -109,7 +109,7 @@ export const questionWords = {
   identifier: { fr: 'même SIREN que sur la fiche', en: 'same SIREN as on the profile' },
   name_unlike: { fr: 'aucun nom similaire', en: 'no similar name' },
   other_name: {
-    fr: (name: string) => `par son autre nom : ${name}`,
+    fr: (name: string) => `trouvé par son autre nom : ${name}`,
     en: (name: string) => `matched on its other name: ${name}`,
   },
   carries_another: {
@@ -150,7 +150,7 @@ export const answerRefusals = {
     en: 'This SIREN is not valid. Check its 9 digits.',
   },
   NOT_IN_REFERENCE: {
-    fr: 'Ce SIREN ne figure ni dans les données Sirene importées, ni dans une recherche en ligne des dernières 24 heures, ou il appartient à une personne physique et n’est pas public.',
+    fr: 'Ce SIREN est introuvable dans les données Sirene importées et dans les recherches en ligne des dernières 24 heures. Il peut aussi s’agir du SIREN non public d’une personne physique.',
     en: 'This SIREN is not in the imported data or in online search results from the last 24 hours, or it belongs to an individual and is not public.',
   },
   NO_CANDIDATES: {

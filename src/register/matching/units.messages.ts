@@ -50,7 +50,7 @@ export const unitLinkWords = {
   shared: { fr: 'Autres acteurs liés à cette unité :', en: 'Other organisations linked to this SIREN:' },
   otherShown: {
     fr: (siren: string) =>
-      `La fiche affiche un autre SIREN, ${siren}, lu dans une source : choisissez la valeur affichée.`,
+      `La fiche affiche un autre SIREN (${siren}), issu de l’une de ses sources. Choisissez la valeur à afficher.`,
     en: (siren: string) =>
       `The profile shows a different SIREN, ${siren}, taken from one of its sources. Choose which value to show.`,
   },

@@ -30,7 +30,10 @@ export const memberWords = {
   add: { fr: 'Ajouter une adhésion', en: 'Add a membership' },
   edit: { fr: 'Modifier l’adhésion', en: 'Edit the membership' },
   import: { fr: 'Importer des adhésions', en: 'Import memberships' },
-  ifUnstated: { fr: 'Si le fichier ne le précise pas.', en: 'Used if not specified in the file.' },
+  ifUnstated: {
+    fr: 'Valeur utilisée si le fichier n’en indique pas.',
+    en: 'Used if not specified in the file.',
+  },
   save: { fr: 'Enregistrer', en: 'Save' },
   markPaid: { fr: 'Marquer comme payées', en: 'Mark as paid' },
   renew: { fr: 'Renouveler', en: 'Renew' },
@@ -52,7 +55,7 @@ export const memberWords = {
   action: { fr: 'Action', en: 'Action' },
   addOrRenew: { fr: 'Ajouter ou renouveler', en: 'Add or renew' },
   lastTerms: {
-    fr: 'Laissez vide pour reprendre celle de la dernière adhésion.',
+    fr: 'Laissez vide pour reprendre la valeur de la dernière adhésion.',
     en: 'Leave blank to use the one from the latest membership.',
   },
   organisations: { fr: 'Tableau', en: 'Table' },

@@ -6,7 +6,7 @@ export const suggestWords = {
   noPlace: { fr: 'commune non connue', en: 'town not known' },
   said: {
     fr: (shown: number, total: string) =>
-      `${shown === 1 ? '1 acteur proposé' : `${shown} acteurs proposés`} sur ${total}. Flèche bas pour choisir, Entrée pour la liste.`,
+      `${shown === 1 ? '1 acteur proposé' : `${shown} acteurs proposés`} sur ${total}. Appuyez sur la flèche vers le bas pour choisir, ou sur Entrée pour afficher la liste.`,
     en: (shown: number, total: string) =>
       `${shown === 1 ? '1 organisation suggested' : `${shown} organisations suggested`} of ${total}. Down arrow to choose, Enter for the list.`,
   },

@@ -154,7 +154,7 @@ story('what is being typed is answered with kind, place and the name that was fo
     ...{ href: '/acteurs/minalogic', name: 'Minalogic', also: null, kind: 'Pôle ou cluster' },
     ...{ place: found.suggestions[0]?.place, legalForm: null },
   });
-  assert.match(found.said, /^\d acteurs? proposés? sur \d+\. Flèche bas pour choisir/);
+  assert.match(found.said, /^\d acteurs? proposés? sur \d+\. Appuyez sur la flèche vers le bas pour choisir/);
   const english = await suggested(world, 'minalo', '/en');
   assert.equal(english.suggestions[0]?.href, '/en/acteurs/minalogic');
   assert.equal(english.suggestions[0]?.kind, 'Cluster');

@@ -14,8 +14,8 @@ export const taxonomyWords = {
   },
   domains: { fr: 'Les domaines', en: 'Sectors' },
   domainsWhy: {
-    fr: 'Un acteur peut avoir plusieurs domaines : la somme dépasse donc le total.',
-    en: 'An organisation may have several sectors, so the sum exceeds the total.',
+    fr: 'Un acteur peut avoir plusieurs domaines : la somme des lignes peut donc dépasser le nombre total d’acteurs.',
+    en: 'An organisation may have several sectors, so the rows may add up to more than the total number of organisations.',
   },
   name: { fr: 'Nom', en: 'Name' },
   definition: { fr: 'Définition', en: 'Definition' },

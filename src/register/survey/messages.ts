@@ -180,7 +180,7 @@ export const questionnaireWords = {
   },
   confidential: { fr: 'Réponses confidentielles', en: 'Confidential answers' },
   confidentialHint: {
-    fr: 'Seule l’équipe les voit. Elles peuvent compter dans un total publié, s’il ne permet pas de les retrouver.',
+    fr: 'Seule l’équipe voit ces réponses. Elles peuvent être incluses dans un total publié, à condition que ce total ne permette pas de les déduire.',
     en: 'Only the team sees them. They may be included in a published total, provided they cannot be worked out from it.',
   },
   forget: {

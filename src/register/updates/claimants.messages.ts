@@ -1,8 +1,8 @@
 export const claimantWords = {
   title: { fr: 'Liens personnels ouverts', en: 'Active personal links' },
   lead: {
-    fr: 'Une personne confirmée par vous, ou par son adresse électronique au domaine du site, voit les résultats détaillés de son entreprise dans les sélections de champions. Les autres voient seulement les informations publiques.',
-    en: 'People confirmed by you, or by an email address at the website’s domain, can see their company’s detailed results in champion selections. Other people see public information only.',
+    fr: 'Une personne confirmée voit les résultats détaillés de son entreprise dans les sélections de champions. Les autres voient seulement les informations publiques. Une personne est confirmée si vous la validez, ou si son adresse électronique a le même domaine que le site de l’entreprise.',
+    en: 'Confirmed people can see their company’s detailed results in champion selections. Other people see public information only. You can confirm a person yourself. They are also confirmed if their email address has the same domain as the company’s website.',
   },
   empty: { fr: 'Aucun lien personnel actif.', en: 'No active personal links.' },
   profile: { fr: 'Fiche', en: 'Profile' },

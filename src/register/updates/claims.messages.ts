@@ -27,7 +27,7 @@ export const claimWords = {
     en: (domain: string) => `For example, contact@${domain}.`,
   },
   privacy: {
-    fr: 'Seule l’équipe du territoire voit votre adresse. Elle est effacée après la réponse ou, sans demande de votre part, à l’expiration du lien (7 jours).',
+    fr: 'Seule l’équipe du territoire voit votre adresse. Cette adresse est effacée dès que l’équipe vous a répondu. Si vous n’envoyez pas de demande, elle est effacée à l’expiration du lien (7 jours).',
     en: 'Only the territory’s team sees your address. It is deleted once the team replies or, if you do not send a request, when the link expires (after 7 days).',
   },
   ask: { fr: 'Recevoir un lien personnel', en: 'Send me a personal link' },
@@ -194,9 +194,9 @@ export const claimMailWords = {
     fr: (name: string, href: string, until: string) =>
       [
         'Bonjour,',
-        `Quelqu’un a demandé, avec cette adresse, à corriger ou revendiquer la fiche « ${name} » du registre du territoire. Pour le faire, ouvrez :`,
+        `Votre adresse a été utilisée pour demander à corriger ou revendiquer la fiche « ${name} » de l’annuaire du territoire. Pour continuer, ouvrez ce lien :`,
         href,
-        `Ce lien sert une seule fois, jusqu’au ${until}. L’équipe du territoire décide de chaque correction et vous répond ici.`,
+        `Ce lien est valable jusqu’au ${until}, pour une seule demande. L’équipe du territoire examinera chaque correction et vous répondra à cette adresse.`,
         'Si vous n’avez rien demandé, ignorez ce message. La fiche ne changera pas et votre adresse sera effacée.',
       ].join('\n\n'),
     en: (name: string, href: string, until: string) =>

@@ -90,9 +90,13 @@ export const proposalWords = {
   },
   unreadTitle: {
     fr: (count: number, text: string) =>
-      count === 1 ? '1 unité jamais relevée' : `${text} unités jamais relevées`,
+      count === 1
+        ? 'Données Sirene à enregistrer pour 1 unité légale'
+        : `Données Sirene à enregistrer pour ${text} unités légales`,
     en: (count: number, text: string) =>
-      count === 1 ? '1 unit not yet recorded' : `${text} units not yet recorded`,
+      count === 1
+        ? 'Sirene data not yet recorded for 1 legal unit'
+        : `Sirene data not yet recorded for ${text} legal units`,
   },
   unreadWhy: {
     fr: 'Enregistrez les données actuelles de Sirene pour repérer les prochains changements de nom légal, d’activité ou de diffusion. Aucune fiche ne sera modifiée.',
@@ -176,8 +180,14 @@ export const proposalWords = {
   undoneAll: { fr: 'Réponses annulées.', en: 'Answers undone.' },
   undone: { fr: 'Réponse annulée.', en: 'Answer undone.' },
   taken: {
-    fr: (count: number, text: string) => (count === 1 ? '1 unité relevée.' : `${text} unités relevées.`),
-    en: (count: number, text: string) => (count === 1 ? '1 unit recorded.' : `${text} units recorded.`),
+    fr: (count: number, text: string) =>
+      count === 1
+        ? 'Données Sirene enregistrées pour 1 unité légale.'
+        : `Données Sirene enregistrées pour ${text} unités légales.`,
+    en: (count: number, text: string) =>
+      count === 1
+        ? 'Sirene data recorded for 1 legal unit.'
+        : `Sirene data recorded for ${text} legal units.`,
   },
 } as const;
 

@@ -130,11 +130,11 @@ story(
     });
     const editor = await team(world);
     const first = await editor.get(path);
-    assert.match(first.text, /1 unité jamais relevée/);
+    assert.match(first.text, /Données Sirene à enregistrer pour 1 unité légale/);
     assert.match(first.text, /Aucune mise à jour à traiter/);
     const read = await editor.submit(first, 'Enregistrer les données actuelles');
-    assert.match(read.text, /1 unité relevée/);
-    assert.doesNotMatch(read.text, /jamais relevée/);
+    assert.match(read.text, /Données Sirene enregistrées pour 1 unité légale/);
+    assert.doesNotMatch(read.text, /Données Sirene à enregistrer/);
     await edition(world, {
       units: [{ siren: grain, denominationUniteLegale: 'LINKSIUM ALPES' }],
       on: '2026-12-01',

@@ -26,7 +26,7 @@ onEmpty('a draft takes an image, which is public only while its post is', async 
   await add({ Image: photo }, 422);
   anna.sees(/Description de l’image en français — Ce champ/);
   await add({ Image: { ...photo, bytes: bytes.subarray(0, 700) }, [description]: 'La "salle"' }, 422);
-  anna.sees('Cette image est abîmée');
+  anna.sees('Cette image est endommagée');
   assert.equal(typedIn(anna, 'altFr'), 'La "salle"');
   await add({ Image: photo });
   const image = anna.root.querySelector('main img');

@@ -64,7 +64,7 @@ export const siteWords = {
   },
   image: { fr: 'Image', en: 'Image' },
   imageHint: {
-    fr: 'JPEG ou PNG, 15 Mo au plus. Le lieu, la date et l’appareil inscrits dans le fichier sont effacés.',
+    fr: 'JPEG ou PNG, 15 Mo au plus. Les métadonnées du fichier (lieu, date, appareil photo) sont effacées.',
     en: 'JPEG or PNG, 15 MB at most. Location, date and camera details are removed from the file.',
   },
   altFr: { fr: 'Description de l’image en français', en: 'Description of the image in French' },

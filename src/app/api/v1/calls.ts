@@ -57,7 +57,7 @@ export const applicationResource: Resource = declareResource({
   singular: 'Application',
   title: { fr: 'Candidatures et demandes de financement', en: 'Applications' },
   description: {
-    fr: 'Les candidatures déposées et les demandes qui ont reçu une aide sont publiques. Les autres sont réservées au demandeur et à ceux qui les instruisent. Les réponses et les pièces ne sont pas données.',
+    fr: 'Les candidatures déposées et les demandes qui ont reçu une aide sont publiques. Les autres sont visibles uniquement par le demandeur et les instructeurs. Les réponses et les pièces ne sont pas incluses.',
     en: 'Submitted label applications and successful funding applications are public. Other applications are visible only to the applicant and the reviewers. Answers and attachments are not included.',
   },
   byTerritory: false,

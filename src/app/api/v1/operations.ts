@@ -35,7 +35,7 @@ const words = {
     en: `Up to ${batchItems} items, all from the same territory. If any item is rejected, nothing is saved.`,
   },
   'Idempotency-Key': {
-    fr: `Une clé de votre choix. Pendant ${idempotencyHours} heures, la même requête avec la même clé reçoit la première réponse`,
+    fr: `Une clé de votre choix. Pendant ${idempotencyHours} heures, répéter la requête avec la même clé renvoie la réponse initiale`,
     en: `A key of your choice. For ${idempotencyHours} hours, repeating the request with the same key returns the original response`,
   },
   'If-Match': {

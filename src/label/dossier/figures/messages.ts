@@ -12,7 +12,7 @@ export const registerCountWords = {
     en: 'Organisations of every type listed in the territory’s register. Unlisted organisations are not counted.',
   },
   nothing: {
-    fr: 'Le registre ne permet pas de calculer ce chiffre. Ajoutez des acteurs avec leur nature, leur commune et, pour les emplois, leurs effectifs.',
+    fr: 'L’annuaire ne permet pas de calculer ce chiffre. Ajoutez des acteurs avec leur nature, leur commune et, pour les emplois, leurs effectifs.',
     en: 'This figure cannot be calculated from the directory. Add organisations with their type, their municipality and, for jobs, their headcount.',
   },
   companies: {

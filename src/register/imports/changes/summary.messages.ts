@@ -8,7 +8,7 @@ export const summaryWords = {
   contact: { fr: 'Contact privé', en: 'Private contact' },
   onProfile: { fr: 'Voir la fiche', en: 'See the profile' },
   contactsToRemove: {
-    fr: 'Ce fichier contient des contacts : il sera supprimé après l’import, avec les cellules des contacts et des colonnes non importées. Pour corriger des lignes refusées, téléchargez-les avant d’importer.',
+    fr: 'Ce fichier contient des contacts : il sera supprimé après l’import. Les cellules des contacts et les colonnes non importées seront aussi supprimées. Pour corriger des lignes refusées, téléchargez-les avant d’importer.',
     en: 'This file contains contacts, so it will be deleted after the import, along with the contact cells and any columns you did not import. To correct rejected rows, download them before you import.',
   },
   contactsRemoved: {
