@@ -18,8 +18,8 @@ export interface Kind {
   readonly preparedOnServer?: boolean;
   /** Needs Chromium. */
   readonly browser?: boolean;
-  /** Run by `run-untracked.ts`. */
-  readonly untracked?: boolean;
+  /** Uses `describe`, so it cannot be run by `run-untracked.ts`. */
+  readonly tracked?: boolean;
   /** Records or reads the write probes (test/write-leaks/README.md). */
   readonly probes?: boolean;
   /** The files and folders of it that `npm test` runs without arguments. None if absent. */
@@ -31,7 +31,6 @@ export const root = fileURLToPath(new URL('../', import.meta.url));
 export const stories: Kind = {
   name: 'stories',
   files: ['src/**/*.story.test.ts', 'test/stories/*.test.ts'],
-  untracked: true,
   quick: ['src'],
 };
 
@@ -39,7 +38,6 @@ export const serverStories: Kind = {
   name: 'stories',
   label: 'stories (PostgreSQL server)',
   files: stories.files,
-  untracked: true,
   server: 'required',
   probes: true,
 };
@@ -63,10 +61,10 @@ const kinds: readonly Kind[] = [
     preparedOnServer: true,
     browser: true,
   },
-  { name: 'races', files: ['test/races/*.test.ts'], untracked: true, server: 'required' },
-  { name: 'upgrade', files: ['test/upgrade/*.test.ts'], untracked: true },
+  { name: 'races', files: ['test/races/*.test.ts'], server: 'required' },
+  { name: 'upgrade', files: ['test/upgrade/*.test.ts'], tracked: true },
   { name: 'crash', files: ['test/crash/*.test.ts'], server: 'optional', apart: true, prepared: true },
-  { name: 'rules', files: ['src/**/*.test.ts'], untracked: true, quick: true },
+  { name: 'rules', files: ['src/**/*.test.ts'], quick: true },
   { name: 'commands', files: ['test/{commands,postgres}/*.test.ts'], apart: true, prepared: true },
   { name: 'house', files: ['test/house/*.test.ts'], quick: true },
 ];

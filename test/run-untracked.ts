@@ -11,8 +11,9 @@ import quietReporter from './quiet-reporter.ts';
 
 const [counts = '', ...files] = process.argv.slice(2);
 
-// These processes last minutes, long enough to gain from optimising more of the embedded database than bin/engine.mjs does.
-setFlagsFromString('--wasm-tiering-budget=13000000');
+// Stories last minutes, long enough to gain from optimising more of the embedded database than bin/engine.mjs does.
+if (files.some((file) => /\.story\.|\bstories\b/.test(file)))
+  setFlagsFromString('--wasm-tiering-budget=13000000');
 // V8's default: bin/engine.mjs saves memory with more collections.
 setFlagsFromString('--heap-growing-percent=0');
 

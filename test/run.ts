@@ -150,11 +150,11 @@ async function runTests(kind: Kind, title: string, files: readonly string[]): Pr
       ...withoutWasmInlining,
       '--import',
       './bin/types.mjs',
-      ...(kind.untracked
+      ...(!kind.tracked
         ? ['test/run-untracked.ts', counted]
         : [
             '--test',
-            `--test-isolation=${kind.apart ? 'process' : 'none'}`,
+            '--test-isolation=none',
             '--test-concurrency=1',
             '--test-timeout=600000',
             '--test-reporter=./test/quiet-reporter.ts',

@@ -84,7 +84,7 @@ export async function startApp(
 ): Promise<RunningApp> {
   const own = options.dataFolder === undefined ? await instanceOf() : null;
   const dataFolder = options.dataFolder ?? own?.dataFolder ?? '';
-  const flags = process.env['NODE_TEST_CONTEXT'] ? withoutWasmInlining : [];
+  const flags = withoutWasmInlining.filter((flag) => process.execArgv.includes(flag));
   const program = options.program ?? [...flags, 'bin/totem.mjs'];
   const child = spawn(
     options.node ?? process.execPath,

@@ -65,6 +65,12 @@ test('the embedded database on disk', async (t) => {
     },
   );
 
+  await t.test('still runs a statement after many others, and does not keep them all', async () => {
+    for (const n of [...Array(700).keys(), 0])
+      assert.deepEqual((await connection.query(`select ${n} as n`, [])).rows, [{ n }]);
+    assert.ok(Number(await value('select count(*) from pg_prepared_statements')) <= 501);
+  });
+
   await t.test('takes a checkpoint once its log has grown', async () => {
     await connection.exec(`select pg_logical_emit_message(true, 'filler', repeat('x', 17000000))`);
     await maintain(source);

@@ -42,17 +42,6 @@ onEmpty('a failure names its cause, and the next statement runs', async ({ sourc
   assert.equal((await connection.query('delete from tried', [])).affectedRows, 3);
 });
 
-onEmpty(
-  'statements still run after many others, and the embedded database does not keep them all',
-  async ({ source }) => {
-    const connection = await source.acquire();
-    for (const n of [...Array(700).keys(), 0])
-      assert.deepEqual((await connection.query(`select ${n} as n`, [])).rows, [{ n }]);
-    if (source.kind === 'pglite')
-      assert.ok((await connection.query('select from pg_prepared_statements', [])).rows.length <= 501);
-  },
-);
-
 onEmpty('statements sent ahead run in order, and a failure among them commits nothing', async ({ parts }) => {
   const { database } = parts;
   await sql`create table tried (n int primary key)`.execute(database);
