@@ -83,7 +83,7 @@ story(
       await president.get(`${base}/bureau`),
       'Constater le défaut de quorum',
     );
-    assert.match(closed.text, /2 points sont restés sans quorum/);
+    assert.match(closed.text, /2 points n’ont pas pu faire l’objet d’une délibération, faute de quorum/);
     world.at('2026-11-30T09:00:00Z');
     secretary = await world.enter('mandate/council-secretariat');
     const form = await secretary.get(`${base}/seconde-convocation`);

@@ -22,7 +22,7 @@ export const rehearsalWords = {
   },
   REHEARSAL_EXISTS: {
     fr: 'Votre assemblée a déjà son assemblée de répétition.',
-    en: 'Your assembly already has a practice assembly.',
+    en: 'A practice version of this assembly already exists.',
   },
   TOO_MANY_SEATS: {
     fr: 'Une assemblée compte {text} sièges au plus.',

@@ -72,7 +72,7 @@ story('the reading of « semester » is the assembly’s choice, on the page of 
   assert.equal(kept.path, '/conseil/regles');
   assert.match(
     kept.text,
-    /Se réunir en un seul lieu six mois glissants Six mois au plus, de date à date.*déduit, à confirmer/,
+    /Se réunir en un seul lieu six mois glissants Les séances .* espacées de six mois au plus, de date à date.*déduit, à confirmer/,
   );
   assert.match(
     (await secretary.get(`${base}/preparation`)).text,

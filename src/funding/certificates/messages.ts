@@ -14,7 +14,7 @@ export const certificateWords = {
   },
   mandateLead: {
     fr: 'Recopiez le numéro et la date du mandat de paiement émis par le service financier.',
-    en: 'Enter the number and date of the payment mandate (the finance department’s instruction to the accountant).',
+    en: 'Enter the number and date of the payment warrant (the finance department’s instruction to the accountant).',
   },
   paymentLead: {
     fr: 'Indiquez la date à laquelle le comptable public a payé ce mandat.',
@@ -32,12 +32,12 @@ export const certificateWords = {
   },
   rejectLead: {
     fr: 'Vous pourrez ensuite enregistrer un nouveau mandat ou annuler l’ordre. Un paiement déjà enregistré sera contre-passé.',
-    en: 'You can then record a new payment mandate or cancel the payment order. A payment that is already recorded will be reversed.',
+    en: 'You can then record a new payment warrant or cancel the payment order. A payment that is already recorded will be reversed.',
   },
   rejectedOn: { fr: 'Date du rejet', en: 'Rejection date' },
   reason: { fr: 'Motif du rejet', en: 'Reason for the rejection' },
   dateCorrected: { fr: 'Correction de la date du paiement', en: 'Correction of the payment date' },
-  mandateRejected: { fr: 'Rejet du mandat de paiement', en: 'Rejection of the payment mandate' },
+  mandateRejected: { fr: 'Rejet du mandat de paiement', en: 'Rejection of the payment warrant' },
 } as const;
 
 export const documentWords = {
@@ -63,7 +63,7 @@ export const documentWords = {
   nonePaid: { fr: 'Déjà versé', en: 'Already paid' },
   paid: { fr: 'Tranche {text}, versée le {day}', en: 'Instalment {text}, paid on {day}' },
   pending: { fr: 'Tranche {text}, en cours de paiement', en: 'Instalment {text}, being paid' },
-  mandate: { fr: 'mandat n° {text}', en: 'mandate no. {text}' },
+  mandate: { fr: 'mandat n° {text}', en: 'warrant no. {text}' },
   due: {
     fr: 'Tranche {text}, à payer sur ce certificat',
     en: 'Instalment {text}, payable under this certificate',

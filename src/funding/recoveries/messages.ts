@@ -130,7 +130,7 @@ export const recoveryStateNames = {
 export const recoveryMails = {
   notified: {
     fr: 'Le gestionnaire envisage de vous demander le remboursement de {amount}. Vous pouvez répondre jusqu’au {day} sur la page du dossier. Motifs : {text}',
-    en: 'The manager is considering asking you to repay {amount}. You can reply until {day} on the award’s page. Grounds: {text}',
+    en: 'The fund manager may ask you to repay {amount}. You can reply until {day} on the award’s page. Grounds: {text}',
   },
   replied: {
     fr: 'Le bénéficiaire a envoyé ses observations sur le recouvrement.',

@@ -98,7 +98,7 @@ export const overviewWords = {
   year: { fr: 'Année', en: 'Year' },
   companies: { fr: 'Entreprises', en: 'Companies' },
   noCompany: {
-    fr: 'Le registre ne compte aucune entreprise : importez-les d’abord.',
+    fr: 'L’annuaire ne contient aucune entreprise. Commencez par en importer.',
     en: 'The directory has no companies. Import them first.',
   },
   importFacts: { fr: 'Importer des levées de fonds et chiffres', en: 'Import funding and figures' },

@@ -103,7 +103,7 @@ story('published rivals of the territory stand beside the totals, never in them'
   assert.match(text, /jamais additionnés, ni entre eux ni avec ceux du registre/);
   assert.match(
     text,
-    /Dans le registre : emplois salariés 2013, non connu \(connu pour 0 organisation sur 159\)/,
+    /Chiffre de l’annuaire \(emplois salariés 2013\) : non connu \(connu pour 0 organisation sur 159\)/,
   );
 });
 

@@ -137,7 +137,7 @@ export const dashboardWords = {
     en: 'These figures do not come from the directory. Each has its own scope, source and date. They are never added to each other or to the directory’s totals.',
   },
   ours: {
-    fr: (name: string, said: string) => `Dans le registre : ${name}, ${said}.`,
+    fr: (name: string, said: string) => `Chiffre de l’annuaire (${name}) : ${said}.`,
     en: (name: string, said: string) => `In the directory: ${name}, ${said}.`,
   },
   placesFact: {

@@ -64,7 +64,7 @@ export const matchingWords = {
       `Last search, ${at}. Organisations searched: ${asked}; linked automatically: ${match}; to review: ${review}; no unit found: ${none}.`,
   },
   nothingToAsk: {
-    fr: 'Rien de nouveau : les acteurs et le répertoire n’ont pas changé depuis la dernière recherche.',
+    fr: 'Rien de nouveau : ni les organisations ni les données Sirene n’ont changé depuis la dernière recherche.',
     en: 'Nothing new: the organisations and the SIRENE data have not changed since the last search.',
   },
   order: {
