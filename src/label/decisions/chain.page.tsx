@@ -41,7 +41,6 @@ async function chainOf({ ctx }: Visit, slug: string | null): Promise<Chain> {
 const chainForm = declareForm<Chain, string, unknown>({
   load: async (visit) => chainOf(visit, (await visit.form()).text('call')),
   reloads: true,
-  checksVersion: true,
   form: ({ lang }, chain) => {
     const w = inLang(chainWords, lang);
     const all = Array.from({ length: chainMost }, (_, index) => stepQuestion(lang, chain, index + 1));
@@ -57,7 +56,7 @@ const chainForm = declareForm<Chain, string, unknown>({
       path,
       intro: w.toCome,
       hidden: { call: chain.call?.slug ?? '', seen: String(chain.version) },
-      saved: Object.fromEntries(values),
+      values: Object.fromEntries(values),
       questions: [...all.slice(0, chain.steps.length), ...(unused.length > 0 ? [more] : [])],
       button: w.save,
     };

@@ -5,6 +5,7 @@ import {
   decided,
   handOn,
   moveTo,
+  refuseIt,
   reportAudit,
   teamDecision,
 } from '../../../test/harness/decision-steps.ts';
@@ -124,18 +125,15 @@ story('a draft that is saved but not handed on is not shown as a colleague’s c
   assert.ok(page.form('Enregistrer').fields['_version']);
 });
 
-story('two people who change one chain keep each other’s steps', async (world) => {
+story('a form whose draft is gone comes back with all its text', async (world) => {
+  await bringToAdvice(world);
   const office = await world.enter('mandate/programme-office');
-  const button = 'Enregistrer le circuit';
-  const { fields, action } = (await office.get('/decisions/circuit')).form(button);
-  await office.post(action, { ...fields, 'capacity-1': 'Directrice' });
-  const second = await office.post(action, { ...fields, 'capacity-2': 'Ministre' });
-  assert.equal(second.status, 409);
-  const saved = (await office.submit(second, button)).form(button).fields;
-  assert.deepEqual(
-    [saved['capacity-1'], saved['capacity-2'], saved['seen']],
-    ['Directrice', 'Ministre', '2'],
-  );
+  await office.submit(await office.get(`${decided}/projet`), 'Enregistrer', { Recommandations: 'Recruter.' });
+  const opened = await office.get(`${decided}/projet`);
+  await refuseIt(world);
+  const late = await office.submit(opened, 'Enregistrer', { 'Autres motifs': 'Trop tard.' });
+  assert.doesNotMatch(late.text, /autre personne/);
+  assert.match(late.text, /Recruter\..*Trop tard\.|Trop tard\..*Recruter\./);
 });
 
 const others = [
@@ -203,9 +201,7 @@ story(
     assert.match(last.text, /La dernière étape revient à l’autorité qui décide/);
     const written = await office.post(action, { ...fields, ...three });
     assert.match(written.text, /Directrice de la Mission Ministre déléguée/);
-    const again = await office.post(action, { ...fields, ...three });
-    assert.equal(again.status, 409);
-    assert.match(again.text, /Quelqu’un a modifié ces informations/);
+    assert.match((await office.post(action, { ...fields, ...three })).text, /modifié ce circuit entre-temps/);
     await handOn(world, 'labelled');
     const authority = await world.enter('mandate/deciding-authority');
     assert.match((await authority.get('/decisions')).text, /Action attendue : Autorité qui décide/);

@@ -28,6 +28,8 @@ interface Writing extends DecisionFile {
   readonly steps: readonly ChainStep[];
   /** What a draft that nobody saved yet starts from. */
   readonly first: readonly FirstReason[];
+  /** The form was opened on a draft that has since been signed or dropped: a merge would empty it. */
+  readonly isGone: boolean;
 }
 
 /** /decisions/:slug/projet: saves the draft, and sends it for approval when asked to and nothing is missing. */
@@ -45,11 +47,12 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
     if (visit.request.method !== 'POST' && mandateFor(steps[0], viewer) === null) throw new Stop('FORBIDDEN');
     // The advice was on the label: it says nothing of what an audit found.
     const advice = candidature.state === 'advised' ? (await decisionRecord(ctx, candidature)).written : null;
-    return { ...file, steps, first: firstReasons(advice) };
+    const seen = visit.request.method === 'POST' ? Number((await visit.form()).text('seen')) : 0;
+    return { ...file, steps, first: firstReasons(advice), isGone: !draft && seen > 0 };
   },
   reloads: true,
   checksVersion: true,
-  page: (visit, { candidature, draft, steps, first }) => {
+  page: (visit, { candidature, draft, steps, first, isGone }) => {
     const { lang } = visit;
     const w = inLang(writeDecisionWords, lang);
     const text = draft && presentText(draft);
@@ -72,7 +75,7 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
         { path: decisionPath(visit), label: candidature.title[lang] },
       ],
       hidden: { seen: String(text?.version ?? 0) },
-      saved: stored,
+      saved: isGone ? undefined : stored,
       questions: questionsOf(lang, candidature),
       button: [
         { label: steps.length === 1 ? w.handOnAlone : w.handOn, name: 'act', value: 'hand-on' },

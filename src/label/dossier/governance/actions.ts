@@ -10,10 +10,12 @@ import type { GovernanceContent } from '../../model/governance.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { CandidatureTables } from '../../model/tables.ts';
 import { lockDraft } from '../draft.actions.ts';
-import { findGovernance } from './queries.ts';
+import { findGovernance, type SavedGovernance } from './queries.ts';
 
-/** `STALE`: a colleague composed meanwhile, and nothing of theirs was overwritten. */
-export type SaveGovernanceRefusal = 'DRAFT_CLOSED' | 'STALE';
+export type SaveGovernanceRefusal =
+  | { readonly code: 'DRAFT_CLOSED' }
+  /** A colleague composed meanwhile: theirs is kept and shown, nothing of it was overwritten. */
+  | { readonly code: 'STALE'; readonly theirs: SavedGovernance | null };
 
 /** Keeps the steering body as another version, if nobody changed it since the one the writer saw (0: none). */
 export async function saveGovernance(
@@ -25,11 +27,11 @@ export async function saveGovernance(
   const { state } = present(await findCandidature(ctx, input.slug), 'an owned candidature exists');
   const before = await findGovernance(ctx, id);
   if (before && textOf(before.content) === textOf(input.content)) return ok(null);
-  if (!mayStillChange(state)) return refuse('DRAFT_CLOSED');
-  if ((before?.version ?? 0) !== input.version) return refuse('STALE');
+  if (!mayStillChange(state)) return refuse({ code: 'DRAFT_CLOSED' });
+  if ((before?.version ?? 0) !== input.version) return refuse({ code: 'STALE', theirs: before });
   const version = input.version + 1;
   const event = { event: 'governance.composed', subject: `label/draft/${id}`, data: { version } };
-  return runAction<null, 'STALE'>(ctx, {
+  const saved = await runAction<null, 'STALE'>(ctx, {
     allowed: hidden(labelPermissions, 'candidature.edit'),
     once: null,
     events: event,
@@ -48,6 +50,7 @@ export async function saveGovernance(
     },
     constraints: { governance_version: 'STALE' },
   });
+  return saved.ok ? saved : refuse({ code: 'STALE', theirs: await findGovernance(ctx, id) });
 }
 
 const textOf = (content: GovernanceContent): string => canonicalJson(content as unknown as Json);

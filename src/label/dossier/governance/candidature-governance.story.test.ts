@@ -22,17 +22,6 @@ story(
   },
 );
 
-story('a group that a colleague added is kept, with who holds its seats', async (world) => {
-  const lead = await world.enter('mandate/territory-lead');
-  const { fields, action } = (await lead.get(governance)).form(button);
-  await lead.post(action, { ...fields, 'college-4': 'Partenaires', 'seats-4': '3', 'holder-4': 'company' });
-  const second = await lead.post(action, { ...fields, 'seats-0': '6' });
-  assert.equal(second.status, 409);
-  const saved = await lead.submit(second, button);
-  assert.match(saved.text, /6 \+ 10 \+ 14 \+ 13 \+ 3 = 46 sièges/);
-  assert.equal(saved.form(button).fields['holder-4'], 'company');
-});
-
 story(
   'a composition is judged at each save, refused with every fault at once, and frozen with the file',
   async (world) => {
@@ -65,17 +54,20 @@ story(
 
     const editor = await world.enter('mandate/territory-editor');
     const stale = await editor.post(action, { ...fields, 'seats-0': '6' });
-    assert.equal(stale.status, 409);
-    assert.match(stale.text, /L’autre personne a enregistré « 9 ».*9 \+ 3 = 12 sièges/);
-    assert.match((await editor.submit(stale, button)).text, /6 \+ 3 = 9 sièges/);
+    assert.equal(stale.status, 422);
+    assert.match(
+      stale.text,
+      /Responsable 1 \(fictif\) a modifié la gouvernance entre-temps.*9 \+ 3 = 12 sièges/,
+    );
+    assert.match((await editor.submit(stale, button)).text, /6 \+ 10 \+ 14 \+ 13 = 43 sièges/);
 
     const filed = await fileEverything(lead, file);
     await lead.post(action, { ...small, ...partners, version: '3' });
     assert.match((await lead.get(governance)).text, /9 \+ 3 = 12 sièges/);
-    assert.match((await lead.get(filed)).text, /Gouvernance 6 \+ 3 = 9 sièges/);
+    assert.match((await lead.get(filed)).text, /Gouvernance 6 \+ 10 \+ 14 \+ 13 = 43 sièges/);
     assert.match(
       (await lead.get(`${file}/depots/comparaison`)).text,
-      /Gouvernance \(1\).*9 sièges.*12 sièges/,
+      /Gouvernance \(1\).*43 sièges.*12 sièges/,
     );
   },
 );

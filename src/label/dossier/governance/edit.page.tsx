@@ -1,9 +1,12 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { refuse } from '#kit/base/result.ts';
+import { type Result, refuse } from '#kit/base/result.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { WordedRefusal } from '#kit/forms/faults.ts';
+import type { Fault, Form } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { personName } from '#people/public.ts';
 import { type Call, listCalls } from '../../calls/queries.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
@@ -12,11 +15,11 @@ import { judgeDeclared, type Measure, measureKeys } from '../../model/call-conte
 import { composed, declaredBy, type GovernanceContent, noGovernance } from '../../model/governance.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import { saveGovernance } from './actions.ts';
-import { readGovernance, typedGroups } from './form.rules.ts';
+import { readGovernance, typedGovernance, typedGroups } from './form.rules.ts';
 import { GovernanceAnswers, GovernanceSeats } from './governance.component.tsx';
-import { governanceRefusals, governanceWords } from './messages.ts';
+import { governanceWords } from './messages.ts';
 import { findGovernance, type SavedGovernance } from './queries.ts';
-import { governanceQuestions, governanceValues } from './questions.component.ts';
+import { governanceQuestions } from './questions.component.ts';
 
 type GovernanceRulesProps = {
   readonly visit: Visit;
@@ -93,27 +96,48 @@ async function load(visit: Visit): Promise<Composition> {
 
 const governancePath = (slug: string): string => `/candidatures/${slug}/dossier/gouvernance`;
 
-const composition = declareForm<Composition, string, null>({
+const composition = declareForm({
   load,
-  reloads: true,
-  checksVersion: true,
   form: ({ lang }, { candidature, saved, means, groups }) => ({
     path: governancePath(candidature.slug),
     hidden: { version: String(saved?.version ?? 0) },
-    saved: governanceValues(saved?.content ?? noGovernance),
+    values: typedGovernance(saved?.content ?? noGovernance),
     questions: governanceQuestions(lang, groups, means),
     button: governanceWords.save[lang],
   }),
-  act: async ({ ctx, viewer }, { candidature, means }, { form }) => {
-    const read = readGovernance(form, means);
-    if (!read.ok) return read;
-    if (!/^\d{1,9}$/.test(form.text('version'))) return refuse('VERSION_REQUIRED');
-    const version = Number(form.text('version'));
-    return saveGovernance(ctx, viewer, { slug: candidature.slug, content: read.value, version });
-  },
-  refusals: governanceRefusals,
+  act: (visit, shown, { form }) => save(visit, shown, form),
+  refusals: {},
   back: (_, { candidature }) => governancePath(candidature.slug),
 });
+
+async function save(
+  { ctx, viewer, lang }: Visit,
+  { candidature, saved, means }: Composition,
+  form: Form,
+): Promise<Result<null, WordedRefusal>> {
+  const w = inLang(governanceWords, lang);
+  const sentences: Readonly<Record<string, unknown>> = w;
+  const worded = (fault: Fault): WordedRefusal => ({ ...fault, sentence: String(sentences[fault.code]) });
+  const stale = async (theirs: SavedGovernance | null): Promise<WordedRefusal> => {
+    const names = await personName(ctx, theirs ? [theirs.editedBy] : []);
+    return { code: 'STALE', sentence: w.STALE(names.get(theirs?.editedBy ?? '') ?? w.colleague) };
+  };
+  const read = readGovernance(form, means);
+  const version = /^\d{1,9}$/.test(form.text('version')) ? Number(form.text('version')) : null;
+  // The form comes back with the current version, so a colleague's change is reported with the other faults.
+  if (!read.ok)
+    return refuse(
+      ...read.refusals.map(worded),
+      ...(version === null || version === (saved?.version ?? 0) ? [] : [await stale(saved)]),
+    );
+  if (version === null) return refuse(worded({ field: null, code: 'VERSION_REQUIRED' }));
+  const done = await saveGovernance(ctx, viewer, { slug: candidature.slug, content: read.value, version });
+  if (done.ok) return done;
+  const [refusal] = done.refusals;
+  return refuse(
+    refusal?.code === 'STALE' ? await stale(refusal.theirs) : worded({ field: null, code: 'DRAFT_CLOSED' }),
+  );
+}
 
 /** GET /candidatures/:slug/dossier/gouvernance?regles=french-tech-2019&pour=capitale: the steering body, and what rules say of it. */
 export const showGovernance: Screen = async (visit) => draw(visit, await load(visit));
@@ -155,7 +179,7 @@ async function draw(visit: Visit, shown: Composition): Promise<Response> {
         {mayStillChange(candidature.state) ? (
           <composition.Form visit={visit} thing={shown} />
         ) : (
-          <Notice kind="info" text={governanceRefusals.DRAFT_CLOSED[lang]} />
+          <Notice kind="info" text={w.DRAFT_CLOSED} />
         )}
       </>
     ),

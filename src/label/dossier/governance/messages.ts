@@ -1,5 +1,4 @@
 import { counted } from '#kit/base/grammar.ts';
-import { formWords } from '#kit/forms/messages.ts';
 
 /** The steering body that a team composes, and what the rules of a call say of it. */
 export const governanceWords = {
@@ -52,11 +51,8 @@ export const governanceWords = {
     fr: 'Ces règles ne s’appliquent pas à votre candidature : elles sont montrées à titre d’information.',
     en: 'These rules do not apply to your application. They are shown for information only.',
   },
+  colleague: { fr: 'Un collègue', en: 'A colleague' },
   frozen: { fr: 'Gouvernance', en: 'Steering body' },
-} as const;
-
-export const governanceRefusals = {
-  STALE: formWords.changedSinceOpened,
   COLLEGE_REQUIRED: { fr: 'Saisissez le nom du collège.', en: 'Enter the member category.' },
   SEATS_REQUIRED: {
     fr: 'Saisissez un nombre de sièges, de 1 à 500.',
@@ -80,5 +76,11 @@ export const governanceRefusals = {
   DRAFT_CLOSED: {
     fr: 'Le dossier ne peut plus être modifié dans l’état actuel de la candidature.',
     en: 'The application can no longer be edited at this stage.',
+  },
+  STALE: {
+    fr: (name: string) =>
+      `${name} a modifié la gouvernance entre-temps. Sa version est affichée et la vôtre est dans le formulaire. Enregistrez pour garder la vôtre.`,
+    en: (name: string) =>
+      `${name} changed the steering body in the meantime. Their version is shown and yours is in the form. Save to keep yours.`,
   },
 } as const;

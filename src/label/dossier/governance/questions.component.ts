@@ -1,24 +1,14 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import type { FormValues } from '#kit/forms/form-spec.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { type Measure, measures } from '../../model/call-content.rules.ts';
-import { type GovernanceContent, holderKeys, holders } from '../../model/governance.rules.ts';
-import { seatGroupsMax, typedGovernance } from './form.rules.ts';
+import { holderKeys, holders } from '../../model/governance.rules.ts';
+import { seatGroupsMax } from './form.rules.ts';
 import { governanceWords } from './messages.ts';
-
-const emptyGroups = 3;
-
-/** The form as it is shown. An empty group has the first holder chosen, which is nobody's change. */
-export function governanceValues(content: GovernanceContent): FormValues {
-  const empty = Array.from({ length: emptyGroups }, (_, index) => content.seats.length + index);
-  const emptyHolders = empty.map((row) => [`holder-${row}`, holderKeys[0]]);
-  return { ...typedGovernance(content), ...Object.fromEntries(emptyHolders) };
-}
 
 /** The groups of seats in use, three folded empty ones, then what the call's rules ask beside the seats. */
 export function governanceQuestions(lang: Lang, groups: number, means: readonly Measure[]): Question[] {
   const w = inLang(governanceWords, lang);
-  const rows = Array.from({ length: Math.min(groups + emptyGroups, seatGroupsMax) }, (_, row): Question => {
+  const rows = Array.from({ length: Math.min(groups + 3, seatGroupsMax) }, (_, row): Question => {
     const group = seatGroup(lang, row);
     return row < groups || row === 0
       ? group
