@@ -131,7 +131,9 @@ export function planImport(
     if (isCancelledOrder(cells))
       return ['skipped', held && stored.has(held) ? w.cancelledButListed : w.cancelled];
     if (held && seen.has(held.id)) return ['skipped', w.repeated];
-    const links = member.actorId === null ? shared.get(organisationName(cells)) : undefined;
+    // With a SIREN that no profile has, the row is another company of that name.
+    const isByName = member.actorId === null && cells('siren') === '';
+    const links = isByName ? shared.get(organisationName(cells)) : undefined;
     // A membership that was recorded under the bare name is this row's; one on a profile may be a namesake's.
     if (links !== undefined && held?.actorId !== null) return ['skipped', words.ambiguous[lang](links)];
     const row: Membership = held

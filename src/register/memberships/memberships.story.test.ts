@@ -182,6 +182,12 @@ onPeople(
       /Non importées \(1\).*Plusieurs fiches portent ce nom.*SIREN.*\/acteurs\/cryo \(Cryo\), \/acteurs\/cryo-\S+ \(Cryo, Brest\)/s,
     );
     assert.equal(shared.text.match(/absente de l’annuaire/g)?.length, 1);
+    const other = await previewList(
+      lead,
+      `${list}/import`,
+      'Organisation;SIREN;Année\nCryo;732829320;2026\n',
+    );
+    assert.match(other.text, /absente de l’annuaire/);
     const settled = await preview('/acteurs/cryo;2026;oui\nCryo;2025;oui\n');
     assert.doesNotMatch(settled.text, /Non importées|absente de l’annuaire/);
     await lead.submit(settled, shortImportWords.import.fr);
