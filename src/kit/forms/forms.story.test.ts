@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { exampleId } from '../base/ids.ts';
@@ -96,6 +97,18 @@ story('text typed after the sign-in expired comes back in its form, in that brow
   await anna.post(path, fieldsOf(resumed));
   assert.equal(fieldsOf(await anna.get(path))['leadFr'], 'Écrit <b>hier</b> soir');
   assert.match((await anna.get(back)).text, /Aucune saisie à récupérer/);
+});
+
+story('a link from the operator also leads back to the text, until the person signs out', async (world) => {
+  const anna = await world.enter(lead);
+  await sendExpired(world, anna, { leadFr: 'Texte d’Anna' });
+  const signInByLink = async (): Promise<SeenPage> => {
+    const { link } = await issuePersonalLinks(world.ctx, 'territory-lead@exemple.invalid', '');
+    return anna.post(link ?? '', {});
+  };
+  assert.equal(fieldsOf(await signInByLink())['leadFr'], 'Texte d’Anna');
+  await anna.post('/sortie', {});
+  assert.equal((await signInByLink()).path, '/mon-espace');
 });
 
 story('a form taken up after a sign-in is still checked against edits made meanwhile', async (world) => {

@@ -13,6 +13,8 @@ export interface KeptForm {
   readonly address: string;
   /** The page that it was on, without the language and the query. */
   readonly page: string;
+  /** The address that shows it again. */
+  readonly back: string;
   readonly form: Form;
   readonly upload: boolean;
   readonly until: number;
@@ -44,20 +46,22 @@ export async function keepTypedForm(
     return { back: page.pathname + page.search, cookie: null };
   const now = visit.ctx.now().getTime();
   const token = newSecret();
+  page.searchParams.set(resumeParameter, '1');
+  const back = page.pathname + page.search;
   kept.set(token, {
     address: visit.address + visit.url.search,
     page: page.pathname,
+    back,
     form,
     upload: route.upload === true,
     until: now + keptSeconds * 1000,
     size: texts.reduce((sum, text) => sum + text.length + fieldOverhead, 0),
   });
   dropOldest(now);
-  page.searchParams.set(resumeParameter, '1');
   // With several tabs, the last form sent is the one that comes back.
   const secure = visit.site.publicUrl.startsWith('https:') ? '; Secure' : '';
   const cookie = `${cookieName}=${token}; Max-Age=${keptSeconds}; HttpOnly; SameSite=Lax; Path=/${secure}`;
-  return { back: page.pathname + page.search, cookie };
+  return { back, cookie };
 }
 
 /** The form that this browser sent while signed out. */
@@ -77,8 +81,11 @@ export function isResuming(visit: Visit): boolean {
 
 /** Forgets the kept form once it is sent again. */
 export function forgetResentForm(visit: Visit): void {
-  if (kept.size > 0 && keptForm(visit)?.address === visit.address + visit.url.search)
-    kept.delete(visit.cookie(cookieName) ?? '');
+  if (kept.size > 0 && keptForm(visit)?.address === visit.address + visit.url.search) forgetKeptForm(visit);
+}
+
+export function forgetKeptForm(visit: Visit): void {
+  kept.delete(visit.cookie(cookieName) ?? '');
 }
 
 /** The page that the browser says it was on; failing that, the form's own page or the workspace. */

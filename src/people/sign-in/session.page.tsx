@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { inLang } from '#kit/base/i18n.ts';
 import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
 import { redirect } from '#kit/http/answers.ts';
+import { forgetKeptForm, keptForm } from '#kit/http/expired-sign-in.ts';
 import { type FormState, readForm, untouched } from '#kit/http/form.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -168,7 +169,10 @@ export const postUseLink: Screen = async (visit) => {
   const used = await useSignInLink(visit.ctx, visit.params['token'] ?? '', visit.site.demo, device);
   if (!used.ok) return drawRefused(visit, used.refusals[0] ?? 'LINK_UNKNOWN');
   const cookie = openingCookie(used.value.sessionToken, visit.site.publicUrl);
-  return redirect(visit, used.value.returnPath, { 'set-cookie': cookie });
+  const { returnPath } = used.value;
+  // A link from the server's operator does not know which form was interrupted.
+  const resumed = returnPath === '/mon-espace' ? localPath(keptForm(visit)?.back ?? '') : null;
+  return redirect(visit, resumed ?? returnPath, { 'set-cookie': cookie });
 };
 
 type LinkRefusal = 'LINK_UNKNOWN' | 'LINK_EXPIRED' | 'LINK_USED';
@@ -213,6 +217,7 @@ export const postLeave: Screen = async (visit) => {
   const sessionToken = visit.cookie(sessionCookieName) ?? '';
   const session = await findSession(visit.ctx, visit.viewer.personId, sessionToken);
   await leaveSession(visit.ctx, visit.viewer, sessionToken);
+  forgetKeptForm(visit);
   const next = session?.method === 'oidc' ? '/sortie/oidc' : '/';
   return redirect(visit, next, { 'set-cookie': closingCookie(visit.site.publicUrl) });
 };
