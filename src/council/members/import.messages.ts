@@ -34,8 +34,8 @@ export const membersImportWords = {
   },
   columnsTitle: { fr: 'Les colonnes', en: 'Columns' },
   columnsHint: {
-    fr: 'L’ordre des colonnes, les accents et les majuscules des en-têtes sont sans importance. Le prénom peut avoir sa colonne. Les fichiers du Répertoire national des élus sont acceptés tels quels.',
-    en: 'Columns can be in any order. Accents and capitals in headings do not matter. First names can have their own column. Files from the Répertoire national des élus work as they are.',
+    fr: 'Toutes les colonnes sont obligatoires, sauf l’e-mail. Leur ordre, les accents et les majuscules des en-têtes sont sans importance. Le prénom peut avoir sa colonne. Les fichiers du Répertoire national des élus sont acceptés tels quels.',
+    en: 'All columns are required except the email. They can be in any order. Accents and capitals in headings do not matter. First names can have their own column. Files from the Répertoire national des élus work as they are.',
   },
   column: { fr: 'Colonne', en: 'Column' },
   template: { fr: 'Télécharger un modèle (CSV)', en: 'Download a template (CSV)' },

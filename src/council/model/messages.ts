@@ -9,7 +9,7 @@ export const councilWords = {
     fr: 'Suivez les séances en direct : ordre du jour, quorum, débats, votes et résultats.',
     en: 'Follow meetings live: agenda, quorum, debate, votes and results.',
   },
-  none: { fr: 'Aucune séance', en: 'No meetings' },
+  none: { fr: 'Aucune séance convoquée', en: 'No meeting has been convened' },
   noneHint: {
     fr: 'Le secrétariat de l’assemblée convoque les séances.',
     en: 'The council’s secretariat convenes the meetings.',

@@ -111,8 +111,8 @@ export const mandateWords = {
   },
   endTitle: { fr: 'Mettre fin à ce rôle', en: 'End this role' },
   endLead: {
-    fr: 'À partir de ce jour, la personne n’a plus ce rôle. Ses actions passées restent dans le journal.',
-    en: 'From that day, the person no longer has this role. Their past actions stay in the audit log.',
+    fr: 'La personne perd ce rôle à la date choisie. Ses actions passées restent dans le journal.',
+    en: 'The person loses this role on the date you choose. Their past actions stay in the audit log.',
   },
   endSelected: { fr: 'Mettre fin aux rôles', en: 'End the roles' },
   noneKept: {
@@ -120,8 +120,8 @@ export const mandateWords = {
     en: 'You cannot end any of the selected roles, because you do not manage them',
   },
   endSelectedLead: {
-    fr: 'À partir de ce jour, ces personnes n’ont plus ces rôles. Un rôle qui finit plus tôt garde sa date de fin.',
-    en: 'From this day, these people no longer have these roles. A role that ends sooner keeps its end date.',
+    fr: 'Ces personnes perdent ces rôles à la date choisie. Une date de fin antérieure déjà enregistrée est conservée.',
+    en: 'These people lose these roles on the date you choose. An earlier end date already recorded is kept.',
   },
   endHint: { fr: 'Choisissez aujourd’hui ou une date ultérieure.', en: 'Must be today or later.' },
   end: { fr: 'Mettre fin au rôle', en: 'End the role' },

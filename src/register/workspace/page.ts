@@ -71,8 +71,8 @@ const tools: readonly Tool[] = [
     en: 'The municipalities that make up your territory.',
   }),
   setting('/territoire/registre', settingsWords.describe, {
-    fr: 'Le titre, l’éditeur et la licence de l’annuaire.',
-    en: 'The directory’s title, publisher and licence.',
+    fr: 'L’introduction de l’annuaire et ses notes de méthode.',
+    en: 'The directory’s introduction and notes on method.',
   }),
   setting('/territoire/colonnes', columnWords.title, {
     fr: 'Ajoutez vos propres colonnes aux fiches, privées ou publiques.',
