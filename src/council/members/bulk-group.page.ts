@@ -6,6 +6,7 @@ import { hiddenFromDemo } from '#people/public.ts';
 import { refusalsIn } from '../core/form.rules.ts';
 import { memberPermissions } from '../core/permissions.ts';
 import type { HoldingNow } from '../model/assembly.rules.ts';
+import { openHolding } from '../model/holding.rules.ts';
 import { changeEachGroup } from './bulk-group.actions.ts';
 import { membersList } from './members-list.page.tsx';
 import { memberFormWords, memberWords } from './messages.ts';
@@ -20,10 +21,15 @@ export const bulkGroupForm: ActScreens = bulkForm<HoldingNow>({
     if (!may(viewer, memberPermissions, 'members.keep', members.assembly.organisationId))
       throw new Stop('NOT_FOUND');
     const hidden = await hiddenFromDemo(visit);
+    // After a scheduled change of group, the member's last holding is the one to change.
+    const lastHolding = (row: HoldingNow): HoldingNow | null => {
+      const open = openHolding(members.assembly.holdings, row.number);
+      return open?.personId === row.personId ? open : null;
+    };
     return {
       list: membersList(visit, members),
-      applies: (row) => row.endsOn === null && !hidden.has(row.personId),
-      isDone: (row, { form }) => row.groupId === form.text('group'),
+      applies: (row) => lastHolding(row) !== null && !hidden.has(row.personId),
+      isDone: (row, { form }) => lastHolding(row)?.groupId === form.text('group'),
       page: {
         title: memberWords.changeGroup[lang],
         lead: memberFormWords.bulkGroupLead[lang],
@@ -31,7 +37,12 @@ export const bulkGroupForm: ActScreens = bulkForm<HoldingNow>({
         values: { day: members.day },
       },
       act: ({ ctx }, rows, { form, once }) =>
-        changeEachGroup(ctx, viewer, rows, { groupId: form.text('group'), day: form.text('day'), once }),
+        changeEachGroup(
+          ctx,
+          viewer,
+          rows.flatMap((row) => lastHolding(row) ?? []),
+          { groupId: form.text('group'), day: form.text('day'), once },
+        ),
     };
   },
   refusals: refusalsIn(memberFormWords),

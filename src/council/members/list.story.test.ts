@@ -97,3 +97,24 @@ story('several members change group at once', async (world) => {
   const repeated = await clerk.post(whole.action, { ...whole.fields, group: from });
   assert.deepEqual([repeated.status, rowNames(repeated).length, await count(from)], [200, 124, 124]);
 });
+
+story('a change of group scheduled by mistake is corrected for the whole selection', async (world) => {
+  const clerk = await world.enter('mandate/council-secretariat');
+  const [from = '', to = ''] = (await clerk.get(path)).root
+    .querySelectorAll('#list-groupe option')
+    .slice(-2)
+    .map((one) => one.attributes['value']);
+  const moving = rowNames(await clerk.get(`${path}?groupe=${from}`)).length;
+  const change = async (group: string, day: string) => {
+    const form = await clerk.get(`${path}/selection/groupe?selection=tout&groupe=${from}`);
+    const { action, fields } = form.form(memberWords.changeGroup.fr);
+    return clerk.post(action, { ...fields, group, day });
+  };
+  const scheduled = () =>
+    sqlOn(world, "select group_id from council.seat where starts_on = '2027-03-01' and ends_on is null");
+  await change(to, '2027-03-01');
+  assert.deepEqual(await scheduled(), Array(moving).fill({ group_id: to }));
+  assert.equal((await change(from, '2027-02-01')).status, 422);
+  assert.match((await change(from, '2027-03-01')).text, new RegExp(`${moving} lignes modifiées`));
+  assert.deepEqual(await scheduled(), Array(moving).fill({ group_id: from }));
+});

@@ -192,8 +192,8 @@ export const memberFormWords = {
     en: 'To correct a wrong group, enter the date the member joined it. You can do so if no meeting has been held since.',
   },
   bulkGroupLead: {
-    fr: 'Pour modifier un changement de groupe déjà prévu, ouvrez le siège du membre.',
-    en: 'To edit a change of group that is already scheduled, open the member’s seat.',
+    fr: 'Pour corriger un changement de groupe déjà prévu, choisissez le bon groupe et saisissez la date prévue.',
+    en: 'To correct a change of group that is already scheduled, choose the right group and enter the scheduled date.',
   },
   groupName: { fr: 'Nom du groupe', en: 'Name of the group' },
   groupNameFictitious: {
