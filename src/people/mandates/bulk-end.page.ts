@@ -10,6 +10,7 @@ import { endEachMandate } from './bulk-end.actions.ts';
 import { isKept as isKeptUnderAnyRole, mandatesList } from './list.page.tsx';
 import type { MandateHeld } from './mandates.queries.ts';
 import { mandateRefusals, mandateWords } from './messages.ts';
+import { seatNotice } from './seat-notice.page.tsx';
 
 const namesShown = 10;
 
@@ -26,12 +27,16 @@ export const bulkEndForm: ActScreens = bulkForm<MandateHeld>({
     if (keepsNone && (otherRoleKeepsSome || visit.request.method === 'POST')) throw new Stop('FORBIDDEN');
     const names = selected.slice(0, namesShown).map(list.name);
     if (selected.length > namesShown) names.push('…');
+    const applies = (row: MandateHeld): boolean => row.state !== 'ended' && isKept(row);
     return {
       list,
-      applies: (row) => row.state !== 'ended' && isKept(row),
+      applies,
       page: {
         title: w.endSelected,
-        lead: keepsNone ? listWords.named[visit.lang](w.noneKept, names) : w.endSelectedLead,
+        lead: keepsNone
+          ? listWords.named[visit.lang](w.noneKept, names)
+          : `${w.endSelectedLead} ${w.endUndo}`,
+        intro: await seatNotice(visit, selected.filter(applies)),
         questions: [{ kind: 'day', name: 'day', label: w.ends, hint: w.endHint }],
         values: { day: civilDay(visit.ctx.now()) },
         button: { label: w.endSelected, kind: 'danger' },

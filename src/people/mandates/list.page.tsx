@@ -44,7 +44,10 @@ export async function mandatesList(visit: Visit): Promise<List<MandateHeld>> {
     name,
     columns: columnsOf(visit, rows),
     empty: { title: w.none, text: w.noneHint, action: { path: '/mandats/nouveau', label: w.invite } },
-    actions: [{ path: '/mandats/selection/fin', label: w.endSelected }],
+    actions: [
+      { path: '/mandats/selection/fin', label: w.endSelected },
+      { path: '/mandats/selection/retablissement', label: w.restoreSelected },
+    ],
     recipients: async (selected) =>
       selected.map((row) => ({
         name: row.state === 'in_force' ? name(row) : `${name(row)}, ${w.states[row.state].toLowerCase()}`,

@@ -173,3 +173,72 @@ onPeople('a selection of roles that the reader does not manage says so, and name
   );
   assert.equal(shown.root.querySelector('main input[name=day]'), null);
 });
+
+const ticked = (...keys: string[]): string =>
+  keys.map((key) => `ligne=${exampleId(`mandate/${key}`)}`).join('&');
+
+onPeople('roles ended by mistake are restored together, as new grants in the journal', async (world) => {
+  const clerk = await world.enter('mandate/council-secretariat');
+  const rows = ticked('council-member-7', 'council-member-8', 'council-member-9');
+  const current = async () =>
+    (await exported(clerk, await clerk.get('/mandats?role=council_member&etat=in_force'))).length;
+  const grants = async () =>
+    (await sqlOn(world, "select 1 from journal.entry where event = 'mandate.granted'")).length;
+  const before = await grants();
+  const list = await clerk.submit(
+    await clerk.get(`/mandats/selection/fin?${rows}`),
+    mandateWords.endSelected.fr,
+  );
+  assert.equal(await current(), 121);
+  assert.ok(list.root.querySelector('[formaction="/mandats/selection/retablissement"]'));
+  await sqlOn(world, "update people.person set name = null, email = null where name = 'Siège 9 (fictif)'");
+
+  const form = await clerk.get(`/mandats/selection/retablissement?${rows}`);
+  assert.match(form.text, /jetons d’API non révoqués/);
+  const { action, fields } = form.form(mandateWords.restoreSelected.fr);
+  for (const ends of ['bientôt', '01/01/2020'])
+    assert.equal((await clerk.post(action, { ...fields, ends })).status, 422);
+  assert.match((await clerk.post(action, fields)).text, /2 lignes modifiées/);
+  await clerk.post(action, fields);
+  assert.deepEqual([await current(), await grants()], [123, before + 2]);
+});
+
+onPeople(
+  'nobody restores their own role, one they do not manage, or one that ended earlier',
+  async (world) => {
+    const expert = exampleId('mandate/expert');
+    await sqlOn(
+      world,
+      `update people.mandate set ends_on = '2030-01-01'
+      where id in ('${exampleId('mandate/administrator')}', '${exampleId('mandate/territory-lead')}')`,
+    );
+    await sqlOn(world, `update people.mandate set ends_on = starts_on + 1 where id = '${expert}'`);
+    for (const [reader, key, isOffered] of [
+      ['administrator', 'territory-lead', true],
+      ['administrator', 'administrator', false],
+      ['administrator', 'expert', false],
+      ['territory-lead', 'territory-lead', false],
+    ] as const) {
+      const person = await world.enter(`mandate/${reader}`);
+      const page = await person.get(`/mandats/selection/retablissement?${ticked(key)}`);
+      assert.equal(page.root.querySelector('main input[name=ends]') !== null, isOffered, `${reader}, ${key}`);
+    }
+  },
+);
+
+onPeople('ending a councillor’s role warns that the seat stays filled', async (world) => {
+  const clerk = await world.enter('mandate/council-secretariat');
+  const administrator = await world.enter('mandate/administrator');
+  const pages = (key: string) => [
+    `/mandats/${exampleId(`mandate/${key}`)}`,
+    `/mandats/selection/fin?${ticked(key)}`,
+  ];
+  const link = '.notice a[href$="/conseil/membres"]';
+  for (const path of pages('council-member-7')) {
+    assert.ok((await clerk.get(path)).root.querySelector(link), path);
+    const page = await administrator.get(path);
+    assert.match(page.text, /compte toujours pour le quorum/);
+    assert.equal(page.root.querySelector(link), null);
+  }
+  for (const path of pages('expert')) assert.doesNotMatch((await administrator.get(path)).text, /quorum/);
+});

@@ -40,6 +40,9 @@ export interface Granted extends Grant {
   readonly id: string;
 }
 
+/** What the journal says of a grant. */
+export type GrantedRole = Omit<Granted, 'name' | 'email'>;
+
 /**
  * Gives one person these mandates, all or none. Outside what the viewer keeps, the organisation does not exist for them
  * (NOT_FOUND).
@@ -94,7 +97,7 @@ export async function storeGrants(
   return ok(granted);
 }
 
-export function grantEvent({ id, organisationId, role, startsOn, endsOn }: Granted): JournalEvent {
+export function grantEvent({ id, organisationId, role, startsOn, endsOn }: GrantedRole): JournalEvent {
   return {
     event: 'mandate.granted',
     subject: `people/mandate/${id}`,

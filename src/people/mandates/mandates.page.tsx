@@ -18,6 +18,7 @@ import { MandateBadge, mandatesList } from './list.page.tsx';
 import { endMandate } from './mandates.actions.ts';
 import { findMandate, isLastAdministrator, type MandateHeld, mandatesOfPerson } from './mandates.queries.ts';
 import { mandateRefusals, mandateWords } from './messages.ts';
+import { seatNotice } from './seat-notice.page.tsx';
 
 /** GET /mandats */
 export const showMandates: Screen = async (visit) => {
@@ -47,7 +48,7 @@ export const endForm: DeclaredForm<MandateHeld> = declareForm({
     const w = inLang(mandateWords, lang);
     return {
       path: `/mandats/${id}/fin`,
-      intro: w.endLead,
+      intro: `${w.endLead} ${w.endUndo}`,
       questions: [{ kind: 'day', name: 'day', label: w.ends, hint: w.endHint }],
       values: { day: [startsOn, civilDay(ctx.now())].sort().at(-1) },
       button: { label: w.end, kind: 'danger' },
@@ -121,6 +122,7 @@ export async function showMandate(visit: Visit): Promise<Response> {
         {mandate.state !== 'ended' && !last && (
           <section aria-labelledby="end">
             <h2 id="end">{w.endTitle}</h2>
+            {await seatNotice(visit, [mandate])}
             <endForm.Form visit={visit} thing={mandate} />
           </section>
         )}

@@ -3,6 +3,7 @@ import { at, form, those } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { directoryPermissions, peoplePermissions } from '../core/permissions.ts';
 import { bulkEndForm } from './bulk-end.page.ts';
+import { bulkRestoreForm } from './bulk-restore.page.ts';
 import { grantForm } from './grant.page.tsx';
 import { mandatesList } from './list.page.tsx';
 import { endForm, showMandate, showMandates } from './mandates.page.tsx';
@@ -16,6 +17,7 @@ export const mandatesRoutes: readonly Route[] = [
     load: mandatesList,
   }),
   ...form('/mandats/selection/fin', those(peoplePermissions, 'mandates.list'), bulkEndForm),
+  ...form('/mandats/selection/retablissement', those(peoplePermissions, 'mandates.list'), bulkRestoreForm),
   ...form('/mandats/nouveau', those(peoplePermissions, 'mandates.list'), grantForm),
   ...form('/mandats/organisation', those(peoplePermissions, 'organisation.add'), organisationForm),
   ...form(

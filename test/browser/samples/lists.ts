@@ -27,6 +27,7 @@ const bulkForms = [
   '/instruction/selection/affectation',
   '/conseil/membres/selection/groupe',
   '/mandats/selection/fin',
+  '/mandats/selection/retablissement',
 ];
 
 export const listSamples: Readonly<Record<string, string | null>> = {
