@@ -6,6 +6,7 @@ import type { IncomingFile } from '../files/incoming-file.ts';
 import { type FileFields, readUpload } from '../files/multipart.ts';
 import { redirect } from '../http/answers.ts';
 import { type Form, type FormState, formOf } from '../http/form.ts';
+import { markSaved } from '../http/just-saved.ts';
 import { Stop } from '../http/stop.ts';
 import type { Screen, Visit } from '../http/visit.ts';
 import { codeOf, conflictFaults, type FormRefusal, faultsOf } from './faults.ts';
@@ -148,7 +149,9 @@ async function answer<Thing, Done>(
     return refuse({ ...current, thing: latest }, done.refusals, form);
   }
   const next = (await declaration.next?.(done.value, visit, thing)) ?? declaration.back(visit, thing);
-  return typeof next === 'string' ? redirect(visit, next, declaration.headers?.(visit, done.value)) : next;
+  if (typeof next !== 'string') return next;
+  const redirection = redirect(visit, next, declaration.headers?.(visit, done.value));
+  return spec.saved ? markSaved(visit, redirection) : redirection;
 }
 
 /** The form with the other person's changes, and what they are. Null when saving it undoes none. */

@@ -18,16 +18,18 @@ export function ErrorSummary({
   lang,
   state,
   sentences,
+  title,
 }: {
   lang: Lang;
   state: FormState;
   sentences: Sentences;
+  title?: string | undefined;
 }) {
   if (state.faults.length === 0) return null;
   const w = inLang(frameWords, lang);
   return (
     <div class="error-summary" role="alert" tabindex={-1} aria-labelledby="error-summary-title">
-      <h2 id="error-summary-title">{w.faultsTitle}</h2>
+      <h2 id="error-summary-title">{title ?? w.faultsTitle}</h2>
       <ul>
         {state.faults.map((fault) => (
           <li key={`${fault.field} ${fault.code}`}>

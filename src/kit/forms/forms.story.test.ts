@@ -31,12 +31,21 @@ story('the second of two edits is told, and saving again keeps both people’s c
 
   const told = await bruno.post(path, { ...second, leadFr: 'Texte de Bruno', notesFr: 'Note de Bruno' });
   assert.equal(told.status, 409);
+  assert.equal(told.root.querySelector('#error-summary-title')?.text, formWords.changedTitle.fr);
   assert.match(told.text, /L’autre personne a enregistré « Texte d’Anna »/);
   assert.equal(fieldsOf(await anna.get(path))['leadFr'], 'Texte d’Anna');
 
   assert.equal((await bruno.post(path, fieldsOf(told))).status, 200);
   const { headingFr, leadFr, notesFr } = fieldsOf(await anna.get(path));
   assert.deepEqual([headingFr, leadFr, notesFr], ['Titre d’Anna', 'Texte de Bruno', 'Note de Bruno']);
+});
+
+story('a save is confirmed once, at the usual address', async (world) => {
+  const anna = await world.enter(lead);
+  const saved = await anna.post(path, { ...fieldsOf(await anna.get(path)), notesFr: 'Note d’Anna' });
+  assert.equal(saved.path, '/acteurs');
+  assert.match(saved.text, /Vos modifications sont enregistrées/);
+  assert.doesNotMatch((await anna.get('/acteurs')).text, /Vos modifications sont enregistrées/);
 });
 
 story('a form with its own version number warns of an edit when it is refused for a field', async (world) => {
@@ -65,6 +74,7 @@ story('a form with its own version number warns of an edit when it is refused fo
     await bruno.post(address, { ...(await open(bruno)), [field]: 'Texte de Bruno' });
     const told = await anna.post(address, { ...fieldsOf(alone), ...mistake });
     assert.deepEqual([told.status, warns(told)], [422, true], address);
+    assert.match(told.text, /À corriger avant de continuer/, address);
     assert.ok(told.root.querySelector('[aria-invalid=true]'), address);
     assert.equal((await open(bruno))[field], 'Texte de Bruno');
 

@@ -8,6 +8,10 @@ export const formWords = {
     fr: 'Écrivez le mois en lettres, par exemple 3 avril 2026.',
     en: 'This date can be read two ways. Write the name of the month, for example 3 April 2026.',
   },
+  changedTitle: {
+    fr: 'Quelqu’un a fait une modification entre-temps',
+    en: 'Someone made a change in the meantime',
+  },
   changedMeanwhile: {
     fr: 'Quelqu’un a modifié ces informations pendant votre saisie. Vérifiez les champs signalés, puis enregistrez de nouveau.',
     en: 'Someone changed this while you were editing. Check the marked fields, then save again.',

@@ -1,4 +1,5 @@
 // What the forms of one page share: the form that came back refused or after a sign-in, and the field ids in use.
+
 import { type ComponentChildren, createContext, type VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { addressIn, inLang, type Lang } from '../base/i18n.ts';
@@ -11,6 +12,7 @@ import { TypedText } from '../ui/typed-text.tsx';
 import { ErrorSummary } from './fields.tsx';
 import { buttonsOf, type FormSpec } from './form-spec.ts';
 import { versionField } from './form-version.ts';
+import { isConflictCode } from './hidden-version.ts';
 import { formWords } from './messages.ts';
 import { fieldsOf } from './questions.tsx';
 import { typedTexts } from './typed-answers.ts';
@@ -153,14 +155,16 @@ export function PageForms({ visit, children }: { visit: Visit; children: Compone
 
 function Refusal({ lang, refused, onPage }: { lang: Lang; refused: RefusedForm; onPage: boolean }): VNode {
   const { spec, state } = refused;
-  if (onPage) return <ErrorSummary lang={lang} state={state} sentences={{}} />;
+  // A merged form has no code: its action did not run.
+  const title = refused.codes?.every(isConflictCode) ? formWords.changedTitle[lang] : undefined;
+  if (onPage) return <ErrorSummary lang={lang} state={state} sentences={{}} title={title} />;
   const faults = state.faults.map(({ code }) => ({ field: null, code }));
   const texts = fieldsOf(spec.questions, lang).filter(
     ({ kind, name }) => ['text', 'long'].includes(kind) && state.values[name]?.trim(),
   );
   return (
     <>
-      <ErrorSummary lang={lang} state={{ ...state, faults }} sentences={{}} />
+      <ErrorSummary lang={lang} state={{ ...state, faults }} sentences={{}} title={title} />
       {texts.length > 0 && (
         <Notice kind="warning" text={formWords.formGone[lang]}>
           {texts.map(({ name, label }) => (

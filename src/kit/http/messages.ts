@@ -28,6 +28,7 @@ export const frameWords = {
   legal: { fr: 'Mentions légales', en: 'Legal notice' },
   privacy: { fr: 'Données personnelles', en: 'Privacy' },
   sources: { fr: 'Sources', en: 'Sources' },
+  saved: { fr: 'Vos modifications sont enregistrées.', en: 'Your changes have been saved.' },
   faultsTitle: { fr: 'À corriger avant de continuer', en: 'There is a problem' },
   errorPrefix: { fr: 'Erreur :', en: 'Error:' },
   NOT_FOUND: {

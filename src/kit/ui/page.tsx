@@ -5,6 +5,7 @@ import { assert } from '../base/result.ts';
 import { splitScope } from '../context/scope.ts';
 import { frameScriptPath } from '../http/embeds.ts';
 import { markFrench } from '../http/french-texts.ts';
+import { followsSave, savedCookieRemoval } from '../http/just-saved.ts';
 import { frameWords } from '../http/messages.ts';
 import { drawnVersion, isAnnounced } from '../http/stream.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
@@ -67,11 +68,19 @@ export interface PageOptions {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
+/** A notice by which the page itself says what was just done. */
+const ownConfirmation = /<div class="notice"[^>]* role="status"/;
+
 /** A whole page: the only place that writes the frame around what a screen shows. */
 export function page(visit: Visit, options: PageOptions): Response {
-  const markup = renderToString(<Document visit={visit} options={options} />);
+  const isSaved = followsSave(visit);
+  let markup = renderToString(<Document visit={visit} options={options} />);
+  if (isSaved && !options.notice && !ownConfirmation.test(markup)) {
+    const notice = { kind: 'success', text: frameWords.saved[visit.lang] } as const;
+    markup = renderToString(<Document visit={visit} options={{ ...options, notice }} />);
+  }
   const spaced = visit.lang === 'fr' ? frenchSpaces(markup) : withFrenchMarked(visit, markup);
-  return new Response(`<!doctype html>${wholeArticles(spaced)}`, {
+  const response = new Response(`<!doctype html>${wholeArticles(spaced)}`, {
     status: options.status ?? 200,
     headers: {
       'content-type': 'text/html; charset=utf-8',
@@ -79,6 +88,8 @@ export function page(visit: Visit, options: PageOptions): Response {
       ...options.headers,
     },
   });
+  if (isSaved) response.headers.append('set-cookie', savedCookieRemoval(visit));
+  return response;
 }
 
 function withFrenchMarked({ site, url }: Visit, markup: string): string {
