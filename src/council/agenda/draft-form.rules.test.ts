@@ -53,6 +53,11 @@ test('every fault of a plan at once, each at its field', () => {
     'venue VENUE_REQUIRED',
   ]);
   assert.deepEqual(faults(planForm, { ...plan, day: '2026-02-30' }), ['day DAY_INVALID']);
+  assert.deepEqual(faults(planForm, { ...plan, day: '2026-02-30', hour: '25:00' }), [
+    'day DAY_INVALID',
+    'hour HOUR_INVALID',
+  ]);
+  assert.deepEqual(faults(planForm, { ...plan, day: '2027-03-28', hour: '02:30' }), ['hour HOUR_INVALID']);
 });
 
 test('an item: what is blank is null, a subject is read from its address', () => {

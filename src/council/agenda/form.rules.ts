@@ -21,7 +21,11 @@ export const planForm = z
   .object({
     titleFr: z.string().trim().min(1, 'TITLE_REQUIRED').max(300, 'TOO_LONG'),
     titleEn: optional(300),
-    day: z.string().trim().min(1, 'DAY_REQUIRED'),
+    day: z
+      .string()
+      .trim()
+      .min(1, 'DAY_REQUIRED')
+      .refine((day) => day === '' || momentOf(day, '12:00') !== null, 'DAY_INVALID'),
     hour: z
       .string()
       .trim()
@@ -34,7 +38,8 @@ export const planForm = z
   .transform(({ day, hour, ...plan }, check) => {
     const plannedAt = momentOf(day, hour.replace(/[hH]\s?/, ':').padStart(5, '0'));
     if (plannedAt !== null) return { ...plan, plannedAt };
-    check.addIssue({ code: 'custom', message: 'DAY_INVALID', path: ['day'] });
+    // The hour that is skipped when clocks go forward.
+    check.addIssue({ code: 'custom', message: 'HOUR_INVALID', path: ['hour'] });
     return z.NEVER;
   });
 

@@ -170,8 +170,8 @@ export const preparationWords = {
   REQUIRED: { fr: 'Remplissez ce champ.', en: 'Fill in this field.' },
   DAY_REQUIRED: { fr: 'Saisissez la date de la séance.', en: 'Enter the meeting date.' },
   DAY_INVALID: {
-    fr: 'Cette date ou cette heure n’existe pas. Exemple : 31/12/2026.',
-    en: 'This date or time does not exist. Example: 31/12/2026.',
+    fr: 'Cette date n’existe pas. Exemple : 31/12/2026.',
+    en: 'This date does not exist. Example: 31/12/2026.',
   },
   DAY_PAST: { fr: 'Cette date est passée.', en: 'This date is in the past.' },
   HOUR_INVALID: { fr: 'Saisissez une heure, par exemple 9h30.', en: 'Enter a time, for example 9:30.' },

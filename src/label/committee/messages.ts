@@ -224,10 +224,6 @@ export const committeeRefusals = {
     en: 'The chair is recused from this application. Another expert must chair the meeting.',
   },
   DAY_REQUIRED: { fr: 'Saisissez la date de la séance.', en: 'Enter the meeting date.' },
-  DAY_INVALID: {
-    fr: 'Saisissez une date et une heure valides, par exemple 31/12/2026 à 9h30.',
-    en: 'Enter a valid date and time, for example 31/12/2026 at 9:30.',
-  },
   DAY_PAST: { fr: 'Cette date est passée.', en: 'This date is in the past.' },
   VENUE_REQUIRED: { fr: 'Choisissez le mode de réunion.', en: 'Choose the meeting format.' },
   PLACE_REQUIRED: { fr: 'Saisissez le lieu de la séance.', en: 'Enter the meeting location.' },
