@@ -62,7 +62,10 @@ story('a messy list goes from the file to the register, each row accounted for',
   const lead = await team(world);
   const before = { actors: await count(world, 'actor'), values: await count(world, 'field_value') };
   const read = await sendList(lead, list);
-  assert.match(read.text, /« liste\.csv » est lisible : 8 lignes\. Rien n’est encore importé/);
+  assert.match(
+    read.text,
+    /« liste\.csv » est lisible : 8 lignes, en-tête compris\. Rien n’est encore importé/,
+  );
   assert.match(read.text, /Lu comme UTF-8, séparé par « ; », 8 lignes/);
 
   const columns = await beginImport(lead, list);

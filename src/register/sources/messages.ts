@@ -63,8 +63,8 @@ export const importWords = {
       `“${name}” was read successfully: ${rows}. Nothing has been imported yet.`,
   },
   rowsCount: {
-    fr: (count: number, text: string) => (count < 2 ? `${text} ligne` : `${text} lignes`),
-    en: (count: number, text: string) => (count === 1 ? `${text} row` : `${text} rows`),
+    fr: (count: number, text: string) => (count < 2 ? `${text} ligne` : `${text} lignes, en-tête compris`),
+    en: (count: number, text: string) => (count === 1 ? `${text} row` : `${text} rows, including the header`),
   },
   sheetRows: {
     fr: (name: string, rows: string) => (name === '' ? rows : `feuille « ${name} », ${rows}`),
