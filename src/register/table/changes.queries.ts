@@ -12,6 +12,8 @@ export interface Change {
   /** The first few. */
   readonly cells: readonly ChangedCell[];
   readonly cellCount: number;
+  /** The columns of its cells, three at most. */
+  readonly keys: readonly string[];
   readonly undoneAt: Date | null;
   readonly undoneBy: string | null;
   /** The first few. */
@@ -25,6 +27,7 @@ export async function readChanges(ctx: Reader, id?: string): Promise<Change[]> {
   const { rows } = await sql<Change>`
     select id, at, mandate_id as "mandateId", counts, undone_at as "undoneAt", undone_by as "undoneBy",
       jsonb_path_query_array(cells, '$[0 to 2]') as cells, jsonb_array_length(cells) as "cellCount",
+      array(select distinct cell ->> 'key' from jsonb_array_elements(cells) as cell limit 3) as keys,
       jsonb_path_query_array(skipped, '$[0 to 19]') as skipped, jsonb_array_length(skipped) as "skippedCount"
     from register.change where ${owned(ctx)} ${id === undefined ? sql`` : sql`and id = ${id}::uuid`}
     order by rank desc limit 100`.execute(ctx.db);

@@ -42,6 +42,14 @@ function cellText(cell: ChangedCell, naming: Naming): string {
   return `${placeText(cell, naming)}${lang === 'fr' ? ' :' : ':'} ${text(cell.before)} → ${text(cell.value)}`;
 }
 
+/** « 2 cellules modifiées. Colonne : Commune. » More than two columns are not named. */
+function changeText({ counts, keys }: Change, fields: readonly Field[], lang: Lang): string {
+  const text = countsText(counts, lang);
+  const labels = fields.filter((field) => keys.includes(field.key)).map((field) => field.label[lang]);
+  if (!counts.edited || labels.length === 0 || labels.length < keys.length || keys.length > 2) return text;
+  return `${text} ${tableWords.changedColumns[lang](labels)}`;
+}
+
 export function skippedText({ skipped, skippedCount }: Change, naming: Naming): string {
   if (skippedCount === 0) return '';
   const w = inLang(tableWords, naming.lang);
@@ -59,10 +67,11 @@ export async function changeNotice(
   if (id === 'aucune') return <Notice kind="info" role="status" text={tableWords.nothingChanged[lang]} />;
   const [change] = id === null ? [] : await readChanges(ctx, id);
   if (!change) return null;
+  const fields = await readTableFields(ctx);
   if (change.undoneAt) {
     const skipped = skippedText(change, {
       lang,
-      fields: await readTableFields(ctx),
+      fields,
       names: await namesOf(ctx, [change]),
     });
     const text = `${tableWords.undone[lang]} ${skipped}`;
@@ -73,7 +82,7 @@ export async function changeNotice(
       <Notice kind="success">
         <div class="row">
           <p>
-            {slug && change.counts.edited ? tableWords.profileSaved[lang] : countsText(change.counts, lang)}
+            {slug && change.counts.edited ? tableWords.profileSaved[lang] : changeText(change, fields, lang)}
           </p>
           <undoForm.Form
             visit={visit}
@@ -123,14 +132,14 @@ export const showHistory: Screen = async (visit) => {
   const people = await whoDecided(ctx, mandates, organisationId);
   const who = (id: string | null): string =>
     people.get(id ?? '')?.name ?? whoText(people.get(id ?? ''), lang);
-  const what = ({ counts, cells, cellCount }: Change): VNode => (
+  const what = (change: Change): VNode => (
     <>
-      {countsText(counts, lang)}
+      {changeText(change, naming.fields, lang)}
       <ul class="change-cells">
-        {cells.map((cell, rank) => (
+        {change.cells.map((cell, rank) => (
           <li key={rank}>{cellText(cell, naming)}</li>
         ))}
-        {cellCount > cells.length && <li>…</li>}
+        {change.cellCount > change.cells.length && <li>…</li>}
       </ul>
     </>
   );

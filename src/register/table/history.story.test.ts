@@ -172,3 +172,22 @@ onPeople('earlier values and removed columns go with an erasure, or after their 
   assert.deepEqual(await keptAfter(undoDays + 1), ['Actuel']);
   assert.deepEqual((await verifyRecords(world.ctx)).faults, []);
 });
+
+onPeople('the table sorts numbers in names by value, and the public list keeps its order', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await confirmImport(lead, await judgeList(lead, 'Nom,Commune\nZèbre 30,Brest\nZèbre 9,Rennes\n'));
+  assert.deepEqual(rowNames(await lead.get(table)), ['Zèbre 9', 'Zèbre 30']);
+  assert.deepEqual(rowNames(await lead.get(`${table}?tri=-name`)), ['Zèbre 30', 'Zèbre 9']);
+  assert.deepEqual(await listedNames(lead), ['Zèbre 30', 'Zèbre 9']);
+});
+
+onPeople('a change names its columns when it has one or two', async (world) => {
+  const lead = await start(world);
+  const { path } = await saveForm(lead, edit, { col_1: 'Relancé' });
+  const told = await lead.get(`${table}?${path.split('?')[1]}`);
+  assert.match(told.text, /1 cellule modifiée\. Colonne : Suivi\./);
+  await saveForm(lead, edit, { name: 'Algolab 2', col_1: 'Vu' });
+  await saveForm(lead, edit, { name: 'Algolab 3', col_1: 'Revu', commune: 'Sète' });
+  const { text } = await lead.get(`${table}/historique`);
+  assert.deepEqual(text.match(/Colonnes? : [^.]+/g), ['Colonnes : Nom, Suivi', 'Colonne : Suivi']);
+});

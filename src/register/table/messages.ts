@@ -72,6 +72,11 @@ export const tableWords = {
   when: { fr: 'Date', en: 'Date' },
   who: { fr: 'Auteur', en: 'Author' },
   what: { fr: 'Modification', en: 'Change' },
+  changedColumns: {
+    fr: (labels: readonly string[]) =>
+      `${labels.length > 1 ? 'Colonnes' : 'Colonne'} : ${labels.join(', ')}.`,
+    en: (labels: readonly string[]) => `${labels.length > 1 ? 'Columns' : 'Column'}: ${labels.join(', ')}.`,
+  },
   undo: { fr: 'Annuler', en: 'Undo' },
   undone: { fr: 'Modification annulée.', en: 'Change undone.' },
   undoneBy: {
