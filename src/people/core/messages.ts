@@ -124,6 +124,14 @@ export const signInWords = {
     fr: 'Ce site n’a pas de serveur de messagerie (SMTP). La personne qui gère le serveur peut générer un lien personnel, puis le transmettre à son destinataire :',
     en: 'This site has no mail server (SMTP). Whoever runs the server can generate a personal link, then pass it on to its recipient:',
   },
+  askAdministrator: {
+    fr: 'Pour vous connecter, demandez un lien personnel à l’administrateur du site.',
+    en: 'To sign in, ask the site’s administrator for a personal link.',
+  },
+  forAdministrator: {
+    fr: 'L’administrateur obtient ce lien en lançant cette commande sur le serveur, avec votre adresse électronique à la place de « ADRESSE » :',
+    en: 'The administrator gets this link by running this command on the server, with your e-mail address in place of “ADDRESS”:',
+  },
   addressArgument: { fr: 'ADRESSE', en: 'ADDRESS' },
   demoMail: {
     fr: 'Un site de démonstration n’envoie pas de courriel :',

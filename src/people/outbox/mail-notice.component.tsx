@@ -20,6 +20,17 @@ export function MailNotice({ visit, email, forCompany, forNews }: Props): VNode 
   // The operator pastes the command into a shell: only a plain address may appear in it.
   const address = email && /^\w[\w.+-]*@[\w.-]+$/.test(email) ? email : w.addressArgument;
   const command = <code>totem sign-in-link {address}</code>;
+  if (visit.site.mail === 'none' && visit.viewer.personId === null && !forCompany && !forNews)
+    return (
+      <Notice kind="warning">
+        <p>
+          <strong>{w.noMail}.</strong> {w.askAdministrator}
+        </p>
+        <p>
+          {w.forAdministrator} {command}
+        </p>
+      </Notice>
+    );
   return visit.site.mail === 'outbox' ? (
     <p class="muted">
       {w.demoMail} <a href={visit.href('/boite-locale')}>{w.demoMailLink}</a>.{' '}

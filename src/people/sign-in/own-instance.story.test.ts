@@ -80,7 +80,11 @@ onEmpty('without a mail server, asking for a link says that none is sent', async
   const visitor = await (await start(world)).journey.user('visitor');
   await visitor.open('/connexion');
   await visitor.submit('Recevoir un lien', { 'Votre adresse': 'anna@example.org' });
-  visitor.sees('n’envoie pas de courriel', 'totem sign-in-link');
+  visitor.sees(
+    'n’envoie pas de courriel',
+    'demandez un lien personnel à l’administrateur',
+    'totem sign-in-link',
+  );
   assert.doesNotMatch(visitor.text, /envoyé|Regardez/);
   assert.deepEqual((await linksOf(world, 'anna@example.org')).undelivered, []);
 });
