@@ -5,7 +5,7 @@ import { addressIn, inLang, languages } from '../base/i18n.ts';
 import { roleNames } from '../context/viewer.ts';
 import { frameWords } from '../http/messages.ts';
 import type { Visit } from '../http/visit.ts';
-import { organisationNameIn } from './organisation-name.ts';
+import { roleWithOrganisation } from './organisation-name.ts';
 
 /** The mark: a lit summit on two carried strata. Inline, so that its ink follows the text colour. */
 export function BrandMark() {
@@ -44,7 +44,7 @@ export function ActingAs({ visit }: { visit: Visit }) {
     <p class="acting-as">
       {w.actingAs} <strong>{viewer.name}</strong>,{' '}
       {acting
-        ? `${roleNames[acting.role][visit.lang]}, ${organisationNameIn(acting.organisationName, visit.lang)}`
+        ? roleWithOrganisation(roleNames[acting.role][visit.lang], acting.organisationName)
         : w.noMandate}
       .
     </p>

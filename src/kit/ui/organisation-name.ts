@@ -7,3 +7,8 @@ const instanceName: Said = { fr: 'Cette instance de Totem', en: 'This Totem inst
 export function organisationNameIn(name: string, lang: Lang): string {
   return name === instanceName.fr ? instanceName[lang] : name;
 }
+
+/** « rédacteur, Digital Grenoble ». The instance is left out: « administrateur du site » says it already. */
+export function roleWithOrganisation(role: string, organisation: string): string {
+  return organisation === instanceName.fr ? role : `${role}, ${organisation}`;
+}

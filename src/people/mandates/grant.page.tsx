@@ -8,7 +8,7 @@ import type { Objection } from '#kit/http/objection.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { withMandate } from '#kit/http/with-mandate.ts';
-import { organisationNameIn } from '#kit/ui/organisation-name.ts';
+import { roleWithOrganisation } from '#kit/ui/organisation-name.ts';
 import { mayInvite } from '../core/demo.queries.ts';
 import { keptRoles, listsMandatesOf, mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
 import { roleTitle } from '../core/roles.messages.ts';
@@ -43,7 +43,7 @@ export function positionBoxes({ lang, viewer }: Visit, organisations: readonly O
         (one): Question => ({
           kind: 'tick',
           name: positionField({ organisationId: one.id, role }),
-          label: `${roleTitle(role, lang)}, ${organisationNameIn(one.name, lang)}`,
+          label: roleWithOrganisation(roleTitle(role, lang), one.name),
         }),
       );
     });

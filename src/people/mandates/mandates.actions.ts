@@ -10,6 +10,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
+import { roleWithOrganisation } from '#kit/ui/organisation-name.ts';
 import { mailWords } from '../core/messages.ts';
 import { mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
 import { roleFits } from '../core/roles.rules.ts';
@@ -91,7 +92,7 @@ export async function storeGrants(
       grant.fictitious?.mandateId,
     );
     granted.push({ ...grant, id });
-    if (notice) titles.push(`${roleNames[grant.role][notice.lang]}, ${organisation.name}`);
+    if (notice) titles.push(roleWithOrganisation(roleNames[grant.role][notice.lang], organisation.name));
   }
   if (notice) await addMessage(tx, message(first, titles, notice, at), at);
   return ok(granted);

@@ -8,7 +8,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
-import { organisationNameIn } from '#kit/ui/organisation-name.ts';
+import { organisationNameIn, roleWithOrganisation } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
 import { hiddenFromDemo } from '../core/demo.queries.ts';
 import { directoryPermissions, mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
@@ -101,7 +101,7 @@ export async function showMandate(visit: Visit): Promise<Response> {
               {others.map((one) => (
                 <li key={one.id}>
                   <a href={visit.href(`/mandats/${one.id}`)}>
-                    {roleNames[one.role][visit.lang]}, {organisationNameIn(one.organisationName, visit.lang)}
+                    {roleWithOrganisation(roleNames[one.role][visit.lang], one.organisationName)}
                   </a>
                 </li>
               ))}

@@ -8,6 +8,7 @@ import { withMandate } from '#kit/http/with-mandate.ts';
 import { setting, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
+import { roleWithOrganisation } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
 import type { Tab } from '#kit/ui/page-head.tsx';
 import { pauseEndpoint, resumeEndpoint, sendTest } from './endpoints.actions.ts';
@@ -42,7 +43,7 @@ export function followed({ subscriptions }: Endpoint): Resource[] {
 }
 
 export function mandateName({ role, organisationName }: Mandate, lang: Lang): string {
-  return `${organisationName}, ${roleNames[role][lang]}`;
+  return roleWithOrganisation(roleNames[role][lang], organisationName);
 }
 
 export function webhookTabs(lang: Lang): Tab[] {

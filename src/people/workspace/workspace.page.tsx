@@ -5,7 +5,7 @@ import { civilDay, formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { FirstStep, KeyFigure, Link, MandateWorkspace, RecentDecision } from '#kit/http/workspace.ts';
-import { organisationNameIn } from '#kit/ui/organisation-name.ts';
+import { organisationNameIn, roleWithOrganisation } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { peopleWords } from '../core/messages.ts';
@@ -274,8 +274,7 @@ function MandateCards({ visit }: { visit: Visit }) {
                     {w.actAs}
                   </button>
                   <span id={`m-${mandate.id}`}>
-                    {roleTitle(mandate.role, visit.lang)},{' '}
-                    {organisationNameIn(mandate.organisationName, visit.lang)}
+                    {roleWithOrganisation(roleTitle(mandate.role, visit.lang), mandate.organisationName)}
                   </span>
                 </form>
               ))}
