@@ -7,6 +7,7 @@ export const commandWords = {
       `TOTEM_BASEMAP: ${path} does not read as a PMTiles archive (version 3) of vector, PNG, JPEG or WebP tiles.`,
   },
   opening: { fr: 'Ouverture de la base…', en: 'Opening the database…' },
+  creating: { fr: 'Création de la base…', en: 'Creating the database…' },
   migrating: { fr: (file: string) => `Mise à niveau : ${file}`, en: (file: string) => `Migrating: ${file}` },
   copied: {
     fr: (folder: string) => `Copie de la base avant sa mise à niveau : ${folder}`,

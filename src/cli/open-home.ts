@@ -32,11 +32,22 @@ export interface Home extends Opened {
 export interface HomeStep {
   readonly step: 'opening' | 'copied' | 'migrating' | 'vacuumFailed';
   readonly detail: string | null;
+  readonly isNewDatabase?: boolean;
 }
 
 export function sayStep({ step, detail }: HomeStep, lang: Lang): string {
   const w = inLang(commandWords, lang);
   return step === 'opening' ? w.opening : w[step](detail ?? '');
+}
+
+/** Prints each step, but one line for all the migrations of a new database. */
+export function briefSteps(lang: Lang, print: (line: string) => void): (step: HomeStep) => void {
+  let isCreating = false;
+  return (step) => {
+    if (!step.isNewDatabase) print(sayStep(step, lang));
+    else if (!isCreating) print(commandWords.creating[lang]);
+    isCreating = step.isNewDatabase === true;
+  };
 }
 
 /**
@@ -127,7 +138,10 @@ function migrated(
 
 /** Answers how many migrations were there already. */
 async function migrateTelling(source: ConnectionSource, tell: (line: HomeStep) => void): Promise<number> {
-  return (await migrate(source, wallClock(), (file) => tell({ step: 'migrating', detail: file }))).already;
+  const { already } = await migrate(source, wallClock(), (file, isNewDatabase) =>
+    tell({ step: 'migrating', detail: file, isNewDatabase }),
+  );
+  return already;
 }
 
 async function closingOnError<T>(close: () => Promise<void>, work: () => Promise<T>): Promise<T> {

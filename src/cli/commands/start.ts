@@ -1,7 +1,7 @@
 import { collectWhenIdle } from '#kit/base/idle-collection.ts';
 import { openBasemap } from '#kit/http/basemap.ts';
 import type { ExitCode, Io } from '../io.ts';
-import { openHome, sayStep } from '../open-home.ts';
+import { briefSteps, openHome } from '../open-home.ts';
 import type { Call } from '../read-call.ts';
 
 /** `totem start`. Opening the database and loading the site's code are the two long steps: they run at the same time. */
@@ -12,8 +12,9 @@ export async function startCommand(
 ): Promise<ExitCode> {
   const basemap = settings.basemap === null ? null : await openBasemap(settings.basemap);
   const threadStarted = Promise.withResolvers<void>();
+  const say = briefSteps(io.lang, (line) => io.err(line));
   const opening = openHome(settings, (step) => {
-    io.err(sayStep(step, io.lang));
+    say(step);
     threadStarted.resolve();
   });
   // Loading code blocks this thread, so the database's must be started first.

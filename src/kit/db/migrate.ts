@@ -26,7 +26,7 @@ export const createMigrationTable = `
 export async function migrate(
   source: ConnectionSource,
   now: Date,
-  tell: (file: string) => void = () => {},
+  tell: (file: string, isNewDatabase: boolean) => void = () => {},
 ): Promise<MigrationReport> {
   const known = await inTransaction(source, async (connection) => {
     await connection.exec(`${lockMigrations}; ${createMigrationTable}`);
@@ -42,7 +42,7 @@ export async function migrate(
         [file, sha256(text), now],
       );
       if (affectedRows === 0) return;
-      tell(file);
+      tell(file, known.size === 0);
       await connection.exec(text).catch((error: Error) => {
         throw new Error(`Migration ${file} failed: ${error.message}`, { cause: error });
       });
