@@ -7,6 +7,7 @@ const keptSeconds = 30;
 
 /** Has the page to which this redirect leads confirm the save. */
 export function markSaved(visit: Visit, redirection: Response): Response {
+  if (visit.viewer.personId === null) return redirection;
   const { pathname } = new URL(redirection.headers.get('location') ?? '', visit.url);
   redirection.headers.append('set-cookie', cookie(visit, valueFor(pathname), keptSeconds));
   return redirection;
