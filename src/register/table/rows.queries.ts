@@ -3,8 +3,6 @@
 import { sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
-import { memoize } from '#kit/base/memoize.ts';
-import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { idList } from '#kit/db/parameters.ts';
 import type { List, Recipient } from '#kit/lists/list.ts';
@@ -12,7 +10,6 @@ import type { ListQuery } from '#kit/lists/query.ts';
 import { filteredRows } from '#kit/lists/rows.ts';
 import { contactName, readContacts } from '../contacts/queries.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
-import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { CellValue, Field, StoredActor } from '../fields/field.rules.ts';
@@ -25,6 +22,7 @@ import { everyActor, type Facet } from '../model/filters.rules.ts';
 import { matchedActors } from '../search/filters.queries.ts';
 import { listClaimants } from '../updates/claimants.queries.ts';
 import { cellText, isFigure, tableFields } from './columns.rules.ts';
+import { inNameOrder } from './name-order.queries.ts';
 
 export interface TableReader extends Reader {
   now(): Date;
@@ -110,14 +108,6 @@ export const indexedFacets: Readonly<Record<string, Facet>> = {
   commune: 'commune',
 };
 
-/** By rank, names in which 9 sorts before 30. The index compares digit by digit, and the public lists and files keep its order. */
-const paddedNames = memoize(
-  (rows: readonly ListedRow[]): ReadonlyMap<number, string> =>
-    new Map(
-      rows.map((row) => [row.rank, row.sortName.replace(/\d+/g, (digits) => digits.padStart(15, '0'))]),
-    ),
-);
-
 /** The ranks of the actors that the query keeps, in its order. Only a filter or an order that the index lacks reads their values. */
 export async function matchingRanks(
   ctx: TableReader,
@@ -147,10 +137,7 @@ export async function matchingRanks(
       .filter((rank) => own.has(rank) || exact.has(rank));
     found = byRelevance ? [...new Set([...exact, ...named])] : named;
   }
-  if (!byRelevance) {
-    const names = paddedNames(await listedRows(ctx));
-    found.sort((a, b) => compareTexts(names.get(a) ?? '', names.get(b) ?? ''));
-  }
+  if (!byRelevance) found = await inNameOrder(ctx, found);
   if (byName && query.sort?.descending) found.reverse();
   const rest: ListQuery<StoredActor> = {
     ...query,
