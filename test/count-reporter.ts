@@ -14,7 +14,7 @@ export interface Reported {
   passed: number;
   skipped: number;
   /** `where` is the file that called `test` (a harness, for a story), then the error's stack. */
-  readonly failures: { readonly name: string; readonly where: string }[];
+  readonly failures: { readonly name: string; readonly where: string; readonly reason: string }[];
 }
 
 export default async function* countReporter(source: AsyncIterable<TestEvent>): AsyncGenerator<string> {
@@ -24,11 +24,23 @@ export default async function* countReporter(source: AsyncIterable<TestEvent>): 
     if (type === 'test:fail') {
       const cause = data.details?.error?.cause;
       const frames = cause instanceof Error ? (cause.stack?.match(/^ +at .*/gm) ?? []) : [];
-      reported.failures.push({ name: data.name ?? '', where: [data.file, ...frames].join('\n') });
+      reported.failures.push({
+        name: data.name ?? '',
+        where: [data.file, ...frames].join('\n'),
+        reason: shortReason(cause),
+      });
     } else if (type === 'test:pass') {
       if (data.skip !== undefined || data.todo !== undefined) reported.skipped += 1;
       else reported.passed += 1;
     }
   }
   yield JSON.stringify(reported);
+}
+
+const longestReason = 400;
+
+/** The start of the error on one line, for logs of which only the end is kept. */
+function shortReason(cause: unknown): string {
+  const message = cause instanceof Error ? cause.message : String(cause ?? '');
+  return message.replace(/\s+/g, ' ').trim().slice(0, longestReason);
 }

@@ -7,7 +7,7 @@ import { root } from './kinds.ts';
 interface Result {
   readonly passed: number;
   readonly skipped: number;
-  readonly failures: readonly { readonly file: string; readonly name: string }[];
+  readonly failures: readonly { readonly file: string; readonly name: string; readonly reason?: string }[];
 }
 
 export interface Run extends Result {
@@ -29,7 +29,8 @@ export function readResult(path: string, { title, files, code }: TestProcess): R
   } catch {
     return { passed: 0, skipped: 0, failures: [{ file: title, name: `no result, exit code ${code}` }] };
   }
-  const failures = reported.failures.map(({ name, where }) => ({
+  const failures = reported.failures.map(({ name, where, reason }) => ({
+    reason,
     name,
     file:
       files.find((file) => where.includes(file)) ??
@@ -47,7 +48,9 @@ export function summary(runs: readonly Run[]): { text: string; succeeded: boolea
     return `${label.padEnd(30)} ${columns.join('')}  ${seconds.toFixed(1)} s`;
   });
   const failures = runs.flatMap((run) =>
-    run.failures.map(({ file, name }) => `FAILED ${file} [${run.label}] ${name}`),
+    run.failures.map(
+      ({ file, name, reason }) => `FAILED ${file} [${run.label}] ${name}${reason ? `: ${reason}` : ''}`,
+    ),
   );
   const { passed, failed, skipped } = totalOf(runs);
   const lines = [

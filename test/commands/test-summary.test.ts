@@ -24,7 +24,10 @@ test('the summary names the file of a failed story, although a harness declares 
   const head = `import { story } from './harness.mjs';`;
   const files = [
     write('a.test.mjs', `${head} story('passes', () => {});`),
-    write('b.test.mjs', `${head} story('with ' + 'a stack', () => { throw new Error('no'); });`),
+    write(
+      'b.test.mjs',
+      `${head} story('with ' + 'a stack', () => { throw new Error('first line\\n  second line'); });`,
+    ),
     write('c.test.mjs', `${head} story('without a stack', () => Promise.reject('no'));`),
   ];
   const counts = join(folder, 'counts.json');
@@ -34,8 +37,8 @@ test('the summary names the file of a failed story, although a harness declares 
   const { text, succeeded } = summary([{ label: 'stories', seconds: 1, ...result }]);
   assert.equal(succeeded, false);
   assert.deepEqual(text.trimEnd().split('\n').slice(-4), [
-    `FAILED ${files[1]} [stories] with a stack`,
-    `FAILED ${files[2]} [stories] without a stack`,
+    `FAILED ${files[1]} [stories] with a stack: first line second line`,
+    `FAILED ${files[2]} [stories] without a stack: no`,
     '0 skipped',
     '1 passed, 2 failed',
   ]);
