@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { someSource } from './import-steps.ts';
+import { settled, someSource } from './import-steps.ts';
 import { SeenPage, type Visitor } from './visitor.ts';
 
 type Fields = Readonly<Record<string, string>>;
@@ -20,12 +20,13 @@ export async function sendFacts(lead: Visitor, text: string, fields: Fields = {}
   const answer = await lead.raw(form.action, { method: 'POST', body });
   const next = answer.headers.get('location');
   return next
-    ? lead.get(next)
+    ? settled(lead, await lead.get(next))
     : new SeenPage(answer.status, form.action, await answer.text(), answer.headers);
 }
 
 export async function importFacts(lead: Visitor, text: string, fields: Fields = {}): Promise<SeenPage> {
-  const stored = await lead.submit(await sendFacts(lead, text, fields), 'Importer ces données');
+  const preview = await sendFacts(lead, text, fields);
+  const stored = await settled(lead, await lead.submit(preview, 'Importer ces données'));
   assert.match(stored.text, /Import enregistré/);
   return stored;
 }

@@ -88,7 +88,7 @@ export async function confirmImport(
 }
 
 /** The page once the work under way is done: it goes on after three seconds, which a busy machine takes. */
-async function settled(visitor: Visitor, page: SeenPage): Promise<SeenPage> {
+export async function settled(visitor: Visitor, page: SeenPage): Promise<SeenPage> {
   if (!/En cours :/.test(page.text)) return page;
   await new Promise((done) => setTimeout(done, 100));
   return settled(visitor, await visitor.get(page.path));

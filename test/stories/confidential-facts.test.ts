@@ -49,6 +49,8 @@ movea;round;2010;7919 M€;fonds-tramontane-fictif;;;
 
 /** These also tell that the journal grew. */
 const showsJournal = /^\/(journal|api\/(v1\/)?journal)/;
+/** The amount must start a word: the same digits sometimes fall inside one of the journal's random hashes. */
+const secretInJournal = /lumivane|\b7919 ?000|turnover/;
 /** Cryptorelle's turnover for 2025, which is confidential in the example. */
 const exampleSecret = /\b14[\s,.]?730[\s,]?000|\b14[,.]73?\s?M/;
 
@@ -93,7 +95,7 @@ story('confidential company facts change no public page, file or API answer', as
     ([path, body]) =>
       body.includes(marker) ||
       exampleSecret.test(body) ||
-      (showsJournal.test(path) ? /lumivane|7919 ?0|turnover/.test(body) : body !== before.get(path)),
+      (showsJournal.test(path) ? secretInJournal.test(body) : body !== before.get(path)),
   );
   assert.deepEqual(
     leaks.map(([path]) => path),
