@@ -74,7 +74,7 @@ export const openDataFiles: readonly OpenDataset[] = [
     lacks: [
       noBallot,
       {
-        fr: 'les répétitions, qui ont leur propre fichier',
+        fr: 'les données d’essai, qui figurent dans un fichier séparé',
         en: 'practice runs, which have their own file',
       },
     ],

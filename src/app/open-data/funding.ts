@@ -5,7 +5,7 @@ import { openLicence } from './register.ts';
 
 const shared = { licence: openLicence, subjects: ['funding'] };
 const rehearsals = {
-  fr: 'les répétitions, qui ont leur propre fichier',
+  fr: 'les données d’essai, qui figurent dans un fichier séparé',
   en: 'practice runs, which have their own file',
 };
 

@@ -11,8 +11,8 @@ export const overviewWords = {
   ruleSets: { fr: 'Vos règles', en: 'Your rules' },
   noRuleSet: { fr: 'Vous n’avez pas encore de règles.', en: 'You have no rules yet.' },
   publicLead: {
-    fr: 'Chaque promotion est publiée avec ses règles et peut être recalculée.',
-    en: 'Each cohort is published with its rules and can be recalculated.',
+    fr: 'Chaque promotion est publiée avec ses règles de sélection, et son résultat peut être vérifié.',
+    en: 'Each cohort is published with its selection rules, so the result can be checked.',
   },
   download: { fr: 'Télécharger les promotions', en: 'Download the cohorts' },
 } as const;

@@ -174,7 +174,7 @@ export const convocationWords = {
   represented: { fr: 'Représenté', en: 'Represented' },
   representedBy: {
     fr: (number: number) => `Représenté, par le siège ${number}`,
-    en: (number: number) => `Represented, by seat ${number}`,
+    en: (number: number) => `Represented by the member in seat ${number}`,
   },
   ownTitle: { fr: 'Votre convocation', en: 'Your meeting notice' },
   ownKicker: { fr: (number: number) => `Siège ${number}`, en: (number: number) => `Seat ${number}` },

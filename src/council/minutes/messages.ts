@@ -159,7 +159,7 @@ export const recordWords = {
   },
   signedOn: {
     fr: (who: string, capacity: string) => `Date de signature : ${who}, ${capacity}`,
-    en: (who: string, capacity: string) => `Date signed: ${who}, ${capacity}`,
+    en: (who: string, capacity: string) => `Date signed by ${who} (${capacity})`,
   },
   recordSignature: { fr: 'Enregistrer cette signature', en: 'Record this signature' },
   save: { fr: 'Enregistrer', en: 'Save' },

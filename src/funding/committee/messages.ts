@@ -38,7 +38,7 @@ export const committeeWords = {
   revokingAct: { fr: 'Acte de révocation', en: 'Revocation decision' },
   revokingHint: {
     fr: 'Transmettez cet acte au secrétariat, qui libérera le siège.',
-    en: 'Send this decision to the secretariat, which will vacate the seat.',
+    en: 'Send this decision to the secretariat, which will record the seat as vacant.',
   },
   noneNamed: { fr: 'Aucune nomination n’est en cours.', en: 'There are no current appointments.' },
   revoked: { fr: 'Nominations révoquées', en: 'Revoked appointments' },

@@ -13,8 +13,14 @@ export const settingsWords = {
   },
   leadFr: { fr: 'Introduction, en français', en: 'Introduction, in French' },
   leadEn: { fr: 'Introduction, en anglais', en: 'Introduction, in English' },
-  headingFr: { fr: 'Titre du tableau des couches, en français', en: 'Heading of the layer table, in French' },
-  headingEn: { fr: 'Titre du tableau des couches, en anglais', en: 'Heading of the layer table, in English' },
+  headingFr: {
+    fr: 'Titre du tableau « Répartition par couche », en français',
+    en: 'Title of the “Breakdown by layer” table, in French',
+  },
+  headingEn: {
+    fr: 'Titre du tableau « Répartition par couche », en anglais',
+    en: 'Title of the “Breakdown by layer” table, in English',
+  },
   notesFr: { fr: 'Notes de méthode, en français', en: 'Notes on method, in French' },
   notesEn: { fr: 'Notes de méthode, en anglais', en: 'Notes on method, in English' },
   notesHint: {
