@@ -162,7 +162,7 @@ onEmpty('a company and a year count once, whichever way the headcount came in', 
   const visitor = world.visitor();
   assert.match(
     (await visitor.get('/acteurs/tableau')).text,
-    /2 ont des valeurs différentes selon les sources/,
+    /2 organisations ont des valeurs différentes selon les sources/,
   );
   assert.match(
     (await visitor.get('/acteurs/beta/chiffres')).text,

@@ -47,7 +47,7 @@ story(
     const page = await world.visitor().get('/chiffres/date-du-label');
     assert.match(
       page.text,
-      /12 novembre 2014.*Valeur de la plupart des sources.*« octobre 2014 ».*Valeur d’une minorité de sources/s,
+      /12 novembre 2014.*Valeur donnée par la plupart des sources.*« octobre 2014 ».*Valeur donnée par une minorité de sources/s,
     );
   },
 );

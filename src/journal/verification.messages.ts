@@ -41,11 +41,11 @@ export const verificationWords = {
     fr: (at: string) =>
       `Les enregistrements antérieurs à la mise à jour du ${at} sont vérifiés depuis cette date seulement : une modification plus ancienne ne serait pas détectée.`,
     en: (at: string) =>
-      `Records older than the upgrade of ${at} are only verified from that date: an earlier change would not be detected.`,
+      `For records created before the software upgrade on ${at}, only changes made since that date can be detected.`,
   },
   checkedAt: {
     fr: (at: string, upTo: string) => `Vérification du ${at}, jusqu’à la ligne n° ${upTo} du journal.`,
-    en: (at: string, upTo: string) => `Verified on ${at}, up to row no. ${upTo} of the audit log.`,
+    en: (at: string, upTo: string) => `Verified on ${at}, up to entry no. ${upTo} of the audit log.`,
   },
   since: {
     fr: 'Les ajouts et modifications faits depuis n’ont pas été vérifiés.',

@@ -64,7 +64,7 @@ story('an accelerator’s page shows its awards beside the public facts of its c
   assert.match(await read('petale'), /received: not known.*Companies supported: not known/);
   assert.match(
     await read('grain-incubateur'),
-    /no awards for this SIREN.*Funds raised: not known, amounts known for 0 of 2/,
+    /no awards for this SIREN.*Funds raised: not known; the amount is known for 0 of 2/,
   );
 
   await addCohort(world, ['asygn']);
@@ -73,7 +73,7 @@ story('an accelerator’s page shows its awards beside the public facts of its c
   const before = await read('grain-incubateur');
   assert.match(
     before,
-    /at least €500,000 \(2015–2019\), amounts known for 1 of 2\. In a published cohort: 1\./,
+    /at least €500,000 \(2015–2019\); the amount is known for 1 of 2\. Selected for a published cohort: 1\./,
   );
   assert.match(before, /do not prove that the companies’ results.*Joined: 2008 .*Trial cohort/);
   await addRound(world, 'docea-power', '2012', 7_777_777, true);

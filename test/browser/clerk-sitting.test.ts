@@ -158,7 +158,9 @@ async function openSitting(clerk: User): Promise<void> {
     'Pouvoir daté du': '2027-01-20',
   });
   await clerk.follow('Secrétariat');
-  await clerk.submit(bold('Noter tous les membres présents, sauf ceux cochés'), { [memberName(29)]: true });
+  await clerk.submit(bold('Noter l’arrivée de tous les membres, sauf ceux cochés'), {
+    [memberName(29)]: true,
+  });
   clerk.sees('38 présents sur 40');
   await clerk.submit(bold('Ouvrir la séance'));
   const desk = clerk.path;

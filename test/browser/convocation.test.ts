@@ -112,7 +112,7 @@ test('a member replies by keyboard alone, with scripts on, and nothing is noted 
   await page.keyboard.type('Absent');
   await page.getByRole('button', { name: 'Répondre' }).focus();
   await page.keyboard.press('Enter');
-  await page.getByText(/^Absent, répondu le/).waitFor();
+  await page.getByText(/^Absent \(réponse du/).waitFor();
   await context.close();
 });
 

@@ -65,7 +65,7 @@ test('without scripts, a list is sent, checked, written, and undone', async () =
   await walker.follows('Nouvel import');
   await page.getByLabel('Fichier').setInputFiles(listOf('Corolle'));
   await walker.presses('Envoyer le fichier');
-  await walker.reads(/membres\.csv.+est lisible/, /WINDOWS-1252/);
+  await walker.reads(/membres\.csv.+a bien été lu/, /WINDOWS-1252/);
   for (const [label, text] of Object.entries(source)) await walker.writes(label, text);
   await walker.presses('Choisir les colonnes');
   await walker.heading('Les colonnes');

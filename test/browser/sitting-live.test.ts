@@ -81,7 +81,7 @@ test('a refusal stays on the page that refreshes itself, until the next act', as
   const secretariat = await enter('council-secretariat');
   await president.goto(`${base}/bureau`);
   await secretariat.goto(`${base}/secretariat`);
-  await secretariat.getByText('Noter un groupe entier').click();
+  await secretariat.getByText('Noter la présence d’un groupe entier').click();
   await press(secretariat, 'Noter le départ du groupe 1 (fictif)');
   await press(president, 'Constater le défaut de quorum au point 1');
   await president.getByRole('alert').waitFor();

@@ -133,7 +133,7 @@ export async function leadFiles(street: Street): Promise<void> {
   await lead.heading('Déposer le dossier');
   await lead.reads('environ 30 000 emplois', 'Structure 1 (fictive)', 'dossier.pdf');
   await lead.presses('Déposer');
-  await lead.reads('Cochez l’attestation pour déposer.');
+  await lead.reads('Cochez la case d’attestation avant de déposer le dossier.');
   await lead.ticks(/^J’atteste/);
   await lead.presses('Déposer');
   await lead.heading('Version 1 déposée');

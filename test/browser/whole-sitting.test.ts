@@ -95,7 +95,9 @@ moment(
       await one.reads(
         /67 voix dans la salle\s: 65 présents et 2 représentés\./,
         'Total : 64 pour, 2 contre, 1 abstention.',
-        one === president ? /corrigez avant la clôture/ : /Ce décompte peut être contesté jusqu’à la clôture/,
+        one === president
+          ? /corrigez-le avant la clôture/
+          : /Ce décompte peut être contesté jusqu’à la clôture/,
       );
     await inOrder('3-ordinary', { secretariat, screen, seven: seats[7] });
     await counts(hall, 3, 1);

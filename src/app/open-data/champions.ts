@@ -16,8 +16,8 @@ export const championsDataFiles: readonly OpenDataset[] = [
     lacks: [
       { fr: 'les rangs et les chiffres des entreprises', en: 'the companies’ ranks and figures' },
       {
-        fr: 'les entreprises non retenues ou indécises',
-        en: 'companies that are not selected or are undecided',
+        fr: 'les entreprises non retenues et celles dont le résultat reste indéterminé',
+        en: 'companies that were not selected or whose result is undecided',
       },
     ],
     subjects: ['champions/cohort'],

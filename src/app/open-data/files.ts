@@ -84,12 +84,12 @@ export const openDataFiles: readonly OpenDataset[] = [
   {
     address: '/conseil/deliberations-repetition.csv',
     file: 'deliberations-repetition.csv',
-    title: { fr: 'Les délibérations de répétition (SCDL)', en: 'Practice resolutions (SCDL)' },
+    title: { fr: 'Les délibérations d’essai (SCDL)', en: 'Practice resolutions (SCDL)' },
     format: 'CSV',
     standard: scdl,
     licence: openLicence,
     holds: {
-      fr: 'Les votes fictifs des répétitions, au même format, pour s’exercer. L’objet de chaque ligne précise qu’il s’agit d’une répétition.',
+      fr: 'Les votes fictifs des séances d’essai, au même format, pour s’exercer. L’objet de chaque ligne précise qu’il s’agit d’une répétition.',
       en: 'Fictitious votes from practice runs, in the same format. The subject of each row marks it as fictitious.',
     },
     lacks: [{ fr: 'les actes réels', en: 'real resolutions' }, noBallot],

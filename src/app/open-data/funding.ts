@@ -38,7 +38,7 @@ export const fundingDataFiles: readonly OpenDataset[] = [
     format: 'JSON',
     standard: null,
     holds: {
-      fr: 'La liste des fichiers SCDL, 360Giving, IATI et FEC, pour les comptes réels et pour la répétition. La commande « totem export » les exporte tous.',
+      fr: 'La liste des fichiers SCDL, 360Giving, IATI et FEC, pour les comptes réels et pour les comptes d’essai. La commande « totem export » les exporte tous.',
       en: 'The list of SCDL, 360Giving, IATI and FEC files, for the real accounts and the practice run. The command "totem export" exports them all.',
     },
     lacks: [

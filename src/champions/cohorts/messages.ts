@@ -43,11 +43,11 @@ export const cohortWords = {
   publishedOn: { fr: 'Publiée le', en: 'Published on' },
   publishLead: {
     fr: 'Les règles, le nombre et les noms des entreprises retenues deviennent publics et ne sont plus modifiables. Leurs chiffres non confidentiels s’affichent sur le site. Les motifs restent privés : chaque entreprise peut consulter les siens avec son lien personnel.',
-    en: 'The rules and the names and number of selected companies become public and cannot be changed. Their non-confidential figures appear on the site. The reasons stay private: each company can see its own through its personal link.',
+    en: 'The rules become public, along with the number and names of the selected companies. None of these can be changed afterwards. The companies’ non-confidential figures appear on the site. The reasons for each result stay private: each company can see its own through its personal link.',
   },
   undecidedLeftOut: {
-    fr: 'Entreprises indécises, qui ne seront pas retenues : ',
-    en: 'Undecided companies, which will not be selected: ',
+    fr: 'Entreprises au résultat indéterminé, qui ne seront pas retenues : ',
+    en: 'Companies with an undecided result, which will not be selected: ',
   },
   members: { fr: 'Entreprises retenues', en: 'Selected companies' },
   membersNote: { fr: 'Par ordre alphabétique.', en: 'In alphabetical order.' },

@@ -7,7 +7,7 @@ export const words = {
   track: { fr: 'Voie', en: 'Track' },
   source: { fr: 'Source', en: 'Source' },
   asOf: { fr: 'Date de référence', en: 'Reference date' },
-  year: { fr: 'Dernier exercice clos', en: 'Last closed financial year' },
+  year: { fr: 'Dernier exercice clos', en: 'Last completed financial year' },
   version: { fr: 'Version des règles', en: 'Rule version' },
   unknown: { fr: 'non connu', en: 'not known' },
   yes: { fr: 'oui', en: 'yes' },
@@ -49,8 +49,8 @@ export const refusals = {
   },
   YES_OR_NO: { fr: 'Saisissez oui ou non.', en: 'Enter yes or no.' },
   EQUALS_ONLY: {
-    fr: 'Pour un oui ou un non, choisissez « égal à ».',
-    en: 'For a yes or no, choose “equal to”.',
+    fr: 'Pour une donnée de type oui/non, choisissez « égal à ».',
+    en: 'For a yes/no field, choose “equal to”.',
   },
   SOURCES_DIFFER: {
     fr: 'Indiquez une source différente pour chacun des deux seuils.',

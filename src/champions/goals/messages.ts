@@ -16,12 +16,12 @@ export const goalWords = {
   withdrawGoal: { fr: 'Retirer l’objectif', en: 'Withdraw the goal' },
   progress: { fr: 'Suivi', en: 'Progress' },
   progressNote: {
-    fr: 'Entreprises de la promotion qui atteignent le seuil, d’après leurs chiffres publics. Celles qui l’atteignaient déjà l’année de départ, selon les données connues, ne sont pas comptées.',
+    fr: 'Entreprises de la promotion qui atteignent le seuil, d’après leurs chiffres publics. Une entreprise n’est pas comptée si ses données montrent qu’elle atteignait déjà ce seuil l’année de départ.',
     en: 'Companies in the cohort that meet the threshold, based on their public figures. Those known to have already met it in the starting year are not counted.',
   },
   noProgress: {
     fr: 'Résultat non connu : aucune promotion depuis l’année de départ.',
-    en: 'Result not known: no cohort since the starting year.',
+    en: 'Result not known: no cohort has been published since the starting year.',
   },
   reached: { fr: 'Seuil atteint', en: 'Threshold met' },
   noFigure: { fr: 'Sans chiffre public', en: 'No public figure' },

@@ -20,7 +20,7 @@ const assessed = (fr: string, en: string): Metric => ({ name: { fr, en }, unit: 
 
 const meanOfRates: Said = {
   fr: 'Moyenne des taux de croissance annuels sur les derniers exercices clos. Par exemple, sur trois exercices, c’est la moyenne de deux taux.',
-  en: 'Average of the yearly growth rates over the last financial years. Three years give two rates.',
+  en: 'Average of the yearly growth rates over the last financial years. For example, over three years it is the average of two rates.',
 };
 const latest: Said = {
   fr: 'Dernière valeur connue à la date de référence, sauf si elle est trop ancienne.',
@@ -77,8 +77,8 @@ const table = {
     unit: 'EUR',
     period: 'window',
     definition: {
-      fr: 'Le chiffre d’affaires de chaque exercice doit être connu. Seules les levées et les dettes enregistrées y sont ajoutées.',
-      en: 'Requires the turnover of each year. Only recorded funding rounds and debts are added to it.',
+      fr: 'Le chiffre d’affaires de chaque exercice doit être connu. Seules les levées et les dettes enregistrées sont ajoutées à ce chiffre d’affaires.',
+      en: 'The turnover must be known for every financial year. Only recorded funding rounds and debts are added to it.',
     },
   },
   valuation: {

@@ -12,8 +12,8 @@ export const ruleWords = {
     en: 'Enter a title and a date. You will then add conditions and tracks. The rules stay private until a cohort is published.',
   },
   asOfHint: {
-    fr: 'Les levées, les valorisations et l’ancienneté sont calculées à cette date.',
-    en: 'Funding rounds, valuations and company ages are calculated at this date.',
+    fr: 'Les fonds levés, la valorisation et l’ancienneté sont calculés à cette date.',
+    en: 'Funds raised, valuation and company age are calculated as of this date.',
   },
   yearHint: {
     fr: 'L’année du chiffre d’affaires et de l’effectif, par exemple 2024.',
@@ -31,7 +31,7 @@ export const ruleWords = {
     fr: 'Les conditions à remplir quelle que soit la voie.',
     en: 'Conditions that apply to every track.',
   },
-  noCondition: { fr: 'Aucune condition.', en: 'No condition.' },
+  noCondition: { fr: 'Aucune condition.', en: 'No conditions.' },
   addTrack: { fr: 'Ajouter une voie', en: 'Add a track' },
   editTrack: { fr: 'Modifier la voie', en: 'Edit track' },
   trackLead: {
@@ -92,7 +92,7 @@ export const ruleWords = {
   lowest: { fr: 'La plus petite valeur l’emporte', en: 'The lowest value wins' },
   minimum: { fr: 'Minimum par région', en: 'Minimum per region' },
   minimumHint: {
-    fr: 'Les entreprises retenues par les voies précédentes sont comptées.',
+    fr: 'Les entreprises retenues par les voies précédentes comptent dans ce minimum.',
     en: 'Includes companies selected by earlier tracks.',
   },
   unranked: { fr: 'Sans classement ni limite de places.', en: 'No ranking and no limit on places.' },

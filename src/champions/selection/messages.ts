@@ -20,8 +20,8 @@ export const selectionWords = {
     en: 'Add a track to select companies.',
   },
   toComplete: {
-    fr: 'Certains seuils ou nombres de places ne sont pas connus, ou varient selon la source. Les entreprises concernées restent indécises. Complétez les règles, ou simulez d’autres seuils.',
-    en: 'Some thresholds or numbers of places are not known or vary by source, so the companies affected remain undecided. Complete the rules, or use “Try other thresholds”.',
+    fr: 'Certains seuils ou nombres de places ne sont pas connus, ou varient selon la source. Le résultat des entreprises concernées reste indéterminé. Complétez les règles, ou simulez d’autres seuils.',
+    en: 'Some thresholds or numbers of places are not known or vary by source, so the result is undecided for the companies affected. Complete the rules, or use “Try other thresholds”.',
   },
   sameSiren: {
     fr: 'Des entreprises retenues ont le même SIREN. Fusionnez-les dans l’annuaire, sinon elles compteront deux fois : ',
@@ -71,7 +71,7 @@ export const selectionWords = {
   },
   nothingToAssess: {
     fr: 'Ces règles n’ont aucun critère à évaluer.',
-    en: 'These rules have no criterion to assess.',
+    en: 'These rules have no criteria to assess.',
   },
   keep: { fr: 'Ne pas changer', en: 'Leave unchanged' },
   basis: { fr: 'Justification', en: 'Justification' },

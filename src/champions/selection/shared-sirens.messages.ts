@@ -4,8 +4,8 @@ export const sharedSirenWords = {
   ...words,
   sharedSirens: { fr: 'SIREN utilisés par plusieurs territoires', en: 'SIRENs used by several territories' },
   warning: {
-    fr: 'Plusieurs territoires ont une fiche avec le même SIREN. En attendant votre choix, le choix précédent s’applique. S’il n’y en a pas, seule la première fiche enregistrée avec ce SIREN est comptée.',
-    en: 'Several territories have a profile with the same SIREN. Until you choose, your previous choice applies. If there is none, only the first profile saved with this SIREN is counted.',
+    fr: 'Plusieurs territoires ont une fiche avec le même SIREN. Choisissez la fiche à retenir. En attendant, Totem applique votre choix précédent ou, à défaut, compte seulement la première fiche enregistrée avec ce SIREN.',
+    en: 'Several territories have a profile with the same SIREN. Choose which profile to use. Until then, Totem applies your previous choice, if you made one, or counts only the first profile saved with this SIREN.',
   },
   toChooseCount: { fr: 'SIREN à examiner : ', en: 'SIRENs to review: ' },
   counted: { fr: 'Prise en compte dans la sélection', en: 'Included in the selection' },

@@ -3,8 +3,8 @@ import { counted } from '#kit/base/grammar.ts';
 export const showcaseWords = {
   title: { fr: 'Tech Champions', en: 'Tech Champions' },
   lead: {
-    fr: 'Les entreprises technologiques à suivre, choisies selon une règle publiée. Chaque chiffre a sa source et sa date.',
-    en: 'The tech companies to watch, selected by a published rule. Every figure has its source and its date.',
+    fr: 'Les entreprises technologiques à suivre, choisies selon des règles publiées. Chaque chiffre a sa source et sa date.',
+    en: 'The tech companies to watch, selected using published rules. Every figure has its source and its date.',
   },
   assessed: { fr: (day: string) => `sélection au ${day}`, en: (day: string) => `selected as of ${day}` },
   how: { fr: 'Méthode de sélection', en: 'How they are selected' },
@@ -70,15 +70,15 @@ export const showcaseWords = {
   sheet: { fr: 'Fiche PDF', en: 'PDF factsheet' },
   method: {
     fr: (owner: string, day: string, published: string, version: number) =>
-      `${owner} a appliqué la version ${version} de sa règle aux données du ${day} et publié le résultat le ${published}. La liste ne change plus. Les chiffres affichés sont les chiffres actuels.`,
+      `${owner} a appliqué la version ${version} de ses règles de sélection aux données du ${day} et publié le résultat le ${published}. La liste ne change plus. Les chiffres affichés sont les chiffres actuels.`,
     en: (owner: string, day: string, published: string, version: number) =>
-      `${owner} applied version ${version} of its rule to the data as of ${day} and published the result on ${published}. The list is final. The figures shown are the current ones.`,
+      `${owner} applied version ${version} of its selection rules to the data as of ${day} and published the result on ${published}. The list is final. The figures shown are the current ones.`,
   },
   fullRule: { fr: 'Voir le résultat publié', en: 'See the published result' },
   reading: { fr: 'Comprendre les chiffres', en: 'Understanding the figures' },
   definitions: {
     fr: 'Les fonds levés sont le total des levées publiées, hors subventions et dette. Le signe « ≥ » indique qu’un montant n’est pas communiqué ou est dans une autre devise. Les devises ne sont pas converties. La croissance d’un total est calculée sur les entreprises dont le chiffre est connu pour les deux années. Les chiffres inconnus ou non publics ne sont ni affichés ni comptés dans les totaux.',
-    en: 'Funds raised are the total of published funding rounds, excluding grants and debt. “≥” marks an amount that is undisclosed or in another currency: nothing is converted. Growth in a total covers only companies with figures for both years. A figure that is unknown or not public is not shown, and is left out of totals.',
+    en: 'Funds raised are the total of published funding rounds, excluding grants and debt. “≥” means that an amount is undisclosed or in another currency. Currencies are not converted. The growth of a total is calculated only from companies with figures for both years. Figures that are unknown or not public are not shown and are left out of totals.',
   },
   reuse: { fr: 'Pour la presse et les partenaires', en: 'For press and partners' },
   csv: {

@@ -21,8 +21,8 @@ export const preparationWords = {
   },
   day: { fr: 'Jour de la séance', en: 'Meeting date' },
   dayHint: {
-    fr: (lead: string) => `${lead} Samedis, dimanches et jours fériés comptent.`,
-    en: (lead: string) => `${lead} Saturdays, Sundays and holidays count.`,
+    fr: (lead: string) => `${lead} Les samedis, dimanches et jours fériés comptent dans le délai.`,
+    en: (lead: string) => `${lead} Weekends and public holidays count towards the notice period.`,
   },
   dayFirst: {
     fr: (day: string) =>
@@ -52,14 +52,14 @@ export const preparationWords = {
   urgencyReason: { fr: 'Motif de l’urgence', en: 'Reason for the urgency' },
   urgencyReasonHint: {
     fr: 'Ce motif est public. Le président en rend compte à l’ouverture, puis le conseil se prononce (L2121-12 al. 3 CGCT).',
-    en: 'This reason is public. The chair explains it when the meeting opens, then the council decides (L2121-12 para. 3 CGCT).',
+    en: 'This reason is public. The chair explains it when the meeting opens, then the council decides whether to accept it (L2121-12 para. 3 CGCT).',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   create: { fr: 'Créer le brouillon', en: 'Create the draft' },
   secondTitle: { fr: 'Seconde convocation', en: 'Second notice' },
   secondLead: {
     fr: 'Le quorum n’a pas été atteint. Le conseil peut être convoqué de nouveau, avec un délai d’au moins trois jours francs. Il délibère alors sans condition de quorum, uniquement sur les points repris (L2121-17 CGCT).',
-    en: 'There was no quorum. With a new notice of at least three clear days, the council can decide without a quorum, but only on the items carried over (L2121-17 CGCT).',
+    en: 'There was no quorum. If you call the meeting again with at least three clear days’ notice, no quorum is required, but only for the items carried over (L2121-17 CGCT).',
   },
   secondItems: { fr: 'Points repris', en: 'Items carried over' },
   secondName: {
@@ -108,8 +108,8 @@ export const preparationWords = {
   subjectAttached: { fr: 'Le dossier déjà rattaché', en: 'The application already linked' },
   nature: { fr: 'Délai particulier', en: 'Special notice period' },
   natureHint: {
-    fr: 'Un projet de budget primitif est communiqué douze jours avant la séance (L1612-26 CGCT).',
-    en: 'A draft initial budget is sent twelve days before the meeting (L1612-26 CGCT).',
+    fr: 'Le projet de budget primitif doit être communiqué au moins douze jours avant la séance (L1612-26 CGCT).',
+    en: 'A draft initial budget must be sent at least twelve days before the meeting (L1612-26 CGCT).',
   },
   natureNone: { fr: 'Aucun', en: 'None' },
   initial_budget: { fr: 'Budget primitif', en: 'Initial budget' },
@@ -134,7 +134,7 @@ export const preparationWords = {
   saveItem: { fr: 'Enregistrer le point', en: 'Save the item' },
   carriedNote: {
     fr: 'Ce point est repris de la séance où le quorum n’a pas été atteint. Son texte n’est pas modifiable, car une modification en ferait un nouveau point (L2121-17 CGCT).',
-    en: 'This item is carried over from the meeting without a quorum. You cannot edit it, as that would make it a new item (L2121-17 CGCT).',
+    en: 'This item is carried over from the meeting that did not reach a quorum. You cannot edit it, as that would make it a new item (L2121-17 CGCT).',
   },
   note: { fr: 'Note explicative de synthèse', en: 'Explanatory note' },
   noteLead: {
@@ -184,7 +184,7 @@ export const preparationWords = {
     en: 'Choose an application from the list.',
   },
   MATTER_UNKNOWN: {
-    fr: 'Cette matière n’est pas dans la nomenclature.',
+    fr: 'Choisissez une matière dans la liste.',
     en: 'Choose a category from the list.',
   },
   NATURE_UNKNOWN: { fr: 'Choisissez dans la liste.', en: 'Choose from the list.' },
@@ -250,7 +250,7 @@ export const preparationWords = {
     en: 'The file’s content does not match its extension.',
   },
   FILE_EMPTY: { fr: 'Le fichier est vide.', en: 'The file is empty.' },
-  FILE_NAME_INVALID: { fr: 'Le nom du fichier n’est pas lisible.', en: 'The file name is not readable.' },
+  FILE_NAME_INVALID: { fr: 'Ce nom de fichier n’est pas valide.', en: 'This file name is not valid.' },
   TOO_MANY_FILES: { fr: 'Envoyez un seul fichier à la fois.', en: 'Upload one file at a time.' },
   FORM_UNREADABLE: {
     fr: 'L’envoi s’est interrompu : recommencez.',

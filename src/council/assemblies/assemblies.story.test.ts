@@ -222,7 +222,7 @@ onPeople('a secretariat creates a rehearsal assembly and plays its sitting at on
   assert.match(again.text, /répétition n° 2.*Budget \(répétition\)/);
   assert.match(
     (await clerk.post(`${second}/conseil/repetition`, fields)).text,
-    /a déjà son assemblée de répétition/,
+    /assemblée de répétition a déjà été créée/,
   );
 });
 

@@ -80,7 +80,7 @@ export const workspaceWords = {
   enterMembers: { fr: 'Saisir les membres de l’assemblée', en: 'Enter the members of the assembly' },
   namePresident: {
     fr: 'Désigner le président de l’assemblée',
-    en: 'Set the president of the assembly',
+    en: 'Record who is president of the assembly',
   },
   convene: { fr: 'Compléter et convoquer', en: 'Complete and send the notice' },
   hold: { fr: 'Tenir la séance', en: 'Hold the meeting' },

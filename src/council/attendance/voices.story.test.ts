@@ -103,7 +103,7 @@ story('H11, the holder votes twice and differently; the grantor who arrives vote
   const mine = await grantor.get(`${play.base}/ma-place`);
   assert.match(
     mine.text,
-    /Vote exprimé par le siège 5, qui détenait votre pouvoir ; vous pouvez le remplacer/,
+    /Vote exprimé par le membre du siège 5, qui détenait votre pouvoir ; vous pouvez le remplacer/,
   );
   const again = (await grantor.get(`${play.base}/ma-place?changer=100`)).form('Remplacer mon vote');
   await grantor.post(again.action, { ...again.fields, choice: 'abstain' });

@@ -214,13 +214,17 @@ story('another date is another convocation, with the same items, notes and piece
   assert.match(soon.text, /Seule une séance annulée peut être remplacée/);
   await cancel(secretary, base);
   assert.match((await secretary.get(base)).text, /Convoquer à une autre date/);
-  assert.doesNotMatch((await world.visitor().get(base)).text, /autre date/);
+  assert.doesNotMatch((await world.visitor().get(base)).text, /séance de remplacement/);
   world.at('2026-11-25T09:00:00Z');
   const desk = await world.enter('mandate/council-secretariat');
   const { draft, base: other } = await anew(desk, base, '2026-11-30');
   assert.match(draft.text, /1 Soutien.*2 Vœu/);
-  assert.match((await desk.get(base)).text, /Une autre date est en préparation/);
-  assert.doesNotMatch((await world.visitor().get(base)).text, /autre date/, 'a draft is nobody else’s');
+  assert.match((await desk.get(base)).text, /Une séance de remplacement est en préparation/);
+  assert.doesNotMatch(
+    (await world.visitor().get(base)).text,
+    /séance de remplacement/,
+    'a draft is nobody else’s',
+  );
   // The days are counted from the new sending: the old one counts for nothing.
   assert.match((await convene(desk, other)).text, /Jours francs : 4 \(minimum exigé : 5 jours\)/);
   await desk.submit(await desk.get(`${other}/preparation/seance`), 'Enregistrer', {

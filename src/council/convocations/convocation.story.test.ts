@@ -243,11 +243,11 @@ story('members reply until the opening; what is expected is no quorum', async (w
   const self = await member.submit(missing, 'Répondre', { 'Représenté par': '2' });
   assert.match(self.text, /Choisissez un autre membre que vous/);
   const given = await member.submit(self, 'Répondre', { 'Représenté par': '5' });
-  assert.match(given.text, /Représenté, par le siège 5, répondu le 23 novembre 2026/);
+  assert.match(given.text, /Représenté par le membre du siège n° 5 \(réponse du 23 novembre 2026/);
   assert.match(given.text, /Lecture confirmée/, 'who replies has read');
   const changed = await member.submit(given, 'Changer ma réponse', { 'Votre réponse': 'late' });
-  assert.match(changed.text, /En retard, répondu/);
-  assert.match(changed.text, /Réponses précédentes Représenté, par le siège 5/);
+  assert.match(changed.text, /En retard \(réponse du/);
+  assert.match(changed.text, /Réponses précédentes Représenté par le membre du siège n° 5/);
   const second = await world.enter('mandate/council-member-5');
   await second.submit(await second.get(`${base}/ma-convocation`), 'Répondre', { 'Votre réponse': 'absent' });
   const follow = (await secretary.get(`${base}/convocation`)).text;

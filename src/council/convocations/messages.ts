@@ -12,7 +12,7 @@ export const convocationWords = {
     en: 'Check the notice period, the agenda and the recipients. Once the notice is sent, nothing can be edited and the meeting becomes public.',
   },
   noticeTitle: { fr: 'Délai', en: 'Notice period' },
-  sentToday: { fr: 'Envoyée aujourd’hui', en: 'Sent today' },
+  sentToday: { fr: 'Date d’envoi (aujourd’hui)', en: 'Date of sending (today)' },
   sittingOn: { fr: 'Séance', en: 'Meeting' },
   clearDays: { fr: 'Jours francs', en: 'Clear days' },
   daysOf: {
@@ -46,7 +46,7 @@ export const convocationWords = {
   },
   wayUrgent: {
     fr: 'Convoquer en urgence pour la date prévue, avec un motif écrit et un délai d’au moins un jour franc. À l’ouverture, le président rend compte de l’urgence et le conseil se prononce (L2121-12 al. 3 CGCT).',
-    en: 'Send an urgent notice for the planned date, with a written reason and at least one clear day. The chair explains the urgency when the meeting opens and the council decides (L2121-12 para. 3 CGCT).',
+    en: 'Send an urgent notice for the planned date, with a written reason and at least one clear day. The chair explains the urgency when the meeting opens and the council decides whether to accept it (L2121-12 para. 3 CGCT).',
   },
   wayUrgentLater: {
     fr: (day: string) =>
@@ -85,7 +85,7 @@ export const convocationWords = {
   },
   sendBlocked: {
     fr: 'Complétez d’abord ce qui manque, indiqué en haut de la page.',
-    en: 'First complete what is missing, listed at the top of the page.',
+    en: 'First add the missing information listed at the top of the page.',
   },
   backToDraft: { fr: 'Revenir à la préparation', en: 'Back to the draft' },
   followTitle: { fr: 'Suivi de la convocation', en: 'Meeting notice tracking' },
@@ -166,14 +166,14 @@ export const convocationWords = {
   },
   onTheSpot: {
     fr: 'Ces réponses sont indicatives. Le quorum est constaté en séance, sans compter les pouvoirs (L2121-17 CGCT).',
-    en: 'These replies are only a guide. The quorum is counted at the meeting, without proxies (L2121-17 CGCT).',
+    en: 'These replies are only a guide. The quorum is checked at the meeting, and proxies do not count towards it (L2121-17 CGCT).',
   },
   present: { fr: 'Présent', en: 'Present' },
   late: { fr: 'En retard', en: 'Late' },
   absent: { fr: 'Absent', en: 'Absent' },
   represented: { fr: 'Représenté', en: 'Represented' },
   representedBy: {
-    fr: (number: number) => `Représenté, par le siège ${number}`,
+    fr: (number: number) => `Représenté par le membre du siège n° ${number}`,
     en: (number: number) => `Represented by the member in seat ${number}`,
   },
   ownTitle: { fr: 'Votre convocation', en: 'Your meeting notice' },
@@ -199,8 +199,8 @@ export const convocationWords = {
   replyButton: { fr: 'Répondre', en: 'Reply' },
   changeButton: { fr: 'Changer ma réponse', en: 'Change my reply' },
   replied: {
-    fr: (answer: string, at: string) => `${answer}, répondu le ${at}.`,
-    en: (answer: string, at: string) => `${answer}, replied on ${at}.`,
+    fr: (answer: string, at: string) => `${answer} (réponse du ${at}).`,
+    en: (answer: string, at: string) => `${answer} (reply sent on ${at}).`,
   },
   repliesBefore: { fr: 'Réponses précédentes', en: 'Earlier replies' },
   replyOver: {
@@ -222,15 +222,15 @@ export const convocationWords = {
   byVideo: { fr: 'en visioconférence', en: 'by video' },
   when: { fr: 'Date', en: 'Date' },
   reason: { fr: 'Motif de l’urgence', en: 'Reason for the urgency' },
-  follows: { fr: 'Fait suite à', en: 'Follows' },
-  followsLink: { fr: 'la séance où le quorum a manqué', en: 'the meeting that had no quorum' },
+  follows: { fr: 'Fait suite à', en: 'Follow-up to' },
+  followsLink: { fr: 'la séance où le quorum n’a pas été atteint', en: 'the meeting that had no quorum' },
   ruling: { fr: 'Décision sur l’urgence', en: 'Decision on the urgency' },
   accepted: { fr: 'Urgence acceptée', en: 'Urgency accepted' },
   postponed_in_part: { fr: 'Discussion renvoyée en partie', en: 'Some items postponed' },
   postponed: { fr: 'Discussion renvoyée en entier', en: 'All items postponed' },
   to_rule: {
     fr: 'Le conseil se prononce à l’ouverture (L2121-12 al. 3 CGCT).',
-    en: 'The council decides when the meeting opens (L2121-12 para. 3 CGCT).',
+    en: 'The council decides whether to accept the urgency when the meeting opens (L2121-12 para. 3 CGCT).',
   },
   agendaJson: { fr: 'Contenu de la convocation (JSON)', en: 'Content of the notice (JSON)' },
   calendar: { fr: 'Ajouter à l’agenda (iCalendar)', en: 'Add to a calendar (iCalendar)' },
@@ -244,7 +244,7 @@ export const convocationWords = {
     fr: 'Toutes les convocations envoyées, avec leur délai et leur ordre du jour (L2121-10 CGCT).',
     en: 'All meeting notices sent, with their notice period and agenda (L2121-10 CGCT).',
   },
-  registerNone: { fr: 'Aucune convocation', en: 'No meeting notice' },
+  registerNone: { fr: 'Aucune convocation', en: 'No meeting notices' },
   registerNoneHint: {
     fr: 'Les convocations apparaissent ici dès leur envoi, sauf celles des répétitions.',
     en: 'Meeting notices appear here once they are sent. Practice runs are not listed.',
@@ -306,7 +306,10 @@ export const cancellationWords = {
   },
   anewItems: { fr: 'Points repris', en: 'Items carried over' },
   item: { fr: (rank: number) => `Point ${rank}`, en: (rank: number) => `Item ${rank}` },
-  anewDraft: { fr: 'Une autre date est en préparation', en: 'Another date is being prepared' },
+  anewDraft: {
+    fr: 'Une séance de remplacement est en préparation',
+    en: 'A replacement meeting is being prepared',
+  },
   anewConvened: {
     fr: (at: string) => `Le conseil est convoqué à une autre date : ${at}`,
     en: (at: string) => `The meeting is rescheduled for ${at}`,
@@ -326,8 +329,8 @@ export const cancellationWords = {
 export const urgencyWords = {
   urgencyTitle: { fr: 'Décision sur l’urgence', en: 'Decision on the urgency' },
   urgencyLead: {
-    fr: 'Le président rend compte de l’urgence dès l’ouverture. Le conseil se prononce et peut renvoyer la discussion, en tout ou partie, à une séance ultérieure (L2121-12 al. 3 CGCT). Aucun point ne peut être ouvert avant.',
-    en: 'The chair explains the urgency when the meeting opens. The council decides, and may postpone some or all items to a later meeting (L2121-12 para. 3 CGCT). No item can be opened before that.',
+    fr: 'Le président rend compte de l’urgence dès l’ouverture. Le conseil se prononce et peut renvoyer la discussion, en tout ou partie, à une séance ultérieure (L2121-12 al. 3 CGCT). Aucun point ne peut être ouvert avant cette décision.',
+    en: 'The chair explains the urgency when the meeting opens. The council then decides whether to accept it, and may postpone some or all items to a later meeting (L2121-12 para. 3 CGCT). No item can be opened before that.',
   },
   urgencyLink: { fr: 'Enregistrer la décision sur l’urgence', en: 'Record the decision on the urgency' },
   outcome: { fr: 'Décision du conseil', en: 'Council’s decision' },
@@ -357,14 +360,14 @@ export const convocationRefusals: Readonly<Record<ConvocationCode, Said>> = {
   },
   NOTHING_CARRIED: {
     fr: 'Une seconde convocation doit reprendre au moins un point de la séance où le quorum n’a pas été atteint.',
-    en: 'A second notice must include at least one item from the meeting without a quorum.',
+    en: 'A second notice must include at least one agenda item from the meeting that did not reach a quorum.',
   },
   VIDEO_NOT_OPEN: {
     fr: 'Un conseil municipal ne siège pas en visioconférence : choisissez un lieu.',
     en: 'A municipal council cannot meet by video. Choose a place.',
   },
   AGENDA_CHANGED: {
-    fr: 'L’ordre du jour a changé depuis que vous l’avez lu : relisez-le, puis convoquez.',
+    fr: 'L’ordre du jour a changé depuis que vous l’avez lu : relisez-le, puis envoyez la convocation.',
     en: 'The agenda has changed since you read it. Check it again, then send the notice.',
   },
   ALREADY_CONVENED: {
@@ -375,7 +378,7 @@ export const convocationRefusals: Readonly<Record<ConvocationCode, Said>> = {
   ALREADY_HANDED_OVER: { fr: 'Cette remise est déjà enregistrée.', en: 'This delivery is already recorded.' },
   HANDED_ON_INVALID: {
     fr: 'Saisissez une date comprise entre l’envoi et aujourd’hui.',
-    en: 'Enter a date between the day it was sent and today.',
+    en: 'Enter a date between the day the notice was sent and today.',
   },
   ALREADY_READ: { fr: 'Vous avez déjà confirmé la lecture.', en: 'You have already confirmed reading it.' },
   ANSWER_MISSING: { fr: 'Choisissez une réponse.', en: 'Choose a reply.' },

@@ -12,7 +12,7 @@ const sentences: Readonly<Record<NoticeWarning['code'], Said<Sentence>>> = {
     fr: (rank, sent, last) =>
       `Point ${rank} : le projet de budget devait être communiqué le ${last} au plus tard (date d’envoi : ${sent}). La délibération pourrait être annulée.`,
     en: (rank, sent, last) =>
-      `Item ${rank}: the draft budget had to be sent by ${last} (sending date: ${sent}). The resolution could be annulled.`,
+      `Item ${rank}: the draft budget had to be sent by ${last} (date sent: ${sent}). The resolution could be annulled.`,
   },
   INSTALLATION_LATE: {
     fr: (rank, sent, last) =>

@@ -9,7 +9,7 @@ export const correctionWords = {
     fr: 'Un rectificatif corrige une erreur de saisie sans changer la décision. La version d’origine est conservée.',
     en: 'A correction fixes an entry error without changing the decision. The original is kept.',
   },
-  empty: { fr: 'Aucun rectificatif pour cette séance.', en: 'There is no correction for this meeting.' },
+  empty: { fr: 'Aucun rectificatif pour cette séance.', en: 'There are no corrections for this meeting.' },
   saved: {
     fr: 'Le rectificatif est enregistré. En cas d’erreur, ajoutez un autre rectificatif.',
     en: 'The correction is saved. If it is wrong, add another correction.',
@@ -25,7 +25,7 @@ export const correctionWords = {
   round: { fr: (round: number) => `tour ${round}`, en: (round: number) => `round ${round}` },
   limit: {
     fr: 'Pour changer le résultat ou le sens de la décision, il faut une nouvelle délibération.',
-    en: 'Changing the outcome or the meaning of the decision takes a new resolution.',
+    en: 'To change the outcome or the meaning of the decision, a new resolution is needed.',
   },
   newDeliberation: {
     fr: 'Préparer une séance pour une nouvelle délibération',
@@ -49,12 +49,12 @@ export const correctionWords = {
     en: 'If the vote was entered by name and you change only names, Totem works out the totals.',
   },
   rollHint: {
-    fr: 'Totem recalcule les totaux. Un vote émis par un membre depuis sa page ne se rectifie pas.',
+    fr: 'Totem recalcule les totaux. Vous ne pouvez pas rectifier le vote qu’un membre a lui-même saisi en ligne.',
     en: 'Totem works out the totals. A vote that a member cast from their own page cannot be corrected.',
   },
   ownBallots: {
-    fr: 'Les membres ont tous voté depuis leur page : il n’y a pas de saisie à rectifier.',
-    en: 'All members voted from their own page: there is no entry to correct.',
+    fr: 'Tous les membres ont eux-mêmes voté en ligne : il n’y a pas de saisie à rectifier.',
+    en: 'All members cast their own votes online, so there are no entries to correct.',
   },
   notNamed: { fr: 'Sans exception', en: 'No exception' },
 
@@ -68,7 +68,7 @@ export const correctionWords = {
   },
   holderAfter: { fr: 'À son départ, a donné pouvoir à', en: 'On leaving, gave a proxy to' },
   nobody: { fr: 'Personne', en: 'Nobody' },
-  period: { fr: 'Période de présence', en: 'Period present' },
+  period: { fr: 'Période de présence', en: 'Attendance period' },
   anotherPeriod: { fr: 'Ajouter une période', en: 'Add a period' },
   from: { fr: 'Heure d’arrivée', en: 'Arrival time' },
   fromHint: {
@@ -95,7 +95,7 @@ export const correctionWords = {
     en: 'The published extract is kept. A corrected extract will be published beside it.',
   },
   unpublishedLead: {
-    fr: 'Cette délibération n’est pas publiée : son texte et son numéro se modifient sans rectificatif, dans « Textes et extraits ».',
+    fr: 'Cette délibération n’est pas publiée : vous pouvez modifier son texte et son numéro sans rectificatif, dans « Textes et extraits ».',
     en: 'This resolution is not published: its text and number can be edited without a correction, under “Texts and extracts”.',
   },
 
@@ -153,7 +153,7 @@ export const correctionRefusals = {
   },
   VOTED_IN_PERSON: {
     fr: 'Au point {text}, ce membre a déposé un bulletin ou un bulletin a été déposé en son nom. Vérifiez les heures et le pouvoir.',
-    en: 'At item {text}, a ballot was cast by this member or for them. Check the times and the proxy.',
+    en: 'This member voted on item {text}, or a vote was cast on their behalf. Check the times and the proxy.',
   },
   TOTAL_DIFFERS: {
     fr: 'Le total doit être égal au nombre de membres présents ou représentés ({text}). Si ce nombre est faux, rectifiez d’abord les présences.',
@@ -181,7 +181,7 @@ export const correctionRefusals = {
   },
   DESK_FIRST: {
     fr: 'La séance est en cours : notez d’abord l’arrivée, le départ ou le pouvoir dans « Secrétariat de séance », puis rectifiez ici le début de la séance.',
-    en: 'The meeting is still open: first record the arrival, departure or proxy on the clerk’s desk, then correct the earlier part here.',
+    en: 'The meeting is still open: first record the arrival, departure or proxy on the clerk’s desk, then correct the earlier part of the meeting here.',
   },
   HOUR_OUTSIDE: { fr: 'Saisissez une heure dans la plage {text}.', en: 'Enter a time in the range {text}.' },
   MEANING_UNCONFIRMED: {

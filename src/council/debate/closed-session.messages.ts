@@ -60,9 +60,13 @@ export const closedSessionWords = {
   },
   askedBy: {
     fr: (seats: readonly number[]) =>
-      seats.length === 0 ? 'demandé par le président' : `demandé par les sièges ${seats.join(', ')}`,
+      seats.length === 0
+        ? 'demandé par le président'
+        : `demandé par les membres des sièges ${seats.join(', ')}`,
     en: (seats: readonly number[]) =>
-      seats.length === 0 ? 'requested by the president' : `requested by seats ${seats.join(', ')}`,
+      seats.length === 0
+        ? 'requested by the president'
+        : `requested by the members in seats ${seats.join(', ')}`,
   },
   voices: {
     fr: (votes: { for: number; against: number; abstain: number; required: number }) =>

@@ -340,7 +340,7 @@ story('a closed session: asked, counted, granted; nothing of it is on the public
   assert.equal(lost.status, 200);
   assert.match(
     (await world.visitor().get(play.base)).text,
-    /Huis clos refusé, à 18:00, demandé par les sièges 3, 8, 12, 40, 57/,
+    /Huis clos refusé, à 18:00, demandé par les membres des sièges 3, 8, 12, 40, 57/,
   );
 
   await play.press('Donner la parole : Rapporteur 1 (fictif)');

@@ -24,7 +24,7 @@ export const deliberationWords = {
   real: { fr: 'Délibération', en: 'Resolution' },
   read: { fr: 'Lire la délibération', en: 'Read the resolution' },
   unknown: { fr: 'non connu', en: 'not known' },
-  unknownDate: { fr: 'jour non connu', en: 'day not known' },
+  unknownDate: { fr: 'jour non connu', en: 'exact date unknown' },
   between: {
     fr: (after: string, before: string) => `entre le ${after} et le ${before}`,
     en: (after: string, before: string) => `between ${after} and ${before}`,
@@ -42,8 +42,8 @@ export const deliberationWords = {
   countAgainst: { fr: 'Contre', en: 'Against' },
   countAbstain: { fr: 'Abstentions', en: 'Abstentions' },
   noGuess: {
-    fr: 'Les nombres absents de la source ne sont pas calculés. Sans le nombre de présents et de pouvoirs, le nombre de voix pour n’est pas connu.',
-    en: 'Figures missing from the source are not calculated. Without the number of members present and proxies, the number of votes in favour is not known.',
+    fr: 'Totem n’estime pas les chiffres absents de la source. Le nombre de voix « pour » ne peut pas être déduit sans le nombre de présents et de pouvoirs.',
+    en: 'Totem does not estimate figures missing from the source. The votes in favour cannot be worked out without the number of members present and the number of proxies.',
   },
   noSides: {
     fr: 'Pour une nomination, les voix sont comptées par candidat et figurent dans le résultat (L2121-21 CGCT).',
@@ -55,7 +55,7 @@ export const deliberationWords = {
   },
   attendance: { fr: 'Chiffres de la séance', en: 'Meeting figures' },
   quorumArticle: {
-    fr: 'Quorum : plus de la moitié des membres en exercice, sans les pouvoirs (L2121-17 CGCT).',
+    fr: 'Quorum : plus de la moitié des membres en exercice, sans compter les pouvoirs (L2121-17 CGCT).',
     en: 'Quorum: more than half of the members in office, excluding proxies (L2121-17 CGCT).',
   },
   castArticle: {
@@ -243,7 +243,7 @@ export const deliberationFormWords = {
   matter: { fr: 'Matière de la nomenclature ACTES', en: 'Subject (ACTES classification)' },
   matterHint: {
     fr: 'Pour le soutien à une candidature, choisissez 7.5 si une aide est accordée, 9.4 s’il s’agit d’un vœu, sinon le thème concerné.',
-    en: 'For a resolution supporting an application, choose 7.5 if it awards money, 9.4 if it only expresses support, or otherwise the relevant theme.',
+    en: 'For a resolution supporting an application, choose 7.5 if it awards money or 9.4 if it only expresses support. Otherwise, choose the relevant theme.',
   },
   sourceTitle: { fr: 'Document source', en: 'Source document' },
   sourceTitleHint: {
@@ -299,11 +299,11 @@ export const deliberationFormWords = {
     en: 'The préfecture does not accept numbers over 15 characters. Enter a shorter number.',
   },
   NUMBER_TAKEN: {
-    fr: 'Une autre délibération de cette assemblée porte déjà ce numéro, ou un numéro identique une fois transmis à la préfecture.',
-    en: 'Another resolution of this assembly already has this number, or one that would be identical when sent to the préfecture.',
+    fr: 'Une autre délibération de cette assemblée porte déjà ce numéro, ou un numéro qui serait identique dans le format de la préfecture. Choisissez un autre numéro.',
+    en: 'Another resolution of this assembly already has this number, or one that would be identical in the préfecture’s format. Choose another number.',
   },
   NUMBER_PUBLISHED: {
-    fr: 'Cette délibération est publiée : son numéro se corrige par un rectificatif, depuis la page de la délibération.',
+    fr: 'Cette délibération est publiée. Pour corriger son numéro, ajoutez un rectificatif depuis la page de la délibération.',
     en: 'This resolution is published: to change its number, add a correction from the resolution’s page.',
   },
   MATTER_REQUIRED: {

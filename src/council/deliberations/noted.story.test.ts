@@ -51,7 +51,7 @@ story(
     assert.match(page.text, /Sans vote : ce point n’a pas été mis aux voix/);
     assert.match(page.text, /Mode de scrutin sans vote : le conseil prend acte/);
     assert.match(page.text, /Membres en exercice 124[^0-9]*Quorum requis 63[^0-9]*Présents 69/);
-    assert.doesNotMatch(page.text, /Suffrages exprimés|Votants|le nombre de voix|Pour 0/);
+    assert.doesNotMatch(page.text, /Suffrages exprimés|Votants|nombre de voix|Pour 0/);
     const english = await world.visitor().get(`/en${act}`);
     assert.match(english.text, /The council takes note of "Approval of the minutes \(rehearsal\)"\./);
     assert.match(english.text, /No vote: this item was not put to the vote/);

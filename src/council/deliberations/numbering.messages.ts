@@ -6,8 +6,8 @@ export const numberingWords = {
   },
   pattern: { fr: 'Modèle de numéro', en: 'Number format' },
   patternHint: {
-    fr: '{AAAA} : année, {MM} : mois, {JJ} : jour, {NNN} : compteur à trois chiffres. Le compteur repart à 1 quand la date du modèle change. Pour reprendre une série en cours, corrigez le numéro de la première délibération.',
-    en: '{AAAA}: year, {MM}: month, {JJ}: day, {NNN}: three-digit counter. The counter restarts at 1 when the date in the format changes. To continue an existing series, correct the number of the first resolution.',
+    fr: '{AAAA} : année, {MM} : mois, {JJ} : jour, {NNN} : compteur à trois chiffres. Le compteur repart à 1 à chaque changement d’année, de mois ou de jour, selon le modèle. Pour reprendre une série en cours, corrigez le numéro de la première délibération.',
+    en: '{AAAA}: year, {MM}: month, {JJ}: day, {NNN}: three-digit counter. The counter restarts at 1 each new year, month or day, depending on the format. To continue an existing series, correct the number of the first resolution.',
   },
   example: {
     fr: (number: string) => `Exemple avec le modèle enregistré : ${number}`,

@@ -319,7 +319,7 @@ story(
       const step = page.root.querySelector('#etape');
       assert.ok(step);
       titles.push((step.querySelector('h2')?.text ?? '').replace(/[\u00a0\u202f]/g, ' '));
-      if (/clos et compté/.test(titles.at(-1) ?? '')) closed += 1;
+      if (/clos et les voix sont comptées/.test(titles.at(-1) ?? '')) closed += 1;
       const shown = step.querySelectorAll('.counts, .seat-map, .result-verdict').length;
       if (closed === 0) assert.equal(shown, 0, `nothing of the count at « ${titles.at(-1)} »`);
       const next = page.root.querySelector('#etape a[rel="next"]')?.getAttribute('href');
@@ -330,11 +330,11 @@ story(
       'La séance est ouverte',
       'Le quorum est atteint : le point est mis en discussion',
       'Mise aux voix, scrutin public',
-      'Le scrutin est clos et compté',
+      'Le scrutin est clos et les voix sont comptées',
       'Le président proclame le résultat',
       'Le quorum est atteint : le point est mis en discussion',
       'Mise aux voix, scrutin secret',
-      'Le scrutin est clos et compté',
+      'Le scrutin est clos et les voix sont comptées',
       'Le président proclame le résultat',
       'La séance est levée',
     ]);

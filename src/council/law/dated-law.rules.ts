@@ -25,7 +25,7 @@ const representativesBefore: DatedRule = {
   since: null,
   says: {
     fr: 'le représentant désigné en application de la loi dans un organisme ne participe pas aux décisions qui attribuent à cet organisme un contrat de la commande publique, une garantie d’emprunt ou une aide ; il n’est alors pas compté parmi les membres en exercice',
-    en: 'a member appointed by law to represent the council on a body takes no part in decisions that award it a public contract, a loan guarantee or a grant, and is then not counted among the members in office',
+    en: 'a member appointed under the law to represent the council on another body takes no part in decisions to award that body a public contract, a loan guarantee or a grant; for those decisions, they are not counted among the members in office',
   },
 };
 const representatives: DatedRule = {
@@ -34,7 +34,7 @@ const representatives: DatedRule = {
   since: reformDay,
   says: {
     fr: 'le représentant désigné dans un organisme, sans rémunération ni avantage particulier, vote et compte dans le quorum, même pour une subvention ; il se retire uniquement pour l’attribution d’un contrat de la commande publique, et n’est alors pas compté parmi les membres en exercice',
-    en: 'a member appointed to a body without pay or special benefit votes and counts in the quorum, even on a grant; they withdraw, and are not counted among the members in office, only when a public contract is awarded',
+    en: 'a member who represents the council on another body and receives no pay or special benefit for it can vote and counts towards the quorum, even when that body is awarded a grant; they withdraw only when a public contract is awarded, and are then not counted among the members in office',
   },
 };
 
@@ -96,7 +96,7 @@ export const smallCommuneRule: DatedRule = {
   since: null,
   says: {
     fr: 'dans une commune de moins de 3 500 habitants, la note explicative et le délai de cinq jours francs ne sont obligatoires que pour une installation classée (L511-1 du code de l’environnement)',
-    en: 'in a commune with fewer than 3,500 inhabitants, the explanatory note and five clear days’ notice are required only for items about an environmentally regulated site (L511-1 of the environment code)',
+    en: 'in a commune with fewer than 3,500 inhabitants, the explanatory note and five clear days’ notice are required only for items about an environmentally regulated site (L511-1 of the Environment Code)',
   },
 };
 
@@ -115,7 +115,7 @@ const copies = {
   since: '2019-12-29',
   says: {
     fr: 'avant chaque réunion d’un EPCI, les conseillers municipaux des communes membres qui n’y siègent pas reçoivent une copie de la convocation et de la note explicative',
-    en: 'before each meeting of an EPCI, the municipal councillors of its communes who do not sit on it receive a copy of the meeting notice and of the explanatory note',
+    en: 'before each meeting of an EPCI, councillors of its member communes who do not sit on the EPCI’s council receive a copy of the meeting notice and the explanatory note',
   },
 } as const satisfies DatedRule;
 

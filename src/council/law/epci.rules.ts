@@ -168,7 +168,7 @@ export const epci: Profile = {
       },
       why: {
         fr: 'le cas d’un président de séance élu qui vote contre n’est pas tranché ; l’article reste à vérifier depuis la création du compte financier unique',
-        en: 'the law is unclear when an elected chair votes against; the article has not been checked since the single financial account was introduced',
+        en: 'the law is unclear on what happens if an elected chair votes against; the article has not been checked since the single financial account was introduced',
       },
     },
     silentChairTie: {
@@ -181,7 +181,7 @@ export const epci: Profile = {
       },
       why: {
         fr: 'aucune décision de justice n’a été trouvée sur ce cas',
-        en: 'no court decision was found on this case',
+        en: 'no court decision was found on this point',
       },
     },
     noVoteCast: {

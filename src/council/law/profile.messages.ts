@@ -81,7 +81,7 @@ export const ruleWords: RuleWords = {
   quorum: { title: { fr: 'Quorum', en: 'Quorum' }, value: (share) => shares[share] },
   secondConvocation: {
     title: { fr: 'Séance convoquée de nouveau', en: 'Reconvened meeting' },
-    value: () => ({ fr: 'sans quorum', en: 'without quorum' }),
+    value: () => ({ fr: 'sans quorum', en: 'no quorum required' }),
   },
   interestedHalf: {
     title: {
@@ -91,7 +91,7 @@ export const ruleWords: RuleWords = {
     value: (value) =>
       value === 'quorum'
         ? { fr: 'le quorum reste exigé', en: 'the quorum is still required' }
-        : { fr: 'sans quorum', en: 'without quorum' },
+        : { fr: 'sans quorum', en: 'no quorum required' },
   },
   proxiesPerHolder: {
     title: { fr: 'Nombre de pouvoirs par membre', en: 'Proxies per member' },
@@ -115,7 +115,7 @@ export const ruleWords: RuleWords = {
     title: { fr: 'Rôle du suppléant en séance', en: 'Substitute’s role at a meeting' },
     value: (value) =>
       value === 'counts'
-        ? { fr: 'compte pour le quorum et vote', en: 'counts for the quorum and votes' }
+        ? { fr: 'compte pour le quorum et vote', en: 'votes and counts towards the quorum' }
         : { fr: 'sans objet', en: 'not applicable' },
   },
   closedSessionMembers: {
@@ -188,7 +188,7 @@ export const noticeTitles: Readonly<Record<NoticeType, Said>> = {
 /** The rules as the page groups them; each is in one section, a test says so. */
 export const ruleSections: readonly { readonly title: Said; readonly rules: readonly RuleName[] }[] = [
   {
-    title: { fr: 'Se réunir', en: 'Meeting' },
+    title: { fr: 'Se réunir', en: 'Holding a meeting' },
     rules: [
       'quorum',
       'secondConvocation',
@@ -206,7 +206,7 @@ export const ruleSections: readonly { readonly title: Said; readonly rules: read
     rules: ['publicShare', 'secretShare', 'nominationSecret'],
   },
   {
-    title: { fr: 'Décider', en: 'Deciding' },
+    title: { fr: 'Décider', en: 'Taking decisions' },
     rules: ['majority', 'castingVote', 'silentChairTie', 'secretTie', 'accountsTie', 'noVoteCast'],
   },
   { title: { fr: 'Publier', en: 'Publishing' }, rules: ['legalityControl', 'blanksInScdl'] },
@@ -239,7 +239,7 @@ export const profileWords = {
   },
   regime: { fr: 'Régime', en: 'Legal framework' },
   noAssembly: {
-    fr: 'Aucune assemblée n’est décrite : voici le droit commun des métropoles et communautés.',
+    fr: 'Aucune assemblée n’est enregistrée : voici le droit commun des métropoles et communautés.',
     en: 'No assembly has been set up. These are the general rules for métropoles and other intermunicipal bodies.',
   },
   theCommonLaw: { fr: 'une métropole ou une communauté', en: 'a métropole or other intermunicipal body' },
@@ -251,7 +251,7 @@ export const profileWords = {
     en: (count: number) =>
       `${count} of these rules ${count === 1 ? 'is an interpretation' : 'are interpretations'}: the laws we consulted do not cover ${count === 1 ? 'it' : 'them'}. ${count === 1 ? 'It is' : 'They are'} marked and explained.`,
   },
-  convene: { fr: 'Convoquer', en: 'Convening' },
+  convene: { fr: 'Convoquer', en: 'Calling a meeting' },
   recall: { fr: 'Rappel que le quorum n’est plus exigé', en: 'Reminder that no quorum is required' },
   must: { fr: 'obligatoire', en: 'mandatory' },
   notAsked: { fr: 'non exigé', en: 'not required' },
@@ -262,7 +262,7 @@ export const profileWords = {
   noArticle: { fr: 'aucun texte', en: 'no legal reference' },
   why: { fr: 'Pourquoi', en: 'Why' },
   check: {
-    fr: 'La commande « totem council check » applique toujours le droit commun des EPCI : chacun peut y vérifier les calculs.',
+    fr: 'La commande « totem council check » applique toujours le droit commun des EPCI : chacun peut l’utiliser pour vérifier les calculs.',
     en: 'The command “totem council check” always applies the general rules for an EPCI. Anyone can use it to check the calculations.',
   },
   statutes: {

@@ -45,7 +45,7 @@ export const metropoleSubstitutes: SubstituteRules = {
     },
     why: {
       fr: 'le texte consulté, en vigueur le 1er septembre 2020, ne cite que les communautés de communes et d’agglomération ; une réponse ministérielle du 14 janvier 2021 le cite sans cette restriction ; sa version actuelle reste à vérifier',
-      en: 'the text consulted, in force on 1 September 2020, only mentions communautés de communes and d’agglomération; a ministerial answer of 14 January 2021 quotes it without this limit; its current version has not been checked',
+      en: 'the version of the law consulted, in force on 1 September 2020, mentions only communautés de communes and communautés d’agglomération; a ministerial answer dated 14 January 2021 quotes the law without this restriction; the current version has not been checked',
     },
   },
   substituteQuorum: {

@@ -63,7 +63,7 @@ export const videoInEpci: VideoRules = {
       en: 'the recording of a video meeting is kept, as set out in the rules of procedure',
     },
     why: {
-      fr: 'd’après des commentaires du décret du 24 juillet 2020, antérieur à la loi du 21 février 2022 ; la version actuelle de l’article reste à vérifier',
+      fr: 'd’après des commentaires sur le décret du 24 juillet 2020, qui est antérieur à la loi du 21 février 2022 ; la version actuelle de l’article reste à vérifier',
       en: 'based on commentaries on the decree of 24 July 2020, which predates the law of 21 February 2022; the current article has not been checked',
     },
   },

@@ -19,7 +19,7 @@ export const legalProfileRefusals = {
     en: 'A meeting was called under the current rules. Cancel it, make the correction, then send a new meeting notice.',
   },
   LAW_APPLIED: {
-    fr: 'Une séance a eu lieu selon ces règles : son quorum et ses votes en dépendent. Pour appliquer d’autres règles, demandez à l’administrateur d’ajouter une organisation, puis créez-y une nouvelle assemblée.',
+    fr: 'Une séance a eu lieu selon ces règles : son quorum et ses votes en dépendent. Pour appliquer d’autres règles, demandez à l’administrateur d’ajouter une organisation, puis créez une nouvelle assemblée dans cette organisation.',
     en: 'A meeting was held under these rules, and its quorum and votes depend on them. To apply other rules, ask the administrator to add an organisation, then create a new assembly there.',
   },
   SEATS_APPLIED: {
@@ -27,8 +27,8 @@ export const legalProfileRefusals = {
     en: 'A meeting was held with this number of seats. To change it from a given date, use “Update the assembly after an election”, under Members.',
   },
   SEAT_HELD: {
-    fr: 'Le siège {text} a déjà été attribué. Saisissez au moins ce nombre, ou renouvelez l’assemblée.',
-    en: 'Seat {text} has already been assigned. Enter at least this number of seats, or use “Update the assembly after an election”.',
+    fr: 'Le siège {text} a déjà été attribué. Saisissez un nombre de sièges au moins égal à ce numéro, ou renouvelez l’assemblée.',
+    en: 'Seat {text} has already been assigned, so the number of seats cannot be lower than that. Enter a higher number, or use “Update the assembly after an election”.',
   },
   SUBSTITUTES_NAMED: {
     fr: 'Le droit applicable choisi ne prévoit pas de suppléants. Mettez d’abord fin aux suppléances, dans Membres.',

@@ -18,7 +18,7 @@ export const columnHints: Readonly<Record<MemberColumn, Said>> = {
     en: 'if the group does not exist, you can create it',
   },
   starts: { fr: '12/04/2026 ou 2026-04-12', en: '12/04/2026 or 2026-04-12' },
-  email: { fr: 'vide si elle n’est pas connue', en: 'blank if not known' },
+  email: { fr: 'vide si l’adresse n’est pas connue', en: 'blank if not known' },
 };
 
 /** The import of members from a file. The keys in capitals are the codes of the refusals. */
@@ -34,7 +34,7 @@ export const membersImportWords = {
   },
   columnsTitle: { fr: 'Les colonnes', en: 'Columns' },
   columnsHint: {
-    fr: 'Toutes les colonnes sont obligatoires, sauf l’e-mail. Leur ordre, les accents et les majuscules des en-têtes sont sans importance. Le prénom peut avoir sa colonne. Les fichiers du Répertoire national des élus sont acceptés tels quels.',
+    fr: 'Toutes les colonnes sont obligatoires, sauf l’e-mail. Leur ordre, les accents et les majuscules des en-têtes sont sans importance. Le prénom peut figurer dans une colonne séparée. Les fichiers du Répertoire national des élus sont acceptés tels quels.',
     en: 'All columns are required except the email. They can be in any order. Accents and capitals in headings do not matter. First names can have their own column. Files from the Répertoire national des élus work as they are.',
   },
   column: { fr: 'Colonne', en: 'Column' },
@@ -74,7 +74,7 @@ export const membersImportWords = {
     fr: (name: string) =>
       `Ce fichier n’indique pas les groupes : « ${name} » est proposé. Pour les indiquer, téléchargez la liste, complétez-la et importez-la.`,
     en: (name: string) =>
-      `This file has no groups, so "${name}" is suggested. To set them, download the list, complete it and upload it.`,
+      `This file has no groups, so “${name}” is suggested. To assign members to groups, download the list, add the groups and upload it again.`,
   },
   downloadAll: { fr: 'Télécharger la liste à compléter (CSV)', en: 'Download the list to complete (CSV)' },
   sheetRead: {
@@ -147,7 +147,7 @@ export const membersImportWords = {
   FILE_TOO_LARGE: { fr: 'Ce fichier dépasse 100 Mo.', en: 'This file is over 100 MB.' },
   FILE_TYPE_NOT_ALLOWED: {
     fr: 'Choisissez un fichier .csv, .tsv, .txt, .xlsx, .ods ou .zip. Depuis un tableur : « Enregistrer sous », XLSX.',
-    en: 'Choose a .csv, .tsv, .txt, .xlsx, .ods or .zip file. From a spreadsheet: "Save as", XLSX.',
+    en: 'Choose a .csv, .tsv, .txt, .xlsx, .ods or .zip file. In your spreadsheet software, use “Save as” and choose XLSX.',
   },
   FILE_CONTENT_MISMATCH: {
     fr: 'Le contenu ne correspond pas à l’extension : c’est peut-être un PDF, une image, un classeur renommé ou protégé.',
@@ -162,7 +162,10 @@ export const membersImportWords = {
   },
   FILE_COLUMN_MISSING: { fr: 'Il manque la colonne', en: 'Missing column' },
   FILE_COLUMN_TWICE: { fr: 'Colonne en double :', en: 'Duplicate column' },
-  FILE_NO_ROWS: { fr: 'Il n’y a aucune ligne sous les en-têtes.', en: 'There is no row below the headings.' },
+  FILE_NO_ROWS: {
+    fr: 'Il n’y a aucune ligne sous les en-têtes.',
+    en: 'There are no rows below the headings.',
+  },
   FILE_TOO_LONG: {
     fr: 'Le fichier dépasse 1 000 membres ou 250 ko de texte.',
     en: 'The file has more than 1,000 members or 250 kB of text.',

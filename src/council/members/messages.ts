@@ -72,7 +72,7 @@ export const memberWords = {
   group: { fr: 'Groupe', en: 'Group' },
   since: { fr: 'Depuis le', en: 'Since' },
   from: { fr: 'Du', en: 'From' },
-  ends: { fr: 'Fin le', en: 'No longer a member from' },
+  ends: { fr: 'Date de fin', en: 'No longer a member from' },
   beganBy: { fr: 'Motif d’arrivée', en: 'Reason for joining' },
   endedBy: { fr: 'Motif de départ', en: 'Reason for leaving' },
   stillSits: { fr: 'toujours en exercice', en: 'still a member' },
@@ -147,8 +147,8 @@ export const memberFormWords = {
     en: 'The departure and the arrival are saved together.',
   },
   groupLead: {
-    fr: 'Le membre garde son siège et son mandat ; avant ce jour, il reste dans son ancien groupe.',
-    en: 'The member keeps their seat and term of office. They stay in their current group until that date.',
+    fr: 'Le membre garde son siège et son mandat. Il reste dans son groupe actuel jusqu’à la date du changement.',
+    en: 'The member keeps their seat and term of office. They stay in their current group until the change takes effect.',
   },
   createGroupLead: {
     fr: 'Un groupe d’élus de cette assemblée ; son nom est public.',
@@ -287,7 +287,7 @@ export const memberFormWords = {
     en: 'This date is in the future. A resignation takes effect when it is received (L2121-4 CGCT). Only the end of a term can be entered in advance.',
   },
   SAT_SINCE: {
-    fr: 'Ce membre figure dans une séance à cette date ou après. Saisissez au plus tôt le lendemain de cette séance.',
+    fr: 'Ce membre figure dans une séance à cette date ou après. Saisissez une date postérieure à cette séance.',
     en: 'This member is recorded at a meeting on or after that date. Enter a date after that meeting.',
   },
   SEAT_NOT_HELD: {

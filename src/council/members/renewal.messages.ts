@@ -16,7 +16,7 @@ export const renewalWords = {
   seats: { fr: 'Nombre de sièges', en: 'Number of seats' },
   corrects: {
     fr: (day: string) => `Ce fichier corrige le renouvellement du ${day}`,
-    en: (day: string) => `This file corrects the membership update of ${day}`,
+    en: (day: string) => `This file corrects the membership update dated ${day}`,
   },
   recorded: {
     fr: (day: string, seats: number) => `Renouvellement enregistré au ${day}. Nombre de sièges : ${seats}.`,
@@ -32,7 +32,7 @@ export const renewalWords = {
   replaces: {
     fr: (day: string) => `Ce fichier remplace le renouvellement du ${day}. L’aperçu montre les différences.`,
     en: (day: string) =>
-      `This file replaces the membership update of ${day}. The preview shows the differences.`,
+      `This file replaces the membership update dated ${day}. The preview shows the differences.`,
   },
   change: {
     fr: (from: number, to: number) => (from === to ? String(to) : `${to} (au lieu de ${from})`),
@@ -40,7 +40,7 @@ export const renewalWords = {
   },
   vacant: { fr: 'Sièges vacants', en: 'Vacant seats' },
   president: { fr: 'Présidence', en: 'President' },
-  noPresident: { fr: 'À désigner après son élection', en: 'To be set once elected' },
+  noPresident: { fr: 'À désigner après son élection', en: 'To be recorded once elected' },
   vicePresident: {
     fr: (rank: number) => `Vice-présidence n° ${rank}`,
     en: (rank: number) => `Vice-president ${rank}`,
@@ -64,7 +64,7 @@ export const renewalWords = {
     fr: (day: string) =>
       `Choisissez le ${day} ou plus tard. Une date antérieure modifierait une séance ou un changement de membre déjà enregistré.`,
     en: (day: string) =>
-      `Choose ${day} or later. An earlier date would alter a recorded meeting or change of member.`,
+      `Choose ${day} or later. An earlier date would alter a recorded meeting or membership change.`,
   },
   DAY_INVALID: {
     fr: 'Indiquez la date d’effet, par exemple 12/04/2026.',
@@ -80,7 +80,7 @@ export const renewalWords = {
   },
   NOT_CORRECTABLE: {
     fr: 'Le dernier renouvellement n’est plus modifiable : une séance ou un changement de membre a été enregistré depuis.',
-    en: 'The last membership update can no longer be corrected because a meeting or a change of member has been recorded since.',
+    en: 'The last membership update can no longer be corrected because a meeting or another membership change has been recorded since.',
   },
   SITTING_CONVENED: {
     fr: 'Les membres à remplacer sont déjà convoqués à une séance. Annulez-la, renouvelez l’assemblée, puis convoquez de nouveau.',

@@ -14,8 +14,8 @@ export const substituteRefusalWords: Readonly<Record<SubstituteRefusal, Said>> =
     en: 'This seat has no substitute on that date. Appoint one first on the Members page.',
   },
   SUBSTITUTE_SITS: {
-    fr: 'Le suppléant occupe ce siège et vote. Pour reprendre sa place, le titulaire doit faire enregistrer son arrivée.',
-    en: 'The substitute is voting for this seat. To take it back, the member must have their arrival recorded.',
+    fr: 'Le suppléant vote actuellement à la place du titulaire. Pour reprendre sa place, le titulaire doit faire enregistrer son arrivée.',
+    en: 'The substitute is standing in for the member. To take their seat back, the member must have their arrival recorded.',
   },
   SUBSTITUTE_NOT_SITTING: {
     fr: 'Le suppléant ne siège pas en ce moment. Si le titulaire est absent, le secrétariat doit d’abord enregistrer que le suppléant le remplace.',
@@ -55,8 +55,8 @@ export const substituteWords = {
     en: 'For a commune with only one seat. The substitute receives meeting notices, and attends and votes when the member is away and has told the president.',
   },
   unchecked: {
-    fr: 'Le suppléant est désigné par la loi : le suivant de la liste, ou selon le tableau du conseil municipal (L273-10 et L273-12 du code électoral). Totem ne le vérifie pas.',
-    en: 'The law decides who the substitute is: the next person on the list of candidates, or in the municipal council’s order of precedence (L273-10 and L273-12 of the electoral code). Totem does not check this.',
+    fr: 'Le suppléant est désigné par la loi : c’est le candidat suivant sur la liste, ou le conseiller suivant dans l’ordre du tableau municipal (L273-10 et L273-12 du code électoral). Totem ne le vérifie pas.',
+    en: 'By law, the substitute is the next person on the list of candidates, or the next councillor in the municipal council’s order of precedence (L273-10 and L273-12 of the French Electoral Code). Totem does not check this.',
   },
   nameGiven: {
     fr: (name: string) => `En répétition, le nom est attribué automatiquement : « ${name} ».`,
@@ -88,7 +88,7 @@ export const substituteWords = {
     en: (seat: number, assembly: string, from: string, href: string) =>
       [
         'Hello,',
-        `The secretariat of ${assembly} has named you substitute in seat ${seat}, from ${from}. You attend and vote when the member is away and has told the president.`,
+        `The secretariat of ${assembly} has appointed you as the substitute for seat ${seat}, from ${from}. You attend and vote when the member is away and has told the president.`,
         'To follow a meeting and vote, request a sign-in link on this page, using this e-mail address:',
         href,
       ].join('\n\n'),
@@ -123,7 +123,7 @@ export const substituteWords = {
   },
   ownTitularSits: {
     fr: 'Le titulaire siège : c’est lui qui vote.',
-    en: 'The member is present and votes for this seat.',
+    en: 'The member is present and casts their own vote.',
   },
   ownSitting: {
     fr: 'Vous siégez à la place du titulaire et votez depuis votre compte, jusqu’à son arrivée.',

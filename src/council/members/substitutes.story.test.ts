@@ -101,7 +101,7 @@ story('the substitute makes the quorum and votes; the member who arrives ends it
   const form = (await second.get(own(play))).form('Voter');
   const usurped = await titular.post(form.action, { ...form.fields, choice: 'against', once: 'from-afar-1' });
   assert.equal(usurped.status, 422);
-  assert.match(usurped.text, /Le suppléant occupe ce siège et vote/);
+  assert.match(usurped.text, /Le suppléant vote actuellement à la place du titulaire/);
   assert.match(usurped.text, /Votre suppléant siège depuis 18:00/);
   const voted = await second.post(form.action, { ...form.fields, choice: 'for' });
   assert.match(voted.text, /Votre vote est enregistré/);
@@ -182,7 +182,7 @@ story(
       once: 'for-12-no',
     });
     assert.equal(both.status, 422);
-    assert.match(both.text, /Le suppléant occupe ce siège et vote/);
+    assert.match(both.text, /Le suppléant vote actuellement à la place du titulaire/);
     await second.post(form.action, { ...form.fields, choice: 'for' });
     world.at('2026-11-23T17:20:00Z');
     await play.secretariat.submit(await play.secretary(), 'Départ du suppléant du siège 12');

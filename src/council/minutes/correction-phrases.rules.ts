@@ -29,6 +29,6 @@ export const mentionWords = {
   },
   notIncluded: {
     fr: 'Le procès-verbal a été arrêté avant ces rectificatifs. Son texte arrêté ne change pas.',
-    en: 'The minutes were finalised before these corrections. Their finalised text does not change.',
+    en: 'These corrections were made after the minutes were finalised, so the text of the minutes does not include them.',
   },
 } as const;

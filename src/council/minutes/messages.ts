@@ -56,7 +56,7 @@ export const recordWords = {
   back: { fr: 'Retour à la séance', en: 'Back to the meeting' },
   minutesLead: {
     fr: 'Le projet reprend ce qui a été saisi pendant la séance. Ajoutez le rapport et la teneur des discussions de chaque point.',
-    en: 'The draft uses what was recorded during the meeting. Add the report and a summary of the discussion for each item.',
+    en: 'The draft is based on what was recorded during the meeting. Add the report and a summary of the discussion for each item.',
   },
   missing: { fr: 'Mentions obligatoires', en: 'Mandatory fields' },
   nothingMissing: {
@@ -73,7 +73,10 @@ export const recordWords = {
   written: { fr: 'écrit', en: 'written' },
   notWritten: { fr: 'à écrire', en: 'to be written' },
   noNeed: { fr: 'point non ouvert', en: 'item not opened' },
-  writeItem: { fr: (rank: number) => `Rédiger le point ${rank}`, en: (rank: number) => `Write item ${rank}` },
+  writeItem: {
+    fr: (rank: number) => `Rédiger le point ${rank}`,
+    en: (rank: number) => `Write up item ${rank}`,
+  },
   preview: { fr: 'Aperçu du projet', en: 'Preview of the draft' },
   settle: { fr: 'Arrêter le projet', en: 'Finalise the draft' },
   settleBlocked: {
@@ -125,7 +128,7 @@ export const recordWords = {
   corrections: { fr: 'Corrections demandées', en: 'Corrections requested' },
   correctionsHint: {
     fr: 'Elles sont jointes au texte, qui reste tel qu’il a été arrêté.',
-    en: 'They are attached to the finalised text, which does not change.',
+    en: 'Corrections are attached to the minutes. The finalised text itself does not change.',
   },
   voteHint: {
     fr: 'Si le conseil a voté, saisissez les trois nombres. Sinon, laissez-les vides.',
@@ -135,8 +138,8 @@ export const recordWords = {
   against: { fr: 'Contre', en: 'Against' },
   abstain: { fr: 'Abstentions', en: 'Abstentions' },
   adoptedBy: {
-    fr: (sitting: string, day: string) => `Adopté par la séance suivante : ${sitting}, ${day}.`,
-    en: (sitting: string, day: string) => `Adopted by a later sitting: ${sitting}, ${day}.`,
+    fr: (sitting: string, day: string) => `Adopté lors d’une séance ultérieure : ${sitting}, ${day}.`,
+    en: (sitting: string, day: string) => `Adopted at a later meeting: ${sitting}, ${day}.`,
   },
   withoutVote: { fr: 'Sans vote.', en: 'Without a vote.' },
   withVote: {
@@ -158,7 +161,7 @@ export const recordWords = {
     en: (who: string, capacity: string, day: string) => `${who}, ${capacity}, signed on ${day}`,
   },
   signedOn: {
-    fr: (who: string, capacity: string) => `Date de signature : ${who}, ${capacity}`,
+    fr: (who: string, capacity: string) => `Date de signature par ${who} (${capacity})`,
     en: (who: string, capacity: string) => `Date signed by ${who} (${capacity})`,
   },
   recordSignature: { fr: 'Enregistrer cette signature', en: 'Record this signature' },
@@ -216,12 +219,12 @@ export const recordWords = {
 /** What the public is told of the minutes, on the page of the sitting. */
 export const minutesStates: Readonly<Record<MinutesState, Said>> = {
   draft: {
-    fr: 'Procès-verbal : en cours de rédaction. Il sera public une fois adopté par une séance suivante et signé.',
-    en: 'Minutes: being written. They will be public once adopted by a later meeting and signed.',
+    fr: 'Procès-verbal : en cours de rédaction. Il sera public une fois adopté lors d’une prochaine séance, puis signé.',
+    en: 'Minutes: being written. They will be public once adopted at a later meeting and signed.',
   },
   settled: {
-    fr: 'Procès-verbal : projet arrêté, pas encore adopté. Il sera public une fois adopté par une séance suivante et signé.',
-    en: 'Minutes: draft finalised, not adopted yet. They will be public once adopted by a later meeting and signed.',
+    fr: 'Procès-verbal : projet arrêté, pas encore adopté. Il sera public une fois adopté lors d’une prochaine séance, puis signé.',
+    en: 'Minutes: draft finalised, not adopted yet. They will be public once adopted at a later meeting and signed.',
   },
   adopted: {
     fr: 'Procès-verbal : adopté, en cours de signature.',
@@ -289,7 +292,7 @@ const sentences: Readonly<Record<RecordRefusalCode, Said>> = {
   },
   NAMED_TWICE: { fr: 'Un membre est choisi deux fois.', en: 'The same member has been selected twice.' },
   NAMED_MEANWHILE: {
-    fr: 'Quelqu’un a nommé des secrétaires entre-temps : relisez, puis nommez de nouveau s’il le faut.',
+    fr: 'Quelqu’un vient de nommer des secrétaires. Vérifiez les noms, puis recommencez si nécessaire.',
     en: 'Someone else has just appointed secretaries. Check them, then try again if needed.',
   },
   MINUTES_INCOMPLETE: {
@@ -367,8 +370,8 @@ const sentences: Readonly<Record<RecordRefusalCode, Said>> = {
     en: 'The date received cannot be before the date sent.',
   },
   RECEIPT_PATTERN: {
-    fr: 'L’identifiant a la forme 042-244200770-20220324-2022_00112-DE.',
-    en: 'The identifier looks like 042-244200770-20220324-2022_00112-DE.',
+    fr: 'Saisissez un identifiant au format 042-244200770-20220324-2022_00112-DE.',
+    en: 'Enter an ID in the format 042-244200770-20220324-2022_00112-DE.',
   },
   RECEIPT_REQUIRED: {
     fr: 'Saisissez aussi l’identifiant de l’accusé de réception.',
@@ -379,7 +382,7 @@ const sentences: Readonly<Record<RecordRefusalCode, Said>> = {
     en: 'Also enter the date received.',
   },
   TRANSMITTED_MEANWHILE: {
-    fr: 'Quelqu’un a noté la transmission entre-temps : relisez, puis corrigez s’il le faut.',
+    fr: 'Quelqu’un vient d’enregistrer la transmission à la préfecture. Vérifiez les informations et corrigez-les si nécessaire.',
     en: 'Someone else has just recorded this as sent to the préfecture. Check the details and correct them if needed.',
   },
   ALREADY_PUBLISHED: {

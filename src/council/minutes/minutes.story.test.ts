@@ -101,7 +101,7 @@ story(
       'Secrétaire de séance': '3',
     });
     assert.equal(late.status, 422);
-    assert.match(late.text, /nommé des secrétaires entre-temps/);
+    assert.match(late.text, /vient de nommer des secrétaires/);
     await name(play, '3');
     assert.match((await world.visitor().get(play.base)).text, /Secrétaires de séance : siège 3 \(/);
   },
@@ -269,7 +269,7 @@ story(
     assert.equal(adopted.status, 200);
     assert.match(
       adopted.text,
-      /Adopté par la séance suivante : .*n° 2.*, 14 décembre 2026\. 62 pour, 0 contre, 1 abstention\./,
+      /Adopté lors d’une séance ultérieure : .*n° 2.*, 14 décembre 2026\. 62 pour, 0 contre, 1 abstention\./,
     );
     await hidden();
 

@@ -40,8 +40,8 @@ export const councilWords = {
   publicPage: { fr: 'Page publique', en: 'Public page' },
   sittingPage: { fr: 'La séance', en: 'The meeting' },
   behindDoors: {
-    fr: 'Cette assemblée siège à huis clos. Cette page est réservée à ses membres, à sa présidence et à son secrétariat. Un membre ne voit pas les points où il a un intérêt.',
-    en: 'This assembly meets in private. Only its members, chair and secretariat can see this page. Members cannot see items in which they have an interest.',
+    fr: 'Cette assemblée siège à huis clos. Cette page est réservée à ses membres, à sa présidence et à son secrétariat. Un membre ne voit pas les points pour lesquels il est en conflit d’intérêts.',
+    en: 'This assembly meets in private. Only its members, chair and secretariat can see this page. Members cannot see items in which they have a conflict of interest.',
   },
   chairDesk: { fr: 'Bureau du président', en: 'Chair’s desk' },
   secretariat: { fr: 'Secrétariat', en: 'Secretariat' },
@@ -75,7 +75,8 @@ export const councilWords = {
     en: (hour: string, sentence: string) => `Checked at ${hour}: ${sentence} (L2121-17 CGCT).`,
   },
   quorumNotRequired: {
-    fr: (article: string) => `Point repris par une seconde convocation : aucun quorum exigé (${article}).`,
+    fr: (article: string) =>
+      `Point réexaminé après une seconde convocation : aucun quorum exigé (${article}).`,
     en: (article: string) => `Item carried over to a reconvened meeting: no quorum required (${article}).`,
   },
   stateLabel: { fr: 'État', en: 'Status' },

@@ -29,7 +29,7 @@ export type NominationRefusal =
 
 export const nominationArticle: Text = {
   article: 'L2121-21 CGCT',
-  fr: 'majorité absolue aux deux premiers tours, relative au troisième, au plus âgé à égalité ; une seule candidature prend effet sans scrutin',
+  fr: 'la majorité absolue est requise aux deux premiers tours, la majorité relative au troisième ; en cas d’égalité, le plus âgé est élu ; un candidat unique est nommé sans scrutin',
   en: 'absolute majority in the first two rounds, simple majority in the third; in a tie the older candidate wins; a sole candidate is appointed without a ballot',
 };
 export const secrecyArticle: Text = {
@@ -85,7 +85,7 @@ export type CouncilRefusal =
 const police: Article = {
   article: 'L2121-16 CGCT',
   fr: 'le président a seul la police de l’assemblée : il ouvre et clôt les points et les scrutins',
-  en: 'only the president may keep order in the meeting and open and close items and ballots',
+  en: 'the president alone is responsible for keeping order, and opens and closes items and ballots',
 };
 const quorum: Article = {
   article: 'L2121-17 CGCT',
@@ -105,7 +105,7 @@ const interestedVote: Article = {
 
 const ballotRequests: Article = {
   article: 'L2121-21 CGCT',
-  fr: 'scrutin public à la demande du quart des membres présents, secret à celle du tiers ; le secret l’emporte',
+  fr: 'le scrutin est public si un quart des membres présents le demande, et secret si un tiers le demande ; le scrutin secret est prioritaire',
   en: 'a roll-call vote is held if a quarter of the members present ask for it, and a secret ballot if a third do; a secret ballot takes priority',
 };
 const video: Article = {
@@ -120,14 +120,14 @@ const broadcast: Article = {
 };
 const internalRules: Article = {
   article: 'L2121-8 CGCT [I]',
-  fr: 'le règlement intérieur règle le dépôt et l’ordre des amendements ; ils sont votés avant le texte',
+  fr: 'le règlement intérieur fixe les modalités de dépôt et l’ordre des amendements ; ils sont votés avant le texte',
   en: 'the rules of procedure set how amendments are submitted and ordered; they are voted on before the main text',
 };
 
 const articles: Readonly<Record<CouncilRefusal, Article>> = {
   NOTICE_TOO_SHORT: {
     article: 'L2121-12 CGCT',
-    fr: 'la convocation part cinq jours francs avant la séance, un en cas d’urgence',
+    fr: 'la convocation est envoyée cinq jours francs avant la séance, ou un jour franc en cas d’urgence',
     en: 'the meeting notice is sent five clear days before the meeting, or one if urgent',
   },
   QUORUM_NOT_REACHED: quorum,
@@ -166,7 +166,7 @@ const articles: Readonly<Record<CouncilRefusal, Article>> = {
   },
   NOMINATION_BY_PAPER: {
     article: 'L2121-21 CGCT',
-    fr: 'une nomination est secrète, ou publique si le conseil, unanime, a écarté le secret',
+    fr: 'une nomination se vote au scrutin secret, ou au scrutin public si le conseil le décide à l’unanimité',
     en: 'an appointment is made by secret ballot, unless the council unanimously decides otherwise',
   },
   NOMINATION_NEEDS_TWO: nominationArticle,
@@ -194,8 +194,8 @@ const articles: Readonly<Record<CouncilRefusal, Article>> = {
   VOTER_INTERESTED: interestedVote,
   VOTER_DESIGNATED_BY_LAW: {
     article: 'L1111-6 II CGCT',
-    fr: 'le représentant désigné ne participe pas à l’attribution d’un contrat de la commande publique à l’organisme où il siège, ni, avant le 24 décembre 2025, à celle d’une aide',
-    en: 'a member appointed to an outside body takes no part in awarding it a public contract or, before 24 December 2025, in granting it aid',
+    fr: 'le représentant désigné ne participe pas à l’attribution d’un contrat de la commande publique à l’organisme où il siège ; avant le 24 décembre 2025, cette règle s’appliquait aussi aux aides',
+    en: 'a member appointed to an outside body takes no part in awarding it a public contract; before 24 December 2025, this also applied to granting it aid',
   },
   VOTER_WITHDRAWN_FOR_ACCOUNTS: {
     article: 'L2121-14 CGCT',
@@ -332,7 +332,7 @@ const substitute: Article = {
 };
 const forThePerson: Article = {
   article: 'L2121-20 et L5211-6 CGCT [I]',
-  fr: 'le pouvoir est donné à un collègue de son choix : il ne passe pas à son suppléant',
+  fr: 'le pouvoir est donné à un collègue précis : le suppléant de ce collègue ne peut pas l’utiliser',
   en: 'a proxy is given to a specific colleague and does not pass to that colleague’s substitute',
 };
 
@@ -443,12 +443,12 @@ export const sittingConstraints: Readonly<Record<string, Refused>> = {
 
 const voteInPerson: Article = {
   article: 'L2121-20 CGCT',
-  fr: 'chacun vote pour son siège ; pour un collègue, il faut un pouvoir écrit',
-  en: 'members vote for their own seat; voting for a colleague requires a written proxy',
+  fr: 'chaque membre vote en son nom ; pour voter au nom d’un collègue, il faut un pouvoir écrit',
+  en: 'members cast their own vote; voting on behalf of a colleague requires a written proxy',
 };
 const order: Article = {
   article: 'L2121-16 CGCT',
-  fr: 'le président a seul la police de l’assemblée : il donne la parole, ouvre et proclame',
+  fr: 'le président a seul la police de l’assemblée : il donne la parole, ouvre les scrutins et proclame les résultats',
   en: 'only the president keeps order, gives the floor, opens votes and announces results',
 };
 
@@ -464,13 +464,13 @@ const counts: Article = {
 };
 const oneProxy: Article = {
   article: 'L2121-20 CGCT',
-  fr: 'un seul pouvoir, écrit, à un seul collègue, toujours révocable',
+  fr: 'un membre ne peut donner qu’un pouvoir, par écrit, à un seul collègue ; il peut le révoquer à tout moment',
   en: 'a member may give only one written proxy, to one colleague, and can revoke it at any time',
 };
 const interestDeclaration: Article = {
   article: 'L2131-11 CGCT',
-  fr: 'la délibération à laquelle prend part un membre intéressé est illégale : il le déclare avant le vote',
-  en: 'a resolution is unlawful if a member with an interest takes part; they must declare it before the vote',
+  fr: 'la délibération à laquelle prend part un membre intéressé est illégale : ce membre doit déclarer son intérêt avant le vote',
+  en: 'a resolution is unlawful if a member with an interest takes part; they must declare their interest before the vote',
 };
 
 /** Refusals of ours that a text of the law explains too; null for those that are only about the tool. */

@@ -17,7 +17,7 @@ const words = {
   actions: { fr: 'Actions', en: 'Actions' },
   lead: {
     fr: 'Pour corriger une faute de saisie. Le nom change aussi sur les pages des séances passées, mais pas dans les procès-verbaux arrêtés ni dans les extraits publiés.',
-    en: 'For correcting a typing mistake. The name also changes on the pages of past meetings, but not in finalised minutes or published extracts.',
+    en: 'Use this to correct a typing mistake. The name also changes on the pages of past meetings, but not in finalised minutes or published extracts.',
   },
 } as const;
 

@@ -41,13 +41,13 @@ export const nominationWords = {
   },
   seatNumber: {
     fr: 'Membre de l’assemblée, le cas échéant',
-    en: 'Member of the assembly, if the candidate is one',
+    en: 'Member (if the candidate sits in the assembly)',
   },
   seat: { fr: 'Siège', en: 'Seat' },
   born: { fr: 'Date de naissance', en: 'Date of birth' },
   bornOptional: { fr: 'Date de naissance', en: 'Date of birth' },
   bornHint: {
-    fr: 'Facultative : elle ne sert qu’à départager une égalité au troisième tour, et n’est pas publiée.',
+    fr: 'Facultative : elle ne sert qu’à départager les candidats à égalité au troisième tour, et n’est pas publiée.',
     en: 'Optional. Used only to break a tie in the third round, and never published.',
   },
   toKnow: { fr: 'Saisir sa date de naissance', en: 'Enter their date of birth' },
@@ -128,7 +128,7 @@ export const nominationWords = {
     en: 'The council may decide unanimously not to hold a secret ballot, unless the law requires one (L2121-21 CGCT). Count the votes against and the abstentions.',
   },
   secrecySetting: {
-    fr: 'Totem considère qu’il y a unanimité si personne ne vote contre. Les abstentions sont signalées, car aucun texte ne précise leur effet (interprétation de L2121-21).',
+    fr: 'Totem considère qu’il y a unanimité si personne ne vote contre. Les abstentions sont signalées, car aucun texte ne précise leur effet (interprétation de l’article L2121-21).',
     en: 'Totem treats a decision as unanimous if nobody votes against. Abstentions are flagged because the law does not state their effect (interpretation of L2121-21).',
   },
   secrecyNoText: {
@@ -161,8 +161,8 @@ export const nominationWords = {
   noName: { fr: 'Blanc', en: 'Blank' },
   publicLegend: { fr: 'Votre vote, en votre nom', en: 'Your vote, in your own name' },
   whereBirths: {
-    fr: 'Le secrétariat peut la saisir sur la page des nominations.',
-    en: 'The secretariat can enter it on the appointments page.',
+    fr: 'Le secrétariat peut saisir les dates de naissance sur la page des nominations.',
+    en: 'The secretariat can enter dates of birth on the appointments page.',
   },
   simulateHint: {
     fr: 'Les membres fictifs qui n’ont pas voté votent pour ces candidats. Les autres votent blanc ou s’abstiennent. Cette fonction n’existe pas en séance réelle.',

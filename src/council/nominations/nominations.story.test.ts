@@ -83,7 +83,7 @@ story(
     assert.match(deliberation.text, /Pour une nomination, les voix sont comptées par candidat/);
     assert.doesNotMatch(
       deliberation.text,
-      /le nombre de voix pour/,
+      /nombre de voix (« )?pour/,
       'no count is said unknown that does not exist',
     );
     assert.match((await play.hall()).text, /Siège 34 \(fictif\) ✓ Élu 39/);

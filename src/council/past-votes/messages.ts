@@ -45,7 +45,7 @@ export const pastWords = {
   groupsTitle: { fr: 'Décrire les groupes d’après une source', en: 'Describe the groups from a source' },
   groupsLead: {
     fr: 'La description paraît sur la page de l’assemblée, à côté de celles des autres sources. Elle ne change pas la liste des membres.',
-    en: 'The description appears on the assembly’s page, beside those of other sources. It does not change the list of members.',
+    en: 'The description appears on the assembly’s page, next to descriptions from other sources. It does not change the list of members.',
   },
   asOf: { fr: 'Date de référence de la source', en: 'Date the source refers to' },
   groupName: { fr: 'Nom du groupe', en: 'Name of the group' },
@@ -108,7 +108,7 @@ export const outsideWords = {
   outcome: { fr: 'Résultat', en: 'Result' },
   counts: { fr: 'Nombre de voix (facultatif)', en: 'Number of votes (optional)' },
   lead: {
-    fr: 'Ces informations ont été saisies par l’équipe de la candidature, d’après la délibération signée.',
+    fr: 'Ces informations ont été saisies par l’équipe du territoire candidat, d’après la délibération signée.',
     en: 'The applicant’s team entered these details from the signed resolution.',
   },
   file: { fr: 'Télécharger la délibération signée (PDF)', en: 'Download the signed resolution (PDF)' },

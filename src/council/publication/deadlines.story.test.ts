@@ -139,7 +139,7 @@ story(
     assert.equal(refused.status, 422);
     assert.match(refused.text, /ne peut pas précéder la délibération/);
     assert.match(refused.text, /La date de réception ne peut pas précéder l’envoi/);
-    assert.match(refused.text, /L’identifiant a la forme/);
+    assert.match(refused.text, /Saisissez un identifiant au format/);
     assert.equal(refused.form('Enregistrer la transmission').fields['receipt'], '42-1');
     const sent = await secretariat.submit(refused, 'Enregistrer la transmission', {
       [sentLabel]: '2026-11-24',
@@ -157,7 +157,7 @@ story(
     const stale = await secretariat.submit(sent, 'Enregistrer la transmission', {
       [sentLabel]: '2026-11-25',
     });
-    assert.match(stale.text, /noté la transmission entre-temps/);
+    assert.match(stale.text, /vient d’enregistrer la transmission/);
 
     const stamp = await world.visitor().get(address);
     assert.match(

@@ -7,7 +7,7 @@ export const deadlineWords = {
   title: { fr: 'Échéances après les séances', en: 'Deadlines after meetings' },
   lead: {
     fr: 'Les obligations légales après chaque séance, avec l’article, la date limite et la date de réalisation. Si la date de départ n’est pas connue, l’échéance n’est pas calculée.',
-    en: 'What the law requires after each meeting, with the article, the deadline and the date it was done. If the start date is not known, no deadline is calculated.',
+    en: 'The legal requirements after each meeting, with the relevant article of law, the deadline and the completion date. If the start date is not known, no deadline is calculated.',
   },
   none: { fr: 'Aucune séance levée.', en: 'No meeting has closed yet.' },
   late: {
@@ -28,7 +28,7 @@ export const deadlineWords = {
     en: (title: string) => `Deadlines for the resolution “${title}”`,
   },
   what: { fr: 'Échéance', en: 'Deadline' },
-  from: { fr: 'À partir du', en: 'Runs from' },
+  from: { fr: 'À partir du', en: 'Start date' },
   due: { fr: 'Dernier jour', en: 'Last day' },
   state: { fr: 'État', en: 'Status' },
   metOn: { fr: 'Fait le', en: 'Done on' },
@@ -41,7 +41,7 @@ export const deadlineWords = {
   minutes: { fr: 'procès-verbal', en: 'minutes' },
   sentOn: { fr: 'Date d’envoi', en: 'Date sent' },
   recordSending: { fr: 'Enregistrer cet envoi', en: 'Record as sent' },
-  publicity: { fr: 'Publication et transmission', en: 'Publication and sending to the préfecture' },
+  publicity: { fr: 'Publication et transmission', en: 'Publication and submission to the préfecture' },
   publicityLead: {
     fr: 'Une délibération est exécutoire une fois publiée et transmise à la préfecture (L2131-1 CGCT).',
     en: 'A resolution takes effect once it is published and sent to the préfecture (L2131-1 CGCT).',
@@ -59,7 +59,7 @@ export const deadlineWords = {
   stampId: { fr: (id: string) => `ID : ${id}`, en: (id: string) => `ID: ${id}` },
   byAuthor: {
     fr: (name: string, capacity: string) => `Auteur de l’acte : ${name}, ${capacity} (R2131-1 CGCT).`,
-    en: (name: string, capacity: string) => `Author of the act: ${name}, ${capacity} (R2131-1 CGCT).`,
+    en: (name: string, capacity: string) => `Issued by ${name}, ${capacity} (R2131-1 CGCT).`,
   },
   notSent: { fr: 'Envoi en préfecture : non connu.', en: 'Date sent to the préfecture: not known.' },
   notReceived: {
@@ -79,13 +79,13 @@ export const deadlineWords = {
     en: (missing: string) => `Not in effect yet: awaiting ${missing} (L2131-1 CGCT).`,
   },
   publication: { fr: 'la publication', en: 'publication' },
-  transmission: { fr: 'la transmission', en: 'transmission' },
+  transmission: { fr: 'la transmission', en: 'submission to the préfecture' },
   and: { fr: ' et ', en: ' and ' },
   rehearsal: {
     fr: 'Répétition : rien n’est envoyé à la préfecture, ces dates sont fictives.',
     en: 'Practice run: nothing is sent to the préfecture and these dates are fictitious.',
   },
-  transmitTitle: { fr: 'Transmission à la préfecture', en: 'Sending to the préfecture' },
+  transmitTitle: { fr: 'Transmission à la préfecture', en: 'Submission to the préfecture' },
   transmitHint: {
     fr: 'Pour corriger, enregistrez de nouveau. Les saisies précédentes restent au journal.',
     en: 'To correct an entry, save it again. Earlier entries stay in the audit log.',
@@ -100,7 +100,7 @@ export const deadlineWords = {
   publishTitle: { fr: 'Publication', en: 'Publication' },
   publishHint: {
     fr: 'La délibération sera mise en ligne à la date d’aujourd’hui, avec le nom et la qualité de son auteur (R2131-1 CGCT). L’extrait publié est définitif : notez d’abord la transmission pour qu’elle y figure.',
-    en: 'The resolution will be published with today’s date and its author’s name and position (R2131-1 CGCT). The published extract is final, so record the transmission first if it should appear there.',
+    en: 'The resolution will be published with today’s date and its author’s name and position (R2131-1 CGCT). The published extract is final. If you want it to show the date the resolution was sent to the préfecture, record that date first.',
   },
   author: { fr: 'Prénom et nom de l’auteur', en: 'Author’s full name' },
   capacity: { fr: 'Qualité', en: 'Position' },
@@ -145,7 +145,7 @@ export const deadlineStates: Readonly<Record<DeadlineState, Said>> = {
 };
 
 export const markWords: Readonly<Record<DeadlineRule['mark'], Said>> = {
-  L: { fr: 'texte de la loi', en: 'wording of the law' },
+  L: { fr: 'texte de la loi', en: 'stated in the law' },
   S: { fr: 'source secondaire', en: 'secondary source' },
   I: { fr: 'déduit', en: 'inferred' },
 };
@@ -233,7 +233,7 @@ export const extractWords = {
 /** What the sheet is, and is not: it never passes for a signed extract of a register. */
 export const extractTitles: Readonly<Record<DeliberationStanding, Said>> = {
   historical: {
-    fr: 'Délibération, d’après un récit de la séance',
+    fr: 'Délibération, d’après un compte rendu de la séance',
     en: 'Resolution, based on an account of the meeting',
   },
   rehearsal: {

@@ -109,7 +109,7 @@ export const preparingWords = {
       articles: 'Write the articles',
       amended: 'Add the adopted amendments to the text',
       chair: 'No chair is recorded: the name will have to be written by hand',
-      secretary: 'Name the secretary of the meeting',
+      secretary: 'Appoint the secretary of the meeting',
       matter: 'Choose the category',
     },
   },

@@ -152,7 +152,7 @@ story(
       text,
       /Adopté à la majorité, par cinq voix pour et une voix contre, soixante membres ne prenant pas part au vote\./,
     );
-    assert.match(text, /Membres présents au point 66/);
+    assert.match(text, /Membres présents pour ce point 66/);
   },
 );
 

@@ -21,7 +21,7 @@ export const rehearsalWords = {
     en: 'This number does not match any row above.',
   },
   REHEARSAL_EXISTS: {
-    fr: 'Votre assemblée a déjà son assemblée de répétition.',
+    fr: 'Une assemblée de répétition a déjà été créée pour cette assemblée.',
     en: 'A practice version of this assembly already exists.',
   },
   TOO_MANY_SEATS: {

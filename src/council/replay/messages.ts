@@ -44,7 +44,7 @@ export const replayWords = {
   ended: { fr: (who: string) => `${who} a terminé`, en: (who: string) => `${who} has finished` },
   called: {
     fr: (mode: string) => `Mise aux voix, ${mode}`,
-    en: (mode: string) => `Put to the vote, ${mode}`,
+    en: (mode: string) => `Put to the vote (${mode})`,
   },
   calledNote: {
     fr: 'Personne ne peut voir les votes avant la clôture du scrutin.',
@@ -54,9 +54,12 @@ export const replayWords = {
     fr: 'Ce scrutin a été annulé par le président avant sa proclamation.',
     en: 'This ballot was cancelled by the chair before the result was announced.',
   },
-  closed: { fr: 'Le scrutin est clos et compté', en: 'The ballot is closed and counted' },
+  closed: {
+    fr: 'Le scrutin est clos et les voix sont comptées',
+    en: 'Voting is closed and the votes are counted',
+  },
   proclaimed: { fr: 'Le président proclame le résultat', en: 'The chair announces the result' },
-  noted: { fr: 'Le conseil prend acte', en: 'The council takes note' },
+  noted: { fr: 'Le conseil prend acte', en: 'The council takes note of the item' },
   appointed: {
     fr: 'Le président donne lecture de la nomination',
     en: 'The chair reads out the appointment',

@@ -16,7 +16,7 @@ export const debateWords = {
   drawCode: { fr: 'Générer un nouveau code', en: 'Generate a new code' },
   drawCodeHint: {
     fr: 'L’ancien code ne sera plus valable. Les présences déjà enregistrées sont conservées.',
-    en: 'The old code will stop working. Members who have already arrived stay present.',
+    en: 'The old code will stop working. Members who have already arrived remain marked as present.',
   },
   codeField: { fr: 'Code affiché dans la salle', en: 'Code shown in the hall' },
   codeFieldHint: { fr: 'Quatre lettres, sur le grand écran.', en: 'Four letters, on the big screen.' },
@@ -56,7 +56,7 @@ export const debateWords = {
   bySeats: { fr: 'Répartir selon les sièges', en: 'Divide by number of seats' },
   bySeatsHint: {
     fr: 'Le temps total est réparti par demi-minutes, selon la méthode du plus fort reste.',
-    en: 'The total is divided in half minutes, using the largest remainder method.',
+    en: 'The total time is shared out in 30-second units, using the largest remainder method.',
   },
   total: { fr: 'Temps total, en minutes', en: 'Total time, in minutes' },
   byGroup: { fr: 'Fixer groupe par groupe', en: 'Set a time for each group' },
@@ -77,8 +77,8 @@ export const debateWords = {
     en: (rank: number) => `Amendments to item ${rank}`,
   },
   amendmentsLead: {
-    fr: 'Les amendements sont votés avant le texte, dans l’ordre prévu par le règlement intérieur (L2121-8 CGCT). Cette priorité est un usage : nous n’avons trouvé aucun texte qui l’impose.',
-    en: 'Amendments are voted on before the main text, in the order set by the rules of procedure (L2121-8 CGCT). This priority is customary: we found no law that requires it.',
+    fr: 'Les amendements sont votés avant le texte, dans l’ordre prévu par le règlement intérieur (L2121-8 CGCT). Il est d’usage de les voter en premier, mais nous n’avons trouvé aucun texte qui l’impose.',
+    en: 'Amendments are voted on before the main text, in the order set by the rules of procedure (L2121-8 CGCT). Voting on them first is customary: we found no law that requires it.',
   },
   amendmentsNone: { fr: 'Aucun amendement.', en: 'No amendments.' },
   amendmentText: { fr: 'Texte de l’amendement', en: 'Text of the amendment' },

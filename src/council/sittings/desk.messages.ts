@@ -24,7 +24,7 @@ export const deskWords = {
     en: (spare: number) =>
       spare === 0
         ? 'Warning: the quorum is only just met. If one member leaves, you cannot open another item.'
-        : `Warning: only ${spare} member${spare === 1 ? '' : 's'} above the quorum. Open the item before anyone leaves, or suspend the meeting.`,
+        : `Warning: there ${spare === 1 ? 'is' : 'are'} only ${spare} more member${spare === 1 ? '' : 's'} present than the quorum requires. Open the item before anyone leaves, or suspend the meeting.`,
   },
   missing: {
     fr: (missing: number) =>
@@ -117,11 +117,11 @@ export const deskWords = {
   bulkHint: { fr: 'Pour vous entraîner sans les autres membres.', en: 'Use this to practise on your own.' },
   tickedArrive: { fr: 'Noter l’arrivée des membres cochés', en: 'Mark ticked members present' },
   othersArrive: {
-    fr: 'Noter tous les membres présents, sauf ceux cochés',
+    fr: 'Noter l’arrivée de tous les membres, sauf ceux cochés',
     en: 'Mark all present except those ticked',
   },
   tickedLeave: { fr: 'Noter le départ des membres cochés', en: 'Mark ticked members as having left' },
-  byGroup: { fr: 'Noter un groupe entier', en: 'Mark a whole group' },
+  byGroup: { fr: 'Noter la présence d’un groupe entier', en: 'Record attendance for a whole group' },
   proxyTo: { fr: (name: string) => `Pouvoir : ${name}`, en: (name: string) => `Proxy: ${name}` },
   everybodyArrives: { fr: 'Noter l’arrivée de tous les membres', en: 'Mark everyone present' },
   everybodyLeaves: { fr: 'Noter le départ de tous les membres', en: 'Mark everyone as having left' },
@@ -147,15 +147,18 @@ export const deskWords = {
   gone: { fr: 'Parti', en: 'Left' },
   arrival: { fr: 'Arrivée', en: 'Arrival' },
   departure: { fr: 'Départ', en: 'Departure' },
-  ofSeat: { fr: (number: number) => ` du siège ${number}`, en: (number: number) => ` of seat ${number}` },
+  ofSeat: {
+    fr: (number: number) => ` du siège ${number}`,
+    en: (number: number) => ` of the member in seat ${number}`,
+  },
   seatsCaption: {
     fr: (present: number, seats: number) =>
       `${counted(present, 'fr', 'présent')} sur ${counted(seats, 'fr', 'siège')}`,
     en: (present: number, seats: number) => `${present} of ${counted(seats, 'en', 'member')} present`,
   },
   recountNote: {
-    fr: 'Résultat provisoire. Avant que le point soit proclamé adopté, les voix sont recomptées parmi les membres nommés. Chaque bulletin manquant compte comme un vote contre.',
-    en: 'Provisional result. Before the item is announced as adopted, the votes are recounted across the appointed members. Each missing vote counts as a vote against.',
+    fr: 'Résultat provisoire. Avant que le point soit proclamé adopté, les voix sont recomptées sur l’ensemble des membres nommés. Chaque bulletin manquant compte comme un vote contre.',
+    en: 'Provisional result. Before the item is declared adopted, the result is recalculated based on all appointed members. Each missing vote counts as a vote against.',
   },
   newRehearsal: { fr: 'Lancer une nouvelle répétition', en: 'Start a new practice run' },
   newRehearsalHint: {

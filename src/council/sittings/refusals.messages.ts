@@ -133,7 +133,7 @@ const counted = {
   }),
   PRESENCE_CODE_WRONG: (left: number): Said => ({
     fr: `${debateRefusalWords.PRESENCE_CODE_WRONG.fr} ${left === 0 ? 'Il ne vous reste aucun essai.' : `Il vous reste ${left} essai${left > 1 ? 's' : ''}.`}`,
-    en: `${debateRefusalWords.PRESENCE_CODE_WRONG.en} ${left === 0 ? 'No more tries.' : `${left} more ${left === 1 ? 'try' : 'tries'}.`}`,
+    en: `${debateRefusalWords.PRESENCE_CODE_WRONG.en} ${left === 0 ? 'You have no attempts left.' : `You have ${left} ${left === 1 ? 'attempt' : 'attempts'} left.`}`,
   }),
   COUNTS_ABOVE_PRESENT: (over: number): Said => ({
     fr: `Le total dépasse de ${over} voix le nombre de membres présents ou représentés. Recomptez.`,
@@ -208,7 +208,7 @@ export const nominationRefusalWords: Readonly<
   },
   CANDIDACY_STEP_NOT_NOW: {
     fr: 'Cette modification de la candidature est déjà enregistrée.',
-    en: 'This change to the candidate is already recorded.',
+    en: 'This change to the candidate’s status is already recorded.',
   },
   BIRTH_DATE_INVALID: {
     fr: 'Saisissez une date de naissance valide.',
@@ -351,7 +351,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   SEAT_NOT_YOURS: {
     fr: 'Ce siège n’est pas le vôtre. Vous ne pouvez voter que pour votre siège.',
-    en: 'This seat is not yours. You can only vote for your own seat.',
+    en: 'This seat is not yours. You can only cast the vote assigned to your own seat.',
   },
   SEAT_UNKNOWN: {
     fr: 'Choisissez un membre de cette assemblée.',
@@ -423,7 +423,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   COUNTS_OVER_VOICES: {
     fr: 'Le total dépasse le nombre de voix dans la salle. Recomptez.',
-    en: 'The total is higher than the number of votes in the room. Count again.',
+    en: 'The total is higher than the number of votes that can be cast in the room. Count again.',
   },
   COUNT_CHANGED: {
     fr: 'Un autre décompte a été saisi entre-temps. Vérifiez-le, puis corrigez-le si nécessaire.',

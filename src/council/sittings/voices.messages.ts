@@ -32,7 +32,7 @@ export const voiceWords = {
   rankInRun: { fr: 'Séance', en: 'Meeting' },
   consecutive: {
     fr: (rank: number) => `${rank === 1 ? '1re' : `${rank}e`} de suite`,
-    en: (rank: number) => `no. ${rank} in a row`,
+    en: (rank: number) => `consecutive meeting no. ${rank}`,
   },
   illness: { fr: 'Maladie dûment constatée', en: 'Certified illness' },
   illnessHint: {
@@ -85,7 +85,7 @@ export const voiceWords = {
     fr: (ranks: string) =>
       `Déclarations à revoir, point ${ranks} : depuis le 24 décembre 2025, un membre « désigné par la loi » ne se retire que pour un contrat de la commande publique (L1111-6 II CGCT). Enregistrez de nouveau sa déclaration. En attendant, il ne vote pas et le quorum est calculé sans lui.`,
     en: (ranks: string) =>
-      `Review the declarations for item ${ranks}. Since 24 December 2025, a member “appointed by law” only has to withdraw when a public contract is awarded (L1111-6 II CGCT). Until their declaration is recorded again, they cannot vote and are left out of the quorum calculation.`,
+      `Review the declarations for item ${ranks}. Since 24 December 2025, a member “appointed by law” has to withdraw only from decisions on a public contract (L1111-6 II CGCT). Record their declaration again. Until you do, they cannot vote and are left out of the quorum calculation.`,
   },
   personalHint: {
     fr: 'Le membre n’est pas compté présent. Le nombre de membres en exercice ne change pas.',
@@ -103,7 +103,7 @@ export const voiceWords = {
   requests: { fr: 'Demandes de scrutin', en: 'Ballot requests' },
   requestsLead: {
     fr: 'Un scrutin public doit être demandé par un quart des membres présents, un scrutin secret par un tiers, pouvoirs exclus. Le scrutin secret est prioritaire (L2121-21 CGCT).',
-    en: 'A quarter of the members present can request a roll-call vote, and a third a secret ballot. Proxies do not count. A secret ballot takes priority (L2121-21 CGCT).',
+    en: 'A quarter of the members present can request a roll-call vote, and a third can request a secret ballot. Proxies do not count. A secret ballot takes priority (L2121-21 CGCT).',
   },
   noDiscussion: { fr: 'Aucun point n’est en discussion.', en: 'No item is under discussion.' },
   publicCounter: {
@@ -139,7 +139,8 @@ export const voiceWords = {
     en: (rank: number) => `Nobody is chairing item ${rank}`,
   },
   proposedPresident: {
-    fr: (name: string) => `${name} préside l’assemblée et peut présider ce point.`,
+    fr: (name: string) =>
+      `${name} exerce la présidence de l’assemblée et peut donc présider la séance pour ce point.`,
     en: (name: string) => `${name} is the president and can chair this item.`,
   },
   proposedDeputy: {
@@ -162,7 +163,7 @@ export const voiceWords = {
   },
   orderUnconfirmed: {
     fr: 'Il n’est pas confirmé que l’ordre des vice-présidents s’applique en cas de déport du président.',
-    en: 'It has not been confirmed that this order of precedence applies when the president is recused.',
+    en: 'It has not been confirmed that the vice-presidents’ order of precedence applies when the president is recused.',
   },
   electedForAccounts: {
     fr: 'Pour les comptes, notez le membre élu par le conseil (L2121-14 CGCT).',
@@ -197,7 +198,7 @@ export const voiceWords = {
   modePublic: { fr: 'Scrutin public', en: 'Roll-call vote' },
   modePublicHint: {
     fr: 'Chaque membre vote depuis sa place, en son nom et, s’il détient un pouvoir, au nom de son mandant. Les noms sont publiés.',
-    en: 'Members vote from their seats, for themselves and for any proxy they hold. Names are published.',
+    en: 'Members vote from their seats, in their own name and on behalf of any member whose proxy they hold. Names are published.',
   },
   modeOrdinary: { fr: 'Vote ordinaire', en: 'Ordinary vote' },
   modeOrdinaryHint: {
@@ -230,7 +231,7 @@ export const voiceWords = {
       `Total: ${pour} for, ${against} against, ${abstain} abstention${abstain === 1 ? '' : 's'}.`,
   },
   correct: {
-    fr: 'Si quelqu’un conteste, corrigez avant la clôture.',
+    fr: 'Si le décompte est contesté, corrigez-le avant la clôture du scrutin.',
     en: 'If anyone disputes the count, correct it before closing the vote.',
   },
   contest: {
@@ -252,7 +253,7 @@ export const voiceWords = {
   },
   castBy: {
     fr: (holder: number) =>
-      `Vote exprimé par le siège ${holder}, qui détenait votre pouvoir ; vous pouvez le remplacer.`,
+      `Vote exprimé par le membre du siège ${holder}, qui détenait votre pouvoir ; vous pouvez le remplacer.`,
     en: (holder: number) => `This vote was cast by your proxy holder in seat ${holder}. You can replace it.`,
   },
   secretLegend: { fr: 'Votre bulletin secret', en: 'Your secret ballot' },
@@ -307,7 +308,7 @@ export const voiceWords = {
   representedBy: {
     fr: (grantor: Named, holder: Named) =>
       `${grantor.name ?? `siège ${grantor.number}`} par ${holder.name ?? `le siège ${holder.number}`}`,
-    en: (grantor: Named, holder: Named) => `${inEnglish(grantor)} by ${inEnglish(holder)}`,
+    en: (grantor: Named, holder: Named) => `${inEnglish(grantor)} represented by ${inEnglish(holder)}`,
   },
   blanks: { fr: 'Blancs', en: 'Blank' },
   nulls: { fr: 'Nuls', en: 'Spoilt' },
@@ -317,7 +318,7 @@ export const voiceWords = {
   },
   ordinaryNote: {
     fr: 'Vote ordinaire : les voix contre et les abstentions sont comptées en séance. Toutes les autres voix sont considérées comme favorables.',
-    en: 'Ordinary vote: votes against and abstentions are counted in the room. All other votes count as in favour.',
+    en: 'Ordinary vote: abstentions and votes against are counted in the room. All remaining votes are treated as votes in favour.',
   },
   recusedNote: {
     fr: (count: number) =>
@@ -325,6 +326,6 @@ export const voiceWords = {
         ? `${count} membres ne prennent part ni au débat ni au vote : ils ont déclaré un intérêt, ou donné pouvoir à un membre qui en a déclaré un (L2131-11 CGCT).`
         : 'Un membre ne prend part ni au débat ni au vote : un intérêt est déclaré (L2131-11 CGCT).',
     en: (count: number) =>
-      `${count} member${count === 1 ? '' : 's'} take${count === 1 ? 's' : ''} no part in the debate or the vote: they or their proxy holder declared an interest (L2131-11 CGCT).`,
+      `${count} member${count === 1 ? '' : 's'} take${count === 1 ? 's' : ''} no part in the debate or the vote because they or their proxy holder declared an interest (L2131-11 CGCT).`,
   },
 } as const;

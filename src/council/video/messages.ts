@@ -75,7 +75,7 @@ export const videoWords = {
     en: 'The meeting is cancelled: there is nothing to broadcast.',
   },
   ALREADY_DONE: { fr: 'C’est déjà fait.', en: 'This is already done.' },
-  semesterTitle: { fr: 'Se réunir en un seul lieu', en: 'Meeting in one place' },
+  semesterTitle: { fr: 'Obligation de se réunir en un seul lieu', en: 'Requirement to meet in person' },
   semester: {
     fr: (found: SemesterAnswer) => semesterSaid(found, 'fr'),
     en: (found: SemesterAnswer) => semesterSaid(found, 'en'),

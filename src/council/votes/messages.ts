@@ -31,7 +31,7 @@ export const resultWords = {
   letterNone: { fr: '–', en: '–' },
   cast: { fr: 'Suffrages exprimés', en: 'Votes cast' },
   majority: { fr: 'Majorité absolue', en: 'Absolute majority' },
-  present: { fr: 'Membres présents au point', en: 'Members present for the item' },
+  present: { fr: 'Membres présents pour ce point', en: 'Members present for the item' },
   noMajority: { fr: 'aucun suffrage exprimé', en: 'no vote cast' },
   deemedNote: {
     fr: (count: number) =>
@@ -67,7 +67,7 @@ export const resultWords = {
   },
   noSeat: { fr: 'Personne', en: 'Nobody' },
   verdict: { fr: (text: string) => `${capital(text)}.`, en: (text: string) => `${capital(text)}.` },
-  noted: { fr: 'Le conseil prend acte.', en: 'The council takes note.' },
+  noted: { fr: 'Le conseil prend acte.', en: 'The council takes note of this item.' },
   noVote: {
     fr: 'Sans vote : ce point n’a pas été mis aux voix.',
     en: 'No vote: this item was not put to the vote.',

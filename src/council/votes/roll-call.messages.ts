@@ -9,8 +9,8 @@ export const rollCallWords = {
   byGroup: { fr: 'Exceptions par groupe', en: 'Exceptions by group' },
   byName: { fr: 'Exceptions par nom, appel nominal', en: 'Exceptions by name, roll call' },
   byNameHint: {
-    fr: 'Le choix coché pour un groupe s’applique à tous ses membres. Sinon, un membre représenté a le même vote que le porteur de son pouvoir.',
-    en: 'The choice ticked for a group applies to all its members. Otherwise, a represented member has the same vote as their proxy holder.',
+    fr: 'Le choix coché pour un groupe s’applique à tous ses membres. Sinon, un membre représenté est compté comme votant dans le même sens que son mandataire.',
+    en: 'A choice ticked for a group applies to all its members. If none is ticked, a member represented by proxy is counted as voting the same way as their proxy holder.',
   },
   noException: { fr: 'Sans exception', en: 'No exception' },
   for: { fr: 'Pour', en: 'For' },
@@ -29,8 +29,8 @@ export const rollCallWords = {
     en: 'Secret ballot on paper: enter the count.',
   },
   envelopes: { fr: 'Enveloppes', en: 'Envelopes' },
-  blank: { fr: 'Bulletins blancs', en: 'Blank papers' },
-  null: { fr: 'Bulletins nuls', en: 'Spoilt papers' },
+  blank: { fr: 'Bulletins blancs', en: 'Blank ballot papers' },
+  null: { fr: 'Bulletins nuls', en: 'Spoilt ballot papers' },
   notVoting: { fr: 'Membres qui n’ont pas voté', en: 'Members who did not vote' },
   otherWays: {
     fr: 'Vote électronique ou décompte sans noms',

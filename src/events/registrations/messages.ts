@@ -32,12 +32,12 @@ export const registrationWords = {
     fr: {
       markPresent: 'Ces personnes seront comptées parmi les présents.',
       remove:
-        'Ces personnes seront retirées de la liste, sans être prévenues. Leurs places iront à la liste d’attente.',
+        'Ces personnes seront retirées de la liste, sans être prévenues. Leurs places seront attribuées aux personnes en liste d’attente.',
     },
     en: {
       markPresent: 'These people will be counted as present.',
       remove:
-        'These people will be removed from the list and will not be told. Their seats go to the waiting list.',
+        'These people will be removed from the list and will not be told. Their places will go to people on the waiting list.',
     },
   },
   empty: { fr: 'Aucune inscription', en: 'No registrations' },
@@ -71,12 +71,12 @@ export const mailWords = {
     ],
     en: [
       'Waiting list',
-      'The event is full. You are on the waiting list, and will be told if a seat becomes free.',
+      'The event is full. You are on the waiting list, and will be told if a place becomes available.',
     ],
   },
   promoted: {
     fr: ['Une place s’est libérée', 'Une place s’est libérée : votre inscription est confirmée.'],
-    en: ['You have a seat', 'A seat has become free: your registration is confirmed.'],
+    en: ['You have a place', 'A place has become available: your registration is confirmed.'],
   },
   cancelled: {
     fr: ['Inscription annulée', 'Votre inscription est annulée.'],

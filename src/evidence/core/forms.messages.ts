@@ -41,7 +41,7 @@ export const entryWords = {
   editIndicator: { fr: 'Modifier un indicateur', en: 'Edit an indicator' },
   indicatorLead: {
     fr: 'La définition et l’unité valent pour toutes ses valeurs. Pour compter autre chose, ajoutez un autre indicateur.',
-    en: 'The definition and unit apply to all its values. To count something else, add another indicator.',
+    en: 'The definition and unit apply to all values of this indicator. To count something else, add another indicator.',
   },
   addSource: { fr: 'Ajouter une source', en: 'Add a source' },
   editSource: { fr: 'Modifier une source', en: 'Edit a source' },
@@ -124,8 +124,8 @@ export const entryWords = {
   at: { fr: 'Date de l’événement', en: 'Date of the event' },
   notBefore: { fr: 'Au plus tôt', en: 'At the earliest' },
   notAfter: { fr: 'Au plus tard', en: 'At the latest' },
-  dateWords: { fr: 'Période en toutes lettres', en: 'Period in words' },
-  dateMark: { fr: 'Certitude de la date', en: 'Certainty of the date' },
+  dateWords: { fr: 'Période (texte libre)', en: 'Period (free text)' },
+  dateMark: { fr: 'Fiabilité de la date', en: 'Reliability of the date' },
   english: { fr: 'Version anglaise', en: 'English version' },
   englishHint: {
     fr: 'Si un champ est vide, le texte français est utilisé.',

@@ -23,15 +23,15 @@ export const evidenceWords = {
   unknownDate: { fr: 'date non connue', en: 'date not known' },
   notAlone: {
     fr: 'Aucune valeur n’est mise en avant, car la page source n’est pas renseignée.',
-    en: 'No single value is shown because the source page is not provided.',
+    en: 'No single value is highlighted because the source page has not been provided.',
   },
   seeAll: { fr: 'Voir toutes les valeurs', en: 'See all values' },
   rivalsTitle: {
     fr: (name: string, count: number) => `${name} : ${count} valeurs différentes`,
     en: (name: string, count: number) => `${name}: ${count} different values`,
   },
-  minority: { fr: 'Valeur d’une minorité de sources', en: 'Value given by a minority of sources' },
-  mostSources: { fr: 'Valeur de la plupart des sources', en: 'Value given by most sources' },
+  minority: { fr: 'Valeur donnée par une minorité de sources', en: 'Value given by a minority of sources' },
+  mostSources: { fr: 'Valeur donnée par la plupart des sources', en: 'Value given by most sources' },
   corrected: { fr: 'Ancienne valeur, corrigée', en: 'Previous value, corrected' },
   unknownAmount: { fr: 'montant non connu', en: 'amount not known' },
   noAmount: {
@@ -90,7 +90,7 @@ export const figurePageWords = {
   },
   headline: { fr: 'Les chiffres et leurs sources', en: 'Figures and their sources' },
   lead: {
-    fr: 'Chaque chiffre indique ce qui est compté, où, quand et par qui. Si les sources se contredisent, toutes les valeurs sont affichées. Les valeurs manquantes sont indiquées « non connu ».',
+    fr: 'Chaque chiffre indique ce qui est compté, où, quand et par qui. Si les sources se contredisent, toutes les valeurs sont affichées. Les valeurs manquantes portent la mention « non connu ».',
     en: 'Each figure shows what was counted, where, when and by whom. If sources disagree, all values are shown. Missing values are shown as “not known”.',
   },
   sources: { fr: 'Toutes les sources', en: 'All sources' },
@@ -121,7 +121,7 @@ export const figurePageWords = {
   howToRead: { fr: 'Comment lire ces valeurs', en: 'How to read these values' },
   neverPicked: {
     fr: 'Toutes les valeurs sont affichées, sans moyenne ni sélection. Une valeur corrigée reste visible avec celle qui la remplace.',
-    en: 'All values are shown, with no averaging or selection. A corrected value stays visible with the one that replaces it.',
+    en: 'All values are shown, with no averaging or selection. When a value is corrected, the old value stays visible alongside the new one.',
   },
   single: {
     fr: 'Cette valeur peut être citée seule, avec sa source et sa date.',
@@ -162,7 +162,7 @@ export const commitmentPageWords = {
   headline: { fr: 'Suivi des engagements', en: 'Progress on commitments' },
   lead: {
     fr: 'Le texte d’origine de chaque engagement est conservé. Le montant, les changements d’échéance et la réalisation sont ajoutés ensuite, avec leur date et leur source.',
-    en: 'The original wording of each commitment is kept. The amount, new due dates and fulfilment are added later, with their date and source.',
+    en: 'The original wording of each commitment is kept. Updates (amount, new due dates, completion) are added later, with their date and source.',
   },
   sums: { fr: 'Totaux', en: 'Totals' },
   sumsLead: {

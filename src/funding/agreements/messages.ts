@@ -29,12 +29,12 @@ export const agreementWords = {
     en: 'The beneficiary receives this reason by email.',
   },
   template: { fr: 'Modèle de lettre', en: 'Letter template' },
-  signatory: { fr: 'Nom et qualité du signataire', en: 'Signatory’s name and position' },
+  signatory: { fr: 'Nom et qualité du signataire', en: 'Signatory’s name and job title' },
   clauses: { fr: 'Clauses particulières de la convention', en: 'Special clauses of the agreement' },
   inKind: { fr: 'Aides en nature et leur valeur', en: 'Contributions in kind and their value' },
   inKindHint: {
     fr: 'La décision d’attribution doit indiquer leur valeur (loi 2000-321, art. 9-1).',
-    en: 'The award must state their value (law 2000-321, art. 9-1).',
+    en: 'The award decision must state the value of these contributions (law 2000-321, art. 9-1).',
   },
   passingOn: { fr: 'Reversement autorisé à des tiers', en: 'Passing the grant on to others' },
   passingOnHint: {

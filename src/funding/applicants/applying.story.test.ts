@@ -237,7 +237,7 @@ onEmpty(
       until: '2026-12-01',
       reason: 'Panne',
     };
-    says(await fills(bruno, late, { ...permission, until: '2026-11-30' }), 422, 'postérieure à la clôture');
+    says(await fills(bruno, late, { ...permission, until: '2026-11-30' }), 422, 'date de clôture de l’appel');
     says(await presses(bruno, await fills(bruno, late, permission), 'Retirer'), 200, 'Aucune autorisation');
     says(await sam.post(form, request), 422, 'pas ouvert');
     await fills(bruno, late, permission);

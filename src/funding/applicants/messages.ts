@@ -13,7 +13,7 @@ export const applicantWords = {
     en: 'Does your organisation already have an account?',
   },
   knownText: {
-    fr: 'Un SIRET ne donne pas accès aux dossiers existants. Demandez à un collègue de vous inviter. S’il est parti, écrivez au contact de l’appel, qui peut vous ajouter à la structure.',
+    fr: 'Un SIRET ne donne pas accès aux dossiers existants. Demandez à un collègue de vous inviter. Si ce collègue a quitté la structure, écrivez au contact de l’appel, qui peut vous ajouter à l’équipe.',
     en: 'Entering a SIRET does not give you access to existing applications. Ask a colleague to invite you. If they have left, write to the contact person for the call, who can add you to the organisation.',
   },
   strangerText: {

@@ -27,7 +27,7 @@ export const applicationWords = {
   decidedOn: { fr: 'Décision le', en: 'Decided on' },
   books: { fr: 'Comptes', en: 'Accounts' },
   realBooks: { fr: 'Réels', en: 'Real' },
-  rehearsalBooks: { fr: 'Répétition', en: 'Practice' },
+  rehearsalBooks: { fr: 'D’essai', en: 'Practice' },
   notManaged: { fr: 'vous ne gérez pas cette enveloppe', en: 'you do not manage this budget' },
   late: { fr: 'En retard', en: 'Late' },
   manager: { fr: 'En attente du gestionnaire', en: 'Waiting for the manager' },
@@ -148,8 +148,8 @@ export const expectedWords = {
   review: { fr: 'Le gestionnaire examine un rapport.', en: 'The manager is reviewing a report.' },
   pay: { fr: 'Montant à payer : {amount}.', en: 'Amount to pay: {amount}.' },
   repay: {
-    fr: 'Trop-perçu à rembourser : {amount}. Les versements dépassent la part financée des dépenses justifiées.',
-    en: 'Overpayment to repay: {amount}. Payments exceed the funded share of documented costs.',
+    fr: 'Trop-perçu à rembourser : {amount}. Les versements dépassent l’aide due pour les dépenses justifiées.',
+    en: 'Overpayment to repay: {amount}. The payments exceed the funding due for the documented costs.',
   },
 } as const;
 
@@ -229,15 +229,15 @@ export const stepLeads = {
   },
   award: {
     fr: 'Toutes les tranches sont engagées sur l’enveloppe. La décision, ses motifs et ses conditions deviennent publics.',
-    en: 'All instalments are committed from the budget. The decision, its reasons and its terms become public.',
+    en: 'The amount of all instalments is committed in the budget. The decision, its reasons and its terms become public.',
   },
   refuse: {
     fr: 'Le demandeur reçoit vos motifs. Un refus n’est pas publié. Vous pourrez le retirer en cas d’erreur.',
     en: 'The applicant receives your reasons. A refusal is not published. You can withdraw it if you make a mistake.',
   },
   withdrawRefusal: {
-    fr: 'La demande revient en instruction : vous pourrez l’attribuer, ou la refuser avec d’autres motifs. Le refus et sa lettre restent dans le dossier.',
-    en: 'The application goes back to review. You can then award it, or refuse it with other reasons. The refusal and its letter stay on the application’s page.',
+    fr: 'La demande revient en instruction : vous pourrez accorder l’aide, ou la refuser pour d’autres motifs. Le refus et sa lettre restent dans le dossier.',
+    en: 'The application goes back to review. You can then award the funding, or refuse it for other reasons. The refusal and its letter stay on the application’s page.',
   },
   withdraw: {
     fr: 'Vous pourrez déposer une autre demande tant que l’appel est ouvert.',
@@ -256,7 +256,7 @@ export const stepLeads = {
     en: 'Check that the agreement is complete and signed. No payment is possible until you accept it.',
   },
   reopenCopy: {
-    fr: 'La convention signée sera de nouveau à vérifier. C’est possible tant que rien n’a été payé.',
+    fr: 'La convention signée devra être vérifiée de nouveau. Vous pouvez annuler la vérification tant que rien n’a été payé.',
     en: 'The signed agreement will need to be checked again. You can only do this if nothing has been paid yet.',
   },
   reissue: {
@@ -292,7 +292,7 @@ export const stepLeads = {
     en: 'Change the amounts, the dates or the beneficiary. The award changes only once the amendment is approved.',
   },
   approveAmendment: {
-    fr: 'Une hausse est engagée sur l’enveloppe, une baisse lui est restituée. L’avenant devient public et le bénéficiaire est prévenu.',
+    fr: 'Si l’aide augmente, la différence est engagée sur l’enveloppe. Si elle diminue, la différence est rendue à l’enveloppe. L’avenant devient public et le bénéficiaire est prévenu.',
     en: 'Any increase is committed from the budget, and any decrease is returned to it. The amendment becomes public and the beneficiary is notified.',
   },
   abandonAmendment: {
@@ -326,7 +326,7 @@ export const stepWords = {
   checked: { fr: 'Conditions que vous avez vérifiées', en: 'Conditions that you have checked' },
   moreTranches: { fr: 'Ajouter une tranche', en: 'Add an instalment' },
   advanceHint: {
-    fr: 'Pour verser une avance, prévoyez au moins deux tranches : la première est alors payée sans justificatifs. Une tranche unique est payée sur dépenses justifiées.',
+    fr: 'Pour verser une avance, prévoyez au moins deux tranches : la première est alors payée sans justificatifs. Une tranche unique est payée sur présentation des justificatifs.',
     en: 'To pay an advance, plan at least two instalments: the first is then paid without receipts. A single instalment is paid only once receipts are provided.',
   },
   withAdvance: {
@@ -334,7 +334,7 @@ export const stepWords = {
     en: 'The first instalment is an advance, paid without receipts.',
   },
   noAdvance: {
-    fr: 'Cette aide sera payée sur dépenses justifiées. Pour verser une avance, proposez d’abord des conditions avec au moins deux tranches.',
+    fr: 'Cette aide sera payée sur présentation des justificatifs de dépenses. Pour verser une avance, proposez d’abord des conditions avec au moins deux tranches.',
     en: 'This award will be paid once receipts are provided. To pay an advance, first propose terms with at least two instalments.',
   },
   claimAdvance: {
@@ -342,7 +342,7 @@ export const stepWords = {
     en: 'The first instalment is an advance. To claim it, say how far the project has got. You can leave the spending and the receipts blank.',
   },
   claimOnCosts: {
-    fr: 'Cette aide est payée sur dépenses justifiées : indiquez le montant dépensé et joignez les justificatifs. Si vous avez besoin d’une avance, demandez au gestionnaire un avenant qui ajoute une seconde tranche.',
+    fr: 'Cette aide est payée sur justificatifs : indiquez le montant dépensé et joignez les justificatifs de dépenses. Si vous avez besoin d’une avance, demandez au gestionnaire un avenant qui ajoute une seconde tranche.',
     en: 'This award is paid on proof of spending. Enter the amount spent and attach the receipts. If you need an advance, ask the manager for an amendment that adds a second instalment.',
   },
   morePartners: { fr: 'Ajouter un co-investisseur', en: 'Add a co-investor' },
@@ -383,7 +383,7 @@ export const stepWords = {
   },
   outcome: { fr: 'Décision sur le rapport', en: 'Decision on the report' },
   payableHint: {
-    fr: 'À payer si le rapport est accepté : {limit} au plus. Le reste de la tranche demeure engagé.',
+    fr: 'Si le rapport est accepté, le paiement sera de {limit} au plus. Le reste de la tranche demeure engagé.',
     en: 'If the report is accepted, up to {limit} will be paid. The rest of the instalment stays committed.',
   },
   conclude: { fr: 'Enregistrer la décision', en: 'Save the decision' },

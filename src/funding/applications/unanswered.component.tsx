@@ -5,7 +5,7 @@ import type { Application } from '../model/application.rules.ts';
 import { exchangesPath } from '../model/paths.rules.ts';
 
 export const unansweredWords = {
-  unanswered: { fr: 'Demande de complément sans réponse', en: 'Unanswered request' },
+  unanswered: { fr: 'Demande de complément sans réponse', en: 'Unanswered request for information' },
   unansweredText: {
     fr: 'Vous attendez encore un document ou une réponse du demandeur. Vous pouvez attendre, ou décider quand même.',
     en: 'You are still waiting for a document or a reply from the applicant. You can wait, or decide anyway.',

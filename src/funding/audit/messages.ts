@@ -14,7 +14,7 @@ export const auditWords = {
   verify: { fr: 'Vérifier les comptes', en: 'Verify the accounts' },
   drawn: { fr: 'Établi le', en: 'Generated on' },
   sums: { fr: 'Montants engagés et payés', en: 'Amounts committed and paid' },
-  funded: { fr: 'Ouverts', en: 'Opened' },
+  funded: { fr: 'Ouverts', en: 'Granted' },
   credits: { fr: 'Disponibles', en: 'Available' },
   whom: { fr: 'Bénéficiaires, décisions et résultats', en: 'Beneficiaries, decisions and results' },
   decision: { fr: 'Décision', en: 'Decision' },
@@ -23,7 +23,7 @@ export const auditWords = {
   noPayment: { fr: 'Aucun paiement.', en: 'No payment.' },
   late: { fr: 'Retards', en: 'Overdue items' },
   noLate: { fr: 'Aucun retard à cette date.', en: 'Nothing was overdue on that date.' },
-  agreement: { fr: 'convention à accepter', en: 'agreement to accept' },
+  agreement: { fr: 'convention à accepter', en: 'agreement awaiting acceptance' },
   tranche: { fr: 'rapport de la tranche', en: 'report for instalment' },
   final: { fr: 'rapport final', en: 'final report' },
   dueOn: { fr: (day: string) => `échéance du ${day}`, en: (day: string) => `due on ${day}` },
@@ -41,7 +41,7 @@ export const auditWords = {
   },
   proof: { fr: 'Preuve', en: 'Proof' },
   head: {
-    fr: 'Empreinte du journal à l’établissement du rapport',
+    fr: 'Empreinte du journal lors de la création du rapport',
     en: 'Checksum of the audit log when the report was generated',
   },
   moved: {
@@ -57,7 +57,7 @@ export const auditWords = {
 export const proofWords = {
   title: { fr: 'Vérifier les comptes', en: 'Verify the accounts' },
   lead: {
-    fr: 'La vérification recalcule toutes les enveloppes, réelles ou de répétition, depuis la première écriture.',
+    fr: 'La vérification recalcule toutes les enveloppes, réelles ou d’essai, depuis la première écriture.',
     en: 'The check recalculates all real and practice budgets from the first entry.',
   },
   intact: {
@@ -67,7 +67,7 @@ export const proofWords = {
   },
   broken: { fr: 'Les comptes présentent une anomalie.', en: 'The accounts contain an error.' },
   advice: {
-    fr: 'Suspendez les paiements et faites comparer la base à sa dernière sauvegarde.',
+    fr: 'Suspendez les paiements et faites comparer la base de données à sa dernière sauvegarde.',
     en: 'Suspend payments and have the database compared with its last backup.',
   },
   checked: { fr: 'Contrôles effectués', en: 'Checks performed' },
@@ -95,7 +95,7 @@ export const checkWords: readonly Said[] = [
     en: 'The stored balances match the entries.',
   },
   {
-    fr: 'Chaque paiement a été approuvé par une seconde personne, et fait une seule fois.',
+    fr: 'Chaque paiement a été approuvé par une seconde personne et n’a été effectué qu’une fois.',
     en: 'Each payment was approved by a second person, and made only once.',
   },
   {
@@ -162,7 +162,7 @@ const faultWords: Record<BooksFault['fault'], Said> = {
   ROW_MISSING: { fr: '{text} a disparu.', en: '{text} has disappeared.' },
   SENDING_DIFFERS: {
     fr: 'L’envoi de l’ordre {text} à la banque ne correspond pas au journal.',
-    en: 'The record of payment order {text} being sent to the bank does not match the audit log.',
+    en: 'Payment order {text}: the record of its transmission to the bank does not match the audit log.',
   },
   PIECES_DIFFER: {
     fr: 'Les justificatifs de l’apport en nature {text} ne sont plus ceux qui ont été déposés.',

@@ -82,7 +82,7 @@ onPeople(
     await runSql(ctx, 'delete from funding.approval');
     assert.match(
       (await visitor().get(`/en${path}`)).text,
-      /Accounts intact: 7 entries\. Verified on .*2026.*, up to row no\. \d+ of the audit log\. Later additions and changes have not been verified/,
+      /Accounts intact: 7 entries\. Verified on .*2026.*, up to entry no\. \d+ of the audit log\. Later additions and changes have not been verified/,
     );
     assert.match(
       (await visitor().get(`/en${path}?maintenant=1`)).text,

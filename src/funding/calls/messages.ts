@@ -31,7 +31,7 @@ export const callWords = {
   optional: { fr: 'Facultatif', en: 'Optional' },
   closingRule: {
     fr: 'Les demandes sont acceptées jusqu’à 23 h 59 min 59 s le dernier jour, dans le fuseau horaire du site. L’heure de réception fait foi.',
-    en: 'Applications are accepted until 23:59:59 on the last day, in this site’s time zone. The deadline applies to the time they are received.',
+    en: 'Applications must be received by 23:59:59 on the last day, in this site’s time zone.',
   },
   rulesFile: { fr: 'Règlement', en: 'Rules document' },
   newRulesFile: { fr: 'Nouveau règlement', en: 'New rules document' },
@@ -43,7 +43,7 @@ export const callWords = {
   addRules: { fr: 'Joindre le règlement', en: 'Attach the rules' },
   addRulesLead: {
     fr: 'Si vous ne joignez pas de règlement, les demandeurs peuvent télécharger la page de l’appel en PDF.',
-    en: 'If you do not attach one, applicants can download the call’s page as a PDF instead.',
+    en: 'If you do not attach a rules document, applicants can download the call’s page as a PDF instead.',
   },
   rulesAdded: { fr: 'Le règlement est publié.', en: 'The rules document is published.' },
   rulesReplaced: {
@@ -98,8 +98,8 @@ export const callWords = {
   track: { fr: 'Volet', en: 'Track' },
   tracks: { fr: 'Volets', en: 'Tracks' },
   tracksNote: {
-    fr: 'En euros. Le plafond s’applique au total reçu par un même SIREN dans le volet.',
-    en: 'In euros. The maximum applies to the total that one SIREN receives in the track.',
+    fr: 'En euros. Le plafond s’applique au total reçu par un même bénéficiaire (même SIREN) dans le volet.',
+    en: 'In euros. The maximum applies to the total that one beneficiary (same SIREN) receives in the track.',
   },
   trackName: { fr: 'Nom du volet', en: 'Name of the track' },
   min: { fr: 'Plancher', en: 'Minimum' },
@@ -116,7 +116,7 @@ export const callWords = {
   },
   perCent: { fr: 'En pourcentage.', en: 'As a percentage.' },
   acceptMonths: { fr: 'Délai pour accepter, en mois', en: 'Time allowed to accept, in months' },
-  threshold: { fr: 'Seuil de la convention signée', en: 'Threshold for a signed agreement' },
+  threshold: { fr: 'Seuil imposant une convention signée', en: 'Threshold for a signed agreement' },
   thresholdLaw: {
     fr: 'Total des subventions d’une année à un même bénéficiaire (loi 2000-321, art. 10 ; décret 2001-495, art. 1).',
     en: 'Total grants to one beneficiary in one year (law 2000-321, art. 10; decree 2001-495, art. 1).',
@@ -161,7 +161,7 @@ export const callWords = {
   },
   deMinimis: { fr: 'Aides de minimis reçues ailleurs', en: 'De minimis aid received elsewhere' },
   deMinimisHint: {
-    fr: 'En euros, depuis le {day}, entreprises liées comprises ; 0 s’il n’y en a pas. Plafond : {limit} (règlement (UE) {text}).',
+    fr: 'Total en euros depuis le {day}, entreprises liées comprises. Saisissez 0 si vous n’en avez pas reçu. Plafond : {limit} (règlement (UE) {text}).',
     en: 'In euros, since {day}, including linked enterprises. Enter 0 if there is none. Ceiling: {limit} (Regulation (EU) {text}).',
   },
   attests: {
@@ -191,6 +191,6 @@ export const versionWords = {
   version: { fr: (number: number) => `version ${number}`, en: (number: number) => `version ${number}` },
   versionOn: {
     fr: (number: number, day: string) => `Version ${number} du ${day}`,
-    en: (number: number, day: string) => `Version ${number} of ${day}`,
+    en: (number: number, day: string) => `Version ${number}, dated ${day}`,
   },
 } as const;

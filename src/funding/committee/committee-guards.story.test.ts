@@ -63,7 +63,7 @@ async function name(world: World, who: string, by = 'operator') {
 }
 
 story('whom the secretariat seats voids the vote, and counts from their naming on', async (world) => {
-  await approvesNothing(world, 'VOTE_INTRUDED', /À inscrire.*non nommée par l’opérateur/, {
+  await approvesNothing(world, 'VOTE_INTRUDED', /À inscrire.*pas nommée par l’opérateur/, {
     convened: (clerk) => seat(clerk, 'auditor', '2026-11-24'),
   });
   assert.equal((await name(world, 'auditor', 'fund-manager')).status, 403);
@@ -94,7 +94,7 @@ story('a manager who presides voids the vote, even resigning at once, and is nev
 story('an interest acquired after the referral voids the vote; the next keeps it out', async (world) => {
   const organisation = (await new Stage(world.ctx).application(id)).organisationId;
   const administrator = await world.enter('mandate/administrator');
-  await approvesNothing(world, 'VOTE_INTERESTED', /À inscrire.*un rôle chez le demandeur/, {
+  await approvesNothing(world, 'VOTE_INTERESTED', /À inscrire.*un rôle dans l’organisation du demandeur/, {
     convened: () => grant(administrator, 'comite-4', { organisation, role: 'beneficiary' }),
   });
   await committeeVotes(world, slug, 'for');

@@ -60,7 +60,7 @@ story('a majority of the room that fails the recount is not « adopté » in the
   assert.deepEqual(await refusalsAfter(world, { ballots: ['against', 'for', 'for'] }), ['VOTE_SHORT']);
   const manager = await world.enter('mandate/fund-manager');
   const { text } = await manager.get('/conseil/seances/seance-1/proces-verbal');
-  assert.match(text, /non adopté.*pas la majorité parmi les membres nommés/i);
+  assert.match(text, /non adopté.*pas obtenu la majorité des membres nommés/i);
   assert.doesNotMatch(text, /adopté à la majorité/i);
 });
 

@@ -14,7 +14,7 @@ export const committeeWords = {
   },
   constitute: { fr: 'Constituer le comité', en: 'Set up the committee' },
   constituteLead: {
-    fr: 'Chaque membre se connectera avec son adresse électronique. Sa qualité est publiée, mais pas son nom.',
+    fr: 'Chaque membre se connectera avec son adresse électronique. La qualité des membres est publiée, mais pas leur nom.',
     en: 'Each member will sign in with their e-mail address. Their position is published, but not their name.',
   },
   constituted: { fr: 'Constitué le {day} : {text}.', en: 'Set up on {day}: {text}.' },
@@ -40,7 +40,7 @@ export const committeeWords = {
     fr: 'Transmettez cet acte au secrétariat, qui libérera le siège.',
     en: 'Send this decision to the secretariat, which will record the seat as vacant.',
   },
-  noneNamed: { fr: 'Aucune nomination n’est en cours.', en: 'There are no current appointments.' },
+  noneNamed: { fr: 'Aucun membre n’est actuellement nommé.', en: 'There are no current appointments.' },
   revoked: { fr: 'Nominations révoquées', en: 'Revoked appointments' },
   revokedOn: { fr: '{text}, le {day}', en: '{text}, on {day}' },
   unseated: {
@@ -70,8 +70,8 @@ export const committeeWords = {
   },
   refer: { fr: 'Inscrire à l’ordre du jour', en: 'Put on the agenda' },
   referLead: {
-    fr: 'Les membres pourront lire les conditions proposées et les réponses du demandeur, sauf s’ils ont un rôle chez ce demandeur. Vous assurerez le secrétariat.',
-    en: 'Members can read the proposed terms and the applicant’s answers, unless they have a role with that applicant. You will act as secretary.',
+    fr: 'Les membres pourront lire les conditions proposées et les réponses du demandeur, sauf s’ils ont un rôle dans son organisation. Vous assurerez le secrétariat.',
+    en: 'Members can read the proposed terms and the applicant’s answers, unless they have a role in the applicant’s organisation. You will act as secretary.',
   },
   joinsDraft: {
     fr: 'Ces dossiers seront ajoutés à la séance en préparation.',
@@ -82,7 +82,7 @@ export const committeeWords = {
   place: { fr: 'Lieu', en: 'Place' },
   files: { fr: 'Dossiers', en: 'Applications' },
   filesNote: {
-    fr: 'Un vote ne vaut que pour la proposition soumise. Un nouveau vote est nécessaire si la proposition, l’objet ou la note du point sont modifiés.',
+    fr: 'Un vote ne vaut que pour la proposition soumise. Un nouveau vote est nécessaire si vous modifiez la proposition, ou bien l’objet ou la note du point de l’ordre du jour.',
     en: 'A vote applies only to the terms submitted. A new vote is needed if you change the terms, or the subject or note of the agenda item.',
   },
   noFiles: {
@@ -99,7 +99,7 @@ export const committeeWords = {
   sitting: { fr: 'Séance', en: 'Meeting' },
   next: { fr: 'Prochaine étape', en: 'Next step' },
   managerCannotName: {
-    fr: 'Vous gérez cette enveloppe : une autre personne de l’opérateur doit choisir les membres de son comité.',
+    fr: 'Vous gérez cette enveloppe : les membres de son comité doivent être choisis par une autre personne de l’équipe de l’opérateur.',
     en: 'You manage this budget, so someone else from the operator’s team must choose the members of its committee.',
   },
   convene: { fr: 'Convoquer le comité', en: 'Convene the committee' },
@@ -124,7 +124,7 @@ export const sittingStateNames = {
 
 export const minutesStateNames = {
   draft: {
-    fr: 'Projet : le secrétariat ne l’a pas encore arrêté.',
+    fr: 'Projet de procès-verbal, pas encore arrêté par le secrétariat.',
     en: 'Draft, not yet finalised by the secretariat.',
   },
   settled: {
@@ -162,11 +162,11 @@ export const committeeRefusals = {
   HOUR_INVALID: { fr: 'Saisissez une heure, par exemple 14h30.', en: 'Enter a time, for example 14:30.' },
   AGENDA_MOVED: {
     fr: 'Un dossier ou la séance a changé entre-temps. Vérifiez, puis renvoyez le formulaire.',
-    en: 'An application or the meeting has changed. Check it, then send the form again.',
+    en: 'An application or the meeting has changed. Check the details, then send the form again.',
   },
   PRESIDENT_INTERESTED: {
-    fr: 'La personne qui préside a un rôle chez ce demandeur. Demandez à l’administrateur de confier la présidence à un autre membre.',
-    en: 'The chair has a role with this applicant. Ask the administrator to make another member chair.',
+    fr: 'La personne qui préside a un rôle dans l’organisation du demandeur. Demandez à l’administrateur de confier la présidence à un autre membre.',
+    en: 'The chair has a role in the applicant’s organisation. Ask the administrator to make another member chair.',
   },
 } as const;
 

@@ -13,7 +13,7 @@ export const mailWords = {
     en: 'An application for {amount} was submitted on {day}.',
   },
   receipt: {
-    fr: 'Votre demande de {amount} a été déposée le {day}, sous le numéro {text}. Le récépissé est à télécharger sur sa page.',
+    fr: 'Votre demande de {amount} a été déposée le {day}, sous le numéro {text}. Vous pouvez télécharger le récépissé sur la page de la demande.',
     en: 'Your application for {amount} was submitted on {day}. Its reference number is {text}. You can download the receipt from the application’s page.',
   },
   awarded: {

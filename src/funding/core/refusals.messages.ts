@@ -132,12 +132,12 @@ export const fundingRefusals = {
     en: 'This amount has too many decimal places. The maximum for this currency is {text}.',
   },
   NUMBER_UNCLEAR: {
-    fr: 'Ce nombre peut se lire de deux façons. Saisissez la valeur en euros, écrivez les milliers sans séparateur, ou ajoutez un zéro aux décimales du taux.',
+    fr: 'Ce nombre est ambigu : le séparateur peut indiquer des milliers ou des décimales. Saisissez la valeur en euros, écrivez les milliers sans séparateur, ou ajoutez un zéro après la dernière décimale du taux.',
     en: 'This number is ambiguous. Enter the value in euros, remove the thousands separator, or add a zero after the last decimal of the exchange rate.',
   },
   RATE_MISMATCH: {
     fr: 'Ce montant et ce taux donnent {amount}, soit plus de {share} d’écart. Vérifiez que vous avez saisi le taux pour 1 €.',
-    en: 'This amount and exchange rate come to {amount}, a difference of more than {share}. Check that you entered the rate for one euro.',
+    en: 'At this exchange rate, the amount comes to {amount}, which differs from the value in euros by more than {share}. Check that you entered the rate for one euro.',
   },
   RECEIPT_WORTHLESS: {
     fr: 'La valeur en euros serait nulle ou trop grande. Vérifiez le montant et le taux.',
@@ -194,7 +194,7 @@ export const fundingRefusals = {
   },
   OVER_PROJECT_COST: {
     fr: 'Le total des tranches est de {amount}. L’appel finance au plus {share} du coût du projet, soit {limit}.',
-    en: 'The instalments add up to {amount}. The call funds at most {share} of the project’s cost, which is {limit}.',
+    en: 'The instalments add up to {amount}, but the call funds at most {limit} ({share} of the project’s cost).',
   },
   OVER_ASKED: {
     fr: 'Le total des tranches est de {amount} ; la demande est de {limit}.',
@@ -223,7 +223,7 @@ export const fundingRefusals = {
   },
   PRIVATE_SHARE: {
     fr: 'Les apports privés connus s’élèvent à {amount} sur un total de {limit} ; l’appel en exige {share}.',
-    en: 'Known private contributions are {amount} out of a total of {limit}; the call requires {share}.',
+    en: 'Known private contributions are {amount} out of a total of {limit}, but the call requires a private share of at least {share}.',
   },
   ...voidVotes,
   NO_VOTE: {
@@ -349,7 +349,7 @@ export const fundingRefusals = {
   },
   REPLY_AWAITED: {
     fr: 'Le bénéficiaire peut répondre jusqu’au {day}. Attendez sa réponse ou la fin de ce délai (code des relations entre le public et l’administration, art. L122-1).',
-    en: 'The beneficiary can reply until {day}. Wait for the reply or for that date to pass (Code of relations between the public and the administration, art. L122-1).',
+    en: 'The beneficiary can reply until {day}. Wait for the reply or for that date to pass (French Code of Relations between the Public and the Administration, art. L122-1).',
   },
   UNDER_SETTLED: {
     fr: 'Le titre de recette passerait à {amount}, mais {limit} sont déjà encaissés ou passés en perte.',

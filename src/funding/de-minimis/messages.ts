@@ -13,7 +13,7 @@ export const differenceWords = {
   },
   otherHidden: {
     fr: 'Le même bénéficiaire a déclaré un montant plus élevé au cours des trois dernières années, pour une enveloppe que vous ne gérez pas. L’opérateur peut voir ce montant.',
-    en: 'The same beneficiary declared more in the last three years, for a budget that you do not manage. The operator can see that amount.',
+    en: 'In the last three years, the same beneficiary declared a higher amount when applying to a budget that you do not manage. The operator can see that amount.',
   },
   total: {
     fr: 'Avec le montant le plus élevé et cette aide, le total sur trois ans serait de {amount}, pour un plafond de {limit}.',
@@ -22,7 +22,7 @@ export const differenceWords = {
   seeOther: { fr: 'Voir l’autre demande', en: 'See the other application' },
   checked: {
     fr: 'Montant retenu le {day} : {amount}. Motif : {text}',
-    en: 'Amount to count, set on {day}: {amount}. Reason: {text}',
+    en: 'Amount taken into account, set on {day}: {amount}. Reason: {text}',
   },
   explain: { fr: 'Expliquer l’écart', en: 'Explain the difference' },
   edit: { fr: 'Modifier l’explication', en: 'Edit the explanation' },
@@ -30,7 +30,7 @@ export const differenceWords = {
     fr: 'Demandez au bénéficiaire le détail de ses aides. Le montant retenu remplace sa déclaration dans le calcul du plafond.',
     en: 'Ask the beneficiary for a breakdown of the aid they have received. The amount you enter is used instead of their declared amount when checking the ceiling.',
   },
-  counted: { fr: 'Montant retenu, en euros', en: 'Amount to count, in euros' },
+  counted: { fr: 'Montant retenu, en euros', en: 'Amount to take into account, in euros' },
   countedHint: {
     fr: 'Les aides de minimis reçues ailleurs depuis le {day}.',
     en: 'De minimis aid received elsewhere since {day}.',

@@ -85,7 +85,7 @@ story(
     const file = await anotherFile(world, { until: 'proposed', tranches: [4000, 8000] });
     const manager = await world.enter('mandate/fund-manager');
     const address = `${bulkPaths.award}?${ticked(file, fileOf('filed'), fileOf('loan'))}`;
-    says(await manager.get(bulkPaths.award), 200, 'Aucun dossier à décider');
+    says(await manager.get(bulkPaths.award), 200, 'Aucun dossier de cette sélection');
     says(
       await fills(manager, address, { rate: '120', reasons: 'À garder' }),
       422,

@@ -12,8 +12,8 @@ export const bulkWords = {
     en: 'Each applicant receives a letter with your reasons. A refusal is not published. You can withdraw it if you make a mistake.',
   },
   selected: {
-    fr: (count: number) => `${counted(count, 'fr', 'dossier')} à décider`,
-    en: (count: number) => `${counted(count, 'en', 'application')} to decide`,
+    fr: (count: number) => `${counted(count, 'fr', 'dossier')} en attente de décision`,
+    en: (count: number) => `${counted(count, 'en', 'application')} awaiting a decision`,
   },
   leftOut: {
     fr: (count: number) =>
@@ -46,7 +46,7 @@ export const bulkWords = {
   },
   terms: { fr: 'Dossiers sans conditions proposées', en: 'Applications with no proposed terms' },
   termsHint: {
-    fr: 'Si aucune avance n’est prévue, l’aide est versée en une seule tranche. Une subvention est alors payée sur dépenses justifiées.',
+    fr: 'Si aucune avance n’est prévue, l’aide est versée en une seule tranche. Une subvention est alors payée sur présentation des justificatifs.',
     en: 'If there is no advance, the award is paid in a single instalment. For a grant, receipts are then required before payment.',
   },
   advance: advanceName,
@@ -118,7 +118,7 @@ export const bulkRefusals = {
     en: 'Enter an advance of less than 100%.',
   },
   NONE_SELECTED: {
-    fr: 'Aucun dossier à décider dans cette sélection. Revenez à la liste et cochez des dossiers en attente de décision.',
+    fr: 'Aucun dossier de cette sélection n’est en attente de décision. Revenez à la liste et cochez des dossiers en attente de décision.',
     en: 'There is nothing to decide in this selection. Go back to the list and tick applications that are awaiting a decision.',
   },
   TOO_MANY: {

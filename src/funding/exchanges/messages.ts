@@ -17,7 +17,7 @@ export const exchangeWords = {
   incorrect: { fr: 'Une correction du formulaire', en: 'A correction to the form' },
   expected: { fr: 'Complément attendu', en: 'Information needed' },
   message: { fr: 'Message au demandeur', en: 'Message to the applicant' },
-  again: { fr: 'Relancer le demandeur', en: 'Ask again' },
+  again: { fr: 'Relancer le demandeur', en: 'Follow up with the applicant' },
   sent: { fr: 'Votre message est enregistré.', en: 'Your message is saved.' },
   corrected: { fr: 'La correction est enregistrée.', en: 'The correction is saved.' },
   correctionLead: {
@@ -73,7 +73,7 @@ export const exchangeRefusals = {
   },
   NOT_ANSWERED: {
     fr: 'Le demandeur n’a pas encore répondu : la demande de complément peut seulement être retirée.',
-    en: 'The applicant has not replied yet, so you can only withdraw the request.',
+    en: 'The applicant has not replied yet, so the only way to close this request is to withdraw it.',
   },
   ALREADY_DECIDED: {
     fr: 'La décision est prise : le formulaire ne peut plus être corrigé.',

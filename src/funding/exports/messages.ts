@@ -47,8 +47,8 @@ export const absenceWords = {
   no_value: { fr: 'Sa valeur n’est pas connue.', en: 'Its value is not known.' },
   no_siret: { fr: 'Le SIRET d’une des parties n’est pas connu.', en: 'One party’s SIRET is not known.' },
   under_threshold: {
-    fr: 'Le total de l’année ne franchit pas le seuil.',
-    en: 'The year’s total does not pass the threshold.',
+    fr: 'Le total annuel attribué à ce bénéficiaire ne franchit pas le seuil.',
+    en: 'The beneficiary’s total for the year does not pass the threshold.',
   },
   not_agreed: { fr: 'Sa convention n’est pas encore acceptée.', en: 'Its agreement is not accepted yet.' },
 } as const;
@@ -71,7 +71,7 @@ export const formatWords = {
       investments,
       { fr: 'les montants payés ou remboursés', en: 'amounts paid or repaid' },
       {
-        fr: 'les régimes notifiés à la Commission européenne : Totem n’en enregistre pas, et cette colonne obligatoire dit toujours « non »',
+        fr: 'les régimes notifiés à la Commission européenne : Totem n’en enregistre pas, et la colonne obligatoire correspondante contient toujours « non »',
         en: 'schemes notified to the European Commission: Totem records none, and this required column always says “non”',
       },
     ],
@@ -90,8 +90,8 @@ export const formatWords = {
       investments,
       inKind,
       {
-        fr: 'le préfixe « 360G » des éditeurs inscrits : les identifiants reposent sur le SIREN du financeur',
-        en: 'the “360G” prefix of registered publishers: identifiers are based on the funder’s SIREN',
+        fr: 'le préfixe « 360G », réservé aux organismes inscrits à 360Giving : les identifiants reposent sur le SIREN du financeur',
+        en: 'the “360G” prefix, which is for publishers registered with 360Giving: identifiers are based on the funder’s SIREN',
       },
     ],
   },

@@ -43,7 +43,7 @@ export const topicNames = {
   pariPassu: { fr: 'Pari passu', en: 'Pari passu' },
   public: { fr: 'Apport public', en: 'Public contribution' },
   private: { fr: 'Apport privé', en: 'Private contribution' },
-  round: { fr: 'Tour de table', en: 'Total round' },
+  round: { fr: 'Tour de table', en: 'Funding round total' },
   results: { fr: 'Résultats déclarés', en: 'Results declared' },
   costShare: { fr: 'Part du coût financée', en: 'Share of the cost funded' },
   laureates: { fr: 'Lauréats', en: 'Winners' },
@@ -105,7 +105,7 @@ export const factRefusals = {
   },
   SOURCE_REQUIRED: {
     fr: 'Citez une source. Elle est obligatoire, sauf pour une information non établie et sans montant.',
-    en: 'Cite a source. You can only leave it out if the item is unconfirmed and has no amount.',
+    en: 'Cite a source. A source is optional only if the item is marked “not established” and has no amount.',
   },
   FACT_EMPTY: {
     fr: 'Saisissez un montant, une date ou une précision.',

@@ -30,7 +30,7 @@ async function send(who: Visitor, fields: Fields, file?: File) {
 
 story('FND-13, FND-14: cash and kind are never summed, and what has no amount is said so', async (world) => {
   const { text } = await world.visitor().get(path);
-  assert.match(text, /400 000 € 24 000 €, sans compter 1 apport de valeur non connue/);
+  assert.match(text, /400 000 € 24 000 €, sans compter 1 apport dont la valeur n’est pas connue/);
   assert.match(text, /Apports promis, non chiffrés.*Métro/);
   assert.doesNotMatch(text, /424 000|Contre-passer/);
 });

@@ -6,13 +6,13 @@ export const inKindWords = {
   },
   sides: { fr: 'Aides en argent et en nature', en: 'Cash and in-kind support' },
   sidesNote: {
-    fr: 'Bénéficiaires d’un apport en nature au {day}. En argent : montant attribué à leur SIRET dans le grand livre, annulations déduites. En nature : valeur estimée des apports ci-dessous, hors contre-passations.',
-    en: 'Recipients of in-kind contributions as of {day}. In cash: amount awarded to their SIRET in the ledger, less cancellations. In kind: estimated value of the contributions below, excluding reversals.',
+    fr: 'Bénéficiaires d’un apport en nature au {day}. En argent : montant des aides attribuées au même SIRET d’après le grand livre, annulations déduites. En nature : valeur estimée des apports ci-dessous, hors contre-passations.',
+    en: 'Recipients of in-kind contributions as of {day}. “In cash” is the amount awarded to their SIRET in the ledger, less cancellations. “In kind” is the estimated value of the contributions below, excluding reversals.',
   },
   cash: { fr: 'En argent', en: 'In cash' },
   kind: { fr: 'En nature', en: 'In kind' },
   partly: {
-    fr: '{amount}, sans compter {text} de valeur non connue',
+    fr: '{amount}, sans compter {text} dont la valeur n’est pas connue',
     en: '{amount}, excluding {text} of unknown value',
   },
   one: { fr: 'apport', en: 'contribution' },
@@ -64,7 +64,7 @@ export const inKindWords = {
   find: { fr: 'Chercher', en: 'Search' },
   books: { fr: 'Comptes', en: 'Accounts' },
   real: { fr: 'Comptes réels', en: 'Real accounts' },
-  rehearsal: { fr: 'Comptes de répétition', en: 'Practice accounts' },
+  rehearsal: { fr: 'Comptes d’essai', en: 'Practice accounts' },
   add: { fr: 'Inscrire un apport', en: 'Record a contribution' },
   addLead: {
     fr: 'Tout sera public, sauf les fichiers, réservés à l’opérateur, à l’équipe du programme et aux auditeurs.',

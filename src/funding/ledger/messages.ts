@@ -30,7 +30,7 @@ export const entryWords = {
   reversedBy: { fr: 'Contre-passée par', en: 'Reversed by' },
   journal: { fr: 'Journal', en: 'Audit log' },
   seal: { fr: 'Voir cette écriture dans le journal', en: 'View this entry in the audit log' },
-  lines: { fr: 'Lignes de l’écriture', en: 'Lines of the entry' },
+  lines: { fr: 'Lignes de l’écriture', en: 'Entry lines' },
   linesNote: {
     fr: 'Le montant passe du compte crédité au compte débité, dans chaque livre concerné : autorisations, crédits, retours.',
     en: 'The amount moves from the credited account to the debited account in each ledger concerned: authorisations, appropriations, returns.',
@@ -57,7 +57,7 @@ export const envelopeFormWords = {
   },
   books: { fr: 'Comptes', en: 'Accounts' },
   real: { fr: 'Réels', en: 'Real' },
-  rehearsal: { fr: 'De répétition', en: 'Practice' },
+  rehearsal: { fr: 'D’essai', en: 'Practice' },
   first: { fr: 'Premières autorisations d’engagement', en: 'Initial commitment authorisations' },
   credits: { fr: 'Crédits de paiement, en euros', en: 'Payment appropriations, in euros' },
   creditsHint: {
@@ -81,7 +81,7 @@ export const envelopeFormWords = {
   close: { fr: 'Clore une période', en: 'Close a period' },
   closeLead: {
     fr: 'Vous ne pourrez plus ajouter d’écriture datée de ce jour ou d’un jour antérieur. La clôture est définitive : rapprochez d’abord les relevés bancaires.',
-    en: 'You will no longer be able to add entries on or before this date. This cannot be undone, so reconcile the bank statements first.',
+    en: 'You will no longer be able to add entries dated on or before this day. This cannot be undone, so reconcile the bank statements first.',
   },
   through: { fr: 'Dernier jour de la période', en: 'Last day of the period' },
   entrust: { fr: 'Changer de gestionnaire', en: 'Change the manager' },

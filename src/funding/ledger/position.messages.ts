@@ -53,11 +53,11 @@ export const lookWords = {
   },
   promise: { fr: 'Paiements prévus et réalisés', en: 'Planned and actual payments' },
   promiseNote: {
-    fr: 'Échu : les tranches dont la date prévue est atteinte, hors annulations et garanties non appelées.',
-    en: 'Due: instalments whose planned date has been reached, excluding cancellations and guarantees not called.',
+    fr: 'La colonne « Échu » totalise les tranches dont la date prévue est atteinte, hors annulations et garanties non appelées.',
+    en: '“Due” is the total of instalments whose planned date has been reached, excluding cancellations and guarantees that have not been called on.',
   },
   promised: { fr: 'Annoncé', en: 'Announced' },
-  promisedFor: { fr: 'Premier paiement annoncé', en: 'First payment announced' },
+  promisedFor: { fr: 'Premier paiement annoncé', en: 'Announced date of first payment' },
   firstPaid: { fr: 'Premier paiement effectué', en: 'First payment made' },
   notYet: { fr: 'pas encore', en: 'not yet' },
   daysLate: {
@@ -115,7 +115,7 @@ export const portfolioWords = {
   },
   none: {
     fr: 'Le portefeuille est vide à cette date. Les aides autres que les subventions y figurent dès leur attribution.',
-    en: 'The portfolio is empty on this date. Awards other than grants appear here once decided.',
+    en: 'The portfolio is empty on this date. Awards other than grants appear here as soon as they are made.',
   },
   holdings: { fr: 'Lignes du portefeuille', en: 'Portfolio holdings' },
   note: {
@@ -125,11 +125,11 @@ export const portfolioWords = {
   writtenOff: { fr: 'Passé en perte', en: 'Written off' },
   gain: { fr: 'Plus-value', en: 'Gain on sales' },
   stake: { fr: 'Part du capital à l’entrée', en: 'Initial stake' },
-  seat: { fr: 'Siège', en: 'Seat' },
+  seat: { fr: 'Siège', en: 'Seat on a governing body' },
   leverage: { fr: 'Effet de levier', en: 'Leverage' },
   perEuro: {
     fr: (sum: string) => `${sum} d’argent privé pour 1 € public`,
-    en: (sum: string) => `${sum} of private money for each public euro`,
+    en: (sum: string) => `${sum} of private money for every €1 of public money`,
   },
   partial: {
     fr: '(partiel : certains apports ne sont pas connus)',

@@ -26,7 +26,7 @@ export function mayConstitute(hand: ActionContext, envelope: Envelope): boolean 
 
 export const voidVotes = {
   VOTE_INTRUDED: {
-    fr: 'Le dernier vote n’est pas valable : une personne non nommée par l’opérateur, révoquée ou gestionnaire de l’enveloppe a siégé ou présidé.',
+    fr: 'Le dernier vote n’est pas valable : une personne a siégé ou présidé alors qu’elle n’était pas nommée par l’opérateur, avait été révoquée ou gérait l’enveloppe.',
     en: 'The last vote is not valid: one of the members or the chair was not appointed by the operator, had their appointment revoked or manages the budget.',
   },
   VOTE_INQUORATE: {
@@ -34,11 +34,11 @@ export const voidVotes = {
     en: 'The last vote is not valid: too few of the members appointed by the operator cast their own vote. Proxies, shows of hands and secret ballots do not count.',
   },
   VOTE_SHORT: {
-    fr: 'Le dernier vote n’est pas valable : il n’a pas la majorité parmi les membres nommés par l’opérateur. Un membre qui n’a pas voté lui-même est compté contre. Une présidence choisie par le secrétariat n’a pas de voix prépondérante.',
+    fr: 'Le dernier vote n’est pas valable : la proposition n’a pas obtenu la majorité des membres nommés par l’opérateur. Un membre qui n’a pas voté lui-même est compté comme votant contre. Un président choisi par le secrétariat n’a pas de voix prépondérante.',
     en: 'The last vote is not valid: it did not win a majority of the members appointed by the operator. Members who did not cast their own vote are counted as voting against. A chair chosen by the secretariat has no casting vote.',
   },
   VOTE_INTERESTED: {
-    fr: 'Le dernier vote n’est pas valable : un membre avait un rôle chez le demandeur et ne s’est pas déporté.',
-    en: 'The last vote is not valid: a member had a role with the applicant and did not recuse themselves.',
+    fr: 'Le dernier vote n’est pas valable : un membre avait un rôle dans l’organisation du demandeur et ne s’est pas déporté.',
+    en: 'The last vote is not valid: a member had a role in the applicant’s organisation and did not recuse themselves.',
   },
 } as const;

@@ -30,7 +30,7 @@ export const pastWords = {
   yes: { fr: 'Oui', en: 'Yes' },
   no: { fr: 'Non', en: 'No' },
   inviteLead: {
-    fr: 'Cette personne pourra indiquer le compte bancaire et remettre le rapport nécessaires au paiement du solde.',
+    fr: 'Cette personne pourra indiquer le compte bancaire et remettre le rapport. Les deux sont nécessaires pour payer le solde.',
     en: 'This person will be able to enter the bank details and submit the report required for the balance to be paid.',
   },
 } as const;
@@ -136,7 +136,7 @@ export const rowFaults: Readonly<Record<RowFault, Said>> = {
   PAID_BEFORE: { fr: 'Le versement précède l’attribution.', en: 'The payment is dated before the award.' },
   DAY_TO_COME: { fr: 'Une date est dans le futur.', en: 'A date is in the future.' },
   INSTRUMENT_UNKNOWN: {
-    fr: 'L’instrument n’est pas reconnu. Sélectionnez l’instrument correspondant à l’étape du choix des colonnes.',
+    fr: 'L’instrument n’est pas reconnu. Indiquez à quel instrument il correspond dans l’étape « Choisir les colonnes ».',
     en: 'The instrument is not recognised. Select the matching instrument in the “Choose the columns” step.',
   },
   DE_MINIMIS_INVALID: {
@@ -156,8 +156,8 @@ export const rowFaults: Readonly<Record<RowFault, Said>> = {
     en: 'The payment of {amount} is more than the {limit} of payment appropriations available on {day}. The operator can add appropriations with that effective date.',
   },
   OWN_ORGANISATION: {
-    fr: 'Vous avez un rôle chez ce bénéficiaire. Demandez à un collègue d’importer cette ligne.',
-    en: 'You have a role with this beneficiary. Ask a colleague to import this row.',
+    fr: 'Vous avez un rôle dans l’organisation bénéficiaire. Demandez à un collègue d’importer cette ligne.',
+    en: 'You have a role in the beneficiary’s organisation. Ask a colleague to import this row.',
   },
   KNOWN: { fr: 'Cette aide est déjà enregistrée.', en: 'This award is already recorded.' },
   REPEATED: {

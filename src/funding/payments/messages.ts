@@ -299,7 +299,7 @@ export const statementWords = {
   },
   file: { fr: 'Relevé camt.053 ou CFONB 120', en: 'Bank statement (camt.053 or CFONB 120)' },
   fileHint: {
-    fr: 'Un fichier en euros, ou un zip de relevés, de 2 Mo au plus. Les PDF et les notices d’un zip sont ignorés.',
+    fr: 'Un relevé en euros, ou un zip de relevés, de 2 Mo au plus. Les PDF et les fichiers d’aide contenus dans le zip sont ignorés.',
     en: 'Upload one statement in euros, or a zip of statements, up to 2 MB. PDFs and help files in the zip are ignored.',
   },
   reconcile: { fr: 'Déposer et rapprocher', en: 'Upload and reconcile' },
@@ -327,7 +327,7 @@ export const statementWords = {
     en: 'Account {text}: opening balance {amount}, closing balance {limit} on {day}.',
   },
   original: { fr: 'Télécharger l’original', en: 'Download the original' },
-  lines: { fr: 'Lignes du relevé', en: 'Lines of the statement' },
+  lines: { fr: 'Lignes du relevé', en: 'Statement lines' },
   linesNote: {
     fr: 'Opérations comptabilisées par la banque. Un montant négatif est un débit.',
     en: 'Transactions booked by the bank. A negative amount is a debit.',
@@ -365,7 +365,7 @@ export const findingWords = {
   },
   twice: {
     fr: 'Cet ordre a déjà été débité sur une autre ligne.',
-    en: 'This payment was already debited on another line.',
+    en: 'This payment already appears as a debit on another statement line.',
   },
   voided: {
     fr: 'La banque a exécuté un ordre annulé.',

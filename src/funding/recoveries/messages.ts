@@ -2,7 +2,7 @@ export const recoveryWords = {
   recoveries: { fr: 'Recouvrements', en: 'Recoveries' },
   none: {
     fr: 'Aucun recouvrement. Ouvrez-en un pour demander le remboursement de sommes versées.',
-    en: 'No recoveries. Start one to ask the beneficiary to repay money they have received.',
+    en: 'No recovery of funds has been started. Start one to ask the beneficiary to repay money they have received.',
   },
   considered: {
     fr: 'Un remboursement de {amount} est envisagé. Date limite de réponse : {day}.',
@@ -14,7 +14,7 @@ export const recoveryWords = {
   },
   see: { fr: 'Voir le recouvrement', en: 'View the recovery' },
   numbered: { fr: 'Recouvrement n° {text}', en: 'Recovery no. {text}' },
-  notice: { fr: 'Courrier préalable', en: 'Notice' },
+  notice: { fr: 'Courrier préalable', en: 'Notice of intended recovery' },
   noticeTitle: { fr: 'Courrier préalable à une demande de remboursement', en: 'Notice of intended recovery' },
   noticeText: {
     fr: 'Nous envisageons de vous demander le remboursement de {amount} au titre de cette aide, pour les motifs ci-dessous. Aucune décision n’est encore prise.',
@@ -22,7 +22,7 @@ export const recoveryWords = {
   },
   noticeRights: {
     fr: 'Vous pouvez présenter vos observations écrites jusqu’au {day}, sur la page du dossier ou par courrier. Vous pouvez aussi demander à être entendu, et vous faire assister ou représenter (code des relations entre le public et l’administration, art. L121-1 et L122-1).',
-    en: 'You can reply in writing until {day}, on the award’s page or by post. You can also ask for a hearing, and have someone assist or represent you (Code of relations between the public and the administration, art. L121-1 and L122-1).',
+    en: 'You can reply in writing until {day}, on the award’s page or by post. You can also ask for a hearing, and have someone assist or represent you (French Code of Relations between the Public and the Administration, art. L121-1 and L122-1).',
   },
   amountOn: { fr: '{amount}, le {day}', en: '{amount}, on {day}' },
   grounds: { fr: 'Motifs', en: 'Grounds' },
@@ -97,7 +97,7 @@ export const recoveryWords = {
   publishedOn: { fr: 'Date de l’annonce au BODACC', en: 'Date of the BODACC notice' },
   publishedHint: {
     fr: 'Saisissez la date de publication, et non celle du jugement. Si la procédure a été signalée par erreur, effacez les deux dates.',
-    en: 'The date of publication, not that of the judgment. If this was recorded by mistake, clear both dates.',
+    en: 'Enter the date of publication, not the date of the judgment. If the insolvency proceedings were recorded by mistake, clear both dates.',
   },
   declaredOn: { fr: 'Créance déclarée le', en: 'Creditor’s claim filed on' },
   declaredHint: {
@@ -120,7 +120,7 @@ export const recoveryWords = {
 
 export const recoveryStateNames = {
   notified: { fr: 'Réponse attendue', en: 'Awaiting a reply' },
-  replied: { fr: 'À décider', en: 'Awaiting a decision' },
+  replied: { fr: 'En attente de décision', en: 'Awaiting a decision' },
   claimed: { fr: 'À rembourser', en: 'To be repaid' },
   repaid: { fr: 'Remboursé', en: 'Repaid' },
   written_off: { fr: 'Soldé avec une perte', en: 'Closed with a loss' },

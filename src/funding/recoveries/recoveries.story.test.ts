@@ -24,7 +24,7 @@ story('a recovery goes from its notice to receipts, a reversal and a write-off',
   says(
     await fills(holder, `${file}/observations`, { said: 'SECRET : frais engagés.' }, 'SECRET.pdf'),
     200,
-    'À décider',
+    'En attente de décision',
   );
   says(await manager.get('/mon-espace'), 200, 'Décider du recouvrement');
   says(

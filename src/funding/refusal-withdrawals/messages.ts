@@ -7,12 +7,12 @@ export const withdrawalWords = {
     fr: 'Un refus illégal peut être retiré dans les quatre mois (code des relations entre le public et l’administration, art. L243-3). Tout refus peut être abrogé à tout moment, sans effet rétroactif (art. L243-1).',
     en: 'An unlawful refusal can be withdrawn within four months (French Code of Relations between the Public and the Administration, art. L243-3). Any refusal can be repealed at any time, without retroactive effect (art. L243-1).',
   },
-  late: { fr: 'Refus de plus de quatre mois', en: 'Refused more than four months ago' },
+  late: { fr: 'Refus datant de plus de quatre mois', en: 'Refused more than four months ago' },
   lateText: {
     fr: 'Le délai de retrait est dépassé. Vous pouvez continuer : votre décision sera une abrogation, qui ne vaut que pour l’avenir.',
     en: 'The time limit for a withdrawal has passed. You can continue: the refusal will be repealed, without retroactive effect.',
   },
-  refusedOn: { fr: 'Refus du {day}', en: 'Refusal of {day}' },
+  refusedOn: { fr: 'Refus du {day}', en: 'Refusal dated {day}' },
   reasons: { fr: 'Motifs du retrait', en: 'Reasons for the withdrawal' },
   reasonsHint: {
     fr: 'Le demandeur reçoit ces motifs par courriel.',

@@ -6,7 +6,7 @@ export const lateFilingWords = {
   },
   organisation: { fr: 'Organisation', en: 'Organisation' },
   choose: { fr: 'Choisissez', en: 'Choose' },
-  until: { fr: 'Dernier jour accordé', en: 'Extended deadline' },
+  until: { fr: 'Date limite accordée', en: 'Extended deadline' },
   reason: { fr: 'Motif', en: 'Reason' },
   reasonHint: { fr: 'Ce motif n’est pas publié.', en: 'This reason is not published.' },
   allow: { fr: 'Autoriser', en: 'Allow' },
@@ -28,7 +28,7 @@ export const lateFilingRefusals = {
   },
   NO_CLOSING_DATE: { fr: 'Cet appel n’a pas de date de clôture.', en: 'This call has no closing date.' },
   NOT_AFTER_CLOSING: {
-    fr: 'Choisissez une date postérieure à la clôture, le {day}.',
+    fr: 'Choisissez une date postérieure au {day}, date de clôture de l’appel.',
     en: 'Choose a date after the closing date, {day}.',
   },
   DAY_PAST: { fr: 'Cette date est déjà passée.', en: 'This date is in the past.' },

@@ -3,9 +3,9 @@ import type { RequestReason, Resolution } from './rules.ts';
 
 export const reasonNames: Readonly<Record<RequestReason, Said>> = {
   question: { fr: 'Question', en: 'Question' },
-  incorrect: { fr: 'À corriger : inexact', en: 'To correct: inaccurate' },
-  incomplete: { fr: 'À corriger : incomplet', en: 'To correct: incomplete' },
-  outdated: { fr: 'À corriger : périmé', en: 'To correct: out of date' },
+  incorrect: { fr: 'À corriger : inexact', en: 'Correction needed: inaccurate' },
+  incomplete: { fr: 'À corriger : incomplet', en: 'Correction needed: incomplete' },
+  outdated: { fr: 'À corriger : périmé', en: 'Correction needed: out of date' },
   missing: { fr: 'Manquant', en: 'Missing' },
   recommendation: { fr: 'Recommandation', en: 'Recommendation' },
 };

@@ -2,13 +2,13 @@ export const checkpointWords = {
   title: { fr: 'Points de contrôle', en: 'Checkpoints' },
   lead: {
     fr: 'Un point de contrôle est l’empreinte de tout le journal à un instant donné, signée par ce site. Conservez-en un : il permettra de vérifier plus tard qu’aucune ligne antérieure n’a été modifiée. Un point de contrôle est imprimé sur les récépissés et les actes.',
-    en: 'A checkpoint is a checksum of the whole audit log at a given time, signed by this site. Save one to check later that no earlier entry has been changed. Receipts and decisions include one.',
+    en: 'A checkpoint is a checksum of the whole audit log at a given time, signed by this site. Save one to check later that no earlier entry has been changed. A checkpoint is printed on receipts and decisions.',
   },
   current: { fr: 'Conserver le point de contrôle actuel', en: 'Save the current checkpoint' },
   download: { fr: 'Télécharger le point de contrôle', en: 'Download the checkpoint' },
   noKey: {
-    fr: 'Ce serveur n’a pas sa clé de signature et ne peut pas signer de point de contrôle pour l’instant. Vous pouvez toujours vérifier ceux que vous avez conservés.',
-    en: 'This server does not have its signing key and cannot sign a checkpoint for now. Saved ones can still be checked.',
+    fr: 'La clé de signature est absente de ce serveur : il ne peut pas signer de point de contrôle pour l’instant. Vous pouvez toujours vérifier les points de contrôle que vous avez conservés.',
+    en: 'This server cannot sign checkpoints at the moment because its signing key is missing. You can still verify checkpoints that you have saved.',
   },
   check: { fr: 'Vérifier un point de contrôle', en: 'Verify a checkpoint' },
   line: { fr: 'Ligne imprimée sur un récépissé ou un acte', en: 'Line printed on a receipt or a decision' },
@@ -75,7 +75,7 @@ export const checkpointWords = {
   },
   timestampsNote: {
     fr: 'Derniers horodatages, un par jour au plus. Les jours sans horodatage ne sont pas listés. Totem ne vérifie pas la signature de l’autorité : faites-le avec « openssl ts -verify » et son certificat.',
-    en: 'The latest timestamps, at most one a day. Days with no timestamp are not listed. Totem does not check the authority’s signature: do so with “openssl ts -verify” and its certificate.',
+    en: 'This list shows the latest timestamps, at most one a day. Days with no timestamp are not listed. Totem does not check the authority’s signature. To check it yourself, use “openssl ts -verify” with the authority’s certificate.',
   },
   when: { fr: 'Date', en: 'Date' },
   authority: { fr: 'Autorité', en: 'Authority' },

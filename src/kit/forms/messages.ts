@@ -18,7 +18,7 @@ export const formWords = {
   },
   changedSinceOpened: {
     fr: 'Ces informations ont été modifiées pendant votre saisie. Consultez-les dans un autre onglet : si vous envoyez de nouveau ce formulaire, votre saisie peut remplacer ces modifications.',
-    en: 'This information changed while you were editing. Check it in another tab: sending this form again may overwrite those changes.',
+    en: 'This information changed while you were editing. Check it in another tab first, because sending this form again may overwrite those changes.',
   },
   theirsTaken: {
     fr: 'Ce champ affiche maintenant la modification de l’autre personne.',
@@ -40,7 +40,7 @@ export const formWords = {
   },
   expired: {
     fr: 'Votre connexion a expiré. Reconnectez-vous dans ce navigateur : votre saisie est conservée une heure.',
-    en: 'You were signed out. Sign in again in this browser: what you typed is kept for an hour.',
+    en: 'You were signed out. What you typed will be kept for an hour. Sign in again in this browser to recover it.',
   },
   resumed: {
     fr: 'Votre saisie est dans le formulaire, mais n’est pas encore enregistrée. Vérifiez-la, puis validez.',
@@ -54,7 +54,7 @@ export const formWords = {
     fr: 'Aucune saisie à récupérer dans ce navigateur. Si la vôtre n’a pas été enregistrée, revenez à l’onglet d’origine et utilisez le bouton Précédent.',
     en: 'There is no unsaved form in this browser. If yours was not saved, return to the original tab and use the Back button.',
   },
-  sendAgain: { fr: 'Envoyer cette saisie', en: 'Submit this entry' },
+  sendAgain: { fr: 'Envoyer cette saisie', en: 'Submit what you typed' },
   filesAgain: {
     fr: 'Sélectionnez de nouveau vos fichiers : le navigateur ne les a pas conservés.',
     en: 'Select your files again: the browser did not keep them.',
@@ -103,8 +103,8 @@ export const fieldRefusals = {
     en: 'Enter the amount without a minus sign.',
   },
   AMOUNT_DECIMALS: {
-    fr: 'Saisissez deux décimales au plus. Pour des milliers, écrivez par exemple 12 000.',
-    en: 'Enter no more than two decimal places. For thousands, write 12000, for example.',
+    fr: 'Saisissez deux décimales au plus. S’il s’agit de milliers, écrivez par exemple 12 000.',
+    en: 'Enter no more than two decimal places. If you meant thousands, leave out the separator, for example 12000.',
   },
   AMOUNT_CURRENCY: {
     fr: 'Saisissez le montant en euros. Les autres devises ne sont pas converties.',

@@ -35,7 +35,7 @@ export const choiceWords = {
   noSample: { fr: 'vide', en: 'empty' },
   check: { fr: 'Aperçu', en: 'Preview' },
   dateOrder: {
-    fr: (name: string) => `Ordre des dates de la colonne ${name}`,
+    fr: (name: string) => `Format des dates de la colonne ${name}`,
     en: (name: string) => `Date format in column ${name}`,
   },
   orderFromColumn: {

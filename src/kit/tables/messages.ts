@@ -41,7 +41,7 @@ export const sheetFaultWords = {
   },
   SHEET_ZIP_TOO_MANY_PARTS: {
     fr: 'Cette archive ou ce classeur contient plus de 5 000 fichiers : envoyez le tableau seul, en CSV par exemple.',
-    en: 'This archive or workbook holds more than 5,000 files: send the table alone, as CSV for example.',
+    en: 'This archive or workbook contains more than 5,000 files. Upload only the table, for example as CSV.',
   },
   SHEET_ZIP_SWELLS: {
     fr: 'Ce fichier n’a pas pu être lu : une fois décompressé, il serait anormalement volumineux (plus de 200 fois sa taille, ou plus que la taille indiquée dans l’archive).',

@@ -21,7 +21,7 @@ const words = {
   },
   kept: { fr: 'Votre saisie est conservée sur cette page.', en: 'What you typed is kept on this page.' },
   onlyOnce: {
-    fr: 'Si elle a déjà été enregistrée, aucun doublon ne sera créé.',
+    fr: 'Si votre saisie a déjà été enregistrée, aucun doublon ne sera créé.',
     en: 'If it was already saved, no duplicate will be created.',
   },
   reload: {

@@ -19,8 +19,8 @@ export const assignmentWords = {
   max: { fr: 'Maximum par expert', en: 'Maximum per expert' },
   objective: { fr: 'Objectif', en: 'Goal' },
   fair: {
-    fr: 'Équité : améliorer d’abord le dossier dont les experts sont les moins adaptés',
-    en: 'Fairness: improve the worst-matched application first',
+    fr: 'Équité : traiter en priorité le dossier dont les experts sont les moins adaptés',
+    en: 'Fairness: give priority to the application with the least suitable experts',
   },
   cost: { fr: 'Total : obtenir le coût total le plus bas', en: 'Total: get the lowest overall cost' },
   seed: { fr: 'Numéro du tirage au sort', en: 'Random draw number' },
@@ -41,7 +41,7 @@ export const assignmentWords = {
   },
   notProven: {
     fr: 'Une répartition un peu meilleure existe peut-être : toutes n’ont pas pu être essayées.',
-    en: 'A slightly better assignment may exist, because not all of them could be tested.',
+    en: 'A slightly better assignment may exist, because not every combination could be tested.',
   },
   apart: {
     fr: 'Ces groupes de dossiers n’ont aucun expert en commun : leurs notes ne seront pas comparables. Augmentez le nombre d’avis par dossier, ou affectez un même expert à plusieurs groupes.',
@@ -63,7 +63,7 @@ export const assignmentWords = {
   allKept: { fr: 'Tous les dossiers sont déjà confiés.', en: 'All applications are already assigned.' },
   hand: { fr: 'Affecter ou exclure un expert', en: 'Assign or exclude an expert' },
   handLead: {
-    fr: 'Le calcul respecte vos choix, sauf en cas de conflit d’intérêts.',
+    fr: 'Totem applique vos choix lors de la répartition, sauf en cas de conflit d’intérêts.',
     en: 'Totem applies your choices when it assigns experts, unless there is a conflict of interest.',
   },
   choice: { fr: 'Choix', en: 'Choice' },
@@ -107,7 +107,7 @@ export const assignmentRefusals = {
     en: 'A manual choice already exists for this expert and this application.',
   },
   PAIR_ENTRUSTED: {
-    fr: 'Ce dossier est déjà confié à cet expert. Retirez cette affectation avant de l’exclure.',
+    fr: 'Ce dossier est déjà confié à cet expert. Retirez cette affectation avant d’exclure l’expert.',
     en: 'This application is already assigned to this expert. Remove the assignment before excluding them.',
   },
 } as const;

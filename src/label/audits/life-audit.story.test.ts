@@ -39,7 +39,7 @@ story(
     assert.match(opened.text, /100 emplois.*n’est plus renseigné/s);
     assert.match(
       opened.text,
-      /Ouvrir un totem Montant : non connu Échéance : mars 2027 En retard .* septembre 2027 promis, puis en retard, échéance modifiée/,
+      /Ouvrir un totem Montant : non connu Échéance : mars 2027 En retard .* septembre 2027 état actuel : en retard, échéance modifiée/,
     );
     assert.match(opened.text, /Les travaux durent/);
     assert.match((await office.post(audit, {})).text, /Un bilan est déjà ouvert/);

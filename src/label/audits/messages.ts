@@ -5,7 +5,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 export const auditWords = {
   title: { fr: 'Bilan du label', en: 'Label audit' },
   lead: {
-    fr: 'Comparez le dossier déposé pour obtenir le label avec la situation à l’ouverture du bilan. Les données comparées ne changent plus ensuite.',
+    fr: 'Comparez le dossier déposé pour obtenir le label avec la situation à l’ouverture du bilan. Les données comparées sont figées à l’ouverture du bilan.',
     en: 'Compare the original application for the label with the situation when the audit opened. The data being compared is frozen at that point.',
   },
   open: { fr: 'Ouvrir le bilan', en: 'Open the audit' },
@@ -40,12 +40,12 @@ export const auditWords = {
   gone: { fr: 'n’est plus renseigné', en: 'no longer provided' },
   unknown: { fr: 'non connu', en: 'not known' },
   reworded: { fr: 'reformulé', en: 'reworded' },
-  by: { fr: (text: string) => `${text} de différence`, en: (text: string) => `difference of ${text}` },
+  by: { fr: (text: string) => `écart de ${text}`, en: (text: string) => `difference of ${text}` },
   apart: { fr: 'non comparables', en: 'cannot be compared' },
   UNIT: { fr: 'unités différentes', en: 'different units' },
   PERIMETER: { fr: 'périmètres différents', en: 'different scopes' },
-  absent: { fr: 'absent', en: 'absent' },
-  isNew: { fr: 'pris après l’attribution du label', en: 'made after the label was granted' },
+  absent: { fr: 'absent', en: 'not listed' },
+  isNew: { fr: 'engagement pris après l’attribution du label', en: 'made after the label was granted' },
   isGone: { fr: 'n’est pas public aujourd’hui', en: 'not currently public' },
   amountChanged: { fr: 'montant modifié', en: 'amount changed' },
   dueChanged: { fr: 'échéance modifiée', en: 'due date changed' },
@@ -53,8 +53,8 @@ export const auditWords = {
   dueIs: { fr: 'Échéance :', en: 'Due:' },
   dueUnknown: { fr: 'non connue', en: 'not known' },
   became: {
-    fr: (standing: string) => `promis, puis ${standing}`,
-    en: (standing: string) => `promised, then ${standing}`,
+    fr: (standing: string) => `état actuel : ${standing}`,
+    en: (standing: string) => `current status: ${standing}`,
   },
   unreported: {
     fr: (count: number) =>
@@ -75,7 +75,7 @@ export const auditWords = {
   evidence: { fr: 'Preuve', en: 'Evidence' },
   anAddress: { fr: 'une page web', en: 'a web page' },
   noEvidence: { fr: 'aucune preuve n’est enregistrée', en: 'no evidence is recorded' },
-  url: { fr: 'Adresse', en: 'Web address' },
+  url: { fr: 'Adresse web', en: 'Web address' },
   add: { fr: 'Ajouter le constat', en: 'Add the finding' },
   report: { fr: 'Rapport et réponses', en: 'Report and replies' },
   reportNone: { fr: 'Le rapport n’a pas encore été envoyé.', en: 'The report has not been sent yet.' },
@@ -169,8 +169,8 @@ export const noticeWords = {
   noReply: { fr: 'Sans réponse dans le délai.', en: 'No reply before the deadline.' },
   yours: { fr: 'Votre réponse', en: 'Your reply' },
   yoursHint: {
-    fr: 'Vous ne pouvez répondre qu’une fois par version. Votre réponse est conservée et citée dans la décision.',
-    en: 'You can reply once per version. Your reply is kept and cited in the decision.',
+    fr: 'Vous ne pouvez répondre qu’une fois à chaque version du document. Votre réponse est conservée et citée dans la décision.',
+    en: 'You can reply once to each version of the document. Your reply is kept and cited in the decision.',
   },
   send: { fr: 'Envoyer la réponse', en: 'Send the reply' },
   leadOnly: {

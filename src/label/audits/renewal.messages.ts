@@ -5,7 +5,7 @@ import type { LabelAct } from './label-act.rules.ts';
 export const actBases: Readonly<Record<LabelAct, Said>> = {
   put_back_in_play: {
     fr: 'La période arrive à son terme : le label est remis en jeu, comme pour tous les territoires.',
-    en: 'The period is ending: the label is up for renewal, as for all territories.',
+    en: 'The label period is ending, so the label is up for renewal. This applies to all territories.',
   },
   renewed: { fr: 'L’autorité renouvelle le label.', en: 'The authority renews the label.' },
   not_renewed: {
@@ -60,7 +60,10 @@ export const labelActWords = {
     en: 'The territory’s team has not requested a renewal for this period.',
   },
   told: { fr: 'Documents envoyés au territoire', en: 'Documents sent to the territory' },
-  announce: { fr: 'Annoncer un non-renouvellement envisagé', en: 'Give notice of non-renewal' },
+  announce: {
+    fr: 'Prévenir le territoire d’un possible non-renouvellement',
+    en: 'Give notice of possible non-renewal',
+  },
   announceHint: {
     fr: 'Le territoire reçoit vos motifs et peut répondre avant votre décision.',
     en: 'The territory’s team receives your reasons and can reply before you decide.',

@@ -2,8 +2,8 @@
 export const draftCallWords = {
   drafts: { fr: 'Brouillons d’éditions', en: 'Draft calls' },
   draftsLead: {
-    fr: 'Préparez une édition ici, à plusieurs. Les brouillons ne sont pas publics. Une édition publiée n’est plus modifiable : pour la corriger, publiez un erratum.',
-    en: 'Prepare an edition here with your colleagues. Drafts are not public. A published edition cannot be edited: to correct it, publish a new version.',
+    fr: 'Préparez une édition de l’appel avec vos collègues. Les brouillons ne sont pas publics. Une édition publiée n’est plus modifiable : pour la corriger, publiez un erratum.',
+    en: 'Prepare an edition of the call with your colleagues. Drafts are not public. A published edition cannot be edited: to correct it, publish a new version.',
   },
   noDraft: { fr: 'Aucun brouillon en cours', en: 'No drafts' },
   savedBy: {
@@ -46,7 +46,7 @@ export const draftCallWords = {
     fr: (version: string) => `Brouillon, version ${version} de l’édition`,
     en: (version: string) => `Draft, version ${version} of the edition`,
   },
-  pages: { fr: 'À remplir', en: 'To fill in' },
+  pages: { fr: 'À remplir', en: 'Sections to complete' },
   cadre: {
     fr: 'Paramètres : dates, durées, notes, variantes',
     en: 'Settings: dates, durations, scores, variants',
@@ -125,7 +125,7 @@ export const draftCallWords = {
   markP: { fr: 'lu dans la presse', en: 'reported in the press' },
   markI: { fr: 'déduit', en: 'inferred' },
   'mark?': { fr: 'non établi', en: 'not confirmed' },
-  notDeclared: { fr: 'non déclaré', en: 'not declared' },
+  notDeclared: { fr: 'non déclaré', en: 'not specified' },
   noRule: { fr: 'Ajoutez d’abord une règle, puis enregistrez.', en: 'Add a rule first, then save.' },
   noVariant: {
     fr: 'Ajoutez d’abord une variante dans les paramètres.',
@@ -252,8 +252,10 @@ export const publishCallWords = {
     en: (at: string) => `The highest score must be above the lowest score: ${at}.`,
   },
   SCALE_STEP: {
-    fr: (at: string) => `Avec un pas de ${at}, l’échelle n’atteint pas la note la plus haute.`,
-    en: (at: string) => `With steps of ${at}, the scale does not reach its highest score.`,
+    fr: (at: string) =>
+      `Le pas de notation (${at}) ne permet pas d’atteindre exactement la note la plus haute. Modifiez le pas ou l’échelle.`,
+    en: (at: string) =>
+      `The highest score cannot be reached exactly in steps of ${at}. Change the step or the scale.`,
   },
   THRESHOLD_WITHOUT_SCALE: {
     fr: (at: string) => `Un seuil est fixé (${wholeFr(at)}), mais l’échelle des notes n’est pas définie.`,

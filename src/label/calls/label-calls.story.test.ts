@@ -41,7 +41,7 @@ story(
     const { text } = await visitor().get(asked);
     assert.match(text, /2 règles respectées, 1 non respectée, 4 non vérifiables/);
     assert.match(text, /non respectée.*Déclaré : 33,3 % ; attendu : au moins 75 %/s);
-    assert.match(text, /Avec l’autre valeur \(au moins 3 ETP\), le résultat serait inverse/);
+    assert.match(text, /Avec l’autre valeur \(au moins 3 ETP\), le résultat serait inversé/);
     const english = await visitor().get(`/en${asked.replace('33,3', '33.3')}`);
     assert.match(english.text, /2 rules met, 1 not met, 4 that cannot be checked/);
     const answers = (await (await visitor().raw(`${asked}&format=json`)).json()) as {

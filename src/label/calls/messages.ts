@@ -49,7 +49,7 @@ export const callWords = {
   no: { fr: 'non', en: 'no' },
   cases: { fr: 'Cas d’essai', en: 'Test cases' },
   casesLead: {
-    fr: 'Ces exemples servent à tester les règles. Un appel ne peut être publié que si tous donnent le résultat attendu.',
+    fr: 'Ces exemples servent à tester les règles. Un appel ne peut être publié que si tous les exemples donnent le résultat attendu.',
     en: 'These examples test the rules. A call can only be published if they all give the expected result.',
   },
   caseKept: { fr: 'Aucune règle n’est enfreinte.', en: 'No rule is broken.' },
@@ -64,7 +64,7 @@ export const callWords = {
   effect: { fr: 'Ce que cette version change', en: 'What this version changes' },
   check: { fr: 'Vérifier les règles de gouvernance', en: 'Check the governance rules' },
   checkLead: {
-    fr: 'Remplissez les champs que vous connaissez. Vos réponses ne sont pas enregistrées : pour les retrouver, gardez l’adresse de la page.',
+    fr: 'Saisissez les informations dont vous disposez. Vos réponses ne sont pas enregistrées : pour les retrouver, ajoutez cette page à vos favoris.',
     en: 'Fill in what you know. Your answers are not saved, so bookmark this page if you want to come back to them.',
   },
   checkNone: {
@@ -87,7 +87,7 @@ export const callWords = {
       `${counted(kept, 'en', 'rule')} met, ${broken} not met, ${unknown} that cannot be checked`,
   },
   otherwise: {
-    fr: (value: string) => `Avec l’autre valeur (${value}), le résultat serait inverse.`,
+    fr: (value: string) => `Avec l’autre valeur (${value}), le résultat serait inversé.`,
     en: (value: string) => `With the other value (${value}), the result would be the opposite.`,
   },
   badNumber: {

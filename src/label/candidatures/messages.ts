@@ -20,12 +20,12 @@ export const openingWords = {
           : `Ouvert jusqu’au ${until} à minuit, ${timeZoneName('fr')}. Le dossier doit être déposé avant minuit.`,
       to_come: (day: string) => `Ouvre le ${day}.`,
       closed: (day: string) => `Fermé depuis le ${day} à minuit, ${timeZoneName('fr')}.`,
-      not_known: 'Sa date de clôture n’est pas connue : il n’est pas possible de candidater.',
+      not_known: 'La date de clôture de cet appel n’est pas connue : il n’est pas possible de candidater.',
     },
     en: {
       open: (until: string | null) =>
         until === null
-          ? 'Permanent, without a deadline.'
+          ? 'Always open, with no deadline.'
           : `Open until the end of ${until} (midnight, ${timeZoneName('en')}). You must submit before midnight.`,
       to_come: (day: string) => `Opens on ${day}.`,
       closed: (day: string) => `Closed at the end of ${day} (midnight, ${timeZoneName('en')}).`,
@@ -49,7 +49,7 @@ export const openingWords = {
     fr: 'La présentation dépasse 2 000 caractères.',
     en: 'The introduction is over 2,000 characters.',
   },
-  applyFor: { fr: 'Candidater plutôt au nom de', en: 'Apply instead on behalf of' },
+  applyFor: { fr: 'Candidater plutôt au nom de', en: 'Or apply on behalf of' },
   titleFrHint: {
     fr: 'Ce titre sert à créer l’adresse web de la candidature.',
     en: 'This title is used to create the application’s web address.',
@@ -57,7 +57,7 @@ export const openingWords = {
   titleEn: { fr: 'Titre en anglais', en: 'Title in English' },
   carrier: { fr: 'Organisation qui porte la candidature', en: 'Lead organisation' },
   carrierHint: {
-    fr: 'La collectivité ou l’organisation qui la présente.',
+    fr: 'La collectivité ou l’organisation qui présente la candidature.',
     en: 'The public body or organisation that is applying.',
   },
   territory: { fr: 'Territoire', en: 'Territory' },
@@ -132,7 +132,7 @@ export const openingWords = {
   },
   CITY_REQUIRED: {
     fr: 'Saisissez la ville, une virgule, puis un pays étranger ou son code : Montréal, Canada ; Boston, US.',
-    en: 'Enter the city, a comma, then a country other than France or its code: Montreal, Canada; Boston, US.',
+    en: 'Enter the city, a comma, then the name or code of a country other than France, for example “Montreal, Canada” or “Boston, US”.',
   },
   territoryUnknown: {
     fr: (typed: string) => `« ${typed} » n’est ni un code ni un nom de territoire connu.`,
@@ -153,7 +153,7 @@ export const openingWords = {
     en: 'For each indicator, choose a figure or explain why it is missing.',
   },
   FIGURE_NOT_OFFERED: {
-    fr: 'Un des chiffres n’est plus proposé.',
+    fr: 'Un des chiffres n’est plus disponible.',
     en: 'One of the figures is no longer available.',
   },
   TITLE_TAKEN: {
@@ -177,7 +177,7 @@ export const openingWords = {
   applies: { fr: 'Territoire :', en: 'Territory:' },
   competing: { fr: 'Sur le même territoire', en: 'In the same territory' },
   competingLead: {
-    fr: 'Plusieurs candidatures à cet appel couvrent le même territoire. Elles peuvent toutes suivre leur cours.',
+    fr: 'Plusieurs candidatures à cet appel couvrent le même territoire. Cela n’en bloque aucune.',
     en: 'Several applications to this call cover the same area. This does not block any of them.',
   },
   shared: {

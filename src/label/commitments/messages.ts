@@ -4,7 +4,7 @@ import type { Said } from '#kit/base/i18n.ts';
 export const commitmentWords = {
   title: { fr: 'Engagements', en: 'Commitments' },
   lead: {
-    fr: 'Les engagements, leurs responsables et leurs échéances. Le montant et la date sont facultatifs. Le texte initial ne peut pas être modifié.',
+    fr: 'Retrouvez les engagements, leurs responsables et leurs échéances. Le montant et la date sont facultatifs. Le texte initial ne peut pas être modifié.',
     en: 'Each commitment, who is responsible for it and when it is due. The amount and date are optional. The original text cannot be edited.',
   },
   none: { fr: 'Aucun engagement pour l’instant', en: 'No commitments yet' },
@@ -21,9 +21,9 @@ export const commitmentWords = {
   totalInKind: { fr: 'En nature', en: 'In kind' },
   knownPart: {
     fr: (known: string, count: number, unknown: number) =>
-      `${known} connus (${counted(count, 'fr', 'engagement')}), ${counted(unknown, 'fr', 'montant non connu', 'montants non connus')}`,
+      `total connu : ${known} (${counted(count, 'fr', 'engagement')}), ${counted(unknown, 'fr', 'montant non connu', 'montants non connus')}`,
     en: (known: string, count: number, unknown: number) =>
-      `${known} known (${counted(count, 'en', 'commitment')}), ${counted(unknown, 'en', 'amount')} not known`,
+      `known total: ${known} (${counted(count, 'en', 'commitment')}), ${counted(unknown, 'en', 'amount')} not known`,
   },
   allUnknown: {
     fr: (count: number) => counted(count, 'fr', 'montant non connu', 'montants non connus'),
@@ -73,12 +73,12 @@ export const commitmentWords = {
   amendTitle: { fr: 'Ajouter une mise à jour', en: 'Add an update' },
   amendHint: {
     fr: 'Indiquez un montant ou une nouvelle date, ou signalez que l’engagement est tenu. La mise à jour est datée et s’ajoute à l’historique.',
-    en: 'Enter an amount or a new date, or mark the commitment as kept. The update is dated and added to the history.',
+    en: 'Enter an amount or a new date, or mark the commitment as fulfilled. The update is dated and added to the history.',
   },
   what: { fr: 'Type de mise à jour', en: 'Type of update' },
   amount_set: { fr: 'le montant est connu', en: 'the amount is known' },
   due_changed: { fr: 'la date change', en: 'the date changes' },
-  fulfilled: { fr: 'l’engagement est tenu', en: 'the commitment is kept' },
+  fulfilled: { fr: 'l’engagement est tenu', en: 'the commitment has been fulfilled' },
   note: { fr: 'une précision', en: 'a note' },
   at: { fr: 'Date d’effet', en: 'Effective date' },
   words: { fr: 'Description', en: 'Description' },

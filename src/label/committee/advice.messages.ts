@@ -36,8 +36,8 @@ export const adviceWords = {
     en: 'The application was postponed because too few members could take part. Add it to another meeting.',
   },
   waiting: {
-    fr: 'Le comité vote sur la question de l’ordre du jour : est-il favorable à la labellisation ? Si personne ne demande de vote, la présidence prend acte du consensus.',
-    en: 'The committee votes on the agenda question: is it in favour of granting the label? If nobody asks for a vote, the chair records a consensus.',
+    fr: 'Le comité vote pour ou contre la labellisation, selon la question inscrite à l’ordre du jour. Si personne ne demande de vote, la présidence prend acte du consensus.',
+    en: 'The committee votes on whether to grant the label, as set out in the agenda. If nobody asks for a vote, the chair records a consensus.',
   },
   byVote: { fr: 'Par un vote', en: 'By a vote' },
   byConsensus: { fr: 'Par consensus, sans vote', en: 'By consensus, without a vote' },
@@ -65,7 +65,10 @@ export const adviceWords = {
     en: 'The applicant will read this with the decision. Do not name any expert.',
   },
   reason: { fr: 'Motifs', en: 'Reasons' },
-  reasonFor: { fr: (name: string) => `Motifs, ${name}`, en: (name: string) => `Reasons, ${name}` },
+  reasonFor: {
+    fr: (name: string) => `Motifs, ${name}`,
+    en: (name: string) => `Reasons, ${name}`,
+  },
   scores: {
     fr: (scores: readonly number[]) =>
       scores.length === 0 ? 'Aucune note d’expert.' : `Notes des experts, sur 100 : ${scores.join(', ')}.`,
@@ -139,7 +142,7 @@ export const adviceRefusals = {
     en: 'The committee did not decide on this application. Add it to another meeting.',
   },
   NO_QUORUM: {
-    fr: 'Le quorum n’était pas atteint pour ce dossier : il est reporté, il n’y a pas d’avis.',
+    fr: 'Le quorum n’était pas atteint. Ce dossier est reporté et aucun avis ne peut être rendu.',
     en: 'The quorum was not reached for this application. It is postponed and no opinion can be given.',
   },
   AGAINST_THE_VOTE: {

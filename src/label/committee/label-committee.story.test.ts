@@ -349,7 +349,7 @@ story(
     assert.match(refused.text, /reporté, quorum non atteint \(3 membres, minimum requis : 4\)/);
     assert.match(
       refused.text,
-      /Le quorum n’était pas atteint pour ce dossier : il est reporté, il n’y a pas d’avis/,
+      /Le quorum n’était pas atteint\. Ce dossier est reporté et aucun avis ne peut être rendu/,
     );
     const next = await keeper.submit(await keeper.get(sittingPath), 'Inscrire à la séance', {
       ...plan,
@@ -424,7 +424,7 @@ story(
 story('a session that invited nobody says so, and never that experts accepted', async (world) => {
   const office = await world.enter('mandate/programme-office');
   const { text } = await office.get('/jury/repetition/seance');
-  assert.match(text, /aucune invitation pour cette session/);
+  assert.match(text, /aucun expert n’a été invité à cette session/);
   assert.doesNotMatch(text, /accepté/);
 });
 

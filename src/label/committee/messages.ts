@@ -23,9 +23,9 @@ export const committeeWords = {
   otherCommittee: { fr: 'Choisir un autre comité :', en: 'Choose another committee:' },
   chairKeptOut: {
     fr: (title: string) =>
-      `La personne qui préside doit se déporter sur « ${title} ». Désignez un autre expert avant l’examen de ce point.`,
+      `La personne qui préside doit se déporter sur « ${title} ». Désignez un autre expert pour présider avant l’examen de ce point.`,
     en: (title: string) =>
-      `The chair is recused from “${title}”. Appoint another expert before this item is discussed.`,
+      `The chair is recused from “${title}”. Appoint another expert as chair before this item is discussed.`,
   },
   committee: { fr: 'Le comité', en: 'The committee' },
   group: { fr: 'Experts', en: 'Experts' },
@@ -40,7 +40,7 @@ export const committeeWords = {
   // Nobody was invited to the session: nobody accepted anything.
   everybody: {
     fr: (n: number) =>
-      `aucune invitation pour cette session, tous les experts du comité sont proposés (${n})`,
+      `aucun expert n’a été invité à cette session : tous ceux du comité sont donc proposés (${n})`,
     en: (n: number) =>
       `no one has been invited to this session, so all the committee’s experts are suggested (${n})`,
   },
@@ -112,23 +112,23 @@ export const committeeWords = {
   // The order.
   order: { fr: 'Ordre de passage proposé', en: 'Suggested order' },
   otherOrder: {
-    fr: 'L’ordre du jour en préparation suit un autre ordre. Mettez-le à jour pour appliquer l’ordre ci-dessous.',
+    fr: 'Les dossiers sont classés autrement dans le projet d’ordre du jour. Actualisez-le pour appliquer l’ordre ci-dessous.',
     en: 'The draft agenda has a different order. Updating it will apply the order below.',
   },
   orderNone: { fr: 'Aucun dossier à inscrire', en: 'No application to add to the agenda' },
   orderNoneHint: {
-    fr: 'Vous pouvez inscrire un dossier proposé au comité par la Mission, ou reporté lors d’une séance.',
+    fr: 'Vous pouvez inscrire un dossier une fois que la Mission l’a proposé au comité, ou s’il a été reporté lors d’une séance précédente.',
     en: 'You can add an application once the programme office has sent it to the committee, or if it was postponed at an earlier meeting.',
   },
   why: {
     fr: (changes: number, alphabetical: number) =>
-      `Cet ordre de passage entraîne ${counted(changes, 'fr', 'sortie ou retour', 'sorties ou retours')} de membres, contre ${alphabetical} avec l’ordre alphabétique.`,
+      `Du fait des déports, cet ordre de passage entraîne ${counted(changes, 'fr', 'sortie ou retour', 'sorties ou retours')} de membres, contre ${alphabetical} avec l’ordre alphabétique.`,
     en: (changes: number, alphabetical: number) =>
-      `With this order, members leave or return ${counted(changes, 'en', 'time')}, compared with ${alphabetical} in alphabetical order.`,
+      `With this order, recused members leave or re-enter the meeting ${counted(changes, 'en', 'time')}, compared with ${alphabetical} if applications are taken in alphabetical order.`,
   },
   exact: { fr: 'C’est le minimum possible.', en: 'This is the lowest possible number.' },
   searched: {
-    fr: 'Au-delà de dix dossiers, Totem ne peut pas tester tous les ordres de passage. Celui-ci est le meilleur trouvé.',
+    fr: 'Au-delà de dix dossiers, Totem ne peut pas tester tous les ordres de passage. L’ordre proposé est le meilleur parmi ceux qui ont été testés.',
     en: 'With more than ten applications, Totem cannot try every possible order. This is the best one it found.',
   },
   nobodyOut: { fr: 'Aucun déport.', en: 'No recusals.' },

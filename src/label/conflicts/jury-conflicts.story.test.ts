@@ -50,7 +50,7 @@ story(
     const before = await office.get(session);
     await place(office, 'grenoble', { 'Territoire, en codes INSEE': '200040715' });
     const refused = await office.submit(before, 'Inviter, Expert 3 (fictif)');
-    assert.match(refused.text, /Les conflits de cet expert ont changé/);
+    assert.match(refused.text, /conflits d’intérêts de cet expert a changé/);
     assert.match(refused.text, /Expert 3 \(fictif\) Entreprise 3 \(fictive\) .* Candidature grenoble/);
     assert.deepEqual(await sqlOn(world, `select 1 from people.outbox_message`), []);
     assert.match(
@@ -63,7 +63,7 @@ story(
     await office.submit(await office.get(session), 'Retirer de la séance, Candidature lille', { Motif: 'x' });
     await office.submit(await office.get(session), 'Retirer de la séance, Expert 3 (fictif)', { Motif: 'x' });
     const useless = await office.submit(await office.get(session), 'Inviter, Expert 3 (fictif)');
-    assert.match(useless.text, /en conflit avec tous les dossiers/);
+    assert.match(useless.text, /un conflit d’intérêts sur chaque dossier/);
   },
 );
 

@@ -2,13 +2,13 @@
 export const conflictWords = {
   title: { fr: 'Conflits d’intérêts', en: 'Conflicts of interest' },
   lead: {
-    fr: 'Un expert en conflit d’intérêts ne voit ni le dossier ni les avis qui le concernent. Le conflit s’applique jusqu’à ce que la Mission le lève.',
+    fr: 'Un expert en conflit d’intérêts ne voit ni le dossier concerné ni les avis rendus sur ce dossier. Le conflit s’applique jusqu’à ce que la Mission le lève.',
     en: 'An expert with a conflict of interest cannot see the application or its reviews. The conflict applies until the programme office removes it.',
   },
   recompute: { fr: 'Relancer la recherche', en: 'Search again' },
   recomputeMeans: {
-    fr: 'Les conflits sont recherchés automatiquement à chaque modification d’un profil, d’un dossier ou d’une invitation. Relancez la recherche après toute autre correction.',
-    en: 'Conflicts are checked automatically when a profile, an application or an invitation changes. Search again after any other correction.',
+    fr: 'Les conflits sont recherchés automatiquement à chaque modification d’un profil, d’un dossier ou d’une invitation. Relancez la recherche si vous avez modifié d’autres données.',
+    en: 'Conflicts are checked automatically when a profile, an application or an invitation changes. Search again if you have changed any other data.',
   },
   none: { fr: 'Aucun conflit en vigueur', en: 'No current conflicts' },
   noneHint: {
@@ -28,7 +28,7 @@ export const conflictWords = {
   names: { fr: 'a indiqué', en: 'named' },
   expert: { fr: 'Expert', en: 'Expert' },
   dossier: { fr: 'Dossier', en: 'Application' },
-  origin: { fr: 'Origine', en: 'Origin' },
+  origin: { fr: 'Origine', en: 'Source' },
   why: { fr: 'Motif', en: 'Reason' },
   since: { fr: 'Depuis', en: 'Since' },
   act: { fr: 'Action', en: 'Action' },
@@ -49,8 +49,8 @@ export const conflictWords = {
     en: 'Declarations not matched to an expert or an application',
   },
   unmetLead: {
-    fr: 'Si vous reconnaissez un expert ou un dossier, ajoutez le conflit ci-dessus.',
-    en: 'If you recognise an expert or an application, add the conflict above.',
+    fr: 'Si vous identifiez l’expert ou le dossier visé par une déclaration, ajoutez le conflit ci-dessus.',
+    en: 'If you can tell which expert or application a declaration refers to, add the conflict above.',
   },
   reason: { fr: 'Motif', en: 'Reason' },
 } as const;

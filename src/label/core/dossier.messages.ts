@@ -63,7 +63,7 @@ export const dossierWords = {
     fr: (rank: number, all: number) => `Question ${rank} sur ${all}`,
     en: (rank: number, all: number) => `Question ${rank} of ${all}`,
   },
-  waivedTask: { fr: 'Dispensé', en: 'Waived' },
+  waivedTask: { fr: 'Dispense accordée', en: 'Waived' },
   whyAsked: { fr: 'Pourquoi cette question est posée', en: 'Why we ask this' },
   answer: { fr: 'Votre réponse', en: 'Your answer' },
   answerHint: {
@@ -118,7 +118,7 @@ export const dossierWords = {
   mine: { fr: 'Votre version, non enregistrée', en: 'Your version, not saved' },
   theirs: { fr: 'La version enregistrée', en: 'The saved version' },
   keepMine: { fr: 'Garder la mienne', en: 'Keep mine' },
-  keepTheirs: { fr: 'Garder celle-ci', en: 'Keep this one' },
+  keepTheirs: { fr: 'Garder la version enregistrée', en: 'Keep the saved version' },
   merged: { fr: 'Fusionner les deux', en: 'Merge both' },
   mergedHint: {
     fr: 'Ce champ contient les deux textes. Modifiez-le, puis enregistrez.',
@@ -159,7 +159,7 @@ export const dossierWords = {
   date: { fr: 'Date', en: 'Date' },
   dateUnknown: { fr: 'Date non connue', en: 'Date not known' },
   sourceName: { fr: 'Source', en: 'Source' },
-  noSource: { fr: 'page non retrouvée', en: 'page not found' },
+  noSource: { fr: 'source non retrouvée', en: 'source not found' },
   checkTitle: { fr: 'Vérification du dossier', en: 'Application check' },
   checkLead: {
     fr: 'Voici ce qu’il reste à remplir. Vous pouvez laisser un élément vide en indiquant pourquoi.',
@@ -177,7 +177,7 @@ export const dossierWords = {
   checkInProgress: { fr: 'Réponses encore en cours', en: 'Answers still in progress' },
   checkBlanks: { fr: 'Éléments laissés vides avec une explication', en: 'Left blank, with a reason' },
   checkWaived: { fr: 'Éléments faisant l’objet d’une dispense', en: 'Waived items' },
-  goFile: { fr: 'Passer au dépôt', en: 'Go to submission' },
+  goFile: { fr: 'Passer au dépôt', en: 'Continue to submit' },
   TEXT_TOO_LONG: { fr: 'La réponse dépasse 50 000 caractères.', en: 'The answer is over 50,000 characters.' },
   REASON_TOO_LONG: { fr: 'La raison dépasse 2 000 caractères.', en: 'The reason is over 2,000 characters.' },
   REASON_REQUIRED: {

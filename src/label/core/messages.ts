@@ -57,13 +57,16 @@ export const labelWords = {
     en: 'Practice run: this application is for trying out the tool. Its content is made up.',
   },
   rehearsalBadge: { fr: 'Candidature d’essai (fictive)', en: 'Practice run (fictitious)' },
-  historicalBadge: { fr: 'Faits historiques', en: 'Historical record' },
+  historicalBadge: { fr: 'Candidature passée', en: 'Past application' },
   waived: { fr: 'Dispense', en: 'Waiver' },
   waivedBy: {
     fr: (who: string, when: string) => `Accordée par ${who}, ${when}.`,
     en: (who: string, when: string) => `Granted by ${who}, ${when}.`,
   },
-  waivedOn: { fr: (act: string) => `Acte : ${act}.`, en: (act: string) => `Decision: ${act}.` },
+  waivedOn: {
+    fr: (act: string) => `Acte de référence : ${act}.`,
+    en: (act: string) => `Reference document: ${act}.`,
+  },
   sources: { fr: 'Sources :', en: 'Sources:' },
   source: { fr: 'Source :', en: 'Source:' },
   deposits: { fr: 'Versions déposées', en: 'Submitted versions' },
@@ -117,7 +120,7 @@ export const labelWords = {
   looksAt: { fr: 'Points évalués', en: 'What is assessed' },
   questions: { fr: 'Questions', en: 'Questions' },
   questionsOurs: {
-    fr: 'Le modèle de dossier n’est pas connu : ces questions sont rédigées d’après les critères.',
+    fr: 'Le formulaire de candidature d’origine n’est pas disponible : ces questions sont rédigées d’après les critères.',
     en: 'The original application form is not available. These questions are based on the criteria.',
   },
   indicators: { fr: 'Indicateurs à renseigner', en: 'Indicators to fill in' },

@@ -30,7 +30,7 @@ export const outsideAdviceWords = {
 export const outsideAdviceRefusals = {
   NOT_NOW: {
     fr: 'Vous ne pouvez enregistrer un avis que si l’appel le permet. Le dossier doit avoir été présenté au jury et ne pas être inscrit à une séance.',
-    en: 'You can record an opinion only if the call allows it, and the application has been sent to the jury but not added to a meeting.',
+    en: 'You can record an opinion only if the call allows it. The application must have been sent to the jury and must not be on a meeting’s agenda.',
   },
   BEFORE_FILING: {
     fr: 'La réunion ne peut pas précéder le dépôt de la version examinée, le {day}.',

@@ -13,8 +13,8 @@ export const pastWords = {
   },
   correct: { fr: 'Corriger ou retirer', en: 'Correct or withdraw' },
   correctLead: {
-    fr: 'Un label retiré n’apparaît plus sur le site. Après une correction ou un retrait, son attestation est révoquée. Une nouvelle attestation est émise si le label reste valable.',
-    en: 'A withdrawn label no longer appears on the site. Its signed certificate is revoked after a correction or a withdrawal. A new one is issued if the label is still valid.',
+    fr: 'Un label retiré n’apparaît plus sur le site. Après une correction ou un retrait, l’attestation du label est révoquée. Une nouvelle attestation est émise si le label reste valable.',
+    en: 'A withdrawn label no longer appears on the site. When you correct or withdraw a label, its signed certificate is revoked. A new one is issued if the label is still valid.',
   },
   steps: { fr: 'Étapes', en: 'Steps' },
   commitments: { fr: 'Engagements', en: 'Commitments' },
@@ -83,7 +83,7 @@ export const pastRefusals: Readonly<Record<PastFault, Said>> = {
     en: 'This date is earlier than a step already recorded.',
   },
   DATE_AFTER_NEXT: {
-    fr: 'Cette date est postérieure à celle d’une étape suivante.',
+    fr: 'Cette date ne doit pas être postérieure à celle de l’étape suivante.',
     en: 'This date must not be later than the date of the next step.',
   },
   NOT_LAST_STEP: {
@@ -95,8 +95,8 @@ export const pastRefusals: Readonly<Record<PastFault, Said>> = {
     en: 'This is the only step. Withdraw the label instead, then record it again.',
   },
   ENDS_BEFORE: {
-    fr: 'Le label ne peut pas finir avant cette étape.',
-    en: 'The label cannot end before this step.',
+    fr: 'La date de fin du label ne peut pas précéder la date de cette étape.',
+    en: 'The label’s end date cannot be before the date of this step.',
   },
   URL_INVALID: {
     fr: 'L’adresse doit commencer par https:// ou http://.',

@@ -101,7 +101,7 @@ story(
     assert.match((await authority.submit(record, 'Accueillir le recours')).text, /Saisissez votre texte/);
     const reasons = { 'Motifs de la réponse': 'Le comité compte trois entrepreneurs de plus.' };
     const upheld = await authority.submit(record, 'Accueillir le recours', reasons);
-    assert.match(upheld.text, /Recours accepté\. .*La candidature reste à l’état « refusée »/);
+    assert.match(upheld.text, /Recours accepté\. .*La candidature garde le statut « refusée »/);
     assert.match(
       (await authority.submit(record, 'Rejeter le recours', reasons)).text,
       /a déjà reçu une réponse/,

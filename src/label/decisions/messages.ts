@@ -3,7 +3,7 @@ import { counted } from '#kit/base/grammar.ts';
 export const decisionWords = {
   noSecondLabel: {
     fr: 'Ce dossier est une demande de renouvellement. Accordez-le depuis la page du label existant.',
-    en: 'This is a renewal application. Grant it from the page of the existing label.',
+    en: 'This is a renewal application. Grant the renewal from the existing label’s page.',
   },
   title: { fr: 'Décisions', en: 'Decisions' },
   lead: {
@@ -12,13 +12,13 @@ export const decisionWords = {
   },
   toDecide: { fr: 'À décider', en: 'Awaiting a decision' },
   toDecideNone: {
-    fr: 'Aucune candidature n’attend de décision. Elles s’affichent ici après l’avis du comité.',
+    fr: 'Aucune candidature n’attend de décision. Les candidatures s’affichent ici après l’avis du comité.',
     en: 'No application is awaiting a decision. Applications appear here once the committee has given its opinion.',
   },
   appealsAwaited: { fr: 'Recours à traiter', en: 'Appeals to answer' },
   labels: { fr: 'Labels en cours', en: 'Current labels' },
   onePersonPerStep: {
-    fr: 'Chaque étape doit être validée par une personne différente : si vous transmettez ce projet, quelqu’un d’autre devra le signer. Si l’autorité décide seule dans votre programme, modifiez le circuit avant de rédiger le projet. S’il est déjà transmis, demandez d’abord sa modification.',
+    fr: 'Chaque étape doit être validée par une personne différente : si vous transmettez ce projet, quelqu’un d’autre devra le signer. Si l’autorité décide seule dans votre programme, modifiez le circuit avant de rédiger le projet. Si le projet est déjà transmis, demandez d’abord sa modification.',
     en: 'Each step needs a different person: if you send this draft for approval, someone else must sign it. If the authority makes decisions on its own in your programme, edit the approval steps before you write the draft. If the draft has already been sent, request changes to it first.',
   },
   chainLink: { fr: 'Circuit d’approbation', en: 'Approval steps' },
@@ -59,17 +59,20 @@ export const decisionWords = {
   adviceNone: { fr: 'L’avis n’est pas enregistré ici', en: 'The opinion is not recorded here' },
   adviceReasons: { fr: 'Motifs par critère', en: 'Reasons for each criterion' },
   adviceWhole: { fr: 'Lire l’avis en entier', en: 'Read the full opinion' },
-  openPoints: { fr: 'Éléments laissés vides ou dispensés', en: 'Blank or waived items' },
+  openPoints: { fr: 'Éléments laissés vides ou faisant l’objet d’une dispense', en: 'Blank or waived items' },
   openPointsCount: {
     fr: (count: number) => counted(count, 'fr', 'point'),
-    en: (count: number) => counted(count, 'en', 'point'),
+    en: (count: number) => counted(count, 'en', 'item'),
   },
   openPointsNone: { fr: 'Aucun', en: 'None' },
   blankPoint: {
     fr: (name: string, reason: string) => `${name} : laissé vide (${reason})`,
     en: (name: string, reason: string) => `${name}: left blank (${reason})`,
   },
-  waivedPoint: { fr: (name: string) => `${name} : dispensé`, en: (name: string) => `${name}: waived` },
+  waivedPoint: {
+    fr: (name: string) => `${name} : dispense accordée`,
+    en: (name: string) => `${name}: waived`,
+  },
   draft: { fr: 'Projet de décision', en: 'Draft decision' },
   draftNone: {
     fr: 'Aucun projet n’est rédigé. Seules la Mission et l’autorité ont accès au projet.',
@@ -112,9 +115,9 @@ export const decisionWords = {
   tell: { fr: 'Prévenir le candidat', en: 'Notify the applicant' },
   tellHint: {
     fr: (days: number) =>
-      `Avant une décision défavorable, le candidat en reçoit les motifs et a ${counted(days, 'fr', 'jour')} pour répondre. La loi l’exige avant un retrait (articles L121-1 et L122-1 du code des relations entre le public et l’administration) ; pour une première demande, c’est une garantie du programme.`,
+      `Avant une décision défavorable, le candidat en reçoit les motifs et a ${counted(days, 'fr', 'jour')} pour répondre. La loi impose cette étape avant le retrait d’un label (articles L121-1 et L122-1 du code des relations entre le public et l’administration) ; pour une première demande, c’est une garantie du programme.`,
     en: (days: number) =>
-      `Before an unfavourable decision, the applicant is given the reasons and has ${counted(days, 'en', 'day')} to reply. This is required by law before a label is withdrawn (articles L121-1 and L122-1 of the code of relations between the public and the administration). For a first application, it is a safeguard offered by the programme.`,
+      `Before an unfavourable decision, the applicant is given the reasons and has ${counted(days, 'en', 'day')} to reply. This is required by law before a label is withdrawn (articles L121-1 and L122-1 of the French Code of Relations between the Public and the Administration). For a first application, it is a safeguard offered by the programme.`,
   },
   daysInferred: {
     fr: 'L’appel ne fixe pas ce délai : Totem applique 15 jours par défaut.',
@@ -140,8 +143,8 @@ export const decisionWords = {
   dismiss: { fr: 'Rejeter le recours', en: 'Dismiss the appeal' },
   suspend: { fr: 'Suspendre le label', en: 'Suspend the label' },
   suspendHint: {
-    fr: 'Réservé aux cas urgents. Justifiez l’urgence, qui dispense de prévenir le candidat (article L121-2, 1° du code des relations entre le public et l’administration). Les motifs sont publics.',
-    en: 'For urgent cases only. Explain the urgency, which allows you to act without first notifying the applicant (article L121-2, 1° of the code of relations between the public and the administration). The reasons are public.',
+    fr: 'Réservé aux cas urgents. Justifiez l’urgence : elle vous dispense de prévenir le candidat au préalable (article L121-2, 1° du code des relations entre le public et l’administration). Les motifs sont publics.',
+    en: 'For urgent cases only. Explain the urgency, which allows you to act without first notifying the applicant (article L121-2, 1° of the French Code of Relations between the Public and the Administration). The reasons are public.',
   },
   lift: { fr: 'Lever la suspension', en: 'Lift the suspension' },
   liftHint: { fr: 'Le label redevient valide.', en: 'The label becomes valid again.' },
@@ -202,11 +205,11 @@ export const decisionRefusals = {
   },
   CALL_TERM_PAST: {
     fr: 'La date de fin des labels prévue par l’appel est passée. Saisissez le dernier jour de ce label.',
-    en: 'The end date that the call sets for its labels has passed. Enter the last day of this label.',
+    en: 'The end date that the call sets for its labels has passed. Enter the last day on which this label is valid.',
   },
   UNTIL_PAST: {
     fr: 'Le dernier jour du label doit être une date future.',
-    en: 'The last day of the label must be in the future.',
+    en: 'The label’s end date must be in the future.',
   },
   GROUND_NOT_TOLD: {
     fr: 'Le candidat n’a pas été informé de l’un des critères défavorables. Prévenez-le de nouveau.',
@@ -267,7 +270,7 @@ export const withdrawalWords = {
 export const writeDecisionWords = {
   title: { fr: 'Projet de décision', en: 'Draft decision' },
   lead: {
-    fr: 'L’équipe lira ces motifs tels quels, et le public aussi une fois la décision prise.',
+    fr: 'L’équipe lira ces motifs tels quels. Ils seront publics une fois la décision prise.',
     en: 'The team will read these reasons exactly as written. They become public once the decision is taken.',
   },
   outcome: { fr: 'Décision proposée', en: 'Proposed decision' },
@@ -278,7 +281,7 @@ export const writeDecisionWords = {
   },
   criteria: { fr: 'Motifs, critère par critère', en: 'Reasons for each criterion' },
   criteriaHint: {
-    fr: 'Laissez vide un critère sur lequel la décision ne se fonde pas.',
+    fr: 'Si la décision ne se fonde pas sur un critère, laissez-le vide.',
     en: 'Leave a criterion blank if the decision is not based on it.',
   },
   side: { fr: 'Appréciation', en: 'Assessment' },
@@ -333,7 +336,7 @@ export const chainWords = {
   for: { fr: 'Ce circuit s’applique à', en: 'These steps apply to' },
   programme: { fr: 'Tous les appels', en: 'All calls' },
   asProgramme: {
-    fr: 'Cet appel utilise le circuit commun. Enregistrez pour lui créer son propre circuit.',
+    fr: 'Cet appel utilise le circuit commun. Si vous enregistrez, un circuit propre à cet appel sera créé.',
     en: 'This call uses the default steps. Save to create separate steps for this call.',
   },
   step: { fr: (rank: number) => `Étape ${rank}`, en: (rank: number) => `Step ${rank}` },

@@ -45,7 +45,7 @@ export const teamDecisionWords = {
   },
   leadOnly: {
     fr: 'Seul le responsable de la candidature peut répondre ou faire un recours.',
-    en: 'Only the application’s lead can reply or appeal.',
+    en: 'Only the team lead can reply or appeal.',
   },
   appeals: { fr: 'Recours gracieux', en: 'Informal appeal' },
   appealOn: { fr: (moment: string) => `Reçu le ${moment}`, en: (moment: string) => `Received on ${moment}` },
@@ -59,19 +59,19 @@ export const teamDecisionWords = {
     fr: (day: string) =>
       `Le délai est passé : le dernier jour était le ${day} (article R421-1 du code de justice administrative). Une lettre envoyée maintenant est conservée, mais ne vaut pas recours.`,
     en: (day: string) =>
-      `The deadline has passed: the last day was ${day} (article R421-1 of the code of administrative justice). A letter sent now is kept, but does not count as an appeal.`,
+      `The deadline has passed: the last day was ${day} (article R421-1 of the French Code of Administrative Justice). A letter sent now is kept, but does not count as an appeal.`,
   },
   keptLate: {
     fr: (day: string) =>
       `Hors délai : le dernier jour était le ${day} (article R421-1 du code de justice administrative). La lettre est conservée.`,
     en: (day: string) =>
-      `Received late: the last day was ${day} (article R421-1 of the code of administrative justice). The letter is kept.`,
+      `Received late: the last day was ${day} (article R421-1 of the French Code of Administrative Justice). The letter is kept.`,
   },
   pending: {
     fr: (day: string, left: number) =>
       `En attente de réponse. Sans réponse au ${day}, le recours est réputé rejeté (article L411-7 du code des relations entre le public et l’administration) ; il reste ${counted(left, 'fr', 'jour')}.`,
     en: (day: string, left: number) =>
-      `Awaiting a reply. If there is none by ${day}, the appeal is deemed dismissed (article L411-7 of the code of relations between the public and the administration). Time left: ${counted(left, 'en', 'day')}.`,
+      `Awaiting a reply. If there is none by ${day}, the appeal is deemed dismissed (article L411-7 of the French Code of Relations between the Public and the Administration). Time left: ${counted(left, 'en', 'day')}.`,
   },
   silent: {
     fr: (since: string, court: string) =>
@@ -87,19 +87,18 @@ export const teamDecisionWords = {
   },
   upheld: { fr: 'Recours accepté.', en: 'Appeal upheld.' },
   decideAnew: {
-    fr: (state: string) =>
-      `La candidature est à l’état « ${state} » : une nouvelle décision peut être prise.`,
+    fr: (state: string) => `La candidature a le statut « ${state} » : une nouvelle décision peut être prise.`,
     en: (state: string) => `The application’s status is “${state}”. A new decision can now be taken.`,
   },
   goesOn: {
     fr: (state: string) =>
-      `La candidature est à l’état « ${state} » : elle suit son cours jusqu’à une nouvelle décision.`,
+      `La candidature a le statut « ${state} » : elle suit son cours jusqu’à une nouvelle décision.`,
     en: (state: string) =>
       `The application’s status is “${state}”. It will continue through the process until a new decision is taken.`,
   },
   noWay: {
     fr: (state: string) =>
-      `La candidature reste à l’état « ${state} » : l’appel ne prévoit pas de nouvelle décision à ce stade. Il faut déposer une nouvelle candidature ou ajouter une étape au processus.`,
+      `La candidature garde le statut « ${state} » : l’appel ne prévoit pas de nouvelle décision à ce stade. Il faut déposer une nouvelle candidature ou ajouter une étape au processus.`,
     en: (state: string) =>
       `The application’s status is still “${state}”, and the call does not allow a new decision at this stage. Either a new application must be submitted or a step must be added to the process.`,
   },

@@ -36,7 +36,7 @@ story(
     assert.match(page.text, /Financer deux postes/);
     assert.match(
       page.text,
-      /Apports financiers non connu 80 000 € connus \(1 engagement\), 1 montant non connu/,
+      /Apports financiers non connu total connu : 80 000 € \(1 engagement\), 1 montant non connu/,
     );
   },
 );

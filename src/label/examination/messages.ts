@@ -16,7 +16,7 @@ export const turnNames: Readonly<Record<TurnKind, Said>> = {
   explained: { fr: 'Explication de l’équipe', en: 'Explanation from the team' },
   promised: {
     fr: 'L’équipe corrigera dans la prochaine version',
-    en: 'The team will correct it in the next version',
+    en: 'The team will make the correction in the next version',
   },
   corrected: { fr: 'Correction de l’équipe', en: 'Correction from the team' },
   filed: { fr: 'L’équipe a déposé une nouvelle version', en: 'The team submitted a new version' },

@@ -7,7 +7,7 @@ export const externalWords = {
     en: 'Prepare your application to a call that is run elsewhere, then track your commitments. Only your team can see these applications.',
   },
   none: {
-    fr: 'Vos dossiers apparaîtront ici. Le responsable du territoire en crée un à partir d’un modèle, d’un fichier ou des questions de l’appel.',
+    fr: 'Vos dossiers apparaîtront ici. Le responsable du territoire peut créer un dossier à partir d’un modèle, d’un fichier ou des questions de l’appel.',
     en: 'Your applications will be listed here. The territory’s lead can start one from a template, a file or the call’s questions.',
   },
   start: { fr: 'Nouveau dossier', en: 'New application' },
@@ -45,8 +45,8 @@ export const externalWords = {
     en: 'A question that you move or reword keeps its answer. Submitted versions do not change.',
   },
   dropAnswers: {
-    fr: 'Autoriser la suppression de lignes déjà remplies',
-    en: 'Allow the removal of lines that are already filled in',
+    fr: 'Autoriser la suppression de questions qui ont déjà une réponse',
+    en: 'Allow the removal of questions that already have an answer',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   saved: { fr: 'Modifications enregistrées.', en: 'Changes saved.' },
@@ -131,7 +131,7 @@ export const externalRefusals = {
   },
   UNTIL_BEFORE_FROM: {
     fr: 'Saisissez une date de fin postérieure au début du label.',
-    en: 'Enter an end date after the start of the label.',
+    en: 'Enter an end date after the label’s start date.',
   },
   DECIDED_BEFORE_FILING: {
     fr: 'La décision ne peut pas précéder le dépôt. Vérifiez les deux dates.',

@@ -59,7 +59,7 @@ story(
     const summary = await lead.get(`${file}/depot`);
     const unattested = await lead.submit(summary, 'Déposer');
     assert.equal(unattested.status, 422);
-    assert.match(unattested.text, /Cochez l’attestation/);
+    assert.match(unattested.text, /Cochez la case d’attestation/);
     const done = await lead.submit(summary, 'Déposer', { 'J’atteste': 'yes' });
     assert.match(done.path, /depots\/1$/);
     assert.match(done.text, /Version 1 déposée/);

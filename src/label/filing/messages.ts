@@ -29,7 +29,7 @@ export const filingWords = {
     en: 'The application cannot be submitted at this stage.',
   },
   CALL_NOT_OPEN: {
-    fr: 'Le dépôt a été reçu en dehors des dates de l’appel. L’heure de réception fait foi.',
+    fr: 'Le dossier a été reçu en dehors des dates de l’appel. L’heure de réception fait foi.',
     en: 'The application was received outside the call’s submission period. The time of receipt is what counts.',
   },
   missingFirst: {
@@ -101,7 +101,7 @@ export const filingWords = {
     en: 'Fill in the items listed below, or explain why they are blank.',
   },
   ATTEST_REQUIRED: {
-    fr: 'Cochez l’attestation pour déposer.',
+    fr: 'Cochez la case d’attestation avant de déposer le dossier.',
     en: 'Tick the box to certify your answers before you submit.',
   },
   DRAFT_CHANGED: {
@@ -150,7 +150,7 @@ export const comparisonWords = {
   governance: { fr: 'Gouvernance', en: 'Steering body' },
   before: { fr: 'Avant', en: 'Before' },
   after: { fr: 'Après', en: 'After' },
-  absent: { fr: 'absent', en: 'absent' },
+  absent: { fr: 'absent', en: 'not included' },
   added: { fr: 'ajouté', en: 'added' },
   removed: { fr: 'retiré', en: 'removed' },
   endOf: { fr: 'fin', en: 'end' },

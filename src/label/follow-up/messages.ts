@@ -53,13 +53,13 @@ export const followUpWords = {
   slipKept: {
     fr: (count: number) =>
       count === 0
-        ? 'tenu le mois promis'
+        ? 'tenu dans le mois prévu'
         : count > 0
           ? `environ ${months.fr(count)} après l’échéance initiale`
           : `environ ${months.fr(-count)} avant la date promise`,
     en: (count: number) =>
       count === 0
-        ? 'kept in the month promised'
+        ? 'kept in the month it was due'
         : count > 0
           ? `about ${months.en(count)} after the original due date`
           : `about ${months.en(-count)} before the due date`,
@@ -96,7 +96,7 @@ export const followUpWords = {
   },
   meetingsNone: { fr: 'Aucune réunion enregistrée.', en: 'No meetings recorded.' },
   meetingsPast: {
-    fr: 'Des réunions mensuelles ont eu lieu ; leurs comptes rendus ne sont pas connus.',
+    fr: 'Des réunions mensuelles ont eu lieu, mais leurs comptes rendus ne sont pas disponibles.',
     en: 'Monthly meetings took place, but their minutes are not available.',
   },
   presentAt: { fr: 'Présents :', en: 'Present:' },
@@ -179,7 +179,7 @@ export const engagementWords = {
   title: { fr: 'Document d’engagement', en: 'Commitment document' },
   lead: {
     fr: 'Les engagements du territoire pour la durée de son label, avec leurs responsables et leurs échéances. Ce document public vaut engagement moral.',
-    en: 'The territory’s commitments for the duration of its label, who is responsible for each and when it is due. This public document is morally binding.',
+    en: 'The territory’s commitments for the duration of its label, with who is responsible for each and when it is due. This public document is a moral commitment.',
   },
   publishedOn: {
     fr: (days: readonly string[]) => `Publié le ${days.join(', complété le ')}.`,

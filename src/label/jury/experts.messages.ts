@@ -9,7 +9,7 @@ export const expertiseWords = {
   },
   profile: { fr: 'Mon profil', en: 'My profile' },
   profileFirst: {
-    fr: 'Commencez par votre profil : il sert à chercher vos conflits d’intérêts.',
+    fr: 'Remplissez d’abord votre profil : il sert à repérer d’éventuels conflits d’intérêts.',
     en: 'Complete your profile first. It is used to check for conflicts of interest.',
   },
   invitations: { fr: 'Invitations', en: 'Invitations' },
@@ -23,7 +23,7 @@ export const expertiseWords = {
   promiseTitle: { fr: 'Engagement de confidentialité', en: 'Confidentiality agreement' },
   promise: {
     fr: 'Je m’engage à ne pas divulguer les candidatures, les avis et les débats, à ne pas contacter les candidats, et à déclarer tout lien qui pourrait faire douter de mon impartialité.',
-    en: 'I will keep the applications, reviews and discussions confidential. I will not contact applicants. I will declare any link that could cast doubt on my impartiality.',
+    en: 'I will keep the applications, reviews and discussions confidential. I will not contact applicants. I will declare any connection that could cast doubt on my impartiality.',
   },
   promiseTick: { fr: 'Je m’y engage', en: 'I agree' },
   promised: {
@@ -52,7 +52,7 @@ export const expertiseWords = {
 export const invitationRefusals = {
   PROMISE_REQUIRED: {
     fr: 'Cochez l’engagement de confidentialité pour accepter l’invitation.',
-    en: 'Tick the confidentiality agreement to accept the invitation.',
+    en: 'Tick the box to accept the confidentiality agreement before you accept the invitation.',
   },
   ALREADY_ANSWERED: {
     fr: 'Vous ne pouvez plus répondre à cette invitation.',
@@ -65,7 +65,7 @@ export const profileWords = {
   title: { fr: 'Mon profil d’expert', en: 'My expert profile' },
   titleOf: { fr: (name: string) => `Profil : ${name}`, en: (name: string) => `Profile: ${name}` },
   lead: {
-    fr: 'La Mission utilise ce profil pour rechercher vos conflits d’intérêts et vous confier des dossiers dans vos domaines. Il n’est pas publié et les candidats n’y ont pas accès.',
+    fr: 'La Mission utilise ce profil pour repérer d’éventuels conflits d’intérêts et vous confier des dossiers dans vos domaines. Il n’est pas publié et les candidats n’y ont pas accès.',
     en: 'The programme office uses this profile to check for conflicts of interest and to assign you applications in your field. It is not published and applicants cannot see it.',
   },
   version: {
@@ -106,7 +106,7 @@ export const profileWords = {
   others: { fr: 'Autres liens', en: 'Other interests' },
   othersWhy: {
     fr: 'Tout lien qui pourrait faire douter de votre impartialité : parts dans une société, famille, association. Un par ligne : nom ; SIREN ; date de fin.',
-    en: 'Any link that could cast doubt on your impartiality, such as shareholdings, family ties or memberships. One per line: name ; SIREN ; end date.',
+    en: 'Any connection that could cast doubt on your impartiality, such as shareholdings, family ties or memberships. One per line: name ; SIREN ; end date.',
   },
   save: { fr: 'Enregistrer le profil', en: 'Save the profile' },
   saved: { fr: 'Profil enregistré.', en: 'Profile saved.' },

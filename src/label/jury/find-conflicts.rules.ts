@@ -109,7 +109,7 @@ export const groundNames: Readonly<Record<Ground, Said>> = {
   past_mandate: { fr: 'Ancien mandat chez le candidat', en: 'Former position with the applicant' },
   letter: { fr: 'Lettre de soutien signée', en: 'Letter of support signed' },
   funder: { fr: 'Financeur commun', en: 'Shared funder' },
-  other: { fr: 'Lien déclaré', en: 'Declared link' },
+  other: { fr: 'Lien déclaré', en: 'Declared interest' },
 };
 
 /** Where a conflict comes from (J5.1). */

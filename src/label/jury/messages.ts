@@ -17,7 +17,7 @@ export const juryWords = {
     fr: 'Créez une première séance. Vous pourrez fixer sa date plus tard.',
     en: 'Create the first meeting. You can set its date later.',
   },
-  session: { fr: 'Séance', en: 'Session' },
+  session: { fr: 'Séance', en: 'Meeting' },
   call: { fr: 'Appel', en: 'Call' },
   day: { fr: 'Jour de la séance', en: 'Meeting date' },
   sitsOn: {
@@ -43,7 +43,7 @@ export const juryWords = {
   real: { fr: 'Séance réelle', en: 'Real meeting' },
   progress: { fr: 'Avancement', en: 'Progress' },
   accepted: { fr: 'Experts ayant accepté', en: 'Experts who accepted' },
-  conflicts: { fr: 'Conflits en cours', en: 'Current conflicts' },
+  conflicts: { fr: 'Conflits d’intérêts actuels', en: 'Current conflicts of interest' },
   assignments: { fr: 'Avis demandés', en: 'Reviews assigned' },
   given: { fr: 'Avis rendus', en: 'Reviews submitted' },
   outOf: {
@@ -52,7 +52,7 @@ export const juryWords = {
   },
   toAssignment: { fr: 'Répartir les dossiers', en: 'Assign the applications' },
   toConflicts: { fr: 'Voir les conflits', en: 'View conflicts' },
-  editSession: { fr: 'Modifier la session', en: 'Edit the session' },
+  editSession: { fr: 'Modifier la séance', en: 'Edit the meeting' },
   toSitting: { fr: 'Préparer la séance', en: 'Prepare the meeting' },
   toExperts: { fr: 'Tous les experts', en: 'All experts' },
   dossier: { fr: 'Dossier', en: 'Application' },
@@ -118,7 +118,7 @@ export const juryWords = {
   },
   needsHint: {
     fr: 'Pour chaque compétence cochée, le dossier sera confié à au moins un expert qui la possède.',
-    en: 'Each skill you tick will be covered by at least one of the application’s experts.',
+    en: 'For each skill you tick, the application will be assigned to at least one expert who has that skill.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   people: {
@@ -181,7 +181,7 @@ export const juryRefusals = {
     en: 'The application is already before the committee and cannot be removed from the meeting.',
   },
   NO_PROFILE: {
-    fr: 'Le profil de cet expert est vide. Remplissez-le d’abord pour rechercher ses conflits d’intérêts.',
+    fr: 'Le profil de cet expert est vide. Remplissez-le d’abord : il sert à repérer d’éventuels conflits d’intérêts.',
     en: 'This expert’s profile is empty. Complete it first so that conflicts of interest can be checked.',
   },
   NO_ADDRESS: {
@@ -189,11 +189,11 @@ export const juryRefusals = {
     en: 'The invitation cannot be sent because this expert’s email address is not known.',
   },
   CONFLICTS_CHANGED: {
-    fr: 'Les conflits de cet expert ont changé. Vérifiez-les, puis invitez-le de nouveau.',
-    en: 'This expert’s conflicts have changed. Check them, then send the invitation again.',
+    fr: 'La liste des conflits d’intérêts de cet expert a changé. Vérifiez-la, puis invitez-le de nouveau.',
+    en: 'This expert’s conflicts of interest have changed. Check them, then send the invitation again.',
   },
   ALL_IN_CONFLICT: {
-    fr: 'Cet expert est en conflit avec tous les dossiers de la séance : rien ne pourrait lui être confié.',
+    fr: 'Cet expert a un conflit d’intérêts sur chaque dossier de la séance : aucun ne peut lui être confié.',
     en: 'This expert has a conflict of interest with every application for this meeting, so none can be assigned to them.',
   },
   ALREADY_INVITED: { fr: 'Cet expert est déjà invité.', en: 'This expert is already invited.' },

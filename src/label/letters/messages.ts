@@ -36,8 +36,8 @@ export const letterWords = {
   state: { fr: 'État', en: 'Status' },
   since: { fr: 'Depuis', en: 'Since' },
   linkEnds: { fr: 'Lien valable jusqu’au', en: 'Link valid until' },
-  elsewhere: { fr: 'Autres soutiens connus', en: 'Other known supporters' },
-  elsewhereNone: { fr: 'aucun connu', en: 'none known' },
+  elsewhere: { fr: 'Autres candidatures soutenues', en: 'Other applications supported' },
+  elsewhereNone: { fr: 'aucune connue', en: 'none known' },
   alsoSupports: { fr: 'Soutient aussi :', en: 'Also supports:' },
   elsewhereHint: {
     fr: 'Un acteur peut soutenir plusieurs candidatures. Seules celles qui sont publiques sont comptées.',
@@ -84,7 +84,7 @@ export const letterWords = {
   },
   sent: { fr: 'Invitation envoyée', en: 'Invitation sent' },
   closedTeam: {
-    fr: 'Le dossier est transmis : plus aucune lettre ne peut être demandée ni signée.',
+    fr: 'Le dossier est passé à l’étape suivante : plus aucune lettre ne peut être demandée ni signée.',
     en: 'The application has moved on to the next stage. Letters can no longer be requested or signed.',
   },
   // E-mail.
@@ -122,7 +122,7 @@ export const letterRefusals: Readonly<Record<string, Said>> = {
     en: 'This name is not in the directory, or matches several profiles. Paste the link to the profile, or leave blank.',
   },
   FILE_CLOSED: {
-    fr: 'Le dossier a été transmis entre-temps : les lettres ne peuvent plus être modifiées.',
+    fr: 'Le dossier vient de passer à l’étape suivante : les lettres ne peuvent plus être modifiées.',
     en: 'The application has just moved on to the next stage. Letters can no longer be changed.',
   },
   ALREADY_REVOKED: { fr: 'Cette invitation est déjà retirée.', en: 'This invitation is already withdrawn.' },

@@ -42,10 +42,10 @@ export const letterSigningWords = {
   },
   colon: { fr: '\u00a0:', en: ':' },
   hashBroken: {
-    fr: 'Le contenu ne correspond plus à l’empreinte signée : il a été modifié en dehors du logiciel.',
+    fr: 'Le contenu de la lettre ne correspond plus à l’empreinte enregistrée lors de la signature. Il a été modifié en dehors de Totem.',
     en: 'The content no longer matches the checksum recorded when the letter was signed. It was changed outside Totem.',
   },
-  otherVersion: { fr: 'Version signée entre-temps', en: 'Version signed in the meantime' },
+  otherVersion: { fr: 'Version signée entre-temps', en: 'Version signed while you were editing' },
   yourLetter: { fr: 'Votre lettre', en: 'Your letter' },
   structure: { fr: 'Structure', en: 'Organisation' },
   structureHint: { fr: 'Le nom qui figurera sur la lettre.', en: 'The name that will appear on the letter.' },
@@ -183,7 +183,7 @@ export const signingRefusals: Readonly<Record<string, Said>> = {
     en: 'Another version of this letter was signed while you were writing. It is shown below. Your text is kept in the form.',
   },
   FILE_CLOSED: {
-    fr: 'Le dossier a été transmis entre-temps : les lettres ne peuvent plus être modifiées.',
+    fr: 'Le dossier vient de passer à l’étape suivante : les lettres ne peuvent plus être modifiées.',
     en: 'The application has just moved on to the next stage. Letters can no longer be changed.',
   },
 };

@@ -3,7 +3,7 @@ import { counted } from '#kit/base/grammar.ts';
 export const labelsWords = {
   title: { fr: 'Les labels', en: 'Labels' },
   lead: {
-    fr: 'Les territoires labellisés à une date donnée, d’après les décisions et les événements enregistrés. Si une date est imprécise ou si l’on ignore ce qu’est devenu un label, la liste le signale.',
+    fr: 'Les territoires labellisés à une date donnée, d’après les décisions et les événements enregistrés. La liste signale les dates imprécises et les labels dont la situation ultérieure n’est pas connue.',
     en: 'The territories that held the label on a given date, based on recorded decisions and events. The list flags approximate dates and labels whose later status is not known.',
   },
   day: { fr: 'Date', en: 'Date' },
@@ -17,7 +17,7 @@ export const labelsWords = {
     fr: (held: number, perhaps: number) =>
       `${counted(held, 'fr', 'territoire labellisé', 'territoires labellisés')}${perhaps > 0 ? `, ${perhaps} à confirmer faute de date précise` : ''}`,
     en: (held: number, perhaps: number) =>
-      `${counted(held, 'en', 'label held', 'labels held')}${perhaps > 0 ? `, ${perhaps} uncertain because the date is imprecise` : ''}`,
+      `${counted(held, 'en', 'label held', 'labels held')}${perhaps > 0 ? `, ${perhaps} unconfirmed (exact date unknown)` : ''}`,
   },
   none: { fr: 'Aucun label ce jour-là.', en: 'No labels on that date.' },
   territory: { fr: 'Candidature', en: 'Application' },
@@ -74,10 +74,10 @@ export const networkWords = {
   today: { fr: 'Voir le réseau aujourd’hui', en: 'See today’s network' },
   keyHeld: { fr: 'labellisé', en: 'holds the label' },
   keyPerhaps: {
-    fr: 'label expiré et situation ultérieure non connue, ou date non connue',
-    en: 'label expired and later status not known, or date not known',
+    fr: 'incertain : label expiré sans information depuis, ou date d’attribution non connue',
+    en: 'uncertain: label expired and later status unknown, or award date unknown',
   },
-  keyNone: { fr: 'aucun territoire connu', en: 'no known territory' },
+  keyNone: { fr: 'aucun territoire labellisé connu', en: 'no known label holder' },
   offMap: {
     fr: (names: string) => `Absents de la carte, car leur département n’est pas connu : ${names}.`,
     en: (names: string) => `Not on the map because their département is not known: ${names}.`,
@@ -115,7 +115,7 @@ export const networkWords = {
   },
   source: {
     fr: 'Habitants et communes : INSEE et DGCL, d’après le découpage administratif publié par Etalab. L’année n’y est pas précisée, mais elle est la même pour tous.',
-    en: 'Population and municipalities: INSEE and DGCL, from the administrative divisions published by Etalab. The year is not stated but is the same for all.',
+    en: 'Population and municipalities: INSEE and DGCL, from the administrative divisions published by Etalab. The source does not give a year, but all its figures are for the same year.',
   },
   TOO_FEW_KNOWN: { fr: 'moins de deux valeurs sont connues', en: 'fewer than two values are known' },
   PERIMETERS_DIFFER: { fr: 'les périmètres diffèrent', en: 'the scopes differ' },

@@ -184,7 +184,7 @@ story('candidatures to one call on the same ground are shown on both sides, once
   for (const reader of [world.visitor(), office, isere])
     assert.match(
       (await reader.get(theirs)).text,
-      /Sur le même territoire.*Elles peuvent toutes suivre leur cours.*Grenoble 2026/,
+      /Sur le même territoire.*Cela n’en bloque aucune.*Grenoble 2026/,
     );
 });
 
@@ -215,7 +215,7 @@ story('an erratum moves the closing day: later for every draft, earlier for new 
   const office = await world.enter('mandate/programme-office');
   const allowed = await office.submit(await office.get('/appels/appel-2026/depot-tardif'), 'Autoriser', {
     Organisation: (await findCandidature(world.ctx, 'digital-grenoble-2026'))?.organisationId ?? '',
-    'Dernier jour': '2026-11-25',
+    'Date limite accordée': '2026-11-25',
     Motif: 'Panne de réseau',
   });
   assert.match(allowed.text, /Le dépôt tardif est autorisé.*Panne de réseau/);

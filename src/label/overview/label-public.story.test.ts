@@ -31,7 +31,7 @@ story('the same in English, and the list of candidatures tells fact from rehears
   assert.match(english.text, /Label granted for one year/);
   assert.match(english.text, /summer 2016/);
   const list = await visitor().get('/candidatures');
-  assert.match(list.text, /Faits historiques/);
+  assert.match(list.text, /Candidature passée/);
   assert.match(list.text, /Candidature d’essai/);
 });
 

@@ -27,7 +27,7 @@ export const rowFaults = {
   ...unreadRowWords,
   NO_TITLE: { fr: 'Le titre manque.', en: 'The title is missing.' },
   TOO_LONG: {
-    fr: 'Un texte est trop long : 150 caractères pour le titre, 256 pour les autres.',
+    fr: 'Une valeur est trop longue. La limite est de 150 caractères pour le titre et de 256 pour les autres colonnes.',
     en: 'One of the values is too long. The limit is 150 characters for the title and 256 for other columns.',
   },
   DATE_INVALID: {

@@ -32,7 +32,7 @@ export const juryResultsWords = {
     fr: (when: string) => `Rappel envoyé le ${when}`,
     en: (when: string) => `Reminder sent on ${when}`,
   },
-  to_write: { fr: 'à écrire', en: 'not started' },
+  to_write: { fr: 'à rédiger', en: 'not started' },
   writing: { fr: 'en cours', en: 'in progress' },
   given: { fr: 'rendu', en: 'submitted' },
   reopened: { fr: 'rouvert', en: 'reopened' },
@@ -66,7 +66,7 @@ export const juryResultsWords = {
   },
   apart: { fr: 'Ces groupes ne sont pas comparables', en: 'These groups cannot be compared' },
   apartHint: {
-    fr: 'Ces groupes n’ont aucun expert en commun : les rangs sont donnés groupe par groupe. Pour les comparer, confiez un même dossier à des experts de chaque groupe.',
+    fr: 'Ces groupes n’ont aucun expert en commun : chacun a donc son propre classement. Pour les comparer, confiez un même dossier à des experts de chaque groupe.',
     en: 'These groups have no expert in common, so each is ranked separately. To compare them, assign the same application to experts from each group.',
   },
   dossier: { fr: 'Dossier', en: 'Application' },
@@ -167,8 +167,8 @@ export function reopeningMail(dossier: { fr: string; en: string }, why: string) 
 export const whatIfWords = {
   title: { fr: 'Simulation du classement', en: 'Ranking simulation' },
   lead: {
-    fr: 'Comparez le classement réel à celui obtenu avec d’autres poids, une note minimale ou un nombre de labels. Aucune note n’est modifiée.',
-    en: 'Compare the actual ranking with one based on other weights, a minimum score or a number of labels. No score is changed.',
+    fr: 'Comparez le classement réel à celui obtenu en changeant le poids des critères, la note minimale ou le nombre de labels. Aucune note n’est modifiée.',
+    en: 'See how the actual ranking would change with different criteria weights, a minimum score or a limit on the number of labels. No score is changed.',
   },
   results: { fr: 'Résultats des expertises', en: 'Review results' },
   ask: { fr: 'Paramètres', en: 'Settings' },

@@ -28,7 +28,7 @@ export const reviewWords = {
     fr: (min: string, max: string) => `Note, de ${min} à ${max}`,
     en: (min: string, max: string) => `Score, from ${min} to ${max}`,
   },
-  noScoreYet: { fr: 'Pas encore notée', en: 'Not scored yet' },
+  noScoreYet: { fr: 'Pas encore de note', en: 'Not scored yet' },
   noOpinion: { fr: 'Je ne me prononce pas', en: 'No opinion' },
   noOpinionShort: { fr: 'ne se prononce pas', en: 'no opinion' },
   outOf: {
@@ -66,7 +66,7 @@ export const reviewWords = {
     en: 'Not saved. Select “Save” to see why.',
   },
   conflict: {
-    fr: (when: string) => `Vous avez enregistré cette ligne dans une autre fenêtre le ${when} :`,
+    fr: (when: string) => `Voici la version que vous avez enregistrée dans une autre fenêtre le ${when} :`,
     en: (when: string) => `You saved this entry in another window on ${when}:`,
   },
   conflictChoice: {

@@ -109,7 +109,7 @@ story(
     const mine = { 'score-C1': '4', 'reason-C1': 'Seconde fenêtre', 'reason-C2': 'Autre ligne' };
     const refused = await expert.post(address, { ...second, ...mine });
     assert.equal(refused.status, 422);
-    assert.match(refused.text, /Vous avez enregistré cette ligne dans une autre fenêtre/);
+    assert.match(refused.text, /la version que vous avez enregistrée dans une autre fenêtre/);
     assert.match(refused.text, /Première fenêtre/);
     const fields = refused.form('Enregistrer').fields;
     assert.deepEqual(

@@ -52,8 +52,8 @@ export const teamWords = {
     en: 'This name is shown in the list, for example “proofreading, chamber of commerce”.',
   },
   readerEmailHint: {
-    fr: 'Cette adresse sert uniquement à envoyer le lien. Elle n’est conservée qu’avec ce courriel.',
-    en: 'This address is only used to send the link. It is stored only with that e-mail.',
+    fr: 'Cette adresse sert uniquement à envoyer le lien. Elle n’est enregistrée nulle part ailleurs que dans le courriel envoyé.',
+    en: 'This address is only used to send the link. It is not stored anywhere except in the e-mail that is sent.',
   },
   days: { fr: 'Durée de validité', en: 'Valid for' },
   daysOf: {
@@ -90,7 +90,7 @@ export const teamWords = {
   },
   readerBody: {
     fr: (title: string, day: string, href: string) =>
-      `Bonjour,\n\nVoici le brouillon du dossier « ${title} », à lire jusqu’au ${day}. Ce lien est personnel :\n\n${href}`,
+      `Bonjour,\n\nVous pouvez consulter le brouillon du dossier « ${title} » jusqu’au ${day}. Ce lien est personnel :\n\n${href}`,
     en: (title: string, day: string, href: string) =>
       `Hello,\n\nYou can read the draft application “${title}” until ${day}. This link is personal:\n\n${href}`,
   },

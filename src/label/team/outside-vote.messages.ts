@@ -2,7 +2,7 @@ export const outsideVoteWords = {
   title: { fr: 'Enregistrer une délibération signée', en: 'Record a signed resolution' },
   lead: {
     fr: 'Pour une assemblée qui n’utilise pas Totem. La délibération et son PDF sont visibles par toute personne qui a accès à votre candidature. Ils deviennent publics en même temps qu’elle.',
-    en: 'For a council that does not use Totem. Anyone who can see your application can see the resolution and its PDF, including the public once the application is public.',
+    en: 'Use this form for a council that does not use Totem. Anyone who can see your application can see the resolution and its PDF. They become public when the application does.',
   },
   editTitle: { fr: 'Modifier la délibération', en: 'Edit the resolution' },
   file: { fr: 'Délibération signée (PDF)', en: 'Signed resolution (PDF)' },

@@ -21,17 +21,17 @@ export const acceleratorWords = {
   companies: { fr: 'Évolution des entreprises accompagnées', en: 'Progress of supported companies' },
   companiesNote: {
     fr: 'Entreprises incubées ou accélérées par cet acteur selon l’annuaire, au {day}. La liste peut être incomplète. Seules les données publiques sont affichées, y compris celles qui datent d’avant l’accompagnement. Les sources sont sur chaque fiche.',
-    en: 'Companies listed in the directory as incubated or accelerated by this organisation as of {day}. The list may be incomplete. Only public data is shown, including data from before they joined. Sources are on each profile.',
+    en: 'Companies listed in the directory as incubated or accelerated by this organisation as of {day}. The list may be incomplete. Only public data is shown, including data from before the support began. Sources are on each profile.',
   },
   noCompany: {
-    fr: 'Entreprises accompagnées : non connu. Aucune n’est liée à cet acteur dans l’annuaire.',
+    fr: 'Les entreprises accompagnées ne sont pas connues : aucune n’est liée à cet acteur dans l’annuaire.',
     en: 'Companies supported: not known. None is linked to this organisation in the directory.',
   },
   summary: {
     fr: (all: number, known: number, raised: string, selected: number) =>
-      `Entreprises accompagnées : ${all}. Fonds levés : ${raised}, montants connus pour ${known} sur ${all}. Dans une promotion publiée : ${selected}.`,
+      `Entreprises accompagnées : ${all}. Fonds levés : ${raised} (montants connus pour ${known} sur ${all}). Retenues dans une promotion publiée : ${selected}.`,
     en: (all: number, known: number, raised: string, selected: number) =>
-      `Companies linked: ${all}. Funds raised: ${raised}, amounts known for ${known} of ${all}. In a published cohort: ${selected}.`,
+      `Companies supported: ${all}. Funds raised: ${raised}; the amount is known for ${known} of ${all}. Selected for a published cohort: ${selected}.`,
   },
   company: { fr: 'Entreprise', en: 'Company' },
   since: { fr: (date: string) => `Entrée : ${date}`, en: (date: string) => `Joined: ${date}` },

@@ -8,8 +8,8 @@ export const competitionWords = {
     en: 'Create one edition of a competition. If a call funds it, the winners and amounts are taken from the ledger.',
   },
   lead: {
-    fr: 'Les étapes de cette édition, à la même échelle. Les taux ne sont calculés qu’entre des nombres de même unité (personnes ou projets, par exemple).',
-    en: 'The stages of this edition, drawn to the same scale. Rates are only calculated between counts that use the same unit, such as people or projects.',
+    fr: 'Le graphique présente les étapes de cette édition à la même échelle. Un taux n’est calculé que si les deux nombres ont la même unité (personnes ou projets, par exemple).',
+    en: 'The chart shows the stages of this edition of the competition on the same scale. A rate is calculated only when both counts use the same unit, such as people or projects.',
   },
   count: { fr: 'Ajouter un décompte', en: 'Add a count' },
   countLead: {

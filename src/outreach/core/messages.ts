@@ -38,7 +38,7 @@ export const words = {
   },
   money: { fr: 'Résultats et dépenses', en: 'Results and spending' },
   seeReal: { fr: 'Voir les comptes réels', en: 'See the real accounts' },
-  seeRehearsal: { fr: 'Voir les comptes d’essai', en: 'See the practice run' },
+  seeRehearsal: { fr: 'Voir les comptes d’essai', en: 'See the practice accounts' },
   calls: { fr: 'Appels pour des événements et des concours', en: 'Calls for events and competitions' },
   noCall: { fr: 'Aucun appel à projets n’est enregistré.', en: 'No calls for projects have been recorded.' },
   call: { fr: 'Appel', en: 'Call' },
@@ -53,13 +53,13 @@ export const words = {
   awards: { fr: 'Aides attribuées', en: 'Awards' },
   noAward: { fr: 'Aucune aide attribuée pour l’instant.', en: 'No awards yet.' },
   awardsNote: {
-    fr: 'Grand livre au {day}. Engagé : attribué, annulations déduites. Payé : effectivement versé. Les résultats sont ceux du dernier rapport accepté où le bénéficiaire les a déclarés.',
-    en: 'Ledger as of {day}. Committed: awarded, less cancellations. Paid: actually paid out. Results come from the latest accepted report in which the beneficiary declared them.',
+    fr: 'Grand livre au {day}. Engagé : attribué, annulations déduites. Payé : effectivement versé. Chaque résultat provient du dernier rapport accepté qui le mentionne.',
+    en: 'Ledger as of {day}. Committed: awarded, less cancellations. Paid: actually paid out. Each result comes from the latest accepted report that mentions it.',
   },
   costs: { fr: 'Coût des résultats', en: 'Cost of results' },
   costsNote: {
-    fr: 'Seules les aides ayant reçu un paiement et déclaré ce résultat sont comptées. Une même aide peut figurer sur plusieurs lignes : ne les additionnez pas.',
-    en: 'Only awards that received a payment and declared this result are counted. One award may appear in several rows, so do not add them up.',
+    fr: 'Une aide n’est comptée que si elle a donné lieu à un paiement et si son bénéficiaire a déclaré ce résultat. Une même aide peut figurer sur plusieurs lignes : n’additionnez pas les lignes.',
+    en: 'An award is counted only if a payment has been made and its beneficiary has reported this result. One award may appear in several rows, so do not add the rows up.',
   },
   result: { fr: 'Résultat', en: 'Result' },
   obtained: { fr: 'Obtenu', en: 'Achieved' },
@@ -98,7 +98,7 @@ export const refusals = {
   CALL_TAKEN: { fr: 'Cet appel finance déjà un concours.', en: 'This call already funds a competition.' },
   FUNNEL_WIDENS: {
     fr: 'Pour une même unité, le décompte d’une étape ne peut pas dépasser celui des étapes précédentes. Vérifiez l’unité, ou corrigez d’abord l’autre décompte.',
-    en: 'A stage’s count cannot be higher than that of an earlier stage in the same unit. Check the unit, or correct the other count first.',
+    en: 'A stage cannot have a higher count than an earlier stage that uses the same unit. Check the unit, or correct the other count first.',
   },
   LEDGER_COUNTS: {
     fr: 'Les projets lauréats de ce concours sont repris du grand livre.',
@@ -134,7 +134,7 @@ export const refusals = {
   },
   COUNT_KNOWN: {
     fr: 'Ce décompte est déjà enregistré à cette date. S’il vient d’une autre source, précisez-la dans l’intitulé. S’il a été retiré, rétablissez-le.',
-    en: 'This count is already recorded for that date. If it comes from another source, add that source to the name of the count. If it was withdrawn, restore it.',
+    en: 'This count is already recorded for that date. If your figure comes from a different source, include the source in the count’s name. If the existing count was withdrawn, restore it.',
   },
   NO_RESULT: { fr: 'Saisissez au moins un résultat.', en: 'Enter at least one result.' },
 } as const;

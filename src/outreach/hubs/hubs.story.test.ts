@@ -18,7 +18,7 @@ story('a hub has one status on any day; « projet » gives no logo', async (worl
   assert.equal(await on('2015-05-31'), '');
   assert.match(await on('2015-06-10'), /Peut-être labellisé à cette date.*non connu$/);
   assert.match(await on('2016-03-01'), /New York.*oui$/);
-  assert.match(await on('2018-01-01'), /Label échu.*non connu$/);
+  assert.match(await on('2018-01-01'), /Label expiré, sans information sur son renouvellement.*non connu$/);
   const refused = await act('reported', '2030-01-01', 'Lyon, France');
   assert.equal(refused.root.querySelectorAll('.error-summary li').length, 3);
   assert.match((await act('ended', '2014-01-01')).text, /n’avait pas le statut/);
@@ -48,7 +48,7 @@ onEmpty(
     ];
     const label = { place: 'Cork, Irlande', since: '2020-06', until: '2023', source: 'Bilan' };
     says(await fills(office, labelForm, { ...label, until: '2019' }), 422, 'antérieure à la date de début');
-    says(await fills(office, labelForm, label), 200, 'Cork', 'Label échu');
+    says(await fills(office, labelForm, label), 200, 'Cork', 'Label expiré');
     const count = { asOf: '2026-11-01', source: 'Bilan', whatFr: 'Relais ouverts', value: '4' };
     says(await fills(office, countForm, count), 200, 'Relais ouverts');
     says(await fills(office, countForm, count), 422, 'déjà enregistré');

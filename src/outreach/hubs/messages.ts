@@ -1,7 +1,7 @@
 export const hubWords = {
   title: { fr: 'Les hubs à l’étranger', en: 'Hubs abroad' },
   lead: {
-    fr: 'Un hub obtient son label sur candidature, comme un territoire. Le statut « projet » est provisoire et ne donne pas droit au logo.',
+    fr: 'Un hub doit déposer une candidature pour obtenir le label, comme un territoire. Le statut « projet » est provisoire et ne permet pas d’utiliser le logo.',
     en: 'Hubs apply for the label in the same way as territories. The “project” status is provisional and does not allow use of the logo.',
   },
   on: { fr: 'Statuts au {day}', en: 'Status as of {day}' },
@@ -42,7 +42,10 @@ export const statusNames = {
   suspended: { fr: 'Label suspendu', en: 'Label suspended' },
   perhaps: { fr: 'Peut-être labellisé à cette date', en: 'May have held the label on this date' },
   undated: { fr: 'Labellisé, à une date non connue', en: 'Label awarded, date not known' },
-  past_term: { fr: 'Label échu, renouvellement non connu', en: 'Label expired, renewal not known' },
+  past_term: {
+    fr: 'Label expiré, sans information sur son renouvellement',
+    en: 'Label expired, renewal status unknown',
+  },
   project: { fr: 'Projet (provisoire)', en: 'Project (provisional)' },
   ended: { fr: 'Statut « projet » terminé', en: '“Project” status ended' },
 } as const;

@@ -48,8 +48,8 @@ export const missionWords = {
   },
   results: { fr: 'Résultats de la mission', en: 'Results of the mission' },
   resultsNote: {
-    fr: 'Résultats depuis le début de la mission. Ils ne sont pas ajoutés à ceux de l’aide, car ses rapports peuvent déjà les inclure.',
-    en: 'Results since the mission began. They are not added to the award’s results, as its reports may already include them.',
+    fr: 'Résultats depuis le début de la mission. Ils ne sont pas ajoutés à ceux de l’aide qui la finance, car les rapports du bénéficiaire peuvent déjà les inclure.',
+    en: 'Results since the mission began. They are not added to the results of the award that funds it, as the beneficiary’s reports may already include them.',
   },
   wholeAward: {
     fr: 'Ces montants sont ceux de l’aide entière : la part de cette mission n’est pas connue.',
@@ -80,7 +80,7 @@ export const pressWords = {
     fr: (known: number, all: string) =>
       `Total pour ${counted(known, 'fr', 'acteur')} sur ${all}. Le chiffre des autres n’est pas connu.`,
     en: (known: number, all: string) =>
-      `Total for ${known} of the ${counted(all, 'en', 'organisation')}; not known for the others.`,
+      `This total covers ${known} of the ${counted(all, 'en', 'organisation')}. No figure is available for the others.`,
   },
   contested: {
     fr: 'D’autres sources donnent des chiffres différents.',
@@ -88,8 +88,8 @@ export const pressWords = {
   },
   portraits: { fr: 'Quelques acteurs', en: 'Some of the organisations' },
   chosen: {
-    fr: 'Ces acteurs sont ceux qui ont le plus de liens dans l’annuaire, hors acteurs dont la fin d’activité est connue. Il ne s’agit pas d’un classement.',
-    en: 'These organisations have the most links in the directory and are not known to have closed. This is not a ranking.',
+    fr: 'Ces acteurs sont ceux qui ont le plus de liens avec d’autres dans l’annuaire. Ceux dont la fin d’activité est connue sont exclus. Il ne s’agit pas d’un classement.',
+    en: 'These organisations have the most connections to others in the directory. Any known to have closed are left out. This is not a ranking.',
   },
   presentCohort: { fr: 'Inclure une promotion', en: 'Include a cohort' },
   pickCompanies: { fr: 'Choisir les entreprises', en: 'Choose the companies' },

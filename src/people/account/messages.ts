@@ -16,13 +16,14 @@ export const accountWords = {
     fr: (email: string, until: string) =>
       `L’adresse ${email} doit être confirmée. Ouvrez le lien envoyé à cette adresse avant le ${until}, sans vous déconnecter.`,
     en: (email: string, until: string) =>
-      `The address ${email} needs to be confirmed. Open the link sent to it before ${until}, while signed in.`,
+      `The address ${email} needs to be confirmed. Before ${until}, open the link sent to that address. You must be signed in when you open it.`,
   },
   confirm: { fr: 'Confirmer ma nouvelle adresse', en: 'Confirm my new address' },
   confirmLead: {
     fr: (email: string) =>
       `Vous vous connecterez désormais avec ${email}. Vos autres sessions seront fermées.`,
-    en: (email: string) => `From now on you will sign in with ${email}. Your other sessions will be closed.`,
+    en: (email: string) =>
+      `From now on you will sign in with ${email}. You will be signed out of your other sessions.`,
   },
   confirmBody: {
     fr: (href: string, hours: number) =>

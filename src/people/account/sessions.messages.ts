@@ -5,7 +5,7 @@ export const sessionWords = {
     en: 'These are the browsers where you are signed in. End any session that you do not recognise.',
   },
   caption: { fr: 'Connexions en cours', en: 'Active sessions' },
-  opened: { fr: 'Ouverte le', en: 'Opened' },
+  opened: { fr: 'Ouverte le', en: 'Started' },
   device: { fr: 'Navigateur', en: 'Browser' },
   method: { fr: 'Mode de connexion', en: 'Method' },
   expires: { fr: 'Expire le', en: 'Expires' },

@@ -58,7 +58,7 @@ export const mailWords = {
         'Bonjour,',
         'Vous avez demandé à vous connecter à Totem. Ouvrez cette adresse, puis appuyez sur « Me connecter » :',
         href,
-        `Ce lien sert une seule fois, pendant ${minutes} minutes.`,
+        `Ce lien est à usage unique et valable ${minutes} minutes.`,
         'Si vous n’êtes pas à l’origine de cette demande, ignorez ce message.',
       ].join('\n\n'),
     en: (href: string, minutes: number) =>
@@ -168,7 +168,7 @@ export const signInWords = {
   },
   sentNothing: {
     fr: 'Vous n’avez rien reçu ? Consultez vos courriers indésirables et vérifiez l’adresse. Si vous avez fait plusieurs demandes, utilisez le dernier lien reçu : aucun autre ne sera envoyé tant qu’il est valable.',
-    en: 'No message? Check your spam folder and the address. After several requests, no new message is sent while your last link still works, so use that one.',
+    en: 'No message? Check your spam folder and the address you entered. If you asked several times, use the last link you received. No new link is sent while that one is valid.',
   },
   openOutbox: { fr: 'Ouvrir la boîte locale', en: 'Open the local outbox' },
   askAgain: { fr: 'Saisir une autre adresse', en: 'Use another address' },
@@ -191,8 +191,9 @@ export const signInWords = {
       LINK_UNKNOWN: 'Le lien est peut-être incomplet. Copiez-le en entier depuis le message.',
     },
     en: {
-      LINK_USED: 'A link opens one session only. If you did not open it, tell the site’s administrator.',
-      LINK_EXPIRED: 'A link is valid for 15 minutes (a day if "totem sign-in-link" printed it).',
+      LINK_USED:
+        'A link can be used to sign in only once. If you did not use it yourself, tell the site’s administrator.',
+      LINK_EXPIRED: 'A link is valid for 15 minutes (one day if it was generated with "totem sign-in-link").',
       LINK_UNKNOWN: 'The link may be incomplete. Copy all of it from the message.',
     },
   },
@@ -207,5 +208,5 @@ export const signInWords = {
     en: 'Ask for a link for one of the demo addresses, such as territory-lead@exemple.invalid.',
   },
   to: { fr: 'À', en: 'To' },
-  writtenAt: { fr: 'Écrit le', en: 'Written on' },
+  writtenAt: { fr: 'Écrit le', en: 'Created on' },
 } as const;

@@ -14,9 +14,9 @@ export const functionWords = {
   addRole: { fr: 'Ajouter un rôle public', en: 'Add a public role' },
   editRole: { fr: 'Modifier un rôle public', en: 'Edit a public role' },
   function: { fr: 'Fonction', en: 'Responsibility' },
-  of: { fr: 'Autre organisation concernée', en: 'Other organisation concerned' },
+  of: { fr: 'Autre organisation concernée', en: 'Other organisation involved' },
   ofHint: {
-    fr: 'Selon la fonction : l’organisation accueillie, coordinatrice ou candidate.',
+    fr: 'Selon la fonction choisie, indiquez l’organisation qui est accueillie, celle qui coordonne ou celle qui est candidate.',
     en: 'Depending on the responsibility: the hosted organisation, the coordinator or the applicant.',
   },
   roleTitle: { fr: 'Titre', en: 'Title' },
@@ -34,7 +34,7 @@ export const functionWords = {
   marks: {
     fr: { S: 'lu dans la source', P: 'rapporté par la presse', I: 'déduit de la source', '?': 'non établi' },
     en: {
-      S: 'read in the source',
+      S: 'stated in the source',
       P: 'reported by the press',
       I: 'inferred from the source',
       '?': 'not established',

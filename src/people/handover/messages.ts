@@ -17,7 +17,7 @@ export const handoverWords = {
   },
   successor: { fr: 'Collègue qui reprend les dossiers', en: 'Colleague taking over' },
   successorHint: {
-    fr: 'Un dossier n’est pas transmis en cas de conflit d’intérêts. Les signatures et les approbations déjà données restent celles de leur auteur.',
+    fr: 'Un dossier n’est pas transmis en cas de conflit d’intérêts. Les signatures et les approbations déjà données restent au nom de leur auteur.',
     en: 'An application is not handed over if there is a conflict of interest. Existing signatures and approvals stay in the name of the person who gave them.',
   },
   end: {

@@ -4,7 +4,7 @@ export const letterheadWords = {
   title: { fr: 'En-tête des documents', en: 'Letterhead' },
   about: {
     fr: (name: string) => `Le logo, le nom et l’adresse imprimés sur les documents : ${name}.`,
-    en: (name: string) => `The logo, name and address printed on documents: ${name}.`,
+    en: (name: string) => `The logo, name and address printed on documents from ${name}.`,
   },
   lead: {
     fr: 'L’en-tête figure sur vos documents PDF et Word. Les documents déjà émis ne changent pas.',

@@ -121,25 +121,25 @@ export const mandateWords = {
   },
   endSelectedLead: {
     fr: 'Ces personnes perdent ces rôles à la date choisie. Une date de fin antérieure déjà enregistrée est conservée.',
-    en: 'These people lose these roles on the date you choose. An earlier end date already recorded is kept.',
+    en: 'These people will lose these roles on the date you choose. Any role that already has an earlier end date keeps that date.',
   },
   endUndo: {
-    fr: 'En cas d’erreur, utilisez « Rétablir les rôles » dans la liste, au plus tard à cette date. Ensuite, il faut inviter de nouveau chaque personne.',
-    en: 'After a mistake, use “Restore the roles” in the list, on that date at the latest. After that, each person must be invited again.',
+    fr: 'En cas d’erreur, utilisez « Rétablir les rôles » dans la liste, au plus tard à la date de fin. Passé cette date, il faut inviter de nouveau chaque personne.',
+    en: 'If you make a mistake, use “Restore the roles” in the list, no later than the end date. After that, each person must be invited again.',
   },
   seatStays: {
     fr: 'Mettre fin au rôle d’un membre de l’assemblée lui retire seulement son accès : il garde son siège et compte toujours pour le quorum. Le secrétariat enregistre un départ sur la page des membres de l’assemblée.',
-    en: 'Ending a council member’s role only closes their access: they keep their seat and still count towards the quorum. The clerk records a departure on the council’s members page.',
+    en: 'Ending a council member’s role only removes their access: they keep their seat and still count towards the quorum. If they leave the council, the clerk records this on the council’s members page.',
   },
   councilMembers: { fr: 'Ouvrir la page des membres', en: 'Open the members page' },
   restoreSelected: { fr: 'Rétablir les rôles', en: 'Restore the roles' },
   restoreLead: {
     fr: 'Un rôle qui prend fin aujourd’hui ou plus tard est attribué de nouveau à partir de sa date de fin. Vous ne pouvez rétablir ni vos propres rôles, ni ceux d’une personne effacée. Pour un rôle terminé avant aujourd’hui ou dès son premier jour, utilisez « Inviter une personne », avec une nouvelle date de début.',
-    en: 'A role that ends today or later is assigned again from its end date. You cannot restore your own roles, or those of an erased person. For a role that ended before today or on its first day, use “Invite a person”, with a new start date.',
+    en: 'Roles that end today or later are reinstated from their end date. You cannot restore your own roles or those of someone whose data has been erased. If a role ended before today, or on the day it started, use “Invite a person” and enter a new start date.',
   },
   restoreAccess: {
-    fr: 'Ces personnes retrouvent leur accès, y compris par leurs sessions ouvertes et leurs jetons d’API non révoqués. Ne rétablissez pas un rôle retiré pour protéger un compte. Aucun courriel n’est envoyé.',
-    en: 'These people get their access back, including through their open sessions and any API tokens that were not revoked. Do not restore a role that was ended to protect an account. No email is sent.',
+    fr: 'Ces personnes retrouvent leur accès : leurs sessions ouvertes et leurs jetons d’API non révoqués fonctionnent de nouveau. Si un rôle a été retiré pour des raisons de sécurité, ne le rétablissez pas. Aucun courriel n’est envoyé.',
+    en: 'These people get their access back: their open sessions and any API tokens that were not revoked will work again. If a role was ended for security reasons, do not restore it. No email is sent.',
   },
   endHint: { fr: 'Choisissez aujourd’hui ou une date ultérieure.', en: 'Must be today or later.' },
   end: { fr: 'Mettre fin au rôle', en: 'End the role' },

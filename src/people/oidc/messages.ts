@@ -2,7 +2,8 @@ export const oidcWords = {
   signIn: { fr: (name: string) => `S’identifier avec ${name}`, en: (name: string) => `Sign in with ${name}` },
   identities: { fr: 'Identités associées', en: 'Linked identities' },
   none: {
-    fr: (name: string) => `Associez votre identité ${name} à ce compte pour vous connecter sans lien.`,
+    fr: (name: string) =>
+      `Associez votre identité ${name} à ce compte : vous n’aurez plus besoin d’un lien de connexion.`,
     en: (name: string) =>
       `Link your ${name} identity to this account so that you no longer need a sign-in link.`,
   },

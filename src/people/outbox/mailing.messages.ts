@@ -58,7 +58,7 @@ export const unsubscribeWords = {
   },
   done: { fr: 'Désabonnement enregistré', en: 'You are unsubscribed' },
   doneLead: {
-    fr: 'Ce site ne vous enverra plus d’envois groupés. Vous recevrez toujours les réponses à vos demandes.',
+    fr: 'Vous ne recevrez plus les envois groupés de ce site. Vous recevrez toujours les réponses à vos demandes.',
     en: 'This site will send you no more mailings. You will still get replies to your own requests.',
   },
   subscribe: { fr: 'Se réabonner', en: 'Subscribe again' },

@@ -18,7 +18,7 @@ export const mailWords = {
   },
   none: { fr: 'Aucun courriel en échec.', en: 'No failed e-mails.' },
   recipient: { fr: 'Destinataire', en: 'Recipient' },
-  written: { fr: 'Écrit le', en: 'Written on' },
+  written: { fr: 'Écrit le', en: 'Created on' },
   cause: { fr: 'Cause', en: 'Cause' },
   next: { fr: 'Prochaine étape', en: 'Next step' },
   retryAt: {

@@ -11,12 +11,12 @@ export const passkeyWords = {
     en: 'This site requires an approved passkey to approve a payment or sign a decision.',
   },
   approvalOptional: {
-    fr: 'Toute clé permet de se connecter. La validation n’est utile que si ce site exige un jour une clé pour les paiements et les décisions.',
+    fr: 'Vous pouvez vous connecter avec n’importe laquelle de vos clés. Faire valider une clé n’est utile que si ce site en exige une, plus tard, pour les paiements et les décisions.',
     en: 'You can sign in with any passkey. It only needs approval if this site later requires passkeys for payments and decisions.',
   },
   unnamed: { fr: 'Clé d’accès', en: 'Passkey' },
   approvalHint: {
-    fr: 'Pour faire valider une clé, donnez son code à un administrateur, de vive voix, et seulement si vous l’avez ajoutée vous-même. Si vous perdez une clé, retirez-la, ajoutez-en une autre et faites-la valider.',
+    fr: 'Pour faire valider une clé, donnez son code de vive voix à un administrateur. Ne le faites que pour une clé que vous avez ajoutée vous-même. Si vous perdez une clé, retirez-la, ajoutez-en une autre et faites-la valider.',
     en: 'To get a passkey approved, read its code aloud to an administrator. Only do this for a passkey you added yourself. If you lose a passkey, remove it, then add another and get it approved.',
   },
   caption: { fr: 'Clés enregistrées', en: 'Registered passkeys' },
@@ -103,8 +103,8 @@ export const passkeyAdminWords = {
   },
   stopRequiring: { fr: 'Ne plus exiger de clé d’accès', en: 'Stop requiring a passkey' },
   stopRequiringLead: {
-    fr: 'L’accès à une messagerie électronique suffira de nouveau pour approuver un paiement ou signer une décision.',
-    en: 'Access to an e-mail account will again be enough to approve a payment or sign a decision.',
+    fr: 'Il suffira de nouveau d’avoir accès à la messagerie d’une personne habilitée pour approuver un paiement ou signer une décision.',
+    en: 'Anyone with access to an authorised person’s mailbox will once again be able to approve a payment or sign a decision.',
   },
   ownKeyFirst: {
     fr: 'Pour modifier ce réglage, il vous faut une clé validée. Ajoutez-la, puis validez-la ici avec son code.',
@@ -118,7 +118,7 @@ export const passkeyAdminWords = {
   person: { fr: 'Personne', en: 'Person' },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
   missing: {
-    fr: 'Personnes concernées sans clé validée',
+    fr: 'Personnes qui ont encore besoin d’une clé validée',
     en: 'People who still need an approved passkey',
   },
   approveLead: {

@@ -4,7 +4,7 @@ import type { ErasedKind, KeptKind, NameGround } from './inventory.rules.ts';
 export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
   account: {
     fr: 'Le nom et l’adresse électronique du compte, la date de naissance et le rang d’un élu',
-    en: 'The account’s name and e-mail address, a councillor’s date of birth and rank',
+    en: 'The account’s name and e-mail address and, for councillors, their date of birth and rank',
   },
   sign_in: {
     fr: 'Les sessions, les moyens de connexion et les jetons d’API',
@@ -16,8 +16,8 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
   },
   public_role: { fr: 'Les rôles publics cités sur le site', en: 'Public roles listed on the site' },
   outside: {
-    fr: 'Le nom et l’adresse donnés pour une lettre de soutien, pour relire un dossier ou pour corriger une fiche, et les liens reçus',
-    en: 'The name and address given for a letter of support, to review a draft application or to correct a profile, and the links received',
+    fr: 'Le nom et l’adresse fournis pour signer une lettre de soutien, relire un dossier ou corriger une fiche, ainsi que les liens personnels reçus',
+    en: 'The name and address provided to sign a letter of support, read a draft application or correct a profile, and the personal links received',
   },
   contact: {
     fr: 'Les coordonnées et les notes enregistrées par l’équipe d’un territoire ; les contacts presse ; les demandes d’ajout à l’annuaire ou de mise en relation ; le nom sur les réponses aux enquêtes ; le nom et l’adresse sur les adhésions et les inscriptions aux événements',
@@ -61,7 +61,7 @@ export const keptReasons: Readonly<Record<KeptKind, Said>> = {
     en: 'Accounting records and their supporting documents are kept for at least ten years (L123-22 code de commerce; GDPR art. 17(3)(b)).',
   },
   unsubscription: {
-    fr: 'L’empreinte d’une adresse désabonnée est conservée, pour qu’elle ne reçoive plus d’envois groupés (RGPD, art. 21).',
+    fr: 'Une empreinte numérique de chaque adresse désabonnée est conservée, afin de ne plus envoyer de courriels groupés à cette adresse (RGPD, art. 21).',
     en: 'A hash of each unsubscribed address is kept so that no more mailings are sent to it (GDPR art. 21).',
   },
   publishing: {
@@ -77,10 +77,10 @@ export const keptReasons: Readonly<Record<KeptKind, Said>> = {
 export const nameGroundWords: Readonly<Record<NameGround, Said>> = {
   minutes: {
     fr: 'Membre d’une assemblée publique : ses procès-verbaux et ses scrutins publics sont nominatifs, sans limite de durée (L2121-15 et L2121-21 CGCT).',
-    en: 'Member of a public assembly: names are kept indefinitely in its minutes and roll-call votes (L2121-15 and L2121-21 CGCT).',
+    en: 'Member of a council that meets in public: names are kept indefinitely in its minutes and roll-call votes (L2121-15 and L2121-21 CGCT).',
   },
   decision: {
-    fr: 'Signataire d’une décision : elle porte le nom et la qualité de son auteur (L212-1 CRPA).',
+    fr: 'Signataire d’une décision : la décision doit mentionner le nom et la qualité de son auteur (L212-1 CRPA).',
     en: 'Signatory of a decision: the decision must show its author’s name and position (L212-1 CRPA).',
   },
   accounts: {
@@ -90,7 +90,7 @@ export const nameGroundWords: Readonly<Record<NameGround, Said>> = {
 };
 
 export const moduleNames: Readonly<Record<string, Said>> = {
-  council: { fr: 'Assemblées', en: 'Assemblies' },
+  council: { fr: 'Assemblées', en: 'Councils' },
   label: { fr: 'Candidatures et label', en: 'Applications and label' },
   funding: { fr: 'Financements', en: 'Funding' },
   register: { fr: 'Registre des acteurs', en: 'Directory' },

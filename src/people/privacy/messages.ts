@@ -9,7 +9,7 @@ export const privacyWords = {
     en: 'For data that belongs to an organisation or concerns somebody else, only the number of records is given.',
   },
   exportHint: {
-    fr: 'Le téléchargement est inscrit au journal. Pour les votes, les évaluations et les courriels, le fichier indique seulement leur nombre : la personne en obtient le détail depuis « Mon compte ».',
+    fr: 'Le téléchargement est inscrit au journal. Le fichier indique seulement le nombre de votes, d’évaluations et de courriels. La personne peut en obtenir le détail depuis « Mon compte ».',
     en: 'The download is recorded in the audit log. For votes, reviews and e-mails, the file gives only the number of records. The person can get the details from “My account”.',
   },
   askErasure: {
@@ -30,7 +30,7 @@ export const privacyWords = {
   search: { fr: 'Rechercher', en: 'Search' },
   results: { fr: 'Personnes trouvées', en: 'People found' },
   moreResults: {
-    fr: 'Seules les premières sont affichées. Précisez la recherche.',
+    fr: 'Seuls les premiers résultats sont affichés. Précisez la recherche.',
     en: 'Only the first results are shown. Narrow the search.',
   },
   nobody: { fr: 'Personne ne correspond à cette recherche.', en: 'Nobody matches this search.' },
@@ -91,7 +91,7 @@ export const eraseRefusals = {
   },
   LAST_ADMINISTRATOR: {
     fr: 'C’est le dernier administrateur sans date de fin. Nommez-en d’abord un autre.',
-    en: 'This is the last administrator without an end date. Appoint another one first.',
+    en: 'This is the only administrator whose role has no end date. Appoint another administrator first.',
   },
   NOT_CONFIRMED: { fr: 'Cochez cette case pour confirmer.', en: 'Tick this box to confirm.' },
 } as const;
@@ -111,7 +111,7 @@ export const retentionWords = {
   },
   fileField: { fr: 'Fichiers retirés, en jours', en: 'Withdrawn files, in days' },
   fileHint: {
-    fr: 'Par défaut 90 : le temps de remarquer un retrait fait par erreur. Laissez vide pour ne rien supprimer.',
+    fr: 'Par défaut 90 jours, ce qui laisse le temps de repérer un fichier retiré par erreur. Laissez vide pour ne rien supprimer.',
     en: 'The default is 90, which allows time to notice a file withdrawn by mistake. Leave blank to keep them indefinitely.',
   },
   mail: { fr: 'Courriels', en: 'E-mails' },
@@ -142,7 +142,7 @@ export const retentionWords = {
     fr: (years: number, days: number) =>
       `Le nom de la personne qui répond est effacé ${years} ans après la clôture. Une demande est supprimée ${days} jours après la décision, ou après ${years} ans sans décision.`,
     en: (years: number, days: number) =>
-      `A respondent’s name is erased ${years} years after the survey closes. A request is deleted ${days} days after the decision, or after ${years} years without one.`,
+      `A respondent’s name is erased ${years} years after the survey closes. A request is deleted ${days} days after it is decided, or after ${years} years if no decision is made.`,
   },
   contactsKept: {
     fr: (years: number) => `Supprimés ${years} ans après que l’organisation a quitté l’annuaire.`,
@@ -153,14 +153,14 @@ export const retentionWords = {
     fr: (years: number) =>
       `Les noms et les adresses sont effacés ${years} ans après la dernière adhésion ou après l’événement.`,
     en: (years: number) =>
-      `Names and addresses are erased ${years} years after the last membership or after the event.`,
+      `Names and addresses are erased ${years} years after the end of the member’s last membership year, or ${years} years after the event.`,
   },
   history: { fr: 'Historique de l’annuaire', en: 'Directory history' },
   historyKept: {
     fr: (days: number) =>
       `Les anciennes valeurs des colonnes personnalisées, et celles d’une colonne supprimée, sont effacées après ${days} jours.`,
     en: (days: number) =>
-      `Earlier values of custom columns, and those of a removed column, are deleted after ${days} days.`,
+      `Previous values in custom columns are deleted after ${days} days, as are the values in any column that has been removed.`,
   },
   photos: { fr: 'Photographies', en: 'Photographs' },
   photosKept: {

@@ -42,7 +42,7 @@ export const webhookWords = {
   edit: { fr: 'Modifier', en: 'Edit' },
   editTitle: { fr: 'Modifier le webhook', en: 'Edit the webhook' },
   editHint: {
-    fr: 'Si vous décochez des données, leurs envois sont supprimés de la liste.',
+    fr: 'Si vous décochez un type de données, les envois correspondants sont supprimés de la liste.',
     en: 'If you untick a type of data, its deliveries are deleted from the list.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
@@ -52,7 +52,7 @@ export const webhookWords = {
   delete: { fr: 'Supprimer', en: 'Delete' },
   deleteTitle: { fr: 'Supprimer le webhook', en: 'Delete the webhook' },
   deleteLead: {
-    fr: 'Son secret et ses envois seront supprimés, y compris les envois en attente. Cette action est définitive.',
+    fr: 'Le secret de signature et les envois de ce webhook seront supprimés, y compris les envois en attente. Cette action est définitive.',
     en: 'Its secret and its deliveries will be deleted, including those still waiting. This cannot be undone.',
   },
   replaceSecret: { fr: 'Remplacer le secret', en: 'Replace the secret' },
@@ -157,7 +157,7 @@ export const stoppedWords: Readonly<Record<Exclude<EndpointState, 'active'>, Sai
   },
   gone: {
     fr: 'Le destinataire a répondu que cette adresse n’existe plus (code 410). Corrigez l’adresse, puis réactivez le webhook.',
-    en: 'The receiver answered that this address no longer exists (status 410). Correct the address, then resume the webhook.',
+    en: 'The receiving program reported that this address no longer exists (status 410). Correct the address, then resume the webhook.',
   },
   restored: {
     fr: 'Ce site a été restauré depuis une sauvegarde. Réactivez le webhook, sauf si ce site est une copie de test.',
@@ -222,7 +222,7 @@ export const webhookRefusals = {
   },
   NO_RESOURCE: { fr: 'Cochez au moins une case.', en: 'Tick at least one box.' },
   RESOURCE_NOT_OFFERED: {
-    fr: 'Ce rôle n’a pas accès à toutes les données cochées. Décochez-en, ou choisissez un autre rôle.',
+    fr: 'Ce rôle n’a pas accès à toutes les données cochées. Décochez certaines cases, ou choisissez un autre rôle.',
     en: 'This role does not have access to all the data you ticked. Untick some boxes, or choose another role.',
   },
   TOO_MANY: {

@@ -32,11 +32,11 @@ export const words = {
   },
   local: {
     fr: 'Cette attestation a été émise sans adresse publique : elle ne sert que pour des essais. Une autre sera émise quand le site aura une adresse publique.',
-    en: 'This credential was issued before the site had a public URL: it is for testing only. Another will be issued once the site has one.',
+    en: 'This credential is for testing only because it was issued before the site had a public URL. A new credential will be issued once the site has a public URL.',
   },
   replaced: { fr: 'Voir l’attestation la plus récente', en: 'See the latest credential' },
   holder: { fr: 'Voir la page du titulaire', en: 'See the holder’s page' },
-  files: { fr: 'Vérifier sans ce site', en: 'Check without this site' },
+  files: { fr: 'Vérifier sans passer par ce site', en: 'Check without using this site' },
   downloadCredential: { fr: 'Télécharger l’attestation', en: 'Download the credential' },
   downloadBundle: { fr: 'Télécharger le lot de vérification', en: 'Download the verification bundle' },
   downloadIssuer: { fr: 'Clés de l’émetteur (did.json)', en: 'Issuer’s keys (did.json)' },

@@ -15,7 +15,7 @@ export const valueWords = {
   },
   denialRule: {
     fr: 'Une organisation peut démentir une information. Le démenti a pour source « Déclaration de l’acteur » (ou celle que cite l’équipe) et suit le même ordre de priorité. S’il est prioritaire, l’information s’affiche comme non connue et les autres valeurs restent consultables ici. Dans un champ à plusieurs valeurs, seule la valeur démentie est masquée, sauf si une source plus fiable ou plus récente la donne.',
-    en: 'An organisation can deny that a piece of information is correct. The denial’s source is “Déclaration de l’acteur” (or the source the team cites), and the same order of priority applies. If the denial takes priority, the information is shown as not known and the other values remain available here. In a field with several values, only the denied value is hidden, unless a more reliable or more recent source confirms it.',
+    en: 'An organisation can report information as incorrect. The report’s source is recorded as “Déclaration de l’acteur” (the organisation’s own statement), unless the team cites another source. Reports follow the same order of priority as values. If the report takes priority, the information is shown as not known and the other values remain available here. In a field with several values, only the reported value is hidden, unless a more reliable or more recent source confirms it.',
   },
   denied: {
     fr: 'aucune valeur : cette information est fausse ou périmée',
@@ -67,7 +67,7 @@ export const valueWords = {
   },
   latest: {
     fr: 'Affichée car sa source est aussi fiable que les autres et a été consultée plus récemment.',
-    en: 'Shown because its source is equally reliable and was checked most recently.',
+    en: 'Shown because its source is as reliable as the others and was checked most recently.',
   },
   first: {
     fr: 'Affichée car elle a été saisie en premier. La fiabilité et la date sont identiques.',

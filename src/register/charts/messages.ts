@@ -94,13 +94,14 @@ export const mapWords = {
   },
   coverage: {
     fr: (placed: string, total: string) =>
-      `${placed} sur ${total} ont une commune connue : les autres ne sont pas comptées sur la carte.`,
+      `Organisations dont la commune est connue : ${placed} sur ${total}. Les autres ne sont pas comptées sur la carte.`,
     en: (placed: string, total: string) =>
       `The town is known for ${placed} of ${counted(total, 'en', 'organisation')}. The others are not counted on the map.`,
   },
   ground: {
     fr: (drawn: number) => (drawn === 1 ? '1 commune dessinée' : `${drawn} communes dessinées`),
-    en: (drawn: number) => (drawn === 1 ? '1 town drawn' : `${drawn} towns drawn`),
+    en: (drawn: number) =>
+      drawn === 1 ? 'Boundaries shown for 1 town' : `Boundaries shown for ${drawn} towns`,
   },
   keySymbol: {
     fr: 'une commune et son nombre d’organisations ; « +2 » : regroupée avec deux communes voisines',
@@ -220,7 +221,7 @@ export const graphWords = {
   always: { fr: 'toutes les dates', en: 'all dates' },
   inYear: { fr: (year: number) => `en ${year}`, en: (year: number) => `in ${year}` },
   apply: { fr: 'Afficher', en: 'Show' },
-  around: { fr: (name: string) => `Liens ${de(name)}`, en: (name: string) => `Links of ${name}` },
+  around: { fr: (name: string) => `Liens ${de(name)}`, en: (name: string) => `Links for ${name}` },
   centre: { fr: 'Centrer sur', en: 'Centre on' },
   wholeGraph: { fr: 'Revenir à tout le graphe', en: 'Back to the whole graph' },
   nobody: { fr: 'aucune organisation', en: 'no organisation' },
@@ -333,8 +334,8 @@ export const timelineWords = {
     en: (dated: string, total: string) => `Links with a known start date: ${dated} of ${total}.`,
   },
   before: { fr: (year: number) => `avant ${year}`, en: (year: number) => `before ${year}` },
-  keyBegun: { fr: 'débuts dans l’année', en: 'started that year' },
-  keyEnded: { fr: 'fins dans l’année', en: 'ended that year' },
+  keyBegun: { fr: 'Créations dans l’année', en: 'Started during the year' },
+  keyEnded: { fr: 'Fins dans l’année', en: 'Ended during the year' },
   bar: {
     fr: (year: string, begun: string, ended: string) => `${year} : débuts (${begun}), fins (${ended})`,
     en: (year: string, begun: string, ended: string) => `${year}: ${begun} started, ${ended} ended`,

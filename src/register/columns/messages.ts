@@ -20,7 +20,7 @@ export const columnWords = {
   },
   none: {
     fr: 'Aucune colonne pour l’instant. Exemples : adhérent, date de cotisation, chargé de suivi.',
-    en: 'No columns yet. Examples: member, subscription date, account manager.',
+    en: 'No columns yet. Examples: member, date dues paid, account manager.',
   },
   add: { fr: 'Ajouter une colonne', en: 'Add a column' },
   openTable: { fr: 'Voir le tableau', en: 'Open the table' },
@@ -76,7 +76,7 @@ export const columnWords = {
   },
   usesBreak: {
     fr: 'Ces sélections traiteront la valeur comme inconnue, et le filtre sera retiré de ces vues. Les promotions déjà publiées ne changent pas.',
-    en: 'In these selections, the value will become unknown. The filter will be removed from these views. Published cohorts are not affected.',
+    en: 'These selections will treat the value as unknown, and the filter will be removed from these views. Published cohorts are not affected.',
   },
   makePublic: { fr: 'Rendre publique', en: 'Make public' },
   makePublicLead: {

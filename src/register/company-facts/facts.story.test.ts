@@ -95,7 +95,7 @@ Alpha;2023;1;Subvention;;
 Inconnue;2023;1;;;
 `;
     const preview = await sendFacts(lead, file);
-    assert.match(preview.text, /Nouveau 5 Erreurs 1 Colonnes non lues Couleur.*6 Inconnue Aucune fiche/);
+    assert.match(preview.text, /Nouveau 5 Erreurs 1 Colonnes ignorées Couleur.*6 Inconnue Aucune fiche/);
     assert.match(preview.text, /2 Alpha Levée de fonds \(Série B\) 14 mars 2023 60 000 000 €/);
     assert.match(await publicText(world), /Aucune donnée/);
     const stored = await lead.submit(preview, 'Importer ces données');
@@ -104,7 +104,7 @@ Inconnue;2023;1;;;
     assert.match((await sendFacts(lead, file)).text, /aucune donnée nouvelle/);
     assert.match(
       await publicText(world),
-      /Fonds levés au moins 60 000 000 € \(1 sans montant communiqué\) Subventions 1 000 000 € Effectif 40 Ancien \(2023\)/,
+      /Fonds levés au moins 60 000 000 € \(1 opération sans montant communiqué\) Subventions 1 000 000 € Effectif 40 Ancien \(2023\)/,
     );
     assert.match((await lead.get(overview)).text, /2023 120 000 000 € 1 000 000 € non connu/);
 
@@ -149,7 +149,7 @@ onPeople('a company proposes and disputes facts; the dispute shows until the tea
   const first = await later.get(href(await later.get(overview), '/demandes/'));
   assert.match(
     first.text,
-    /ne prouve pas.*Effectif, 2025, 1 500.*Effectif, 2025, 15.*direction@alpha.invalid/,
+    /ne prouve donc pas.*Effectif, 2025, 1 500.*Effectif, 2025, 15.*direction@alpha.invalid/,
   );
   const rest = await later.submit(first, 'Répondre à la demande', { Réponse: 'accepted' });
   assert.match(

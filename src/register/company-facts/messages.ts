@@ -24,10 +24,13 @@ export const factWords = {
   grants: { fr: 'Subventions', en: 'Grants' },
   offices: { fr: 'Bureaux à l’étranger', en: 'Offices abroad' },
   backed: { fr: 'Entreprises financées ou rachetées', en: 'Companies funded or acquired' },
-  undisclosed: { fr: (n: number) => `${n} sans montant communiqué`, en: (n: number) => `${n} undisclosed` },
+  undisclosed: {
+    fr: (n: number) => `${n} ${n < 2 ? 'opération' : 'opérations'} sans montant communiqué`,
+    en: (n: number) => `${n} ${n === 1 ? 'deal' : 'deals'} with an undisclosed amount`,
+  },
   foreign: {
-    fr: (n: number) => `${n} dans une autre devise, hors du total`,
-    en: (n: number) => `${n} in another currency, left out of the total`,
+    fr: (n: number) => `${n} ${n < 2 ? 'opération' : 'opérations'} dans une autre devise, hors du total`,
+    en: (n: number) => `${n} ${n === 1 ? 'deal' : 'deals'} in another currency, left out of the total`,
   },
   since: { fr: (date: string) => `depuis : ${date}`, en: (date: string) => `since ${date}` },
   between: {

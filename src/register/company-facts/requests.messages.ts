@@ -2,7 +2,7 @@ export const requestWords = {
   propose: { fr: 'Proposer une donnée', en: 'Suggest an entry' },
   proposeLead: {
     fr: 'L’équipe du territoire examine chaque demande et vous répond par courriel. Vous pouvez en envoyer plusieurs.',
-    en: 'The territory’s team reviews each request and answers by e-mail. You can send several.',
+    en: 'The territory’s team reviews each request and replies by e-mail. You can send more than one request.',
   },
   dispute: { fr: 'Contester', en: 'Dispute' },
   disputeTitle: { fr: 'Contester une donnée', en: 'Dispute an entry' },
@@ -37,8 +37,8 @@ export const requestWords = {
   proposedFact: { fr: 'Donnée proposée', en: 'Suggested entry' },
   sender: { fr: 'Expéditeur', en: 'Sender' },
   unproven: {
-    fr: 'La fiche n’a pas son propre site web : cette adresse ne prouve pas que la demande vient de l’entreprise.',
-    en: 'The profile has no website of its own, so this e-mail address does not prove that the request comes from the company.',
+    fr: 'L’entreprise n’a pas son propre site web sur sa fiche. Cette adresse électronique ne prouve donc pas que la demande vient de l’entreprise.',
+    en: 'The company’s own website is not listed on its profile, so this e-mail address does not prove that the request comes from the company.',
   },
   answered: { fr: 'Cette demande a déjà reçu une réponse.', en: 'This request has been answered.' },
   answer: { fr: 'Réponse', en: 'Answer' },

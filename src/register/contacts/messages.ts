@@ -23,8 +23,8 @@ export const contactWords = {
   body: { fr: 'Note', en: 'Note' },
   about: { fr: 'Contact concerné', en: 'Related contact' },
   aboutHint: {
-    fr: 'La note sera exportée et supprimée avec ce contact.',
-    en: 'The note will be exported and deleted with this contact.',
+    fr: 'Si ce contact est exporté ou supprimé, la note le sera aussi.',
+    en: 'If this contact is exported or deleted, the note will be too.',
   },
   invite: { fr: 'Inviter à une enquête', en: 'Invite to a survey' },
   save: { fr: 'Enregistrer', en: 'Save' },
@@ -92,7 +92,7 @@ export const contactRefusals = {
   },
   CONTACT_EMPTY: {
     fr: 'Saisissez au moins un nom, une adresse ou un téléphone.',
-    en: 'Enter at least a name, an address or a phone number.',
+    en: 'Enter at least a name, an e-mail address or a phone number.',
   },
   NOT_IN_BIN: {
     fr: 'Ces éléments ont déjà été restaurés ou supprimés définitivement.',

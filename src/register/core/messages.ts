@@ -24,7 +24,7 @@ export const listWords = {
   inclusion: { fr: 'Motif d’inclusion', en: 'Reason for inclusion' },
   chosen: {
     fr: (count: number) => (count === 1 ? '1\u00a0choisi' : `${count}\u00a0choisis`),
-    en: (count: number) => `${count}\u00a0chosen`,
+    en: (count: number) => `${count}\u00a0selected`,
   },
   unknown: { fr: 'non connu', en: 'not known' },
   countLabel: {

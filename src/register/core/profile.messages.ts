@@ -8,8 +8,8 @@ export const profileWords = {
   siren: { fr: 'SIREN', en: 'SIREN (French company number)' },
   sirenFrom: { fr: (title: string) => `d’après : ${title}`, en: (title: string) => `from: ${title}` },
   noLegalUnit: {
-    fr: 'pas de SIREN propre : cette structure dépend juridiquement de ses tutelles',
-    en: 'no SIREN of its own: it is legally part of its parent bodies',
+    fr: 'pas de SIREN propre : cette structure dépend juridiquement de ses organismes de tutelle',
+    en: 'no SIREN of its own because it is legally part of its parent bodies',
   },
   commune: { fr: 'Commune', en: 'Town' },
   insee: { fr: (code: string) => `code INSEE ${code}`, en: (code: string) => `INSEE code ${code}` },
@@ -47,7 +47,7 @@ export const inclusionWords = {
   title: { fr: 'Le périmètre', en: 'Scope' },
   lead: {
     fr: 'Les raisons pour lesquelles chaque acteur figure dans l’annuaire. Elles viennent d’une source, de l’équipe ou de ses liens (membre de, installé à). Un code d’activité ne suffit pas.',
-    en: 'Why each organisation is listed, as stated by a source or the team, or shown by its links (member of, located at). An activity code is not enough.',
+    en: 'Why each organisation is listed. The reason comes from a source, the team or the organisation’s links (such as “member of” or “located at”). An activity code alone is not a sufficient reason.',
   },
   caption: { fr: 'Acteurs par motif d’inclusion', en: 'Organisations by reason for inclusion' },
   reason: { fr: 'Motif', en: 'Reason' },
@@ -57,7 +57,10 @@ export const inclusionWords = {
     en: 'An organisation with several reasons is counted under each, so the sum may exceed the total.',
   },
   none: { fr: 'sans motif indiqué', en: 'no reason stated' },
-  activityAlone: { fr: 'code d’activité seul, insuffisant', en: 'activity code only, not enough' },
+  activityAlone: {
+    fr: 'code d’activité seul, insuffisant',
+    en: 'activity code only (not a sufficient reason)',
+  },
   withReason: {
     fr: (known: string, total: string) => `Acteurs dont le motif est connu : ${known} sur ${total}.`,
     en: (known: string, total: string) => `Organisations with a known reason: ${known} of ${total}.`,

@@ -21,8 +21,8 @@ export const settingsWords = {
     fr: 'Titre du tableau « Répartition par couche », en anglais',
     en: 'Title of the “Breakdown by layer” table, in English',
   },
-  notesFr: { fr: 'Notes de méthode, en français', en: 'Notes on method, in French' },
-  notesEn: { fr: 'Notes de méthode, en anglais', en: 'Notes on method, in English' },
+  notesFr: { fr: 'Notes de méthode, en français', en: 'Methodology notes, in French' },
+  notesEn: { fr: 'Notes de méthode, en anglais', en: 'Methodology notes, in English' },
   notesHint: {
     fr: 'Ce que la liste contient, et ses limites. Une note par ligne.',
     en: 'What the list contains and its limitations. One note per line.',
@@ -32,8 +32,8 @@ export const settingsWords = {
     en: 'Figure to show next to the number of organisations',
   },
   besideTotal: {
-    fr: 'Chiffre à afficher à côté de ce total',
-    en: 'Figure to show next to this total',
+    fr: 'Chiffre publié à afficher à côté du total de l’annuaire',
+    en: 'Published figure to show next to the directory’s total',
   },
   none: { fr: 'Aucun', en: 'None' },
   contours: { fr: 'Contours des communes', en: 'Town boundaries' },

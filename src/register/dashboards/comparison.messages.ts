@@ -11,11 +11,11 @@ export const comparisonWords = {
     en: 'When you compare two years for the same area, the difference only covers organisations with a known figure for both years. The number of these organisations is shown.',
   },
   rulePlaces: {
-    fr: 'Entre deux périmètres, pour une même année, la différence est calculée si le chiffre est connu pour au moins la moitié des organisations de chacun, et si la part des organisations couvertes diffère de dix points au plus.',
+    fr: 'Entre deux périmètres, pour une même année, la différence est calculée à deux conditions. Le chiffre doit être connu pour au moins la moitié des organisations de chaque périmètre. L’écart entre les deux taux de couverture ne doit pas dépasser dix points.',
     en: 'When you compare two areas for the same year, a difference is shown only if the figure is known for at least half of the organisations in each, and the two coverage rates are no more than ten percentage points apart.',
   },
   ruleBoth: {
-    fr: 'Si le périmètre et l’année changent tous les deux, les valeurs sont affichées sans différence.',
+    fr: 'Si le périmètre et l’année changent tous les deux, les valeurs sont affichées, mais leur différence n’est pas calculée.',
     en: 'If both the area and the year differ, the values are shown but no difference is calculated.',
   },
   sideA: { fr: 'Première sélection', en: 'First selection' },

@@ -40,7 +40,7 @@ story('what a source tells in words enters no total, and is said', async (world)
   const page = await world.visitor().get('/acteurs/tableau/etudiants?annee=2020');
   assert.match(
     page.text,
-    /54 443 étudiants, connu pour 1 organisation sur 159 ; 1 autre, sans chiffre exact, n’est pas comptée dans le total/,
+    /54 443 étudiants, connu pour 1 organisation sur 159 ; 1 autre organisation, sans chiffre exact, n’est pas comptée dans le total/,
   );
   assert.match(page.text, /Grenoble INP.+7 803 \(doubles comptes/);
   assert.match(page.text, /Non connu pour 157 organisations/);
@@ -131,7 +131,7 @@ story('the dashboard is a file, a frame, a saved view and an English page', asyn
   assert.match(kept.body, new RegExp(`/acteurs/tableau\\?perimetre=${metropole}&amp;annee=2013`));
   assert.match(
     (await visitor.get('/en/acteurs/tableau?annee=2013')).text,
-    /42,677 students known for 4 organisations of 159/,
+    /42,677 students known for 4 organisations out of 159/,
   );
 });
 

@@ -30,7 +30,7 @@ export const dashboardWords = {
   organisations: { fr: 'organisations', en: 'organisations' },
   active: { fr: 'Organisations en activité', en: 'Active organisations' },
   activeDefinition: {
-    fr: 'Organisations créées cette année-là ou avant. Celles dont la fin d’activité connue est antérieure ne sont pas comptées.',
+    fr: 'Organisations créées cette année-là ou avant, sauf celles dont on sait qu’elles ont fermé avant cette année-là.',
     en: 'Organisations that started in or before that year and are not known to have closed before it.',
   },
   activeCoverage: {
@@ -47,17 +47,17 @@ export const dashboardWords = {
     fr: (count: number, known: string, total: string) =>
       `connu pour ${known} ${count < 2 ? 'organisation' : 'organisations'} sur ${total}`,
     en: (count: number, known: string, total: string) =>
-      `known for ${known} ${count === 1 ? 'organisation' : 'organisations'} of ${total}`,
+      `known for ${known} ${count === 1 ? 'organisation' : 'organisations'} out of ${total}`,
   },
   inWords: {
     fr: (count: number, text: string) =>
       count === 1
-        ? '1 autre, sans chiffre exact, n’est pas comptée dans le total'
-        : `${text} autres, sans chiffre exact, ne sont pas comptées dans le total`,
+        ? '1 autre organisation, sans chiffre exact, n’est pas comptée dans le total'
+        : `${text} autres organisations, sans chiffre exact, ne sont pas comptées dans le total`,
     en: (count: number, text: string) =>
       count === 1
-        ? '1 more has no exact number and is not counted'
-        : `${text} more have no exact number and are not counted`,
+        ? '1 other organisation has no exact figure and is not counted'
+        : `${text} other organisations have no exact figure and are not counted`,
   },
   foreign: {
     fr: (count: number) => `${counted(count, 'fr', 'montant')} dans une autre devise, hors du total`,
@@ -70,10 +70,10 @@ export const dashboardWords = {
   contested: {
     fr: (count: number, text: string) =>
       count === 1
-        ? '1 a des valeurs différentes selon les sources'
-        : `${text} ont des valeurs différentes selon les sources`,
+        ? '1 organisation a des valeurs différentes selon les sources'
+        : `${text} organisations ont des valeurs différentes selon les sources`,
     en: (count: number, text: string) =>
-      count === 1 ? '1 has conflicting values' : `${text} have conflicting values`,
+      count === 1 ? 'sources disagree for 1 organisation' : `sources disagree for ${text} organisations`,
   },
   proof: { fr: 'Définition, périmètre, source', en: 'Definition, scope, source' },
   definition: { fr: 'Définition', en: 'Definition' },
@@ -138,7 +138,7 @@ export const dashboardWords = {
   },
   ours: {
     fr: (name: string, said: string) => `Chiffre de l’annuaire (${name}) : ${said}.`,
-    en: (name: string, said: string) => `In the directory: ${name}, ${said}.`,
+    en: (name: string, said: string) => `Directory figure (${name}): ${said}.`,
   },
   placesFact: {
     fr: (count: number, text: string) =>

@@ -13,7 +13,7 @@ export const activityWords = {
   },
   nomenclatures: { fr: 'Nomenclatures', en: 'Classifications' },
   rev2: { fr: 'NAF rév. 2 (2008)', en: 'NAF rev. 2 (2008)' },
-  naf2025: { fr: 'NAF 2025 (en vigueur le 1er janvier 2027)', en: 'NAF 2025 (in force on 1 January 2027)' },
+  naf2025: { fr: 'NAF 2025 (en vigueur le 1er janvier 2027)', en: 'NAF 2025 (in force from 1 January 2027)' },
   coverage: {
     fr: (known: string, listed: string) => `Fiches dont le code est connu : ${known} sur ${listed}.`,
     en: (known: string, listed: string) => `Code known for ${known} of ${counted(listed, 'en', 'profile')}.`,

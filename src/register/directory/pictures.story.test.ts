@@ -117,7 +117,7 @@ story('without a contour the map names its communes, and shows the list', async 
   assert.ok(
     page.root.querySelectorAll('[data-map=wide] [data-name=held]').some((one) => one.text === 'Meylan'),
   );
-  assert.match(page.text, /91 sur 159 ont une commune connue/);
+  assert.match(page.text, /dont la commune est connue : 91 sur 159/);
 });
 
 onEmpty('an empty register has no picture and no error; a file of it is not found', async (world) => {

@@ -63,7 +63,7 @@ export const discoveryWords = {
   },
   skipped: {
     fr: 'Certaines entreprises n’ont pas été ajoutées : une fiche porte déjà leur nom. Ajoutez le SIREN à cette fiche, ou écartez la proposition.',
-    en: 'Some companies were not added because a profile already has their name. Add the SIREN to that profile, or dismiss the proposal.',
+    en: 'Some companies were not added because profiles with the same names already exist. For each one, add the SIREN to the existing profile, or dismiss the proposal.',
   },
 } as const;
 
@@ -97,7 +97,7 @@ export const findingWords = {
     en: (end: string | null): string =>
       end
         ? `Financial year ended ${formatPartialDate(end, 'en')}`
-        : 'Closing date not known, consolidated accounts if any',
+        : 'Year-end date unknown; consolidated accounts used where available',
   },
   struckOff: { fr: 'Radiation du registre du commerce', en: 'Struck off the trade register' },
   ceased: { fr: 'Cessation d’activité', en: 'Ceased trading' },
@@ -142,7 +142,7 @@ export const searchWords = {
   enabled: { fr: 'Activer la recherche automatique', en: 'Turn on the automatic search' },
   enabledHint: {
     fr: (hosts: string): string =>
-      `Le serveur enverra vos critères et les SIREN de l’annuaire à : ${hosts}. Enregistrer relance la recherche.`,
+      `Le serveur enverra vos critères et les SIREN de l’annuaire à : ${hosts}. La recherche est relancée quand vous enregistrez.`,
     en: (hosts: string): string =>
       `The server will send your criteria and the directory’s SIRENs to: ${hosts}. Saving starts the search again.`,
   },
@@ -203,7 +203,7 @@ export const failureWords = {
   },
   checkCodes: { fr: 'Vérifiez les codes NAF ajoutés.', en: 'Check the NAF codes that you added.' },
   CAPPED: {
-    fr: 'Le service ne donne que les 10 000 premiers résultats. Réduisez les critères.',
+    fr: 'Le service ne donne que les 10 000 premiers résultats. Affinez vos critères.',
     en: 'The service gives only the first 10,000 results. Narrow the criteria.',
   },
 } as const;

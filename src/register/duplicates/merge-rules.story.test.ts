@@ -109,7 +109,7 @@ story('what cannot be merged is refused by name, and nothing is done', async (wo
   await lead.submit(stale, 'Fusionner en gardant « Minalogic »');
   const again = await send('minalogic/minalogic-partenaires', {});
   assert.equal(again.status, 422);
-  assert.match(again.text, /L’autre fiche a déjà été fusionnée avec une autre/);
+  assert.match(again.text, /L’autre fiche a déjà été fusionnée avec une troisième/);
   const reverse = await send('minalogic/minalogic-partenaires', { keep: 'minalogic-partenaires' });
   assert.match(reverse.text, /La fiche à garder a déjà été fusionnée avec une autre/);
   assert.equal((await lead.get(path)).path, '/acteurs/minalogic?de=minalogic-partenaires');

@@ -9,8 +9,8 @@ export const mergeActWords = {
     en: (name: string) => `Merge, keeping "${name}"`,
   },
   mergeHint: {
-    fr: 'La fiche gardée conserve son adresse web, son nom et les choix de l’équipe. L’autre fiche redirige vers elle, et son nom est ajouté aux autres noms. Vous pourrez annuler la fusion.',
-    en: 'The profile you keep retains its web address, its name and the team’s choices. The other profile redirects to it, and that profile’s name is listed under “Other names”. You can undo the merge later.',
+    fr: 'La fiche gardée conserve son adresse web, son nom et les valeurs choisies par l’équipe. L’autre fiche redirige vers elle, et son nom est ajouté dans « Autres noms ». Vous pourrez annuler la fusion.',
+    en: 'The profile you keep retains its web address, its name and the values chosen by the team. The other profile redirects to it. The other profile’s name is added under “Other names”. You can undo the merge later.',
   },
   sayApart: { fr: 'Ce sont deux organisations différentes', en: 'They are different organisations' },
   sayApartHint: {
@@ -109,8 +109,8 @@ export const mergeRefusals = {
     en: 'The profile to keep was already merged into another.',
   },
   ABSORBED_MERGED: {
-    fr: 'L’autre fiche a déjà été fusionnée avec une autre.',
-    en: 'The other profile was already merged into another.',
+    fr: 'L’autre fiche a déjà été fusionnée avec une troisième.',
+    en: 'The other profile has already been merged.',
   },
   SURVIVOR_WITHDRAWN: {
     fr: 'La fiche à garder a été retirée du registre.',

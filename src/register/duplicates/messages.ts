@@ -64,7 +64,7 @@ export const mergeWords = {
   },
   sameKeysOnly: {
     fr: (actors: string, near: string, bearers: string) =>
-      `Le registre compte ${actors} fiches. Au-delà de ${near}, les noms proches (une lettre de différence) ne sont pas comparés. La recherche se limite aux noms, sigles, sites, SIREN et mots communs à ${bearers} fiches au plus.`,
+      `Le registre compte ${actors} fiches. Au-delà de ${near}, les noms proches (une lettre de différence) ne sont pas comparés. La recherche se limite aux noms, sigles, sites, SIREN et mots partagés par ${bearers} fiches au maximum.`,
     en: (actors: string, near: string, bearers: string) =>
       `The directory has ${actors} profiles. With more than ${near}, similar names (differing by one letter) are not compared. The search only covers names, acronyms, websites, SIREN numbers and words shared by no more than ${bearers} profiles.`,
   },

@@ -10,7 +10,7 @@ export const figureWords = {
   },
   rule: {
     fr: 'La valeur affichée est choisie selon ces critères, dans l’ordre : valeur connue, date la plus récente dans l’année, source la plus fiable (S, P, I), source consultée le plus récemment, valeur saisie en premier. En cas d’égalité, un effectif ou un chiffre d’affaires saisi dans « Levées de fonds et chiffres » est prioritaire. Aucune moyenne n’est calculée.',
-    en: 'Order of priority for display: a known value, then the latest date in the year, the most reliable source (S, P, I), the most recently checked, and finally the first entered. In a tie, a headcount or turnover entered in "Funding and figures" comes first. Values are never averaged.',
+    en: 'The value shown is chosen using these criteria, in order: known value, latest date in the year, most reliable source (S, P, I), most recently checked source, first value entered. In a tie, a headcount or turnover entered in “Funding and figures” takes priority. Values are never averaged.',
   },
   none: {
     fr: 'Aucun chiffre n’est connu pour cette organisation.',
@@ -145,7 +145,7 @@ export const figureFormWords = {
     fr: 'Par exemple 2025, 02/2025 ou 14/02/2025.',
     en: 'For example 2025, 02/2025 or 14/02/2025.',
   },
-  sLicence: { fr: 'Licence et mention de la source à indiquer', en: 'Licence and required attribution' },
+  sLicence: { fr: 'Licence et mention obligatoire de la source', en: 'Licence and required attribution' },
   readOn: { fr: 'Consultée le', en: 'Checked on' },
   worth: { fr: 'Fiabilité', en: 'Reliability' },
   indicator: { fr: 'Chiffre', en: 'Figure' },
@@ -191,7 +191,7 @@ export const figureFormWords = {
 
 /** What is wrong with a form of figures. */
 export const figureFaultWords = {
-  REQUIRED: { fr: 'Ce champ est à remplir.', en: 'This field must be filled in.' },
+  REQUIRED: { fr: 'Ce champ est à remplir.', en: 'This field is required.' },
   TEXT_TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
   NO_LETTER: {
     fr: 'Saisissez un nom qui contient des lettres ou des chiffres.',
@@ -227,8 +227,8 @@ export const figureFaultWords = {
     en: 'Enter a number, such as 1234.5.',
   },
   NUMBER_AMBIGUOUS: {
-    fr: '« 1,234 » est ambigu. Saisissez 1234 ou 1,2340.',
-    en: '"1,234" is ambiguous. Enter 1234 or 1.2340.',
+    fr: '« 1,234 » est ambigu. Pour des milliers, saisissez 1234. Pour des décimales, ajoutez un zéro : 1,2340.',
+    en: '"1,234" is ambiguous. For thousands, enter 1234. For decimals, add a zero: 1.2340.',
   },
   NUMBER_TOO_FINE: {
     fr: 'Six décimales au plus pour un nombre, deux pour un montant.',

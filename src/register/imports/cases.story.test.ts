@@ -110,7 +110,7 @@ onPeople(
   async (world) => {
     const lead = await leadOf(world);
     const columns = await beginImport(lead, 'Nom;Création\nVélorix;03/04/2012');
-    assert.match(columns.text, /Ordre des dates de la colonne B Création/);
+    assert.match(columns.text, /Format des dates de la colonne B Création/);
     assert.match((await checkColumns(lead, columns, { kind: 'sme' })).text, /3 avril 2012.*à confirmer/);
     const chosen = await checkColumns(lead, columns, { kind: 'sme', d1: 'month-first' });
     assert.deepEqual(datesIn(chosen), ['4 mars 2012']);

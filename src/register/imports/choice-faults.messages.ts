@@ -37,7 +37,7 @@ export const choiceSentences = {
   },
   AMOUNTS_MISSING: {
     fr: 'Choisissez la colonne des montants, ou indiquez qu’ils ne sont pas communiqués.',
-    en: 'Choose the column with the amounts, or say that they are undisclosed.',
+    en: 'Choose the column with the amounts, or mark them as undisclosed.',
   },
 } as const satisfies Record<string, Said>;
 

@@ -134,8 +134,8 @@ function options(names: Readonly<Record<string, Said>>, group: Said): Vocabulary
 const typesAndKinds: Vocabulary = {
   options: [
     ...options(factTypes, {
-      fr: 'Type de donnée, sans type de tour',
-      en: 'Type of entry, with no round type',
+      fr: 'Type de donnée (sans préciser le type de levée)',
+      en: 'Type of entry (funding round type not specified)',
     }),
     ...options(factKinds, { fr: 'Type de tour ou de sortie', en: 'Type of round or exit' }),
   ],

@@ -38,7 +38,7 @@ export const factImportWords = {
   },
   amountsUndisclosed: { fr: 'Ils ne sont pas communiqués', en: 'They are undisclosed' },
   emptiedKinds: {
-    fr: 'Types de tour non reconnus, laissés vides',
+    fr: 'Types de levée de fonds non reconnus, laissés vides',
     en: 'Unrecognised round types, left empty',
   },
   preview: { fr: 'Voir l’aperçu', en: 'Show the preview' },
@@ -65,7 +65,7 @@ export const factImportWords = {
     fr: 'Imports précédents de levées de fonds et chiffres',
     en: 'Earlier imports of funding and figures',
   },
-  facts: { fr: 'Données lues', en: 'Entries read' },
+  facts: { fr: 'Données trouvées dans le fichier', en: 'Entries found in the file' },
   faults: { fr: 'Erreurs', en: 'Errors' },
   faultsNote: {
     fr: 'Ces données ne seront pas importées. Corrigez le fichier et importez-le à nouveau : ce qui est déjà enregistré sera ignoré.',
@@ -75,9 +75,9 @@ export const factImportWords = {
   cell: { fr: 'Cellule', en: 'Cell' },
   cause: { fr: 'Cause', en: 'Cause' },
   outcome: { fr: 'Résultat', en: 'Result' },
-  ignored: { fr: 'Colonnes non lues', en: 'Columns not read' },
-  setAside: { fr: 'Lignes de total ou de note, non lues', en: 'Rows skipped (totals or notes)' },
-  otherSheets: { fr: 'Feuilles non lues', en: 'Sheets not read' },
+  ignored: { fr: 'Colonnes ignorées', en: 'Columns skipped' },
+  setAside: { fr: 'Lignes ignorées (totaux ou notes)', en: 'Rows skipped (totals or notes)' },
+  otherSheets: { fr: 'Feuilles ignorées', en: 'Sheets skipped' },
 } as const;
 
 export const outcomeWords: Readonly<Record<Outcome, Said>> = {
@@ -123,7 +123,7 @@ export const rowFaultWords: Readonly<Record<RowFaultCode, Said>> = {
   },
   COMPANY_AMBIGUOUS: {
     fr: 'Plusieurs fiches correspondent. Indiquez le SIREN, ou ajoutez une colonne « Identifiant » contenant la fin de l’adresse web de la fiche.',
-    en: 'Several profiles match. Enter the SIREN, or the last part of the link to the profile in a column named “Identifiant”.',
+    en: 'Several profiles match. Enter the SIREN, or add a column named “Identifiant” containing the last part of the profile’s web address.',
   },
   SIREN_DIFFERS: {
     fr: 'La fiche qui porte ce nom a un autre SIREN.',

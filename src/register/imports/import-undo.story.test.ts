@@ -82,7 +82,7 @@ story('an import that later decisions rest on is not undone, and each is named',
   const page = await lead.get(first.path);
   assert.match(
     page.text,
-    /Annulez-les d’abord\..*Corolle : une autre source l’a complétée depuis \(Import n° \d+\)/,
+    /Annulez-les d’abord\..*Corolle : une autre source a complété cette fiche depuis \(Import n° \d+\)/,
   );
   assert.match(page.text, /Minalogic : l’équipe a choisi d’afficher une valeur issue de cet import/);
   const forced = await lead.post(`${first.path}/annulation`, { once: 'une-cle-de-forcage' });

@@ -64,7 +64,7 @@ story('a messy list goes from the file to the register, each row accounted for',
   const read = await sendList(lead, list);
   assert.match(
     read.text,
-    /« liste\.csv » est lisible : 8 lignes, en-tête compris\. Rien n’est encore importé/,
+    /« liste\.csv » a bien été lu : 8 lignes, en-tête compris\. Rien n’est encore importé/,
   );
   assert.match(read.text, /Lu comme UTF-8, séparé par « ; », 8 lignes/);
 

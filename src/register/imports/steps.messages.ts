@@ -87,30 +87,30 @@ export const importStepsWords = {
     en: 'the team has chosen to display one of the values from this import',
   },
   archiveFirst: {
-    fr: 'si elle a été modifiée à la main, archivez-la d’abord',
-    en: 'if it was edited by hand, archive it first',
+    fr: 'si la fiche a été modifiée à la main, archivez-la d’abord',
+    en: 'if the profile was edited by hand, archive it first',
   },
   LATER_IMPORT: {
-    fr: 'une autre source l’a complétée depuis',
-    en: 'another source has updated it since',
+    fr: 'une autre source a complété cette fiche depuis',
+    en: 'another source has since updated this profile',
   },
   MERGED: {
     fr: 'cette fiche a été fusionnée avec une autre depuis ; annulez d’abord la fusion',
     en: 'this profile has been merged with another since; undo the merge first',
   },
   UNIT_LINKED: {
-    fr: 'l’équipe l’a liée à un SIREN : annulez d’abord cette décision dans « Recherche des SIREN »',
-    en: 'the team linked it to a SIREN: first undo that decision under “SIREN matching”',
+    fr: 'l’équipe a lié cette fiche à un SIREN : annulez d’abord cette décision dans « Recherche des SIREN »',
+    en: 'the team linked this profile to a SIREN: first undo that decision under “SIREN matching”',
   },
   RELATION_ADDED: {
-    fr: 'un lien avec un autre acteur en dépend',
-    en: 'a link with another organisation depends on it',
+    fr: 'cette fiche a un lien avec un autre acteur',
+    en: 'this profile has a link to another organisation',
   },
 
   undoTitle: { fr: 'Annuler cet import', en: 'Undo this import' },
   undoLead: {
     fr: 'Les valeurs importées et les fiches créées sont retirées de l’annuaire. Ces fiches portent alors la mention « retirée ». L’historique est conservé.',
-    en: 'The imported values and the new profiles are removed from the directory. Their pages show "withdrawn". The history is kept.',
+    en: 'The imported values and the new profiles are removed from the directory. These profiles are then marked as “withdrawn”. The history is kept.',
   },
   undo: { fr: 'Annuler tout l’import', en: 'Undo the whole import' },
   appliedNotice: { fr: (day: string) => `Importé le ${day}.`, en: (day: string) => `Imported on ${day}.` },

@@ -18,7 +18,7 @@ export const introductionWords = {
     fr: (days: number) =>
       `Votre demande n’est pas publiée. Si l’équipe la transmet, l’organisation reçoit votre nom, votre adresse et votre message. La demande est supprimée ${days} jours après la réponse de l’équipe.`,
     en: (days: number) =>
-      `Your request is not published. If the team forwards it, the organisation gets your name, address and message. The request is deleted ${days} days after the team replies.`,
+      `Your request is not published. If the team forwards it, the organisation receives your name, email address and message. The request is deleted ${days} days after the team replies.`,
   },
   closed: { fr: 'Cette organisation a cessé son activité.', en: 'This organisation has closed.' },
   title: { fr: 'Mises en relation', en: 'Introductions' },
@@ -67,7 +67,7 @@ export const introductionWords = {
     en: 'Requests without a recipient are still waiting. Add a contact to the organisation, or decline them.',
   },
   undone: {
-    fr: 'Les demandes sont de nouveau en attente. Les courriels déjà partis ne sont pas rappelés.',
+    fr: 'Les demandes sont de nouveau en attente. Les courriels déjà envoyés ne peuvent pas être annulés.',
     en: 'The requests are pending again. Emails already sent cannot be recalled.',
   },
 } as const;

@@ -55,7 +55,10 @@ story('a list brings links: dated, sourced by their row, and what leads to nobod
   ]);
   const profile = await world.visitor().get('/acteurs/labo-du-lin-fictif');
   assert.match(profile.text, /labo\.invalid\/histoire/);
-  assert.match(profile.text, /pas de SIREN propre : cette structure dépend juridiquement de ses tutelles/);
+  assert.match(
+    profile.text,
+    /pas de SIREN propre : cette structure dépend juridiquement de ses organismes de tutelle/,
+  );
 
   const again = await judgeList(lead, list, { kind: '' });
   assert.match(
@@ -181,7 +184,7 @@ story(
     await lead.post(form.action, { ...form.fields, ...source, type: 'partner_of', to: 'Corolle (fictif)' });
     assert.match(
       (await lead.get(done.path)).text,
-      /Corolle \(fictif\).*un lien avec un autre acteur en dépend/,
+      /Corolle \(fictif\).*cette fiche a un lien avec un autre acteur/,
     );
 
     const secretariat = await world.enter('mandate/council-secretariat');

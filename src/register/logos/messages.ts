@@ -4,7 +4,7 @@ export const logoWords = {
   change: { fr: 'Changer le logo', en: 'Change the logo' },
   changeLead: {
     fr: 'Le logo s’affiche sur la fiche, dans l’annuaire, la vue « Paysage » et la vitrine des champions. Sans logo, les initiales sont affichées.',
-    en: 'The logo appears on the profile, in the directory, the landscape view and the champions’ showcase. Without one, the initials are shown.',
+    en: 'The logo appears on the profile and in the directory, the landscape view and the champions’ showcase. If there is no logo, the organisation’s initials are shown.',
   },
   file: { fr: 'Image du logo', en: 'Logo image' },
   fileHint: {
@@ -58,7 +58,7 @@ export const logoRefusals = {
   LOGO_MISSING: { fr: 'Choisissez une image.', en: 'Choose an image.' },
   LOGO_BLANK: {
     fr: 'Ce logo est blanc ou vide : il serait invisible sur fond blanc. Envoyez sa version en couleur.',
-    en: 'This logo is white or empty: it would not show on white. Upload a colour version.',
+    en: 'This logo is white or blank, so it would be invisible on a white background. Upload a colour version.',
   },
   PROPOSED: {
     fr: 'Un logo a déjà été envoyé par ce lien.',

@@ -25,7 +25,7 @@ story(
     const list = ['Nom;SIREN;Type', ...schools.map((name) => `${name} (fictif);${shared};École`)].join('\n');
     await bringIn(lead, list);
     const done = await runMatching(lead);
-    assert.match(done.text, /Acteurs : 162\. Acteurs liés : 6\. Unités légales différentes : 4/);
+    assert.match(done.text, /Acteurs : 162\. Acteurs liés à un SIREN : 6\. SIREN différents : 4/);
     const page = await lead.get('/acteurs/ecole-du-bois-fictif');
     assert.match(
       page.text,
@@ -67,7 +67,7 @@ story(
     assert.match(again.text, /déjà lié à cette unité légale/);
     assert.match(
       (await lead.get(queue)).text,
-      /Acteurs : 162\. Acteurs liés : 6\. Unités légales différentes : 5/,
+      /Acteurs : 162\. Acteurs liés à un SIREN : 6\. SIREN différents : 5/,
     );
     const data = profileShape.parse(await (await world.visitor().raw('/acteurs/minalogic.json')).json());
     assert.deepEqual(
@@ -163,7 +163,7 @@ story(
       SIREN: sirenOf.soitec,
     });
     const blocked = await lead.get(applied.path);
-    assert.match(blocked.text, /Zéphyr des cimes : l’équipe l’a liée à un SIREN/);
+    assert.match(blocked.text, /Zéphyr des cimes : l’équipe a lié cette fiche à un SIREN/);
     const forced = await lead.post(`${applied.path}/annulation`, { once: 'une-cle-de-forcage' });
     assert.equal(forced.status, 422);
     const decisions = await lead.get(`${queue}/decisions?par=equipe`);

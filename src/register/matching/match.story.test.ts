@@ -51,9 +51,9 @@ story(
     const done = await runMatching(lead);
     assert.match(
       done.text,
-      /Acteurs recherchés : 159 ; liés automatiquement : 3 ; à examiner : 1 ; sans unité trouvée : 155/,
+      /Acteurs recherchés : 159 ; liés automatiquement : 3 ; à examiner : 1 ; sans SIREN trouvé : 155/,
     );
-    assert.match(done.text, /Acteurs : 159\. Acteurs liés : 3\. Unités légales différentes : 3/);
+    assert.match(done.text, /Acteurs : 159\. Acteurs liés à un SIREN : 3\. SIREN différents : 3/);
     assert.match(
       done.text,
       /Soitec Grande entreprise ou ETI, Bernin SOITEC.*SIREN 500 000 021, BERNIN 52 points : acteur public ou grande entreprise, 3 liens/,
@@ -226,7 +226,7 @@ story(
     const second = await runMatching(lead);
     assert.match(
       second.text,
-      /recherchés : 154 ; liés automatiquement : 0 ; à examiner : 0 ; sans unité trouvée : 154/,
+      /recherchés : 154 ; liés automatiquement : 0 ; à examiner : 0 ; sans SIREN trouvé : 154/,
     );
     // A third one with somebody new asks about the refused one, and still not about the laboratory.
     await readReference(world, [...someReference, { siren: '500000104', name: 'SOITEC' }], '2026-11-20');

@@ -13,7 +13,7 @@ export const matchingWords = {
   run: { fr: 'Chercher les SIREN', en: 'Find the SIRENs' },
   runHint: {
     fr: 'La recherche porte sur les nouveaux acteurs. Elle est refaite pour les autres si leur nom ou les données Sirene ont changé. Vos réponses sont conservées.',
-    en: 'The search covers new organisations. Others are searched again if their name or the SIRENE register has changed. Your answers are kept.',
+    en: 'The search covers new organisations, and is repeated for the others if their name or the SIRENE register has changed. Your answers are kept.',
   },
   start: {
     fr: (count: string) => `Commencer la vérification (${count})`,
@@ -22,9 +22,9 @@ export const matchingWords = {
   counts: { fr: 'Avancement', en: 'Progress' },
   totals: {
     fr: (actors: string, linked: string, units: string) =>
-      `Acteurs : ${actors}. Acteurs liés : ${linked}. Unités légales différentes : ${units}.`,
+      `Acteurs : ${actors}. Acteurs liés à un SIREN : ${linked}. SIREN différents : ${units}.`,
     en: (actors: string, linked: string, units: string) =>
-      `Organisations: ${actors}. Linked: ${linked}. Different legal units: ${units}.`,
+      `Organisations: ${actors}. Linked to a SIREN: ${linked}. Distinct SIRENs: ${units}.`,
   },
   totalsWhy: {
     fr: 'Plusieurs acteurs peuvent avoir le même SIREN, et un acteur peut en avoir plusieurs.',
@@ -59,17 +59,17 @@ export const matchingWords = {
   refresh: { fr: 'Actualiser', en: 'Refresh' },
   done: {
     fr: (at: string, asked: string, match: string, review: string, none: string) =>
-      `Dernière recherche, ${at}. Acteurs recherchés : ${asked} ; liés automatiquement : ${match} ; à examiner : ${review} ; sans unité trouvée : ${none}.`,
+      `Dernière recherche, ${at}. Acteurs recherchés : ${asked} ; liés automatiquement : ${match} ; à examiner : ${review} ; sans SIREN trouvé : ${none}.`,
     en: (at: string, asked: string, match: string, review: string, none: string) =>
-      `Last search, ${at}. Organisations searched: ${asked}; linked automatically: ${match}; to review: ${review}; no unit found: ${none}.`,
+      `Last search, ${at}. Organisations searched: ${asked}; linked automatically: ${match}; to review: ${review}; no SIREN found: ${none}.`,
   },
   nothingToAsk: {
     fr: 'Rien de nouveau : ni les organisations ni les données Sirene n’ont changé depuis la dernière recherche.',
     en: 'Nothing new: the organisations and the SIRENE data have not changed since the last search.',
   },
   order: {
-    fr: 'Classement par priorité, puis par score. Points de priorité : SIREN proposé pour plusieurs acteurs (40), acteur public ou grande entreprise (30), liens avec d’autres acteurs (4 chacun, 24 au plus), unité cessée (10), homonymes (10). Les cas remis à plus tard sont en fin de liste.',
-    en: 'Sorted by priority, then by score. Priority points: SIREN suggested for several organisations (40), public body or large company (30), links with other organisations (4 each, up to 24), closed unit (10), identical names (10). Postponed cases come last.',
+    fr: 'Classement par priorité, puis par score. Points de priorité : SIREN proposé pour plusieurs acteurs (40), acteur public ou grande entreprise (30), liens avec d’autres acteurs (4 chacun, 24 au plus), activité cessée (10), homonymes (10). Les cas remis à plus tard sont en fin de liste.',
+    en: 'Sorted by priority, then by score. Priority points: SIREN suggested for several organisations (40), public body or large company (30), links with other organisations (4 each, up to 24), best match has closed (10), identical names (10). Postponed cases come last.',
   },
   empty: { fr: 'Aucun acteur', en: 'No organisations' },
   emptyReview: {
@@ -152,11 +152,12 @@ export const rankWords: Readonly<Record<RankReason, Said<(count: number) => stri
     en: () => 'public body or large company',
   },
   RELATIONS: {
-    fr: (count) => (count === 1 ? '1 lien en dépend' : `${count} liens en dépendent`),
-    en: (count) => (count === 1 ? '1 link depends on it' : `${count} links depend on it`),
+    fr: (count) => (count === 1 ? '1 lien avec un autre acteur' : `${count} liens avec d’autres acteurs`),
+    en: (count) =>
+      count === 1 ? '1 link with another organisation' : `${count} links with other organisations`,
   },
   CLOSED: {
-    fr: () => 'première unité proposée : activité cessée',
+    fr: () => 'le premier organisme proposé a cessé son activité',
     en: () => 'the best match has closed',
   },
   NAMESAKES: {
@@ -184,7 +185,7 @@ export const matchingRefusals = {
   },
   REFERENCE_TOO_LARGE: {
     fr: 'Le répertoire importé dépasse la limite de 1,5 million d’unités. Remplacez-le par celui de votre territoire, sans perdre aucun lien : totem register import --replace --department 38 --legal-units FICHIER --establishments FICHIER.',
-    en: 'The imported SIRENE data exceeds the limit of 1.5 million units. Replace it with the data for your territory; no link is lost: totem register import --replace --department 38 --legal-units FILE --establishments FILE.',
+    en: 'The imported SIRENE data exceeds the limit of 1.5 million units. Replace it with the data for your territory (existing links will be kept): totem register import --replace --department 38 --legal-units FILE --establishments FILE.',
   },
   UNDER_WAY: {
     fr: 'Une recherche est déjà en cours. Attendez qu’elle se termine.',

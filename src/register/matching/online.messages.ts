@@ -11,7 +11,7 @@ export const onlineWords = {
   offSetting: { fr: 'TOTEM_RECHERCHE_ENTREPRISES=on', en: 'TOTEM_RECHERCHE_ENTREPRISES=on' },
   why: {
     fr: (host: string) =>
-      `Si l’unité n’est pas dans le répertoire importé, cherchez-la avec l’API Recherche d’entreprises. Ces données seront envoyées à ${host} uniquement, quand vous cliquerez sur le bouton :`,
+      `Si l’unité n’est pas dans le répertoire importé, cherchez-la avec l’API Recherche d’entreprises. Quand vous cliquerez sur le bouton, les données suivantes seront envoyées uniquement à ${host} :`,
     en: (host: string) =>
       `If the organisation is not in the imported data, search for it using the French government’s company search (Recherche d’entreprises API). When you press the button, the following data is sent to ${host} only:`,
   },
@@ -19,7 +19,7 @@ export const onlineWords = {
     fr: 'Nom, et ses variantes (sans forme juridique, en un mot ou en plusieurs, en initiales)',
     en: 'Name and its variants (without the legal form, as one word or several, as initials)',
   },
-  sentHost: { fr: 'Nom du site', en: 'Website name' },
+  sentHost: { fr: 'Nom du site web', en: 'Website name' },
   ofHost: { fr: (host: string) => de(host), en: (host: string) => `from ${host}` },
   sentDepartment: { fr: 'Département', en: 'Département' },
   notSent: { fr: 'rien n’est envoyé', en: 'nothing is sent' },
@@ -50,7 +50,7 @@ export const onlineWords = {
   /** Where nobody else is proposed. */
   foundAlone: {
     fr: (count: number) => (count === 1 ? 'Une unité proposée.' : `${count} unités proposées.`),
-    en: (count: number) => (count === 1 ? 'One unit proposed.' : `${count} units proposed.`),
+    en: (count: number) => (count === 1 ? 'One suggested match.' : `${count} suggested matches.`),
   },
   none: {
     fr: 'Aucune unité proposée.',
@@ -72,13 +72,13 @@ export const onlineWords = {
         ? 'Une unité à diffusion partielle n’est pas montrée.'
         : `${count} unités à diffusion partielle ne sont pas montrées.`,
     en: (count: number) =>
-      `${counted(count, 'en', 'unit')} with restricted data ${count === 1 ? 'is' : 'are'} not shown.`,
+      `${counted(count, 'en', 'legal unit')} with restricted data ${count === 1 ? 'is' : 'are'} not shown.`,
   },
   incomplete: {
     fr: (answered: number, questions: number) =>
-      `Recherche incomplète : ${counted(answered, 'fr', 'réponse')} sur ${questions}. Relancez-la pour obtenir les autres.`,
+      `Recherche incomplète : ${counted(answered, 'fr', 'réponse')} sur ${questions}. Relancez la recherche pour obtenir les réponses manquantes.`,
     en: (answered: number, questions: number) =>
-      `Incomplete search: ${answered} of ${questions} requests answered. Search again to get the others.`,
+      `Incomplete search: ${answered} of ${questions} requests answered. Search again to get the missing results.`,
   },
   kept: {
     fr: 'Ces résultats sont conservés un jour. Vous pourrez ensuite relancer la recherche.',

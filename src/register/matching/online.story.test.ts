@@ -47,10 +47,10 @@ story(
   async (world) => {
     const { server, lead } = await waiting(world, () => onlineBody([closed, onlineResult({})]));
     const before = await lead.get(`${questionOf(slug)}?liste=no_unit`);
-    assert.match(before.text, new RegExp(`envoyées à ${new URL(server.base).host} uniquement`));
+    assert.match(before.text, new RegExp(`envoyées uniquement à ${new URL(server.base).host}`));
     assert.match(
       before.text,
-      /Nom, et ses variantes .* Atelier d’Essai Nom du site fit lab de fit-lab\.fr Département 38/,
+      /Nom, et ses variantes .* Atelier d’Essai Nom du site web fit lab de fit-lab\.fr Département 38/,
     );
     assert.equal(server.calls.length, 0, 'looking sends nothing');
 

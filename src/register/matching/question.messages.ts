@@ -92,8 +92,8 @@ export const questionWords = {
     en: (who: string, when: string) => `Answered by ${who}, ${when}.`,
   },
   decidedByRule: {
-    fr: (who: string, when: string) => `Lié automatiquement, recherche lancée par ${who}, ${when}.`,
-    en: (who: string, when: string) => `Linked automatically, search started by ${who}, ${when}.`,
+    fr: (who: string, when: string) => `Lié automatiquement lors de la recherche lancée par ${who}, ${when}.`,
+    en: (who: string, when: string) => `Linked automatically during the search started by ${who}, ${when}.`,
   },
   keysTitle: { fr: 'Au clavier', en: 'Keyboard shortcuts' },
   keysOn: { fr: 'Raccourcis clavier actifs', en: 'Keyboard shortcuts on' },
@@ -151,7 +151,7 @@ export const answerRefusals = {
   },
   NOT_IN_REFERENCE: {
     fr: 'Ce SIREN est introuvable dans les données Sirene importées et dans les recherches en ligne des dernières 24 heures. Il peut aussi s’agir du SIREN non public d’une personne physique.',
-    en: 'This SIREN is not in the imported data or in online search results from the last 24 hours, or it belongs to an individual and is not public.',
+    en: 'This SIREN was not found in the imported data or in online search results from the last 24 hours. It may also be an individual’s SIREN that is not public.',
   },
   NO_CANDIDATES: {
     fr: 'Il n’y a aucun candidat à refuser. Choisissez « N’est pas une unité légale » ou « Plus tard ».',

@@ -2,7 +2,7 @@ import { counted } from '#kit/base/grammar.ts';
 
 export const selectionWords = {
   hint: {
-    fr: 'Vérifiez chaque ligne et décochez celles dont vous doutez. Pour comparer les candidats d’un acteur, cliquez sur son nom. Refuser une ligne refuse tous ses candidats.',
+    fr: 'Vérifiez chaque ligne et décochez celles dont vous doutez. Pour comparer les candidats d’un acteur, cliquez sur son nom. Si vous refusez une ligne, tous ses candidats sont refusés.',
     en: 'Check each row and untick those you are unsure of. To compare an organisation’s candidates, click its name. Rejecting a row rejects all its candidates.',
   },
   column: { fr: 'Meilleur candidat', en: 'Best candidate' },

@@ -70,7 +70,7 @@ export const unitLinkWords = {
   fromDate: { fr: 'Depuis', en: 'From' },
   untilDate: { fr: 'Jusqu’à', en: 'Until' },
   dateHint: linkWords.dateHint,
-  save: { fr: 'Lier cette unité', en: 'Link this unit' },
+  save: { fr: 'Lier cette unité', en: 'Link this legal unit' },
   undoWhere: {
     fr: 'Annuler un lien depuis la page « Dernières décisions »',
     en: 'Undo a link on the “Latest decisions” page',
@@ -112,7 +112,7 @@ export const unitRefusals = {
   },
   TWO_UNITS: {
     fr: 'Vous avez choisi un candidat et saisi un autre SIREN : gardez l’un des deux.',
-    en: 'You chose a candidate and entered another SIREN. Keep only one.',
+    en: 'You chose a candidate and also entered a different SIREN. Use one or the other.',
   },
   NOTHING_CHOSEN: { fr: 'Saisissez un SIREN.', en: 'Enter a SIREN.' },
   SIREN_KEY_WRONG: answerRefusals.SIREN_KEY_WRONG,

@@ -56,7 +56,7 @@ export const memberWords = {
   addOrRenew: { fr: 'Ajouter ou renouveler', en: 'Add or renew' },
   lastTerms: {
     fr: 'Laissez vide pour reprendre la valeur de la dernière adhésion.',
-    en: 'Leave blank to use the one from the latest membership.',
+    en: 'Leave blank to reuse the value from the latest membership.',
   },
   organisations: { fr: 'Tableau', en: 'Table' },
   notRenewed: {
@@ -77,12 +77,12 @@ export const memberWords = {
   },
   withoutAmount: {
     fr: (count: number) => counted(count, 'fr', 'paiement sans montant', 'paiements sans montant'),
-    en: (count: number) => `${counted(count, 'en', 'payment')} without an amount`,
+    en: (count: number) => `${counted(count, 'en', 'payment')} with no amount recorded`,
   },
   empty: { fr: 'Aucune adhésion pour cette année', en: 'No memberships for this year' },
   emptyHint: {
     fr: 'Ajoutez une adhésion, importez un tableur ou un export HelloAsso, ou renouvelez celles de l’année précédente.',
-    en: 'Add a membership, import a spreadsheet or a HelloAsso export, or renew last year’s.',
+    en: 'Add a membership, import a spreadsheet or a HelloAsso export, or renew last year’s memberships.',
   },
   allRenewed: { fr: 'Aucune adhésion à renouveler', en: 'No memberships to renew' },
   allRenewedHint: {
@@ -104,7 +104,7 @@ export const memberWords = {
   display: { fr: 'Affichage public', en: 'Public display' },
   displayLead: {
     fr: 'Les organisations adhérentes peuvent avoir un badge et un filtre dans l’annuaire public. Les personnes, les catégories et les cotisations restent privées.',
-    en: 'Member organisations can have a badge and a filter in the public directory. People, categories and dues stay private.',
+    en: 'The public directory can show a badge on member organisations and let visitors filter by membership. Individual members, categories and dues stay private.',
   },
   shown: { fr: 'Adhérents affichés', en: 'Members shown' },
   none: { fr: 'Aucun', en: 'None' },

@@ -28,7 +28,7 @@ export const versionWords = {
   versionColumn: { fr: 'Version', en: 'Version' },
   dateColumn: { fr: 'Publiée le', en: 'Published on' },
   actorsColumn: { fr: 'Acteurs', en: 'Organisations' },
-  relationsColumn: { fr: 'Relations', en: 'Relations' },
+  relationsColumn: { fr: 'Relations', en: 'Links' },
   files: { fr: 'Fichiers de cette version', en: 'Files in this version' },
   file: { fr: 'Fichier', en: 'File' },
   size: { fr: 'Taille', en: 'Size' },
@@ -55,7 +55,7 @@ export const versionWords = {
   publish: { fr: 'Publier la version du jour', en: 'Publish today’s version' },
   command: { fr: 'Sur le serveur', en: 'On the server' },
   NOT_ALLOWED: {
-    fr: 'Seule l’équipe du territoire publie une version du registre.',
+    fr: 'Seule l’équipe du territoire peut publier une version du registre.',
     en: 'Only the territory’s team can publish a version of the register.',
   },
   REGISTER_CHANGING: {

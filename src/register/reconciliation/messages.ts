@@ -51,5 +51,8 @@ export const reconciliationWords = {
   },
   unknown: { fr: 'non connu', en: 'not known' },
   profile: { fr: 'Voir la fiche', en: 'See the profile' },
-  directory: { fr: 'Voir dans l’Annuaire des entreprises', en: 'See in the Annuaire des entreprises' },
+  directory: {
+    fr: 'Voir dans l’Annuaire des entreprises',
+    en: 'View in the French business directory (Annuaire des entreprises)',
+  },
 } as const;

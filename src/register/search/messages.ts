@@ -8,7 +8,7 @@ export const suggestWords = {
     fr: (shown: number, total: string) =>
       `${shown === 1 ? '1 acteur proposé' : `${shown} acteurs proposés`} sur ${total}. Appuyez sur la flèche vers le bas pour choisir, ou sur Entrée pour afficher la liste.`,
     en: (shown: number, total: string) =>
-      `${shown === 1 ? '1 organisation suggested' : `${shown} organisations suggested`} of ${total}. Down arrow to choose, Enter for the list.`,
+      `${shown === 1 ? '1 organisation suggested' : `${shown} organisations suggested`} out of ${total}. Press the down arrow to choose one, or Enter to show the list.`,
   },
   saidNear: {
     fr: (shown: number) =>

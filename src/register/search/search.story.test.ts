@@ -158,7 +158,7 @@ story('what is being typed is answered with kind, place and the name that was fo
   const english = await suggested(world, 'minalo', '/en');
   assert.equal(english.suggestions[0]?.href, '/en/acteurs/minalogic');
   assert.equal(english.suggestions[0]?.kind, 'Cluster');
-  assert.match(english.said, /suggested of/);
+  assert.match(english.said, /suggested out of/);
   // What the list shows first is what is proposed first.
   const list = await world.visitor().get('/acteurs?q=energie');
   const names = list.root.querySelectorAll('.card-title a').map((link) => link.text);

@@ -12,7 +12,7 @@ export const mapSettingsWords = {
     fr: (contours: string, ign: string) =>
       `À chaque enregistrement, le serveur demande les contours manquants à ${contours}. Les adresses recherchées sont envoyées à ${ign}. Ce service fournit aussi le fond de carte : il reçoit donc l’adresse IP de chaque visiteur de la carte.`,
     en: (contours: string, ign: string) =>
-      `Each time you save, the server asks ${contours} for the missing boundaries. Addresses that you look up are sent to ${ign}. Visitors’ browsers load the base map from that service, which therefore sees their IP address.`,
+      `Each time you save, the server requests any missing boundaries from ${contours}. Addresses that you look up are sent to ${ign}. That service also supplies the base map, so it receives the IP address of everyone who views the map.`,
   },
   unavailable: {
     fr: 'Cette installation ne contacte aucun service en ligne.',
@@ -50,7 +50,10 @@ export const contourFetchRefusals = {
 } as const;
 
 export const addressWords = {
-  title: { fr: 'Placer des acteurs à leur adresse', en: 'Place organisations at their address' },
+  title: {
+    fr: 'Placer des acteurs sur la carte d’après leur adresse',
+    en: 'Locate organisations by address',
+  },
   lead: {
     fr: 'Le service de géocodage de l’IGN cherche chaque adresse. La position trouvée est publique : n’indiquez pas le domicile d’une personne.',
     en: 'IGN’s geocoding service looks up each address. The resulting location is public, so do not enter anyone’s home address.',
@@ -63,7 +66,7 @@ export const addressWords = {
       `One line per organisation, up to ${most}: “Name; 12 rue Ampère”, or two columns copied from a spreadsheet. Enter “Name;” on its own to remove the map location.`,
   },
   button: { fr: 'Chercher les adresses', en: 'Look up the addresses' },
-  done: { fr: 'Derniers acteurs placés', en: 'Recently placed organisations' },
+  done: { fr: 'Derniers acteurs placés', en: 'Organisations recently added to the map' },
   actor: { fr: 'Acteur', en: 'Organisation' },
   matched: { fr: 'Adresse trouvée', en: 'Address found' },
 } as const;

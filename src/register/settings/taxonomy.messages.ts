@@ -4,7 +4,7 @@ import { counted } from '#kit/base/grammar.ts';
 export const taxonomyWords = {
   title: { fr: 'Couches et domaines', en: 'Layers and sectors' },
   lead: {
-    fr: (heading: string) => `${heading} : les catégories utilisées et leur nombre d’acteurs.`,
+    fr: (heading: string) => `${heading} : les catégories utilisées et le nombre d’acteurs dans chacune.`,
     en: (heading: string) => `${heading}: the categories used and the number of organisations in each.`,
   },
   layers: { fr: 'Les couches', en: 'Layers' },

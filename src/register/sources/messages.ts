@@ -32,7 +32,7 @@ export const importWords = {
   abandoned: { fr: 'Abandonné', en: 'Discarded' },
   on: { fr: (day: string) => `le ${day}`, en: (day: string) => `on ${day}` },
   caption: { fr: 'Imports, du plus récent au plus ancien', en: 'Imports, newest first' },
-  notJudged: { fr: 'colonnes à choisir', en: 'columns to choose' },
+  notJudged: { fr: 'colonnes à choisir', en: 'columns not yet chosen' },
 
   fileTitle: { fr: 'Nouvel import : le fichier', en: 'New import: the file' },
   fileLead: {
@@ -42,7 +42,7 @@ export const importWords = {
   file: { fr: 'Fichier', en: 'File' },
   fileHint: {
     fr: 'CSV, TSV, classeur XLSX ou ODS, ou archive zip de ces fichiers. 100 Mo, 100 000 lignes et 1 000 colonnes au plus ; 250 Mo une fois décompressé.',
-    en: 'CSV, TSV, an XLSX or ODS workbook, or a zip of those. At most 100 MB, 100,000 rows and 1,000 columns; 250 MB once unpacked.',
+    en: 'CSV, TSV, XLSX or ODS, or a zip archive of these files. Limits: 100 MB (250 MB unzipped), 100,000 rows and 1,000 columns.',
   },
   origin: { fr: 'Source des données', en: 'Source of the data' },
   originOwn: { fr: 'Ces données viennent de l’équipe', en: 'This is the team’s own data' },
@@ -58,7 +58,8 @@ export const importWords = {
     en: 'If it is the team’s own file, leave the title and publisher blank: profiles will cite the file’s name and your organisation.',
   },
   fileRead: {
-    fr: (name: string, rows: string) => `« ${name} » est lisible : ${rows}. Rien n’est encore importé.`,
+    fr: (name: string, rows: string) =>
+      `Le fichier « ${name} » a bien été lu : ${rows}. Rien n’est encore importé.`,
     en: (name: string, rows: string) =>
       `“${name}” was read successfully: ${rows}. Nothing has been imported yet.`,
   },
@@ -88,7 +89,7 @@ export const importWords = {
     fr: 'Les informations de cette source complètent les champs laissés vides, et son choix de colonnes est repris.',
     en: 'Its details are used for any fields you leave blank, and its column choices are reused.',
   },
-  likeNone: { fr: 'Non, nouvelle source', en: 'No, a new source' },
+  likeNone: { fr: 'Non, nouvelle source', en: 'None (new source)' },
   sTitle: { fr: 'Titre de la liste', en: 'List title' },
   sTitleHint: {
     fr: 'Précisez l’édition, par exemple « Annuaire des adhérents 2025 ».',

@@ -64,7 +64,7 @@ export const submissionWords = {
     en: 'Requests with a name or SIREN that already exists are still pending. Correct them, attach them to a profile or refuse them.',
   },
   undone: {
-    fr: 'La décision est annulée. Une fiche modifiée depuis reste dans l’annuaire, et les courriels déjà partis ne sont pas rappelés.',
+    fr: 'La décision est annulée. Les fiches modifiées entre-temps restent dans l’annuaire. Les courriels déjà envoyés ne peuvent pas être annulés.',
     en: 'The decision has been undone. Any profile edited since then stays in the directory, and emails already sent cannot be recalled.',
   },
 } as const;

@@ -47,7 +47,7 @@ export const campaignWords = {
   },
   question: { fr: 'Question', en: 'Question' },
   addQuestion: { fr: 'Ajouter une question', en: 'Add a question' },
-  label: { fr: 'Intitulé', en: 'Wording' },
+  label: { fr: 'Intitulé', en: 'Question text' },
   type: { fr: 'Type de réponse', en: 'Type of answer' },
   choices: { fr: 'Choix proposés', en: 'Choices' },
   choicesHint: { fr: 'Pour une liste, un choix par ligne.', en: 'For a list, one choice per line.' },
@@ -181,7 +181,7 @@ export const questionnaireWords = {
   confidential: { fr: 'Réponses confidentielles', en: 'Confidential answers' },
   confidentialHint: {
     fr: 'Seule l’équipe voit ces réponses. Elles peuvent être incluses dans un total publié, à condition que ce total ne permette pas de les déduire.',
-    en: 'Only the team sees them. They may be included in a published total, provided they cannot be worked out from it.',
+    en: 'Only the team sees these answers. They may be included in a published total, but only if individual answers cannot be worked out from that total.',
   },
   forget: {
     fr: 'Effacer les réponses confidentielles déjà enregistrées',
@@ -248,7 +248,8 @@ export const answerWords = {
   several: {
     fr: (names: string) =>
       `Plusieurs réponses pour : ${names}. La plus récente est retenue, sauf si vous en acceptez une autre.`,
-    en: (names: string) => `Several answers for: ${names}. The latest is used, unless you accept another.`,
+    en: (names: string) =>
+      `More than one answer was received for: ${names}. The latest is used unless you accept a different one.`,
   },
   field: { fr: 'Champ', en: 'Field' },
   current: { fr: 'Valeur actuelle', en: 'Current value' },
@@ -275,7 +276,7 @@ export const answerWords = {
 } as const;
 
 export const answerStates = {
-  waiting: { fr: 'En attente', en: 'Waiting' },
+  waiting: { fr: 'En attente', en: 'Pending' },
   accepted: { fr: 'Acceptée', en: 'Accepted' },
   refused: { fr: 'Refusée', en: 'Refused' },
   replaced: { fr: 'Autre réponse retenue', en: 'Another answer used' },
@@ -296,8 +297,8 @@ export const surveyRefusals = {
     en: 'Another question already fills this column.',
   },
   HAS_ANSWERS: {
-    fr: 'L’enquête a reçu des réponses. Vous ne pouvez plus la supprimer, changer son année, retirer une question ni changer son type.',
-    en: 'The survey has answers. You can no longer delete it, change its year, remove a question or change its type.',
+    fr: 'L’enquête a reçu des réponses. Vous ne pouvez plus la supprimer ni changer son année. Vous ne pouvez plus retirer une question ni en changer le type.',
+    en: 'This survey has received answers. You can no longer delete it, change its year, remove a question or change a question’s type.',
   },
   CAMPAIGN_CLOSED: {
     fr: 'Cette enquête est close. Repoussez sa date de clôture pour envoyer des liens.',

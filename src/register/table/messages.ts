@@ -130,7 +130,7 @@ export function countsText(counts: Counts, lang: Lang): string {
 export const cellFaults = {
   CHANGED: {
     fr: (name: string | null, value: string) =>
-      `${name ?? 'Quelqu’un'} a ${value ? `mis « ${value} » dans` : 'vidé'} cette cellule entre-temps.`,
+      `${name ?? 'Quelqu’un'} a ${value ? `saisi « ${value} » dans` : 'vidé'} cette cellule entre-temps.`,
     en: (name: string | null, value: string) =>
       `${name ?? 'Someone'} ${value ? `changed this cell to “${value}”` : 'emptied this cell'} in the meantime.`,
   },
@@ -156,7 +156,7 @@ export const cellFaults = {
     ({
       listed: {
         fr: `« ${name} » a déjà ce nom ou ce SIREN. S’il s’agit d’une autre organisation, utilisez le bouton « Ajouter ».`,
-        en: `“${name}” already has this name or SIREN. If this is another organisation, use the “Add” button.`,
+        en: `An existing profile, “${name}”, has the same name or SIREN. If this is a different organisation, use the “Add” button.`,
       },
       archived: {
         fr: `« ${name} » est dans les archives : restaurez sa fiche.`,

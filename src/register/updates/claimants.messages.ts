@@ -1,8 +1,8 @@
 export const claimantWords = {
   title: { fr: 'Liens personnels ouverts', en: 'Active personal links' },
   lead: {
-    fr: 'Une personne confirmée voit les résultats détaillés de son entreprise dans les sélections de champions. Les autres voient seulement les informations publiques. Une personne est confirmée si vous la validez, ou si son adresse électronique a le même domaine que le site de l’entreprise.',
-    en: 'Confirmed people can see their company’s detailed results in champion selections. Other people see public information only. You can confirm a person yourself. They are also confirmed if their email address has the same domain as the company’s website.',
+    fr: 'Une personne confirmée voit les résultats détaillés de son entreprise dans les sélections de champions. Les autres voient seulement les informations publiques. Vous pouvez confirmer une personne vous-même. La confirmation est automatique si son adresse électronique a le même domaine que le site de l’entreprise.',
+    en: 'People confirmed as representing a company can see its detailed results in champion selections. Others see public information only. You can confirm a person yourself. Confirmation is automatic if their email address has the same domain as the company’s website.',
   },
   empty: { fr: 'Aucun lien personnel actif.', en: 'No active personal links.' },
   profile: { fr: 'Fiche', en: 'Profile' },
@@ -15,8 +15,8 @@ export const claimantWords = {
   refused: { fr: 'refusée par l’équipe', en: 'refused by the team' },
   check: { fr: 'Confirmer une personne', en: 'Confirm a person' },
   checkLead: {
-    fr: 'Vérifiez auprès de l’organisation, par un contact que vous connaissez déjà. Votre réponse vaut pour ce lien seulement, et vous pouvez la modifier.',
-    en: 'Check with the organisation, through a contact that you already know. Your answer applies to this link only, and you can change it.',
+    fr: 'Vérifiez auprès d’une personne que vous connaissez déjà dans l’organisation. Votre réponse vaut pour ce lien seulement, et vous pouvez la modifier.',
+    en: 'Check with someone you already know at the organisation. Your answer applies to this link only, and you can change it.',
   },
   question: {
     fr: 'Cette personne représente-t-elle l’organisation ?',

@@ -88,12 +88,15 @@ export const claimWords = {
   },
   seeSelection: {
     fr: 'Voir votre résultat dans la sélection des champions',
-    en: 'See your result in the selection of champions',
+    en: 'See your result in the champion selection',
   },
-  proposeLogo: { fr: 'Proposer d’abord un logo', en: 'Propose a logo first' },
+  proposeLogo: {
+    fr: 'Proposer un logo avant d’envoyer votre demande',
+    en: 'Suggest a logo before you send your request',
+  },
   proposeFacts: {
-    fr: 'Proposer ou contester d’abord une levée de fonds, un chiffre, un bureau',
-    en: 'Suggest or dispute a funding round, figure or office first',
+    fr: 'Proposer ou contester une levée de fonds, un chiffre ou un bureau avant d’envoyer votre demande',
+    en: 'Suggest or dispute a funding round, figure or office before you send your request',
   },
   exactTitle: { fr: 'Tout est exact', en: 'Everything is correct' },
   exactText: {
@@ -104,12 +107,12 @@ export const claimWords = {
   correctTitle: { fr: 'Corriger des informations', en: 'Correct the profile' },
   correctText: {
     fr: 'Remplissez seulement les champs à modifier. Pour supprimer une information inexacte, cochez « retirer ». Si l’équipe accepte, l’information s’affichera comme non connue ; les valeurs des autres sources resteront consultables.',
-    en: 'Fill in only the fields that need to change. To remove wrong information, tick "remove". If the team accepts, it will show as not known; values from other sources will remain available.',
+    en: 'Fill in only the fields that need to change. To remove incorrect information, tick “remove”. If the team accepts the removal, the field will show as “not known”. Values from other sources will remain available.',
   },
   shownNow: { fr: (text: string) => `Affiché : ${text}`, en: (text: string) => `Shown: ${text}` },
   shownNone: { fr: 'Affiché : non connu', en: 'Shown: not known' },
   added: {
-    fr: (text: string) => `Affichés : ${text}. Votre saisie sera ajoutée.`,
+    fr: (text: string) => `Affichés : ${text}. Votre saisie sera ajoutée à cette liste.`,
     en: (text: string) => `Shown: ${text}. What you enter will be added.`,
   },
   remove: {
@@ -159,7 +162,7 @@ export const claimWords = {
     en: 'This SIREN belongs to a sole trader, and the register does not list individuals. Explain your situation in the reason field.',
   },
   COMMUNE_UNKNOWN: {
-    fr: 'Commune non reconnue, ou plusieurs portent ce nom : ajoutez le code postal.',
+    fr: 'Cette commune n’est pas reconnue, ou plusieurs communes portent ce nom. Ajoutez le code postal.',
     en: 'Town not recognised, or several towns have this name. Add the postcode.',
   },
   DATE_INVALID: {
@@ -202,9 +205,9 @@ export const claimMailWords = {
     en: (name: string, href: string, until: string) =>
       [
         'Hello,',
-        `This address was used to ask to correct or claim the profile "${name}" in the territory’s register. To continue, open this link:`,
+        `Your e-mail address was entered in a request to correct or claim the profile "${name}" in the territory’s directory. To continue, open this link:`,
         href,
-        `This link works once, until ${until}. The territory’s team will review each correction and reply to this address.`,
+        `This link is valid until ${until} and can be used for one request. The territory’s team will review each correction and reply to this address.`,
         'If you did not ask for this, ignore this message. The profile will not change, and your address will be erased.',
       ].join('\n\n'),
   },

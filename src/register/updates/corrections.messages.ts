@@ -16,7 +16,7 @@ export const correctionWords = {
     en: 'Corrections, confirmations and removals requested by organisations. A profile does not change until you reply. The sender’s address is then erased.',
   },
   noMail: {
-    fr: 'Ce site n’envoie pas de courriel : prévenez vous-même l’organisation. Notez son adresse, qui est effacée dès votre réponse.',
+    fr: 'Ce site n’envoie pas de courriel : prévenez vous-même l’organisation. Notez d’abord son adresse électronique : elle sera effacée dès que vous aurez répondu.',
     en: 'This site does not send e-mail: tell the organisation yourself. Note its e-mail address first, because it is erased once you reply.',
   },
   emptyTitle: { fr: 'Aucune demande', en: 'No requests' },
@@ -59,7 +59,7 @@ export const correctionWords = {
   },
   proofUnchecked: {
     fr: 'Ce site est « non vérifié » : le nom de domaine a pu changer de propriétaire. Vérifiez avant d’accepter.',
-    en: 'This website is "not verified": the domain may have a new owner. Check before accepting.',
+    en: 'The organisation’s website is marked “not verified”, so the domain may have changed hands. Check before accepting.',
   },
   proofNone: {
     fr: 'Aucune vérification : la fiche n’indiquait pas le site de l’organisation. Vérifiez la demande par un autre moyen avant d’accepter.',
@@ -126,7 +126,7 @@ export const correctionWords = {
     en: 'Another team member has already replied. Your reply was not saved.',
   },
   STANDS_FOR_OTHERS: {
-    fr: 'D’autres fiches ont été fusionnées avec celle-ci et seraient retirées aussi. Annulez d’abord la fusion.',
+    fr: 'D’autres fiches ont été fusionnées avec cette fiche : elles seraient retirées en même temps. Annulez d’abord la fusion.',
     en: 'Other profiles were merged into this one and would be removed too. Undo the merge first.',
   },
   leftOn: {

@@ -27,7 +27,7 @@ export const proposalKindWords: Readonly<Record<ProposalKind | 'later', { name: 
   moved: {
     name: { fr: 'Déménagées', en: 'Moved' },
     why: {
-      fr: 'Plus aucun établissement ouvert dans la commune de la fiche. Acceptez pour enregistrer la commune du siège.',
+      fr: 'L’organisation n’a plus d’établissement ouvert dans la commune indiquée sur sa fiche. Acceptez pour enregistrer la commune du siège.',
       en: 'The organisation no longer has premises in the town shown on its profile. If you accept, the town of its head office is recorded instead.',
     },
   },
@@ -39,7 +39,7 @@ export const proposalKindWords: Readonly<Record<ProposalKind | 'later', { name: 
     },
   },
   activity: {
-    name: { fr: 'Autre activité', en: 'Change of activity' },
+    name: { fr: 'Changement d’activité', en: 'Change of activity' },
     why: {
       fr: 'Le code d’activité (NAF) de l’organisation a changé.',
       en: 'The organisation’s activity code (NAF) has changed.',
@@ -113,8 +113,8 @@ export const proposalWords = {
   active: { fr: 'active', en: 'active' },
   ceasedOn: { fr: (day: string) => `cessée le ${day}`, en: (day: string) => `closed on ${day}` },
   ceasedUnknown: {
-    fr: 'cessée à une date non connue : impossible de l’enregistrer ici',
-    en: 'closed on an unknown date: cannot be recorded here',
+    fr: 'cessée à une date non connue : la fermeture ne peut pas être enregistrée ici',
+    en: 'closed, date unknown (the closure cannot be recorded here)',
   },
   endedOn: { fr: (day: string) => `fin : ${day}`, en: (day: string) => `closed: ${day}` },
   full: { fr: 'diffusion complète', en: 'fully public' },

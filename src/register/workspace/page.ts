@@ -72,7 +72,7 @@ const tools: readonly Tool[] = [
   }),
   setting('/territoire/registre', settingsWords.describe, {
     fr: 'L’introduction de l’annuaire et ses notes de méthode.',
-    en: 'The directory’s introduction and notes on method.',
+    en: 'The directory’s introduction and methodology notes.',
   }),
   setting('/territoire/colonnes', columnWords.title, {
     fr: 'Ajoutez vos propres colonnes aux fiches, privées ou publiques.',

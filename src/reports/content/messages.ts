@@ -20,16 +20,22 @@ export const measureNames = {
     en: ['Companies by type', 'The year’s companies, by the type on their profile.'],
   },
   sectors: {
-    fr: ['Entreprises par secteur', 'Entreprises de l’année. Chacune compte dans tous ses secteurs.'],
-    en: ['Companies by sector', 'The year’s companies. Each counts in all of its sectors.'],
+    fr: [
+      'Entreprises par secteur',
+      'Entreprises de l’année. Une entreprise qui a plusieurs secteurs est comptée dans chacun.',
+    ],
+    en: [
+      'Companies by sector',
+      'The year’s companies. A company with several sectors is counted in each of them.',
+    ],
   },
   members: {
     fr: ['Adhérents', 'Organisations et personnes ayant une adhésion pour l’année, payée ou non.'],
     en: ['Members', 'Organisations and people with a membership for the year, paid or not.'],
   },
   joined: {
-    fr: ['Nouveaux adhérents', 'Adhérents de l’année qui ne figurent dans aucune année antérieure.'],
-    en: ['New members', 'The year’s members who appear in no earlier year.'],
+    fr: ['Nouveaux adhérents', 'Adhérents de l’année qui n’avaient aucune adhésion les années précédentes.'],
+    en: ['New members', 'Members for the year who had no membership in any earlier year.'],
   },
   notRenewed: {
     fr: ['Adhésions non renouvelées', 'Adhérents de l’année précédente sans adhésion pour l’année.'],
@@ -41,15 +47,24 @@ export const measureNames = {
   },
   events: {
     fr: ['Événements', 'Événements publiés qui ont commencé dans l’année, hors annulations.'],
-    en: ['Events', 'Published events that started in the year, without cancelled ones.'],
+    en: ['Events', 'Published events that started during the year, excluding cancelled events.'],
   },
   registered: {
-    fr: ['Inscriptions', 'Places attribuées, hors listes d’attente. Une personne compte à chaque événement.'],
-    en: ['Registrations', 'Seats given, without waiting lists. A person counts at each event.'],
+    fr: [
+      'Inscriptions',
+      'Places attribuées, hors listes d’attente. Une personne inscrite à plusieurs événements est comptée plusieurs fois.',
+    ],
+    en: [
+      'Registrations',
+      'Confirmed places, excluding waiting lists. A person is counted once for each event.',
+    ],
   },
   attended: {
-    fr: ['Présences', 'Personnes pointées présentes. Une personne compte à chaque événement.'],
-    en: ['Attendance', 'People checked in. A person counts at each event.'],
+    fr: [
+      'Présences',
+      'Personnes dont la présence a été enregistrée. Une personne présente à plusieurs événements est comptée plusieurs fois.',
+    ],
+    en: ['Attendance', 'People checked in. A person is counted once for each event.'],
   },
   respondents: {
     fr: ['Répondants', 'Organisations dont la réponse à l’enquête a été acceptée par l’équipe.'],
@@ -73,7 +88,7 @@ export const measureNames = {
   },
   cohortNames: {
     fr: ['Entreprises de la promotion', 'Entreprises par ordre alphabétique, sans classement.'],
-    en: ['Companies of the cohort', 'Companies in alphabetical order, not ranked.'],
+    en: ['Companies in the cohort', 'Companies in alphabetical order, not ranked.'],
   },
   kept: {
     fr: ['Engagements tenus', 'Engagements entièrement tenus, parmi ceux qui ne sont pas caducs.'],
@@ -163,7 +178,7 @@ export const measureWords = {
     en: 'Confidential data held by the team',
   },
   included: {
-    fr: 'Les données confidentielles sont comprises : elles respectent le secret statistique.',
+    fr: 'Les données confidentielles sont incluses, dans le respect du secret statistique.',
     en: 'Confidential data is included, in line with statistical confidentiality rules.',
   },
   withheld: {

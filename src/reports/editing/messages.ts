@@ -29,7 +29,7 @@ export const editWords = {
   save: { fr: 'Enregistrer et voir l’aperçu', en: 'Save and preview' },
   publish: { fr: 'Publier le rapport', en: 'Publish the report' },
   publishHint: {
-    fr: 'Seule votre équipe voit ce brouillon. La publication fige ses textes et ses chiffres.',
+    fr: 'Seule votre équipe voit ce brouillon. Après la publication, ses textes et ses chiffres ne peuvent plus changer.',
     en: 'Only your team can see this draft. Once published, its text and figures can no longer change.',
   },
   leftOut: { fr: 'Parties cochées qui n’apparaissent pas', en: 'Selected sections that will not appear' },

@@ -36,7 +36,7 @@ export const readingWords = {
     ],
     en: [
       'A value that is not known is not counted as zero. A total may change because the number of organisations counted has changed: that number is given for each year.',
-      'The previous year’s values are those of its published report. Otherwise they are marked "recalculated" and come from the current data.',
+      'The previous year’s values come from that year’s published report. If they are not available there, they come from the current data and are marked "recalculated".',
       'Statistical confidentiality: confidential data is added up only if it comes from at least three companies and none makes up more than 85% of it. Otherwise only public data is counted.',
     ],
   },

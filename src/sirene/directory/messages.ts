@@ -14,7 +14,7 @@ export const searchWords = {
   filters: { fr: 'Affiner la recherche', en: 'Refine search' },
   state: { fr: 'État', en: 'Status' },
   department: { fr: 'Département du siège', en: 'Head office département' },
-  activity: { fr: 'Section d’activité', en: 'Activity section' },
+  activity: { fr: 'Section d’activité', en: 'Industry (NAF section)' },
   category: { fr: 'Catégorie juridique', en: 'Legal form' },
   unknown: { fr: 'non connu', en: 'not known' },
   remove: { fr: 'Retirer', en: 'Remove' },
@@ -31,7 +31,7 @@ export const searchWords = {
     fr: (said: string) =>
       `Seules les ${said} premières unités sont affichées, en commençant par les unités actives et les noms les plus courts. Ajoutez un mot ou un filtre.`,
     en: (said: string) =>
-      `Only the first ${said} are shown, active ones and the shortest names first. Add a word or a filter.`,
+      `Only the first ${said} results are shown, starting with active units and the shortest names. Add a word or a filter to narrow your search.`,
   },
   mostNotice: {
     fr: (said: string) =>
@@ -56,7 +56,7 @@ export const searchWords = {
     fr: 'Ou commencez par un filtre, par exemple les unités actives.',
     en: 'Or start with a filter, such as active organisations.',
   },
-  example: { fr: 'Unités actives', en: 'Active units' },
+  example: { fr: 'Unités actives', en: 'Active organisations' },
   nobody: {
     fr: 'Aucun résultat dans les données Sirene importées.',
     en: 'No results in the imported Sirene data.',

@@ -107,7 +107,7 @@ onEmpty('a facet narrows, is counted under the others, and comes off by its own 
   const unknown = await searching(world, '/repertoire?departement=%3F');
   assert.equal(unknown.rows.length, 2, 'not known can be asked for');
   const english = await searching(world, '/en/repertoire?q=ecole&etat=ceased');
-  assert.match(english.page.text, /1 legal unit[\s\S]*Status : ceased|1 legal unit[\s\S]*Status.*ceased/);
+  assert.match(english.page.text, /1 legal unit[\s\S]*Status.*closed/);
 });
 
 onEmpty('the JSON says the same; what is masked is not found, nor shown', async (world) => {

@@ -68,7 +68,7 @@ story(
     const rows = page.root.querySelectorAll('tbody tr').map((row) => row.text);
     assert.match(rows[0] ?? '', /siège.*LE FORUM/s);
     assert.match(rows[1] ?? '', /fermé.*depuis le 1er janvier 2020/s);
-    assert.match((await visitor.get(`/en${address}`)).text, /of which 1 open.*head office/s);
+    assert.match((await visitor.get(`/en${address}`)).text, /\(1 open\).*head office/s);
   },
 );
 

@@ -5,13 +5,13 @@ export const unitWords = {
   kicker: { fr: 'Répertoire Sirene', en: 'Sirene, the French business register' },
   lead: {
     fr: 'Unité légale publiée par l’INSEE. Les informations du territoire sont sur la fiche de l’acteur.',
-    en: 'A legal unit as published by INSEE. The territory’s own information is on the organisation’s profile.',
+    en: 'A legal unit as published by INSEE. Information from the territory’s team is on the organisation’s profile.',
   },
   person: { fr: 'Personne physique', en: 'Individual' },
-  nameMasked: { fr: 'Unité non diffusible', en: 'Unit with non-public details' },
-  nameUnknown: { fr: 'Unité sans dénomination connue', en: 'Unit with no known name' },
+  nameMasked: { fr: 'Unité non diffusible', en: 'Legal unit with non-public details' },
+  nameUnknown: { fr: 'Unité sans dénomination connue', en: 'Legal unit with no known name' },
   active: { fr: 'active', en: 'active' },
-  ceased: { fr: 'cessée', en: 'ceased' },
+  ceased: { fr: 'cessée', en: 'closed' },
   open: { fr: 'ouvert', en: 'open' },
   closed: { fr: 'fermé', en: 'closed' },
   since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
@@ -56,8 +56,7 @@ export const unitWords = {
   counted: {
     fr: (all: number, open: number) =>
       `${all} établissement${all > 1 ? 's' : ''} ${all > 1 ? 'connus' : 'connu'}, dont ${open} ouvert${open > 1 ? 's' : ''}.`,
-    en: (all: number, open: number) =>
-      `${all} establishment${all === 1 ? '' : 's'} known, of which ${open} open.`,
+    en: (all: number, open: number) => `${all} known establishment${all === 1 ? '' : 's'} (${open} open).`,
   },
   shownOnly: {
     fr: (count: number) =>
@@ -81,7 +80,7 @@ export const unitWords = {
   },
   staleness: {
     fr: 'Les changements postérieurs à cette date n’apparaissent pas.',
-    en: 'Later changes are not shown.',
+    en: 'Changes made after that date are not shown.',
   },
   reuse: { fr: 'Réutiliser ces données', en: 'Reuse this data' },
   data: { fr: 'Ces données en JSON', en: 'This data as JSON' },

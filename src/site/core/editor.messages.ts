@@ -36,7 +36,7 @@ export const editorWords = {
   discardDraft: { fr: 'Supprimer le brouillon', en: 'Delete the draft' },
   photo: { fr: 'Photo', en: 'Photo' },
   photoLead: {
-    fr: 'La photo s’affiche en haut de la page. Choisissez une image en largeur, de 1 600 pixels ou plus.',
+    fr: 'La photo s’affiche en haut de la page. Choisissez une image au format paysage, d’au moins 1 600 pixels de large.',
     en: 'The photo appears at the top of the page. Choose a landscape image, 1,600 pixels wide or more.',
   },
   logos: { fr: 'Logos', en: 'Logos' },
@@ -93,8 +93,8 @@ export const editorWords = {
   indicator: { fr: 'Indicateur', en: 'Indicator' },
   shownIndicator: { fr: 'Indicateur à afficher', en: 'Indicator to show' },
   addIndicator: {
-    fr: 'Choisir un indicateur (sinon, les quatre premiers)',
-    en: 'Choose an indicator (otherwise, the first four)',
+    fr: 'Choisir un indicateur (par défaut, les quatre premiers sont affichés)',
+    en: 'Choose an indicator (the first four are shown by default)',
   },
   filter: { fr: 'Compter les acteurs de cette catégorie', en: 'Count the organisations in this category' },
   actors: { fr: 'Acteurs à citer', en: 'Organisations to mention' },

@@ -92,7 +92,7 @@ export const siteRefusals = {
   },
   ALREADY_SET_UP: {
     fr: 'Ce site est déjà installé : le lien ne sert qu’une fois, et rien de plus n’a été enregistré. Connectez-vous, ou demandez une invitation à la personne qui l’a installé.',
-    en: 'This site is already set up: the link works only once, and nothing more was saved. Sign in, or ask the person who set it up for an invitation.',
+    en: 'This site is already set up, so your entries were not saved. The set-up link works only once. Sign in, or ask the person who set up the site for an invitation.',
   },
   LINK_UNKNOWN: {
     fr: 'Ce lien est incomplet ou a été remplacé. Ouvrez celui que Totem a affiché à son dernier démarrage.',

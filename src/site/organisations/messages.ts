@@ -19,8 +19,8 @@ export const organisationRefusals = {
     en: 'This organisation already has data that depends on its type: a directory, an assembly, an application, figures or pages. Add an organisation of the right type.',
   },
   ROLES_DO_NOT_FIT: {
-    fr: 'Des personnes y ont un rôle qui n’existe pas pour ce type. Mettez d’abord fin à ces rôles, dans « Utilisateurs et rôles ».',
-    en: 'Some of its people have a role that does not exist for this type. End those roles first, under “Users and roles”.',
+    fr: 'Des membres de cette organisation ont un rôle qui n’existe pas pour ce type. Mettez d’abord fin à ces rôles, dans « Utilisateurs et rôles ».',
+    en: 'Some members of this organisation have a role that is not available for this type of organisation. End those roles first, under “Users and roles”.',
   },
   NAME_TAKEN: {
     fr: 'Une organisation de ce type porte déjà ce nom. Renommez d’abord l’une des deux.',

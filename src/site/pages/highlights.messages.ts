@@ -11,7 +11,7 @@ export const highlightWords = {
   companies: { fr: 'entreprises', en: 'companies' },
   champions: { fr: 'Nos champions', en: 'Our champions' },
   allChampions: { fr: 'Tous les champions', en: 'All champions' },
-  round: { fr: 'Les entreprises qui ont le plus levé', en: 'Companies that raised the most' },
+  round: { fr: 'Les entreprises qui ont levé le plus de fonds', en: 'Companies that raised the most' },
   headcount: { fr: 'Les principaux employeurs', en: 'Largest employers' },
   listed: { fr: 'Quelques entreprises', en: 'Some of our companies' },
   directory: { fr: 'Tout l’annuaire', en: 'Full directory' },

@@ -15,8 +15,8 @@ export const pageWords = {
   from: { fr: 'depuis', en: 'since' },
   until: { fr: 'jusqu’à', en: 'until' },
   attested: { fr: 'attesté', en: 'confirmed' },
-  startUnknown: { fr: 'début non connu', en: 'start not known' },
-  endUnknown: { fr: 'fin non connue', en: 'end not known' },
+  startUnknown: { fr: 'début non connu', en: 'start date not known' },
+  endUnknown: { fr: 'fin non connue', en: 'end date not known' },
   nameErased: { fr: 'nom effacé', en: 'name erased' },
   byKind: { fr: 'Par type d’acteur', en: 'By type of organisation' },
   listedNote: {
@@ -24,7 +24,7 @@ export const pageWords = {
     en: 'These numbers count the profiles in the directory. They do not measure the size of the ecosystem.',
   },
   kind: { fr: 'Type d’acteur', en: 'Type of organisation' },
-  count: { fr: 'Listées ici', en: 'Listed here' },
+  count: { fr: 'Organisations listées', en: 'Listed here' },
   total: { fr: 'Total', en: 'Total' },
   listedOne: { fr: 'organisation listée ici', en: 'organisation listed here' },
   listedMany: { fr: 'organisations listées ici', en: 'organisations listed here' },
@@ -54,6 +54,6 @@ export const accessibilityWords = {
   tell: { fr: 'Signaler un problème', en: 'Report a problem' },
   tellText: {
     fr: 'Écrivez à l’équipe de ce site, ou au Défenseur des droits si elle ne répond pas.',
-    en: 'Write to this site’s team, or to the Défenseur des droits (the French ombudsman) if it does not reply.',
+    en: 'Write to this site’s team. If you get no reply, contact the Défenseur des droits (the French ombudsman).',
   },
 } as const;

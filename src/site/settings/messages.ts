@@ -4,7 +4,7 @@ import { de } from '#kit/base/grammar.ts';
 export const settingsWords = {
   setUp: { fr: 'Installer votre site', en: 'Set up your site' },
   setUpLead: {
-    fr: 'Ce formulaire crée votre compte, vos organisations et votre site public. Tout se modifie ensuite depuis « Mon espace ».',
+    fr: 'Ce formulaire crée votre compte, vos organisations et votre site public. Vous pourrez tout modifier ensuite depuis « Mon espace ».',
     en: 'This form creates your account, your organisations and your public site. You can change all of it later from "My workspace".',
   },
   create: { fr: 'Créer le site', en: 'Create the site' },
@@ -37,7 +37,7 @@ export const settingsWords = {
   names: { fr: 'Vos organisations', en: 'Your organisations' },
   namesHint: {
     fr: 'Une organisation est créée pour chaque case cochée, avec un rôle pour vous. Si vous laissez son nom vide, le nom du site est utilisé.',
-    en: 'One organisation is created for each ticked box, with a role for you. If you leave its name blank, the site’s name is used.',
+    en: 'An organisation is created for each box you tick, and you are given a role in it. If you leave its name blank, the site’s name is used.',
   },
   partners: { fr: 'Nommer les partenaires du programme', en: 'Name the programme’s partners' },
   territoryName: { fr: 'Nom du territoire', en: 'Name of the territory' },
@@ -90,10 +90,10 @@ export const settingsWords = {
 export const checklistWords = {
   perimeter: { fr: 'Indiquer le périmètre du territoire', en: 'Set the area that the territory covers' },
   actors: { fr: 'Importer vos premiers acteurs', en: 'Import your first organisations' },
-  figure: { fr: 'Publier un premier chiffre', en: 'Publish a first figure' },
+  figure: { fr: 'Publier un premier chiffre', en: 'Publish your first figure' },
   home: { fr: 'Vous présenter sur la page d’accueil', en: 'Introduce yourselves on the home page' },
-  post: { fr: 'Publier une première actualité', en: 'Publish a first post' },
-  call: { fr: 'Publier un premier appel', en: 'Publish a first call' },
+  post: { fr: 'Publier une première actualité', en: 'Publish your first post' },
+  call: { fr: 'Publier un premier appel', en: 'Publish your first call' },
   programme: { fr: 'Présenter le programme', en: 'Introduce the programme' },
   invite: { fr: 'Inviter vos collègues', en: 'Invite your colleagues' },
   legal: { fr: 'Compléter les mentions légales', en: 'Complete the legal notice' },

@@ -27,8 +27,8 @@ const words = {
   id: { fr: 'Identifiant (id)', en: 'The id' },
   slug: { fr: 'Le slug ou l’id', en: 'The slug or the id' },
   patch: {
-    fr: 'Un champ absent reste inchangé ; null le vide.',
-    en: 'An absent field is left unchanged; null clears it.',
+    fr: 'Un champ absent reste inchangé. Pour vider un champ, envoyez null.',
+    en: 'Fields you leave out are unchanged. To clear a field, send null.',
   },
   allOrNothing: {
     fr: `${batchItems} éléments au plus, d’un même territoire. Si l’un est refusé, rien n’est enregistré.`,

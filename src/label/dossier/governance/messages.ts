@@ -12,10 +12,10 @@ export const governanceWords = {
     en: (sum: string, all: number) => `${sum} = ${counted(all, 'en', 'seat')}`,
   },
   noSeat: { fr: 'Aucun siège n’est encore décrit.', en: 'No seats have been added yet.' },
-  group: { fr: (rank: number) => `Sièges, groupe ${rank}`, en: (rank: number) => `Seats, group ${rank}` },
+  group: { fr: (rank: number) => `Groupe de sièges n° ${rank}`, en: (rank: number) => `Seat group ${rank}` },
   empty: { fr: 'Ajouter un groupe de sièges', en: 'Add a group of seats' },
   college: { fr: 'Collège', en: 'Member category' },
-  more: { fr: 'Qualité, nom public, présidence', en: 'Position, public name, chair' },
+  more: { fr: 'Qualité, nom (s’il est public) et présidence', en: 'Position, name (if public) and chair' },
   capacity: { fr: 'Qualité', en: 'Position' },
   capacityHint: { fr: 'Par exemple « dirigeante d’une start-up ».', en: 'For example “head of a startup”.' },
   holder: { fr: 'Type de membre', en: 'Type of member' },
@@ -29,7 +29,10 @@ export const governanceWords = {
   presides: { fr: 'Préside', en: 'Chair' },
   byRight: { fr: 'Membre de droit', en: 'Ex officio member' },
   means: { fr: 'Moyens', en: 'Resources' },
-  meansLead: { fr: 'Laissez vide ce qui n’est pas connu.', en: 'Leave blank anything you do not know.' },
+  meansLead: {
+    fr: 'Laissez un champ vide si vous n’avez pas l’information.',
+    en: 'Leave blank anything you do not know.',
+  },
   notKnown: { fr: 'Non connu', en: 'Not known' },
   yes: { fr: 'Oui', en: 'Yes' },
   no: { fr: 'Non', en: 'No' },
@@ -40,7 +43,7 @@ export const governanceWords = {
   },
   rulesOf: {
     fr: (call: string) => `Vérification des règles : ${call}`,
-    en: (call: string) => `Rules check: ${call}`,
+    en: (call: string) => `Check against the rules: ${call}`,
   },
   noRule: {
     fr: 'Cet appel ne fixe aucune règle chiffrée de gouvernance.',
@@ -81,6 +84,6 @@ export const governanceWords = {
     fr: (name: string) =>
       `${name} a modifié la gouvernance entre-temps. Sa version est affichée et la vôtre est dans le formulaire. Enregistrez pour garder la vôtre.`,
     en: (name: string) =>
-      `${name} changed the steering body in the meantime. Their version is shown and yours is in the form. Save to keep yours.`,
+      `${name} changed the steering body in the meantime. Their version is shown on this page, and your changes are still in the form. Save to keep your version.`,
   },
 } as const;

@@ -27,7 +27,7 @@ export const pieceRefusals = {
     en: 'This call does not ask for this document.',
   },
   FILE_CLOSED: {
-    fr: 'Le dossier a été transmis entre-temps : ses pièces ne sont plus modifiables.',
+    fr: 'Le dossier vient de passer à l’étape suivante : ses pièces ne sont plus modifiables.',
     en: 'The application has just moved on to the next stage. Its documents can no longer be changed.',
   },
   REASON_REQUIRED: {
@@ -60,12 +60,12 @@ export const pieceWords = {
   annexesNone: { fr: 'Aucune annexe.', en: 'No attachments.' },
   provided: { fr: 'Jointe', en: 'Attached' },
   explained: { fr: 'Laissée vide', en: 'Left blank' },
-  missing: { fr: 'À joindre', en: 'To attach' },
-  waived: { fr: 'Dispensée', en: 'Waived' },
+  missing: { fr: 'À joindre', en: 'Not attached yet' },
+  waived: { fr: 'Dispense accordée', en: 'Waived' },
   reason: { fr: 'Raison', en: 'Reason' },
   givenOn: {
-    fr: (day: string, who: string) => `Écrite le ${day} par ${who}.`,
-    en: (day: string, who: string) => `Written on ${day} by ${who}.`,
+    fr: (day: string, who: string) => `Indiquée le ${day} par ${who}.`,
+    en: (day: string, who: string) => `Entered on ${day} by ${who}.`,
   },
   addedBy: { fr: (who: string) => `Déposée par ${who}`, en: (who: string) => `Added by ${who}` },
   withdrawnBy: { fr: (who: string) => `Retirée par ${who}`, en: (who: string) => `Withdrawn by ${who}` },
@@ -83,7 +83,7 @@ export const pieceWords = {
   },
   blankButton: { fr: 'Enregistrer la raison', en: 'Save the reason' },
   closed: {
-    fr: 'Le dossier est transmis : ses pièces ne sont plus modifiables.',
+    fr: 'Le dossier est passé à l’étape suivante : ses pièces ne sont plus modifiables.',
     en: 'The application has moved on to the next stage. Its documents can no longer be changed.',
   },
   none: { fr: 'Aucune pièce n’est jointe.', en: 'No document is attached.' },

@@ -154,7 +154,7 @@ story('a slot is left empty with a reason; without words it is refused', async (
   assert.match(page.text, /Laissée vide/);
   assert.match(
     page.text,
-    /Raison : Le modèle n’a pas été retrouvé\. Écrite le 23 novembre 2026 par Contributeur 1/,
+    /Raison : Le modèle n’a pas été retrouvé\. Indiquée le 23 novembre 2026 par Contributeur 1/,
   );
   const changed = await team.submit(page, button, { 'Pourquoi « Dossier': 'Autre raison.' });
   assert.match(changed.text, /Raison : Autre raison/);
@@ -189,7 +189,7 @@ story('once the file is passed on, nothing is attached, withdrawn or explained',
     `update label.candidature set state = 'proposed' where slug = 'digital-grenoble-repetition'`,
   );
   const closed = await team.get(pieces);
-  assert.match(closed.text, /Le dossier est transmis : ses pièces ne sont plus modifiables/);
+  assert.match(closed.text, /Le dossier est passé à l’étape suivante : ses pièces ne sont plus modifiables/);
   assert.doesNotMatch(closed.text, /Joindre|Retirer/);
   assert.equal((await attachFile(team, pieces, 'deliberation', pdf)).status, 422);
   assert.equal((await team.submit(open, 'Retirer, Délibération n° 1.pdf')).status, 422);

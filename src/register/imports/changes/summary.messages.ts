@@ -9,11 +9,11 @@ export const summaryWords = {
   onProfile: { fr: 'Voir la fiche', en: 'See the profile' },
   contactsToRemove: {
     fr: 'Ce fichier contient des contacts : il sera supprimé après l’import. Les cellules des contacts et les colonnes non importées seront aussi supprimées. Pour corriger des lignes refusées, téléchargez-les avant d’importer.',
-    en: 'This file contains contacts, so it will be deleted after the import, along with the contact cells and any columns you did not import. To correct rejected rows, download them before you import.',
+    en: 'This file contains contacts, so it will be deleted after the import. The cells containing contact details and any columns you do not import will also be deleted. To correct rejected rows, download them before you import.',
   },
   contactsRemoved: {
     fr: 'Le fichier, les cellules des contacts et les colonnes non importées ne sont pas conservés. Annuler cet import ne rétablit pas les contacts supprimés.',
-    en: 'The file, the contact cells and any columns you did not import are not kept. Undoing this import does not restore deleted contacts.',
+    en: 'The file, the cells containing contact details and any columns you did not import are not kept. Undoing this import does not restore deleted contacts.',
   },
   before: { fr: 'Avant', en: 'Before' },
   after: { fr: 'Après', en: 'After' },
@@ -46,7 +46,7 @@ export const summaryWords = {
     fr: (count: number) => `dont ${count} sans changement visible`,
     en: (count: number) => `${count} of them with no visible change`,
   },
-  left: { fr: 'Organisations sorties de la liste', en: 'Organisations no longer in the list' },
+  left: { fr: 'Organisations qui ne figurent plus dans la liste', en: 'Organisations no longer in the list' },
   leftLead: {
     fr: (number: string) =>
       `Elles figuraient dans l’import n° ${number}. Elles restent dans l’annuaire si vous ne les archivez pas.`,
