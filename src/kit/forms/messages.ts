@@ -56,8 +56,8 @@ export const formWords = {
   },
   sendAgain: { fr: 'Envoyer cette saisie', en: 'Submit what you typed' },
   filesAgain: {
-    fr: 'Sélectionnez de nouveau vos fichiers : le navigateur ne les a pas conservés.',
-    en: 'Select your files again: the browser did not keep them.',
+    fr: 'Si vous aviez choisi des fichiers, sélectionnez-les de nouveau : le navigateur ne les a pas conservés.',
+    en: 'If you had chosen files, select them again: the browser did not keep them.',
   },
 } as const;
 
