@@ -113,10 +113,6 @@ export const applicantRefusals = {
     fr: 'Cette personne fait déjà partie de l’équipe.',
     en: 'This person is already in the team.',
   },
-  SAME_DAY: {
-    fr: 'Cette personne a déjà été ajoutée aujourd’hui. Si elle a été retirée depuis, réessayez demain.',
-    en: 'This person was already added today. If they have since been removed, try again tomorrow.',
-  },
   NOT_MEMBER: {
     fr: 'Cette personne ne fait plus partie de l’équipe.',
     en: 'This person is no longer in the team.',

@@ -40,7 +40,7 @@ export type Site = Pick<SiteFrame, 'mail' | 'demo' | 'publicDemo'>;
 
 export const mandateConstraints = {
   mandate_held_once: { field: null, code: 'ALREADY_MEMBER' },
-  mandate_same_start: { field: null, code: 'SAME_DAY' },
+  mandate_same_start: { field: null, code: 'ALREADY_MEMBER' },
 } as const;
 
 /** The fields `name` and `email`. */

@@ -15,10 +15,7 @@ import { entrustMandate } from './writes.ts';
 
 type RestoreRefusal = 'END_INVALID' | 'END_BEFORE_START' | 'NOT_RESTORABLE' | Repeated;
 
-/**
- * Whether a new mandate may follow this one without a break. `all` holds at least its holder's mandates.
- * One that ends on its first day is refused, because two mandates cannot start on the same day.
- */
+/** Whether a new mandate may follow this one without a break. `all` holds at least its holder's mandates. */
 export function isRestorable(
   viewer: Viewer,
   row: MandateHeld,
@@ -26,7 +23,7 @@ export function isRestorable(
   today: string,
 ): boolean {
   const { endsOn } = row;
-  if (endsOn === null || endsOn < today || endsOn <= row.startsOn) return false;
+  if (endsOn === null || endsOn < today) return false;
   if (row.name === null || row.personId === viewer.personId) return false;
   return !all.some(
     (one) =>

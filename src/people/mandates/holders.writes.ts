@@ -30,8 +30,9 @@ export async function replaceHolders(
     if (own.some((one) => one.ends_on === null || one.ends_on > today))
       await endMandates(tx, { personId, organisationId, roles: [role] }, startsOn, today);
     if (!holds) continue;
-    // Two mandates of one person and role cannot start on the same day, even if the first was ended at once.
-    const taken = new Set(own.map((one) => one.starts_on));
+    // Two mandates of one person and role cannot start on the same day, unless the first ended on that day.
+    const outlasted = own.filter((one) => one.starts_on < today && one.ends_on !== one.starts_on);
+    const taken = new Set(outlasted.map((one) => one.starts_on));
     let day = startsOn;
     while (taken.has(day)) day = addDays(day, -1);
     await entrustMandate(tx, { ...given, personId, startsOn: day }, at);

@@ -148,6 +148,8 @@ export async function endMandate(
   return runAction<null, EndRefusal>(ctx, {
     allowed,
     once: null,
+    // A cancelled role cannot be given a later end once another has replaced it.
+    constraints: { mandate_same_start: 'ALREADY_ENDED' },
     events: event,
     work: async (tx) => {
       const mandate = found(await lockMandate(tx, mandateId));

@@ -134,8 +134,8 @@ export const mandateWords = {
   councilMembers: { fr: 'Ouvrir la page des membres', en: 'Open the members page' },
   restoreSelected: { fr: 'Rétablir les rôles', en: 'Restore the roles' },
   restoreLead: {
-    fr: 'Un rôle qui prend fin aujourd’hui ou plus tard est attribué de nouveau à partir de sa date de fin. Vous ne pouvez rétablir ni vos propres rôles, ni ceux d’une personne effacée. Pour un rôle terminé avant aujourd’hui ou dès son premier jour, utilisez « Inviter une personne », avec une nouvelle date de début.',
-    en: 'Roles that end today or later are reinstated from their end date. You cannot restore your own roles or those of someone whose data has been erased. If a role ended before today, or on the day it started, use “Invite a person” and enter a new start date.',
+    fr: 'Un rôle qui prend fin aujourd’hui ou plus tard est attribué de nouveau à partir de sa date de fin. S’il doit finir plus tard, saisissez cette date ci-dessous. Vous ne pouvez rétablir ni vos propres rôles, ni ceux d’une personne effacée. Pour un rôle terminé avant aujourd’hui, utilisez « Inviter une personne », avec une nouvelle date de début.',
+    en: 'Roles that end today or later are reinstated from their end date. If they should still end on a later date, enter it below. You cannot restore your own roles or those of someone whose data has been erased. If a role ended before today, use “Invite a person” and enter a new start date.',
   },
   restoreAccess: {
     fr: 'Ces personnes retrouvent leur accès : leurs sessions ouvertes et leurs jetons d’API non révoqués fonctionnent de nouveau. Si un rôle a été retiré pour des raisons de sécurité, ne le rétablissez pas. Aucun courriel n’est envoyé.',

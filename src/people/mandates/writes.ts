@@ -68,7 +68,7 @@ export interface HeldMandate {
 }
 
 /**
- * Gives a new mandate. One that is open already violates `mandate_held_once`, one that began and ended the same day
+ * Gives a new mandate. One that is open already violates `mandate_held_once`, one that began the same day and outlasts it
  * `mandate_same_start`: the caller says what that means. Answers its id.
  */
 export async function entrustMandate(
@@ -91,7 +91,7 @@ export async function entrustMandate(
 /** Gives the mandate, without an end; one that is open already stays as it is. */
 export async function openMandate(tx: Tx, mandate: HeldMandate, at: Date): Promise<void> {
   const db = tx.withTables<PeopleTables>();
-  // The day asked for, else today: one that began the same day and was ended since stays as it was.
+  // The day asked for, else today: one that began the same day and was ended on a later day stays as it was.
   for (const startsOn of [mandate.startsOn, civilDay(at)]) {
     const added = await db
       .insertInto('people.mandate')
