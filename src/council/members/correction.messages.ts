@@ -1,7 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 
 export const correctionWords: Readonly<Record<'title' | 'lead' | 'name' | 'email' | 'save', Said>> = {
-  title: { fr: 'Corriger le nom ou l’adresse', en: 'Correct the name or address' },
+  title: { fr: 'Corriger les informations du membre', en: 'Correct the member’s details' },
   lead: {
     fr: 'Pour une erreur de saisie. Si une autre personne prend le siège, remplacez le membre. Un membre qui s’est déjà connecté modifie lui-même son adresse.',
     en: 'Use this to fix a typing mistake. If someone else is taking the seat, replace the member instead. Members who have already signed in must change their address themselves.',

@@ -7,15 +7,16 @@ import { correctMember } from './correction.actions.ts';
 import { correctionRefusals, correctionWords } from './correction.messages.ts';
 import { memberFormWords, memberWords } from './messages.ts';
 import { membersPath } from './request.page.ts';
-import { loadSeat } from './seat-forms.page.tsx';
+import { communeQuestions, loadSeat } from './seat-forms.page.tsx';
 
-/** /conseil/membres/:number/correction: the member's name and e-mail address. */
+/** /conseil/membres/:number/correction: the member's name, e-mail address and commune. */
 export const correctionForm: ActScreens = actScreens({
   load: async (visit) => {
     const seat = await loadSeat(visit);
     return { ...seat, held: found(openHolding(seat.assembly.holdings, seat.number)) };
   },
-  page: ({ lang }, { number, held, people, posted }) => {
+  page: ({ lang }, seat) => {
+    const { number, held, people, communes, posted } = seat;
     const w = inLang(correctionWords, lang);
     const person = people.get(held.personId);
     return {
@@ -26,10 +27,15 @@ export const correctionForm: ActScreens = actScreens({
         { path: `${membersPath}/${number}`, label: memberWords.seatNumber[lang](number) },
       ],
       hidden: { holding: posted['holding'] ?? held.id },
-      saved: { name: person?.name ?? '', email: person?.email ?? '' },
+      saved: {
+        name: person?.name ?? '',
+        email: person?.email ?? '',
+        commune: communes.get(held.personId) ?? '',
+      },
       questions: [
         { kind: 'text', name: 'name', label: w.name, maxlength: 200 },
         { kind: 'email', name: 'email', label: w.email, optional: true },
+        ...communeQuestions(lang, seat),
       ],
       button: w.save,
     };

@@ -17,6 +17,7 @@ export type MemberCode =
   | 'NAME_REQUIRED'
   | 'NAME_TOO_LONG'
   | 'EMAIL_INVALID'
+  | 'COMMUNE_TOO_LONG'
   | 'GROUP_REQUIRED'
   | 'GROUP_UNKNOWN'
   | 'SAME_GROUP'
@@ -40,7 +41,7 @@ export type MemberCode =
   | 'MEMBER_SUBSTITUTES'
   | 'ALREADY_DONE';
 
-export type MemberField = 'name' | 'email' | 'group' | 'starts' | 'cause' | 'ends' | 'day';
+export type MemberField = 'name' | 'email' | 'commune' | 'group' | 'starts' | 'cause' | 'ends' | 'day';
 
 export interface MemberFault {
   readonly field: MemberField | null;
@@ -52,6 +53,8 @@ export interface NewMember {
   readonly name: string;
   /** '' when not known. */
   readonly email: string;
+  /** Absent: left as it is. */
+  readonly commune?: string | undefined;
   readonly groupId: string;
   /** As typed; a civil day YYYY-MM-DD when right. */
   readonly startsOn: string;
@@ -78,12 +81,17 @@ export function seatingFaults(assembly: AssemblyNow, given: NewMember): MemberFa
   return faults;
 }
 
-export function nameFaults({ name, email }: Pick<NewMember, 'name' | 'email'>): MemberFault[] {
+export function nameFaults({
+  name,
+  email,
+  commune = '',
+}: Pick<NewMember, 'name' | 'email' | 'commune'>): MemberFault[] {
   const faults: MemberFault[] = [];
   if (name === '') faults.push({ field: 'name', code: 'NAME_REQUIRED' });
   if (name.length > 200) faults.push({ field: 'name', code: 'NAME_TOO_LONG' });
   if (email !== '' && (email.length > 254 || !address.test(email)))
     faults.push({ field: 'email', code: 'EMAIL_INVALID' });
+  if (commune.length > 120) faults.push({ field: 'commune', code: 'COMMUNE_TOO_LONG' });
   return faults;
 }
 

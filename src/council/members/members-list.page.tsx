@@ -92,6 +92,12 @@ function columnsOf(visit: Visit, members: MembersFound, keeps: boolean): (ListCo
       value: (row) => people.get(row.personId)?.email ?? null,
       exportOnly: true,
     },
+    members.communes.size > 0 && {
+      type: 'text',
+      id: 'commune',
+      head: w.commune,
+      value: (row) => members.communes.get(row.personId) ?? null,
+    },
   ];
 }
 

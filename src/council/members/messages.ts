@@ -94,6 +94,11 @@ export const memberWords = {
     en: 'This seat is vacant and does not count towards the members in office.',
   },
   email: { fr: 'Adresse électronique', en: 'E-mail' },
+  commune: { fr: 'Commune', en: 'Commune' },
+  communeHint: {
+    fr: 'La commune que ce membre représente. Elle figure au procès-verbal.',
+    en: 'The commune that this member represents. It is printed in the minutes.',
+  },
   emailUnknown: {
     fr: 'non connue : ce membre ne peut pas encore se connecter',
     en: 'not known: this member cannot sign in yet',
@@ -232,6 +237,10 @@ export const memberFormWords = {
     en: 'These clauses only apply to an association. Clear them, or choose association as the applicable law.',
   },
   NAME_REQUIRED: { fr: 'Saisissez le nom.', en: 'Enter the name.' },
+  COMMUNE_TOO_LONG: {
+    fr: 'Le nom de la commune dépasse 120 caractères.',
+    en: 'The name of the commune is over 120 characters.',
+  },
   NAME_TOO_LONG: { fr: 'Le nom dépasse 200 caractères.', en: 'The name is over 200 characters.' },
   presidentLead: {
     fr: 'Choisissez le membre élu président par l’assemblée. Il a besoin d’une adresse électronique pour se connecter, mais peut laisser le secrétariat faire toute la saisie en séance.',

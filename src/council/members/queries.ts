@@ -7,6 +7,7 @@ import type { ProfileRules, QuorumShare, RuleOf } from '../law/profile.rules.ts'
 import type { AssemblyNow, HoldingNow } from '../model/assembly.rules.ts';
 import { type AssemblyDay, assemblyOn } from '../model/holding.rules.ts';
 import type { MemberTables, ProfileTables } from '../model/member.tables.ts';
+import { readCommunes } from './communes.queries.ts';
 
 export interface MembersFound {
   readonly assembly: AssemblyNow;
@@ -17,6 +18,8 @@ export interface MembersFound {
   readonly substitutesRule: ProfileRules['substitutes'];
   /** By person: names that this reader may read; e-mails are for the secretariat's pages only. */
   readonly people: ReadonlyMap<string, PersonCard>;
+  /** By person. */
+  readonly communes: ReadonlyMap<string, string>;
 }
 
 /**
@@ -44,7 +47,16 @@ export async function findMembers(
       );
   const rules = await readRules(ctx.db.withTables<ProfileTables>(), assembly);
   const today = assemblyOn(assembly.holdings, assembly.seats, day, rules.quorum);
-  return { assembly, day, today, quorumRule: rules.quorum, substitutesRule: rules.substitutes, people };
+  const communes = await readCommunes(ctx.db, id);
+  return {
+    assembly,
+    day,
+    today,
+    quorumRule: rules.quorum,
+    substitutesRule: rules.substitutes,
+    people,
+    communes,
+  };
 }
 
 async function assemblyId(

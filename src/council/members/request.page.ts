@@ -84,6 +84,7 @@ export function newMemberOf({ form, once }: Sent, number: number): NewMember & O
     number,
     name: form.text('name'),
     email: form.text('email'),
+    commune: form.text('commune') || undefined,
     groupId: form.text('group'),
     startsOn: form.text('starts'),
     once,

@@ -12,7 +12,7 @@ import { MailNotice } from '#people/parts.tsx';
 import { hiddenFromDemo } from '#people/public.ts';
 import { refusalsIn } from '../core/form.rules.ts';
 import { citation } from '../core/wording.rules.ts';
-import { fictitiousName, openSubstitute } from '../model/assembly.rules.ts';
+import { fictitiousName, groupsCommunes, openSubstitute } from '../model/assembly.rules.ts';
 import { departures, openHolding } from '../model/holding.rules.ts';
 import { beginningArticles, endingArticles, type MemberFault } from './faults.rules.ts';
 import { changeGroup } from './groups.actions.ts';
@@ -161,10 +161,19 @@ export function personQuestions(lang: Lang, { assembly }: Seat, fictitiousNote: 
   ];
 }
 
+export function communeQuestions(lang: Lang, { assembly }: MembersFound): Question[] {
+  if (assembly.standing === 'rehearsal' || !groupsCommunes(assembly.profile)) return [];
+  const w = inLang(memberWords, lang);
+  return [
+    { kind: 'text', name: 'commune', label: w.commune, hint: w.communeHint, maxlength: 120, optional: true },
+  ];
+}
+
 function arrivalQuestions(lang: Lang, seat: Seat, startsHint: string): Question[] {
   const w = inLang(memberFormWords, lang);
   return [
     ...personQuestions(lang, seat, w.nameGiven(fictitiousName(seat.assembly, seat.number))),
+    ...communeQuestions(lang, seat),
     groupQuestion(lang, seat, w.group),
     { kind: 'day', name: 'starts', label: w.starts, hint: startsHint },
   ];

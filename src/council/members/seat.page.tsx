@@ -151,6 +151,9 @@ function HolderFacts({ visit, members, held }: SeatProps & { held: HoldingNow })
       <Fact term={w.member}>
         <MemberName visit={visit} members={members} personId={held.personId} />
       </Fact>
+      {members.communes.has(held.personId) && (
+        <Fact term={w.commune}>{members.communes.get(held.personId)}</Fact>
+      )}
       <Fact term={w.group}>{assembly.groups.find((one) => one.id === held.groupId)?.name}</Fact>
       <Fact term={w.since}>
         {formatPartialDate(held.startsOn, visit.lang)}

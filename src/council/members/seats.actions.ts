@@ -13,6 +13,7 @@ import { memberPermissions } from '../core/permissions.ts';
 import { type AssemblyNow, fictitiousName } from '../model/assembly.rules.ts';
 import { type Beginning, departures, type Ending, type Holding } from '../model/holding.rules.ts';
 import type { MemberTables } from '../model/member.tables.ts';
+import { storeCommune } from './communes.actions.ts';
 import {
   type Departing,
   departureFaults,
@@ -48,6 +49,7 @@ export async function storeMember(
   const email = rehearsal || given.email === '' ? null : given.email.toLowerCase();
   const name = rehearsal ? fictitiousName(assembly, given.number) : given.name;
   const personId = await enterPerson(tx, { name, email, standing: rehearsal ? 'fictitious' : 'user' }, at);
+  if (!rehearsal && given.commune) await storeCommune(tx, assembly.id, personId, given.commune);
   const substituted = await endSubstitution(tx, assembly, personId, given.startsOn);
   const held = { ...given, personId, begunBy: how.begunBy, wasSubstituteOf: substituted };
   const event = await storeHolding(tx, assembly, held, at);

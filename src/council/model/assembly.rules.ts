@@ -59,3 +59,8 @@ export function openSubstitute(
 ): SubstituteSeen | null {
   return assembly.substitutes.find((one) => one.number === number && one.endsOn === null) ?? null;
 }
+
+/** Whether its members each represent a commune. */
+export function groupsCommunes(profile: ProfileName): boolean {
+  return profile !== 'association' && !profile.startsWith('commune');
+}

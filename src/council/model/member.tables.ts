@@ -32,3 +32,7 @@ export type PrecedenceTables = {
     born: string | null;
   };
 };
+
+export type CommuneTables = {
+  'council.member_commune': { assembly_id: string; person_id: string; commune: string };
+};
