@@ -1,3 +1,4 @@
+export { isEmail } from '#kit/base/email.ts';
 export { formerNames } from './account/former-names.queries.ts';
 export { hiddenFromDemo, mayInvite } from './core/demo.queries.ts';
 export { isDemoAddress, isLoopbackUrl } from './core/demo.rules.ts';
@@ -44,7 +45,6 @@ export {
   mainOrganisation,
   type Organisation,
 } from './mandates/organisations.queries.ts';
-export { isEmail } from './mandates/rules.ts';
 export { type MessageState, messageStates } from './outbox/queries.ts';
 export { unsubscribedAmong } from './outbox/unsubscribe.queries.ts';
 export { isClosedLink, isNotClosedLink } from './privacy/links.queries.ts';

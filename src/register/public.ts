@@ -1,4 +1,7 @@
 export { countryName } from '#kit/base/countries.ts';
+export { readWebsite } from '#kit/base/web-address.ts';
+export { isOrdered, meets } from '#kit/fields/condition.ts';
+export type { CellValue } from '#kit/fields/field.ts';
 export { type ActorProfile, findActor, findActors } from './actors/actor.queries.ts';
 export { actorAddresses, countActorAddresses } from './actors/addresses.queries.ts';
 export { summaryIn } from './actors/display.rules.ts';
@@ -26,12 +29,11 @@ export {
   type Layer,
   layers,
 } from './core/vocabulary.rules.ts';
-export { readWebsite, websiteStanding } from './core/website.rules.ts';
+export { websiteStanding } from './core/website.rules.ts';
 export { figureTotals } from './dashboards/numbers.queries.ts';
 export { type RegisterTotal, type RegisterYear, registerYear } from './dashboards/year.queries.ts';
-export { isOrdered, meets } from './fields/condition.rules.ts';
 export { shippedField } from './fields/describe.rules.ts';
-export type { CellValue, Field, StoredActor } from './fields/field.rules.ts';
+export type { Field, StoredActor } from './fields/field.rules.ts';
 export { actorFields } from './fields/queries.ts';
 export {
   type Company,

@@ -14,6 +14,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'http',
     'ui',
     'forms',
+    'fields',
     'api',
     'lists',
     'imports',

@@ -1,3 +1,4 @@
+import { isEmail } from '#kit/base/email.ts';
 import { inLang, languages } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
@@ -10,7 +11,6 @@ import { fictitiousSeat, isDemoAddress } from '../core/demo.rules.ts';
 import { peopleWords } from '../core/messages.ts';
 import { sessionCookieName, sessionsPath } from '../core/session.rules.ts';
 import { mandateRefusals, mandateWords } from '../mandates/messages.ts';
-import { isEmail } from '../mandates/rules.ts';
 import { MailNotice } from '../outbox/mail-notice.component.tsx';
 import { passkeyWords } from '../passkeys/messages.ts';
 import { passkeysPath } from '../passkeys/rules.ts';

@@ -1,3 +1,4 @@
+import { isEmail } from '#kit/base/email.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
@@ -16,7 +17,7 @@ import { mandateRefusals, mandateWords } from './messages.ts';
 import { addOrganisation, changeOrganisationName, type NewOrganisation } from './organisations.actions.ts';
 import { organisationChoices, organisationKindQuestion } from './organisations.component.ts';
 import { listOrganisations } from './organisations.queries.ts';
-import { isEmail, organisationSlug } from './rules.ts';
+import { organisationSlug } from './rules.ts';
 
 /** /mandats/organisation: adds an organisation, with its first person if one is named, then goes on to the mandates. */
 export const organisationForm: ActScreens = actScreens({

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import { isEmail } from '#kit/base/email.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import { type Role, roles } from '#kit/context/viewer.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
@@ -36,8 +36,6 @@ export interface GrantChoices {
   readonly roles: readonly Role[];
 }
 
-const address = z.email().max(254);
-
 /** Reads a grant from what was typed, and tells everything that is wrong at once. */
 export function readGrant(text: (field: string) => string, choices: GrantChoices): Result<Grant, GrantFault> {
   const faults: GrantFault[] = [];
@@ -61,10 +59,6 @@ export function readGrant(text: (field: string) => string, choices: GrantChoices
     faults.push({ field: 'ends', code: 'END_BEFORE_START' });
   if (faults.length > 0 || role === undefined) return { ok: false, refusals: faults };
   return ok({ email, name, organisationId, role, startsOn, endsOn: ends === '' ? null : ends });
-}
-
-export function isEmail(text: string): boolean {
-  return address.safeParse(text).success;
 }
 
 export type Position = Pick<Grant, 'organisationId' | 'role'>;

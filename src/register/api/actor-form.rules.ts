@@ -1,12 +1,13 @@
 // An API request as the answers to the actor form, so that the same action checks and saves it.
 import { isDeepStrictEqual } from 'node:util';
 import type { Lang } from '#kit/base/i18n.ts';
+import { isPlaceholder } from '#kit/fields/cells.ts';
+import { type CellValue, valueList } from '#kit/fields/field.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { ShownFacts } from '../actors/values.rules.ts';
-import { isPlaceholder } from '../core/cells.rules.ts';
 import { plainFields } from '../core/plain-fields.rules.ts';
 import { actorFormValues, domainBox, refusePlaceholders } from '../editing/rules.ts';
-import { type CellValue, type Field, type StoredActor, valueList } from '../fields/field.rules.ts';
+import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { readField } from '../model/subdomain.rules.ts';
 import { frenchCommunes } from '../places/communes.rules.ts';
 import { type ActorInput, type ColumnValue, sourceFieldNames } from './shapes.rules.ts';

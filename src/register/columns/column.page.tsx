@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { valueList } from '#kit/fields/field.ts';
 import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
@@ -9,7 +10,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { undoDays } from '#people/public.ts';
 import { ownField } from '../fields/describe.rules.ts';
-import { type OwnColumn, valueList } from '../fields/field.rules.ts';
+import type { OwnColumn } from '../fields/field.rules.ts';
 import { ownColumns } from '../fields/queries.ts';
 import { fieldTypes } from '../model/shipped-fields.rules.ts';
 import { editColumn, retypeColumn, setPublic, setRemoved } from './actions.ts';

@@ -1,5 +1,6 @@
+import { type CellValue, valueList } from '#kit/fields/field.ts';
 import { ownField } from '../fields/describe.rules.ts';
-import { type CellValue, type OwnColumn, valueList } from '../fields/field.rules.ts';
+import type { OwnColumn } from '../fields/field.rules.ts';
 import { choiceNameMax, choicesMax, withChoices } from '../fields/names.rules.ts';
 import type { FieldType } from '../model/shipped-fields.rules.ts';
 import { partsOf } from '../model/taxonomy.rules.ts';

@@ -1,13 +1,12 @@
 import { cached } from '#journal/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { fieldQuestion, formValue } from '#kit/fields/form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import { importFieldNames } from '../actors/fields.messages.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { cacheKey, type Reader } from '../core/territory.queries.ts';
-import { formValue } from '../fields/form.rules.ts';
-import { fieldQuestion } from '../fields/question.component.ts';
 import { fieldText } from '../model/subdomain.rules.ts';
 import { givenSource } from '../sources/form.page.ts';
 import { sourceQuestions } from '../sources/questions.page.ts';

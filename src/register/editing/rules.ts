@@ -1,11 +1,12 @@
 import { type Lang, languages } from '#kit/base/i18n.ts';
+import { cleanCell, isPlaceholder } from '#kit/fields/cells.ts';
+import type { CellValue } from '#kit/fields/field.ts';
+import { readAnswer } from '#kit/fields/form.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { isNoName } from '#sirene/public.ts';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
-import { cleanCell, isPlaceholder } from '../core/cells.rules.ts';
-import type { CellValue, Field, StoredActor } from '../fields/field.rules.ts';
-import { readAnswer } from '../fields/form.rules.ts';
+import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { type ActorField, actorFields, type FieldContent } from '../model/actor-fields.rules.ts';
 import { headingKey } from '../model/import-fields.rules.ts';
 import { inclusionText, readInclusion } from '../model/inclusion.rules.ts';

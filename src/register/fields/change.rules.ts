@@ -1,4 +1,5 @@
-import { type CellValue, type Field, type StoredActor, sameValue } from './field.rules.ts';
+import { type CellValue, sameValue } from '#kit/fields/field.ts';
+import type { Field, StoredActor } from './field.rules.ts';
 
 /**
  * One cell of a change. Three keys are not columns: `added`; `archived`, whose value is the reason, or null once restored;

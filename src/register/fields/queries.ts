@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { idList, rowsOf } from '#kit/db/parameters.ts';
+import { type CellValue, type FieldChoice, type FieldFault, valueList } from '#kit/fields/field.ts';
 import { legalStandings } from '#sirene/public.ts';
 import { type OwnKind, ownKindsQuery } from '../actors/own-kinds.queries.ts';
 import {
@@ -14,15 +15,7 @@ import { owned, type Reader } from '../core/territory.queries.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { shippedFields } from '../model/shipped-fields.rules.ts';
 import { ownField, shippedField } from './describe.rules.ts';
-import {
-  type CellValue,
-  type Field,
-  type FieldChoice,
-  type FieldFault,
-  type OwnColumn,
-  type StoredActor,
-  valueList,
-} from './field.rules.ts';
+import type { Field, OwnColumn, StoredActor } from './field.rules.ts';
 import { communeValue, fieldFault } from './parse.rules.ts';
 
 /** The territory's own columns in the team's order, removed ones included. */

@@ -3,6 +3,7 @@ import { newId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { type CellValue, sameValue, valueList } from '#kit/fields/field.ts';
 import { planEdit, shownFacts } from '../actors/edit-plan.rules.ts';
 import { subdomains } from '../actors/subdomains.queries.ts';
 import { enterFacts, type NewFact, showValues, withdrawValues } from '../actors/values.actions.ts';
@@ -12,7 +13,6 @@ import type { FieldContent } from '../model/actor-fields.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { isShippedKey } from '../model/shipped-fields.rules.ts';
 import { teamSource } from '../sources/rules.ts';
-import { type CellValue, sameValue, valueList } from './field.rules.ts';
 import { communeContent } from './parse.rules.ts';
 import { actorFields, type FieldEdit, storedActors } from './queries.ts';
 

@@ -2,7 +2,8 @@
 // changed in Totem since.
 import type { Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
-import type { CellValue, Field, StoredActor } from './field.rules.ts';
+import type { CellValue } from '#kit/fields/field.ts';
+import type { Field, StoredActor } from './field.rules.ts';
 
 export const versionHeading: Said = { fr: 'Version (ne pas modifier)', en: 'Version (do not edit)' };
 

@@ -1,8 +1,8 @@
 import { decimalMarkOf } from '#kit/base/decimal.ts';
+import { readLink, readWebsite } from '#kit/base/web-address.ts';
 import { dateOrderOf, dependsOnOrder, parseDate } from '#kit/dates/parse-date.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
-import { readLink, readWebsite } from '../core/website.rules.ts';
 import type { ImportField, MappedColumn } from '../model/import-fields.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
 

@@ -1,16 +1,11 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { cleanCell } from '#kit/fields/cells.ts';
+import { type CellValue, sameValue } from '#kit/fields/field.ts';
 import type { TargetField, Vocabulary } from '#kit/imports/target.ts';
 import { chosenValue } from '#kit/imports/values.ts';
 import { columnLetters, notCalculated } from '#kit/tables/sheet.ts';
-import { cleanCell } from '../core/cells.rules.ts';
 import { ownField } from '../fields/describe.rules.ts';
-import {
-  type CellValue,
-  type Field,
-  type OwnColumn,
-  type StoredActor,
-  sameValue,
-} from '../fields/field.rules.ts';
+import type { Field, OwnColumn, StoredActor } from '../fields/field.rules.ts';
 import { nameFault, withChoices } from '../fields/names.rules.ts';
 import { headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';

@@ -1,6 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { cleanCell } from '#kit/fields/cells.ts';
 import type { Vocabulary } from '#kit/imports/target.ts';
-import { cleanCell } from '../core/cells.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
 import { readDomain, readKind } from '../model/taxonomy.rules.ts';

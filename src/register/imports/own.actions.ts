@@ -1,9 +1,9 @@
 import { sql } from 'kysely';
 import { assert } from '#kit/base/result.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { sameValue, valueList } from '#kit/fields/field.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { createColumn, createTerm } from '../fields/create.actions.ts';
-import { sameValue, valueList } from '../fields/field.rules.ts';
 import { withChoices } from '../fields/names.rules.ts';
 import { actorFields, type FieldEdit, ownColumns, storedActors } from '../fields/queries.ts';
 import { type FieldAuthor, writeOwnValues } from '../fields/values.actions.ts';

@@ -1,5 +1,5 @@
+import { cleanCell } from '#kit/fields/cells.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
-import { cleanCell } from '../core/cells.rules.ts';
 import type { ActorFigures, Figure } from '../figure-data/figures.rules.ts';
 import { byShownRule } from '../figure-data/shown.rules.ts';
 import { indicatorOfYear, type TypedIndicator } from '../figures/built-in.rules.ts';

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { readLink, readWebsite } from '#kit/base/web-address.ts';
+import { cleanCell, readDate } from '#kit/fields/cells.ts';
 import { choiceFaults } from '#kit/imports/answers.ts';
 import { importFieldNames } from '../actors/fields.messages.ts';
 import { nameAlerts } from '../actors/name-alerts.rules.ts';
-import { cleanCell, isGarbled, readDate } from '../core/cells.rules.ts';
-import { readLink, readWebsite } from '../core/website.rules.ts';
+import { isGarbled } from '../core/cells.rules.ts';
 import { ownFieldContent } from '../model/subdomain.rules.ts';
 import { partsOf, readDomains, readKind, readLayer } from '../model/taxonomy.rules.ts';
 import { actorsColumnFaults, actorsTarget } from './actors-target.rules.ts';

@@ -1,12 +1,13 @@
+import { readWebsite } from '#kit/base/web-address.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
+import { type CleanCell, cleanCell, readDate } from '#kit/fields/cells.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
 import { isNoName } from '#sirene/public.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
 import { readCommune } from '../actors/read-commune.rules.ts';
-import { type CleanCell, cleanCell, holdsContact, isGarbled, readDate } from '../core/cells.rules.ts';
+import { holdsContact, isGarbled } from '../core/cells.rules.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
-import { readWebsite } from '../core/website.rules.ts';
 import type { ActorField, FieldContent } from '../model/actor-fields.rules.ts';
 import {
   gatheredFields,

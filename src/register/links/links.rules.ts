@@ -1,8 +1,8 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
+import { readDate } from '#kit/fields/cells.ts';
 import type { ActorName, ActorRelation } from '../core/actor.rules.ts';
-import { readDate } from '../core/cells.rules.ts';
 import { codesOf, type RelationType, relationTypes } from '../core/vocabulary.rules.ts';
 import { type GivenSource, type SourceFaultCode, sourceFaults } from '../sources/rules.ts';
 

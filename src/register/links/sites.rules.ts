@@ -1,8 +1,8 @@
 import { identifierDigits } from '#kit/base/siren.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
+import { readDate } from '#kit/fields/cells.ts';
 import { isSiret } from '#sirene/public.ts';
 import { readCommune } from '../actors/read-commune.rules.ts';
-import { readDate } from '../core/cells.rules.ts';
 import type { ActorSite } from '../model/site.rules.ts';
 import { type GivenSource, sourceFaults } from '../sources/rules.ts';
 import type { LinkFaultCode } from './links.rules.ts';

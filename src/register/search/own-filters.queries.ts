@@ -1,12 +1,13 @@
 import { sql } from 'kysely';
 import { memoize } from '#kit/base/memoize.ts';
+import { isOrdered, meets } from '#kit/fields/condition.ts';
+import { type CellValue, valueList } from '#kit/fields/field.ts';
 import { ownKinds } from '../actors/own-kinds.queries.ts';
 import { cachedRows, keptDuringEdits } from '../core/cache.queries.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
-import { isOrdered, meets } from '../fields/condition.rules.ts';
 import { shippedField } from '../fields/describe.rules.ts';
-import { type CellValue, type Field, valueList } from '../fields/field.rules.ts';
+import type { Field } from '../fields/field.rules.ts';
 import { ownFields } from '../fields/queries.ts';
 import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
 import { roundKinds } from '../figure-data/fact.rules.ts';

@@ -1,8 +1,9 @@
 import { memoize } from '#kit/base/memoize.ts';
+import { valueList } from '#kit/fields/field.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { domains, nameOf } from '../core/vocabulary.rules.ts';
-import { type Field, valueList } from '../fields/field.rules.ts';
+import type { Field } from '../fields/field.rules.ts';
 import { stages } from '../figure-data/stage.rules.ts';
 import { type ActorSort, isFieldSort } from '../model/filters.rules.ts';
 import { linkCounts } from '../search-index/queries.ts';

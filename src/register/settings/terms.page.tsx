@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang, type Said } from '#kit/base/i18n.ts';
+import { fieldQuestion } from '#kit/fields/form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
@@ -9,7 +10,6 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import type { OwnKind } from '../actors/own-kinds.queries.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
-import { fieldQuestion } from '../fields/question.component.ts';
 import { taxonomyWords, termRefusals } from './taxonomy.messages.ts';
 import { addKind, mergeTerm, renameTerm } from './terms.actions.ts';
 import { findTerm, type Term } from './terms.queries.ts';

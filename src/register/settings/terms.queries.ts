@@ -1,8 +1,9 @@
 import { sql } from 'kysely';
+import { type FieldChoice, valueList } from '#kit/fields/field.ts';
 import { ownKinds } from '../actors/own-kinds.queries.ts';
 import { subdomains } from '../actors/subdomains.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import { type Field, type FieldChoice, type StoredActor, valueList } from '../fields/field.rules.ts';
+import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { actorFields, storedActors } from '../fields/queries.ts';
 
 /** One of the territory's own sectors or kinds. */

@@ -1,6 +1,6 @@
 import { isPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
+import { readDate } from '#kit/fields/cells.ts';
 import type { Mark } from '../core/actor.rules.ts';
-import { readDate } from '../core/cells.rules.ts';
 import { headingKey, type ImportField } from '../model/import-fields.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';

@@ -1,10 +1,11 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { type CellValue, sameValue } from '#kit/fields/field.ts';
+import { formValue, readAnswer } from '#kit/fields/form.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
-import { type CellValue, type Field, sameValue } from '../fields/field.rules.ts';
-import { formValue, readAnswer } from '../fields/form.rules.ts';
+import type { Field } from '../fields/field.rules.ts';
 import { addressFaults } from '../updates/claims.rules.ts';
 import type { Values } from './questions.rules.ts';
 

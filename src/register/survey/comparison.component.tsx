@@ -1,9 +1,10 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
+import type { CellValue } from '#kit/fields/field.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import type { CellValue, Field } from '../fields/field.rules.ts';
+import type { Field } from '../fields/field.rules.ts';
 import { Logo } from '../logos/logo.component.tsx';
 import { actorLogos, logoBytes } from '../logos/queries.ts';
 import { pngAddress, type StoredLogo } from '../logos/rules.ts';

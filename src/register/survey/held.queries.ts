@@ -1,7 +1,8 @@
 // What the register holds today for the fields that a survey asks.
 import { sumCents } from '#kit/base/money.ts';
+import type { CellValue } from '#kit/fields/field.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import type { CellValue, Field } from '../fields/field.rules.ts';
+import type { Field } from '../fields/field.rules.ts';
 import { actorFields, storedActors } from '../fields/queries.ts';
 import type { CompanyFact, FactType } from '../figure-data/fact.rules.ts';
 import { type Audience, readFacts } from '../figure-data/figures.queries.ts';

@@ -2,9 +2,10 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { decimalEuros, formatAmount, readAmount } from '#kit/base/money.ts';
 import { ok, refuse } from '#kit/base/result.ts';
+import type { CellValue } from '#kit/fields/field.ts';
 import { fieldRefusals } from '#kit/forms/messages.ts';
 import { ownField } from '../fields/describe.rules.ts';
-import type { CellValue, Field, OwnChoice } from '../fields/field.rules.ts';
+import type { Field, OwnChoice } from '../fields/field.rules.ts';
 import { readNumber } from '../figures/read-number.rules.ts';
 import type { FieldType } from '../model/shipped-fields.rules.ts';
 import { headcountField } from '../table/columns.rules.ts';

@@ -1,6 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
+import type { FieldChoice } from '#kit/fields/field.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import type { FieldChoice } from '../fields/field.rules.ts';
 import type { FieldType } from '../model/shipped-fields.rules.ts';
 import { type Participation, participation, readAnswers, readCampaigns, readInvitations } from './queries.ts';
 import { isAmount, surveyFields } from './questions.rules.ts';

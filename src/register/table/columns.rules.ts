@@ -3,9 +3,10 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { refuse } from '#kit/base/result.ts';
+import { valueList } from '#kit/fields/field.ts';
 import type { DataColumn } from '#kit/lists/list.ts';
 import { ownField } from '../fields/describe.rules.ts';
-import { type Field, type StoredActor, valueList } from '../fields/field.rules.ts';
+import type { Field, StoredActor } from '../fields/field.rules.ts';
 
 const headcountFault = {
   code: 'HEADCOUNT_INVALID',

@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
+import type { CellValue } from '#kit/fields/field.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -11,7 +12,7 @@ import { undoDays } from '#people/public.ts';
 import { whoText } from '../core/author.component.ts';
 import { whoDecided } from '../core/author.queries.ts';
 import { type CellPlace, withChange } from '../fields/change.rules.ts';
-import type { CellValue, Field } from '../fields/field.rules.ts';
+import type { Field } from '../fields/field.rules.ts';
 import { actingOf } from './change.actions.ts';
 import { type ChangedCell, tablePath } from './change.rules.ts';
 import { type Change, namesOf, readChanges } from './changes.queries.ts';

@@ -2,13 +2,14 @@
 
 import { counted } from '#kit/base/grammar.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { valueList } from '#kit/fields/field.ts';
 import type { Choice } from '#kit/forms/fields.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ChoiceFilter, List, RowReader } from '#kit/lists/list.ts';
 import { type ListQuery, queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
 import { contactWords } from '../contacts/messages.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
-import { type Field, type StoredActor, valueList } from '../fields/field.rules.ts';
+import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { rowVersion, versionHeading } from '../fields/version.rules.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { membershipYears } from '../memberships/queries.ts';

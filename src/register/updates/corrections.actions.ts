@@ -6,6 +6,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { cleanCell } from '#kit/fields/cells.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { addMessage } from '#people/writes.ts';
@@ -18,7 +19,6 @@ import {
   withdrawValues,
 } from '../actors/values.actions.ts';
 import { holdValues } from '../actors/values.queries.ts';
-import { cleanCell } from '../core/cells.rules.ts';
 import { livingPermissions } from '../core/permissions.ts';
 import { isDenial } from '../model/actor-fields.rules.ts';
 import type { LivingTables } from '../model/tables.ts';

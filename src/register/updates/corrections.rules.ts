@@ -1,10 +1,11 @@
+import { readWebsite } from '#kit/base/web-address.ts';
+import { cleanCell, readDate } from '#kit/fields/cells.ts';
 import { isNoName } from '#sirene/public.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
 import { nameAlerts } from '../actors/name-alerts.rules.ts';
 import { readCommune } from '../actors/read-commune.rules.ts';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
-import { cleanCell, holdsContact, readDate } from '../core/cells.rules.ts';
-import { readWebsite } from '../core/website.rules.ts';
+import { holdsContact } from '../core/cells.rules.ts';
 import {
   type ActorField,
   actorFields,

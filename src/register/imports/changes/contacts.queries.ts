@@ -1,5 +1,5 @@
+import { cleanCell } from '#kit/fields/cells.ts';
 import { readContacts } from '../../contacts/queries.ts';
-import { cleanCell } from '../../core/cells.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import type { ImportField, MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';

@@ -1,8 +1,9 @@
 // Which cells of an export were edited. A field may stand in several columns: `/acteurs.csv` has codes and French names.
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { cleanCell } from '#kit/fields/cells.ts';
+import { type CellValue, valueList } from '#kit/fields/field.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
-import { cleanCell } from '../../core/cells.rules.ts';
-import { type CellValue, type Field, type StoredActor, valueList } from '../../fields/field.rules.ts';
+import type { Field, StoredActor } from '../../fields/field.rules.ts';
 import { communeContent } from '../../fields/parse.rules.ts';
 import { comparable, type RowVersion } from '../../fields/version.rules.ts';
 import { readNumber } from '../../figures/read-number.rules.ts';

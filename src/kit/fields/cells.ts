@@ -1,0 +1,53 @@
+import { withoutInvisibleMarks } from '../base/text.ts';
+import { parseDate, parseDayNumber } from '../dates/parse-date.ts';
+import type { PartialDate } from '../dates/partial-date.ts';
+
+const controls = /[^\P{Cc}\t\n]/gu;
+
+export interface CleanCell {
+  readonly text: string;
+  /** Marks that nobody sees were taken off. */
+  readonly marks: 'none' | 'removed';
+}
+
+/**
+ * The text of a cell as it can be kept: without what nobody sees, spaces folded, without the apostrophe that our own exports
+ * put before what a spreadsheet would run. HTML and formulas are text, and stay.
+ */
+export function cleanCell(cell: string): CleanCell {
+  const bare = withoutInvisibleMarks(cell.normalize('NFC')).replace(controls, '');
+  const text = bare
+    .replace(/[ \t\u00a0\u2000-\u200a\u202f\u3000]+/g, ' ')
+    .replace(/ ?\n ?/g, '\n')
+    .trim()
+    .replace(/^'(?=[=+\-@])/, '');
+  return {
+    text: isBlank(text) ? '' : text,
+    marks: bare.length < cell.normalize('NFC').length ? 'removed' : 'none',
+  };
+}
+
+/** Whether this text is read as blank without being empty: « N/A », « ? », a formula's error. */
+export function isPlaceholder(text: string): boolean {
+  return cleanCell(text).text === '' && withoutInvisibleMarks(text).trim() !== '';
+}
+
+/** What people and programs type in a cell that holds nothing. */
+function isBlank(text: string): boolean {
+  return /^(?:[-–—.?/\\_*]+|n\/?[acrd]|null|none|néant|#?(?:n\/a|nom\?|name\?|valeur!|value!|ref!|null!|div\/0!|nombre!|num!)|\[?nd\]?|\[non-diffusible\]|non (?:connue?|renseignée?s?|communiquée?s?)|inconnue?|unknown|à compléter|tbd|vide)$/i.test(
+    text,
+  );
+}
+
+export interface ReadDate {
+  /** Null when the text is no date that is sure: a year of two digits, a day that does not exist. */
+  readonly date: PartialDate | null;
+  /** A day counted from 1900, as spreadsheets keep them. */
+  readonly from: 'text' | 'number';
+}
+
+/** A date as people write it, at the precision it has; day before month, as in French. */
+export function readDate(cell: string): ReadDate {
+  const read = parseDate(cell);
+  return read.ok ? { date: read.value, from: 'text' } : { date: parseDayNumber(cell), from: 'number' };
+}
