@@ -1,5 +1,6 @@
 import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { isExemption } from '../law/dated-law.rules.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
 import type { PlanTyped } from './form.rules.ts';
 
@@ -224,7 +225,7 @@ async function declare(tx: Tx, itemId: string, seatId: string, at: Date): Promis
     .orderBy('number', 'desc')
     .executeTakeFirst();
   // The member had declared it already.
-  if (last && last.kind !== 'withdrawn' && last.kind !== 'representative') return;
+  if (last && last.kind !== 'withdrawn' && !isExemption(last.kind)) return;
   await db
     .insertInto('council.recusal')
     .values({

@@ -5,6 +5,7 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
 import { councilPermissions } from '../core/permissions.ts';
+import { isExemption } from '../law/dated-law.rules.ts';
 import { canChair, isUnfinished } from '../model/chair.rules.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
 import {
@@ -85,6 +86,8 @@ const interests: readonly Interest[] = [
   'designated_by_law',
   'procurement',
   'representative',
+  'several_mandates',
+  'exempt_body',
   'withdrawn',
 ];
 
@@ -120,7 +123,7 @@ export function declareInterest(ctx: Ctx, viewer: Viewer, given: DeclaredInteres
         ? declarationInForce(given.kind, offered, item)
         : given.kind;
     const refusals = [...declareInterestRefusals(sitting, viewer, item, seat, { ...given, kind: declared })];
-    const takesPart = declared === 'withdrawn' || declared === 'representative';
+    const takesPart = declared === 'withdrawn' || isExemption(declared ?? '');
     const takenBack = given.seat === 'own' && takesPart && item && seat;
     if (takenBack && (await isKnownInterest(tx, item.id, seat.id))) refusals.push({ code: 'INTEREST_KNOWN' });
     if (refusals.length > 0 || !item || !seat || declared === null) return refuse(...refusals);

@@ -1,10 +1,16 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { Panel } from '../core/panel.component.tsx';
 import { DatedRuleText } from '../law/dated-law.component.tsx';
-import { isAfterReform, representativesRule } from '../law/dated-law.rules.ts';
+import {
+  exemptBodiesRule,
+  isAfterReform,
+  representativesRule,
+  severalMandatesRule,
+} from '../law/dated-law.rules.ts';
 import { isUnfinished } from '../model/chair.rules.ts';
 import { declarationsOn, ranksToReview } from '../model/declarations.rules.ts';
 import { nameOfSeat } from '../model/seat-names.rules.ts';
@@ -21,13 +27,12 @@ export function InterestsPanel({ visit, sitting, children }: VoicesPanel) {
     declarationsOn(item).map((recusal) => ({ item, recusal })),
   );
   const day = dayOf({ visit, sitting });
-  const rule = sitting.assembly.openTo === 'everybody' && representativesRule(sitting.profile, day);
   return (
     <Panel id="interests" title={w.interests}>
       <p>
         {w.interestsLead} {isAfterReform(day) && w.silentPresence}
       </p>
-      {rule && <DatedRuleText visit={visit} rule={rule} />}
+      <WithdrawalRules visit={visit} sitting={sitting} />
       <DeclarationsToReview visit={visit} sitting={sitting} />
       {declared.length === 0 && <p>{w.noInterest}</p>}
       <ul>
@@ -44,6 +49,22 @@ export function InterestsPanel({ visit, sitting, children }: VoicesPanel) {
       </ul>
       {sitting.items.some(isOpen) && children}
     </Panel>
+  );
+}
+
+/** Who must withdraw and who need not, under the law of the sitting's day. */
+export function WithdrawalRules({ visit, sitting }: VoicesPanel): VNode | null {
+  if (sitting.assembly.openTo !== 'everybody') return null;
+  const day = dayOf({ visit, sitting });
+  const rules = [representativesRule, severalMandatesRule, exemptBodiesRule].flatMap(
+    (ruleOn) => ruleOn(sitting.profile, day) ?? [],
+  );
+  return (
+    <>
+      {rules.map((rule) => (
+        <DatedRuleText key={rule.article} visit={visit} rule={rule} />
+      ))}
+    </>
   );
 }
 

@@ -5,6 +5,7 @@ import { playedSitting } from '../../../test/harness/played-sitting.ts';
 import { rehearsal, seatsFrom } from '../../../test/harness/rehearsal.ts';
 import { sevenMembers } from '../../../test/harness/seven-members.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { findDeliberation } from '../deliberations/queries.ts';
 import { verifyVotes } from '../recount/verify.command.ts';
 import type { Interest } from './interests.actions.ts';
 
@@ -43,6 +44,18 @@ story('on a public contract they withdraw, and the quorum is 59', async (world) 
   const minutes = await minutesAfter(world, 'procurement', others);
   assert.match(minutes, /124 8 62 59/);
   assert.match(minutes, /contrat de la commande publique, ne prennent part ni au débat ni au vote/);
+});
+
+story('members of several councils and of an exempt body vote on a public contract', async (world) => {
+  await runSql(world, "update council.item set matter_code = '1.1', matter_name = 'Marchés publics'");
+  const minutes = await minutesAfter(world, 'procurement', seatsFrom(1, 70), async () => {
+    for (const seat of seatsFrom(11, 18))
+      await playedSitting(world).recuse(seat, 1, seat < 15 ? 'several_mandates' : 'exempt_body');
+  });
+  const act = await findDeliberation(world.ctx, 'repetition-point-1');
+  assert.partialDeepStrictEqual(act?.quorum, { inOffice: 124, notCounted: 0, present: 70 });
+  assert.equal(act?.counts.for.value, 70);
+  assert.match(minutes, /L1111-6 I al\. 2 CGCT.*L1111-6 III CGCT/);
 });
 
 story(

@@ -37,6 +37,19 @@ test('the reform applies from 24 December 2025, and not to an association', () =
   assert.equal(maternityRule('2025-12-24')?.since, '2025-12-24');
 });
 
+test('several mandates are no interest since the reform; the bodies of III were exempt before it', () => {
+  const accepted = (day: string, profile: ProfileName = 'common') => {
+    const offered = declarationsOffered({ profile, assembly: { openTo: 'everybody' } }, day);
+    return (['several_mandates', 'exempt_body'] as const).map((kind) =>
+      declarationInForce(kind, offered, { matterCode: '1.1' }),
+    );
+  };
+  assert.deepEqual(accepted('2025-12-24'), ['several_mandates', 'exempt_body']);
+  assert.deepEqual(accepted('2025-12-23'), [null, 'exempt_body']);
+  assert.deepEqual(accepted('2022-02-22'), [null, null]);
+  assert.deepEqual(accepted('2025-12-24', 'association'), [null, null]);
+});
+
 test('only a body with member communes copies its convocation', () => {
   assert.deepEqual(
     profileNames.filter((profile) => copiesRule(profile, '2026-03-13')),

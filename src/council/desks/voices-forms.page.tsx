@@ -115,6 +115,8 @@ export const interestForm = declareForm({
       personal_interest: w.personalHint,
       designated_by_law: w.designatedHint,
       representative: w.representativeHint,
+      several_mandates: w.severalMandatesHint,
+      exempt_body: w.exemptBodyHint,
       procurement: w.procurementHint,
     };
     const kinds = declarationsOffered(sitting, dayOf(visit, sitting)).map((value) => ({

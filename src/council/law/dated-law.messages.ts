@@ -12,6 +12,8 @@ export const datedLawWords = {
     en: 'From a secondary source, to be checked against current legislation',
   },
   representatives: { fr: 'Représentants dans un organisme', en: 'Representatives in another body' },
+  severalMandates: { fr: 'Élus qui ont plusieurs mandats', en: 'Members of several councils' },
+  exemptBodies: { fr: 'Organismes sans déport', en: 'Bodies that require no withdrawal' },
   maternity: { fr: 'Pouvoir pendant un congé de maternité', en: 'Proxy during maternity leave' },
   budget: { fr: 'Projet de budget', en: 'Draft budget' },
   note: { fr: 'Note explicative', en: 'Explanatory note' },

@@ -24,13 +24,13 @@ const representativesBefore: DatedRule = {
   mark: 'L',
   since: null,
   says: {
-    fr: 'le représentant désigné en application de la loi dans un organisme ne participe pas aux décisions qui attribuent à cet organisme un contrat de la commande publique, une garantie d’emprunt ou une aide ; il n’est alors pas compté parmi les membres en exercice',
-    en: 'a member appointed under the law to represent the council on another body takes no part in decisions to award that body a public contract, a loan guarantee or a grant; for those decisions, they are not counted among the members in office',
+    fr: 'le représentant désigné en application de la loi dans un organisme ne participe pas aux décisions qui attribuent à cet organisme un contrat de la commande publique, une garantie d’emprunt ou une aide, sauf dépense obligatoire ou vote du budget ; il n’est alors pas compté parmi les membres en exercice',
+    en: 'a member appointed under the law to represent the council on another body takes no part in decisions to award that body a public contract, a loan guarantee or a grant, except for compulsory spending and the budget; for those decisions, they are not counted among the members in office',
   },
 };
 const representatives: DatedRule = {
   article: 'L1111-6 et L2131-11 CGCT ; loi 2025-1249, art. 30–32',
-  mark: 'S',
+  mark: 'L',
   since: reformDay,
   says: {
     fr: 'le représentant désigné dans un organisme, sans rémunération ni avantage particulier, vote et compte dans le quorum, même pour une subvention ; il se retire uniquement pour l’attribution d’un contrat de la commande publique, et n’est alors pas compté parmi les membres en exercice',
@@ -42,6 +42,45 @@ const representatives: DatedRule = {
 export function representativesRule(profile: ProfileName, day: PlainDate): DatedRule | null {
   if (profile === 'association') return null;
   return isAfterReform(day) ? representatives : representativesBefore;
+}
+
+/** Declarations after which the member still votes and counts in the quorum (L1111-6 I and III CGCT). */
+const exemptions = ['representative', 'several_mandates', 'exempt_body'] as const;
+export type Exemption = (typeof exemptions)[number];
+
+export function isExemption(kind: string): kind is Exemption {
+  return exemptions.some((one) => one === kind);
+}
+
+const severalMandates: DatedRule = {
+  article: 'L1111-6 I al. 2 CGCT',
+  mark: 'L',
+  since: reformDay,
+  says: {
+    fr: 'siéger aussi dans l’assemblée d’une autre collectivité ou d’un autre groupement n’est pas, à lui seul, un intérêt à une affaire qui les concerne : l’élu vote et compte dans le quorum',
+    en: 'also sitting on the council of another local authority or grouping is not in itself an interest in a matter that concerns it: the member votes and counts towards the quorum',
+  },
+};
+
+/** Null before the reform, which added the paragraph, and for an association. */
+export function severalMandatesRule(profile: ProfileName, day: PlainDate): DatedRule | null {
+  return profile !== 'association' && isAfterReform(day) ? severalMandates : null;
+}
+
+// The end of III, which lists these bodies, was read in secondary sources only.
+const exemptBodies = {
+  article: 'L1111-6 III CGCT',
+  mark: 'S',
+  since: '2022-02-23',
+  says: {
+    fr: 'le représentant dans un autre groupement de collectivités, un centre communal ou intercommunal d’action sociale ou une caisse des écoles n’a pas à se retirer, même pour un contrat de la commande publique',
+    en: 'a representative on another grouping of local authorities, a communal or intercommunal social action centre or a school fund need not withdraw, even for a public contract',
+  },
+} as const satisfies DatedRule;
+
+/** Null for an association. */
+export function exemptBodiesRule(profile: ProfileName, day: PlainDate): DatedRule | null {
+  return profile !== 'association' && day >= exemptBodies.since ? exemptBodies : null;
 }
 
 const maternity: DatedRule = {

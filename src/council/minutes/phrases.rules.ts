@@ -226,6 +226,22 @@ export const recusalPhrases: Readonly<
     en: (who) =>
       `${who}, appointed to the body concerned in an unpaid role, need not withdraw (L1111-6 I CGCT, loi 2025-1249).`,
   },
+  several_mandates: {
+    fr: (who, count) =>
+      count > 1
+        ? `${who}, élus aussi dans la collectivité ou le groupement concerné, n’ont pas à se retirer (L1111-6 I al. 2 CGCT).`
+        : `${who}, élu aussi dans la collectivité ou le groupement concerné, n’a pas à se retirer (L1111-6 I al. 2 CGCT).`,
+    en: (who) =>
+      `${who}, also elected to the local authority or grouping concerned, need not withdraw (L1111-6 I al. 2 CGCT).`,
+  },
+  exempt_body: {
+    fr: (who, count) =>
+      count > 1
+        ? `${who}, représentants dans le groupement ou l’établissement concerné, n’ont pas à se retirer (L1111-6 III CGCT).`
+        : `${who}, représentant dans le groupement ou l’établissement concerné, n’a pas à se retirer (L1111-6 III CGCT).`,
+    en: (who) =>
+      `${who}, appointed to the grouping or public body concerned, need not withdraw (L1111-6 III CGCT).`,
+  },
   accounts_withdrawal: {
     fr: (who) => `${who}, président, se retire au moment du vote de ses comptes (L2121-14 CGCT).`,
     en: (who) => `${who}, president, withdraws during the vote on the accounts (L2121-14 CGCT).`,

@@ -119,6 +119,8 @@ function recusalBlocks({ recusals }: MinutesItem, lang: Lang): PdfBlock[] {
     'procurement',
     'accounts_withdrawal',
     'representative',
+    'several_mandates',
+    'exempt_body',
   ] as const;
   const said = kinds.flatMap((kind) => {
     const members = recusals.filter((one) => one.kind === kind).map((one) => one.member);

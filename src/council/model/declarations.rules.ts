@@ -1,19 +1,22 @@
-import { isAfterReform } from '../law/dated-law.rules.ts';
+import { type Exemption, exemptBodiesRule, isAfterReform } from '../law/dated-law.rules.ts';
 import type { ItemNow, RecusalNow, SittingNow } from './sitting.rules.ts';
 
 /**
  * What a member declares on an item. Since the reform of L1111-6 CGCT, a designated representative either withdraws
- * (`procurement`: the item awards the body a public contract) or takes part (`representative`).
+ * (`procurement`: the item awards the body a public contract) or takes part (`representative`). A member of several
+ * councils (`several_mandates`) and a representative in a body of III (`exempt_body`) take part whatever the item decides.
  */
-export type Declaration = 'personal_interest' | 'designated_by_law' | 'procurement' | 'representative';
+export type Declaration = 'personal_interest' | 'designated_by_law' | 'procurement' | Exemption;
 
 type Body = Pick<SittingNow, 'profile'> & { readonly assembly: Pick<SittingNow['assembly'], 'openTo'> };
 
 /** What the forms offer for a sitting of that day. The reform concerns neither an association nor a committee. */
 export function declarationsOffered(sitting: Body, day: string): readonly Declaration[] {
   const isCouncil = sitting.profile !== 'association' && sitting.assembly.openTo === 'everybody';
-  return isCouncil && isAfterReform(day)
-    ? ['personal_interest', 'representative', 'procurement']
+  if (isCouncil && isAfterReform(day))
+    return ['personal_interest', 'several_mandates', 'exempt_body', 'representative', 'procurement'];
+  return isCouncil && exemptBodiesRule(sitting.profile, day)
+    ? ['personal_interest', 'exempt_body', 'designated_by_law']
     : ['personal_interest', 'designated_by_law'];
 }
 
@@ -39,11 +42,11 @@ export function declarationOf(recusal: Pick<RecusalNow, 'kind' | 'procurement'>)
 
 /** Every declaration in force on an item, whether or not it keeps the member out. */
 export function declarationsOn(
-  item: Pick<ItemNow, 'recusals' | 'representatives'>,
+  item: Pick<ItemNow, 'recusals' | 'exemptions'>,
 ): { readonly seatId: string; readonly kind: Declaration }[] {
   return [
     ...item.recusals.map((one) => ({ seatId: one.seatId, kind: declarationOf(one) })),
-    ...(item.representatives ?? []).map((seatId) => ({ seatId, kind: 'representative' as const })),
+    ...(item.exemptions ?? []),
   ];
 }
 

@@ -2,6 +2,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { PlainDate } from '#kit/dates/calendar.ts';
 import type { BallotMode, SecrecyReading } from '../law/ballot-mode.rules.ts';
 import type { BallotState } from '../law/ballot-state.rules.ts';
+import type { Exemption } from '../law/dated-law.rules.ts';
 import type { NominationReason } from '../law/nomination.rules.ts';
 import type { Choice, OutcomeName, OutcomeReason } from '../law/outcome.rules.ts';
 import type { NoticeType, OpenTo, ProfileName, ProfileRules } from '../law/profile.rules.ts';
@@ -349,8 +350,8 @@ export interface ItemNow {
   readonly chairReason?: string | null;
   /** Declared interests in force on this item. */
   readonly recusals: readonly RecusalNow[];
-  /** Seats that declared an unpaid designation in the body concerned, and take part (L1111-6 I CGCT). */
-  readonly representatives?: readonly string[];
+  /** Seats that declared a link with the body concerned, and take part (L1111-6 I and III CGCT). */
+  readonly exemptions?: readonly { readonly seatId: string; readonly kind: Exemption }[];
   /** The day the draft budget was sent, when that was before the convocation. */
   readonly budgetSentOn?: PlainDate | null;
   /** Requests for a particular ballot in force on this item. */

@@ -4,6 +4,7 @@ import type { Defaulted } from '#kit/db/defaulted.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
 import type { BallotMode } from '../law/ballot-mode.rules.ts';
 import type { BallotState } from '../law/ballot-state.rules.ts';
+import type { Exemption } from '../law/dated-law.rules.ts';
 import type { Choice } from '../law/outcome.rules.ts';
 import type { OpenTo, ProfileName } from '../law/profile.rules.ts';
 import type { PlannedItem } from './draft.rules.ts';
@@ -102,7 +103,7 @@ export type VoiceTables = {
     id: string;
     item_id: string;
     seat_id: string;
-    kind: 'personal_interest' | 'designated_by_law' | 'representative' | 'withdrawn';
+    kind: 'personal_interest' | 'designated_by_law' | Exemption | 'withdrawn';
     procurement: Defaulted<boolean>;
     declared_at: Date;
     origin: 'secretariat' | 'member';

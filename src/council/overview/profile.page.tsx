@@ -13,8 +13,10 @@ import { datedLawWords } from '../law/dated-law.messages.ts';
 import {
   budgetRule,
   copiesRule,
+  exemptBodiesRule,
   maternityRule,
   representativesRule,
+  severalMandatesRule,
   smallCommuneRule,
 } from '../law/dated-law.rules.ts';
 import {
@@ -156,6 +158,8 @@ function DatedRules({ visit, profile }: { visit: Visit; profile: ProfileName }) 
   const today = civilDay(visit.ctx.now());
   const rules = [
     [w.representatives, representativesRule(profile, today)],
+    [w.severalMandates, severalMandatesRule(profile, today)],
+    [w.exemptBodies, exemptBodiesRule(profile, today)],
     [w.maternity, maternityRule(today)],
     [w.budget, budgetRule(profile, today)],
     [w.note, profile === 'commune_under_3500' ? smallCommuneRule : null],

@@ -1,3 +1,4 @@
+import { isExemption } from '../law/dated-law.rules.ts';
 import { memberBy, minutesItem, momentsOf } from '../minutes/build.rules.ts';
 import { type MinutesVoice, type SittingRecord, standingVote } from '../minutes/minutes.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
@@ -57,7 +58,7 @@ export function extractDetails(
       holder: member(holder, at),
     })),
     absent: away.map((id) => member(id)),
-    recused: told.recusals.filter((one) => one.kind !== 'representative').map((one) => one.member),
+    recused: told.recusals.filter((one) => !isExemption(one.kind)).map((one) => one.member),
     voices: told.closedSession ? [] : (standingVote(told)?.voices ?? []),
     closedSession: told.closedSession,
     members: seats.map((id) => member(id)),

@@ -1,3 +1,4 @@
+import { type Exemption, isExemption } from '../law/dated-law.rules.ts';
 import type { ItemNow, RecusalNow, SecrecyDecided, SittingNow } from '../model/sitting.rules.ts';
 
 /** One arrival or departure as the secretariat or the member noted it. */
@@ -34,7 +35,7 @@ export interface SittingPast {
   readonly declarations: readonly {
     readonly itemId: string;
     readonly seatId: string;
-    readonly kind: RecusalNow['kind'] | 'representative' | 'withdrawn';
+    readonly kind: RecusalNow['kind'] | Exemption | 'withdrawn';
     readonly at: Date;
     readonly number: number;
   }[];
@@ -103,7 +104,7 @@ export function itemAt(
     chairSeatId:
       past.chairs.findLast((one) => one.itemId === text && one.at <= at)?.seatId ?? item.presidentSeatId,
     recusals: last.flatMap((one) =>
-      one.kind === 'withdrawn' || one.kind === 'representative'
+      one.kind === 'withdrawn' || isExemption(one.kind)
         ? []
         : [{ seatId: one.seatId, kind: one.kind, declaredAt: one.at, number: one.number }],
     ),

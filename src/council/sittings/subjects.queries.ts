@@ -1,5 +1,6 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { InsideReader } from '../assemblies/closed-doors.rules.ts';
+import { isExemption } from '../law/dated-law.rules.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
 import type { ItemState } from '../model/item-state.rules.ts';
 import type { CouncilTables, VoiceTables } from '../model/sitting.tables.ts';
@@ -124,9 +125,7 @@ async function keptOutOf(
   return (itemId) => {
     const said = declared.filter((one) => one.item_id === itemId);
     const lifted = new Set(
-      said
-        .filter((one) => one.kind === 'withdrawn' || one.kind === 'representative')
-        .map((one) => one.seat_id),
+      said.filter((one) => one.kind === 'withdrawn' || isExemption(one.kind)).map((one) => one.seat_id),
     );
     const all = [...said, ...known.filter((one) => one.item_id === itemId)];
     return [...new Set(all.filter((one) => !lifted.has(one.seat_id)).map((one) => one.person_id))];

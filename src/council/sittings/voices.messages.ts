@@ -70,16 +70,32 @@ export const voiceWords = {
     en: 'Unpaid representative (except public contracts)',
   },
   representativeHint: {
-    fr: 'Pour une subvention, une garantie ou une autre décision, le membre vote et compte dans le quorum (L1111-6 I). S’il est rémunéré par l’organisme, notez un intérêt personnel.',
-    en: 'For a grant, guarantee or other decision, the member votes and counts towards the quorum (L1111-6 I). If the body pays them, record a personal interest.',
+    fr: 'Pour une subvention, une garantie ou une autre décision, le membre vote et compte dans le quorum (L1111-6 I). S’il reçoit à ce titre une rémunération ou un avantage particulier, notez un intérêt personnel.',
+    en: 'For a grant, guarantee or other decision, the member votes and counts towards the quorum (L1111-6 I). If the role brings them pay or a special benefit, record a personal interest.',
+  },
+  several_mandates: {
+    fr: 'Élu aussi dans la collectivité ou le groupement concerné',
+    en: 'Also a councillor of the local authority or grouping concerned',
+  },
+  severalMandatesHint: {
+    fr: 'Par exemple, un conseiller de la commune qui reçoit une aide. Sans autre intérêt à l’affaire, le membre vote et compte dans le quorum (L1111-6 I al. 2).',
+    en: 'For example, a councillor of the commune that receives a grant. Unless they have another interest in the matter, the member votes and counts towards the quorum (L1111-6 I al. 2).',
+  },
+  exempt_body: {
+    fr: 'Représentant dans un groupement de collectivités, un centre d’action sociale ou une caisse des écoles',
+    en: 'Representative on a grouping of local authorities, a social action centre or a school fund',
+  },
+  exemptBodyHint: {
+    fr: 'Par exemple, un syndicat de communes, un CCAS ou un CIAS. Le membre vote et compte dans le quorum, même pour un contrat public (L1111-6 III).',
+    en: 'For example, a syndicate of communes, a CCAS or a CIAS. The member votes and counts towards the quorum, even for a public contract (L1111-6 III).',
   },
   procurement: {
     fr: 'Représentant dans l’organisme candidat à un contrat public',
     en: 'Representative on a body bidding for a public contract',
   },
   procurementHint: {
-    fr: 'Le point attribue un marché ou une concession à l’organisme. Le membre ne vote pas et n’est pas compté parmi les membres en exercice (L1111-6 II).',
-    en: 'The item awards a contract or concession to the body. The member does not vote and is not counted among the members in office (L1111-6 II).',
+    fr: 'Le point attribue un marché ou une concession à l’organisme, qui n’est ni un groupement de collectivités, ni un centre d’action sociale, ni une caisse des écoles. Le membre ne vote pas et n’est pas compté parmi les membres en exercice (L1111-6 II).',
+    en: 'The item awards a contract or concession to the body, which is not a grouping of local authorities, a social action centre or a school fund. The member does not vote and is not counted among the members in office (L1111-6 II).',
   },
   toReview: {
     fr: (ranks: string) =>

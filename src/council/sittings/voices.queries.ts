@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
+import { isExemption } from '../law/dated-law.rules.ts';
 import type { ItemNow, OrdinaryCount, SeatNow, SittingNow, VoteNow } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
 
@@ -31,7 +32,7 @@ export async function readProxies(
   }));
 }
 
-type ItemVoices = Pick<ItemNow, 'recusals' | 'representatives' | 'requests' | 'chairReason'> & {
+type ItemVoices = Pick<ItemNow, 'recusals' | 'exemptions' | 'requests' | 'chairReason'> & {
   /** The seat that chairs the item instead of the president; null when nobody does. */
   readonly chair: string | null;
   readonly chairChanges: number;
@@ -76,7 +77,7 @@ export async function readItemVoices(
       chairChanges: chaired.length,
       chairReason: chaired.at(-1)?.reason ?? null,
       recusals: recusals.flatMap((row) =>
-        row.item_id === itemId && row.kind !== 'withdrawn' && row.kind !== 'representative'
+        row.item_id === itemId && row.kind !== 'withdrawn' && !isExemption(row.kind)
           ? [
               {
                 seatId: row.seat_id,
@@ -89,9 +90,9 @@ export async function readItemVoices(
             ]
           : [],
       ),
-      representatives: recusals
-        .filter((row) => row.item_id === itemId && row.kind === 'representative')
-        .map((row) => row.seat_id),
+      exemptions: recusals.flatMap((row) =>
+        row.item_id === itemId && isExemption(row.kind) ? [{ seatId: row.seat_id, kind: row.kind }] : [],
+      ),
       requests: requests.flatMap((row) =>
         row.item_id === itemId && row.wanted !== 'none'
           ? [{ seatId: row.seat_id, wanted: row.wanted, at: row.at, number: row.number }]

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { WithdrawalRules } from '../attendance/interests.component.tsx';
 import { substituteWords } from '../members/substitutes.messages.ts';
 import { declarationsOffered, declarationsOn } from '../model/declarations.rules.ts';
 import { currentItem, type ItemNow, type SeatNow, type SittingNow } from '../model/sitting.rules.ts';
@@ -36,6 +37,7 @@ export function OwnVoices(given: Given) {
         <details>
           <summary>{w.ownInterest}</summary>
           <p>{w.interestsLead}</p>
+          <WithdrawalRules visit={visit} sitting={sitting} />
           {open.map((one) => (
             <OwnInterest key={one.id} {...given} item={one} />
           ))}
