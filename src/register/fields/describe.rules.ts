@@ -67,14 +67,16 @@ function describe(declared: Declared): Field {
     showOne: shippedTexts[key],
     isSame: (held, wanted) => isSame(declared, held, wanted),
   });
-  // An actor's form is read as its row of the table is.
   return {
     ...field,
     type,
     long,
     own,
     editable: true,
-    parseAnswer: field.parse,
+    // An actor's form is read as its row of the table is, also by a copy of this field that replaces `parse`.
+    parseAnswer(text, notation) {
+      return this.parse(text, notation);
+    },
     read: (actor) => read(field, actor),
   };
 }
