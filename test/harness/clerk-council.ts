@@ -11,7 +11,11 @@ export function memberName(seat: number): string {
 /** A real council in two groups, odd seats and even seats, whose sitting is due. Seat 1 presides. Answers its clerk. */
 export async function clerkCouncil(
   world: World,
-  { members, items, president = true }: { members: number; items: number; president?: boolean },
+  {
+    members,
+    items,
+    president = true,
+  }: { members: number; items: number | readonly Readonly<Record<string, string>>[]; president?: boolean },
 ): Promise<{ clerk: Visitor; base: string }> {
   const clerk = await newCouncil(world);
   const assembly = {
@@ -36,8 +40,15 @@ export async function clerkCouncil(
   if (president)
     await accepted(clerk, '/conseil/president', { member: options[1]?.getAttribute('value') ?? '' });
   const base = await draftSitting(clerk, { day: '2026-11-29' });
-  for (let rank = 1; rank <= items; rank += 1) {
-    const item = new URLSearchParams({ titleFr: `Affaire ${rank}`, object: `Objet ${rank}`, note: 'Note.' });
+  const agenda = typeof items === 'number' ? Array.from({ length: items }, () => ({})) : items;
+  for (const [index, fields] of agenda.entries()) {
+    const rank = index + 1;
+    const item = new URLSearchParams({
+      titleFr: `Affaire ${rank}`,
+      object: `Objet ${rank}`,
+      note: 'Note.',
+      ...fields,
+    });
     await clerk.raw(`${base}/preparation/points/nouveau`, { method: 'POST', body: item });
   }
   await convene(clerk, base);

@@ -11,15 +11,17 @@ export interface Place {
   readonly vote: number | null;
   /** Of a nomination; null for any other vote. */
   readonly round: number | null;
+  readonly postNumber?: number | undefined;
   readonly title: string;
 }
 
-const frenchPlace = ({ item, vote, round }: Place) => {
-  if (round !== null) return `Point ${item}, ${round}${round === 1 ? 'er' : 'e'} tour`;
+const frenchPlace = ({ item, vote, round, postNumber }: Place) => {
+  if (round !== null)
+    return `Point ${item}, ${postNumber ? `poste ${postNumber}, ` : ''}${round}${round === 1 ? 'er' : 'e'} tour`;
   return vote === null ? `Point ${item}, candidature unique` : `Point ${item}, scrutin ${vote}`;
 };
-const englishPlace = ({ item, vote, round }: Place) => {
-  if (round !== null) return `Item ${item}, round ${round}`;
+const englishPlace = ({ item, vote, round, postNumber }: Place) => {
+  if (round !== null) return `Item ${item}, ${postNumber ? `post ${postNumber}, ` : ''}round ${round}`;
   return vote === null ? `Item ${item}, single candidacy` : `Item ${item}, vote ${vote}`;
 };
 const more = (count: number, one: string, many: string) =>

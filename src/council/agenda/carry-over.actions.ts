@@ -15,8 +15,10 @@ import { carryKnownInterests } from '../attendance/interests.actions.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import type { ItemNature } from '../law/dated-law.rules.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
-import type { Draft } from '../model/draft.rules.ts';
+import type { Draft, DraftItem } from '../model/draft.rules.ts';
 import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
+import type { CouncilTables } from '../model/sitting.tables.ts';
+import { readNominations } from '../sittings/votes.queries.ts';
 import { storePlan } from './agenda.writes.ts';
 import { type DraftFault, draftConstraints, type PlanTyped, planFaults } from './form.rules.ts';
 import { pieceSubject } from './queries.ts';
@@ -29,6 +31,7 @@ export interface CarriedItem {
   >;
   /** The note and the pieces as they were convened. */
   readonly note: string | null;
+  readonly kind: Required<Pick<DraftItem, 'kind' | 'post' | 'posts'>>;
   readonly nature: ItemNature | null;
   /** The day the members first had the draft budget; null for any other item. */
   readonly budgetSentOn: string | null;
@@ -50,6 +53,7 @@ export async function carriedItems(db: ReadDb, itemIds: readonly string[]): Prom
     .where('item.id', 'in', itemIds)
     .orderBy('item.rank')
     .execute();
+  const nominations = await readNominations(db.withTables<CouncilTables>(), itemIds);
   const carried: CarriedItem[] = [];
   for (const { note, plain, kind, nature, budget_sent_on, sent_on, ...item } of rows) {
     const listed = await tables
@@ -64,11 +68,13 @@ export async function carriedItems(db: ReadDb, itemIds: readonly string[]): Prom
       if (piece) pieces.push(piece);
     }
     const isBudget = kind === 'initial_budget';
+    const { post = null, posts = 1 } = nominations.get(item.id) ?? {};
     carried.push({
       item,
+      kind: { kind: isBudget ? 'deliberation' : kind, post, posts },
       note: note && asMarkdown(note, plain?.['text']),
       pieces,
-      nature: isBudget ? 'initial_budget' : nature,
+      nature: isBudget ? 'initial_budget' : kind === 'deliberation' ? nature : null,
       budgetSentOn: isBudget ? (budget_sent_on ?? sent_on) : null,
     });
   }
@@ -87,7 +93,7 @@ export async function storeCarried(
   at: Date,
 ): Promise<void> {
   const db = tx.withTables<ConvocationTables>();
-  for (const [index, { item, note, pieces, nature, budgetSentOn }] of carried.entries()) {
+  for (const [index, { item, note, pieces, kind, nature, budgetSentOn }] of carried.entries()) {
     const id = newId(at);
     await db
       .insertInto('council.draft_item')
@@ -101,6 +107,7 @@ export async function storeCarried(
         rapporteur: item.rapporteur,
         subject: item.subject,
         matter_code: item.matter_code,
+        ...kind,
         nature,
         budget_sent_on: budgetSentOn,
         carried_from: reference(item.id),

@@ -1,9 +1,12 @@
 import { z } from 'zod';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { isPlainDate, momentOf } from '#kit/dates/calendar.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { actsMatterOf } from '../law/acts-matter.rules.ts';
 import { itemNatures } from '../law/dated-law.rules.ts';
-import type { NoticeType } from '../law/profile.rules.ts';
+import { fillsPosts, itemKinds, postLengthMax, postsFault } from '../law/item-kind.rules.ts';
+import type { NoticeType, ProfileName } from '../law/profile.rules.ts';
+import type { DraftItem } from '../model/draft.rules.ts';
 
 // What the secretariat types about a sitting and its items, read into plain data. Messages are codes of the words.
 
@@ -64,7 +67,22 @@ export const itemForm = z.object({
     .default('')
     .refine((code) => code === '' || actsMatterOf(code) !== null, 'MATTER_UNKNOWN')
     .transform(orNull),
-  // Both optional: a form that does not send them leaves them as they are.
+  kind: z
+    .enum(['', ...itemKinds], { error: 'NATURE_UNKNOWN' })
+    .transform((one) => one || undefined)
+    .optional(),
+  post: z
+    .string()
+    .max(2000, 'TOO_LONG')
+    .transform((text) => orNull(text.replace(/\s+/g, ' ').trim()))
+    .optional(),
+  /** Checked by the action, and only for an election or an appointment: the form hides it otherwise. */
+  posts: z
+    .string()
+    .trim()
+    .transform((text) => (/^\d{0,3}$/.test(text) ? Number(text || 1) : null))
+    .optional(),
+  // Optional like the three above: a form that does not send them leaves them as they are.
   nature: z
     .enum(['', ...itemNatures], { error: 'NATURE_UNKNOWN' })
     .transform((one) => one || null)
@@ -100,7 +118,10 @@ export type DraftCode =
   | 'ADDRESS_TAKEN'
   | 'DAY_PAST'
   | 'BUDGET_SENT_LATER'
-  | 'BUDGET_ONLY';
+  | 'BUDGET_ONLY'
+  | 'DELIBERATION_ONLY'
+  | 'TOO_LONG'
+  | NonNullable<ReturnType<typeof postsFault>>;
 
 export type DraftFault = Fault<DraftCode>;
 
@@ -120,6 +141,29 @@ export const draftConstraints: Readonly<Record<string, DraftFault>> = {
   sitting_replaced_once: whole('ALREADY_REPLACED'),
   sitting_slug_key: whole('ADDRESS_TAKEN'),
 };
+
+type DraftKind = Required<Pick<DraftItem, 'kind' | 'post' | 'posts' | 'nature'>>;
+
+/** An item's kind, posts and special notice once this form is saved over what was stored. */
+export function draftKindOf(
+  typed: ItemTyped,
+  stored: Partial<DraftKind>,
+  profile: ProfileName,
+): Result<DraftKind, DraftFault> {
+  const asked = typed.kind ?? stored.kind ?? 'deliberation';
+  const kind = asked === 'initial_budget' ? 'deliberation' : asked;
+  const kept = typed.nature === undefined ? (stored.nature ?? null) : typed.nature;
+  const nature = asked === 'initial_budget' ? asked : kept;
+  if (nature !== null && kind !== 'deliberation')
+    return refuse({ field: 'nature', code: 'DELIBERATION_ONLY' });
+  if (!fillsPosts(kind)) return ok({ kind, nature, post: null, posts: 1 });
+  const post = typed.post === undefined ? (stored.post ?? null) : typed.post;
+  const posts = typed.posts === undefined ? (stored.posts ?? 1) : typed.posts;
+  const fault = postsFault(kind, posts, profile);
+  const faults: DraftFault[] = fault ? [{ field: 'posts', code: fault }] : [];
+  if (post !== null && post.length > postLengthMax) faults.unshift({ field: 'post', code: 'TOO_LONG' });
+  return faults.length > 0 || posts === null ? refuse(...faults) : ok({ kind, nature, post, posts });
+}
 
 /** What a well-formed plan still may not say: a second convocation follows a sitting without quorum, and a day to come. */
 export function planFaults(

@@ -4,6 +4,8 @@ import type { Choice } from '#kit/forms/fields.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { actsMatters } from '../law/acts-matter.rules.ts';
 import { itemNatures } from '../law/dated-law.rules.ts';
+import { kindChoices, kindQuestionWords } from '../law/item-kind.messages.ts';
+import { fillsPosts, itemKinds, postLengthMax } from '../law/item-kind.rules.ts';
 import type { ProfileName } from '../law/profile.rules.ts';
 import { preparationWords } from './messages.ts';
 
@@ -14,6 +16,7 @@ export function itemQuestions(lang: Lang, profile: ProfileName, dossiers: readon
   return [
     { kind: 'text', name: 'titleFr', label: w.titleFr, maxlength: 300 },
     { kind: 'text', name: 'titleEn', label: w.titleEn, hint: w.titleEnHint, optional: true, maxlength: 300 },
+    ...kindQuestions(lang),
     { kind: 'long', name: 'object', label: w.object, hint: w.objectHint, maxlength: 2000 },
     { kind: 'text', name: 'rapporteur', label: w.rapporteur, optional: true, maxlength: 200 },
     {
@@ -34,6 +37,33 @@ export function itemQuestions(lang: Lang, profile: ProfileName, dossiers: readon
       prompt: w.matterNone,
     },
     ...(profile === 'association' ? [] : natureQuestions(lang, profile)),
+  ];
+}
+
+/** The initial budget is asked with its notice period, below. */
+function kindQuestions(lang: Lang): Question[] {
+  const w = inLang(kindQuestionWords, lang);
+  const kinds = itemKinds.filter((kind) => kind !== 'initial_budget');
+  const when = { name: 'kind', is: kinds.filter(fillsPosts) };
+  return [
+    {
+      kind: 'choice',
+      name: 'kind',
+      label: w.kind,
+      hint: w.kindHint,
+      prompt: false,
+      choices: kindChoices(kinds, lang),
+    },
+    {
+      kind: 'text',
+      name: 'post',
+      label: w.post,
+      hint: w.postHint,
+      optional: true,
+      maxlength: postLengthMax,
+      when,
+    },
+    { kind: 'number', name: 'posts', label: w.posts, hint: w.postsHint, optional: true, when },
   ];
 }
 

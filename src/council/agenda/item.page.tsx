@@ -98,7 +98,19 @@ export function itemScreens(dossiers: Dossiers): ItemScreens {
       const { titleFr, titleEn, object, rapporteur, subject, matterCode, nature, budgetSentOn } = item;
       return {
         path: itemPath({ draft, item }),
-        saved: { titleFr, titleEn, object, rapporteur, subject, matterCode, nature, budgetSentOn },
+        saved: {
+          titleFr,
+          titleEn,
+          object,
+          rapporteur,
+          subject,
+          matterCode,
+          nature,
+          budgetSentOn,
+          kind: item.kind,
+          post: item.post,
+          posts: String(item.posts ?? 1),
+        },
         questions: itemQuestions(lang, draft.assembly.profile, choices),
         button: preparationWords.saveItem[lang],
       };

@@ -10,7 +10,7 @@ import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { found } from '#kit/http/stop.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
 import { noteOf } from '../model/draft.rules.ts';
-import type { DraftFault, ItemTyped } from './form.rules.ts';
+import { type DraftFault, draftKindOf, type ItemTyped } from './form.rules.ts';
 import { pieceSubject } from './queries.ts';
 import { changeDraft } from './sitting.actions.ts';
 
@@ -31,7 +31,10 @@ export function saveDraftItem(
   return changeDraft<string>(ctx, viewer, { ...given, event, data }, async (tx, draft, at) => {
     const db = tx.withTables<ConvocationTables>();
     const { titleFr, titleEn, object, rapporteur, subject, matterCode, nature, budgetSentOn } = given.item;
-    if (budgetSentOn && nature !== 'initial_budget')
+    const stored = draft.items.find((one) => one.id === given.itemId);
+    const kind = draftKindOf(given.item, stored ?? {}, draft.assembly.profile);
+    if (!kind.ok) return kind;
+    if (budgetSentOn && kind.value.nature !== 'initial_budget')
       return refuse<DraftFault>({ field: 'budgetSentOn', code: 'BUDGET_ONLY' });
     if (budgetSentOn && budgetSentOn > civilDay(at))
       return refuse<DraftFault>({ field: 'budgetSentOn', code: 'BUDGET_SENT_LATER' });
@@ -42,7 +45,8 @@ export function saveDraftItem(
       rapporteur,
       subject,
       matter_code: matterCode,
-      ...(nature !== undefined && { nature, budget_sent_on: budgetSentOn ?? null }),
+      ...kind.value,
+      ...((nature !== undefined || budgetSentOn) && { budget_sent_on: budgetSentOn ?? null }),
     };
     if (given.itemId === null) {
       const id = newId(at);
@@ -59,7 +63,7 @@ export function saveDraftItem(
           .execute();
       return ok(id);
     }
-    const { id } = found(draft.items.find((one) => one.id === given.itemId));
+    const { id } = found(stored);
     await db.updateTable('council.draft_item').set(values).where('id', '=', id).execute();
     return ok(id);
   });

@@ -1,3 +1,5 @@
+import { postsRefusalWords } from '../law/item-kind.messages.ts';
+
 /** What the pages say to whoever prepares a sitting. The keys in capitals are the codes of the refusals. */
 export const preparationWords = {
   sittings: { fr: 'Séances', en: 'Meetings' },
@@ -188,6 +190,11 @@ export const preparationWords = {
     en: 'Choose a category from the list.',
   },
   NATURE_UNKNOWN: { fr: 'Choisissez dans la liste.', en: 'Choose from the list.' },
+  ...postsRefusalWords,
+  DELIBERATION_ONLY: {
+    fr: 'Ce délai ne concerne qu’une délibération. Choisissez « Aucun », ou la nature « Délibération ».',
+    en: 'This notice period applies only to a resolution. Choose “None”, or the type “Resolution”.',
+  },
   BUDGET_ONLY: {
     fr: 'Cette date ne concerne que le budget primitif. Choisissez « Budget primitif » comme délai particulier, ou effacez la date.',
     en: 'This date applies only to an initial budget. Choose “Initial budget” as the special notice period, or clear the date.',

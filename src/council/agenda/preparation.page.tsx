@@ -7,11 +7,13 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { refusalsIn } from '../core/form.rules.ts';
 import { capitalised, citation, titleSaid } from '../core/wording.rules.ts';
-import { needsNote } from '../law/dated-law.rules.ts';
+import { itemKindWords } from '../law/item-kind.messages.ts';
+import { ballotLawOf } from '../law/item-kind.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
-import { type Draft, type DraftItem, noteOf } from '../model/draft.rules.ts';
+import { type Draft, type DraftItem, lacksNote, noteOf } from '../model/draft.rules.ts';
 import { quorumRequired } from '../model/quorum-required.rules.ts';
 import { sittingIsOver } from '../model/sitting-state.rules.ts';
+import { nominationWords } from '../nominations/messages.ts';
 import { addressOf } from '../sittings/request.page.ts';
 import { readBroadcast } from '../sittings/sitting.queries.ts';
 import { videoWords } from '../video/messages.ts';
@@ -63,7 +65,9 @@ function DraftLine({ visit, draft, item }: { visit: Visit; draft: Draft; item: D
   const w = inLang(preparationWords, visit.lang);
   const base = `/conseil/seances/${draft.slug}/preparation/points/${item.id}`;
   const written = noteOf(item) !== null;
-  const missing = !written && needsNote(draft.assembly.profile, item.nature ?? null);
+  const missing = lacksNote(item, draft.assembly.profile);
+  const { kind = 'deliberation', posts = 1 } = item;
+  const law = ballotLawOf(kind, draft.assembly.profile);
   const rule = quorumRequired(draft, item, profiles[draft.assembly.profile].rules);
   return (
     <li class="agenda-item" data-state="to-come">
@@ -74,6 +78,14 @@ function DraftLine({ visit, draft, item }: { visit: Visit; draft: Draft; item: D
       <p class="agenda-meta">
         {item.rapporteur && `${w.rapporteur}${visit.lang === 'fr' ? ' : ' : ': '}${item.rapporteur}, `}
         {w.pieceCount(item.pieces.length)}
+        {kind !== 'deliberation' && (
+          <>
+            <br />
+            {itemKindWords[kind][visit.lang]}
+            {posts > 1 && nominationWords.postCount[visit.lang](posts)}
+            {law && `. ${capitalised(law[visit.lang])} (${citation(law.article, visit.lang)}).`}
+          </>
+        )}
         {draft.notice === 'second' && (
           <>
             <br />

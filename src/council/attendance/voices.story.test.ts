@@ -292,12 +292,12 @@ story(
     await voices(play, 'Enregistrer le président de séance', { 'Président de séance': '2' });
     const opened = await play.press('Ouvrir le point 1');
     assert.match(opened.text, /quorum de 63 atteint \(63 présents\)/, 'the president is not counted');
+    await callIn(play, 'public');
     const late = await voices(play, 'Enregistrer la nature du point', {
       Point: '1',
       Nature: 'deliberation',
     });
     assert.equal(late.status, 422);
-    await callIn(play, 'public');
     const president = await play.member(1);
     assert.match(
       (await president.get(`${play.base}/ma-place`)).text,

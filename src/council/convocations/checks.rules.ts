@@ -2,11 +2,10 @@ import { de } from '#kit/base/grammar.ts';
 import { frenchMailWithSummary, type TranslatedMail } from '#kit/base/mail-text.ts';
 import type { PlainDate } from '#kit/dates/calendar.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { needsNote } from '../law/dated-law.rules.ts';
 import type { ConvocationNotice } from '../law/notice.rules.ts';
 import { convocationNotice } from '../law/notice.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
-import { type Draft, noteOf } from '../model/draft.rules.ts';
+import { type Draft, lacksNote } from '../model/draft.rules.ts';
 import { quorumRequired } from '../model/quorum-required.rules.ts';
 import type { ItemNow, QuorumFound, SittingNow } from '../model/sitting.rules.ts';
 import type { SittingState } from '../model/sitting-state.rules.ts';
@@ -61,7 +60,7 @@ export function convocationLacks(
     newItems: draft.items.length - carried.length,
   });
   const noteless = draft.items
-    .filter((item) => noteOf(item) === null && needsNote(draft.assembly.profile, item.nature ?? null))
+    .filter((item) => lacksNote(item, draft.assembly.profile))
     .map((item) => item.rank);
   const found: readonly (Lack & { readonly stands: boolean })[] = [
     { code: 'NOTICE_TOO_SHORT', ranks: [], stands: notice.lawful === 'no' },

@@ -19,6 +19,7 @@ import {
 import { declareKnownInterests } from '../attendance/interests.actions.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import { actsMatterOf } from '../law/acts-matter.rules.ts';
+import { fillsPosts } from '../law/item-kind.rules.ts';
 import type { ConvocationNotice } from '../law/notice.rules.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
 import { type Draft, noteOf } from '../model/draft.rules.ts';
@@ -66,7 +67,7 @@ export async function storeAgenda(
         matter_code: item.matterCode,
         matter_name: item.matterCode === null ? null : (actsMatterOf(item.matterCode)?.name.fr ?? null),
         carried_from: item.carriedFrom,
-        kind: item.nature === 'initial_budget' ? item.nature : ('deliberation' as const),
+        kind: item.nature === 'initial_budget' ? item.nature : (item.kind ?? 'deliberation'),
         budget_sent_on: item.budgetSentOn ?? null,
         state: 'scheduled' as const,
       })),
@@ -81,6 +82,10 @@ export async function storeAgenda(
       }),
     )
     .execute();
+  const posts = draft.items
+    .filter((item) => fillsPosts(item.kind ?? 'deliberation'))
+    .map(({ id, post = null, posts = 1 }) => ({ item_id: id, rank: 1, post, posts, at }));
+  if (posts.length > 0) await db.insertInto('council.nomination').values(posts).execute();
   const pieces = draft.items.flatMap((item) =>
     item.pieces.map((piece, index) => ({
       item_id: item.id,

@@ -3,6 +3,7 @@ import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { found } from '#kit/http/stop.ts';
+import { decidesNothing } from '../law/item-kind.rules.ts';
 import { amendmentRank } from '../model/amendment-state.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import type { GroupNow, ItemNow, SeatNow, SittingNow } from '../model/sitting.rules.ts';
@@ -86,6 +87,7 @@ function* refusalsOf(
   if (!conducts(sitting, viewer)) yield { code: 'ROLE_NOT_ALLOWED' };
   const open = item.state === 'scheduled' || item.state === 'under_discussion';
   if (!open || sitting.state === 'closed') yield { code: 'AMENDMENT_TOO_LATE' };
+  if (decidesNothing(item.kind)) yield { code: 'ITEM_DECIDES_NOTHING' };
   if (item.nomination) yield { code: 'AMENDMENT_TO_NOMINATION' };
   if (given.seatNumber !== null && !author.seat) yield { code: 'SEAT_UNKNOWN' };
   else if (given.groupId !== null && !author.group) yield { code: 'GROUP_UNKNOWN' };

@@ -2,7 +2,9 @@ import type { JournalEvent } from '#journal/record.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { CorrectionTables } from '../model/correction.tables.ts';
 import type { Correction, CorrectionBody, CorrectionLine } from '../model/sitting.rules.ts';
+import type { CouncilTables } from '../model/sitting.tables.ts';
 import { readCorrections } from '../sittings/corrections.queries.ts';
+import { readNominations } from '../sittings/votes.queries.ts';
 import { deliberationFormWords } from './messages.ts';
 
 export interface NewCorrection extends Omit<Correction, 'number'> {
@@ -39,6 +41,10 @@ export async function storeCorrection(tx: Tx, correction: NewCorrection): Promis
     .execute();
   const events: JournalEvent[] = [];
   const data = { correction: number, kind };
+  const nominations = await readNominations(
+    tx.withTables<CouncilTables>(),
+    acts.map((act) => act.itemId),
+  );
   for (const act of acts) {
     const last = await db
       .selectFrom('council.deliberation_version')
@@ -46,7 +52,8 @@ export async function storeCorrection(tx: Tx, correction: NewCorrection): Promis
       .where('deliberation_id', '=', act.id)
       .orderBy('version', 'desc')
       .executeTakeFirstOrThrow();
-    const changed = changedColumns(body, act, last.outcome !== 'appointed');
+    const posts = nominations.get(act.itemId)?.posts ?? 1;
+    const changed = changedColumns(body, { ...act, posts }, last.outcome !== 'appointed');
     const sources = JSON.stringify(last.sources);
     if (Object.keys(changed).length > 0)
       await db
@@ -60,13 +67,14 @@ export async function storeCorrection(tx: Tx, correction: NewCorrection): Promis
 
 function changedColumns(
   { votes, headcounts, heading }: CorrectionBody,
-  act: { readonly vote_id: string | null; readonly itemId: string },
+  act: { readonly vote_id: string | null; readonly itemId: string; readonly posts: number },
   hasSides: boolean,
 ): Partial<Omit<CorrectionTables['council.deliberation_version'], 'sources'>> {
   const result = votes?.find((one) => one.id === act.vote_id)?.proclamation;
   const room = result ?? headcounts?.find((one) => one.itemId === act.itemId);
   const own = heading?.itemId === act.itemId ? heading : undefined;
-  const wording = result?.prose ?? own?.wording;
+  // With several posts, the wording names those elected and holds no count.
+  const wording = (act.posts === 1 ? result?.prose : undefined) ?? own?.wording;
   const counted = result?.counted;
   return {
     ...(own && { title_fr: own.title.fr, title_en: own.title.en, object: own.object }),

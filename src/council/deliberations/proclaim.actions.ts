@@ -1,15 +1,19 @@
 import { sql } from 'kysely';
+import type { JournalEvent } from '#journal/record.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, refuse } from '#kit/base/result.ts';
+import { ok, present, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
 import { found } from '#kit/http/stop.ts';
 import { ballotStates } from '../law/ballot-state.rules.ts';
+import { decidesNothing } from '../law/item-kind.rules.ts';
 import { type Choice, outcomeOf } from '../law/outcome.rules.ts';
 import { statesOf } from '../model/amendment-state.rules.ts';
+import { electionRecord } from '../model/election.rules.ts';
 import { itemStates } from '../model/item-state.rules.ts';
+import { fillsPost } from '../model/nomination-round.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import {
   type ItemNow,
@@ -24,9 +28,10 @@ import {
 } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
 import { outcomeBy, tallyOf } from '../model/vote-count.rules.ts';
-import { effectProse, proposedRound } from '../nominations/proclamation.rules.ts';
+import { electedProse, proposedRound, uncontestedProse } from '../nominations/proclamation.rules.ts';
 import { itemChecks } from '../sittings/checks.rules.ts';
 import { askingOf } from '../sittings/conduct.rules.ts';
+import { onceOpened } from '../sittings/items.actions.ts';
 import { takeStep } from '../sittings/steps.rules.ts';
 import {
   type ItemStep,
@@ -106,12 +111,15 @@ export function proclaimVote(
 
 /** The work of `proclaimVote`. */
 export async function proclaimStep(
-  { tx, viewer, sitting, item, at }: ItemStep,
-  event: 'proclaim' | 'proclaim_round',
+  step: ItemStep,
+  asked: 'proclaim' | 'proclaim_round',
   recount?: Recount,
 ): Promise<SittingActed> {
+  const { tx, viewer, sitting, item, at } = step;
   const asking = askingOf(sitting, viewer);
-  const taken = takeStep(statesOf(item), item.state, event, itemChecks(sitting, item), asking);
+  const checks = itemChecks(sitting, item);
+  const event = checks.POSTS_REMAIN === 'raised' ? 'proclaim_round' : asked;
+  const taken = takeStep(statesOf(item), item.state, event, checks, asking);
   if (!taken.ok) return taken;
   const vote = lastVote(item);
   if (!vote?.count) return refuse<Refused>({ code: 'BALLOT_NOT_CLOSED' });
@@ -129,14 +137,28 @@ export async function proclaimStep(
     ...(item.nomination && { elected }),
   });
   if (event === 'proclaim_round') return ok([proclaimedEvent]);
-  // The one place where a vote makes a deliberation. An amendment makes none: the text it amends will.
+  // An amendment makes no deliberation: the text it amends will.
   if (item.amends !== null) return ok([proclaimedEvent]);
+  const votes = item.votes.map((one) => (one.id === vote.id ? { ...vote, proclamation } : one));
+  return ok([proclaimedEvent, await recordVoted({ ...step, item: { ...item, votes } }, vote, proclamation)]);
+}
+
+/** The one place where a vote makes a deliberation. An item with several posts makes one, which names all those elected. */
+async function recordVoted(
+  { tx, sitting, item, at }: ItemStep,
+  vote: VoteNow,
+  result: ProclamationNow,
+): Promise<JournalEvent> {
+  const { nomination } = item;
+  const names = electionRecord(item)?.filled.map((one) => one.candidacy.name) ?? [];
+  const wording = nomination && nomination.posts > 1 ? electedProse(nomination, names) : result.prose;
+  const proclamation = { ...result, at, prose: wording };
   const id = newId(at);
   const { represented } = proclamation;
   const own = { ...sitting, standing: standingOfActs(sitting) };
   await writeDeliberation(tx, { id, sitting: own, item, vote, proclamation, represented });
   await giveNextNumber(tx, id, at);
-  return ok([proclaimedEvent, deliberationRecorded(id)]);
+  return deliberationRecorded(id);
 }
 
 function proclamationOf(
@@ -148,7 +170,7 @@ function proclamationOf(
 ): ProclamationNow {
   const tally = tallyOf(item, vote.mode, count);
   const by = outcomeBy(sitting, vote);
-  const { counted, present, represented } = count;
+  const { counted, represented } = count;
   const inOffice = sitting.seats.length;
   const {
     outcome,
@@ -158,11 +180,11 @@ function proclamationOf(
     ...outcomeOf(tally, by),
     prose: prose(tally, by),
   };
-  return { at, inOffice, present, represented, counted, outcome, reason, prose: said };
+  return { at, inOffice, present: count.present, represented, counted, outcome, reason, prose: said };
 }
 
 async function storeProclamation(tx: Tx, vote: VoteNow, proclamation: ProclamationNow): Promise<void> {
-  const { at, inOffice, present, counted, outcome, reason } = proclamation;
+  const { at, inOffice, counted, outcome, reason } = proclamation;
   const db = tx.withTables<CouncilTables>();
   await db.updateTable('council.vote').set({ state: 'proclaimed' }).where('id', '=', vote.id).execute();
   await db
@@ -171,7 +193,7 @@ async function storeProclamation(tx: Tx, vote: VoteNow, proclamation: Proclamati
       vote_id: vote.id,
       at,
       in_office: inOffice,
-      present,
+      present: proclamation.present,
       represented: proclamation.represented,
       counted: JSON.stringify(counted),
       outcome,
@@ -192,7 +214,7 @@ const journalNames: Readonly<Record<Settling, string>> = {
 
 /**
  * Ends an item without a vote. What the council takes note of is a deliberation like any other (L2121-23, L2131-1 CGCT),
- * born in the same transaction, with no count; what is withdrawn or postponed makes none.
+ * born in the same transaction, with no count; what is withdrawn or postponed makes none, nor do information and other business.
  */
 export function settleItem(
   ctx: Ctx,
@@ -206,52 +228,86 @@ export function settleItem(
 ): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => found(itemAt(sitting, given.rank)),
-    work: async (tx, sitting, at, item) => {
-      const asking = askingOf(sitting, viewer);
-      const taken = takeStep(statesOf(item), item.state, given.event, itemChecks(sitting, item), asking);
-      if (!taken.ok) return taken;
-      await stopSpeeches(tx, item, 'end', at);
-      await storeItemStep(tx, item, taken.value, at);
-      const settled = sittingEvent(sitting, journalNames[given.event], { item: item.rank });
-      if (given.event !== 'take_note') return ok([settled]);
-      const noted = { at, outcome: 'noted', prose: notedProse(item.title) } as const;
-      return ok([settled, await writeWithoutVote(tx, sitting, item, noted)]);
+    work: (tx, sitting, at, item) => {
+      const step = { tx, viewer, sitting, item, at };
+      if (given.event === 'take_note' && decidesNothing(item.kind))
+        return onceOpened(step, (opened) => settleStep(opened, 'take_note'));
+      const isPartlyFilled = given.event === 'postpone' && item.votes.some(fillsPost);
+      return isPartlyFilled ? leaveVacant(step) : settleStep(step, given.event);
     },
   });
 }
 
+async function settleStep(
+  { tx, viewer, sitting, item, at }: ItemStep,
+  event: Settling,
+): Promise<SittingActed> {
+  const asking = askingOf(sitting, viewer);
+  const taken = takeStep(statesOf(item), item.state, event, itemChecks(sitting, item), asking);
+  if (!taken.ok) return taken;
+  await stopSpeeches(tx, item, 'end', at);
+  await storeItemStep(tx, item, taken.value, at);
+  const settled = sittingEvent(sitting, journalNames[event], { item: item.rank });
+  if (event !== 'take_note' || decidesNothing(item.kind)) return ok([settled]);
+  const noted = { at, outcome: 'noted', prose: notedProse(item.title) } as const;
+  return ok([settled, await writeWithoutVote(tx, sitting, item, noted)]);
+}
+
+/** Postponing an election that has filled some of its posts: those elected stay so, and get their deliberation. */
+async function leaveVacant(step: ItemStep): Promise<SittingActed> {
+  const { tx, viewer, sitting, item, at } = step;
+  const asking = askingOf(sitting, viewer);
+  const taken = takeStep(itemStates, item.state, 'leave_vacant', itemChecks(sitting, item), asking);
+  if (!taken.ok) return taken;
+  const vote = present(item.votes.findLast(fillsPost), 'a post was filled');
+  await stopSpeeches(tx, item, 'end', at);
+  await storeItemStep(tx, item, taken.value, at);
+  const recorded = await recordVoted(step, vote, present(vote.proclamation, 'its round was proclaimed'));
+  const data = { item: item.rank, vacant: electionRecord(item)?.vacant ?? null };
+  return ok([sittingEvent(sitting, 'item.postponed', data), recorded]);
+}
+
 /**
- * The president reads out the single candidacy, and the nomination takes effect at once, without a ballot (L2121-21 al. 6
- * CGCT): the deliberation says so and bears no count.
+ * The president reads out the single candidacy for each post, and the nomination takes effect at once, without a ballot
+ * (L2121-21 al. 6 CGCT): the deliberation says so and bears no count.
  */
 export function appointSingle(
   ctx: Ctx,
   viewer: Viewer,
   given: { readonly slug: string; readonly rank: number; readonly once: string },
 ): Promise<SittingActed> {
-  return inSitting(ctx, viewer, given, async (tx, sitting, at) => {
+  return inSitting(ctx, viewer, given, (tx, sitting, at) => {
     const item = found(sitting.items.find((one) => one.rank === given.rank));
-    const asking = askingOf(sitting, viewer, item);
-    const taken = takeStep(itemStates, item.state, 'appoint', itemChecks(sitting, item), asking);
-    if (!taken.ok) return taken;
-    const [candidacy] = standing(item.nomination);
-    if (!candidacy) return refuse<Refused>({ code: 'CANDIDACY_NOT_SINGLE' });
-    const prose = effectProse(item.nomination?.post ?? null, candidacy.name);
-    await stopSpeeches(tx, item, 'end', at);
-    await storeItemStep(tx, item, taken.value, at);
-    await tx
-      .withTables<CouncilTables>()
-      .insertInto('council.nomination_effect')
-      .values({
-        item_id: item.id,
-        candidacy_id: candidacy.id,
-        at,
-        prose_fr: prose.fr,
-        prose_en: prose.en,
-      })
-      .execute();
-    const recorded = await writeWithoutVote(tx, sitting, item, { at, outcome: 'appointed', prose });
-    const data = { item: item.rank, candidacy: candidacy.id };
-    return ok([sittingEvent(sitting, 'nomination.effected', data), recorded]);
+    return onceOpened({ tx, viewer, sitting, item, at }, appointStep);
   });
+}
+
+async function appointStep({ tx, viewer, sitting, item, at }: ItemStep): Promise<SittingActed> {
+  const asking = askingOf(sitting, viewer, item);
+  const taken = takeStep(itemStates, item.state, 'appoint', itemChecks(sitting, item), asking);
+  if (!taken.ok) return taken;
+  const appointed = standing(item.nomination);
+  const [first] = appointed;
+  if (!first || !item.nomination) return refuse<Refused>({ code: 'CANDIDACY_NOT_SINGLE' });
+  const prose = uncontestedProse(
+    item.nomination,
+    appointed.map((one) => one.name),
+  );
+  await stopSpeeches(tx, item, 'end', at);
+  await storeItemStep(tx, item, taken.value, at);
+  // The row names the first. The others are the candidacies left standing, which can no longer change.
+  await tx
+    .withTables<CouncilTables>()
+    .insertInto('council.nomination_effect')
+    .values({ item_id: item.id, candidacy_id: first.id, at, prose_fr: prose.fr, prose_en: prose.en })
+    .execute();
+  const recorded = await writeWithoutVote(tx, sitting, item, { at, outcome: 'appointed', prose });
+  const data = {
+    item: item.rank,
+    candidacy: first.id,
+    ...(item.nomination.posts > 1 && {
+      candidacies: Object.fromEntries(appointed.map((one, index) => [index + 1, one.id])),
+    }),
+  };
+  return ok([sittingEvent(sitting, 'nomination.effected', data), recorded]);
 }

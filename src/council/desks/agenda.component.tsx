@@ -5,13 +5,15 @@ import type { Visit } from '#kit/http/visit.ts';
 import { councilPermissions } from '../core/permissions.ts';
 import { capitalised } from '../core/wording.rules.ts';
 import { type BallotEvent, ballotStates } from '../law/ballot-state.rules.ts';
+import { itemKindWords } from '../law/item-kind.messages.ts';
+import { decidesNothing } from '../law/item-kind.rules.ts';
 import { statesOf } from '../model/amendment-state.rules.ts';
 import { type ItemEvent, itemStates } from '../model/item-state.rules.ts';
 import { councilWords } from '../model/messages.ts';
-import { nextRound } from '../model/nomination-round.rules.ts';
+import { fillsPost, isUncontested } from '../model/nomination-round.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
-import { deliberationSlugOf, type ItemNow, lastVote, standing } from '../model/sitting.rules.ts';
-import { nominationWords } from '../nominations/messages.ts';
+import { deliberationSlugOf, type ItemNow, lastVote } from '../model/sitting.rules.ts';
+import { uncontestedNote } from '../nominations/candidates.component.tsx';
 import { ActButton } from '../sittings/act-button.component.tsx';
 import { itemChecks } from '../sittings/checks.rules.ts';
 import { askingOf } from '../sittings/conduct.rules.ts';
@@ -50,6 +52,7 @@ export function Agenda({
               item.title[lang]
             )}
           </p>
+          {item.kind !== 'deliberation' && <p class="agenda-meta">{itemKindWords[item.kind][lang]}</p>}
           {item.rapporteur && <p class="agenda-meta">{w.rapporteur(item.rapporteur)}</p>}
           <ItemBadge visit={visit} item={item} />
           {acts && <MadeHere visit={visit} item={item} />}
@@ -80,7 +83,8 @@ function MadeHere({ visit, item }: { visit: Visit; item: ItemNow }) {
 /** The state of an item, or the result it came to: the same mark on every page. */
 export function ItemBadge({ visit, item }: { visit: Visit; item: ItemNow }) {
   const { lang } = visit;
-  const outcome = item.state === 'voted' ? item.votes.at(-1)?.proclamation?.outcome : undefined;
+  const deciding = item.votes.findLast(fillsPost) ?? lastVote(item);
+  const outcome = item.state === 'voted' ? deciding?.proclamation?.outcome : undefined;
   if (outcome) {
     return (
       <span class="badge" data-tone={outcome === 'adopted' || outcome === 'appointed' ? 'success' : 'error'}>
@@ -88,7 +92,8 @@ export function ItemBadge({ visit, item }: { visit: Visit; item: ItemNow }) {
       </span>
     );
   }
-  const said = itemStates.states[item.state][lang];
+  const isOver = item.state === 'noted' && decidesNothing(item.kind);
+  const said = isOver ? resultWords.noVoteShort[lang] : itemStates.states[item.state][lang];
   return (
     <span class="badge" data-tone={tones[item.state]}>
       {capitalised(said)}
@@ -126,6 +131,7 @@ const itemNouns: Readonly<Record<ItemEvent, string>> = {
   proclaim: 'proclamation',
   proclaim_round: 'tour',
   appoint: 'effet',
+  leave_vacant: 'report',
   take_note: 'prise-acte',
   withdraw: 'retrait',
   postpone: 'report',
@@ -139,6 +145,7 @@ const shownOrder: readonly ItemEvent[] = [
   'appoint',
   'take_note',
   'reopen',
+  'leave_vacant',
   'postpone',
   'withdraw',
   'annul_vote',
@@ -149,6 +156,7 @@ const kinds: Partial<Record<ItemEvent, 'quiet' | 'secondary' | 'danger'>> = {
   take_note: 'secondary',
   withdraw: 'quiet',
   postpone: 'quiet',
+  leave_vacant: 'quiet',
   annul_vote: 'danger',
 };
 
@@ -198,7 +206,9 @@ export function ItemActs({ visit, sitting, item, only }: ItemProps & { only?: re
 /** What belongs to a nomination alone, or never to one, is no button elsewhere: the table refuses it either way. */
 function concerns(item: ItemNow, event: ItemEvent): boolean {
   if (event === 'take_note') return item.nomination === null;
-  if (event === 'appoint') return standing(item.nomination).length === 1 && nextRound(item) === 1;
+  if (event === 'appoint') return isUncontested(item);
+  if (event === 'leave_vacant') return item.votes.some(fillsPost);
+  if (event === 'postpone' || event === 'withdraw') return !item.votes.some(fillsPost);
   return event !== 'proclaim_round' || item.nomination !== null;
 }
 
@@ -242,7 +252,7 @@ export function BallotActs({ visit, sitting, item }: ItemProps) {
 
 interface ItemEndedProps {
   readonly visit: Visit;
-  readonly item: Pick<ItemNow, 'state' | 'withoutVote' | 'nomination'>;
+  readonly item: Pick<ItemNow, 'kind' | 'state' | 'withoutVote' | 'nomination'>;
 }
 
 /** How an item ended without a vote: by a deliberation that has nothing to count, or by none. */
@@ -250,6 +260,7 @@ export function ItemEnded({ visit, item }: ItemEndedProps) {
   const w = inLang(resultWords, visit.lang);
   const { state, withoutVote } = item;
   if (withoutVote !== null) return <WithoutVote visit={visit} item={item} made={withoutVote} />;
+  if (state === 'noted' && decidesNothing(item.kind)) return <p>{w.noDecision}</p>;
   if (state === 'noted' || state === 'withdrawn' || state === 'postponed')
     return <p class="result-verdict">{w[state]}</p>;
   return null;
@@ -258,7 +269,7 @@ export function ItemEnded({ visit, item }: ItemEndedProps) {
 /** What the president said, that there was no vote, and where the deliberation is read. */
 function WithoutVote({ visit, item, made }: ItemEndedProps & { made: NonNullable<ItemNow['withoutVote']> }) {
   const w = inLang(resultWords, visit.lang);
-  const why = item.nomination === null ? w.noVote : nominationWords.oneCandidate[visit.lang];
+  const why = item.nomination === null ? w.noVote : uncontestedNote(item, visit.lang);
   return (
     <section class="result" data-state="adopted">
       <p class="result-verdict">{w.verdict(made.wording[visit.lang])}</p>

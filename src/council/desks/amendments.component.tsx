@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatHour } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { capitalised } from '../core/wording.rules.ts';
+import { categoryOf } from '../law/item-kind.rules.ts';
 import { amendmentStates } from '../model/amendment-state.rules.ts';
 import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
 import { debateWords } from '../sittings/debate.messages.ts';
@@ -85,7 +86,7 @@ export function AmendmentsDesk({ visit, sitting, item }: Given & { sitting: Sitt
         }
       />
       {/* A text is amended, a candidacy is not. */}
-      {item.nomination === null && (
+      {categoryOf(item.kind) === 'deliberation' && (
         <p>
           <a href={visit.href(`/conseil/seances/${sitting.slug}/points/${item.rank}/amendements`)}>
             {w.amendmentsLink}

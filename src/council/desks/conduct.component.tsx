@@ -10,6 +10,7 @@ import { ClosedSessionDesk } from '../debate/closed-session.component.tsx';
 import { GroupsTime } from '../debate/group-times.component.tsx';
 import { Speakers } from '../debate/speakers.component.tsx';
 import { openBallotModes } from '../law/ballot-mode.rules.ts';
+import { decidesNothing } from '../law/item-kind.rules.ts';
 import { quorumOf } from '../law/quorum.rules.ts';
 import { councilWords } from '../model/messages.ts';
 import { quorumRequiredToSit } from '../model/quorum-required.rules.ts';
@@ -33,6 +34,7 @@ import { quorumAlarm } from '../sittings/quorum-alarm.rules.ts';
 import { sittingSteps } from '../sittings/steps.rules.ts';
 import { BroadcastDesk } from '../video/broadcast.component.tsx';
 import { CallVote } from '../votes/call.component.tsx';
+import { resultWords } from '../votes/messages.ts';
 import { Derived, OrdinaryCountForm } from '../votes/ordinary-count.component.tsx';
 import { VoteResult } from '../votes/result.component.tsx';
 import { rollCallWords } from '../votes/roll-call.messages.ts';
@@ -127,9 +129,10 @@ export function BallotPanel({ visit, sitting, item }: ItemProps) {
   );
 }
 
-/** A round that elects nobody is proclaimed as such; anything else is a result. */
+/** A round that elects nobody, or leaves posts to fill, is proclaimed as such; anything else is a result. */
 function verdictEvent(sitting: SittingNow, item: ItemNow): 'proclaim' | 'proclaim_round' {
-  return itemChecks(sitting, item).NOBODY_ELECTED === 'raised' ? 'proclaim_round' : 'proclaim';
+  const { NOBODY_ELECTED, POSTS_REMAIN } = itemChecks(sitting, item);
+  return NOBODY_ELECTED === 'raised' || POSTS_REMAIN === 'raised' ? 'proclaim_round' : 'proclaim';
 }
 
 /** How many ballots came, or the form of the clerk who counts hands. */
@@ -265,6 +268,8 @@ function ItemPanel({ visit, sitting, item, hasVoteForm }: ConductProps & { item:
       <QuorumFoundLine lang={visit.lang} sitting={sitting} item={item} />
       {item.nomination ? (
         <NominationDiscussed visit={visit} sitting={sitting} item={item} />
+      ) : decidesNothing(item.kind) ? (
+        <p>{resultWords.noDecision[visit.lang]}</p>
       ) : hasVoteForm ? (
         <details>
           <summary>{rollCallWords.otherWays[visit.lang]}</summary>

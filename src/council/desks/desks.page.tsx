@@ -25,7 +25,7 @@ import {
 } from '../sittings/request.page.ts';
 import { ChairPanel, chairChoiceOf } from './chair-form.page.tsx';
 import { Conduct } from './conduct.component.tsx';
-import { itemToEnter, LastResult, VoteEntry } from './enter-vote.page.tsx';
+import { itemToEnter, LastResult, NextWithoutCount, VoteEntry } from './enter-vote.page.tsx';
 import { DeskLinks, SittingHead } from './head.component.tsx';
 
 interface DeskContent {
@@ -115,7 +115,11 @@ export async function drawSecretariat(
         <div class="clerk-desk">
           <div class="stack">
             <LastResult visit={visit} sitting={sitting} />
-            {toEnter && <VoteEntry visit={visit} sitting={sitting} item={toEnter} />}
+            {toEnter ? (
+              <VoteEntry visit={visit} sitting={sitting} item={toEnter} />
+            ) : (
+              <NextWithoutCount visit={visit} sitting={sitting} />
+            )}
             <ChairPanel visit={visit} choice={choice} />
             <Conduct visit={visit} sitting={sitting} hasVoteForm={toEnter !== null} />
           </div>

@@ -9,6 +9,7 @@ import { proclaimStep } from '../deliberations/proclaim.actions.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import { type ItemNow, itemAt, lastVote, type Position, type SittingNow } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
+import { nominationFaults } from '../sittings/checks.rules.ts';
 import { askingOf } from '../sittings/conduct.rules.ts';
 import { openItemStep } from '../sittings/items.actions.ts';
 import { readSitting } from '../sittings/sitting.queries.ts';
@@ -37,9 +38,10 @@ interface SpokenVote extends Exceptions {
   readonly proclaims: boolean;
 }
 
-/** Its result is always left proposed, for the tellers to check. */
 interface PaperVote extends PaperCount {
   readonly mode: 'secret';
+  /** Only a round of an election is proclaimed at once. Another result is left proposed, for the tellers to check. */
+  readonly proclaims: boolean;
 }
 
 export type EnteredVote = (SpokenVote | PaperVote) & {
@@ -92,12 +94,28 @@ type Run = (step: ItemStep) => Promise<SittingActed>;
 function stepsOf(item: ItemNow, given: EnteredVote): Run[] {
   const steps: Run[] = [];
   if (needsOpening(item)) steps.push(open);
+  if (given.mode === 'secret') return [...steps, ...paperSteps(item, given)];
   if (item.state !== 'voting') steps.push((step) => callVoteStep(step, given.mode));
-  if (given.mode === 'secret') return [...steps, (step) => storePapers(step, given), closeVoteStep];
   steps.push((step) => (given.mode === 'public' ? storeRollCall(step, given) : storeHands(step, given)));
   steps.push(closeVoteStep);
   if (given.proclaims) steps.push((step) => proclaimStep(step, 'proclaim'));
   return steps;
+}
+
+function paperSteps(item: ItemNow, given: PaperVote): Run[] {
+  const candidates = pilesOf(item).flatMap(({ field, candidate }) =>
+    candidate && given.counts.has(field) ? [candidate.id] : [],
+  );
+  const steps: Run[] = item.state === 'voting' ? [] : [(step) => callVoteStep(step, 'secret', candidates)];
+  steps.push((step) => storePapers(step, given), closeVoteStep);
+  if (given.proclaims && item.nomination) steps.push(proclaimRound);
+  return steps;
+}
+
+/** A tie that needs dates of birth stays proposed, so that the count is not lost. */
+async function proclaimRound(step: ItemStep): Promise<SittingActed> {
+  const { BIRTH_DATE_UNKNOWN, NOBODY_ELECTED } = nominationFaults(step.sitting, step.item);
+  return BIRTH_DATE_UNKNOWN ? ok([]) : proclaimStep(step, NOBODY_ELECTED ? 'proclaim_round' : 'proclaim');
 }
 
 async function open(step: ItemStep): Promise<SittingActed> {

@@ -6,7 +6,10 @@ import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { decidesNothing } from '../law/item-kind.rules.ts';
+import { itemStates } from '../model/item-state.rules.ts';
 import { itemVoices } from '../model/item-voices.rules.ts';
+import { isUncontested, nextRound } from '../model/nomination-round.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import { nameOfSeat, seatName } from '../model/seat-names.rules.ts';
 import {
@@ -18,14 +21,20 @@ import {
   type VoteNow,
   withAmendments,
 } from '../model/sitting.rules.ts';
+import { BallotLaw, NominationCandidates, RoundRule } from '../nominations/candidates.component.tsx';
+import { candidaciesOpen } from '../nominations/candidates.rules.ts';
+import { nominationWords } from '../nominations/messages.ts';
+import { ActButton, fromDesk } from '../sittings/act-button.component.tsx';
+import { itemChecks } from '../sittings/checks.rules.ts';
 import { askingOf } from '../sittings/conduct.rules.ts';
-import { itemHeading } from '../sittings/item.component.tsx';
+import { actLabel, itemHeading } from '../sittings/item.component.tsx';
 import { NameSearch } from '../sittings/name-search.component.tsx';
 import { namedSittingOf } from '../sittings/names.page.ts';
 import { addressOf, rankOf } from '../sittings/request.page.ts';
+import { takeStep } from '../sittings/steps.rules.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 import { resultWords } from '../votes/messages.ts';
-import { isSecretBallot, pilesOf } from '../votes/paper-count.rules.ts';
+import { ballotKey, isSecretBallot, pilesCounted, pilesOf } from '../votes/paper-count.rules.ts';
 import { rollCallWords } from '../votes/roll-call.messages.ts';
 import { entryRefusals, nextToVote, positions, spokenModes, votersOn } from '../votes/roll-call.rules.ts';
 import { enterVote } from './enter-vote.actions.ts';
@@ -147,32 +156,45 @@ export const paperForm = declareForm({
   form: ({ lang }, { sitting, item }) => {
     const w = inLang(rollCallWords, lang);
     const count = (name: string, label: string): Question => ({ kind: 'number', name, label });
+    const hasSeveralPosts = (item.nomination?.posts ?? 1) > 1;
     const piles = pilesOf(item).map(({ field, choice, candidate }) =>
-      count(field, choice === 'candidate' ? (candidate?.name ?? '') : w[choice]),
+      choice === 'candidate'
+        ? { ...count(field, candidate?.name ?? ''), optional: hasSeveralPosts }
+        : count(field, w[choice]),
     );
+    const note: Question = { kind: 'note', name: 'empty', label: nominationWords.emptyCount[lang] };
     const voters = votersOn(sitting, item).map(({ seat }) => seat);
     const ticks = memberTicks(lang, w.notVoting, voters);
     return {
       path: addressOf(sitting, `/points/${item.rank}/vote`),
-      hidden: { mode: 'secret' },
+      hidden: { mode: 'secret', ...(item.nomination && { ballot: ballotKey(item) }) },
       data: { members: 'yes', paper: 'yes' },
       questions: [
         count('envelopes', w.envelopes),
         ...piles,
+        ...(hasSeveralPosts ? [note] : []),
         { kind: 'group', name: 'notVoting', label: w.notVoting, folded: true, questions: ticks },
       ],
       values: { blank: '0', null: '0' },
-      button: w.save,
+      button: item.nomination
+        ? [
+            { label: w.save, kind: 'secondary' },
+            { label: w.proclaim, name: 'proclaim', value: 'yes' },
+          ]
+        : w.save,
     };
   },
   act: async ({ ctx, viewer, lang }, { sitting, item }, { form, once }) => {
+    const piles = pilesCounted(item, (field) => form.text(field).trim() === '');
     const done = await enterVote(ctx, viewer, {
       slug: sitting.slug,
       rank: item.rank,
       mode: 'secret',
       envelopes: countIn(form.text('envelopes')),
-      counts: new Map(pilesOf(item).map(({ field }) => [field, countIn(form.text(field))])),
+      counts: new Map(piles.map(({ field }) => [field, countIn(form.text(field))])),
       notVoting: seatNumbersIn(form),
+      proclaims: form.text('proclaim') === 'yes',
+      ballot: form.text('ballot') || null,
       once,
     });
     return withLaw(done, lang);
@@ -190,7 +212,7 @@ function entryMode(sitting: SittingNow, item: ItemNow): VoteNow['mode'] | undefi
 export function itemToEnter(visit: Visit, sitting: SittingNow): ItemNow | null {
   const item = nextToVote(sitting);
   const mode = item && entryMode(sitting, item);
-  if (!item || !mode) return null;
+  if (!item || !mode || (isUncontested(item) && item.state !== 'voting')) return null;
   return entryRefusals(sitting, item, askingOf(sitting, visit.viewer, item), mode).length > 0 ? null : item;
 }
 
@@ -217,7 +239,61 @@ export function VoteEntry({ visit, sitting, item }: Place & { readonly visit: Vi
         {voiceWords.countRoom[lang](own.length, represented.length)} {isPaper ? w.paperLead : w.lead}{' '}
         {excluded.length > 0 && <strong>{w.recused(excluded.join(', '))}</strong>}
       </p>
+      {item.nomination && (
+        <>
+          <BallotLaw lang={lang} sitting={sitting} item={item} />
+          <RoundRule visit={visit} item={item} round={nextRound(item)} />
+          {candidaciesOpen(item) && <CandidatesLink visit={visit} sitting={sitting} />}
+        </>
+      )}
       <entry.Form visit={visit} thing={{ sitting, item }} />
+    </section>
+  );
+}
+
+function CandidatesLink({ visit, sitting }: { visit: Visit; sitting: SittingNow }): VNode {
+  return (
+    <p>
+      <a href={visit.href(addressOf(sitting, '/nominations'))}>
+        {nominationWords.enterCandidates[visit.lang]}
+      </a>
+    </p>
+  );
+}
+
+/** The next item when it has no count to enter: information, an uncontested appointment, an election without candidates. */
+export function NextWithoutCount({ visit, sitting }: { visit: Visit; sitting: SittingNow }): VNode | null {
+  const { lang } = visit;
+  const item = nextToVote(sitting);
+  if (!item || sitting.state !== 'opened' || item.state === 'voting') return null;
+  const isWaiting = item.state === 'scheduled';
+  const event = decidesNothing(item.kind) ? 'take_note' : isUncontested(item) ? 'appoint' : null;
+  // Once the item is open, its own panel has the button.
+  if (!item.nomination && !(event && isWaiting)) return null;
+  const checks = itemChecks(sitting, item);
+  const asking = askingOf(sitting, visit.viewer, item);
+  const opened = takeStep(itemStates, item.state, 'open', checks, asking);
+  const taken = event && opened.ok ? takeStep(itemStates, opened.value.to, event, checks, asking) : opened;
+  return (
+    <section class="panel stack" data-gap="small" aria-labelledby="next-title">
+      <h2 class="panel-title" id="next-title">
+        {itemHeading(item, lang)}
+      </h2>
+      {isWaiting && <NominationCandidates visit={visit} sitting={sitting} item={item} />}
+      {isWaiting && <BallotLaw lang={lang} sitting={sitting} item={item} />}
+      {item.nomination ? (
+        <CandidatesLink visit={visit} sitting={sitting} />
+      ) : (
+        <p>{resultWords.noDecision[lang]}</p>
+      )}
+      {event && isWaiting && (
+        <ActButton
+          visit={fromDesk(visit)}
+          action={addressOf(sitting, `/points/${item.rank}/${event === 'appoint' ? 'effet' : 'prise-acte'}`)}
+          label={actLabel(item, event, lang)}
+          refusals={taken.ok ? [] : taken.refusals}
+        />
+      )}
     </section>
   );
 }

@@ -1,3 +1,4 @@
+import { fillsPost } from '../model/nomination-round.rules.ts';
 import {
   currentItem,
   type InterventionNow,
@@ -44,7 +45,7 @@ export function hallScene(sitting: SittingNow): HallScene {
   if (item) return itemScene(sitting, item);
   const last = lastSettled(sitting.items);
   if (!last) return { kind: 'between' };
-  const vote = last.votes.at(-1);
+  const vote = last.votes.findLast(fillsPost) ?? last.votes.at(-1);
   return last.state === 'voted' && vote?.count
     ? { kind: 'proclaimed', item: last, vote, count: vote.count }
     : { kind: 'settled', item: last };

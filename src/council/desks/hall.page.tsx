@@ -8,9 +8,10 @@ import { ClosedToPublic } from '../debate/closed-session.component.tsx';
 import { GroupsTimeTable } from '../debate/group-times.component.tsx';
 import { chargedTo, SpeakerClock } from '../debate/speakers.component.tsx';
 import { openBallotModes } from '../law/ballot-mode.rules.ts';
+import { decidesNothing } from '../law/item-kind.rules.ts';
 import { quorumOf } from '../law/quorum.rules.ts';
 import { councilWords } from '../model/messages.ts';
-import { nextRound, roundOf } from '../model/nomination-round.rules.ts';
+import { fillsPost, nextRound, roundOf } from '../model/nomination-round.rules.ts';
 import { publicSitting } from '../model/public-debate.rules.ts';
 import {
   closedSessionNow,
@@ -22,7 +23,12 @@ import {
 } from '../model/sitting.rules.ts';
 import { sittingIsOver } from '../model/sitting-state.rules.ts';
 import { seatVotes } from '../model/vote-count.rules.ts';
-import { CandidateVotes, NominationCandidates, RoundRule } from '../nominations/candidates.component.tsx';
+import {
+  CandidateVotes,
+  NominationCandidates,
+  RoundRule,
+  roundTitle,
+} from '../nominations/candidates.component.tsx';
 import { nominationWords } from '../nominations/messages.ts';
 import { quorumCountNow } from '../sittings/checks.rules.ts';
 import { debateWords } from '../sittings/debate.messages.ts';
@@ -51,7 +57,9 @@ export function HallNomination({ visit, sitting, item }: HallNominationProps & {
       <div class="hall-part">
         {last && (
           <p class="hall-speaker" role="status">
-            {nominationWords.nobodyAt[visit.lang](roundOf(item, last))}
+            {last.proclamation && fillsPost(last)
+              ? resultWords.verdict[visit.lang](last.proclamation.prose[visit.lang])
+              : nominationWords.nobodyAt[visit.lang](roundOf(item, last))}
           </p>
         )}
         <NominationCandidates visit={visit} sitting={sitting} item={item} />
@@ -91,7 +99,7 @@ function RoundVotes({ visit, item, vote }: HallNominationProps & { vote: VoteNow
   const counted = vote.count?.counted;
   return (
     <div class="hall-part">
-      <h2>{w.roundResult(item.rank, roundOf(item, vote))}</h2>
+      <h2>{roundTitle(item, vote, lang)}</h2>
       <CandidateVotes lang={lang} item={item} vote={vote} />
       {counted && (
         <p>
@@ -190,6 +198,7 @@ export function HallMain({ visit, sitting, scene }: HallMainProps) {
         const below = nomination === null ? r.noVoteShort : undefined;
         return <Waiting sentence={r.verdict(withoutVote.wording[visit.lang])} below={below} />;
       }
+      if (state === 'noted' && decidesNothing(scene.item.kind)) return <Waiting sentence={r.noDecision} />;
       const said =
         state === 'noted' || state === 'withdrawn' || state === 'postponed' ? r[state] : w.hallBetween;
       return <Waiting sentence={said} />;

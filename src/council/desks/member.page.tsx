@@ -13,7 +13,7 @@ import { CancelledNotice } from '../convocations/cancellation.component.tsx';
 import { OwnFloor } from '../debate/speakers.component.tsx';
 import { substituteWords } from '../members/substitutes.messages.ts';
 import { councilWords } from '../model/messages.ts';
-import { nextRound, roundOf } from '../model/nomination-round.rules.ts';
+import { isUncontested, nextRound, running } from '../model/nomination-round.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import {
   type ItemNow,
@@ -21,13 +21,11 @@ import {
   type SeatNow,
   type SittingNow,
   seatOf,
-  standing,
   type VoteNow,
 } from '../model/sitting.rules.ts';
 import { sittingStates } from '../model/sitting-state.rules.ts';
 import { isSubstituteOf, sitterRefusal } from '../model/substitute.rules.ts';
-import { NominationCandidates, RoundRule } from '../nominations/candidates.component.tsx';
-import { nominationWords } from '../nominations/messages.ts';
+import { NominationCandidates, RoundRule, roundTitle } from '../nominations/candidates.component.tsx';
 import { RefusalNotice } from '../sittings/act-button.component.tsx';
 import { debateWords } from '../sittings/debate.messages.ts';
 import { seatWords } from '../sittings/desk.messages.ts';
@@ -87,7 +85,7 @@ export function OwnItem(props: OwnItemProps) {
       {item.nomination && item.state === 'under_discussion' && (
         <>
           <NominationCandidates visit={visit} sitting={sitting} item={item} />
-          {standing(item.nomination).length > 0 && (vote || standing(item.nomination).length > 1) && (
+          {running(item).length > 0 && !isUncontested(item) && (
             <RoundRule visit={visit} item={item} round={nextRound(item)} />
           )}
         </>
@@ -128,9 +126,7 @@ function OwnVote(props: OwnItemProps & { item: ItemNow; vote: VoteNow }) {
   const w = inLang(seatWords, visit.lang);
   return (
     <section class="result" data-state={resultState(vote)}>
-      {props.item.nomination && (
-        <h2>{nominationWords.roundResult[visit.lang](props.item.rank, roundOf(props.item, vote))}</h2>
-      )}
+      {props.item.nomination && <h2>{roundTitle(props.item, vote, visit.lang)}</h2>}
       <p class="result-verdict">
         {vote.proclamation ? r.verdict(vote.proclamation.prose[visit.lang]) : r.awaiting}
       </p>

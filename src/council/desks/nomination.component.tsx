@@ -1,9 +1,14 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
-import { nextRound } from '../model/nomination-round.rules.ts';
-import { standing } from '../model/sitting.rules.ts';
-import { NominationCandidates, RoundRule } from '../nominations/candidates.component.tsx';
+import { requiresBallot } from '../law/item-kind.rules.ts';
+import { isUncontested, nextRound, running } from '../model/nomination-round.rules.ts';
+import {
+  BallotLaw,
+  NominationCandidates,
+  RoundRule,
+  uncontestedNote,
+} from '../nominations/candidates.component.tsx';
 import { nominationWords } from '../nominations/messages.ts';
 import type { ItemProps } from '../sittings/props.component.ts';
 import { CallVote } from '../votes/call.component.tsx';
@@ -11,9 +16,8 @@ import { RoundResult } from '../votes/round-result.component.tsx';
 
 /** A nomination under discussion, seen from a desk: who stands, the last round, the next ballot, or no ballot at all. */
 export function NominationDiscussed({ visit, sitting, item }: ItemProps) {
-  const w = inLang(nominationWords, visit.lang);
   const round = nextRound(item);
-  const alone = standing(item.nomination).length === 1 && round === 1;
+  const uncontested = isUncontested(item);
   const last = item.votes.findLast((vote) => vote.proclamation !== null);
   return (
     <>
@@ -21,14 +25,14 @@ export function NominationDiscussed({ visit, sitting, item }: ItemProps) {
       {last?.count && (
         <RoundResult visit={visit} sitting={sitting} item={item} vote={last} count={last.count} />
       )}
-      {alone ? (
-        <p>{w.oneCandidate}</p>
-      ) : (
+      {uncontested && <p>{uncontestedNote(item, visit.lang)}</p>}
+      {!(uncontested && running(item).length === 1) && (
         <>
+          <BallotLaw lang={visit.lang} sitting={sitting} item={item} />
           <RoundRule visit={visit} item={item} round={round} />
           <SecrecyDecision visit={visit} item={item} />
           <CallVote visit={visit} sitting={sitting} item={item} />
-          <SecrecyForm visit={visit} sitting={sitting} item={item} />
+          {!requiresBallot(item.kind) && <SecrecyForm visit={visit} sitting={sitting} item={item} />}
         </>
       )}
     </>
@@ -39,7 +43,7 @@ export function NominationDiscussed({ visit, sitting, item }: ItemProps) {
 export function SecrecyDecision({ visit, item }: Pick<ItemProps, 'visit' | 'item'>) {
   const w = inLang(nominationWords, visit.lang);
   const decided = item.nomination?.secrecy;
-  if (!decided) return null;
+  if (!decided || requiresBallot(item.kind)) return null;
   const { outcome, voices, abstain, against } = decided;
   if (outcome === 'kept') return <p>{w.secrecyKept(against)} (L2121-21 CGCT)</p>;
   return (

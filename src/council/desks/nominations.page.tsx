@@ -1,36 +1,45 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { type FieldProps, SelectField, TextField } from '#kit/forms/fields.tsx';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import { type FieldProps, TextField } from '#kit/forms/fields.tsx';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { VoicesPanel } from '../attendance/proxies.component.tsx';
 import { Panel } from '../core/panel.component.tsx';
 import { appointSingle, proclaimVote } from '../deliberations/proclaim.actions.ts';
+import { kindChoices, kindQuestionWords } from '../law/item-kind.messages.ts';
+import { fillsPosts, itemKinds, kindIn } from '../law/item-kind.rules.ts';
+import { electionRecord } from '../model/election.rules.ts';
 import { councilWords } from '../model/messages.ts';
 import { answerOf } from '../model/nomination-round.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
-import type { CandidacyNow, ItemNow, NominationNow, SittingNow } from '../model/sitting.rules.ts';
+import { seatChoices, seatName } from '../model/seat-names.rules.ts';
 import {
-  decideSecrecy,
-  declareNomination,
-  moveCandidacy,
-  noteBirth,
-  noteCandidacy,
-} from '../nominations/actions.ts';
+  type CandidacyNow,
+  type ItemNow,
+  itemAt,
+  type NominationNow,
+  type SittingNow,
+} from '../model/sitting.rules.ts';
+import { decideSecrecy, moveCandidacy, noteBirth, noteCandidacies } from '../nominations/actions.ts';
+import { BallotLaw, postHeading } from '../nominations/candidates.component.tsx';
 import { birthTyped, candidaciesOpen } from '../nominations/candidates.rules.ts';
 import { nominationWords } from '../nominations/messages.ts';
 import { simulateRound } from '../rehearsal/simulate.actions.ts';
+import { isKindOpen } from '../sittings/item.rules.ts';
+import { type ClassifiedItem, classifyItem } from '../sittings/item-kind.actions.ts';
 import { MemberPicker } from '../sittings/member-picker.component.tsx';
 import { namedSittingOf, withNames } from '../sittings/names.page.ts';
 import { addressOf, ownSittingOf, rankOf, submissionOf } from '../sittings/request.page.ts';
 import type { SittingActed } from '../sittings/transaction.actions.ts';
-import { voiceWords } from '../sittings/voices.messages.ts';
 import { ItemBadge } from './agenda.component.tsx';
 import { answerAct, deskPage } from './desks.page.tsx';
-import { countIn, numberIn } from './form-reading.page.ts';
-import { itemChoices } from './voices-forms.page.tsx';
+import { countIn, numberIn, seatNumbersIn, withLaw } from './form-reading.page.ts';
+import { itemQuestion } from './voices-forms.page.tsx';
 
 /** What was typed in a form that was refused, by the name of its field. */
 type Typed = Readonly<Record<string, string>>;
@@ -41,29 +50,77 @@ function refilled(values: Typed): Pick<FieldProps, 'state' | 'sentences'> {
   return { state: { values, faults: [] }, sentences: {} };
 }
 
-/** The form that says an item is a nomination, while it can still be said. */
-export function DeclareNomination({ visit, sitting, typed }: Desk) {
+interface Declared {
+  readonly sitting: SittingNow;
+  /** The election or appointment to correct; null in the form that declares one. */
+  readonly item: ItemNow | null;
+}
+
+function isUndeclared(item: ItemNow): boolean {
+  return isKindOpen(item) && item.nomination === null;
+}
+
+/** POST …/nominations: `rank`, `post`, and optionally `kind` and `posts`; `take=back` makes it a deliberation again. */
+const postsForm = declareForm({
+  load: async (visit): Promise<Declared> => {
+    const sitting = await ownSittingOf(visit, 'presence.note');
+    const form = await visit.form();
+    const item = itemAt(sitting, numberIn(form.text('rank')));
+    return { sitting, item: item?.nomination ? item : null };
+  },
+  form: ({ lang }, { sitting, item }) => {
+    const w = inLang(nominationWords, lang);
+    const q = inLang(kindQuestionWords, lang);
+    const choices = kindChoices(itemKinds.filter(fillsPosts), lang);
+    const questions: Question[] = [
+      { kind: 'choice', name: 'kind', label: q.kind, prompt: false, choices },
+      { kind: 'text', name: 'post', label: item ? w.postName : q.post, hint: q.postHint },
+      { kind: 'number', name: 'posts', label: q.posts },
+    ];
+    const path = addressOf(sitting, '/nominations');
+    if (item === null)
+      return {
+        path,
+        questions: [itemQuestion(lang, sitting.items.filter(isUndeclared)), ...questions],
+        values: { kind: 'nomination', posts: '1' },
+        button: { label: w.declare, kind: 'secondary' },
+      };
+    return {
+      path,
+      folded: w.change + w.ofItem(item.rank),
+      hidden: { rank: String(item.rank) },
+      questions,
+      values: { kind: item.kind, post: item.nomination?.post, posts: String(item.nomination?.posts ?? 1) },
+      button: [
+        { label: w.savePosts + w.ofItem(item.rank), kind: 'secondary' },
+        { label: w.revoke + w.ofItem(item.rank), kind: 'quiet', name: 'take', value: 'back' },
+      ],
+    };
+  },
+  act: async ({ ctx, viewer, lang }, { sitting, item }, { form, once }) => {
+    const place = { slug: sitting.slug, rank: numberIn(form.text('rank')), once };
+    const kind = form.text('kind') === '' ? (item?.kind ?? 'nomination') : kindIn(form.text('kind'));
+    const posts = form.text('posts') === '' ? (item?.nomination?.posts ?? 1) : countIn(form.text('posts'));
+    const given: ClassifiedItem =
+      form.text('take') === 'back'
+        ? { ...place, kind: 'deliberation', event: 'nomination.revoked' }
+        : { ...place, kind, fills: { post: folded(form.text('post')), posts }, event: 'nomination.declared' };
+    return withLaw(await classifyItem(ctx, viewer, given), lang);
+  },
+  refusals: {},
+  back: (_visit, { sitting }) => addressOf(sitting, '/nominations'),
+});
+
+/** The form that makes an item an election or an appointment, until it is voted. */
+export function DeclareNomination({ visit, sitting }: VoicesPanel) {
   const w = inLang(nominationWords, visit.lang);
-  const free = (item: ItemNow) => item.state === 'scheduled' && item.kind === 'deliberation';
   return (
     <Panel id="declare" title={w.declareTitle}>
       <p>{w.declareHint}</p>
-      {!sitting.items.some(free) && <p>{w.noneToDeclare}</p>}
-      {sitting.items.some(free) && (
-        <form class="form" method="post" action={visit.href(`/conseil/seances/${sitting.slug}/nominations`)}>
-          <IdempotencyKey visit={visit} />
-          <SelectField
-            id="nomination-item"
-            name="rank"
-            label={voiceWords.item[visit.lang]}
-            {...refilled(typed)}
-            choices={itemChoices(visit.lang, sitting.items.filter(free))}
-          />
-          <TextField id="nomination-post" name="post" label={w.post} hint={w.postHint} {...refilled(typed)} />
-          <button class="button" data-kind="secondary" type="submit">
-            {w.declare}
-          </button>
-        </form>
+      {sitting.items.some(isUndeclared) ? (
+        <postsForm.Form visit={visit} thing={{ sitting, item: null }} />
+      ) : (
+        <p>{w.noneToDeclare}</p>
       )}
     </Panel>
   );
@@ -88,19 +145,10 @@ export function NominationPanel(props: Given) {
         {item.title[visit.lang]}
       </h2>
       <p>
-        <strong>{nomination.post === null ? w.postUnknown : w.postSaid(nomination.post)}</strong>{' '}
-        <ItemBadge visit={visit} item={item} />
+        <strong>{postHeading(item, visit.lang)}</strong> <ItemBadge visit={visit} item={item} />
       </p>
-      {item.state === 'scheduled' && (
-        <form method="post" action={visit.href(`/conseil/seances/${sitting.slug}/nominations`)}>
-          <IdempotencyKey visit={visit} />
-          <input type="hidden" name="rank" value={item.rank} />
-          <button class="button" data-kind="quiet" type="submit" name="take" value="back">
-            {w.revoke}
-            <span class="visually-hidden">{w.ofItem(item.rank)}</span>
-          </button>
-        </form>
-      )}
+      <BallotLaw lang={visit.lang} sitting={sitting} item={item} />
+      {isKindOpen(item) && <postsForm.Form visit={visit} thing={{ sitting, item }} />}
       {names.length > 0 && <Notice kind="warning" role="status" text={w.tieAsks(names.join(', '))} />}
       {nomination.candidacies.length === 0 ? (
         <p>{w.noCandidate}</p>
@@ -111,6 +159,7 @@ export function NominationPanel(props: Given) {
           ))}
         </ul>
       )}
+      {candidaciesOpen(item) && <MembersForm {...props} />}
       {candidaciesOpen(item) ? <CandidacyForm {...props} /> : <p>{w.closedToCandidacies}</p>}
     </section>
   );
@@ -127,6 +176,7 @@ function Candidacy({
   const seat = sitting.seats.find((one) => one.id === candidacy.seatId);
   const base = `/conseil/seances/${sitting.slug}/candidatures/${candidacy.id}`;
   const gone = candidacy.state === 'withdrawn';
+  const isElected = electionRecord(item)?.filled.some((one) => one.candidacy.id === candidacy.id) ?? false;
   const needed = candidaciesOpen(item) || item.state === 'voting';
   return (
     <li>
@@ -134,7 +184,7 @@ function Candidacy({
         <strong>{candidacy.name}</strong>
         {seat && `, ${w.seat.toLocaleLowerCase(visit.lang)} ${seat.number}`}{' '}
         <span class="badge" data-tone={gone ? undefined : 'success'}>
-          {gone ? w.isWithdrawn : w.isStanding}
+          {gone ? w.isWithdrawn : isElected ? w.elected(candidacy.name) : w.isStanding}
         </span>
       </p>
       <p>
@@ -147,7 +197,7 @@ function Candidacy({
         )}
       </p>
       <div class="row">
-        {candidaciesOpen(item) && (
+        {candidaciesOpen(item) && !isElected && (
           <form method="post" action={visit.href(`${base}/${gone ? 'retour' : 'retrait'}`)}>
             <IdempotencyKey visit={visit} />
             <button class="button" data-kind="quiet" type="submit">
@@ -218,6 +268,44 @@ function CandidacyForm({ visit, sitting, item, typed }: Given) {
   );
 }
 
+/** Adds the ticked members as candidates in one submission. */
+function MembersForm({ visit, sitting, item, nomination, typed }: Given): VNode {
+  const w = inLang(nominationWords, visit.lang);
+  const ticked = typed['rank'] === String(item.rank) && typed['seats'] ? typed['seats'].split(',') : [];
+  const free = sitting.seats.filter((seat) => nomination.candidacies.every((one) => one.seatId !== seat.id));
+  return (
+    <details open={ticked.length > 0}>
+      <summary>
+        {w.addSeveral}
+        <span class="visually-hidden">{w.ofItem(item.rank)}</span>
+      </summary>
+      <form class="form" method="post" action={visit.href(addressOf(sitting, '/candidatures'))}>
+        <IdempotencyKey visit={visit} />
+        <input type="hidden" name="rank" value={item.rank} />
+        <fieldset class="candidate-ticks">
+          <legend>{w.candidates}</legend>
+          {seatChoices(free, visit.lang).map(({ value, label }) => (
+            <div class="choice" key={value}>
+              <input
+                type="checkbox"
+                id={`member-${item.rank}-${value}`}
+                name="seats"
+                value={value}
+                checked={ticked.includes(value)}
+              />
+              <label for={`member-${item.rank}-${value}`}>{label}</label>
+            </div>
+          ))}
+        </fieldset>
+        <button class="button" data-kind="secondary" type="submit">
+          {w.addTicked}
+          <span class="visually-hidden">{w.ofItem(item.rank)}</span>
+        </button>
+      </form>
+    </details>
+  );
+}
+
 /** GET /conseil/seances/:slug/nominations: the secretariat says which item is a nomination, and notes who stands. */
 export const showNominations: Screen = async (visit) =>
   drawNominations(visit, await ownSittingOf(visit, 'presence.note'), [], {}, 200);
@@ -254,39 +342,39 @@ export async function drawNominations(
               />
             ),
         )}
-        <DeclareNomination visit={visit} sitting={sitting} typed={typed} />
+        <DeclareNomination visit={visit} sitting={sitting} />
       </>
     ),
   });
 }
 
-/** POST /conseil/seances/:slug/nominations: `rank`, `post`; `take=back`: it is no nomination after all. */
-export const postNomination: Screen = async (visit) => {
-  const form = await visit.form();
-  const typed = { rank: form.text('rank'), post: form.text('post') };
-  const given = {
-    ...(await submissionOf(visit)),
-    rank: numberIn(typed.rank),
-    post: form.text('take') === 'back' ? null : folded(typed.post),
-  };
-  return answer(visit, await declareNomination(visit.ctx, visit.viewer, given), typed);
-};
+export const postNomination: Screen = postsForm.postOn(showNominations);
 
-/** POST /conseil/seances/:slug/candidatures: `rank`, `name`, `seat`, `born`, the last two blank when not known. A member needs no `name`. */
+/**
+ * POST /conseil/seances/:slug/candidatures: `rank`, `name`, `seat`, `born`, the last two blank when not known. A member
+ * needs no `name`. `seats` adds several members at once.
+ */
 export const postCandidacy: Screen = async (visit) => {
   const form = await visit.form();
-  const names = ['rank', 'name', 'seat', 'born'];
-  const typed: Typed = Object.fromEntries(names.map((name) => [name, form.text(name)]));
-  const seat = form.text('seat') === '' ? null : numberIn(form.text('seat'));
   const { seats } = await namedSittingOf(visit, 'presence.note');
+  const members = new Map(seats.map((one) => [one.number, one]));
+  const nameOf = (seat: number | null): string => {
+    const member = members.get(seat ?? 0);
+    return member ? seatName(member, 'fr') : '';
+  };
+  const seat = form.text('seat') === '' ? null : numberIn(form.text('seat'));
+  const one = { name: folded(form.text('name')) || nameOf(seat), seat, born: birthTyped(form.text('born')) };
+  const ticked = seatNumbersIn(form).filter((number) => number !== seat);
+  const others = ticked.map((number) => ({ name: nameOf(number), seat: number, born: birthTyped('') }));
+  const isBlank = one.name === '' && seat === null && one.born.kind === 'unknown';
   const given = {
     ...(await submissionOf(visit)),
     rank: numberIn(form.text('rank')),
-    name: folded(form.text('name')) || (seats.find((one) => one.number === seat)?.name ?? ''),
-    seat,
-    born: birthTyped(form.text('born')),
+    candidacies: isBlank && others.length > 0 ? others : [one, ...others],
   };
-  return answer(visit, await noteCandidacy(visit.ctx, visit.viewer, given), typed);
+  const names = ['rank', 'name', 'seat', 'born'];
+  const typed = { ...Object.fromEntries(names.map((name) => [name, form.text(name)])), seats: ticked.join() };
+  return answer(visit, await noteCandidacies(visit.ctx, visit.viewer, given), typed);
 };
 
 /** POST /conseil/seances/:slug/candidatures/:id/retrait */

@@ -9,6 +9,8 @@ import type { Visit } from '#kit/http/visit.ts';
 import { declareInterest, interestIn } from '../attendance/interests.actions.ts';
 import { giveProxy, leaveIn } from '../attendance/proxies.actions.ts';
 import { maternityRule } from '../law/dated-law.rules.ts';
+import { kindChoices } from '../law/item-kind.messages.ts';
+import { itemKinds, kindIn } from '../law/item-kind.rules.ts';
 import { declarationsOffered } from '../model/declarations.rules.ts';
 import { seatChoices } from '../model/seat-names.rules.ts';
 import {
@@ -19,9 +21,8 @@ import {
   type SittingNow,
 } from '../model/sitting.rules.ts';
 import { sittingDay } from '../sittings/day.rules.ts';
-import { itemKindWords } from '../sittings/desk.messages.ts';
-import { classifiableKinds, kindIn } from '../sittings/item.rules.ts';
-import { classifyItem } from '../sittings/items.actions.ts';
+import { isKindOpen } from '../sittings/item.rules.ts';
+import { classifyItem } from '../sittings/item-kind.actions.ts';
 import { NameSearch } from '../sittings/name-search.component.tsx';
 import { namedSittingOf } from '../sittings/names.page.ts';
 import { addressOf } from '../sittings/request.page.ts';
@@ -181,19 +182,15 @@ export const requestForm = declareForm({
   faultFields: { SEAT_UNKNOWN: 'seats', VOTER_NOT_PRESENT: 'seats' },
 });
 
-export function isClassifiable(item: ItemNow): boolean {
-  return item.state === 'scheduled' && item.kind !== 'nomination';
-}
-
 export const kindForm = declareForm({
   ...onVoicesPage,
   form: ({ lang }, sitting) => {
     const w = inLang(voiceWords, lang);
-    const choices = classifiableKinds.map((value) => ({ value, label: itemKindWords[value][lang] }));
+    const choices = kindChoices(itemKinds, lang);
     return {
       path: addressOf(sitting, '/natures'),
       questions: [
-        itemQuestion(lang, sitting.items.filter(isClassifiable)),
+        itemQuestion(lang, sitting.items.filter(isKindOpen)),
         { kind: 'choice', name: 'kind', label: w.kindOfItem, prompt: false, choices },
       ],
       button: { label: w.classify, kind: 'secondary' },
@@ -201,6 +198,6 @@ export const kindForm = declareForm({
   },
   act: async ({ ctx, viewer, lang }, { slug }, { form, once }) => {
     const given = { slug, rank: numberIn(form.text('rank')), kind: kindIn(form.text('kind')), once };
-    return withLaw(await classifyItem(ctx, viewer, given), lang);
+    return withLaw(await classifyItem(ctx, viewer, { ...given, event: 'item.classified' }), lang);
   },
 });

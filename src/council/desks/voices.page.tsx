@@ -7,11 +7,11 @@ import type { VoicesPanel } from '../attendance/proxies.component.tsx';
 import { ProxiesPanel } from '../attendance/proxies.component.tsx';
 import { acceptRepeat } from '../core/form.rules.ts';
 import { Panel } from '../core/panel.component.tsx';
+import { itemKindWords } from '../law/item-kind.messages.ts';
 import type { Choice } from '../law/outcome.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import { currentItem } from '../model/sitting.rules.ts';
-import { itemKindWords } from '../sittings/desk.messages.ts';
-import type { ClassifiableKind } from '../sittings/item.rules.ts';
+import { isKindOpen } from '../sittings/item.rules.ts';
 import { namedSittingOf } from '../sittings/names.page.ts';
 import { addressOf, rankOf, submissionOf } from '../sittings/request.page.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
@@ -20,7 +20,7 @@ import { closeVote, enterCount } from '../votes/close.actions.ts';
 import { chairChoiceOf, chairForm } from './chair-form.page.tsx';
 import { answerAct, deskPage, showSecretariat } from './desks.page.tsx';
 import { countIn } from './form-reading.page.ts';
-import { interestForm, isClassifiable, kindForm, proxyForm, requestForm } from './voices-forms.page.tsx';
+import { interestForm, kindForm, proxyForm, requestForm } from './voices-forms.page.tsx';
 
 /** GET /conseil/seances/:slug/pouvoirs: the secretariat notes who votes for whom, who takes no part, who asks, who chairs. */
 export const showVoices: Screen = (visit) => drawVoices(visit, [], 200);
@@ -102,11 +102,10 @@ function choiceIn(text: string): Choice | null {
   return text === 'for' || text === 'against' || text === 'abstain' ? text : null;
 }
 
-/** What each item decides, where the law votes it otherwise; said before it opens. */
+/** What each item decides, where the law votes it otherwise. */
 export function ItemKinds({ visit, sitting }: VoicesPanel) {
   const w = inLang(voiceWords, visit.lang);
-  const special = sitting.items.filter((item) => item.kind !== 'deliberation' && item.kind !== 'nomination');
-  const said = (kind: ClassifiableKind) => itemKindWords[kind][visit.lang];
+  const special = sitting.items.filter((item) => item.kind !== 'deliberation');
   return (
     <Panel id="kinds" title={w.kinds}>
       <p>{w.kindsLead}</p>
@@ -115,11 +114,11 @@ export function ItemKinds({ visit, sitting }: VoicesPanel) {
           <li key={item.id}>
             {w.item} {item.rank}
             {visit.lang === 'fr' ? '\u00a0: ' : ': '}
-            {item.kind !== 'nomination' && said(item.kind)}.
+            {itemKindWords[item.kind][visit.lang]}.
           </li>
         ))}
       </ul>
-      {sitting.items.some(isClassifiable) && <kindForm.Form visit={visit} thing={sitting} />}
+      {sitting.items.some(isKindOpen) && <kindForm.Form visit={visit} thing={sitting} />}
     </Panel>
   );
 }

@@ -1,5 +1,7 @@
+import { decidesNothing } from '../law/item-kind.rules.ts';
 import type { OutcomeName } from '../law/outcome.rules.ts';
 import type { ItemState } from '../model/item-state.rules.ts';
+import { fillsPost } from '../model/nomination-round.rules.ts';
 import { deliberationSlugOf, type ItemNow, type SittingNow } from '../model/sitting.rules.ts';
 
 /** What became of an item that the council examined. */
@@ -26,7 +28,8 @@ export interface ExaminedList {
  */
 export function examinedList(sitting: Pick<SittingNow, 'state' | 'items'>): ExaminedList | null {
   if (sitting.state !== 'closed') return null;
-  const lines = sitting.items.flatMap((item): ExaminedLine[] => {
+  const items = sitting.items.filter((item) => !decidesNothing(item.kind));
+  const lines = items.flatMap((item): ExaminedLine[] => {
     const fate = fateOf(item);
     if (fate === null) return [];
     const slug = deliberationSlugOf(item);
@@ -35,13 +38,14 @@ export function examinedList(sitting: Pick<SittingNow, 'state' | 'items'>): Exam
   const examined = new Set(lines.map((line) => line.rank));
   return {
     lines,
-    notReached: sitting.items.map((item) => item.rank).filter((rank) => !examined.has(rank)),
+    notReached: items.map((item) => item.rank).filter((rank) => !examined.has(rank)),
   };
 }
 
 function fateOf(item: Pick<ItemNow, 'state' | 'votes'>): Examined | null {
   switch (item.state) {
     case 'voted': {
+      if (item.votes.some(fillsPost)) return 'appointed';
       const outcome = item.votes.findLast((vote) => vote.proclamation !== null)?.proclamation?.outcome;
       // A round that elects nobody does not end its item: it is no fate.
       return outcome === undefined || outcome === 'not_appointed' ? null : outcome;

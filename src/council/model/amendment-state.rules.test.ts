@@ -97,6 +97,11 @@ test('a text waits until each of its amendments is voted or withdrawn', () => {
       SITTING_NOT_OPEN: 'clear',
       QUORUM_NOT_REACHED: 'clear',
       NOMINATION_NOT_NOTED: 'clear',
+      POSTS_REMAIN: 'clear',
+      POST_FILLED: 'clear',
+      NO_POST_FILLED: 'clear',
+      ELECTION_BY_CANDIDATE: 'clear',
+      ITEM_DECIDES_NOTHING: 'clear',
       ITEM_NEEDS_VOTE: 'clear',
       ...checks,
     });

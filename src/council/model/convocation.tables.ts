@@ -1,5 +1,6 @@
 import type { Defaulted } from '#kit/db/defaulted.ts';
 import type { ItemNature } from '../law/dated-law.rules.ts';
+import type { ItemKind } from '../law/item-kind.rules.ts';
 import type { NoticeType, ProfileName } from '../law/profile.rules.ts';
 import type { CouncilTables } from './sitting.tables.ts';
 
@@ -31,6 +32,9 @@ export type ConvocationTables = CouncilTables & {
     subject: string | null;
     matter_code: string | null;
     carried_from: string | null;
+    kind: Defaulted<ItemKind>;
+    post: Defaulted<string | null>;
+    posts: Defaulted<number>;
     nature: Defaulted<ItemNature | null>;
     budget_sent_on: Defaulted<string | null>;
   };

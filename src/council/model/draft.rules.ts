@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { ItemNature } from '../law/dated-law.rules.ts';
+import { type ItemNature, needsNote } from '../law/dated-law.rules.ts';
+import { decidesNothing, type ItemKind } from '../law/item-kind.rules.ts';
 import type { NoticeType, ProfileName } from '../law/profile.rules.ts';
 import type { SittingState } from './sitting-state.rules.ts';
 
@@ -30,6 +31,11 @@ export interface DraftItem {
   /** `module/thing/<id>` */
   readonly subject: string | null;
   readonly matterCode: string | null;
+  /** A deliberation unless said. The initial budget is a deliberation with that `nature`. */
+  readonly kind?: ItemKind;
+  /** What an election or an appointment fills, and how many of them. */
+  readonly post?: string | null;
+  readonly posts?: number;
   readonly nature?: ItemNature | null;
   /** The day the draft budget was sent, when that was before the convocation. */
   readonly budgetSentOn?: string | null;
@@ -65,6 +71,12 @@ export interface Draft {
 /** The note in force: the last version. */
 export function noteOf(item: Pick<DraftItem, 'notes'>): NoteVersion | null {
   return item.notes.at(-1) ?? null;
+}
+
+/** The explanatory note is owed only for what the council decides (L2121-12 CGCT). */
+export function lacksNote(item: DraftItem, profile: ProfileName): boolean {
+  if (noteOf(item) !== null || decidesNothing(item.kind ?? 'deliberation')) return false;
+  return needsNote(profile, item.nature ?? null);
 }
 
 export interface PlannedSpeech {

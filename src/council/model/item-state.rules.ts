@@ -7,6 +7,10 @@ export type NominationGuard =
   | 'CANDIDACY_NOT_SINGLE'
   | 'NOBODY_ELECTED'
   | 'ROUND_ELECTS'
+  | 'POSTS_REMAIN'
+  | 'POST_FILLED'
+  | 'NO_POST_FILLED'
+  | 'ELECTION_BY_CANDIDATE'
   | 'BIRTH_DATE_UNKNOWN'
   | 'VIDEO_ITEM_EXCLUDED';
 
@@ -28,6 +32,7 @@ export type ItemEvent =
   | 'proclaim'
   | 'proclaim_round'
   | 'appoint'
+  | 'leave_vacant'
   | 'take_note'
   | 'withdraw'
   | 'postpone';
@@ -39,6 +44,7 @@ export type ItemGuard =
   | 'QUORUM_NOT_REACHED'
   | 'CHAIR_NOT_ELECTED'
   | 'ITEM_NEEDS_VOTE'
+  | 'ITEM_DECIDES_NOTHING'
   | 'BALLOT_NOT_CLOSED'
   | 'BALLOT_NOT_ANNULLED'
   | AmendmentGuard
@@ -52,7 +58,7 @@ const desk = ['council_president', 'council_secretariat'] as const;
  * The life of an item on the agenda. The quorum is judged when it is put under discussion, not at the vote
  * (L2121-17 CGCT; CE Ass., 11 December 1987, n° 77054): opening takes the snapshot, and reopening takes another
  * where the first was wrong. The chair proclaims (L2121-16), or the clerk records it; « prend acte » is no vote. A round of a nomination that
- * elects nobody goes back to the discussion; a single candidacy takes effect without a ballot (L2121-21).
+ * elects nobody, or leaves posts to fill, goes back to the discussion; a single candidacy takes effect without a ballot (L2121-21).
  */
 export const itemStates: StateTable<ItemState, ItemEvent, ItemGuard> = {
   initial: 'scheduled',
@@ -74,6 +80,7 @@ export const itemStates: StateTable<ItemState, ItemEvent, ItemGuard> = {
     proclaim: { fr: 'proclamer le résultat', en: 'announce the result' },
     proclaim_round: { fr: 'proclamer le résultat du tour', en: 'announce the result of the round' },
     appoint: { fr: 'donner lecture de la nomination', en: 'read out the appointment' },
+    leave_vacant: { fr: 'reporter les postes restants', en: 'postpone the remaining posts' },
     take_note: { fr: 'prendre acte', en: 'take note' },
     withdraw: { fr: 'retirer le point', en: 'withdraw the item' },
     postpone: { fr: 'reporter le point', en: 'postpone the item' },
@@ -105,7 +112,13 @@ export const itemStates: StateTable<ItemState, ItemEvent, ItemGuard> = {
       to: 'voting',
       who: desk,
       // Amendments are voted before the text; their order is a matter of the internal rules.
-      guards: ['SITTING_NOT_OPEN', 'AMENDMENT_PENDING', 'NOMINATION_NEEDS_TWO'],
+      guards: [
+        'SITTING_NOT_OPEN',
+        'AMENDMENT_PENDING',
+        'NOMINATION_NEEDS_TWO',
+        'ITEM_DECIDES_NOTHING',
+        'CHAIR_NOT_ELECTED',
+      ],
     },
     {
       from: ['voting'],
@@ -119,7 +132,14 @@ export const itemStates: StateTable<ItemState, ItemEvent, ItemGuard> = {
       event: 'proclaim',
       to: 'voted',
       who: desk,
-      guards: ['SITTING_NOT_OPEN', 'BALLOT_NOT_CLOSED', 'BIRTH_DATE_UNKNOWN', 'NOBODY_ELECTED'],
+      guards: [
+        'SITTING_NOT_OPEN',
+        'BALLOT_NOT_CLOSED',
+        'BIRTH_DATE_UNKNOWN',
+        'NOBODY_ELECTED',
+        'POSTS_REMAIN',
+        'ELECTION_BY_CANDIDATE',
+      ],
     },
     {
       from: ['voting'],
@@ -147,14 +167,15 @@ export const itemStates: StateTable<ItemState, ItemEvent, ItemGuard> = {
       event: 'withdraw',
       to: 'withdrawn',
       who: desk,
-      guards: ['AMENDMENT_VOTING'],
+      guards: ['AMENDMENT_VOTING', 'POST_FILLED'],
     },
     {
       from: ['scheduled', 'under_discussion'],
       event: 'postpone',
       to: 'postponed',
       who: desk,
-      guards: ['AMENDMENT_VOTING'],
+      guards: ['AMENDMENT_VOTING', 'POST_FILLED'],
     },
+    { from: ['under_discussion'], event: 'leave_vacant', to: 'voted', who: desk, guards: ['NO_POST_FILLED'] },
   ],
 };

@@ -1,7 +1,15 @@
+import type { Said } from '#kit/base/i18n.ts';
 import type { PlainDate } from '#kit/dates/calendar.ts';
+import { requiresBallot } from '../law/item-kind.rules.ts';
 import type { NominationAnswer } from '../law/nomination.rules.ts';
 import { nominationOf } from '../law/nomination.rules.ts';
-import type { ItemNow, VoteNow } from './sitting.rules.ts';
+import {
+  type CandidacyNow,
+  type ItemNow,
+  type NominationNow,
+  standing,
+  type VoteNow,
+} from './sitting.rules.ts';
 
 export interface RoundCandidate {
   readonly id: string;
@@ -39,9 +47,52 @@ export function roundAnswer(round: number, candidates: readonly RoundCandidate[]
   return answer;
 }
 
-/** The round that the next ballot of an item is: one more than the rounds proclaimed. */
-export function nextRound(item: Pick<ItemNow, 'votes'>): number {
-  return item.votes.filter((vote) => vote.state === 'proclaimed').length + 1;
+/** The round that the next ballot of an item is: one more than the rounds proclaimed since a post was last filled. */
+export function nextRound({ votes }: Pick<ItemNow, 'votes'>): number {
+  const since = votes.slice(votes.findLastIndex(fillsPost) + 1);
+  return since.filter((vote) => vote.state === 'proclaimed').length + 1;
+}
+
+export function fillsPost(vote: Pick<VoteNow, 'proclamation'>): boolean {
+  return vote.proclamation?.outcome === 'appointed';
+}
+
+/** Posts are filled one after the other: the one that this ballot is for, or the next ballot. From 1. */
+export function postNumberOf({ votes }: Pick<ItemNow, 'votes'>, vote?: Pick<VoteNow, 'number'>): number {
+  return votes.filter((one) => fillsPost(one) && (!vote || one.number < vote.number)).length + 1;
+}
+
+/** « Vice-président (poste 2 sur 3) ». Null for a single post that has no name. */
+export function postName(
+  { post, posts }: Pick<NominationNow, 'post' | 'posts'>,
+  number: number,
+): Said | null {
+  if (posts === 1) return post === null ? null : { fr: post, en: post };
+  if (post === null) return { fr: `Poste ${number} sur ${posts}`, en: `Post ${number} of ${posts}` };
+  return { fr: `${post} (poste ${number} sur ${posts})`, en: `${post} (post ${number} of ${posts})` };
+}
+
+/** The candidacies elected by the rounds proclaimed so far, in the order of the posts. */
+export function electedIds(item: Pick<ItemNow, 'votes' | 'nomination'>): string[] {
+  return item.votes.filter(fillsPost).flatMap((vote) => answerOf(item, vote)?.elected ?? []);
+}
+
+/** Who stands for the next post: neither withdrawn nor elected already. */
+export function running(item: Pick<ItemNow, 'votes' | 'nomination'>): readonly CandidacyNow[] {
+  const elected = electedIds(item);
+  return standing(item.nomination).filter((one) => !elected.includes(one.id));
+}
+
+/** With no more candidates than posts, an appointment takes effect without a ballot (L2121-21 CGCT). */
+export function isUncontested(item: Pick<ItemNow, 'kind' | 'votes' | 'nomination'>): boolean {
+  const { nomination } = item;
+  if (!nomination || requiresBallot(item.kind) || hasProclaimedRound(item)) return false;
+  const candidates = standing(nomination).length;
+  return candidates > 0 && candidates <= nomination.posts;
+}
+
+export function hasProclaimedRound({ votes }: Pick<ItemNow, 'votes'>): boolean {
+  return votes.some((vote) => vote.state === 'proclaimed');
 }
 
 /** The round that this ballot was: annulled ones are none. */

@@ -13,7 +13,14 @@ type Text = Said & { readonly article: string };
 
 export type NominationRefusal =
   | 'POST_MISSING'
-  | 'KIND_AFTER_OPENING'
+  | 'POSTS_INVALID'
+  | 'ONE_PRESIDENT'
+  | 'DEPUTIES_BY_LIST'
+  | 'KIND_AFTER_VOTE'
+  | 'KIND_WITH_AMENDMENTS'
+  | 'CANDIDATE_ELECTED'
+  | 'BIRTH_DATE_USED'
+  | 'ROUND_CHANGED'
   | 'NOT_A_NOMINATION'
   | 'CANDIDATE_NAME_MISSING'
   | 'CANDIDATE_ALREADY_NOTED'
@@ -41,7 +48,14 @@ export const secrecyArticle: Text = {
 /** The article behind each; null where no text of the law is at stake. */
 export const nominationArticles: Readonly<Record<NominationRefusal, Text | null>> = {
   POST_MISSING: null,
-  KIND_AFTER_OPENING: nominationArticle,
+  POSTS_INVALID: null,
+  ONE_PRESIDENT: null,
+  DEPUTIES_BY_LIST: null,
+  KIND_AFTER_VOTE: null,
+  KIND_WITH_AMENDMENTS: null,
+  CANDIDATE_ELECTED: null,
+  BIRTH_DATE_USED: null,
+  ROUND_CHANGED: null,
   NOT_A_NOMINATION: null,
   CANDIDATE_NAME_MISSING: null,
   CANDIDATE_ALREADY_NOTED: null,
@@ -57,7 +71,7 @@ export const nominationArticles: Readonly<Record<NominationRefusal, Text | null>
 };
 
 export const nominationConstraints = {
-  item_kind_before_opening: { code: 'KIND_AFTER_OPENING' },
+  item_kind_before_vote: { code: 'KIND_AFTER_VOTE' },
   nomination_once: { code: 'ALREADY_DONE' },
   candidacy_rank: { code: 'ALREADY_DONE' },
   candidacy_name_once: { code: 'CANDIDATE_ALREADY_NOTED' },
@@ -174,6 +188,20 @@ const articles: Readonly<Record<CouncilRefusal, Article>> = {
   CANDIDACY_NOT_SINGLE: nominationArticle,
   NOBODY_ELECTED: nominationArticle,
   ROUND_ELECTS: nominationArticle,
+  POSTS_REMAIN: nominationArticle,
+  POST_FILLED: nominationArticle,
+  NO_POST_FILLED: nominationArticle,
+  ELECTION_BY_CANDIDATE: nominationArticle,
+  ELECTION_SECRET: {
+    article: 'L2122-7, L5211-2 CGCT',
+    fr: 'le maire, le président et les membres du bureau sont élus au scrutin secret',
+    en: 'the mayor, the president and the executive committee are elected by secret ballot',
+  },
+  ITEM_DECIDES_NOTHING: {
+    article: 'L2121-10 CGCT',
+    fr: 'la convocation indique les questions sur lesquelles le conseil délibère',
+    en: 'the meeting notice lists the matters that the council decides',
+  },
   BIRTH_DATE_UNKNOWN: nominationArticle,
   COLLEGES_BY_NAME: {
     article: 'loi du 1er juillet 1901 ; statuts [I]',

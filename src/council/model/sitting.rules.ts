@@ -3,10 +3,10 @@ import type { PlainDate } from '#kit/dates/calendar.ts';
 import type { BallotMode, SecrecyReading } from '../law/ballot-mode.rules.ts';
 import type { BallotState } from '../law/ballot-state.rules.ts';
 import type { Exemption } from '../law/dated-law.rules.ts';
+import type { ItemKind } from '../law/item-kind.rules.ts';
 import type { NominationReason } from '../law/nomination.rules.ts';
 import type { Choice, OutcomeName, OutcomeReason } from '../law/outcome.rules.ts';
 import type { NoticeType, OpenTo, ProfileName, ProfileRules } from '../law/profile.rules.ts';
-import type { VideoItem } from '../law/video.rules.ts';
 import type { ItemState } from './item-state.rules.ts';
 import type { SittingState } from './sitting-state.rules.ts';
 
@@ -93,6 +93,8 @@ export interface SecrecyDecided {
 export interface NominationNow {
   /** The post to fill, as it was typed; null when nobody has said it. */
   readonly post: string | null;
+  /** How many such posts the item fills. */
+  readonly posts: number;
   /** How many times the post was said. */
   readonly declarations: number;
   /** In the order they were noted, those withdrawn included. */
@@ -328,9 +330,6 @@ export interface InterventionNow {
   }[];
 }
 
-/** What is decided, where the law votes it otherwise than a deliberation. */
-export type ItemKind = VideoItem | 'accounts' | 'nomination';
-
 export interface ItemNow {
   readonly id: string;
   readonly rank: number;
@@ -339,7 +338,7 @@ export interface ItemNow {
   readonly subject: string | null;
   readonly rapporteur: string | null;
   readonly kind: ItemKind;
-  /** What a nomination fills, and who stands; null for an item of any other kind. */
+  /** What an election or an appointment fills, and who stands; null for an item of any other kind. */
   readonly nomination: NominationNow | null;
   /** The president's seat: whoever chairs unless the council elected, or the absence asked for, somebody else. */
   readonly presidentSeatId: string | null;

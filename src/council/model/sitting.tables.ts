@@ -5,17 +5,18 @@ import type { Jsonb } from '#kit/db/parameters.ts';
 import type { BallotMode } from '../law/ballot-mode.rules.ts';
 import type { BallotState } from '../law/ballot-state.rules.ts';
 import type { Exemption } from '../law/dated-law.rules.ts';
+import type { ItemKind } from '../law/item-kind.rules.ts';
 import type { Choice } from '../law/outcome.rules.ts';
 import type { OpenTo, ProfileName } from '../law/profile.rules.ts';
 import type { PlannedItem } from './draft.rules.ts';
 import type { ItemState } from './item-state.rules.ts';
-import type { Counted, ItemKind, OrdinaryCount, ProclamationNow } from './sitting.rules.ts';
+import type { Counted, OrdinaryCount, ProclamationNow } from './sitting.rules.ts';
 import type { SittingState } from './sitting-state.rules.ts';
 import type { SubstituteEnding } from './substitute.rules.ts';
 
 /** The tables of migration 0057: nominations and who stands. Civil days are 'YYYY-MM-DD'. */
 export type NominationTables = {
-  'council.nomination': { item_id: string; rank: number; post: string | null; at: Date };
+  'council.nomination': { item_id: string; rank: number; post: string | null; posts: number; at: Date };
   'council.candidacy': {
     id: string;
     item_id: string;

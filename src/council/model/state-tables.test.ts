@@ -35,6 +35,7 @@ const itemPaths: Readonly<Record<string, ItemState>> = {
   'voting annul_vote': 'under_discussion',
   'voting proclaim': 'voted',
   'voting proclaim_round': 'under_discussion',
+  'under_discussion leave_vacant': 'voted',
   'under_discussion appoint': 'appointed',
 };
 const ballotPaths: Readonly<Record<string, string>> = {
@@ -66,6 +67,11 @@ const itemClear = {
   PARENT_NOT_UNDER_DISCUSSION: 'clear',
   NOMINATION_NEEDS_TWO: 'clear',
   NOMINATION_NOT_NOTED: 'clear',
+  POSTS_REMAIN: 'clear',
+  POST_FILLED: 'clear',
+  NO_POST_FILLED: 'clear',
+  ELECTION_BY_CANDIDATE: 'clear',
+  ITEM_DECIDES_NOTHING: 'clear',
   CANDIDACY_NOT_SINGLE: 'clear',
   NOBODY_ELECTED: 'clear',
   ROUND_ELECTS: 'clear',

@@ -6,7 +6,9 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import { councilPermissions } from '../core/permissions.ts';
 import { secrecyOutcome, secrecyReading } from '../law/ballot-mode.rules.ts';
+import { requiresBallot } from '../law/item-kind.rules.ts';
 import { itemVoices } from '../model/item-voices.rules.ts';
+import { electedIds } from '../model/nomination-round.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
@@ -14,60 +16,6 @@ import { fitsRoom } from '../model/vote-count.rules.ts';
 import { conducts } from '../sittings/conduct.rules.ts';
 import { inSitting, type SittingActed, sittingEvent } from '../sittings/transaction.actions.ts';
 import { type BirthTyped, birthRefusals, candidaciesOpen, candidacyOf } from './candidates.rules.ts';
-
-export interface DeclaredNomination {
-  readonly slug: string;
-  readonly rank: number;
-  /** The post to fill, spaces folded; null: the item is no nomination after all. */
-  readonly post: string | null;
-  readonly once: string;
-}
-
-const longestPost = 200;
-
-/**
- * Says that an item is a nomination, and the post it fills, or takes that back: before it opens, since the ballot depends
- * on it (L2121-21 CGCT; `item_kind_before_opening` holds it). The journal does not repeat the post, which may name people.
- */
-export function declareNomination(
-  ctx: Ctx,
-  viewer: Viewer,
-  given: DeclaredNomination,
-): Promise<SittingActed> {
-  return inSitting(ctx, viewer, given, async (tx, sitting, at) => {
-    const item = sitting.items.find((one) => one.rank === given.rank) ?? null;
-    const refusals = [...declareNominationRefusals(sitting, viewer, item, given.post)];
-    if (refusals.length > 0 || !item) return refuse(...refusals);
-    const db = tx.withTables<CouncilTables>();
-    const kind = given.post === null ? 'deliberation' : 'nomination';
-    await db.updateTable('council.item').set({ kind }).where('id', '=', item.id).execute();
-    const { last } = await db
-      .selectFrom('council.nomination')
-      .select(({ fn }) => fn.max('rank').as('last'))
-      .where('item_id', '=', item.id)
-      .executeTakeFirstOrThrow();
-    await db
-      .insertInto('council.nomination')
-      .values({ item_id: item.id, rank: (last ?? 0) + 1, post: given.post, at })
-      .execute();
-    const event = given.post === null ? 'nomination.revoked' : 'nomination.declared';
-    return ok([sittingEvent(sitting, event, { item: item.rank })]);
-  });
-}
-
-function* declareNominationRefusals(
-  sitting: SittingNow,
-  viewer: Viewer,
-  item: ItemNow | null,
-  post: string | null,
-): Generator<Refused> {
-  if (!may(viewer, councilPermissions, 'presence.note', sitting.assembly.organisationId))
-    yield { code: 'ROLE_NOT_ALLOWED' };
-  if (!item) yield { code: 'ITEM_UNKNOWN' };
-  else if (item.state !== 'scheduled') yield { code: 'KIND_AFTER_OPENING' };
-  else if (post === null && !item.nomination) yield { code: 'NOT_A_NOMINATION' };
-  if (post !== null && (post === '' || post.length > longestPost)) yield { code: 'POST_MISSING' };
-}
 
 export interface MovedCandidacy {
   readonly slug: string;
@@ -84,6 +32,7 @@ export function moveCandidacy(ctx: Ctx, viewer: Viewer, given: MovedCandidacy): 
     if (!may(viewer, councilPermissions, 'presence.note', sitting.assembly.organisationId))
       refusals.push({ code: 'ROLE_NOT_ALLOWED' });
     if (!candidaciesOpen(item)) refusals.push({ code: 'CANDIDACIES_NOT_NOW' });
+    if (electedIds(item).includes(candidacy.id)) refusals.push({ code: 'CANDIDATE_ELECTED' });
     const wanted = given.to === 'withdrawn' ? 'withdrawn' : 'standing';
     if (candidacy.state === wanted) refusals.push({ code: 'CANDIDACY_STEP_NOT_NOW' });
     if (refusals.length > 0) return refuse(...refusals);
@@ -117,6 +66,12 @@ export function noteBirth(ctx: Ctx, viewer: Viewer, given: NotedBirth): Promise<
       refusals.unshift({ code: 'ROLE_NOT_ALLOWED' });
     if (item.state !== 'scheduled' && item.state !== 'under_discussion' && item.state !== 'voting')
       refusals.push({ code: 'CANDIDACIES_NOT_NOW' });
+    const ties = item.votes.filter((vote) => vote.proclamation?.reason === 'eldest');
+    if (
+      candidacy.born !== null &&
+      ties.some((vote) => vote.candidates.some((one) => one.id === candidacy.id))
+    )
+      refusals.push({ code: 'BIRTH_DATE_USED' });
     if (born.kind === 'unknown') refusals.push({ code: 'BIRTH_DATE_INVALID' });
     if (refusals.length > 0 || born.kind !== 'known') return refuse(...refusals);
     await tx
@@ -128,45 +83,60 @@ export function noteBirth(ctx: Ctx, viewer: Viewer, given: NotedBirth): Promise<
   });
 }
 
-export interface NotedCandidacy {
-  readonly slug: string;
-  readonly rank: number;
+export interface NewCandidacy {
   /** As it will be read out, spaces folded. */
   readonly name: string;
   /** The seat of a candidate who is a member; null for another person; 0 is no seat. */
   readonly seat: number | null;
   /** `unknown`: left blank, and asked for only if a tie needs it. */
   readonly born: BirthTyped;
+}
+
+export interface NotedCandidacies {
+  readonly slug: string;
+  readonly rank: number;
+  readonly candidacies: readonly NewCandidacy[];
   readonly once: string;
 }
 
 const longestName = 120;
 
 /**
- * Notes who stands for a post, before the vote or between two rounds (L2121-21 CGCT). A name stands once per post:
- * `candidacy_name_once`. The journal names the candidacy by its id, and the seat if any.
+ * Notes who stands for a post, before the vote or between two rounds (L2121-21 CGCT). A name stands once per item:
+ * `candidacy_name_once`. The journal names each candidacy by its id, and the seat if any.
  */
-export function noteCandidacy(ctx: Ctx, viewer: Viewer, given: NotedCandidacy): Promise<SittingActed> {
+export function noteCandidacies(ctx: Ctx, viewer: Viewer, given: NotedCandidacies): Promise<SittingActed> {
   return inSitting(ctx, viewer, given, async (tx, sitting, at) => {
     const item = sitting.items.find((one) => one.rank === given.rank) ?? null;
-    const seat = sitting.seats.find((one) => one.number === given.seat) ?? null;
-    const refusals = [...noteCandidacyRefusals(sitting, viewer, item, given, civilDay(at))];
-    if (given.seat !== null && !seat) refusals.push({ code: 'SEAT_UNKNOWN' });
+    const raised = [...noteCandidacyRefusals(sitting, viewer, item, given, civilDay(at))];
+    const refusals = [...new Map(raised.map((one) => [one.code, one])).values()];
     if (refusals.length > 0 || !item?.nomination) return refuse(...refusals);
-    const id = newId(at);
     const db = tx.withTables<CouncilTables>();
-    const rank = item.nomination.candidacies.length + 1;
+    const first = item.nomination.candidacies.length + 1;
+    const seatIds = new Map(sitting.seats.map((seat) => [seat.number, seat.id]));
+    const noted = given.candidacies.map((one) => ({ ...one, id: newId(at) }));
     await db
       .insertInto('council.candidacy')
-      .values({ id, item_id: item.id, rank, name: given.name, seat_id: seat?.id ?? null, noted_at: at })
+      .values(
+        noted.map(({ id, name, seat }, index) => ({
+          id,
+          item_id: item.id,
+          rank: first + index,
+          name,
+          seat_id: seatIds.get(seat ?? 0) ?? null,
+          noted_at: at,
+        })),
+      )
       .execute();
-    if (given.born.kind === 'known')
-      await db
-        .insertInto('council.candidate_birth')
-        .values({ candidacy_id: id, number: 1, born: given.born.day, at })
-        .execute();
-    const data = { item: item.rank, candidacy: id, ...(seat && { seat: seat.number }) };
-    return ok([sittingEvent(sitting, 'candidacy.noted', data)]);
+    const births = noted.flatMap(({ id, born }) =>
+      born.kind === 'known' ? [{ candidacy_id: id, number: 1, born: born.day, at }] : [],
+    );
+    if (births.length > 0) await db.insertInto('council.candidate_birth').values(births).execute();
+    return ok(
+      noted.map(({ id, seat }) =>
+        sittingEvent(sitting, 'candidacy.noted', { item: item.rank, candidacy: id, ...(seat && { seat }) }),
+      ),
+    );
   });
 }
 
@@ -174,7 +144,7 @@ function* noteCandidacyRefusals(
   sitting: SittingNow,
   viewer: Viewer,
   item: ItemNow | null,
-  given: NotedCandidacy,
+  given: NotedCandidacies,
   today: string,
 ): Generator<Refused> {
   if (!may(viewer, councilPermissions, 'presence.note', sitting.assembly.organisationId))
@@ -182,8 +152,12 @@ function* noteCandidacyRefusals(
   if (!item) yield { code: 'ITEM_UNKNOWN' };
   else if (!item.nomination) yield { code: 'NOT_A_NOMINATION' };
   else if (!candidaciesOpen(item)) yield { code: 'CANDIDACIES_NOT_NOW' };
-  if (given.name === '' || given.name.length > longestName) yield { code: 'CANDIDATE_NAME_MISSING' };
-  yield* birthRefusals(given.born, today);
+  const numbers = new Set(sitting.seats.map((seat) => seat.number));
+  for (const { name, seat, born } of given.candidacies) {
+    if (name === '' || name.length > longestName) yield { code: 'CANDIDATE_NAME_MISSING' };
+    yield* birthRefusals(born, today);
+    if (seat !== null && !numbers.has(seat)) yield { code: 'SEAT_UNKNOWN' };
+  }
 }
 
 export interface DecidedSecrecy {
@@ -238,6 +212,7 @@ function* decideSecrecyRefusals(
   if (!conducts(sitting, viewer)) yield { code: 'ROLE_NOT_ALLOWED' };
   if (!item.nomination) yield { code: 'NOT_A_NOMINATION' };
   else if (item.state !== 'under_discussion' || sitting.state !== 'opened') yield { code: 'SECRECY_NOT_NOW' };
+  if (requiresBallot(item.kind)) yield { code: 'ELECTION_SECRET' };
   if (given.noText === 'unchecked') yield { code: 'SECRECY_TEXT_UNCHECKED' };
   const { against, abstain } = given;
   if (against === null || abstain === null) yield { code: 'COUNTS_INVALID' };

@@ -5,34 +5,52 @@ import { isFeminine } from './proclamation.rules.ts';
 export const nominationWords = {
   title: { fr: 'Nominations et candidatures', en: 'Appointments and candidates' },
   lead: {
-    fr: 'Indiquez les points qui sont des nominations, les postes à pourvoir et les candidats. Le vote est secret. Un candidat unique est nommé sans scrutin (L2121-21 CGCT).',
-    en: 'Mark items as appointments, then enter the posts and candidates. Voting is secret. A sole candidate is appointed without a ballot (L2121-21 CGCT).',
+    fr: 'Saisissez les postes et les candidats de chaque élection ou nomination. La nature du point fixe le mode de scrutin.',
+    en: 'Enter the posts and candidates of each election or appointment. The item’s type sets the voting method.',
   },
   declareTitle: { fr: 'Définir un point comme nomination', en: 'Mark an item as an appointment' },
   declareHint: {
-    fr: 'À faire avant l’ouverture du point, car le mode de scrutin en dépend.',
-    en: 'Do this before opening the item, as it sets the voting method.',
+    fr: 'Si l’ordre du jour ne l’indique pas déjà. C’est possible jusqu’au vote du point.',
+    en: 'If the agenda does not already say so. You can do this until the item is voted on.',
   },
   noneToDeclare: {
-    fr: 'Tous les points sont déjà ouverts ou définis comme nominations.',
-    en: 'All items are already open or marked as appointments.',
+    fr: 'Tous les points sont déjà votés ou définis comme nominations.',
+    en: 'All items have been voted on or are already marked as appointments.',
   },
-  post: { fr: 'Poste à pourvoir', en: 'Post to fill' },
-  postHint: {
-    fr: 'Tel qu’il sera lu, par exemple « Délégué au syndicat (fictif) ».',
-    en: 'As it will be read out, for instance “Delegate to the joint authority (fictitious)”.',
+  postName: { fr: 'Intitulé du poste', en: 'Name of the post' },
+  change: { fr: 'Modifier la nature ou les postes', en: 'Change the type or the posts' },
+  savePosts: { fr: 'Enregistrer', en: 'Save' },
+  addSeveral: { fr: 'Ajouter plusieurs membres', en: 'Add several members' },
+  addTicked: { fr: 'Ajouter les membres cochés', en: 'Add the ticked members' },
+  enterCandidates: { fr: 'Saisir les candidats', en: 'Enter the candidates' },
+  postCount: { fr: (posts: number) => ` (${posts} postes)`, en: (posts: number) => ` (${posts} posts)` },
+  nextPost: {
+    fr: (number: number, posts: number) => `Scrutin pour le poste ${number} sur ${posts}.`,
+    en: (number: number, posts: number) => `Ballot for post ${number} of ${posts}.`,
   },
+  alreadyElected: {
+    fr: (names: string) => `Postes déjà pourvus : ${names}.`,
+    en: (names: string) => `Already elected: ${names}.`,
+  },
+  emptyCount: {
+    fr: 'Laissez vide la case d’une personne qui n’est pas candidate à ce poste et n’a pas de voix.',
+    en: 'Leave the box empty for anyone who is not standing for this post and has no votes.',
+  },
+  rounds: { fr: 'Tours de scrutin', en: 'Rounds of voting' },
   declare: { fr: 'Définir comme nomination', en: 'Mark as an appointment' },
   revoke: { fr: 'Ne plus définir comme nomination', en: 'Stop treating as an appointment' },
   ofItem: { fr: (rank: number) => ` (point ${rank})`, en: (rank: number) => ` (item ${rank})` },
   postSaid: { fr: (post: string) => `Poste : ${post}`, en: (post: string) => `Post: ${post}` },
-  postUnknown: { fr: 'Poste non connu', en: 'Post not known' },
   candidates: { fr: 'Candidats', en: 'Candidates' },
   candidate: { fr: 'Candidat', en: 'Candidate' },
   noCandidate: { fr: 'Aucune candidature pour l’instant.', en: 'No candidates yet.' },
   oneCandidate: {
     fr: 'Une seule candidature : pas de scrutin. La nomination prend effet quand le président en donne lecture (L2121-21 CGCT).',
     en: 'There is only one candidate, so no ballot is needed. The appointment takes effect when the chair reads it out (L2121-21 CGCT).',
+  },
+  oneCandidateEach: {
+    fr: 'Une seule candidature par poste : les nominations prennent effet sans scrutin quand le président en donne lecture (L2121-21 CGCT).',
+    en: 'There is only one candidate for each post, so the appointments take effect without a ballot when the chair reads them out (L2121-21 CGCT).',
   },
   name: { fr: 'Nom du candidat', en: 'Candidate’s name' },
   nameHint: {
@@ -80,12 +98,14 @@ export const nominationWords = {
     en: (round: number) => `Round ${round}`,
   },
   ruleAbsolute: {
-    fr: 'Majorité absolue des suffrages exprimés ; les votes blancs ne sont pas comptés (L2121-21 CGCT).',
-    en: 'Absolute majority of the votes cast; blank votes are not counted (L2121-21 CGCT).',
+    fr: (article: string) =>
+      `Majorité absolue des suffrages exprimés ; les votes blancs ne sont pas comptés (${article}).`,
+    en: (article: string) => `Absolute majority of the votes cast; blank votes are not counted (${article}).`,
   },
   ruleRelative: {
-    fr: 'Majorité relative ; à égalité, le plus âgé est élu (L2121-21 CGCT).',
-    en: 'The candidate with the most votes is elected. In a tie, the oldest candidate is elected (L2121-21 CGCT).',
+    fr: (article: string) => `Majorité relative ; à égalité, le plus âgé est élu (${article}).`,
+    en: (article: string) =>
+      `The candidate with the most votes is elected. In a tie, the oldest candidate is elected (${article}).`,
   },
   beyondThird: {
     fr: 'Aucun texte ne prévoit de tour après le troisième : la règle du troisième tour s’applique (interprétation de Totem).',
@@ -96,20 +116,19 @@ export const nominationWords = {
     en: 'Only one candidate is left, but a vote is still needed: the law waives the ballot only if there was a single candidate from the start (Totem’s interpretation).',
   },
   votes: { fr: 'Voix', en: 'Votes' },
-  cast: { fr: 'Suffrages exprimés', en: 'Votes cast' },
-  needed: { fr: 'Majorité absolue', en: 'Absolute majority' },
   noCast: { fr: 'aucun suffrage exprimé', en: 'no vote cast' },
   blanks: { fr: 'Blancs', en: 'Blank' },
   nulls: { fr: 'Nuls', en: 'Spoilt' },
   abstentions: { fr: 'Abstentions', en: 'Abstentions' },
-  notTakingPart: { fr: 'Ne prennent pas part', en: 'Not taking part' },
   elected: {
     fr: (name: string) => (isFeminine(name) ? 'Élue' : 'Élu'),
     en: (_name: string) => 'Elected',
   },
   roundResult: {
-    fr: (rank: number, round: number) => `Point ${rank}, ${round === 1 ? '1er' : `${round}e`} tour`,
-    en: (rank: number, round: number) => `Item ${rank}, round ${round}`,
+    fr: (rank: number, round: number, post: number | null) =>
+      `Point ${rank}, ${post === null ? '' : `poste ${post}, `}${round === 1 ? '1er' : `${round}e`} tour`,
+    en: (rank: number, round: number, post: number | null) =>
+      `Item ${rank}, ${post === null ? '' : `post ${post}, `}round ${round}`,
   },
   proposed: {
     fr: (title: string, proposed: string) => `${title} : ${proposed.toLocaleLowerCase('fr')}`,

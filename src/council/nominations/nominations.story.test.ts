@@ -11,6 +11,7 @@ import {
 } from '../../../test/harness/nominations.ts';
 import { rehearsal } from '../../../test/harness/rehearsal.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { refusalWords } from '../sittings/refusals.messages.ts';
 
 // Nominations in three rounds (L2121-21 CGCT): the worked numbers of the law, played by their roles.
 
@@ -208,7 +209,7 @@ story(
 );
 
 story(
-  'said before the item opens, a name once per post, withdrawn and standing again between rounds',
+  'said before the vote, a name once per post, withdrawn and standing again between rounds',
   async (world) => {
     const play = await rehearsal(world);
     await play.arrive(1, 90);
@@ -238,16 +239,13 @@ story(
     await note(play, second);
     await note(play, third);
     await play.press('Ouvrir le point 1');
+    await call(play, 'secret');
     const late = await play.secretariat.post(`${play.base}/nominations`, {
       rank: '1',
       take: 'back',
       once: 'late-take',
     });
-    assert.match(
-      late.text,
-      /Un point ne peut être défini comme nomination qu’avant son ouverture\. L2121-21 CGCT/,
-    );
-    await call(play, 'secret');
+    late.shows(refusalWords.KIND_AFTER_VOTE);
     assert.match(
       (await play.secretariat.get(`${play.base}/nominations`)).text,
       /avant le vote ou entre deux tours/,

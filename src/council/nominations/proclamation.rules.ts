@@ -2,13 +2,13 @@ import type { Said } from '#kit/base/i18n.ts';
 import { assert } from '#kit/base/result.ts';
 import { numberWords } from '../core/number-words.rules.ts';
 import type { NominationReason } from '../law/nomination.rules.ts';
-import { answerOf, roundOf } from '../model/nomination-round.rules.ts';
-import type { ItemNow, NominationOutcome, VoteNow } from '../model/sitting.rules.ts';
+import { answerOf, postName, postNumberOf, roundOf } from '../model/nomination-round.rules.ts';
+import type { ItemNow, NominationNow, NominationOutcome, VoteNow } from '../model/sitting.rules.ts';
 
 /** What a round, or a single candidacy, came to: what is proclaimed. Counts are integers from 0 to 999. */
 export interface NominationResult {
-  /** As it was typed; null when nobody has said it. */
-  readonly post: string | null;
+  /** As it was typed, or with its number among several; null when nobody has said it. */
+  readonly post: string | Said | null;
   readonly round: number;
   readonly reason: NominationReason;
   /** The name, or null when nobody is elected. */
@@ -37,6 +37,48 @@ export function effectProse(post: string | null, name: string): Said {
   return {
     fr: `${head(post, 'fr')}${name}, seule candidature, est nommé${e} sans scrutin, avec effet immédiat, le président en ayant donné lecture`,
     en: `${head(post, 'en')}${name}, the only candidacy, is appointed without a ballot, with immediate effect, the president having read it out`,
+  };
+}
+
+type Posts = Pick<NominationNow, 'post' | 'posts'>;
+
+/** The same for any number of posts. `names` are in the order of the posts. */
+export function uncontestedProse(posts: Posts, names: readonly string[]): Said {
+  const [first = ''] = names;
+  if (posts.posts === 1) return effectProse(posts.post, first);
+  const [is, agreed] = frenchAgreement(names);
+  return {
+    fr: `${head(posts.post, 'fr')}${listed(names, 'fr')} ${is} nommé${agreed} sans scrutin, avec effet immédiat, une seule candidature ayant été déposée par poste et le président en ayant donné lecture${vacancies(posts, names).fr}`,
+    en: `${head(posts.post, 'en')}${listed(names, 'en')} ${names.length > 1 ? 'are' : 'is'} appointed without a ballot, with immediate effect, there being one candidate for each post and the president having read out the names${vacancies(posts, names).en}`,
+  };
+}
+
+/** The result of an item that fills several posts by ballot. The counts are those of its rounds. */
+export function electedProse(posts: Posts, names: readonly string[]): Said {
+  const [is, agreed] = frenchAgreement(names);
+  const isSeveral = names.length > 1;
+  return {
+    fr: `${head(posts.post, 'fr')}${listed(names, 'fr')} ${is} élu${agreed}${isSeveral ? ', dans cet ordre' : ''}${vacancies(posts, names).fr}`,
+    en: `${head(posts.post, 'en')}${listed(names, 'en')} ${isSeveral ? 'are elected, in that order' : 'is elected'}${vacancies(posts, names).en}`,
+  };
+}
+
+function frenchAgreement(names: readonly string[]): readonly [verb: string, ending: string] {
+  const e = names.every(isFeminine) ? 'e' : '';
+  return names.length > 1 ? ['sont', `${e}s`] : ['est', e];
+}
+
+function listed(names: readonly string[], lang: 'fr' | 'en'): string {
+  const last = names.at(-1) ?? '';
+  return names.length > 1 ? `${names.slice(0, -1).join(', ')} ${lang === 'fr' ? 'et' : 'and'} ${last}` : last;
+}
+
+function vacancies({ posts }: Posts, names: readonly string[]): Said {
+  const left = posts - names.length;
+  if (left <= 0) return { fr: '', en: '' };
+  return {
+    fr: ` ; ${numberWords(left, 'masculine')} ${left > 1 ? 'postes restent' : 'poste reste'} à pourvoir`,
+    en: `; ${left} ${left > 1 ? 'posts remain' : 'post remains'} to be filled`,
   };
 }
 
@@ -97,8 +139,10 @@ function feminine(name: string): 'e' | '' {
   return isFeminine(name) ? 'e' : '';
 }
 
-function head(post: string | null, lang: 'fr' | 'en'): string {
-  return post === null ? '' : `${post}${lang === 'fr' ? ' : ' : ': '}`;
+function head(post: string | Said | null, lang: 'fr' | 'en'): string {
+  return post === null
+    ? ''
+    : `${typeof post === 'string' ? post : post[lang]}${lang === 'fr' ? ' : ' : ': '}`;
 }
 
 /** Most votes first; the order of the ballot between equals. */
@@ -171,7 +215,7 @@ export function proposedRound(
     reason: answer.reason,
     elected: answer.elected,
     prose: nominationProse({
-      post: item.nomination?.post ?? null,
+      post: item.nomination && postName(item.nomination, postNumberOf(item, vote)),
       round: roundOf(item, vote),
       reason: answer.reason,
       elected: elected?.name ?? null,

@@ -30,6 +30,7 @@ import { exportWords } from '../exports/messages.ts';
 import { mentionWords } from '../minutes/correction-phrases.rules.ts';
 import { CorrectionsNotice } from '../minutes/corrections.component.tsx';
 import type { Deliberation } from '../model/deliberation.rules.ts';
+import { type ItemNow, itemAt, type SittingNow } from '../model/sitting.rules.ts';
 import { SourceTitle } from '../model/source.component.tsx';
 import { withdrawalWords } from '../past-votes/messages.ts';
 import { outsideVoteId, showOutsideVote } from '../past-votes/outside.page.tsx';
@@ -39,9 +40,22 @@ import type { ActPublicity } from '../publication/publicity.rules.ts';
 import { findPublicity, readPublishedExtract } from '../publication/queries.ts';
 import { PublicityStamp, PublishedFile } from '../publication/stamp.component.tsx';
 import { correctionsPath } from '../sittings/corrections.rules.ts';
+import { withPublicNames } from '../sittings/names.page.ts';
+import { findSitting } from '../sittings/sitting.queries.ts';
+import { ElectionRounds } from '../votes/round-result.component.tsx';
 
 /** Whether this reader may open the dossier that a deliberation is about. */
 export type MayOpenSubject = (visit: Visit, subject: string) => Promise<boolean>;
+
+/** The sitting and item of an election or appointment made by ballot in a public assembly. */
+async function electionOf(
+  visit: Visit,
+  { outcome, sitting: held, assembly }: Deliberation,
+): Promise<{ sitting: SittingNow; item: ItemNow } | null> {
+  if (outcome !== 'appointed' || !held || assembly.openTo !== 'everybody') return null;
+  const sitting = await withPublicNames(visit, found(await findSitting(visit.ctx, held.slug)));
+  return { sitting, item: found(itemAt(sitting, held.rank)) };
+}
 
 /** GET /conseil/deliberations/:slug: what was decided, who said what, and everything that is not known. */
 export const showDeliberation =
@@ -54,6 +68,7 @@ export const showDeliberation =
     );
     const amendments = await amendmentsOf(visit.ctx, deliberation.id);
     const promises = await promisesOf(visit.ctx, deliberation);
+    const election = await electionOf(visit, deliberation);
     const publicity = await findPublicity(visit.ctx, deliberation.id);
     const file = await readPublishedExtract(visit.ctx, deliberation.id, visit.lang);
     const withdrawals =
@@ -79,6 +94,7 @@ export const showDeliberation =
             corrections={deliberation.corrections}
           />
           <DeliberationResult {...shared} />
+          {election && <ElectionRounds visit={visit} {...election} />}
           <DeliberationAmendments visit={visit} amendments={amendments} />
           <DeliberationAct {...shared} />
           <Publicity {...shared} publicity={publicity} file={file} />

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { itemKinds, postsMax } from '../law/item-kind.rules.ts';
 import { profileNames } from '../law/profile.rules.ts';
 import { rulesOf } from '../law/profiles.rules.ts';
 import { type LawInFile, valuesOf } from './facts.rules.ts';
@@ -87,16 +88,7 @@ export const voteInput = z.object({
   id: z.string(),
   item: count,
   title: z.string(),
-  kind: z.enum([
-    'deliberation',
-    'accounts',
-    'nomination',
-    'initial_budget',
-    'election_president',
-    'election_bureau',
-    'election_delegates',
-    'designation_L2121_33',
-  ]),
+  kind: z.enum(itemKinds),
   ...voted,
   quorumAsked: asked,
   facts: z.object({
@@ -128,6 +120,7 @@ const votesByCandidate = z.array(z.object({ candidate, votes: count }));
 const roundInput = z.object({
   id: z.string(),
   round: count,
+  postNumber: count.optional(),
   ...voted,
   candidates: z.array(candidate),
   facts: z.object({
@@ -154,7 +147,9 @@ const roundInput = z.object({
 export const nominationInput = z.object({
   item: count,
   title: z.string(),
+  kind: z.enum(itemKinds).optional(),
   post: z.string().nullable(),
+  posts: z.int().min(1).max(postsMax).optional(),
   quorumAsked: asked,
   candidates: z.array(
     z.object({ candidate, id: z.string(), name: z.string(), state: z.enum(['standing', 'withdrawn']) }),

@@ -1,9 +1,10 @@
 import { secrecyOutcome } from '../law/ballot-mode.rules.ts';
-import { roundAnswer } from '../model/nomination-round.rules.ts';
+import { requiresBallot } from '../law/item-kind.rules.ts';
+import { postName, roundAnswer } from '../model/nomination-round.rules.ts';
 import type { Counted, VoteCount } from '../model/sitting.rules.ts';
 import { countVote } from '../model/vote-count.rules.ts';
 import { candidateRoll, tiedInFront } from '../nominations/candidates.rules.ts';
-import { effectProse, nominationProse } from '../nominations/proclamation.rules.ts';
+import { nominationProse, uncontestedProse } from '../nominations/proclamation.rules.ts';
 import type { NominationInFile, RoundInFile } from './nomination-file.rules.ts';
 import { type Bench, ballotOf, itemOf, roomOf } from './room.rules.ts';
 import {
@@ -49,32 +50,45 @@ export function checkRounds(bench: Bench, nomination: NominationInFile): readonl
 
 /** A single candidacy takes effect without a ballot: who stands, and the wording read out (L2121-21 al. 6 CGCT). */
 export function checkSingle(bench: Bench, nomination: NominationInFile): readonly Difference[] {
-  const { single, post, rounds } = nomination;
+  const { single, post, posts = 1, kind = 'nomination', rounds } = nomination;
   if (single === null) return [];
   const running = nomination.candidates.filter((one) => one.state === 'standing');
   const [first] = running;
   const { opening, quorum } = single;
+  const names = running.map((one) => one.name);
+  const allowed = Math.min(Math.max(running.length, 1), posts);
   return [
     ...quorumDifferences(bench, { asked: nomination.quorumAsked, opening, quorum }),
-    ...differing('', { standing: 1, rounds: 0 }, { standing: running.length, rounds: rounds.length }),
+    ...differing('', { standing: allowed, rounds: 0 }, { standing: running.length, rounds: rounds.length }),
+    ...(requiresBallot(kind) ? [{ name: 'mode', published: null, recounted: 'secret' }] : []),
     ...differing(
       'single.',
       { candidate: single.candidate, prose: single.prose },
-      { candidate: first?.candidate ?? null, prose: first ? effectProse(post, first.name).fr : null },
+      {
+        candidate: first?.candidate ?? null,
+        prose: first ? uncontestedProse({ post, posts }, names).fr : null,
+      },
     ),
   ];
 }
 
-/** Its number, its mode, and whether there was a round to hold at all. */
+/** Its post, its number, its mode, and whether there was a round to hold at all. */
 function* roundDifferences(
   { rules }: Bench,
-  { secrecy, candidates }: NominationInFile,
+  { secrecy, candidates, posts = 1, kind = 'nomination' }: NominationInFile,
   round: RoundInFile,
   before: readonly RoundInFile[],
 ): Generator<Difference> {
-  yield* differing('', { round: round.round }, { round: before.length + 1 });
-  const over = before.find((one) => one.published.elected !== null);
-  if (over) yield { name: 'round after an election', published: round.round, recounted: null };
+  const elected = before.flatMap((one) => one.published.elected ?? []);
+  const earlierPosts = posts > 1 ? before.findLastIndex((one) => one.published.elected !== null) + 1 : 0;
+  yield* differing('', { round: round.round }, { round: before.length - earlierPosts + 1 });
+  const twice = round.candidates.find((one) => elected.includes(one));
+  if (elected.length >= posts)
+    yield { name: 'round after an election', published: round.round, recounted: null };
+  else if (twice !== undefined)
+    yield { name: 'candidate already elected', published: twice, recounted: null };
+  if (posts > 1)
+    yield* differing('', { postNumber: round.postNumber ?? null }, { postNumber: elected.length + 1 });
   for (const [index, one] of secrecy.entries())
     yield* differing(
       `secrecy ${index + 1}.`,
@@ -82,13 +96,14 @@ function* roundDifferences(
       { outcome: secrecyOutcome(one, one.reading) },
     );
   const decided = secrecy.findLast((one) => one.at <= round.openedAt);
-  const secret = rules.nominationSecret.value === 'yes' && decided?.outcome !== 'set_aside';
+  const secret =
+    rules.nominationSecret.value === 'yes' && (requiresBallot(kind) || decided?.outcome !== 'set_aside');
   if (round.mode === 'ordinary' || (secret && round.mode === 'public'))
     yield { name: 'mode', published: round.mode, recounted: 'secret' };
   const known = new Set(candidates.map((one) => one.candidate));
   const stranger = round.candidates.find((one) => !known.has(one));
   if (stranger !== undefined) yield { name: 'candidates', published: stranger, recounted: null };
-  if (before.length === 0 && round.candidates.length < 2)
+  if (before.length === 0 && posts === 1 && !requiresBallot(kind) && round.candidates.length < 2)
     yield { name: 'candidates', published: round.candidates.length, recounted: 'two or more' };
 }
 
@@ -188,7 +203,7 @@ function* resultDifferences(
   );
   if (answer.reason === 'birth_unknown') return;
   const prose = nominationProse({
-    post: nomination.post,
+    post: postName({ post: nomination.post, posts: nomination.posts ?? 1 }, round.postNumber ?? 1),
     round: round.round,
     reason: answer.reason,
     elected: elected === null ? null : name(elected),

@@ -1,6 +1,6 @@
 import { stampOf } from '../core/wording.rules.ts';
 import type { SecrecyReading } from '../law/ballot-mode.rules.ts';
-import { answerOf, roundOf } from '../model/nomination-round.rules.ts';
+import { answerOf, postNumberOf, roundOf } from '../model/nomination-round.rules.ts';
 import type { Counted, ItemNow, NominationOutcome, VoteCount, VoteNow } from '../model/sitting.rules.ts';
 import { type CandidateRoll, candidateRoll, tieOf } from '../nominations/candidates.rules.ts';
 import { type HeldSitting, itemAt } from '../sittings/history.rules.ts';
@@ -68,7 +68,10 @@ export interface RoundPublished {
 export interface RoundInFile {
   readonly id: string;
   readonly vote: number;
+  /** From 1 again for each post. */
   readonly round: number;
+  /** Only where the item fills several posts. */
+  readonly postNumber?: number | undefined;
   readonly mode: VoteNow['mode'];
   readonly state: VoteNow['state'];
   readonly openedAt: string;
@@ -93,7 +96,11 @@ export interface SecrecyInFile {
 export interface NominationInFile {
   readonly item: number;
   readonly title: string;
+  /** Absent for a plain `nomination`. */
+  readonly kind?: ItemNow['kind'] | undefined;
   readonly post: string | null;
+  /** Absent for a single post. */
+  readonly posts?: number | undefined;
   readonly quorumAsked: 'yes' | 'no';
   readonly candidates: readonly {
     readonly candidate: number;
@@ -104,7 +111,7 @@ export interface NominationInFile {
   }[];
   readonly secrecy: readonly SecrecyInFile[];
   readonly rounds: readonly RoundInFile[];
-  /** One candidacy that took effect without a ballot. */
+  /** Took effect without a ballot. With several posts, `candidate` is the first of those standing, who are all appointed. */
   readonly single: {
     readonly candidate: number | null;
     readonly at: string;
@@ -130,7 +137,9 @@ export function nominationInFile(held: HeldSitting, item: ItemNow): NominationIn
   return {
     item: item.rank,
     title: item.title.fr,
+    ...(item.kind !== 'nomination' && { kind: item.kind }),
     post: nomination.post,
+    ...(nomination.posts > 1 && { posts: nomination.posts }),
     quorumAsked: moments.some((at) => quorumAskedOf(held, item, at) === 'no') ? 'no' : 'yes',
     candidates: nomination.candidacies.map(({ rank, id, name, state }) => ({
       candidate: rank,
@@ -189,6 +198,7 @@ function roundInFile(
     id: vote.id,
     vote: vote.number,
     round: roundOf(item, vote),
+    ...((item.nomination?.posts ?? 1) > 1 && { postNumber: postNumberOf(item, vote) }),
     mode: vote.mode,
     state: vote.state,
     openedAt: stampOf(vote.openedAt),

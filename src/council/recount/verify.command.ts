@@ -101,7 +101,17 @@ export function* journalOfNomination(
   if (single === null) return;
   yield* openingOf(rows, single.opening, single.quorum);
   const candidacy = idsOf(nomination)(single.candidate);
-  yield* rowOfMoment(rows, ['nomination.effected'], single.at, { item, candidacy });
+  yield* rowOfMoment(rows, ['nomination.effected'], single.at, {
+    item,
+    candidacy,
+    ...((nomination.posts ?? 1) > 1 && {
+      candidacies: Object.fromEntries(
+        nomination.candidates
+          .filter((one) => one.state === 'standing')
+          .map((one, index) => [index + 1, one.id]),
+      ),
+    }),
+  });
 }
 
 function idsOf({ candidates }: NominationInFile): (rank: number | null) => string | null {
@@ -201,6 +211,8 @@ export interface VoteVerdict {
   readonly vote: number | null;
   /** Of a nomination; null for any other vote. */
   readonly round: number | null;
+  /** Only where the item fills several posts. */
+  readonly postNumber?: number | undefined;
   readonly title: string;
   readonly verdict: 'conforming' | 'differs';
   /** In the order of the count, then what the journal told otherwise: the first is the one to look at. */
@@ -261,9 +273,13 @@ function verdictsOf(file: VotesRead, journal: JournalOfFile | null): readonly Vo
   const elections = file.nominations.flatMap((nomination) => {
     const { item, title } = nomination;
     const rounds = checkRounds(bench, nomination).map((one) => {
-      const { vote, round } = one.round;
+      const { vote, round, postNumber } = one.round;
       const told = journal ? journalOfRound(journal, nomination, one.round, file.law) : [];
-      return verdict({ item, vote, round, title }, [...one.differences, ...told], one.eldest);
+      return verdict(
+        { item, vote, round, ...(postNumber && { postNumber }), title },
+        [...one.differences, ...told],
+        one.eldest,
+      );
     });
     const told = journal ? [...journalOfNomination(journal, nomination)] : [];
     if (nomination.single === null && told.length === 0) return rounds;
@@ -277,7 +293,7 @@ function verdictsOf(file: VotesRead, journal: JournalOfFile | null): readonly Vo
 }
 
 function verdict(
-  of: Pick<VoteVerdict, 'item' | 'vote' | 'round' | 'title'>,
+  of: Pick<VoteVerdict, 'item' | 'vote' | 'round' | 'postNumber' | 'title'>,
   differences: readonly Difference[],
   eldest: EldestTold | null = null,
 ): VoteVerdict {

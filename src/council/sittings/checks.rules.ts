@@ -1,20 +1,21 @@
 import type { Checks } from '../core/state-table.rules.ts';
+import { decidesNothing, fillsPosts, needsVote, requiresBallot } from '../law/item-kind.rules.ts';
 import { type QuorumCount, quorumOf } from '../law/quorum.rules.ts';
 import type { AmendmentGuard, ItemGuard, NominationGuard } from '../model/item-state.rules.ts';
 import { type ItemVoice, itemHeadcount } from '../model/item-voices.rules.ts';
-import { answerOf, nextRound } from '../model/nomination-round.rules.ts';
-import { quorumRequiredNow, quorumRequiredToSit } from '../model/quorum-required.rules.ts';
 import {
-  currentItem,
-  type InterventionNow,
-  type ItemNow,
-  type SittingNow,
-  standing,
-} from '../model/sitting.rules.ts';
+  answerOf,
+  fillsPost,
+  hasProclaimedRound,
+  isUncontested,
+  postNumberOf,
+  running,
+} from '../model/nomination-round.rules.ts';
+import { quorumRequiredNow, quorumRequiredToSit } from '../model/quorum-required.rules.ts';
+import { currentItem, type InterventionNow, type ItemNow, type SittingNow } from '../model/sitting.rules.ts';
 import type { SittingGuard } from '../model/sitting-state.rules.ts';
 import { type SpeechGuard, speechStateOf } from '../model/speech-state.rules.ts';
 import { mustBroadcast } from './broadcast.rules.ts';
-import { needsVote } from './item.rules.ts';
 
 /** What the guards about amendments find: for a text, its amendments; for an amendment, the text it amends. */
 export function amendmentChecks(
@@ -43,19 +44,26 @@ function raisedIf(fault: boolean): 'clear' | 'raised' {
  */
 export function nominationFaults(
   sitting: Pick<SittingNow, 'venue'>,
-  item: Pick<ItemNow, 'nomination' | 'votes'>,
+  item: Pick<ItemNow, 'kind' | 'nomination' | 'votes'>,
 ): Readonly<Record<NominationGuard, boolean>> {
   const { nomination } = item;
   const vote = item.votes.at(-1);
   const answer = vote ? answerOf(item, vote) : null;
-  const running = standing(nomination).length;
-  const first = nextRound(item) === 1;
+  const candidates = running(item).length;
+  const needsTwo = !hasProclaimedRound(item) && !requiresBallot(item.kind);
+  const elects = answer !== null && answer.elected !== null;
+  const isLastPost = postNumberOf(item, vote) >= (nomination?.posts ?? 1);
+  const isPartlyFilled = item.votes.some(fillsPost);
   return {
-    NOMINATION_NEEDS_TWO: nomination !== null && running < (first ? 2 : 1),
+    NOMINATION_NEEDS_TWO: nomination !== null && candidates < (needsTwo ? 2 : 1),
     NOMINATION_NOT_NOTED: nomination !== null,
-    CANDIDACY_NOT_SINGLE: nomination === null || running !== 1 || !first,
+    CANDIDACY_NOT_SINGLE: !isUncontested(item),
     NOBODY_ELECTED: answer !== null && answer.elected === null && answer.reason !== 'birth_unknown',
-    ROUND_ELECTS: answer === null || answer.elected !== null,
+    ROUND_ELECTS: answer === null || (elects && isLastPost),
+    POSTS_REMAIN: elects && !isLastPost,
+    POST_FILLED: isPartlyFilled,
+    NO_POST_FILLED: !isPartlyFilled,
+    ELECTION_BY_CANDIDATE: nomination === null && fillsPosts(item.kind),
     BIRTH_DATE_UNKNOWN: answer?.reason === 'birth_unknown',
     VIDEO_ITEM_EXCLUDED: nomination !== null && sitting.venue === 'video',
   };
@@ -102,6 +110,7 @@ export function itemChecks(
     ANOTHER_ITEM_OPEN: raisedIf(other !== null && other.id !== item.id),
     CHAIR_NOT_ELECTED: raisedIf(item.kind === 'accounts' && item.chairSeatId === item.presidentSeatId),
     ITEM_NEEDS_VOTE: raisedIf(needsVote(item.kind)),
+    ITEM_DECIDES_NOTHING: raisedIf(decidesNothing(item.kind)),
     URGENCY_NOT_RULED: raisedIf(sitting.convocation?.urgency === 'to_rule'),
     QUORUM_NOT_REACHED: raisedIf(
       quorumRequiredNow(sitting, item).required === 'yes' && !quorumOf(quorumCountNow(sitting, item)).reached,
@@ -114,6 +123,10 @@ export function itemChecks(
     CANDIDACY_NOT_SINGLE: raisedIf(nomination.CANDIDACY_NOT_SINGLE),
     NOBODY_ELECTED: raisedIf(nomination.NOBODY_ELECTED),
     ROUND_ELECTS: raisedIf(nomination.ROUND_ELECTS),
+    POSTS_REMAIN: raisedIf(nomination.POSTS_REMAIN),
+    POST_FILLED: raisedIf(nomination.POST_FILLED),
+    NO_POST_FILLED: raisedIf(nomination.NO_POST_FILLED),
+    ELECTION_BY_CANDIDATE: raisedIf(nomination.ELECTION_BY_CANDIDATE),
     BIRTH_DATE_UNKNOWN: raisedIf(nomination.BIRTH_DATE_UNKNOWN),
     VIDEO_ITEM_EXCLUDED: raisedIf(nomination.VIDEO_ITEM_EXCLUDED),
   };
@@ -126,11 +139,11 @@ export function speechChecks(
 ): Checks<SpeechGuard> {
   // A point of order comes in over a speaker, not over another point of order.
   const order = speech.kind === 'point_of_order';
-  const running = item.interventions.filter((one) => speechStateOf(one) === 'running');
+  const speaking = item.interventions.filter((one) => speechStateOf(one) === 'running');
   const voting = item.amendments.some((one) => one.state === 'voting');
   const discussed = sitting.state === 'opened' && item.state === 'under_discussion' && !voting;
   return {
     ITEM_NOT_UNDER_DISCUSSION: raisedIf(!discussed),
-    ANOTHER_SPEAKING: raisedIf(running.some((one) => !order || one.kind === 'point_of_order')),
+    ANOTHER_SPEAKING: raisedIf(speaking.some((one) => !order || one.kind === 'point_of_order')),
   };
 }

@@ -1,6 +1,4 @@
 import { counted } from '#kit/base/grammar.ts';
-import type { Said } from '#kit/base/i18n.ts';
-import type { ClassifiableKind } from './item.rules.ts';
 
 /** What the desks say: the chair's, the secretariat's, the member's. */
 export const deskWords = {
@@ -61,6 +59,14 @@ export const deskWords = {
   appoint: {
     fr: (rank: number) => `Donner lecture de la nomination du point ${rank}`,
     en: (rank: number) => `Read out the appointment for item ${rank}`,
+  },
+  leave_vacant: {
+    fr: (rank: number) => `Reporter les postes restants du point ${rank}`,
+    en: (rank: number) => `Postpone the remaining posts of item ${rank}`,
+  },
+  endWithoutVote: {
+    fr: (rank: number) => `Clore le point ${rank} sans vote`,
+    en: (rank: number) => `Close item ${rank} without a vote`,
   },
   take_note: {
     fr: (rank: number) => `Prendre acte du point ${rank}`,
@@ -240,23 +246,6 @@ export const seatWords = {
   },
   waiting: { fr: 'Aucun vote en cours.', en: 'Nothing to vote on for now.' },
 } as const;
-
-/** What an item decides, by its kind. */
-export const itemKindWords: Readonly<Record<ClassifiableKind, Said>> = {
-  deliberation: { fr: 'délibération', en: 'resolution' },
-  accounts: {
-    fr: 'comptes (le président se retire, un autre membre préside)',
-    en: 'accounts (the president leaves and another member chairs)',
-  },
-  initial_budget: { fr: 'budget primitif', en: 'initial budget' },
-  election_president: { fr: 'élection du président', en: 'election of the president' },
-  election_bureau: { fr: 'élection du bureau', en: 'election of the executive committee' },
-  election_delegates: { fr: 'élection de délégués', en: 'election of delegates' },
-  designation_L2121_33: {
-    fr: 'désignation dans un organisme extérieur (L2121-33)',
-    en: 'appointment to an outside body (L2121-33)',
-  },
-};
 
 /** Many groups have the word in their name already. */
 function groupCalled(name: string): string {

@@ -1,4 +1,5 @@
 import type { Lang } from '#kit/base/i18n.ts';
+import { decidesNothing } from '../law/item-kind.rules.ts';
 import type { ItemEvent } from '../model/item-state.rules.ts';
 import { councilWords } from '../model/messages.ts';
 import type { ItemNow } from '../model/sitting.rules.ts';
@@ -28,5 +29,6 @@ export function actLabel(item: ItemNow, event: ItemEvent, lang: Lang): string {
     (event === 'call_vote' || event === 'annul_vote' || event === 'proclaim' || event === 'withdraw')
   )
     return debateWords[event][lang](amends.number);
+  if (event === 'take_note' && decidesNothing(item.kind)) return deskWords.endWithoutVote[lang](item.rank);
   return deskWords[event][lang](item.rank);
 }

@@ -3,68 +3,28 @@ import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { signedIn } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
-import { councilPermissions } from '../core/permissions.ts';
 import { quorumOf } from '../law/quorum.rules.ts';
 import { itemStates } from '../model/item-state.rules.ts';
 import { itemVoices } from '../model/item-voices.rules.ts';
 import { type Refused, sittingConstraints } from '../model/refusals.rules.ts';
-import type { ItemKind, ItemNow, SittingNow } from '../model/sitting.rules.ts';
+import { type ItemNow, itemAt, type SittingNow } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
 import { itemChecks, quorumCountNow } from './checks.rules.ts';
 import { askingOf } from './conduct.rules.ts';
+import { readSitting } from './sitting.queries.ts';
 import { takeStep } from './steps.rules.ts';
 import {
   type ItemStep,
-  inSitting,
   lockSitting,
   type SittingActed,
   sittingEvent,
   storeItemStep,
 } from './transaction.actions.ts';
-
-export interface ClassifiedItem {
-  readonly slug: string;
-  readonly rank: number;
-  /** Null: what was chosen is no kind of item. A nomination is declared with its post, by its own act. */
-  readonly kind: Exclude<ItemKind, 'nomination'> | null;
-  readonly once: string;
-}
-
-/**
- * Says what an item decides where the law votes it otherwise: the accounts, which another member chairs while the
- * president withdraws (L2121-14, L1612-12 CGCT), and what a video sitting cannot vote (L5211-11-1). Before it opens.
- */
-export function classifyItem(ctx: Ctx, viewer: Viewer, given: ClassifiedItem): Promise<SittingActed> {
-  return inSitting(ctx, viewer, given, async (tx, sitting) => {
-    const item = sitting.items.find((one) => one.rank === given.rank) ?? null;
-    const refusals = [...refusalsOf(sitting, viewer, item, given.kind)];
-    if (refusals.length > 0 || !item || given.kind === null) return refuse(...refusals);
-    await tx
-      .withTables<CouncilTables>()
-      .updateTable('council.item')
-      .set({ kind: given.kind })
-      .where('id', '=', item.id)
-      .execute();
-    return ok([sittingEvent(sitting, 'item.classified', { item: item.rank, kind: given.kind })]);
-  });
-}
-
-function* refusalsOf(
-  sitting: SittingNow,
-  viewer: Viewer,
-  item: ItemNow | null,
-  kind: ClassifiedItem['kind'],
-): Generator<Refused> {
-  if (!may(viewer, councilPermissions, 'presence.note', sitting.assembly.organisationId))
-    yield { code: 'ROLE_NOT_ALLOWED' };
-  if (!item) yield { code: 'ITEM_UNKNOWN' };
-  else if (item.state !== 'scheduled' || item.kind === 'nomination') yield { code: 'KIND_AFTER_OPENING' };
-  if (kind === null) yield { code: 'KIND_UNKNOWN' };
-}
 
 interface Opened {
   readonly refusals: readonly Refused[];
@@ -122,6 +82,25 @@ export async function openItemStep(
   await storeItemStep(tx, item, taken.value, at);
   const name = event === 'open' ? 'item.opened' : 'item.reopened';
   return ok({ refusals: [], events: [sittingEvent(sitting, name, data)] });
+}
+
+/** Runs a step on an item, after opening it if it is still waiting: one submission instead of two. */
+export async function onceOpened(
+  step: ItemStep,
+  run: (step: ItemStep) => Promise<SittingActed>,
+): Promise<SittingActed> {
+  if (step.item.state !== 'scheduled') return run(step);
+  const opened = await openItemStep(step, 'open');
+  if (!opened.ok) return opened;
+  if (opened.value.refusals.length > 0) return refuse(...opened.value.refusals);
+  const done = await run(await readAgain(step));
+  return done.ok ? ok([...opened.value.events, ...done.value]) : done;
+}
+
+/** The same step, with what this transaction has written so far. */
+export async function readAgain(step: ItemStep): Promise<ItemStep> {
+  const sitting = await readSitting(step.tx.withTables<CouncilTables>(), step.sitting.id, civilDay(step.at));
+  return { ...step, sitting, item: found(itemAt(sitting, step.item.rank)) };
 }
 
 async function storeQuorum(tx: Tx, sitting: SittingNow, item: ItemNow, at: Date) {

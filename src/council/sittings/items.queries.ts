@@ -1,5 +1,6 @@
 import type { ReadDb } from '#kit/db/database.ts';
 import { titleSaid } from '../core/wording.rules.ts';
+import { fillsPosts } from '../law/item-kind.rules.ts';
 import type { DeliberationTables } from '../model/deliberation.tables.ts';
 import type {
   AmendsNow,
@@ -7,6 +8,7 @@ import type {
   InterventionNow,
   ItemNow,
   QuorumFound,
+  VoteNow,
 } from '../model/sitting.rules.ts';
 import type { CouncilTables, DebateTables } from '../model/sitting.tables.ts';
 import { inSpeakingOrder } from './speaker-order.rules.ts';
@@ -106,6 +108,12 @@ export async function readWithoutVote(
   );
 }
 
+/** Earlier versions let an election be voted for or against, or noted. Such an item is still read as it was recorded. */
+function isByCandidate({ kind, state }: Pick<ItemNow, 'kind' | 'state'>, votes: readonly VoteNow[]): boolean {
+  const hadSides = votes.some((vote) => vote.state !== 'annulled' && vote.candidates.length === 0);
+  return fillsPosts(kind) && !hadSides && state !== 'noted';
+}
+
 /** The agenda of a sitting in order, each item with its amendments, quorum snapshots, interventions and votes. */
 export async function readItems(db: ReadDb<CouncilTables>, sittingId: string): Promise<ItemNow[]> {
   const items = await db
@@ -131,7 +139,7 @@ export async function readItems(db: ReadDb<CouncilTables>, sittingId: string): P
   const groupTimes = await readGroupTimes(db, ids);
   const nominations = await readNominations(
     db,
-    items.filter((item) => item.kind === 'nomination').map((item) => item.id),
+    items.filter((item) => isByCandidate(item, votes.get(item.id) ?? [])).map((item) => item.id),
   );
   const read = items.map((item): ItemNow => {
     const own = steps.filter((one) => one.item_id === item.id);

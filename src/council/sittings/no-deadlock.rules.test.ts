@@ -62,7 +62,7 @@ function convened(notice: string, venue: string, candidates: number, present: nu
       sits: 'titular',
     })),
     items: [
-      item(1, { kind: 'nomination', nomination: { candidacies } }),
+      item(1, { kind: 'nomination', nomination: { candidacies, posts: 1 } }),
       item(2, { carriedFrom: 'earlier', amendments: [item(2001, { amends: { parentId: 'i2' } })] }),
       item(3, { kind: 'accounts' }),
     ],

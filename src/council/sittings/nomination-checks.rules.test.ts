@@ -17,6 +17,7 @@ const nomination = (
   secrecy: 'none' | 'set_aside' | 'kept' = 'none',
 ) => ({
   post: 'Délégué (fictif)',
+  posts: 1,
   declarations: 1,
   candidacies,
   secrecy:
@@ -58,7 +59,7 @@ const vote = (number: number, state: VoteNow['state'], votes: readonly (number |
 const two = nomination([candidacy('a'), candidacy('b')]) as NominationNow;
 const raised = (given: ItemNow, venue: 'hall' | 'video' = 'hall') => {
   const faults = Object.entries(nominationFaults({ venue }, given));
-  return faults.filter(([, fault]) => fault).map(([code]) => code);
+  return faults.filter(([code, fault]) => fault && code !== 'NO_POST_FILLED').map(([code]) => code);
 };
 
 test('who stands decides: none or one is not voted, one takes effect, two are voted', () => {

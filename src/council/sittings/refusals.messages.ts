@@ -2,6 +2,7 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { numberWords } from '../core/number-words.rules.ts';
 import { capitalised } from '../core/wording.rules.ts';
+import { postsRefusalWords } from '../law/item-kind.messages.ts';
 import { substituteRefusalWords } from '../members/substitutes.messages.ts';
 import type { AmendmentGuard, NominationGuard } from '../model/item-state.rules.ts';
 import type { DebateRefusal, NominationRefusal, RefusalCode, Refused } from '../model/refusals.rules.ts';
@@ -150,16 +151,16 @@ export const nominationRefusalWords: Readonly<
   Record<NominationRefusal | Exclude<NominationGuard, 'VIDEO_ITEM_EXCLUDED'> | 'NOMINATION_BY_PAPER', Said>
 > = {
   NOMINATION_NEEDS_TWO: {
-    fr: 'Moins de deux candidatures sont enregistrées. Ajoutez les candidats. Un candidat unique est nommé sans scrutin.',
-    en: 'There are fewer than two candidates. Add the candidates first. A sole candidate is appointed without a ballot.',
+    fr: 'Moins de deux candidatures sont enregistrées. Ajoutez les candidats. Un candidat unique est nommé sans scrutin, sauf à la présidence et au bureau.',
+    en: 'There are fewer than two candidates. Add the candidates first. A sole candidate is appointed without a ballot, except as president or to the executive committee.',
   },
   NOMINATION_NOT_NOTED: {
     fr: 'Le conseil ne peut pas se contenter de prendre acte d’une nomination. Un vote est nécessaire, sauf s’il n’y a qu’un candidat.',
     en: 'An appointment cannot simply be noted. It needs a vote, unless there is only one candidate.',
   },
   CANDIDACY_NOT_SINGLE: {
-    fr: 'Une nomination sans scrutin n’est possible qu’avec une seule candidature, avant le premier tour.',
-    en: 'An appointment without a ballot is only possible with a sole candidate, before the first round.',
+    fr: 'Une nomination sans scrutin n’est possible qu’avec une seule candidature par poste, avant le premier tour, et jamais pour le président ou le bureau.',
+    en: 'An appointment without a ballot is only possible with a sole candidate for each post, before the first round, and never for the president or the executive committee.',
   },
   NOBODY_ELECTED: {
     fr: 'Personne n’est élu à ce tour : proclamez le résultat, puis lancez le tour suivant.',
@@ -181,9 +182,42 @@ export const nominationRefusalWords: Readonly<
     fr: 'Saisissez le poste à pourvoir, en 200 caractères au plus.',
     en: 'Enter the post to be filled, in 200 characters or fewer.',
   },
-  KIND_AFTER_OPENING: {
-    fr: 'Un point ne peut être défini comme nomination qu’avant son ouverture.',
-    en: 'An item can only be marked as an appointment before it is opened.',
+  ...postsRefusalWords,
+  KIND_AFTER_VOTE: {
+    fr: 'La nature et les postes d’un point ne peuvent plus changer une fois le point voté ou clos. Si un scrutin est en cours, annulez-le d’abord.',
+    en: 'An item’s type and posts cannot change once it has been voted on or closed. If a ballot is under way, cancel it first.',
+  },
+  KIND_WITH_AMENDMENTS: {
+    fr: 'Ce point a des amendements : il reste une délibération tant qu’ils ne sont pas retirés.',
+    en: 'This item has amendments, so it remains a resolution until they are withdrawn.',
+  },
+  CANDIDATE_ELECTED: {
+    fr: 'Cette personne est déjà élue : sa candidature ne peut plus être retirée.',
+    en: 'This person is already elected and can no longer withdraw.',
+  },
+  BIRTH_DATE_USED: {
+    fr: 'Cette date de naissance a départagé un tour déjà proclamé. Elle ne peut plus changer.',
+    en: 'This date of birth settled a round that has been announced. It can no longer change.',
+  },
+  ROUND_CHANGED: {
+    fr: 'Ce tour a déjà été proclamé. Vérifiez le poste et le tour affichés avant d’enregistrer.',
+    en: 'That round has already been announced. Check the post and the round shown before saving.',
+  },
+  POSTS_REMAIN: {
+    fr: 'D’autres postes restent à pourvoir : proclamez le résultat du tour.',
+    en: 'More posts remain to be filled. Announce the result of the round.',
+  },
+  POST_FILLED: {
+    fr: 'Un poste est déjà pourvu. Seuls les postes restants peuvent être reportés.',
+    en: 'A post is already filled. Only the remaining posts can be postponed.',
+  },
+  NO_POST_FILLED: {
+    fr: 'Aucun poste n’est pourvu. Reportez le point entier.',
+    en: 'No post is filled. Postpone the whole item.',
+  },
+  ELECTION_BY_CANDIDATE: {
+    fr: 'Un vote pour ou contre n’élit personne. Annulez ce scrutin, puis saisissez les candidats.',
+    en: 'A vote for or against elects nobody. Cancel this ballot, then enter the candidates.',
   },
   NOT_A_NOMINATION: { fr: 'Ce point n’est pas une nomination.', en: 'This item is not an appointment.' },
   CANDIDATE_NAME_MISSING: {
@@ -391,6 +425,14 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   SECRET_NOT_GRANTED: {
     fr: 'Moins d’un tiers des membres présents ont demandé le scrutin secret.',
     en: 'Fewer than a third of the members present have requested a secret ballot.',
+  },
+  ELECTION_SECRET: {
+    fr: 'Cette élection a lieu au scrutin secret. Le conseil ne peut pas y renoncer.',
+    en: 'This election requires a secret ballot. The council cannot waive it.',
+  },
+  ITEM_DECIDES_NOTHING: {
+    fr: 'Une information ou une question diverse ne peut être ni votée ni amendée. En cas d’erreur, changez la nature du point.',
+    en: 'Information and other business cannot be voted on or amended. If the type is wrong, change it.',
   },
   NOMINATION_SECRET: {
     fr: 'Une nomination se vote au scrutin secret.',

@@ -205,8 +205,8 @@ export const voiceWords = {
   setChair: { fr: 'Enregistrer le président de séance', en: 'Save the chair' },
   kinds: { fr: 'Nature des points', en: 'Item types' },
   kindsLead: {
-    fr: 'Les comptes sont votés en l’absence du président (L2121-14 CGCT). Une élection ou un budget primitif ne peut pas être voté en visioconférence (L5211-11-1). Indiquez la nature du point avant de l’ouvrir.',
-    en: 'The president leaves during the vote on the accounts (L2121-14 CGCT). Elections and the initial budget cannot be voted on by video (L5211-11-1). Set the type before opening the item.',
+    fr: 'Les comptes sont votés en l’absence du président (L2121-14 CGCT). Une élection ou un budget primitif ne peut pas être voté en visioconférence (L5211-11-1). La nature d’un point est modifiable jusqu’à son vote.',
+    en: 'The president leaves during the vote on the accounts (L2121-14 CGCT). Elections and the initial budget cannot be voted on by video (L5211-11-1). An item’s type can be changed until it is voted on.',
   },
   kindOfItem: { fr: 'Nature', en: 'Type' },
   classify: { fr: 'Enregistrer la nature du point', en: 'Save the item type' },

@@ -40,6 +40,7 @@ export async function readNominations(
       id,
       {
         post: said.at(-1)?.post ?? null,
+        posts: said.at(-1)?.posts ?? 1,
         declarations: said.at(-1)?.rank ?? 0,
         candidacies: candidacies.get(id) ?? [],
         secrecy: secrecy ?? null,

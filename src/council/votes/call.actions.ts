@@ -8,7 +8,7 @@ import { councilPermissions } from '../core/permissions.ts';
 import type { BallotMode } from '../law/ballot-mode.rules.ts';
 import { ballotStates } from '../law/ballot-state.rules.ts';
 import { statesOf } from '../model/amendment-state.rules.ts';
-import { nextRound } from '../model/nomination-round.rules.ts';
+import { nextRound, running } from '../model/nomination-round.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import {
   type ItemNow,
@@ -17,7 +17,6 @@ import {
   type SeatNow,
   type SittingNow,
   seatOf,
-  standing,
 } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
 import { sitterRefusal } from '../model/substitute.rules.ts';
@@ -57,10 +56,11 @@ export function callVote(
   });
 }
 
-/** The work of `callVote`. */
+/** The work of `callVote`. `candidates`: those on the ballot, when not all stand for this post. */
 export async function callVoteStep(
   { tx, viewer, sitting, item, at }: ItemStep,
   mode: BallotMode,
+  candidates: readonly string[] = running(item).map((one) => one.id),
 ): Promise<SittingActed> {
   const asking = askingOf(sitting, viewer, item);
   const taken = takeStep(statesOf(item), item.state, 'call_vote', itemChecks(sitting, item), asking);
@@ -85,7 +85,6 @@ export async function callVoteStep(
       closed_at: null,
     })
     .execute();
-  const candidates = standing(item.nomination).map((one) => one.id);
   await storeCandidates(tx, vote.id, candidates);
   const data = {
     item: item.rank,

@@ -1,5 +1,6 @@
 import type { ModeRefusal } from '../law/ballot-mode.rules.ts';
 import { type BallotMode, ballotRequest } from '../law/ballot-mode.rules.ts';
+import { fillsPosts, requiresBallot } from '../law/item-kind.rules.ts';
 import { type VideoItem, videoVote } from '../law/video.rules.ts';
 import { type ItemVoice, itemVoices } from '../model/item-voices.rules.ts';
 import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
@@ -69,7 +70,7 @@ function* modeRefusals(
   }
   const bySecret = requests.secret.granted;
   if (sitting.venue === 'video') yield* videoRefusals(item, mode, bySecret);
-  if (item.kind === 'nomination') {
+  if (fillsPosts(item.kind)) {
     if (sitting.rules.nominationSecret.value === 'yes') yield* nominationRefusals(item, mode, bySecret);
     // Hands are not counted by candidate, whatever the statutes say of secrecy.
     else if (mode === 'ordinary') yield 'NOMINATION_BY_PAPER';
@@ -98,13 +99,15 @@ function* videoRefusals(item: Item, mode: BallotMode, secretGranted: boolean): G
 /** Hands are not counted by candidate: without secrecy, each names theirs in a public ballot. */
 function* nominationRefusals(item: Item, mode: BallotMode, secretGranted: boolean): Generator<ModeRefusal> {
   if (mode === 'secret') return;
-  if (item.nomination?.secrecy?.outcome !== 'set_aside') yield 'NOMINATION_SECRET';
+  if (requiresBallot(item.kind)) yield 'ELECTION_SECRET';
+  else if (item.nomination?.secrecy?.outcome !== 'set_aside') yield 'NOMINATION_SECRET';
   else if (secretGranted) yield 'SECRET_BALLOT_GRANTED';
   else if (mode === 'ordinary') yield 'NOMINATION_BY_PAPER';
 }
 
 /** The accounts are voted as a deliberation; a nomination is one of the designations that need a room. */
 function videoItemOf(item: Item): VideoItem {
-  if (item.kind === 'accounts') return 'deliberation';
+  if (item.kind === 'accounts' || item.kind === 'information' || item.kind === 'other_business')
+    return 'deliberation';
   return item.kind === 'nomination' ? 'designation_L2121_33' : item.kind;
 }

@@ -72,6 +72,10 @@ export const resultWords = {
     fr: 'Sans vote : ce point n’a pas été mis aux voix.',
     en: 'No vote: this item was not put to the vote.',
   },
+  noDecision: {
+    fr: 'Ce point ne donne lieu ni à un vote ni à une délibération.',
+    en: 'This item has no vote and no resolution.',
+  },
   noVoteShort: { fr: 'Sans vote', en: 'Without a vote' },
   withdrawn: { fr: 'Le point est retiré de l’ordre du jour.', en: 'The item is withdrawn from the agenda.' },
   postponed: {

@@ -76,7 +76,8 @@ export function entryRefusals(
   // The secretariat of an investment committee proposes the awards, so it never enters a member's vote.
   if (sitting.personalVotes) return [{ code: 'PERSONAL_VOTES_ONLY' }];
   if (asking.chairOnly) return [{ code: 'CHAIR_ONLY' }];
-  if (item.nomination && mode !== 'secret') return [{ code: 'NOMINATION_BY_PAPER' }];
+  if (item.nomination && mode !== 'secret')
+    return [{ code: callableModes(sitting, item)[mode][0] ?? 'NOMINATION_BY_PAPER' }];
   if (sitting.state !== 'opened') return [{ code: 'SITTING_NOT_OPEN' }];
   if (asking.chairMissing) return [{ code: 'CHAIR_MISSING' }];
   if (item.state === 'voting') {

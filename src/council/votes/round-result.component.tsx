@@ -1,6 +1,8 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { roundCounts, roundLines } from '../model/election.rules.ts';
 import { answerOf, roundOf } from '../model/nomination-round.rules.ts';
 import { namesOf } from '../model/seat-names.rules.ts';
 import {
@@ -10,7 +12,7 @@ import {
   type VoteCount,
   type VoteNow,
 } from '../model/sitting.rules.ts';
-import { CandidateVotes } from '../nominations/candidates.component.tsx';
+import { BallotLaw, CandidateVotes, majorityRule, roundTitle } from '../nominations/candidates.component.tsx';
 import { nominationWords } from '../nominations/messages.ts';
 import { proposedRound } from '../nominations/proclamation.rules.ts';
 import type { ItemProps } from '../sittings/props.component.ts';
@@ -33,7 +35,7 @@ export function RoundResult({ visit, sitting, item, vote, count, proposal }: Cou
   const said = proclamation?.prose ?? (proposal ? proposedRound(item, vote)?.prose : null);
   const state = proclamation ? (proclamation.outcome === 'appointed' ? 'adopted' : 'rejected') : 'proposed';
   const id = `round-${item.rank}-${vote.number}`;
-  const title = w.roundResult(item.rank, roundOf(item, vote));
+  const title = roundTitle(item, vote, lang);
   return (
     <section class="result" data-state={state} aria-labelledby={id}>
       <h3 id={id}>{!proclamation && proposal && said ? w.proposed(title, proposal.title) : title}</h3>
@@ -74,31 +76,21 @@ function RoundFacts({ visit, item, vote, count }: Pick<CountedVote, 'visit' | 'i
   const r = inLang(resultWords, visit.lang);
   const v = inLang(voiceWords, visit.lang);
   const round = roundOf(item, vote);
-  const cast = vote.candidates.reduce((sum, one) => sum + (one.votes ?? 0), 0);
   const { counted } = count;
-  const facts = [
-    [r.present, count.present],
-    ...(count.represented > 0 ? ([[v.represented, count.represented]] as const) : []),
-    [w.cast, cast],
-    [w.needed, answerOf(item, vote)?.majority ?? w.noCast],
-    ...(vote.mode === 'secret' ? ([[w.blanks, counted.blank]] as const) : []),
-    ...(counted.null > 0 ? ([[w.nulls, counted.null]] as const) : []),
-    ...(vote.mode === 'public' || counted.abstain > 0 ? ([[w.abstentions, counted.abstain]] as const) : []),
-    [w.notTakingPart, counted.notTakingPart],
-  ] as const;
+  const counts = roundCounts(item, vote);
   const simulated = vote.ballots.filter((one) => one.origin === 'simulated').length;
   return (
     <>
       <dl class="facts">
-        {facts.map(([term, value]) => (
-          <Fact key={term} term={term}>
-            {value}
+        {(counts ? roundLines(counts) : []).map(({ label, value }) => (
+          <Fact key={label.fr} term={label[visit.lang]}>
+            {value ?? w.noCast}
           </Fact>
         ))}
       </dl>
       <p>
         <small>
-          {round < 3 ? w.ruleAbsolute : w.ruleRelative} {round > 3 && w.beyondThird}{' '}
+          {majorityRule(item, round, visit.lang)} {round > 3 && w.beyondThird}{' '}
           {counted.deemedAbstaining > 0 && r.deemedNote(counted.deemedAbstaining)}{' '}
           {vote.mode === 'secret' && v.secretNote} {simulated > 0 && r.simulatedNote(simulated)}
         </small>
@@ -168,5 +160,30 @@ export function EarlierRounds({ visit, sitting, item }: NominationEndedProps & {
         )}
       </div>
     </details>
+  );
+}
+
+/** Every proclaimed round of an item, in order, for the page of its deliberation. */
+export function ElectionRounds({ visit, sitting, item }: ItemProps): VNode | null {
+  const rounds = item.nomination ? item.votes.filter((vote) => vote.proclamation !== null) : [];
+  if (rounds.length === 0) return null;
+  return (
+    <section class="stack" aria-labelledby="rounds">
+      <h2 id="rounds">{nominationWords.rounds[visit.lang]}</h2>
+      <BallotLaw lang={visit.lang} sitting={sitting} item={item} />
+      {rounds.map(
+        (vote) =>
+          vote.count && (
+            <RoundResult
+              key={vote.id}
+              visit={visit}
+              sitting={sitting}
+              item={item}
+              vote={{ ...vote, deliberationSlug: null }}
+              count={vote.count}
+            />
+          ),
+      )}
+    </section>
   );
 }
