@@ -7,7 +7,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { ImportSpec } from '#kit/imports/stored-import.tsx';
+import type { StoredImportSpec } from '#kit/imports/stored-routes.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { ApplicationTable } from '../applications/list.component.tsx';
 import { applicationsById } from '../applications/queries.ts';
@@ -25,9 +25,10 @@ import { type PlannedAward, planAwards } from './plan.actions.ts';
 import type { ImportSource } from './rules.ts';
 
 /** /financements/enveloppes/:slug/imports */
-export const awardsImport: ImportSpec<Envelope, ImportSource, PlannedAward, ImportEvent> = {
+export const awardsImport: StoredImportSpec<Envelope, ImportSource, PlannedAward, ImportEvent> = {
   table: 'funding.past_import',
-  required: ['beneficiary', 'purpose', 'amount', 'day'],
+  undoHint: pastWords.undoHint,
+  owner: (_, envelope) => envelope.id,
   refusals: { ...fundingRefusals, ...undoRefusals },
   words: pastWords,
   load: async (visit) => {
@@ -46,7 +47,7 @@ export const awardsImport: ImportSpec<Envelope, ImportSource, PlannedAward, Impo
   readSource: (_, envelope) => ok({ envelopeId: envelope.id }),
   owns: (envelope, source) => source.envelopeId === envelope.id,
   target: () => awardsTarget,
-  plan: (hand, { place }, rows) => planAwards(hand, place, rows),
+  plan: (hand, { place }, file) => planAwards(hand, place, file),
   preview,
   added: async (visit, { added }) => (
     <ApplicationTable

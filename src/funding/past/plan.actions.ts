@@ -1,7 +1,7 @@
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { type Particulars, worded } from '#kit/http/objection.ts';
-import type { ImportRow } from '#kit/imports/cells.ts';
-import type { ImportPlan, SkippedRow } from '#kit/imports/stored-import.tsx';
+import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
+import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import { applicationsOfUnits } from '../applications/queries.ts';
 import { type Application, isAward, isImported } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
@@ -31,7 +31,7 @@ function wasDecidedHere(award: PastAward, other: Application): boolean {
 export async function planAwards(
   hand: ActionContext,
   envelope: Envelope,
-  rows: readonly ImportRow[],
+  { rows, lang }: ImportFile,
 ): Promise<ImportPlan<PlannedAward>> {
   const { ctx, today } = hand;
   const read = rows.map((row) => ({ row, award: readAward(row, envelope, today) }));
@@ -47,7 +47,7 @@ export async function planAwards(
   );
   const room = await readRoom(ctx, envelope.id);
   const items = new Map<string, PlannedAward>();
-  const skipped: SkippedRow[] = [];
+  const outcomes: PreviewRow[] = [];
   const plan = (award: PastAward): (Particulars & { code: RowFault }) | null => {
     const others = byUnit.get(legalUnitOf(award)) ?? [];
     const before = earlier.get(award.key);
@@ -68,10 +68,13 @@ export async function planAwards(
   };
   for (const { row, award } of read) {
     const fault = typeof award === 'string' ? { code: award } : plan(award);
-    if (!fault) continue;
-    const sentence = rowFaults[fault.code];
-    const reason = { fr: worded(sentence, fault, 'fr'), en: worded(sentence, fault, 'en') };
-    skipped.push({ line: row.line, name: row.cell('beneficiary'), reason });
+    const detail = fault ? worded(rowFaults[fault.code], fault, lang) : row.cell('purpose');
+    outcomes.push({
+      line: row.line,
+      name: row.cell('beneficiary'),
+      outcome: fault ? 'skipped' : 'added',
+      detail,
+    });
   }
-  return { items: [...items.values()], skipped };
+  return { items: [...items.values()], rows: outcomes };
 }

@@ -1,6 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import { form, those } from '#kit/http/route-line.ts';
-import { storedImportRoutes } from '#kit/imports/stored-import.tsx';
+import { storedImportRoutes } from '#kit/imports/stored-routes.tsx';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { awardsImport } from './import.page.tsx';
 import { contactForm } from './invitation.page.ts';

@@ -16,12 +16,18 @@ export interface ChoiceFault {
   readonly sentence: Said;
 }
 
-export function columnName({ index, heading }: ColumnChoice): string {
+export function columnName({ index, heading }: Pick<ColumnChoice, 'index' | 'heading'>): string {
   return `${columnLetters(index + 1)} ${heading}`.trim();
 }
 
 export function valueField({ column, key }: UnknownValue): string {
   return `v${column}-${sha256(key).slice(0, 10)}`;
+}
+
+/** False when the person has just chosen another sheet or header: the form's columns are then those of the former one. */
+export function isAboutHeader(form: Form, sheet: SheetHead, headerLine: number): boolean {
+  const { depuis = sheet.name, headerShown = headerLine } = form.values;
+  return depuis === sheet.name && Number(headerShown) === headerLine;
 }
 
 /** The columns as the form gives them. A unit that it does not send is the one that the file states. */

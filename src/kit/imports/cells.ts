@@ -3,25 +3,38 @@ import { statedUnit } from '../base/currency.ts';
 import { parseDecimal } from '../base/decimal.ts';
 import type { Cents } from '../base/money.ts';
 import { tidyValue } from '../base/text.ts';
-import { dateOrderOf, parseDate } from '../dates/parse-date.ts';
+import { dateOrderOf, parseDate, parseDayNumber } from '../dates/parse-date.ts';
 import type { PartialDate } from '../dates/partial-date.ts';
+import { unguarded } from '../formats/csv.ts';
 import { notCalculated } from '../tables/sheet.ts';
 import { type ChosenRow, cellWriter } from './rows.ts';
-import type { Choices, ColumnChoice, ImportTarget } from './target.ts';
+import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
 import { isUnit } from './units.ts';
 import { chosenValue } from './values.ts';
 
 export type UnreadRow = 'HIDDEN' | 'RAGGED' | 'NOT_CALCULATED';
 
 /** A date or an amount is null when its cell is blank, and false when it cannot be read. */
+export interface ImportCell {
+  readonly column: ColumnChoice;
+  readonly text: string;
+  date(): PartialDate | null | false;
+  /** In euros only. It may be negative. */
+  amount(): Cents | null | false;
+  /** What the field's vocabulary reads in it, else what was chosen for it. Undefined if it is left out or not answered yet. */
+  option(): string | undefined;
+}
+
+/** `cell`, `date`, `amount` and `chosen` read the first column that holds the field. */
 export interface ImportRow {
   readonly line: number;
   readonly unread: UnreadRow | null;
+  /** One for each column that holds the field. */
+  all(field: string): readonly ImportCell[];
   cell(field: string): string;
   date(field: string): PartialDate | null | false;
   /** In euros only, and not negative. */
   amount(field: string): Cents | null | false;
-  /** The option chosen for a value that the field's vocabulary does not know. */
   chosen(field: string): string | undefined;
 }
 
@@ -33,38 +46,71 @@ export function whyUnread(row: ChosenRow, columns: readonly ColumnChoice[]): Unr
     : null;
 }
 
-function centsOf(cell: string, column: ColumnChoice | undefined): Cents | false {
-  const [, before = '', number = '', after = ''] = /^(€?) ?(\d[\d .,'’]*)(\D*)$/.exec(cell) ?? [];
-  const unit = `${after}${before}`;
+function centsOf(cell: string, column: ColumnChoice): Cents | false {
+  const [, before = '', number = '', after = ''] = /^(€|EUR)? ?(\d[\d .,'’]*)(\D*)$/.exec(cell) ?? [];
+  const unit = `${after} ${before}`.trim();
   const read = parseDecimal(number.trim());
   if (!read.ok || (unit !== '' && !isUnit(unit))) return false;
-  const { power = unit === '' ? column?.power : 0, currency = column?.currency } = statedUnit(unit);
+  const { power = unit === '' ? column.power : 0, currency = column.currency } = statedUnit(unit);
   if (typeof power !== 'number' || currency !== 'EUR') return false;
   const zeros = 2 + power - read.value.scale;
-  const digits = read.value.digits + '0'.repeat(Math.max(0, zeros));
-  return zeros >= 0 && digits.length <= 15 && BigInt(digits);
+  const { digits } = read.value;
+  if (zeros < 0)
+    return /^0+$/.test(digits.slice(zeros)) && digits.length <= 20 && BigInt(digits.slice(0, zeros));
+  return digits.length + zeros <= 15 && BigInt(digits + '0'.repeat(zeros));
+}
+
+/** Accountants write a negative amount as -90, (90) or 90-. */
+function signedCentsOf(cell: string, column: ColumnChoice): Cents | false {
+  const unsigned = cell.replace(/^(€ ?)?[-−–] ?|(?<=[\d€]) ?[-−–]$/, '$1').replace(/^\((.*)\)$/, '$1');
+  const cents = centsOf(unsigned, column);
+  return cents !== false && unsigned !== cell ? -cents : cents;
+}
+
+function cellOf(row: ChosenRow, column: ColumnChoice, target: ImportTarget): ImportCell {
+  const field = fieldOf(target, column);
+  const written = unguarded(
+    tidyValue(row.cells[column.index] ?? '')
+      .toWellFormed()
+      .normalize('NFC'),
+  );
+  const linked = /^mailto:([^?]+)/i.exec(row.links?.[column.index] ?? written)?.[1];
+  const text = field?.holds === 'email' && !/^[^:]+@/.test(written) ? (linked ?? written) : written;
+  return {
+    column,
+    text,
+    date: () => {
+      if (text === '') return null;
+      const read = parseDate(text, column.dateOrder);
+      return read.ok ? read.value : (parseDayNumber(text) ?? false);
+    },
+    amount: () => (text === '' ? null : signedCentsOf(text, column)),
+    option: () => field?.vocabulary?.read?.(text) ?? (chosenValue(column, text) || undefined),
+  };
 }
 
 export function importRows(rows: readonly ChosenRow[], target: ImportTarget, choices: Choices): ImportRow[] {
-  const columns = new Map(
-    choices.columns.map((column) => {
-      const cells = rows.map((row) => row.cells[column.index] ?? '');
-      return [column.field, { ...column, dateOrder: column.dateOrder ?? dateOrderOf(cells) ?? undefined }];
-    }),
-  );
+  const withOrder = (column: ColumnChoice): ColumnChoice => {
+    const { type, holds } = fieldOf(target, column) ?? {};
+    if (column.dateOrder || (type !== 'date' && holds !== 'date')) return column;
+    const found = dateOrderOf(rows.map((row) => row.cells[column.index] ?? ''));
+    return { ...column, dateOrder: found ?? undefined };
+  };
+  const columns = Map.groupBy(choices.columns.map(withOrder), (column) => column.field);
   return rows.map(cellWriter(target, choices)).map((row) => {
-    const cell = (field: string): string =>
-      tidyValue(row.cells[columns.get(field)?.index ?? -1] ?? '').toWellFormed();
+    const all = (field: string): ImportCell[] =>
+      (columns.get(field) ?? []).map((column) => cellOf(row, column, target));
     return {
       line: row.line,
       unread: whyUnread(row, choices.columns),
-      cell,
-      date: (field) => {
-        const read = cell(field) === '' ? null : parseDate(cell(field), columns.get(field)?.dateOrder);
-        return read && (read.ok ? read.value : false);
+      all,
+      cell: (field) => all(field)[0]?.text ?? '',
+      date: (field) => all(field)[0]?.date() ?? null,
+      amount: (field) => {
+        const cents = all(field)[0]?.amount() ?? null;
+        return cents && cents < 0n ? false : cents;
       },
-      amount: (field) => (cell(field) === '' ? null : centsOf(cell(field), columns.get(field))),
-      chosen: (field) => chosenValue(columns.get(field) ?? {}, cell(field)) || undefined,
+      chosen: (field) => all(field)[0]?.option(),
     };
   });
 }

@@ -1,34 +1,22 @@
+// The form of an import: what is doubtful first, then the columns above the file's first rows, and the rest folded.
 import type { ComponentChildren, VNode } from 'preact';
-import { inLang } from '../base/i18n.ts';
-import { dependsOnOrder } from '../dates/parse-date.ts';
-import { type Choice, ErrorSummary, SelectField, type Sentences, TextField } from '../forms/fields.tsx';
+import { inLang, type Lang } from '../base/i18n.ts';
+import { ErrorSummary, SelectField, type Sentences, TextField } from '../forms/fields.tsx';
+import { IdempotencyKey } from '../forms/idempotency-key.tsx';
 import { formWords } from '../forms/messages.ts';
-import { type FormState, untouched } from '../http/form.ts';
+import { type Form, type FormState, untouched } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
 import type { SheetHead } from '../tables/read-sheets.ts';
 import { columnLetters } from '../tables/sheet.ts';
-import { DataTable } from '../ui/data-table.tsx';
-import { type ChoiceFault, columnName, valueField } from './answers.ts';
-import { choiceWords } from './messages.ts';
-import { sampleRows, samplesOf } from './propose.ts';
-import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
-import { unitPowers } from './units.ts';
-import { chosenValue, type UnknownValue } from './values.ts';
-
-/** A file, and how it is to be read. */
-export interface ChoiceView {
-  readonly target: ImportTarget;
-  readonly sheet: SheetHead;
-  readonly choices: Choices;
-  readonly unknown: readonly UnknownValue[];
-}
-
-interface Props {
-  readonly visit: Visit;
-  /** The address of the page, for both forms. */
-  readonly path: string;
-  readonly view: ChoiceView;
-}
+import { type ChoiceFault, valueField } from './answers.ts';
+import { MappingTable } from './mapping-table.tsx';
+import { choiceWords, previewWords } from './messages.ts';
+import { LeftOut } from './preview-rows.tsx';
+import { QuestionField, UnitFields, ValueFields } from './question-fields.tsx';
+import { asksField } from './questions.ts';
+import { openValues, type Review } from './review.ts';
+import { type ColumnChoice, fieldOf, noHeader } from './target.ts';
+import type { UnknownValue } from './values.ts';
 
 /** What a field needs to show its fault. */
 export interface FieldState {
@@ -36,270 +24,171 @@ export interface FieldState {
   readonly sentences: Sentences;
 }
 
-type PartProps = Omit<Props, 'path'> & { readonly field: FieldState };
+export interface ChoicesFormProps {
+  readonly review: Review;
+  readonly sheets: readonly SheetHead[];
+  readonly form: { readonly path: string; readonly hidden?: Readonly<Record<string, string>> };
+  readonly faults: readonly ChoiceFault[];
+  /** The form, when it comes back. */
+  readonly sent?: Form | undefined;
+  /** Where the suggested columns come from. */
+  readonly origin?: string | undefined;
+  /** The target's own optional settings, which are folded, and the names of their text fields. */
+  readonly settings?: (field: FieldState) => ComponentChildren;
+  readonly textFields?: readonly string[];
+  readonly preview?: ComponentChildren;
+  /** The button that imports. Without it, the form asks for the preview. */
+  readonly confirm?: { readonly label: string; readonly isEmpty: boolean } | null;
+}
 
-/** The content, the sheet and the header. A form of its own, since the columns depend on it. */
-export function ReadingForm(
-  props: Props & {
-    readonly targets: readonly ImportTarget[];
-    readonly sheets: readonly SheetHead[];
-    readonly hidden?: Readonly<Record<string, string>>;
-  },
-): VNode {
-  const { visit, view, targets, sheets } = props;
-  const w = inLang(choiceWords, visit.lang);
-  const field = { state: untouched, sentences: {} };
-  const rows = view.sheet.head.map(({ line, cells }) => ({
-    value: String(line),
-    label: w.headerChoice(String(line), cells.filter(Boolean).join(', ').slice(0, 80)),
-  }));
+interface PartProps {
+  readonly lang: Lang;
+  readonly review: Review;
+  readonly state: FormState;
+}
+
+export function ChoicesForm(props: ChoicesFormProps & { readonly visit: Visit }): VNode {
+  const { visit, review, sheets, sent, textFields = [] } = props;
+  const { lang } = visit;
+  const w = inLang(choiceWords, lang);
+  const typed = ['filterColumn', 'filterValues', ...textFields].flatMap((name) =>
+    sent?.values[name] === undefined ? [] : [[name, sent.text(name)]],
+  );
+  const faults = props.faults.map(({ field, sentence }) => ({ field, code: sentence[lang] }));
+  const state = { values: Object.fromEntries(typed), faults };
+  const part = { lang, review, state };
+  const { target, sheet, choices } = review;
+  const hidden = {
+    ...props.form.hidden,
+    [asksField]: 'yes',
+    contenu: target.name,
+    depuis: sheet.name,
+    headerShown: String(choices.headerLine),
+  };
+  const optionFields = /^(?:[um]\d+|filter.*)$/;
+  const hasFaultyOption = faults.some(
+    ({ field }) => optionFields.test(field ?? '') || textFields.includes(field ?? ''),
+  );
   return (
-    <form class="form" method="get" action={visit.href(props.path)}>
-      {Object.entries(props.hidden ?? {}).map(([name, value]) => (
+    <form class="stack import-form" method="post" action={visit.href(props.form.path)} data-turbo="false">
+      <ErrorSummary lang={lang} state={state} sentences={{}} />
+      <IdempotencyKey visit={visit} />
+      {Object.entries(hidden).map(([name, value]) => (
         <input key={name} type="hidden" name={name} value={value} />
       ))}
-      {targets.length > 1 && (
-        <SelectField
-          {...field}
-          name="contenu"
-          label={w.target}
-          value={view.target.name}
-          choices={targets.map(({ name, label }) => ({ value: name, label: label[visit.lang] }))}
-        />
+      {sheets.length > 1 ? (
+        <SheetField {...part} sheets={sheets} />
+      ) : (
+        <input type="hidden" name="feuille" value={sheet.name} />
       )}
-      {sheets.length > 1 && (
-        <>
-          <input type="hidden" name="depuis" value={view.sheet.name} />
-          <SelectField
-            {...field}
-            name="feuille"
-            label={w.sheet}
-            value={view.sheet.name}
-            choices={sheets.map(({ name, hidden }) => ({
-              value: name,
-              label: hidden ? w.hiddenSheet(name) : name,
-            }))}
-          />
-        </>
-      )}
-      <SelectField
-        {...field}
-        name="entete"
-        label={w.headerLine}
-        hint={w.headerLineHint}
-        value={String(view.choices.headerLine)}
-        choices={rows}
-      />
-      <div class="form-actions">
-        <button class="button" data-kind="secondary" type="submit">
-          {w.readSo}
-        </button>
-      </div>
+      <QuestionList {...part} sent={sent} />
+      <MappingTable {...part} note={props.origin ?? w.guessed} />
+      <LeftOut lang={lang} sheet={sheet} choices={choices} filteredOut={review.filteredOut} />
+      <details open={hasFaultyOption}>
+        <summary>{w.moreOptions}</summary>
+        <div class="form">
+          <HeaderField {...part} />
+          <UnitFields {...part} columns={choices.columns.filter((one) => hasUnit(one) && !lacksUnit(one))} />
+          {props.settings?.({ state, sentences: {} })}
+          <RowFilter {...part} />
+        </div>
+      </details>
+      {props.preview}
+      <Buttons lang={lang} confirm={props.confirm} />
     </form>
   );
 }
 
-interface FormProps extends Props {
-  readonly faults: readonly ChoiceFault[];
-  /** What was sent, when the form comes back. */
-  readonly typed?: FormState['values'];
-  /** The target's own questions. */
-  questions(field: FieldState): ComponentChildren;
+function hasUnit({ power }: ColumnChoice): boolean {
+  return power !== undefined;
 }
 
-/** What each column holds, its unit, what its unknown values stand for, and which rows to keep. */
-export function ChoicesForm({ visit, path, view, faults, typed = {}, questions }: FormProps): VNode {
-  const { lang } = visit;
-  const coded = faults.map((fault) => ({ field: fault.field, code: fault.sentence[lang] }));
-  const field = { state: { values: typed, faults: coded }, sentences: {} };
-  const part = { visit, view, field };
-  return (
-    <form class="stack" method="post" action={visit.href(path)}>
-      <ErrorSummary lang={lang} {...field} />
-      <input type="hidden" name="contenu" value={view.target.name} />
-      <input type="hidden" name="feuille" value={view.sheet.name} />
-      <input type="hidden" name="entete" value={view.choices.headerLine} />
-      <ColumnTable {...part} />
-      <Units {...part} />
-      {view.choices.columns.map((column) => (
-        <Values key={column.index} {...part} column={column} />
-      ))}
-      {questions(field)}
-      <RowFilter {...part} />
-      <div class="form-actions">
-        <button class="button" type="submit">
-          {choiceWords.check[lang]}
-        </button>
-      </div>
-    </form>
-  );
+function lacksUnit({ power, currency }: ColumnChoice): boolean {
+  return power === null || currency === null;
 }
 
-function ColumnTable({ visit: { lang }, view }: PartProps): VNode {
+/** Open questions and unseen suggestions are in view. Answers are folded, unless they are few and nothing else is asked. */
+function QuestionList({ sent, ...part }: PartProps & { readonly sent: Form | undefined }): VNode {
+  const { lang, review } = part;
   const w = inLang(choiceWords, lang);
-  const rows = sampleRows(view.sheet, view.choices.headerLine);
-  const heading = (column: ColumnChoice): VNode => (
+  const { asked } = review.questions;
+  const open = new Set(openValues(review));
+  const isNew = (value: UnknownValue): boolean =>
+    open.has(value) ||
+    (sent?.values[valueField(value)] === undefined &&
+      !fieldOf(review.target, review.choices.columns[value.column] ?? { field: null })?.vocabulary?.read);
+  const questions = Map.groupBy(asked, (one) => one.answer === undefined || one.isSuggested);
+  const values = Map.groupBy(review.unknown, isNew);
+  const units = review.choices.columns.filter(lacksUnit);
+  const count = (isOpen: boolean): number =>
+    (questions.get(isOpen)?.length ?? 0) + (values.get(isOpen)?.length ?? 0);
+  const fields = (isOpen: boolean): VNode => (
     <>
-      {columnLetters(column.index + 1)}{' '}
-      <bdi>{column.heading || <span class="unknown">{w.noHeading}</span>}</bdi>
+      {questions.get(isOpen)?.map((question) => (
+        <QuestionField key={question.name} {...part} question={question} />
+      ))}
+      <ValueFields {...part} values={values.get(isOpen) ?? []} />
     </>
   );
-  const samples = ({ index }: ColumnChoice): VNode[] | VNode => {
-    const some = samplesOf(rows, index).slice(0, 3);
-    if (some.length === 0) return <span class="unknown">{w.noSample}</span>;
-    return some.map((sample, rank) => (
-      <div key={`${rank} ${sample}`}>
-        <bdi>{sample.slice(0, 60)}</bdi>
-      </div>
-    ));
-  };
-  const content = (column: ColumnChoice): VNode => {
-    const label = w.holdsOf(columnName({ ...column, heading: column.heading || w.noHeading }));
-    return (
-      <>
-        <label class="visually-hidden" for={`f-c${column.index}`}>
-          {label}
-        </label>
-        <select name={`c${column.index}`} id={`f-c${column.index}`} aria-label={label}>
-          <option value="">{w.ignored}</option>
-          {view.target.fields.map(({ name, label }) => (
-            <option key={name} value={name} selected={name === column.field}>
-              {label[lang]}
-            </option>
-          ))}
-        </select>
-      </>
-    );
-  };
   return (
-    <DataTable
-      id="columns"
-      caption={w.tableCaption}
-      dense
-      rows={view.choices.columns}
-      columns={[
-        { head: w.column, cell: heading },
-        { head: w.samples, cell: samples },
-        { head: w.holds, cell: content },
-      ]}
+    <>
+      {count(true) + units.length > 0 && (
+        <section class="stack" aria-labelledby="questions">
+          <h2 id="questions">{w.questions}</h2>
+          {fields(true)}
+          <UnitFields {...part} columns={units} />
+        </section>
+      )}
+      {count(false) > 0 && (
+        <details>
+          <summary>{w.answers(count(false))}</summary>
+          <div class="stack">{fields(false)}</div>
+        </details>
+      )}
+    </>
+  );
+}
+
+function SheetField({ lang, review, sheets }: PartProps & { readonly sheets: readonly SheetHead[] }): VNode {
+  const w = inLang(choiceWords, lang);
+  return (
+    <SelectField
+      state={untouched}
+      sentences={{}}
+      name="feuille"
+      label={w.sheet}
+      width="medium"
+      value={review.sheet.name}
+      choices={sheets.map(({ name, hidden }) => ({
+        value: name,
+        label: hidden ? w.hiddenSheet(name) : name,
+      }))}
     />
   );
 }
 
-const usualCurrencies = [
-  'EUR',
-  'USD',
-  'GBP',
-  'CHF',
-  'CAD',
-  'AUD',
-  'SEK',
-  'NOK',
-  'DKK',
-  'PLN',
-  'JPY',
-  'CNY',
-  'INR',
-  'ILS',
-  'XPF',
-];
-
-function Units({ visit: { lang }, view: { sheet, choices }, field }: PartProps): VNode | null {
+function HeaderField({ lang, review: { sheet, choices } }: PartProps): VNode {
   const w = inLang(choiceWords, lang);
-  const rows = sampleRows(sheet, choices.headerLine);
-  const dates = choices.columns.filter(
-    (one) => one.dateOrder || samplesOf(rows, one.index).some(dependsOnOrder),
-  );
-  const numbers = choices.columns.filter((one) => one.power !== undefined);
-  if (dates.length + numbers.length === 0) return null;
-  const names = new Intl.DisplayNames(lang, { type: 'currency' });
-  const blank = (value: unknown): Choice[] => (value === null ? [{ value: '', label: w.choose }] : []);
-  const powers = unitPowers.map((power) => ({ value: String(power), label: w.unitNames[power] }));
-  const currencies = (own: string | null): Choice[] =>
-    [...new Set([...usualCurrencies, own ?? 'EUR'])].map((code) => ({
-      value: code,
-      label: `${code} (${names.of(code)})`,
-    }));
-  const orders = [
-    { value: '', label: w.orderFromColumn },
-    { value: 'day-first', label: w.dayFirst },
-    { value: 'month-first', label: w.monthFirst },
-  ];
+  const rows = sheet.head.map(({ line, cells }) => ({
+    value: String(line),
+    label: w.headerChoice(String(line), cells.filter(Boolean).join(', ').slice(0, 80).toWellFormed()),
+  }));
   return (
-    <fieldset class="form question-group">
-      <legend>{w.valuesLegend}</legend>
-      {dates.map((column) => (
-        <SelectField
-          {...field}
-          key={column.index}
-          name={`d${column.index}`}
-          label={w.dateOrder(columnName(column))}
-          value={column.dateOrder ?? ''}
-          choices={orders}
-        />
-      ))}
-      {numbers.length > 0 && <p class="field-hint">{w.unitHint}</p>}
-      {numbers.flatMap((column) => [
-        <SelectField
-          {...field}
-          key={`u${column.index}`}
-          name={`u${column.index}`}
-          label={w.unit(columnName(column))}
-          value={String(column.power ?? '')}
-          choices={[...blank(column.power), ...powers]}
-        />,
-        column.currency !== undefined && (
-          <SelectField
-            {...field}
-            key={`m${column.index}`}
-            name={`m${column.index}`}
-            label={w.currency(columnName(column))}
-            value={column.currency ?? ''}
-            choices={[...blank(column.currency), ...currencies(column.currency)]}
-          />
-        ),
-      ])}
-    </fieldset>
+    <SelectField
+      state={untouched}
+      sentences={{}}
+      name="entete"
+      label={w.headerLine}
+      hint={w.headerLineHint}
+      value={String(choices.headerLine)}
+      choices={[{ value: String(noHeader), label: w.noHeader }, ...rows]}
+    />
   );
 }
 
-function Values({
-  visit: { lang },
-  view,
-  field,
-  column,
-}: PartProps & { readonly column: ColumnChoice }): VNode | null {
+function RowFilter({ lang, review: { choices }, state }: PartProps): VNode {
   const w = inLang(choiceWords, lang);
-  const values = view.unknown.filter((one) => one.column === column.index);
-  if (values.length === 0) return null;
-  const options = (fieldOf(view.target, column)?.vocabulary?.options ?? []).map(
-    ({ value, label, group }) => ({
-      value,
-      label: label[lang],
-      group: group?.[lang],
-    }),
-  );
-  return (
-    <fieldset class="form question-group">
-      <legend>{w.unknownValues(columnName(column))}</legend>
-      <p class="field-hint">{w.unknownValuesHint}</p>
-      {values.map((value) => (
-        <SelectField
-          {...field}
-          key={value.key}
-          name={valueField(value)}
-          label={w.value(value.text, value.count)}
-          value={chosenValue(column, value.text)}
-          choices={[{ value: '', label: w.leaveOut }, ...options]}
-        />
-      ))}
-    </fieldset>
-  );
-}
-
-function RowFilter({ visit: { lang }, view: { choices }, field }: PartProps): VNode {
-  const w = inLang(choiceWords, lang);
-  const optional = formWords.optional[lang];
+  const field = { state, sentences: {}, optional: formWords.optional[lang] };
   const filtered = choices.columns.find((one) => one.keep);
   const columns = choices.columns.map(({ index, heading }) => ({
     value: String(index),
@@ -312,7 +201,6 @@ function RowFilter({ visit: { lang }, view: { choices }, field }: PartProps): VN
         {...field}
         name="filterColumn"
         label={w.filterColumn}
-        optional={optional}
         value={String(filtered?.index ?? '')}
         choices={[{ value: '', label: w.filterNone }, ...columns]}
       />
@@ -321,9 +209,31 @@ function RowFilter({ visit: { lang }, view: { choices }, field }: PartProps): VN
         name="filterValues"
         label={w.filterValues}
         hint={w.filterHint}
-        optional={optional}
         value={filtered?.keep ?? ''}
       />
     </fieldset>
+  );
+}
+
+function Buttons({ lang, confirm }: Pick<ChoicesFormProps, 'confirm'> & { readonly lang: Lang }): VNode {
+  const w = inLang(previewWords, lang);
+  return (
+    <div class="form-actions">
+      {confirm?.isEmpty && <p>{w.nothing}</p>}
+      {confirm && !confirm.isEmpty && (
+        <button class="button" type="submit" name="act" value="import">
+          {confirm.label}
+        </button>
+      )}
+      <button
+        class="button"
+        type="submit"
+        name="act"
+        value="preview"
+        data-kind={confirm ? 'secondary' : undefined}
+      >
+        {confirm ? w.update : choiceWords.check[lang]}
+      </button>
+    </div>
   );
 }

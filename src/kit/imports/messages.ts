@@ -1,18 +1,37 @@
 import { counted } from '../base/grammar.ts';
 import type { Said } from '../base/i18n.ts';
+import type { ImportQuestion } from './questions.ts';
 
 export const choiceWords = {
   title: { fr: 'Les colonnes', en: 'Columns' },
-  lead: {
-    fr: 'Indiquez ce que contient chaque colonne. Les colonnes non importées restent dans le fichier.',
-    en: 'Choose what each column contains. Columns that are not imported stay in the file.',
+  moreOptions: { fr: 'Unités, filtre et autres options', en: 'Units, filter and other options' },
+  questions: { fr: 'À préciser', en: 'Questions' },
+  answers: {
+    fr: (count: number) => `Vos réponses (${count})`,
+    en: (count: number) => `Your answers (${count})`,
   },
-  howRead: { fr: 'Options de lecture du fichier', en: 'File reading options' },
+  examples: {
+    fr: (shown: string, more: number) => (more > 0 ? `${shown} ; et ${more} de plus.` : `${shown}.`),
+    en: (shown: string, more: number) => (more > 0 ? `${shown}; and ${more} more.` : `${shown}.`),
+  },
   guessed: {
-    fr: 'Colonnes proposées d’après leurs titres : vérifiez-les.',
-    en: 'The columns were matched using their headings. Please check them.',
+    fr: 'Colonnes proposées d’après leurs titres et leurs valeurs : vérifiez-les.',
+    en: 'The columns were matched using their headings and values. Please check them.',
   },
-  target: { fr: 'Contenu du fichier', en: 'What the file contains' },
+  noHeader: { fr: 'Aucune : la première ligne est à importer', en: 'None: the first row is data' },
+  unreadColumns: {
+    fr: (names: string) => `Colonnes non importées : ${names}.`,
+    en: (names: string) => `Columns not imported: ${names}.`,
+  },
+  blankValue: {
+    fr: (count: number) => `Cellule vide (${counted(count, 'fr', 'ligne')})`,
+    en: (count: number) => `Empty cell (${counted(count, 'en', 'row')})`,
+  },
+  leaveRowsOut: { fr: 'Ne pas importer ces lignes', en: 'Do not import these rows' },
+  otherTarget: {
+    fr: (name: string) => `Importer plutôt : ${name}`,
+    en: (name: string) => `Import instead: ${name}`,
+  },
   sheet: { fr: 'Feuille', en: 'Sheet' },
   hiddenSheet: { fr: (name: string) => `${name} (masquée)`, en: (name: string) => `${name} (hidden)` },
   headerLine: { fr: 'Ligne de l’en-tête', en: 'Header row' },
@@ -24,24 +43,12 @@ export const choiceWords = {
     fr: (line: string, cells: string) => `${line} : ${cells}`,
     en: (line: string, cells: string) => `${line}: ${cells}`,
   },
-  readSo: { fr: 'Actualiser les colonnes', en: 'Update the columns' },
   tableCaption: { fr: 'Colonnes du fichier', en: 'Columns in the file' },
-  column: { fr: 'Colonne', en: 'Column' },
-  samples: { fr: 'Premières valeurs', en: 'First values' },
-  holds: { fr: 'Contient', en: 'Contains' },
   holdsOf: { fr: (name: string) => `Contenu de ${name}`, en: (name: string) => `Content of ${name}` },
   noHeading: { fr: 'sans titre', en: 'no heading' },
   ignored: { fr: 'non importée', en: 'not imported' },
   noSample: { fr: 'vide', en: 'empty' },
   check: { fr: 'Aperçu', en: 'Preview' },
-  dateOrder: {
-    fr: (name: string) => `Format des dates de la colonne ${name}`,
-    en: (name: string) => `Date format in column ${name}`,
-  },
-  orderFromColumn: {
-    fr: 'Automatique (par défaut, jour puis mois)',
-    en: 'Detect automatically (day then month by default)',
-  },
   dayFirst: { fr: 'Jour puis mois : 03/04 est le 3 avril', en: 'Day then month: 03/04 is 3 April' },
   monthFirst: { fr: 'Mois puis jour : 03/04 est le 4 mars', en: 'Month then day: 03/04 is 4 March' },
   unit: {
@@ -60,7 +67,6 @@ export const choiceWords = {
     fr: 'Par exemple votre région dans un fichier national. Séparez plusieurs valeurs par un point-virgule.',
     en: 'For instance your region in a national file. Separate several values with a semicolon.',
   },
-  valuesLegend: { fr: 'Dates, unités et devises', en: 'Dates, units and currencies' },
   currency: {
     fr: (name: string) => `Devise de la colonne ${name}`,
     en: (name: string) => `Currency of column ${name}`,
@@ -85,7 +91,61 @@ export const choiceWords = {
   leaveOut: { fr: 'Ne pas importer cette valeur', en: 'Do not import this value' },
 } as const;
 
+type Wording = Pick<ImportQuestion, 'label' | 'options'>;
+
+export const questionWords = {
+  unreadColumn: (name: string): Said => ({
+    fr: `Que contient la colonne ${name} ?`,
+    en: `What does column ${name} contain?`,
+  }),
+  valuesSeen: (values: readonly string[]): Said => ({
+    fr: `Elle pourrait changer le résultat de l’import. On y lit : ${values.map((one) => `« ${one} »`).join(', ')}.`,
+    en: `It could change the result of the import. Its values include ${values.map((one) => `“${one}”`).join(', ')}.`,
+  }),
+  ignoreColumn: { fr: 'Autre chose : ne pas l’importer', en: 'Something else: do not import it' },
+  missingColumn: (field: Said): Said => ({
+    fr: `Dans quelle colonne se trouve « ${field.fr} » ?`,
+    en: `Which column contains “${field.en}”?`,
+  }),
+  missingColumnHint: {
+    fr: 'Cette information est obligatoire. Si le fichier ne la contient pas, ajoutez-lui une colonne.',
+    en: 'This information is required. If the file does not have it, add a column to it.',
+  },
+  dateOrder: (example: string): Wording => ({
+    label: {
+      fr: `Comment lire les dates de ce fichier, par exemple ${example.slice(0, 30)} ?`,
+      en: `How should this file’s dates be read, for example ${example.slice(0, 30)}?`,
+    },
+    options: [
+      { value: 'day-first', label: choiceWords.dayFirst },
+      { value: 'month-first', label: choiceWords.monthFirst },
+    ],
+  }),
+  decimalMark: (example: string): Wording => {
+    const [mark, other] = /\d,\d{3}/.test(example) ? [',', '.'] : ['.', ','];
+    return {
+      label: {
+        fr: `Comment lire les nombres de ce fichier, par exemple ${example.slice(0, 30)} ?`,
+        en: `How should this file’s numbers be read, for example ${example.slice(0, 30)}?`,
+      },
+      options: [
+        {
+          value: other,
+          label: { fr: `1${mark}500 vaut mille cinq cents`, en: `1${mark}500 is one thousand five hundred` },
+        },
+        { value: mark, label: { fr: `1${mark}500 vaut un et demi`, en: `1${mark}500 is one and a half` } },
+        { value: 'skip', label: { fr: 'Ne pas importer ces nombres', en: 'Do not import these numbers' } },
+      ],
+    };
+  },
+} as const;
+
 export const choiceFaultWords = {
+  unanswered: (question: Said): Said => ({ fr: `Répondez : ${question.fr}`, en: `Answer: ${question.en}` }),
+  unknownValue: (text: string, column: string): Said => ({
+    fr: `Indiquez ce que signifie ${text === '' ? 'une cellule vide' : `« ${text} »`} dans la colonne ${column}.`,
+    en: `Choose what ${text === '' ? 'an empty cell' : `“${text}”`} means in column ${column}.`,
+  }),
   twice: (field: Said): Said => ({
     fr: `Deux colonnes sont associées au même champ : ${field.fr}.`,
     en: `Two columns are mapped to the same field: ${field.en}.`,
@@ -160,19 +220,84 @@ export const shortImportWords = {
 export const unreadRowWords = {
   HIDDEN: { fr: 'La ligne est masquée dans le tableur.', en: 'The row is hidden in the spreadsheet.' },
   RAGGED: { fr: 'La ligne a plus de cellules que l’en-tête.', en: 'The row has more cells than the header.' },
+  HEADER: { fr: 'La ligne répète l’en-tête.', en: 'The row repeats the header.' },
+  SUMMARY: { fr: 'La ligne est un total ou une note.', en: 'The row is a total or a note.' },
+  NOTHING: { fr: 'La ligne ne contient rien à importer.', en: 'The row has nothing to import.' },
   NOT_CALCULATED: {
     fr: 'Une formule n’a pas de résultat. Ouvrez le fichier et enregistrez-le de nouveau.',
     en: 'A formula has no result. Open the file and save it again.',
   },
 } as const;
 
+export const uploadWords = {
+  file: { fr: 'Fichier', en: 'File' },
+  notKept: {
+    fr: 'Excel, ODS ou CSV, tel que votre logiciel l’exporte. Le fichier n’est pas conservé.',
+    en: 'Excel, ODS or CSV, as your software exports it. The file is not kept.',
+  },
+  next: { fr: 'Continuer', en: 'Continue' },
+  tooLarge: {
+    fr: 'Ce fichier est trop lourd. Enregistrez-le en CSV, ou importez-le en plusieurs parties.',
+    en: 'This file is too large. Save it as CSV, or import it in several parts.',
+  },
+} as const;
+
+export const previewWords = {
+  title: { fr: 'Aperçu de l’import', en: 'Import preview' },
+  notYet: { fr: 'Rien n’est encore importé.', en: 'Nothing has been imported yet.' },
+  changed: {
+    fr: 'L’aperçu a changé. Rien n’est encore importé : vérifiez-le, puis confirmez.',
+    en: 'The preview has changed. Nothing has been imported yet: check it, then confirm.',
+  },
+  update: { fr: 'Actualiser l’aperçu', en: 'Update the preview' },
+  nothing: { fr: 'Ce fichier n’apporte aucun changement.', en: 'This file contains no changes to import.' },
+  line: { fr: 'Ligne', en: 'Row' },
+  name: { fr: 'Nom', en: 'Name' },
+  detail: { fr: 'Détail', en: 'Details' },
+  rowCount: {
+    fr: (count: number) => `${counted(count, 'fr', 'ligne lue', 'lignes lues')}`,
+    en: (count: number) => `${counted(count, 'en', 'row')} read`,
+  },
+  outcomes: {
+    fr: {
+      skipped: 'Non importées',
+      added: 'À ajouter',
+      updated: 'À mettre à jour',
+      merged: 'Regroupées avec une autre ligne',
+      unchanged: 'Déjà enregistrées',
+    },
+    en: {
+      skipped: 'Not imported',
+      added: 'To add',
+      updated: 'To update',
+      merged: 'Combined with another row',
+      unchanged: 'Already recorded',
+    },
+  },
+  firstRows: {
+    fr: (count: number) => `Seules les ${count} premières lignes sont affichées.`,
+    en: (count: number) => `Only the first ${count} rows are shown.`,
+  },
+  titleRow: {
+    fr: (line: number, text: string) =>
+      `La ligne ${line}, au-dessus de l’en-tête, n’est pas importée : ${text}`,
+    en: (line: number, text: string) => `Row ${line}, above the header, is not imported: ${text}`,
+  },
+  unitRow: {
+    fr: (line: number, text: string) => `La ligne ${line} donne les unités : ${text}`,
+    en: (line: number, text: string) => `Row ${line} gives the units: ${text}`,
+  },
+  filteredOut: {
+    fr: (count: number) => `Lignes écartées par le filtre : ${count}.`,
+    en: (count: number) => `Rows left out by the filter: ${count}.`,
+  },
+} as const;
+
 export const storedImportWords = {
-  file: shortImportWords.file,
   fileHint: {
     fr: 'Excel, ODS ou CSV. 2 Mo et 1 000 lignes au plus.',
     en: 'Excel, ODS or CSV. At most 2 MB and 1,000 rows.',
   },
-  next: { fr: 'Continuer', en: 'Continue' },
   earlier: { fr: 'Imports précédents', en: 'Earlier imports' },
   date: { fr: 'Date', en: 'Date' },
   state: { fr: 'État', en: 'Status' },
@@ -180,16 +305,6 @@ export const storedImportWords = {
   applied: { fr: 'Importé', en: 'Imported' },
   undone: { fr: 'Annulé', en: 'Undone' },
   abandoned: { fr: 'Abandonné', en: 'Discarded' },
-  columns: { fr: 'Choisir les colonnes', en: 'Choose the columns' },
-  noColumn: {
-    fr: (name: string) => `Indiquez la colonne « ${name} ».`,
-    en: (name: string) => `Choose the column for “${name}”.`,
-  },
-  preview: { fr: 'Aperçu de l’import', en: 'Import preview' },
-  summary: {
-    fr: (added: number, left: number) => `Lignes à importer : ${added}. Lignes ignorées : ${left}.`,
-    en: (added: number, left: number) => `Rows to import: ${added}. Rows skipped: ${left}.`,
-  },
   abandon: { fr: 'Abandonner l’import', en: 'Discard the import' },
   done: {
     fr: (count: number) => `Import terminé : ${counted(count, 'fr', 'ligne importée', 'lignes importées')}.`,

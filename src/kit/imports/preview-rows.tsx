@@ -1,13 +1,22 @@
-import type { VNode } from 'preact';
+// The preview of an import: it accounts for every row and every column of the file.
+import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang } from '../base/i18n.ts';
+import type { SheetHead } from '../tables/read-sheets.ts';
+import type { SheetRow } from '../tables/sheet.ts';
 import { DataTable } from '../ui/data-table.tsx';
-import { shortImportWords } from './messages.ts';
+import { columnName } from './answers.ts';
+import { choiceWords, previewWords } from './messages.ts';
+import { unreadColumns } from './propose.ts';
+import type { Review } from './review.ts';
+import type { Choices } from './target.ts';
+import { unitRow } from './units.ts';
 
-const outcomes = ['skipped', 'added', 'updated', 'unchanged'] as const;
+const outcomes = ['skipped', 'added', 'updated', 'merged', 'unchanged'] as const;
 
 export interface PreviewRow {
   readonly line: number;
   readonly name: string;
+  /** `merged`: it adds to another row of the file, as an instalment does. */
   readonly outcome: (typeof outcomes)[number];
   readonly detail: string;
 }
@@ -16,7 +25,7 @@ const rowsShown = 200;
 
 /** A file's rows, by what the import would do with them. Every row that is left out is named. */
 export function PreviewRows({ lang, rows: all }: { lang: Lang; rows: readonly PreviewRow[] }): VNode {
-  const w = inLang(shortImportWords, lang);
+  const w = inLang(previewWords, lang);
   const table = (outcome: PreviewRow['outcome']): VNode | null => {
     const rows = all.filter((one) => one.outcome === outcome);
     if (rows.length === 0) return null;
@@ -33,7 +42,7 @@ export function PreviewRows({ lang, rows: all }: { lang: Lang; rows: readonly Pr
           dense
           rows={shown}
           columns={[
-            { head: w.name, cell: (row) => row.name.slice(0, 150) || '—' },
+            { head: w.name, cell: (row) => row.name.slice(0, 150).toWellFormed() || '—' },
             { head: w.line, cell: (row) => row.line },
             { head: w.detail, cell: (row) => row.detail },
           ]}
@@ -42,4 +51,54 @@ export function PreviewRows({ lang, rows: all }: { lang: Lang; rows: readonly Pr
     );
   };
   return <>{outcomes.map(table)}</>;
+}
+
+interface LeftOutProps {
+  readonly lang: Lang;
+  readonly sheet: SheetHead;
+  readonly choices: Choices;
+  readonly filteredOut?: number;
+}
+
+/** What the file holds besides the rows that are read: unread columns, titles, units, and what a filter left out. */
+export function LeftOut({ lang, sheet, choices, filteredOut = 0 }: LeftOutProps): VNode | null {
+  const w = inLang(previewWords, lang);
+  const textOf = ({ cells }: SheetRow): string =>
+    cells.filter(Boolean).join(', ').slice(0, 80).toWellFormed();
+  const columns = unreadColumns(sheet, choices).map(columnName);
+  const units = unitRow(sheet.head, choices.headerLine);
+  const notes = [
+    ...(columns.length > 0 ? [choiceWords.unreadColumns[lang](columns.join(', '))] : []),
+    ...sheet.head
+      .filter(({ line }) => line < choices.headerLine)
+      .map((row) => w.titleRow(row.line, textOf(row))),
+    ...(units ? [w.unitRow(units.line, textOf(units))] : []),
+    ...(filteredOut > 0 ? [w.filteredOut(filteredOut)] : []),
+  ];
+  if (notes.length === 0) return null;
+  return (
+    <ul class="import-notes">
+      {notes.map((note) => (
+        <li key={note}>{note}</li>
+      ))}
+    </ul>
+  );
+}
+
+interface PreviewProps {
+  readonly lang: Lang;
+  readonly review: Review;
+  readonly rows: readonly PreviewRow[];
+  /** The target's own totals. */
+  readonly children?: ComponentChildren;
+}
+
+export function ImportPreview({ lang, review, rows, children }: PreviewProps): VNode {
+  return (
+    <section class="stack" aria-labelledby="rows-read">
+      <h2 id="rows-read">{previewWords.rowCount[lang](review.rows.length)}</h2>
+      <PreviewRows lang={lang} rows={rows} />
+      {children}
+    </section>
+  );
 }

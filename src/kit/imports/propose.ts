@@ -3,13 +3,22 @@ import { plainWords, tidyValue } from '../base/text.ts';
 import { findHeader, knownCount } from '../tables/layout.ts';
 import type { SheetHead } from '../tables/read-sheets.ts';
 import type { SheetRow } from '../tables/sheet.ts';
-import { type Choices, type ColumnChoice, fieldOf, headingField, type ImportTarget } from './target.ts';
+import { mostly, samplesOf } from './column-values.ts';
+import { guessFields, reducedField } from './guess.ts';
+import {
+  type Choices,
+  type ColumnChoice,
+  fieldOf,
+  headingField,
+  type ImportTarget,
+  noHeader,
+} from './target.ts';
 import { columnUnit, isUnit, statesUnit, unitRow } from './units.ts';
 
 /** Columns of one field and different years count as different headings. */
 function knownBy(target: ImportTarget): (heading: string) => string | null {
   return (heading) => {
-    const field = headingField(target, heading);
+    const field = headingField(target, heading) ?? reducedField(target, heading);
     return field && field + heading.replace(/\D/g, '');
   };
 }
@@ -29,16 +38,19 @@ export function sheetOf(
   );
 }
 
-/** The header's line: the one asked for, else the likeliest. */
+/** The header's line: the one asked for, else the likeliest. A row with an address or a SIREN in it is data. */
 export function headerOf(target: ImportTarget, { head }: SheetHead, asked?: number): number {
-  return (head.find((row) => row.line === asked) ?? findHeader(head, knownBy(target)))?.line ?? 1;
+  if (asked === noHeader || head.some((row) => row.line === asked)) return asked ?? noHeader;
+  const { line = 1, cells = [] } = findHeader(head, knownBy(target)) ?? {};
+  const isData = cells.some((cell) => mostly('email', [cell]) || mostly('siren', [cell]));
+  return isData && knownCount(cells, knownBy(target)) < 2 ? noHeader : line;
 }
 
 /** In a workbook, a column without a heading counts too. In a text file, cells beyond the header are a fault of their row. */
 export function headingsOf({ head, separator }: SheetHead, line: number): string[] {
   const header = head.find((row) => row.line === line)?.cells ?? [];
   const filled = head.filter((row) => row.line >= line).map(({ cells }) => cells.findLastIndex(Boolean) + 1);
-  const length = Math.min(Math.max(0, ...filled), separator ? header.length : Infinity);
+  const length = Math.min(Math.max(0, ...filled), separator && line !== noHeader ? header.length : Infinity);
   return Array.from({ length }, (_, index) => tidyValue(header[index] ?? ''));
 }
 
@@ -46,10 +58,6 @@ export function headingsOf({ head, separator }: SheetHead, line: number): string
 export function sampleRows({ head }: SheetHead, headerLine: number): SheetRow[] {
   const units = unitRow(head, headerLine);
   return head.filter((row) => row.line > headerLine && row !== units);
-}
-
-export function samplesOf(rows: readonly SheetRow[], index: number): string[] {
-  return rows.map((row) => row.cells[index] ?? '').filter(Boolean);
 }
 
 /** Whether a column mostly says yes or no, as « Adhérent » may: it then names nobody. */
@@ -74,6 +82,7 @@ function memoryKeys(columns: readonly { readonly heading: string }[]): string[] 
 /** The share of headings that two files have in common, from 0 to 1. */
 export function likeness(headings: readonly string[], earlier: Choices): number {
   const keys = new Set(memoryKeys(earlier.columns));
+  if (earlier.headerLine === noHeader) return 0;
   const shared = memoryKeys(headings.map((heading) => ({ heading }))).filter((key) => keys.has(key));
   return shared.length / Math.max(1, keys.size, headings.length);
 }
@@ -86,7 +95,7 @@ export function withUnit(
   column: ColumnChoice,
   earlier?: ColumnChoice,
 ): ColumnChoice {
-  const { type, isAmountIn = () => true } = fieldOf(target, column) ?? {};
+  const { type, mayBeSmall = false, isAmountIn = () => true } = fieldOf(target, column) ?? {};
   if (type !== 'amount' && type !== 'number') return column;
   const stated = columnUnit(sheet, headerLine, column.index, type === 'amount');
   const isUnclear = stated.power === null || stated.currency === null;
@@ -107,32 +116,16 @@ export function withUnit(
   // Amounts that are all under 1,000 are seldom plain euros.
   const isSmall = cells.length > 0 && cells.every((cell) => /^\d{1,3}(?:[.,]\d\d?)?$/.test(cell));
   const isDoubtful =
-    isSmall && !hasOwnUnit && stated.power === undefined && !statesUnit(statedUnit(column.heading));
+    isSmall &&
+    !mayBeSmall &&
+    !hasOwnUnit &&
+    stated.power === undefined &&
+    !statesUnit(statedUnit(column.heading));
   return { ...column, power: isDoubtful ? null : power, currency };
 }
 
 function isMultiple(cell: string): boolean {
   return isUnit(cell) && /^(?:en |in )?[km]|milli|thousand/i.test(cell);
-}
-
-function suggestedFields(
-  target: ImportTarget,
-  headings: readonly string[],
-  rows: readonly SheetRow[],
-): (string | null)[] {
-  const unitField = target.fields.find((one) => one.type === 'unit')?.name ?? null;
-  const named = headings.map((heading) => headingField(target, heading));
-  const hasAmounts = named.some((field) => fieldOf(target, { field })?.type === 'amount');
-  const fields = named.map((field, index) => {
-    const cells = samplesOf(rows, index);
-    const units = cells.filter((cell) => (isUnit(cell) && cell.length > 1) || /^\p{Sc}$/u.test(cell));
-    // "Total Funding Currency" belongs to "Total Funding", which is not imported.
-    const isOfOther = headings.some(
-      (other, at) => other !== '' && named[at] === null && headings[index]?.startsWith(`${other} `),
-    );
-    return field ?? (hasAmounts && !isOfOther && units.length * 2 > cells.length ? unitField : null);
-  });
-  return target.review?.(fields, headings, rows) ?? fields;
 }
 
 /** The columns as their headings and values suggest them, or as they were chosen for an `earlier` file. */
@@ -143,7 +136,7 @@ export function proposeColumns(
   earlier?: Choices,
 ): ColumnChoice[] {
   const headings = headingsOf(sheet, headerLine);
-  const suggested = suggestedFields(target, headings, sampleRows(sheet, headerLine));
+  const suggested = guessFields(target, headings, sampleRows(sheet, headerLine));
   const isSameList = earlier !== undefined && likeness(headings, earlier) === 1;
   const before = new Map(memoryKeys(earlier?.columns ?? []).map((key, at) => [key, earlier?.columns[at]]));
   const keys = memoryKeys(headings.map((heading) => ({ heading })));

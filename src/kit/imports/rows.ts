@@ -1,9 +1,10 @@
 import { parseDecimal } from '../base/decimal.ts';
 import { plainWords } from '../base/text.ts';
 import { parseDate } from '../dates/parse-date.ts';
+import { withDateOrder, withDecimalMark } from '../tables/notation.ts';
 import { openSheets, type SheetHead } from '../tables/read-sheets.ts';
 import { SheetFault, type SheetRow, sheetLimits } from '../tables/sheet.ts';
-import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
+import { type Choices, type ColumnChoice, fieldOf, type ImportTarget, noHeader } from './target.ts';
 import { unitRow, withOwnUnit } from './units.ts';
 
 export interface ChosenRow extends SheetRow {
@@ -25,7 +26,7 @@ export async function readRows(
     if (row.line > lastOfHeader && rows.push(row) > (target.rowsMax ?? sheetLimits.rows))
       throw new SheetFault('SHEET_TOO_MANY_ROWS', { sheet: name, line: row.line });
   }
-  if (separator === undefined) return rows;
+  if (separator === undefined || headerLine === noHeader) return rows;
   const width = head.find((row) => row.line === headerLine)?.cells.length ?? 0;
   // An unquoted comma also shifts a row whose last cell is empty. A separator at the end of every row does not.
   const isStrict = separator === ',' && rows.some((row) => row.cells.length === width);
@@ -58,6 +59,11 @@ function atPrecision(cell: string, precision = ''): string {
   return date?.ok ? date.value.slice(0, length) : cell;
 }
 
+function inNotation(cell: string, { order, mark }: ColumnChoice['notation'] = {}): string {
+  if (order) return withDateOrder(cell, order);
+  return mark ? withDecimalMark(cell, mark) : cell;
+}
+
 /** Writes into each cell what the workbook or another column says about it, so that its text is enough to read it. */
 export function cellWriter(target: ImportTarget, { columns }: Choices): (row: ChosenRow) => ChosenRow {
   const types = columns.map((column) => fieldOf(target, column)?.type);
@@ -69,10 +75,11 @@ export function cellWriter(target: ImportTarget, { columns }: Choices): (row: Ch
       .map(({ index }) => row.cells[index] ?? '')
       .join(' ')
       .trim();
-    const cells = row.cells.map((cell, index) => {
-      const { field = null, power, currency } = columns[index] ?? {};
+    const cells = row.cells.map((written, index) => {
+      const { field = null, power, currency, notation } = columns[index] ?? {};
       const type = types[index];
-      if (field === null) return cell;
+      if (field === null) return written;
+      const cell = row.decimals?.includes(index) ? written : inNotation(written, notation);
       if (type === 'date') return atPrecision(cell, row.cells[precisions[index] ?? -1]);
       if (type !== 'amount' && type !== 'number') return withoutPageLinks(cell);
       // A workbook's 1.275 is a decimal: a fourth digit keeps it from being taken for thousands.

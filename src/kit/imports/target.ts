@@ -1,13 +1,13 @@
+import type { DecimalMark } from '../base/decimal.ts';
 import type { Said } from '../base/i18n.ts';
 import { plainWords } from '../base/text.ts';
 import type { DateOrder } from '../dates/parse-date.ts';
+import type { DayOrder } from '../tables/notation.ts';
 import type { SheetRow } from '../tables/sheet.ts';
+import type { ValueKind } from './column-values.ts';
+import type { Ask, ValueOption } from './questions.ts';
 
-export interface ValueOption {
-  readonly value: string;
-  readonly label: Said;
-  readonly group?: Said;
-}
+export type { ValueOption };
 
 /** The values that a field accepts. The page asks what each other value of the file stands for. */
 export interface Vocabulary {
@@ -19,6 +19,16 @@ export interface Vocabulary {
   readonly weakSeparators?: RegExp;
   /** The option suggested for an unknown value. Without it, the value is left out. */
   propose?(text: string): string;
+  /** The option that a known value stands for. With it, every other value, a blank included, waits for an answer. */
+  read?(text: string): string | undefined;
+}
+
+/** For a status or a kind: `read` gets the whole cell, and must know only what is certain. Nothing else gets a default. */
+export function closedVocabulary(
+  options: readonly ValueOption[],
+  read: (text: string) => string | undefined,
+): Vocabulary {
+  return { options, read, knows: (text) => read(text) !== undefined };
 }
 
 /** Something that a column may hold. */
@@ -29,6 +39,14 @@ export interface TargetField {
   readonly headings?: readonly string[];
   /** An `amount` has a multiple and a currency, a `number` a multiple. A `unit` column gives them for the amounts of its row. */
   readonly type?: 'date' | 'amount' | 'number' | 'unit';
+  /** What its values look like. A column is then suggested for its values, and not for a heading that they contradict. */
+  readonly holds?: ValueKind;
+  /** It changes money, a seat or a payment, so a column that is not read and may hold it is asked about. */
+  readonly decides?: boolean;
+  /** Amounts under 1,000 are usual, as dues are: their unit is not asked for. */
+  readonly mayBeSmall?: boolean;
+  /** A number without decimals: « 1,200 » is twelve hundred. */
+  readonly isWhole?: boolean;
   /** For an amount whose column may also hold counts: tells the rows where it is one. */
   isAmountIn?(row: SheetRow): boolean;
   /** Several columns may hold it. */
@@ -45,6 +63,10 @@ export interface ImportTarget {
   readonly label: Said;
   readonly fields: readonly TargetField[];
   readonly rowsMax?: number;
+  /** Each list needs a column for one of its fields. The first of them is asked for. */
+  readonly required?: readonly (readonly string[])[];
+  /** Words that add nothing to a heading here: with « subvention », « Objet de la subvention » is « Objet ». */
+  readonly fillers?: readonly string[];
   /** For headings that a list cannot give, such as « CA 2024 (k€) ». */
   fieldOfHeading?(heading: string): string | null;
   /** Corrects the suggested fields, given the first rows below the header. */
@@ -53,6 +75,8 @@ export interface ImportTarget {
     headings: readonly string[],
     rows: readonly SheetRow[],
   ): (string | null)[];
+  /** Asks what the chosen columns leave open, such as a year, and gives them back with the answers. */
+  settle?(columns: readonly ColumnChoice[], rows: readonly SheetRow[], ask: Ask): readonly ColumnChoice[];
 }
 
 export interface ColumnChoice {
@@ -66,12 +90,20 @@ export interface ColumnChoice {
   readonly currency?: string | null;
   /** The unit was chosen for a file that states none, so it is suggested for the next one. */
   readonly unitGiven?: boolean;
+  /** Given for this column alone, by a program. */
   readonly dateOrder?: DateOrder;
+  /** How its ambiguous dates or numbers are read, as the file shows or as was answered. */
+  readonly notation?: { readonly order?: DayOrder; readonly mark?: DecimalMark };
+  /** The year of its values, where it was asked for. */
+  readonly year?: string;
   /** Set where only some rows are imported: the values to keep, separated by semicolons. */
   readonly keep?: string;
-  /** The option chosen for each unknown value, by its `plainWords`. An empty one leaves the value out. */
+  /** The option chosen for each unknown value, by its `valueKey`. An empty one leaves the value out. */
   readonly values?: Readonly<Record<string, { readonly text: string; readonly option: string }>>;
 }
+
+/** The header line of a file whose first row is data. */
+export const noHeader = -1;
 
 /** Everything that was chosen about a file. */
 export interface Choices {
@@ -79,7 +111,7 @@ export interface Choices {
   readonly sheet: string;
   readonly headerLine: number;
   readonly columns: readonly ColumnChoice[];
-  /** The answers to the target's own questions, by field name. */
+  /** The answers to the questions, by form field. */
   readonly answers: Readonly<Record<string, string>>;
 }
 

@@ -2,6 +2,8 @@ import { type StatedUnit, splitCurrency, statedUnit } from '../base/currency.ts'
 import { filledCount } from '../tables/layout.ts';
 import type { SheetHead } from '../tables/read-sheets.ts';
 import type { CellUnit, SheetRow } from '../tables/sheet.ts';
+import { samplesOf } from './column-values.ts';
+import { noHeader } from './target.ts';
 
 export const unitPowers = [0, 3, 6, 9] as const;
 
@@ -18,14 +20,19 @@ export function isUnit(cell: string): boolean {
   return statesUnit(statedUnit(cell)) && splitCurrency(cell).rest.replace(unitWords, '') === '';
 }
 
-/** The row just below the header, if it gives units and no data. */
+/** The row just below the header, if it gives units and no data. A unit stands above numbers: « Maud » above names is none. */
 export function unitRow(head: readonly SheetRow[], headerLine: number): SheetRow | undefined {
-  const row = head.find((one) => one.line > headerLine);
-  const [first = ''] = row?.cells ?? [];
-  const isLabel = first === '' || isUnit(first) || /^\(?(?:unit[ée]?s?|devises?|currency)\b/i.test(first);
-  return isLabel && row?.cells.some(isUnit) && row.cells.every((cell) => isUnit(cell) || !/\d/.test(cell))
-    ? row
-    : undefined;
+  const [row, ...below] = head.filter((one) => one.line > headerLine);
+  if (row === undefined || headerLine === noHeader) return undefined;
+  const isAboveNumbers = (index: number): boolean => {
+    const cells = samplesOf(below, index);
+    return cells.filter((cell) => /^\P{L}*\d/u.test(cell)).length * 2 > cells.length;
+  };
+  const units = row.cells.map((cell, index) => isUnit(cell) && isAboveNumbers(index));
+  const [first = ''] = row.cells;
+  const isLabel = first === '' || units[0] || /^\(?(?:unit[ée]?s?|devises?|currency)\b/i.test(first);
+  const hasNoData = row.cells.every((cell) => isUnit(cell) || !/[\d@]/.test(cell));
+  return isLabel && units.includes(true) && hasNoData ? row : undefined;
 }
 
 /** The titles above the header, the sheet's name and the notes below the table. */

@@ -13,6 +13,11 @@ export interface UnknownValue {
 /** More than this in a column, and it holds free text: the rarest values are left out and reported on their rows. */
 const valuesMax = 150;
 
+/** The same whatever the case and the accents. Signs such as « ✓ » and « ? » stay apart; a blank is empty. */
+export function valueKey(text: string): string {
+  return plainWords(text) || text;
+}
+
 function partsOf(cell: string, separators?: RegExp): string[] {
   return (separators ? cell.split(separators) : [cell]).map(tidyValue).filter(Boolean);
 }
@@ -42,23 +47,26 @@ export function unknownValues(
     for (const [part, same] of parts) {
       const own = pieces.get(part) ?? [];
       for (const text of !vocabulary.knows(part) && own.some(standsAlone) ? own : [part]) {
-        const key = plainWords(text);
+        const key = vocabulary.read ? valueKey(text) : plainWords(text);
         if (key === '' || text.length > 100 || vocabulary.knows(text)) continue;
         const before = found.get(key) ?? { column: column.index, key, text, count: 0 };
         found.set(key, { ...before, count: before.count + same.length });
       }
     }
+    const blanks =
+      vocabulary.read && !vocabulary.knows('') ? cells.filter((cell) => tidyValue(cell) === '') : [];
+    if (blanks.length > 0) found.set('', { column: column.index, key: '', text: '', count: blanks.length });
     return [...found.values()].sort((a, b) => b.count - a.count).slice(0, valuesMax);
   });
 }
 
 /** The option chosen for a value; undefined for a value that was not asked about. */
 export function chosenValue({ values }: Pick<ColumnChoice, 'values'>, text: string): string | undefined {
-  const key = plainWords(text);
+  const key = valueKey(text);
   return values && Object.hasOwn(values, key) ? values[key]?.option : undefined;
 }
 
-/** Gives each unknown value an option: the one `sent`, else the one chosen for an `earlier` file, else the suggested one. */
+/** Gives each unknown value an option: the one `sent`, else the one chosen for an `earlier` file, else the suggested one if there may be one. */
 export function withValues(
   target: ImportTarget,
   choices: Choices,
@@ -69,18 +77,24 @@ export function withValues(
   const columns = choices.columns.map((column) => {
     const vocabulary = fieldOf(target, column)?.vocabulary;
     if (vocabulary === undefined) return column;
-    const before = earlier.flatMap((one) => one.columns).filter((one) => one.field === column.field);
+    // « Oui » under « Remboursé » is not « Oui » under « Payé ».
+    const isSame = (one: ColumnChoice): boolean =>
+      one.field === column.field &&
+      (!vocabulary.read || plainWords(one.heading) === plainWords(column.heading));
+    const before = earlier.flatMap((one) => one.columns).filter(isSame);
     const isOffered = (option?: string): boolean =>
       option === '' || vocabulary.options.some((one) => one.value === option);
-    const optionOf = (value: UnknownValue): string =>
+    const optionOf = (value: UnknownValue): string | undefined =>
       [sent(value), ...before.map((one) => chosenValue(one, value.text))].find(isOffered) ??
-      vocabulary.propose?.(value.text) ??
-      '';
+      (vocabulary.read ? undefined : (vocabulary.propose?.(value.text) ?? ''));
     const own = unknown.filter((value) => value.column === column.index);
     return {
       ...column,
       values: Object.fromEntries(
-        own.map((value) => [value.key, { text: value.text, option: optionOf(value) }]),
+        own.flatMap((value) => {
+          const option = optionOf(value);
+          return option === undefined ? [] : [[value.key, { text: value.text, option }]];
+        }),
       ),
     };
   });

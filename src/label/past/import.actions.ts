@@ -7,7 +7,7 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { those } from '#kit/http/route-line.ts';
-import type { ImportResult, ImportWrite } from '#kit/imports/stored-import.tsx';
+import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { pastMoves } from '../model/past-step.rules.ts';
 import { editionFor, stopIfInTeam, storePastCandidature, storePastStep } from './actions.ts';

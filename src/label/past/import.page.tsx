@@ -4,7 +4,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { StoredImport } from '#kit/imports/stored.ts';
-import type { ImportSpec } from '#kit/imports/stored-import.tsx';
+import type { StoredImportSpec } from '#kit/imports/stored-routes.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { pastRefusals, pastWords } from '../core/past.messages.ts';
 import type { SourceRef } from '../model/call-content.rules.ts';
@@ -20,9 +20,10 @@ import { markQuestion } from './record.page.tsx';
 const texts = { ...pastWords, ...importWords };
 
 /** /labels/imports */
-export const labelsImport: ImportSpec<null, SourceRef, PlannedLabel, never> = {
+export const labelsImport: StoredImportSpec<null, SourceRef, PlannedLabel, never> = {
   table: 'label.past_import',
-  required: ['title'],
+  undoHint: importWords.undoHint,
+  owner: () => 'programme',
   refusals: pastRefusals,
   words: importWords,
   load: () => null,
@@ -49,11 +50,17 @@ export const labelsImport: ImportSpec<null, SourceRef, PlannedLabel, never> = {
     return read.result(readSource(read, ''));
   },
   target: async ({ ctx, viewer }) => labelsTarget(await importContext(ctx, viewer)),
-  plan: async ({ ctx, viewer }, { stored }, rows) => {
+  plan: async ({ ctx, viewer }, { stored }, { rows, lang }) => {
     const { labels, skipped } = planImport(rows, stored.source, await importContext(ctx, viewer));
     return {
       items: labels,
-      skipped: skipped.map(({ line, title, fault }) => ({ line, name: title, reason: rowFaults[fault] })),
+      rows: [
+        ...labels.map(({ line, title }) => ({ line, name: title, outcome: 'added', detail: '' }) as const),
+        ...skipped.map(
+          ({ line, title, fault }) =>
+            ({ line, name: title, outcome: 'skipped', detail: rowFaults[fault][lang] }) as const,
+        ),
+      ],
     };
   },
   preview,

@@ -72,6 +72,7 @@ export function labelsTarget({
     name: 'past-labels',
     label: { fr: 'Labels antérieurs', en: 'Earlier labels' },
     rowsMax: 1000,
+    required: [['title']],
     fields: [
       {
         name: 'title',

@@ -1,6 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import { form, those } from '#kit/http/route-line.ts';
-import { storedImportRoutes } from '#kit/imports/stored-import.tsx';
+import { storedImportRoutes } from '#kit/imports/stored-routes.tsx';
 import { officePermissions } from '../core/office.permissions.ts';
 import { pastCommitmentCorrection, pastLabelCorrection, pastStepCorrection } from './corrections.page.tsx';
 import { labelsImport } from './import.page.tsx';

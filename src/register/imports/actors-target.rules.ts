@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { holdsYesOrNo, samplesOf } from '#kit/imports/propose.ts';
+import { samplesOf } from '#kit/imports/column-values.ts';
+import { holdsYesOrNo } from '#kit/imports/propose.ts';
 import type { Choices, ImportTarget, TargetField } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import type { Field } from '../fields/field.rules.ts';

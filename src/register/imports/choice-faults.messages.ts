@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { type ChoiceFault, choiceFaults } from '#kit/imports/answers.ts';
+import type { ChoiceFault } from '#kit/imports/answers.ts';
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
 import { actorsColumnFaults } from './actors-target.rules.ts';
@@ -41,7 +41,7 @@ export const choiceSentences = {
   },
 } as const satisfies Record<string, Said>;
 
-/** Everything that the team must settle before a preview. */
+/** What a list of organisations or of facts needs beyond what every import does. */
 export function openQuestions(target: ImportTarget, sheet: SheetHead, choices: Choices): ChoiceFault[] {
   const isFacts = target === factsTarget;
   const faults = (isFacts ? factsColumnFaults(choices) : actorsColumnFaults(choices)).map(
@@ -55,5 +55,5 @@ export function openQuestions(target: ImportTarget, sheet: SheetHead, choices: C
     faults.push({ field: 'factType', sentence: choiceSentences.TYPE_MISSING });
   if (asked?.undisclosed && !choices.answers['undisclosed'])
     faults.push({ field: 'undisclosed', sentence: choiceSentences.AMOUNTS_MISSING });
-  return [...faults, ...choiceFaults(target, choices)];
+  return faults;
 }

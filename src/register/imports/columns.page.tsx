@@ -1,16 +1,13 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { ok, type Result } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { redirect } from '#kit/http/answers.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { type ChoiceFault, sentColumns, valueField } from '#kit/imports/answers.ts';
-import type { ChoiceView } from '#kit/imports/choices-form.tsx';
+import { type ChoiceFault, isAboutHeader, sentColumns } from '#kit/imports/answers.ts';
 import { choicesPage } from '#kit/imports/choices-page.tsx';
-import { keptRows, unansweredFaults } from '#kit/imports/choose.ts';
-import type { ChosenRow } from '#kit/imports/rows.ts';
-import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
-import { unknownValues, withValues } from '#kit/imports/values.ts';
+import { choiceWords } from '#kit/imports/messages.ts';
+import { answeredChoices, type Given, openFaults, type Review, reviewChoices } from '#kit/imports/review.ts';
+import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import { inAMoment } from '../core/progress.page.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { mayImport } from '../model/import-row.rules.ts';
@@ -54,13 +51,18 @@ function likeliestTarget({ one, actors, earlier }: Draft): ImportTarget {
     : actors;
 }
 
-export function keptRowsOf(
+export function reviewOf(
   { ctx }: Visit,
   one: ImportNow,
-  target: ImportTarget,
-  choices: Choices,
-): Promise<Result<ChosenRow[], ChoiceFault>> {
-  return keptRows(() => rowsOfFile(ctx, one, target, choices), choices);
+  file: Pick<Review, 'target' | 'sheet' | 'choices'>,
+  given: Given,
+): Promise<Review> {
+  return reviewChoices(file, () => rowsOfFile(ctx, one, file.target, file.choices), given);
+}
+
+/** What the team must settle before a preview. */
+export function faultsOf(review: Review): ChoiceFault[] {
+  return [...openQuestions(review.target, review.sheet, review.choices), ...openFaults(review)];
 }
 
 /** GET /acteurs/imports/:id/colonnes?contenu=&feuille=&entete=: every choice about a file, as made, remembered or suggested. */
@@ -86,19 +88,8 @@ export const showColumns: Screen = async (visit) => {
     query.has('confidentiel') || made?.answers['confidential'] || proposed.answers['confidential'];
   const confidential = isConfidential ? 'yes' : '';
   const choices = isMade ? made : { ...proposed, answers: { ...proposed.answers, confidential } };
-  const hasValues = choices.columns.some((column) => fieldOf(target, column)?.vocabulary);
-  const rows = hasValues || query.has('questions') ? await keptRowsOf(visit, one, target, choices) : ok([]);
-  const unknown = unknownValues(target, choices, rows.ok ? rows.value : []);
-  const view = {
-    target,
-    sheet,
-    unknown,
-    choices: withValues(target, choices, unknown, [choices, ...earlier]),
-  };
-  const faults = query.has('questions')
-    ? [...openQuestions(target, sheet, choices), ...(rows.ok ? [] : rows.refusals)]
-    : [];
-  return draw(visit, draft, view, { faults, follows });
+  const review = await reviewOf(visit, one, { target, sheet, choices }, { made: choices, earlier });
+  return draw(visit, draft, review, { faults: query.has('questions') ? faultsOf(review) : [], follows });
 };
 
 function answersOf(target: ImportTarget, form: Form): Choices['answers'] {
@@ -120,32 +111,39 @@ export const postColumns: Screen = async (visit) => {
   if (one.seen.sheets.length === 0) return redirect(visit, `${importsPath}/${one.id}`);
   const form = await visit.form();
   const target = form.text('contenu') === factsTarget.name ? factsTarget : actors;
-  const asked = { sheet: form.text('feuille'), headerLine: Number(form.text('entete')) };
-  const { sheet, choices: proposed } = proposeChoices(target, one.seen.sheets, asked);
-  const sent = {
+  const sheetName = form.text('feuille');
+  const line = (form.text('depuis') || sheetName) === sheetName ? Number(form.text('entete')) : 0;
+  const { sheet, choices: proposed } = proposeChoices(target, one.seen.sheets, {
+    sheet: sheetName,
+    headerLine: line,
+  });
+  if (!isAboutHeader(form, sheet, proposed.headerLine)) {
+    const query = new URLSearchParams({
+      contenu: target.name,
+      feuille: sheet.name,
+      entete: String(proposed.headerLine),
+    });
+    if (form.text('confidential')) query.set('confidentiel', 'yes');
+    return redirect(visit, `${importsPath}/${one.id}/colonnes?${query}`);
+  }
+  const choices = {
     ...proposed,
     columns: sentColumns(target, sheet, proposed.headerLine, form),
     answers: answersOf(target, form),
   };
-  const rows = await keptRowsOf(visit, one, target, sent);
-  const unknown = unknownValues(target, sent, rows.ok ? rows.value : []);
   // A program that does not send `contenu` knows nothing of values: they are left out and reported, and nothing is created.
-  const asksValues = form.text('contenu') !== '';
-  const choices = asksValues
-    ? withValues(target, sent, unknown, earlier, (value) => form.values[valueField(value)])
-    : sent;
-  const faults = [
-    ...openQuestions(target, sheet, choices),
-    ...(rows.ok ? [] : rows.refusals),
-    ...unansweredFaults(form, choices, asksValues ? unknown : []),
-  ];
-  if (faults.length === 0 && rows.ok) {
+  const skipsValues = form.text('contenu') === '';
+  const review = await reviewOf(visit, one, { target, sheet, choices }, { form, earlier, skipsValues });
+  const faults = faultsOf(review);
+  if (faults.length === 0) {
     const preview = target === factsTarget ? previewFacts : judgeImport;
-    const done = await inAMoment(preview(visit.ctx, visit.viewer, one.id, choices, rows.value));
+    const done = await inAMoment(
+      preview(visit.ctx, visit.viewer, one.id, answeredChoices(review), review.rows),
+    );
     if (done === 'later' || done.ok) return redirect(visit, `${importsPath}/${one.id}`);
     faults.push({ field: null, sentence: importStepsWords.NO_LONGER_A_DRAFT });
   }
-  return draw(visit, draft, { target, sheet, choices, unknown }, { faults, sent: form });
+  return draw(visit, draft, review, { faults, sent: form });
 };
 
 interface Shown {
@@ -158,7 +156,7 @@ interface Shown {
 async function draw(
   visit: Visit,
   { one, actors }: Draft,
-  view: ChoiceView,
+  view: Review,
   { faults, follows, sent }: Shown,
 ): Promise<Response> {
   const { lang } = visit;
@@ -166,15 +164,23 @@ async function draw(
   const i = inLang(importWords, lang);
   const Questions = view.target === factsTarget ? FactsQuestions : ActorsQuestions;
   const remembered = follows?.isSameSource ? w.remembered : w.rememberedHeadings;
+  const other = view.target === factsTarget ? actors : factsTarget;
+  const otherQuery = new URLSearchParams({ contenu: other.name, feuille: view.sheet.name });
+  if (view.choices.answers['confidential']) otherQuery.set('confidentiel', 'yes');
   return choicesPage(visit, {
     kicker: `${i.number(one.number)}, ${one.source.title}`,
     crumbs: importCrumbs(visit, { path: `${importsPath}/${one.id}`, label: i.number(one.number) }),
-    view,
+    review: view,
     sheets: one.seen.sheets,
     faults,
     sent,
-    targets: [actors, factsTarget],
-    hidden: view.choices.answers['confidential'] ? { confidentiel: 'yes' } : {},
+    form: { path: visit.path },
+    actions: [
+      {
+        path: `${visit.path}?${otherQuery}`,
+        label: choiceWords.otherTarget[lang](other.label[lang]),
+      },
+    ],
     notes: (
       <>
         <SameFile visit={visit} before={await importOfFile(visit.ctx, one.territoryId, one.fileSha256)} />
@@ -182,7 +188,7 @@ async function draw(
       </>
     ),
     origin: follows && remembered(i.on(formatDay(follows.at, lang))),
-    questions: (field) => <Questions lang={lang} view={view} field={field} />,
+    settings: (field) => <Questions lang={lang} view={view} field={field} />,
     textFields: ['reasonOf'],
   });
 }

@@ -1,7 +1,8 @@
 import { splitCurrency, statedUnit } from '#kit/base/currency.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { plainWords } from '#kit/base/text.ts';
-import { holdsYesOrNo, sampleRows, samplesOf, unreadColumns } from '#kit/imports/propose.ts';
+import { samplesOf } from '#kit/imports/column-values.ts';
+import { holdsYesOrNo, sampleRows, unreadColumns } from '#kit/imports/propose.ts';
 import type { Choices, ImportTarget, TargetField, Vocabulary } from '#kit/imports/target.ts';
 import { textsAround } from '#kit/imports/units.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';

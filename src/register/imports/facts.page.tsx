@@ -8,7 +8,7 @@ import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { csvDownload } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { unknownValues, withValues } from '#kit/imports/values.ts';
+import { answeredChoices } from '#kit/imports/review.ts';
 import { sheetKindOf, tableExtensions, tableUpload } from '#kit/tables/upload.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
@@ -20,10 +20,9 @@ import { fullSource } from '../figures/forms.rules.ts';
 import { markQuestion, sourceGiven, sourceQuestions } from '../figures/source-form.page.ts';
 import { importFaultWords } from '../sources/messages.ts';
 import { listedSources } from '../sources/queries.ts';
-import { openQuestions } from './choice-faults.messages.ts';
 import { earlierChoices } from './choices.queries.ts';
 import { proposeChoices } from './choices.rules.ts';
-import { keptRowsOf } from './columns.page.tsx';
+import { faultsOf, reviewOf } from './columns.page.tsx';
 import { abandonForm } from './detail-forms.page.ts';
 import { applyFactsImport, previewFacts, undoFactsImport } from './facts.actions.ts';
 import { factImportWords, outcomeWords, rowFaultWords, templateText } from './facts.messages.ts';
@@ -87,16 +86,10 @@ async function firstPreview(visit: Visit, id: string, confidential: string): Pro
   const { ctx, viewer } = visit;
   const draft = found(await findImport(ctx.db, viewer.acting?.organisationId ?? '', id));
   const { sheet, choices: proposed } = proposeChoices(factsTarget, draft.seen.sheets);
-  const rows = await keptRowsOf(visit, draft, factsTarget, proposed);
-  const unknown = unknownValues(factsTarget, proposed, rows.ok ? rows.value : []);
-  const choices = withValues(
-    factsTarget,
-    { ...proposed, answers: { confidential } },
-    unknown,
-    await earlierChoices(ctx, draft),
-  );
-  if (rows.ok && openQuestions(factsTarget, sheet, choices).length === 0) {
-    await previewFacts(ctx, viewer, id, choices, rows.value);
+  const file = { target: factsTarget, sheet, choices: { ...proposed, answers: { confidential } } };
+  const review = await reviewOf(visit, draft, file, { earlier: await earlierChoices(ctx, draft) });
+  if (faultsOf(review).length === 0) {
+    await previewFacts(ctx, viewer, id, answeredChoices(review), review.rows);
     return `${factsImportPath}/${id}`;
   }
   return `${importsPath}/${id}/colonnes?contenu=facts&questions${confidential && '&confidentiel'}`;

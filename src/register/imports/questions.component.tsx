@@ -1,7 +1,8 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { SelectField, TextField } from '#kit/forms/fields.tsx';
-import type { ChoiceView, FieldState } from '#kit/imports/choices-form.tsx';
+import type { FieldState } from '#kit/imports/choices-form.tsx';
+import type { Review } from '#kit/imports/review.ts';
 import { inclusionWords } from '../core/profile.messages.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
 import { factTypes } from '../figure-data/fact.rules.ts';
@@ -12,7 +13,7 @@ import { importStepsWords } from './steps.messages.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly view: ChoiceView;
+  readonly view: Review;
   readonly field: FieldState;
 }
 

@@ -1,0 +1,140 @@
+// Asks about the columns themselves: one that is missing, one that is not read but may matter, and how dates and numbers are written.
+import { plainWords } from '../base/text.ts';
+import { dateOrderIn, decimalMarkIn, isAmbiguousDate, isAmbiguousNumber } from '../tables/notation.ts';
+import type { SheetRow } from '../tables/sheet.ts';
+import { columnName } from './answers.ts';
+import { holdsFewWords, mostly, samplesOf } from './column-values.ts';
+import { questionWords } from './messages.ts';
+import { type Ask, questionName, type ValueOption } from './questions.ts';
+import { type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
+
+type Columns = readonly ColumnChoice[];
+
+const decidingHeading =
+  /\b(?:statuts?|status|state|etat|situation|decision|avis|issue|resultat|result|outcome|type|kind|nature|devise|currency|monnaie|part|quote|share|taux|pourcentage|percent\w*|pa[iy]\w*|regle\w*|rembours\w*|refund\w*|annul\w*|cancel\w*|void\w*|presen\w*|attend(?:ed|ance))\b/;
+/** This list only spares questions: a heading that it lacks is asked about. */
+const describingHeading =
+  /\b(?:nom|prenom|name|civilite|sexe|genre|gender|adresse|address|rue|ville|city|town|commune|departement|region|pays|country|secteurs?|sectors?|filiere|activite|metier|profession|poste|job|langue|language|naissance|birth|tel|telephone|phone|mobile|id|identifiant|code)\b/;
+
+/** Whether a column looks like a status, a kind, a currency, a share, or a date that only some rows have. */
+export function mayDecide(heading: string, cells: readonly string[], rowCount: number): boolean {
+  const words = plainWords(heading.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')).replace(
+    /\b(?:pays|payeur|payer)\b/g,
+    'nom',
+  );
+  if (cells.length === 0) return false;
+  if (mostly('currency', cells)) return cells.some((cell) => cell !== 'EUR' && cell !== '€');
+  const isShare = (cell: string): boolean => /^0[.,]\d*[1-9]|^\d\d?(?:[.,]\d+)? ?%$/.test(cell);
+  if (mostly('number', cells) && cells.some(isShare)) return true;
+  if (describingHeading.test(words) && !decidingHeading.test(words)) return false;
+  const isPartlyFilled = cells.length < rowCount;
+  if (mostly('date', cells) || mostly('time', cells)) return isPartlyFilled;
+  if (decidingHeading.test(words) || heading.includes('%')) return !mostly('email', cells);
+  const varies = isPartlyFilled || new Set(cells).size > 1;
+  return varies && (holdsFewWords(cells) || mostly('yes-no', cells));
+}
+
+function examplesOf(cells: readonly string[]): string[] {
+  return [...new Set(cells.slice(0, 2000))].slice(0, 5).map((cell) => cell.slice(0, 40));
+}
+
+const ignored = 'ignored';
+
+/** Asks what each unread column holds, where it may be one of the target's deciding fields. `removed`: the person has just set it aside. */
+export function askUnreadColumns(
+  target: ImportTarget,
+  columns: Columns,
+  rows: readonly SheetRow[],
+  { ask, removed }: { readonly ask: Ask; readonly removed: (column: ColumnChoice) => boolean },
+): Columns {
+  const open = target.fields.filter(
+    ({ name, decides, repeats }) => decides && (repeats || !columns.some((one) => one.field === name)),
+  );
+  const options: ValueOption[] = [
+    ...open.map(({ name, label }) => ({ value: name, label })),
+    { value: ignored, label: questionWords.ignoreColumn },
+  ];
+  return columns.map((column) => {
+    if (column.field !== null || column.keep || open.length === 0) return column;
+    const cells = samplesOf(rows, column.index);
+    if (!mayDecide(column.heading, cells, rows.length)) return column;
+    const answer = ask({
+      name: questionName('column', plainWords(column.heading) || column.index),
+      label: questionWords.unreadColumn(columnName(column)),
+      hint: questionWords.valuesSeen(examplesOf(cells)),
+      options,
+      suggested: removed(column) ? ignored : undefined,
+      released: ignored,
+      remembered: true,
+    });
+    return answer === undefined || answer === ignored ? column : { ...column, field: answer };
+  });
+}
+
+/** Asks which column holds each required field that has none. */
+export function askMissingColumns(target: ImportTarget, chosen: Columns, ask: Ask): Columns {
+  let columns = chosen;
+  for (const names of target.required ?? []) {
+    const field = fieldOf(target, { field: names[0] ?? null });
+    if (!field || columns.some((one) => names.includes(one.field ?? ''))) continue;
+    const answer = ask({
+      name: `column-of-${field.name}`,
+      label: questionWords.missingColumn(field.label),
+      hint: questionWords.missingColumnHint,
+      options: columns
+        .filter((one) => one.field === null)
+        .map((one) => ({ value: String(one.index), label: { fr: columnName(one), en: columnName(one) } })),
+    });
+    columns = columns.map((one) => (String(one.index) === answer ? { ...one, field: field.name } : one));
+  }
+  return columns;
+}
+
+/** Settles the ambiguous dates and numbers of each column from the whole file, and asks once where nothing does. */
+export function askNotation(
+  target: ImportTarget,
+  columns: Columns,
+  rows: readonly SheetRow[],
+  ask: Ask,
+): Columns {
+  // A workbook's own numbers are not text, and show nothing of how text is written.
+  const textsOf = (index: number): string[] =>
+    rows.flatMap(({ cells, decimals }) => (decimals?.includes(index) ? [] : cells[index] || []));
+  let texts: string[][] | undefined;
+  const all = (): string[][] => {
+    texts ??= columns.map(({ index }) => textsOf(index));
+    return texts;
+  };
+  const notationOf = (column: ColumnChoice): ColumnChoice['notation'] => {
+    const { type, holds, isWhole } = fieldOf(target, column) ?? {};
+    if (type === 'date' || holds === 'date')
+      return column.dateOrder ? undefined : dateNotation(textsOf(column.index), all, ask);
+    if (type !== 'amount' && type !== 'number' && holds !== 'number') return undefined;
+    const cells = textsOf(column.index);
+    const example = cells.find(isAmbiguousNumber);
+    if (example === undefined) return undefined;
+    if (isWhole && !column.power) return { mark: example.includes(',') ? '.' : ',' };
+    const mark = decimalMarkIn(cells, all) ?? askMark(example, ask);
+    return mark && { mark };
+  };
+  return columns.map((column) => ({ ...column, notation: notationOf(column) }));
+}
+
+function dateNotation(cells: readonly string[], all: () => string[][], ask: Ask): ColumnChoice['notation'] {
+  const example = cells.find(isAmbiguousDate);
+  if (example === undefined) return undefined;
+  const order =
+    dateOrderIn(cells, all) ??
+    ask({ name: 'dates', remembered: true, released: 'day-first', ...questionWords.dateOrder(example) });
+  return order === 'day-first' || order === 'month-first' ? { order } : undefined;
+}
+
+function askMark(example: string, ask: Ask): ',' | '.' | undefined {
+  const answer = ask({
+    name: 'decimals',
+    remembered: true,
+    released: 'skip',
+    ...questionWords.decimalMark(example),
+  });
+  return answer === ',' || answer === '.' ? answer : undefined;
+}

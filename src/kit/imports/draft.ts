@@ -1,0 +1,140 @@
+// A file between its upload and its import: reading it, planning it, and applying the plan that was previewed.
+import type { Lang } from '../base/i18n.ts';
+import { sha256 } from '../base/ids.ts';
+import { present, refuse } from '../base/result.ts';
+import { plainWords } from '../base/text.ts';
+import { type ActionContext, actionContextOf } from '../context/action-context.ts';
+import { readOnly, type Tx } from '../db/database.ts';
+import type { Form } from '../http/form.ts';
+import type { Visit } from '../http/visit.ts';
+import { isSummaryRow } from '../tables/layout.ts';
+import { lookAtSheets, type SheetHead } from '../tables/read-sheets.ts';
+import { isAboutHeader, sentColumns } from './answers.ts';
+import { importRows, whyUnread } from './cells.ts';
+import { rememberChoices, rememberedChoices } from './memory.ts';
+import { unreadRowWords } from './messages.ts';
+import type { PreviewRow } from './preview-rows.tsx';
+import { headerOf, headingsOf, likeness, proposeColumns, sheetOf } from './propose.ts';
+import { hasColumns, openFaults, type Review, reviewChoices } from './review.ts';
+import { type ChosenRow, readRows } from './rows.ts';
+import type { ImportPlan, ImportResult, ImportSpec } from './spec.ts';
+import type { Choices } from './target.ts';
+
+export interface Draft<Open> {
+  /** The id that the import has, or will have. */
+  readonly id: string;
+  readonly open: Open;
+  readonly bytes: Uint8Array;
+  /** What was stored for this file. */
+  readonly made: Choices | null;
+}
+
+export interface ReadDraft {
+  readonly review: Review;
+  readonly sheets: readonly SheetHead[];
+}
+
+const likenessMin = 0.6;
+
+/** The sheet and the header's line that the form or the address asks for. The line belongs to the sheet on which it was chosen. */
+function askedReading(visit: Visit, made: Choices | null, form?: Form): { sheet?: string; line?: number } {
+  const asked = (name: string): string | undefined =>
+    form ? form.values[name] : (visit.url.searchParams.get(name) ?? undefined);
+  const sheet = asked('feuille') ?? made?.sheet;
+  const line = (asked('depuis') || sheet) === sheet ? Number(asked('entete')) : 0;
+  return { sheet, line: line || (made && made.sheet === sheet ? made.headerLine : undefined) };
+}
+
+/** The columns as sent, as stored or as suggested, with what is left to ask. Throws a `SheetFault`. */
+export async function readDraft<Place, Open extends { readonly place: Place }, Item, Event>(
+  spec: ImportSpec<Place, Open, Item, Event>,
+  visit: Visit,
+  { open: { place }, bytes, made }: Draft<Open>,
+  form?: Form,
+): Promise<ReadDraft> {
+  const hand = actionContextOf(visit);
+  const target = await spec.target(hand, place);
+  const earlier = await rememberedChoices(visit.ctx.db, target.name, spec.owner(hand, place));
+  const { sheets } = await lookAtSheets(bytes);
+  const asked = askedReading(visit, made, form);
+  const sheet = present(sheetOf(target, sheets, asked.sheet), 'a file that was read has a sheet');
+  const headerLine = headerOf(target, sheet, asked.line);
+  const headings = headingsOf(sheet, headerLine);
+  const isSent = hasColumns(form) && isAboutHeader(form, sheet, headerLine);
+  const stored = made?.sheet === sheet.name && made.headerLine === headerLine ? made : null;
+  const follows =
+    earlier.find((one) => likeness(headings, one) === 1) ??
+    earlier.find((one) => likeness(headings, one) >= likenessMin);
+  const columns = isSent
+    ? sentColumns(target, sheet, headerLine, form)
+    : (stored?.columns ?? proposeColumns(target, sheet, headerLine, follows));
+  const choices = { target: target.name, sheet: sheet.name, headerLine, columns, answers: {} };
+  const read = (): Promise<ChosenRow[]> => readRows(bytes, target, sheet, headerLine);
+  return {
+    sheets,
+    review: await reviewChoices({ target, sheet, choices }, read, { form, made: stored, earlier }),
+  };
+}
+
+/** Why a row is not given to the plan, if it is not. */
+function whySetAside(row: ChosenRow, { columns }: Choices): keyof typeof unreadRowWords | null {
+  const unread = whyUnread(row, columns);
+  if (unread !== null) return unread;
+  const isHeader = columns.every(
+    ({ index, heading }) => plainWords(row.cells[index] ?? '') === plainWords(heading),
+  );
+  if (isHeader) return 'HEADER';
+  return isSummaryRow(row.cells) ? 'SUMMARY' : null;
+}
+
+/** What the import would do with every row. The plan's own questions join the review's. */
+export async function planDraft<Place, Open extends { readonly place: Place }, Item, Event>(
+  spec: ImportSpec<Place, Open, Item, Event>,
+  { hand, lang }: { readonly hand: ActionContext; readonly lang: Lang },
+  open: Open,
+  { target, choices, rows, questions }: Review,
+): Promise<ImportPlan<Item>> {
+  const causes = new Map(rows.map((row) => [row, whySetAside(row, choices)]));
+  const readable = rows.filter((row) => causes.get(row) === null);
+  const plan = await spec.plan(hand, open, {
+    rows: importRows(readable, target, choices),
+    choices,
+    lang,
+    ask: questions.ask,
+    has: (field) => choices.columns.some((one) => one.field === field),
+  });
+  const planned = new Set(plan.rows.map((row) => row.line));
+  const others = rows
+    .filter((row) => !planned.has(row.line))
+    .map(
+      (row): PreviewRow => ({
+        line: row.line,
+        name: row.cells.find(Boolean) ?? '',
+        outcome: 'skipped',
+        detail: unreadRowWords[causes.get(row) ?? 'NOTHING'][lang],
+      }),
+    );
+  return { items: plan.items, rows: [...plan.rows, ...others].sort((a, b) => a.line - b.line) };
+}
+
+/** Sent with the button, so that what is imported is what was previewed. */
+export function planHash({ items }: ImportPlan<unknown>): string {
+  return sha256(JSON.stringify(items, (_, value) => (typeof value === 'bigint' ? `${value}` : value)));
+}
+
+/** Plans again under the lock, and applies the plan if it is the one that was `seen`. */
+export async function applyDraft<Place, Open extends { readonly place: Place }, Item, Event>(
+  spec: ImportSpec<Place, Open, Item, Event>,
+  { tx, visit, seen }: { readonly tx: Tx; readonly visit: Visit; readonly seen: string },
+  { id, open }: Draft<Open>,
+  review: Review,
+): ImportResult<{ readonly added: readonly string[]; readonly events: readonly Event[] }> {
+  const hand = actionContextOf(visit);
+  await spec.lock?.(tx, open.place, hand);
+  const reader = { hand: { ...hand, ctx: { ...hand.ctx, db: readOnly(tx) } }, lang: visit.lang };
+  const plan = await planDraft(spec, reader, open, review);
+  if (plan.items.length === 0 || openFaults(review).length > 0 || planHash(plan) !== seen)
+    return refuse('IMPORT_CHANGED');
+  await rememberChoices(tx, id, spec.owner(hand, open.place), review);
+  return spec.apply(tx, hand, open, plan.items);
+}

@@ -1,0 +1,103 @@
+// What an import asks about a file, and where the answers come from.
+import type { Said } from '../base/i18n.ts';
+import { sha256 } from '../base/ids.ts';
+import type { Form } from '../http/form.ts';
+
+export interface ValueOption {
+  readonly value: string;
+  readonly label: Said;
+  readonly group?: Said;
+}
+
+export interface ImportQuestion {
+  /** Its form field. Asking again under one name adds an example to the same question. */
+  readonly name: string;
+  readonly label: Said;
+  readonly hint?: Said;
+  readonly options: readonly ValueOption[];
+  /** Preselected. Never an answer that commits money, a seat or a payment. */
+  readonly suggested?: string | undefined;
+  /** What earlier releases did without asking. A program written for them, which cannot answer, still gets it. */
+  readonly released?: string;
+  /** The answer serves the next file with the same headings. Not for a question about some rows. */
+  readonly remembered?: boolean;
+}
+
+export interface AskedQuestion extends ImportQuestion {
+  readonly answer: string | undefined;
+  /** The answer is only the suggestion, which nobody has seen yet. */
+  readonly isSuggested: boolean;
+  /** The first few, of `count`. */
+  readonly examples: string[];
+  count: number;
+}
+
+/** Gives the answer, or undefined while the question is open: the import then waits for it. */
+export type Ask = (question: ImportQuestion, example?: string) => string | undefined;
+
+type Answers = Readonly<Record<string, string>>;
+
+/** Sent by every form of an import. A form without it comes from a program written for an earlier release. */
+export const asksField = 'asks';
+/** The option of a list that is not answered yet. */
+export const unanswered = '?';
+
+export function isFromProgram(form: Form | undefined): boolean {
+  return form !== undefined && form.text(asksField) === '';
+}
+
+/** A form field for a question about these rows or values, which keeps its name when rows move. */
+export function questionName(prefix: string, ...about: readonly (string | number | bigint)[]): string {
+  return `${prefix}-${sha256(about.join('\n')).slice(0, 10)}`;
+}
+
+const examplesMax = 5;
+
+/** The questions of one file. An answer comes from the form, else from this file's stored choices, else from the last file's. */
+export class Questions {
+  readonly #asked = new Map<string, AskedQuestion>();
+  readonly #form: Form | undefined;
+  readonly #made: Answers;
+  readonly #earlier: Answers;
+
+  constructor(form?: Form, made: Answers = {}, earlier: Answers = {}) {
+    this.#form = form;
+    this.#made = made;
+    this.#earlier = earlier;
+  }
+
+  readonly ask: Ask = (question, example) => {
+    const asked = this.#asked.get(question.name) ?? this.#answered(question);
+    this.#asked.set(question.name, asked);
+    if (example === undefined) return asked.answer;
+    asked.count += 1;
+    if (asked.examples.length < examplesMax && !asked.examples.includes(example))
+      asked.examples.push(example);
+    return asked.answer;
+  };
+
+  #answered(question: ImportQuestion): AskedQuestion {
+    const { name, options, suggested } = question;
+    const given = [
+      this.#form?.values[name],
+      this.#made[name],
+      question.remembered ? this.#earlier[name] : undefined,
+      isFromProgram(this.#form) ? question.released : undefined,
+    ].find((answer) => options.some((option) => option.value === answer));
+    const isSuggested = given === undefined && suggested !== undefined;
+    return { ...question, answer: given ?? suggested, isSuggested, examples: [], count: 0 };
+  }
+
+  get asked(): readonly AskedQuestion[] {
+    return [...this.#asked.values()];
+  }
+
+  /** By form field; with `remembered`, only those for the next file. */
+  answers(which: 'all' | 'remembered' = 'all'): Answers {
+    return Object.fromEntries(
+      this.asked.flatMap(({ name, answer, remembered }) =>
+        answer === undefined || (which === 'remembered' && !remembered) ? [] : [[name, answer]],
+      ),
+    );
+  }
+}

@@ -1,0 +1,171 @@
+// Takes a file's columns as they were suggested, stored or sent, and works out what is left to ask.
+import type { Form } from '../http/form.ts';
+import { isSummaryRow } from '../tables/layout.ts';
+import { sheetFaultSentence } from '../tables/messages.ts';
+import type { SheetHead } from '../tables/read-sheets.ts';
+import { SheetFault } from '../tables/sheet.ts';
+import { type ChoiceFault, choiceFaults, columnName, valueField } from './answers.ts';
+import { askMissingColumns, askNotation, askUnreadColumns } from './doubts.ts';
+import { guessFields } from './guess.ts';
+import { choiceFaultWords } from './messages.ts';
+import { likeness, sampleRows, withUnit } from './propose.ts';
+import { isFromProgram, Questions } from './questions.ts';
+import { type ChosenRow, rowFilter } from './rows.ts';
+import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
+import { chosenValue, type UnknownValue, unknownValues, withValues } from './values.ts';
+
+/** A file, how it is to be read, and what is asked about it. */
+export interface Review {
+  readonly target: ImportTarget;
+  readonly sheet: SheetHead;
+  readonly choices: Choices;
+  /** Below the header, and kept by the filter. */
+  readonly rows: readonly ChosenRow[];
+  readonly filteredOut: number;
+  readonly unknown: readonly UnknownValue[];
+  /** A plan may ask more. */
+  readonly questions: Questions;
+  /** Why the rows cannot be read with these columns. Open questions are not among them: see `openFaults`. */
+  readonly faults: readonly ChoiceFault[];
+  /** Every column has its field, unit and notation, so the rows can be planned. */
+  readonly isReadable: boolean;
+}
+
+export interface Given {
+  /** The page's form, or the upload's with its answers. */
+  readonly form?: Form | undefined;
+  /** What was stored for this file. */
+  readonly made?: Choices | null;
+  /** What was chosen for files that were imported, latest first. */
+  readonly earlier?: readonly Choices[];
+  /** Unknown values are left out and reported, without asking. */
+  readonly skipsValues?: boolean;
+}
+
+export function hasColumns(form: Form | undefined): form is Form {
+  return form !== undefined && Object.keys(form.values).some((name) => /^c\d+$/.test(name));
+}
+
+async function rowsOrFault(read: () => Promise<ChosenRow[]>): Promise<[ChosenRow[], ChoiceFault[]]> {
+  try {
+    const rows = await read();
+    return [rows, rows.length > 0 ? [] : [{ field: null, sentence: choiceFaultWords.NO_ROW_BELOW }]];
+  } catch (error) {
+    if (!(error instanceof SheetFault)) throw error;
+    const sentence = { fr: sheetFaultSentence(error, 'fr'), en: sheetFaultSentence(error, 'en') };
+    return [[], [{ field: null, sentence }]];
+  }
+}
+
+/** The fields of the columns, once the questions about them are answered. */
+function settledFields(
+  { target, sheet, choices, rows }: Pick<Review, 'target' | 'sheet' | 'choices' | 'rows'>,
+  { ask }: Questions,
+  form: Form | undefined,
+): readonly ColumnChoice[] {
+  const { headerLine } = choices;
+  const headings = choices.columns.map((one) => one.heading);
+  const guessed = hasColumns(form) ? guessFields(target, headings, sampleRows(sheet, headerLine)) : [];
+  // A program cannot choose a field that its release did not have, and a refusal must not become an award for that.
+  const sent = choices.columns.map((column) => {
+    const field = fieldOf(target, { field: guessed[column.index] ?? null });
+    const isFree = field?.repeats || !choices.columns.some((one) => one.field === field?.name);
+    const isAdded = isFromProgram(form) && column.field === null && field?.decides && isFree;
+    return isAdded ? { ...column, field: field.name } : column;
+  });
+  const removed = ({ index }: ColumnChoice): boolean => Boolean(guessed[index]);
+  return askUnreadColumns(target, askMissingColumns(target, sent, ask), rows, { ask, removed }).map(
+    (column) =>
+      column.field === choices.columns[column.index]?.field
+        ? column
+        : withUnit(target, sheet, headerLine, column),
+  );
+}
+
+/** What a sent form left open: half a filter, or unknown values that it did not show and that would get a default. */
+function formFaults(
+  form: Form,
+  target: ImportTarget,
+  { columns }: Choices,
+  unknown: readonly UnknownValue[],
+): ChoiceFault[] {
+  const faults: ChoiceFault[] = [];
+  if ((form.text('filterColumn') || form.text('filterValues')) && !columns.some((one) => one.keep))
+    faults.push({ field: 'filterValues', sentence: choiceFaultWords.FILTER_INCOMPLETE });
+  const unseen = unknown.find(
+    (one) =>
+      form.values[valueField(one)] === undefined &&
+      !fieldOf(target, columns[one.column] ?? { field: null })?.vocabulary?.read,
+  );
+  if (unseen) faults.push({ field: valueField(unseen), sentence: choiceFaultWords.newValues });
+  return faults;
+}
+
+export async function reviewChoices(
+  { target, sheet, choices: chosen }: Pick<Review, 'target' | 'sheet' | 'choices'>,
+  read: () => Promise<ChosenRow[]>,
+  { form, made, earlier = [], skipsValues = false }: Given,
+): Promise<Review> {
+  const [all, faults] = await rowsOrFault(read);
+  const rows = all.filter(rowFilter(chosen.columns));
+  if (all.length > 0 && rows.length === 0)
+    faults.push({ field: 'filterValues', sentence: choiceFaultWords.NO_ROW_KEPT });
+  const headings = chosen.columns.map((one) => one.heading);
+  const sameList = earlier.find((one) => one.target === target.name && likeness(headings, one) === 1);
+  const questions = new Questions(form, made?.answers, sameList?.answers);
+  const data = rows.filter((row) => !row.hidden && !row.ragged && !isSummaryRow(row.cells));
+  const fields = settledFields({ target, sheet, choices: chosen, rows: data }, questions, form);
+  const settled = target.settle?.(fields, data, questions.ask) ?? fields;
+  const columns = askNotation(target, settled, all, questions.ask);
+  const answered = { ...chosen, columns, answers: { ...chosen.answers, ...questions.answers() } };
+  const unknown = unknownValues(target, answered, data);
+  const before = made ? [made, ...earlier] : earlier;
+  const choices = skipsValues
+    ? answered
+    : withValues(target, answered, unknown, before, (value) => form?.values[valueField(value)]);
+  faults.push(...choiceFaults(target, choices));
+  const isReadable = faults.length === 0 && questions.asked.every((one) => one.answer !== undefined);
+  if (hasColumns(form)) faults.push(...formFaults(form, target, choices, skipsValues ? [] : unknown));
+  return {
+    target,
+    sheet,
+    choices,
+    rows,
+    filteredOut: all.length - rows.length,
+    unknown,
+    questions,
+    faults,
+    isReadable,
+  };
+}
+
+/** The unknown values that wait for an answer. */
+export function openValues({ target, choices: { columns }, unknown }: Review): UnknownValue[] {
+  return unknown.filter(({ column: index, text }) => {
+    const column = columns[index];
+    return column && fieldOf(target, column)?.vocabulary?.read && chosenValue(column, text) === undefined;
+  });
+}
+
+/** Everything that keeps the import from going on, open questions included. */
+export function openFaults(review: Review): ChoiceFault[] {
+  const { questions, choices, faults } = review;
+  return [
+    ...faults,
+    ...questions.asked
+      .filter((one) => one.answer === undefined)
+      .map(({ name, label }) => ({ field: name, sentence: choiceFaultWords.unanswered(label) })),
+    ...openValues(review).map((value) => ({
+      field: valueField(value),
+      sentence: choiceFaultWords.unknownValue(
+        value.text,
+        columnName(choices.columns[value.column] ?? { index: value.column, heading: '' }),
+      ),
+    })),
+  ];
+}
+
+/** The choices with every answer so far, to store with the draft. */
+export function answeredChoices({ choices, questions }: Review): Choices {
+  return { ...choices, answers: { ...choices.answers, ...questions.answers() } };
+}

@@ -1,0 +1,73 @@
+// What a feature supplies to be imported into. See docs/reference/imports.md.
+import type { VNode } from 'preact';
+import type { Lang, Said } from '../base/i18n.ts';
+import type { Result } from '../base/result.ts';
+import type { ActionContext } from '../context/action-context.ts';
+import type { Tx } from '../db/database.ts';
+import type { ActPage } from '../forms/act-screens.tsx';
+import type { FormRefusal } from '../forms/faults.ts';
+import type { Visit } from '../http/visit.ts';
+import type { ImportRow } from './cells.ts';
+import type { PreviewRow } from './preview-rows.tsx';
+import type { Ask } from './questions.ts';
+import type { Choices, ImportTarget } from './target.ts';
+
+export type ImportResult<Value> = Promise<Result<Value, FormRefusal<string>>>;
+
+/** One journalled write on an import. Its work answers the further events to record. */
+export interface ImportWrite<Event> {
+  readonly id: string;
+  readonly event: string;
+  readonly once: string | null;
+  work(tx: Tx): ImportResult<readonly Event[]>;
+}
+
+/** A file whose columns are settled. */
+export interface ImportFile {
+  /** Without totals, notes, and the rows that cannot be read: the preview names those. */
+  readonly rows: readonly ImportRow[];
+  readonly choices: Choices;
+  readonly lang: Lang;
+  readonly ask: Ask;
+  /** Whether a column holds this field. */
+  has(field: string): boolean;
+}
+
+export interface ImportPlan<Item> {
+  /** What `apply` writes. The same file and data must give the same items: no new id, no time. */
+  readonly items: readonly Item[];
+  /** What becomes of each row. A row may have several. */
+  readonly rows: readonly PreviewRow[];
+}
+
+export type UploadPage = Pick<
+  ActPage,
+  'title' | 'lead' | 'kicker' | 'crumbs' | 'values' | 'before' | 'after' | 'closed'
+> &
+  Partial<Pick<ActPage, 'questions'>>;
+
+/** `Place` is what the file goes into, such as an envelope or an event; `Open` is that place with one import. */
+export interface ImportSpec<Place, Open extends { readonly place: Place }, Item, Event> {
+  readonly refusals: Readonly<Record<string, Said>>;
+  readonly words: { readonly apply: Readonly<Record<Lang, (count: number) => string>> };
+  /** Throws `Stop` for whoever may not. */
+  load(visit: Visit): Place | Promise<Place>;
+  path(place: Place): string;
+  page(visit: Visit, place: Place): UploadPage;
+  /** The id of the organisation or record whose files share their remembered choices. */
+  owner(hand: ActionContext, place: Place): string;
+  target(hand: ActionContext, place: Place): ImportTarget | Promise<ImportTarget>;
+  /** Finds each row's record and says what would change. Also runs inside the confirmation's transaction, after `lock`. */
+  plan(hand: ActionContext, open: Open, file: ImportFile): Promise<ImportPlan<Item>>;
+  /** Totals, or a table of the items. */
+  preview?(visit: Visit, items: readonly Item[], place: Place): VNode | null | Promise<VNode | null>;
+  write(hand: ActionContext, write: ImportWrite<Event>, place: Place): ImportResult<unknown>;
+  lock?(tx: Tx, place: Place, hand: ActionContext): Promise<unknown>;
+  /** `added` names the records for the page of a stored import. */
+  apply(
+    tx: Tx,
+    hand: ActionContext,
+    open: Open,
+    items: readonly Item[],
+  ): ImportResult<{ readonly added: readonly string[]; readonly events: readonly Event[] }>;
+}

@@ -1,0 +1,186 @@
+// The addresses of an import whose file names people. No copy of the file is stored: it travels in the page's form.
+import { deflateSync, inflateSync } from 'node:zlib';
+import { inLang } from '../base/i18n.ts';
+import { newId } from '../base/ids.ts';
+import { ok, refuse } from '../base/result.ts';
+import { actionContextOf } from '../context/action-context.ts';
+import { actScreens } from '../forms/act-screens.tsx';
+import { codeOf, type FormRefusal } from '../forms/faults.ts';
+import { idempotencyKey } from '../forms/idempotency-key.tsx';
+import { fieldsOf } from '../forms/questions.tsx';
+import { redirect } from '../http/answers.ts';
+import type { Form } from '../http/form.ts';
+import type { Gate, Route } from '../http/route.ts';
+import { type ActScreens, at, form } from '../http/route-line.ts';
+import { Stop } from '../http/stop.ts';
+import type { Visit } from '../http/visit.ts';
+import { sheetFaultSentence } from '../tables/messages.ts';
+import { SheetFault } from '../tables/sheet.ts';
+import { tableExtensions, tableUpload } from '../tables/upload.ts';
+import { applyDraft, type Draft, type ReadDraft, readDraft } from './draft.ts';
+import { draftPage, withPlan } from './draft-page.tsx';
+import { importRefusals, uploadWords } from './messages.ts';
+import { asksField } from './questions.ts';
+import { openFaults } from './review.ts';
+import type { ImportResult, ImportSpec } from './spec.ts';
+import { readTableUpload } from './upload.ts';
+
+/** `id` is new: the feature gives it to the change that its list offers to undo. */
+export interface UnstoredImport<Place> {
+  readonly place: Place;
+  readonly id: string;
+}
+
+export interface UnstoredImportSpec<Place, Item, Event>
+  extends ImportSpec<Place, UnstoredImport<Place>, Item, Event> {
+  /** The name of the upload's file field, and the last part of the address of the page's form. */
+  readonly names: { readonly file: string; readonly post: string };
+  /** Keeps only the part of a large file that concerns this place. */
+  reduce?(visit: Visit, place: Place, bytes: Uint8Array, sent: Form): ImportResult<Uint8Array>;
+  /** Where to go once it is imported. `added` is what `apply` answered. */
+  next(open: UnstoredImport<Place>, added: readonly string[], sent: Form): string;
+}
+
+type Unstored<Place> = Draft<UnstoredImport<Place>>;
+
+const bytesMax = 10_000_000;
+/** A form may weigh 1 MB. */
+const packedMax = 900_000;
+
+function unpack(packed: string): Buffer {
+  try {
+    return inflateSync(Buffer.from(packed, 'base64url'), { maxOutputLength: bytesMax });
+  } catch {
+    throw new Stop('BODY_UNREADABLE');
+  }
+}
+
+function draftOf<Place>(visit: Visit, place: Place, bytes: Uint8Array): Unstored<Place> {
+  const id = newId(visit.ctx.now());
+  return { id, open: { place, id }, bytes, made: null };
+}
+
+interface Drawn {
+  readonly read: ReadDraft;
+  readonly packed: string;
+  readonly fileName: string;
+  readonly sent: Form;
+  readonly refusals?: readonly FormRefusal<string>[];
+}
+
+async function draw<Place, Item, Event>(
+  spec: UnstoredImportSpec<Place, Item, Event>,
+  visit: Visit,
+  draft: Unstored<Place>,
+  { read, packed, fileName, sent, refusals }: Drawn,
+): Promise<Response> {
+  const { place } = draft.open;
+  const planned = await withPlan(spec, visit, draft, read);
+  const asked = new Set(read.review.questions.asked.map((one) => one.name));
+  // What was answered with the upload may only be needed later.
+  const carried = fieldsOf(spec.page(visit, place).questions, visit.lang)
+    .filter(({ name }) => !asked.has(name) && sent.text(name) !== '')
+    .map(({ name }) => [name, sent.text(name).slice(0, 200)]);
+  return draftPage(spec, visit, draft.open, planned, {
+    fileName,
+    path: `${spec.path(place)}/${spec.names.post}`,
+    hidden: { ...Object.fromEntries(carried), file: packed, fileName },
+    sent,
+    refusals,
+  });
+}
+
+function uploadForm<Place, Item, Event>(spec: UnstoredImportSpec<Place, Item, Event>): ActScreens {
+  const field = spec.names.file;
+  return actScreens<Place, string, Response>({
+    load: spec.load,
+    files: spec.reduce ? tableUpload : { ...tableUpload, maxBytes: bytesMax },
+    fileField: field,
+    page: (visit, place: Place) => {
+      const w = inLang(uploadWords, visit.lang);
+      const shown = spec.page(visit, place);
+      return {
+        ...shown,
+        questions: [
+          { kind: 'files', name: field, label: w.file, hint: w.notKept, accept: tableExtensions },
+          ...(shown.questions ?? []),
+        ],
+        hidden: { [asksField]: 'yes' },
+        button: w.next,
+        data: { turbo: 'false' },
+      };
+    },
+    act: async (visit, place, { files: [file], form: sent }): ImportResult<Response> => {
+      const { lang } = visit;
+      const bytes = await readTableUpload(
+        file,
+        { field, lang },
+        async (whole) => (await spec.reduce?.(visit, place, whole, sent)) ?? ok(whole),
+      );
+      if (!bytes.ok) return bytes;
+      const packed = bytes.value.length > bytesMax ? null : deflateSync(bytes.value).toString('base64url');
+      if (packed === null || packed.length > packedMax)
+        return refuse({ field, code: 'FILE_UNREAD', sentence: uploadWords.tooLarge[lang] });
+      const draft = draftOf(visit, place, bytes.value);
+      const read = await readDraft(spec, visit, draft, sent);
+      return ok(await draw(spec, visit, draft, { read, packed, fileName: file?.name ?? '', sent }));
+    },
+    refusals: { ...spec.refusals, ...importRefusals },
+    next: (page) => page,
+  });
+}
+
+/** Answers the page's form: imports what was previewed, or shows the page again. */
+export async function postUnstored<Place, Item, Event>(
+  spec: UnstoredImportSpec<Place, Item, Event>,
+  visit: Visit,
+): Promise<Response> {
+  const place = await spec.load(visit);
+  const sent = await visit.form();
+  const packed = sent.text('file');
+  const draft = draftOf(visit, place, unpack(packed));
+  const readAgain = (): Promise<ReadDraft> =>
+    readDraft(spec, visit, draft, sent).catch((error: unknown) => {
+      if (!(error instanceof SheetFault)) throw error;
+      throw new Stop('BODY_UNREADABLE', {
+        fr: sheetFaultSentence(error, 'fr'),
+        en: sheetFaultSentence(error, 'en'),
+      });
+    });
+  const read = await readAgain();
+  const shown = { packed, fileName: sent.text('fileName').slice(0, 200).toWellFormed(), sent };
+  if (sent.text('act') !== 'import' || openFaults(read.review).length > 0)
+    return draw(spec, visit, draft, { ...shown, read });
+  let added: readonly string[] = [];
+  const done = await spec.write(
+    actionContextOf(visit),
+    {
+      id: draft.id,
+      event: 'applied',
+      once: idempotencyKey(visit, sent.text('once'), 100),
+      work: async (tx) => {
+        const applied = await applyDraft(spec, { tx, visit, seen: sent.text('seen') }, draft, read.review);
+        if (!applied.ok) return applied;
+        added = applied.value.added;
+        return ok(applied.value.events);
+      },
+    },
+    place,
+  );
+  if (done.ok) return redirect(visit, spec.next(draft.open, added, sent));
+  if (done.refusals.some((one) => codeOf(one) === 'ALREADY_DONE'))
+    return redirect(visit, spec.page(visit, place).crumbs.at(-1)?.path ?? spec.path(place));
+  return draw(spec, visit, draft, { ...shown, read: await readAgain(), refusals: done.refusals });
+}
+
+/** The upload at `path`, and the page's form below it. */
+export function unstoredImportRoutes<Place, Item, Event>(
+  path: string,
+  gate: Gate,
+  spec: UnstoredImportSpec<Place, Item, Event>,
+): Route[] {
+  return [
+    ...form(path, gate, uploadForm(spec)),
+    at('POST', `${path}/${spec.names.post}`, gate, (visit) => postUnstored(spec, visit)),
+  ];
+}

@@ -1,0 +1,25 @@
+import { readFile } from 'node:fs/promises';
+import type { Lang } from '../base/i18n.ts';
+import { ok, refuse } from '../base/result.ts';
+import type { IncomingFile } from '../files/incoming-file.ts';
+import { sheetFaultSentence } from '../tables/messages.ts';
+import { lookAtSheets } from '../tables/read-sheets.ts';
+import { SheetFault } from '../tables/sheet.ts';
+import type { ImportResult } from './spec.ts';
+
+/** The bytes of an uploaded table, after `reduce`, or why it cannot be read. */
+export async function readTableUpload(
+  file: IncomingFile | undefined,
+  { field, lang }: { readonly field: string; readonly lang: Lang },
+  reduce: (bytes: Uint8Array) => ImportResult<Uint8Array> = async (bytes) => ok(bytes),
+): ImportResult<Uint8Array> {
+  if (!file) return refuse({ field, code: 'FILE_MISSING' });
+  try {
+    const bytes = await reduce(await readFile(file.path));
+    if (bytes.ok) await lookAtSheets(bytes.value);
+    return bytes;
+  } catch (error) {
+    if (!(error instanceof SheetFault)) throw error;
+    return refuse({ field, code: error.code, sentence: sheetFaultSentence(error, lang) });
+  }
+}

@@ -1,0 +1,57 @@
+// How a file or a paste writes its dates and numbers. It is decided for the whole, so that 03/04 means one day everywhere in it.
+import { type DecimalMark, decimalMarkOf } from '../base/decimal.ts';
+import { type DateOrder, dateOrderOf, dependsOnOrder, parseDate } from '../dates/parse-date.ts';
+
+export type DayOrder = Exclude<DateOrder, 'mixed'>;
+
+type Cells = readonly string[];
+
+const numericDate = /(?<![\d/.-])\d{1,2}[/. -]\d{1,2}[/. -]\d\d/;
+/** One number, with at most a sign and a short unit around it. */
+const loneNumber = /^[^\d\n]{0,4}\d[\d\s.,'’]*[^\d\n]{0,8}$/;
+const ambiguousNumber = /(?<![\d.,'’]\s?)[1-9]\d{0,2}[.,]\d{3}(?![\d.,])/g;
+
+/** True for 03/04/2026, which may be in March or in April. */
+export function isAmbiguousDate(cell: string): boolean {
+  return numericDate.test(cell) && dependsOnOrder(cell);
+}
+
+/** True for « 12,500 » and « 1.250 € », which may have thousands or decimals. */
+export function isAmbiguousNumber(cell: string): boolean {
+  return cell.search(ambiguousNumber) >= 0;
+}
+
+/** The order that a column's own days above 12 show, else the one on which all columns agree. Null if nothing settles it. */
+export function dateOrderIn(column: Cells, all: () => readonly Cells[]): DateOrder | null {
+  const own = dateOrderOf(column.filter((cell) => numericDate.test(cell)));
+  if (own !== null) return own;
+  const dates = all().flatMap((cells) =>
+    cells.filter((cell) => /^\D*\d{1,2}[/.-]\d{1,2}[/.-]\d{4}/.test(cell)),
+  );
+  const order = dateOrderOf(dates);
+  return order === 'mixed' ? null : order;
+}
+
+/** The decimal mark that a column's own numbers show, else the one on which all columns agree. Null if nothing settles it. */
+export function decimalMarkIn(column: Cells, all: () => readonly Cells[]): DecimalMark | null {
+  const numbers = (cells: Cells): Cells => cells.filter((cell) => /[.,]/.test(cell) && loneNumber.test(cell));
+  // A position, a version or an activity code has a point in every language.
+  const isQuantity = (cell: string): boolean => !/\.\d{4}|^\p{L}+ ?\d|^\d\d\.\d\d[A-Z]$/u.test(cell);
+  return (
+    decimalMarkOf(numbers(column)) ??
+    decimalMarkOf(all().flatMap((cells) => numbers(cells).filter(isQuantity)))
+  );
+}
+
+/** An ambiguous date as YYYY-MM-DD; any other cell as it is. */
+export function withDateOrder(cell: string, order: DayOrder): string {
+  const read = isAmbiguousDate(cell) ? parseDate(cell, order) : null;
+  return read?.ok ? read.value : cell;
+}
+
+/** The cell with its ambiguous numbers written so that they read one way: « 12500 » or « 12,5000 ». */
+export function withDecimalMark(cell: string, mark: DecimalMark): string {
+  return cell.replace(ambiguousNumber, (number) =>
+    number.includes(mark) ? `${number}0` : number.replace(/\D/, ''),
+  );
+}
