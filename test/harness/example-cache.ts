@@ -4,8 +4,10 @@ import { cpSync, existsSync, globSync, mkdirSync, readFileSync, renameSync, rmSy
 import { dirname, join } from 'node:path';
 import { readSource, root } from '../house/read-imports.ts';
 
-const cache = join(root, 'node_modules/.cache/totem');
-const versionsKept = 3;
+/** A folder where the example is kept whatever code changes, for quick runs while editing. */
+const keptIn = process.env['TOTEM_TEST_KEEP_EXAMPLE'];
+const cache = keptIn || join(root, 'node_modules/.cache/totem');
+const versionsKept = keptIn ? 12 : 3;
 
 export interface CachedExample {
   /** The database, for `openInThread`. */
@@ -62,7 +64,10 @@ export function exampleInputs(): string[] {
 
 function inputsHash(): string {
   const hash = createHash('sha1');
-  for (const path of exampleInputs()) hash.update(`\0${path}\0`).update(readFileSync(join(root, path)));
+  const inputs = keptIn
+    ? globSync(['{example,migrations}/**/*.*', 'src/**/example/*.ts'], { cwd: root }).sort()
+    : exampleInputs();
+  for (const path of inputs) hash.update(`\0${path}\0`).update(readFileSync(join(root, path)));
   return hash.digest('hex').slice(0, 16);
 }
 
