@@ -30,7 +30,7 @@ export {
   layers,
 } from './core/vocabulary.rules.ts';
 export { websiteStanding } from './core/website.rules.ts';
-export { figureTotals } from './dashboards/numbers.queries.ts';
+export { figureTotals, latestTotals } from './dashboards/numbers.queries.ts';
 export { type RegisterTotal, type RegisterYear, registerYear } from './dashboards/year.queries.ts';
 export { shippedField } from './fields/describe.rules.ts';
 export type { Field, StoredActor } from './fields/field.rules.ts';
@@ -43,10 +43,13 @@ export {
   factKinds,
   factTypes,
   isYearly,
+  isYearTotal,
+  lacksAmount,
 } from './figure-data/fact.rules.ts';
 export { currentFact, isStale, latestFact, openOffices, totalOf } from './figure-data/summary.rules.ts';
 export { actorFigures, portraitFigures } from './figures/figures.queries.ts';
 export { totalledIndicators } from './figures/indicators.queries.ts';
+export { ageDetail, ageText, carriesOver, type LatestTotal, latestWords } from './figures/latest.rules.ts';
 export { latestTotal, sumSaid, sumShort, sumText } from './figures/totals.rules.ts';
 export { actorLogos, logoBytes } from './logos/queries.ts';
 export { monogramOf, type StoredLogo } from './logos/rules.ts';
@@ -97,7 +100,7 @@ export {
 } from './search/list.queries.ts';
 export { stemOf } from './search-index/french-stem.rules.ts';
 export { searchWords, wordsOf } from './search-index/words.rules.ts';
-export { type SurveyResults, surveyResults } from './survey/results.queries.ts';
+export { confidentialColumns, type SurveyResults, surveyResults } from './survey/results.queries.ts';
 export { columnValues } from './table/rows.queries.ts';
 export { isClaimConfirmed } from './updates/claimants.queries.ts';
 export { addressFaults } from './updates/claims.rules.ts';

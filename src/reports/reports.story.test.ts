@@ -41,7 +41,7 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   assert.match(stale.body, /<strong>bonne<\/strong> année &lt;b/);
   assert.match(
     reportCard(stale, 'Emplois'),
-    /30 pour 2 organisations 2024 : 8 \(pour 1 organisation, recalculé\).*2 sur 6/,
+    /30 pour 2 organisations, chiffres de 2025 2024 : 8 \(pour 1 organisation, chiffres de 2024, recalculé\).*2 sur 6/,
   );
   assert.match(reportCard(stale, 'Chiffre d’affaires'), /^Chiffre d’affaires non connu/);
   assert.equal(stale.root.querySelector('#funding, #members, #survey'), null);
@@ -62,18 +62,20 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   const next = await draftReport(lead, 2026, { 'show-companies': '' });
   assert.match(
     reportCard(next, 'Emplois'),
-    /42 pour 2 organisations 2025 : 35 \(pour 3 organisations\).*rapport 2025/,
+    /147 pour 4 organisations, chiffres de 2025 à 2026 2025 : 35 \(pour 3 .*2 en 2026, 2 en 2025.*rapport 2025/,
   );
   assert.match(
     reportCard(next, 'Emplois'),
-    /pas sur les mêmes organisations.*constant \(2 organisations\).* de 30 en 2025 à 42 \(\+40 %\) en 2026/,
+    /constant \(2 organisations\).* de 30 en 2025 à 42 \(\+40 %\) en 2026/,
   );
   assert.ok(!next.text.includes(w.whyLeftOut.fr.companies));
   const home = async () =>
     (await reader.get('/')).root.querySelector('.territory-figures a[href*=annee]')?.text;
-  assert.match((await home()) ?? '', /^135 Effectif en 2025, 4 entreprises/);
+  assert.match((await home()) ?? '', /^147 Effectif chiffres de 2025 à 2026, 4 entreprises/);
   await importFacts(lead, 'Nom;Effectif 2026\nDelta;90\n');
-  assert.match((await home()) ?? '', /^132 Effectif en 2026, 3 entreprises/);
+  assert.match((await home()) ?? '', /^137 Effectif chiffres de 2025 à 2026, 4 entreprises/);
+  assert.match(reportCard(await lead.get(`${team}/2026`), 'Emplois'), /^Emplois 137 /);
+  assert.match(reportCard(await reader.get('/rapports-annuels/2025'), 'Emplois'), /^Emplois 35 /);
   assert.equal(next.root.querySelector('#companies'), null);
   await lead.submit(await lead.get(`${team}/2026/suppression`), w.deleteDraft.fr);
   assert.equal((await lead.get(`${team}/2026`)).status, 404);
@@ -108,7 +110,10 @@ onPeople('confidential facts are added from three companies on, and with one sum
   assert.match(reportCard(two, 'Emplois'), /^Emplois 30 .*secret statistique/);
   assert.ok(!two.text.includes(inAll));
   await importFacts(lead, 'Nom;Effectif 2025\nKappa;73331\n', secretly);
-  await publishReport(lead, await draftReport(lead, 2026));
+  await importFacts(lead, 'Nom;Effectif 2024\nKappa;7\n');
+  const later = await draftReport(lead, 2026);
+  assert.ok(!later.text.includes(inAll), 'confidential values are not carried into the next year');
+  await publishReport(lead, later);
   assert.match(reportCard(await lead.get(`${team}/2025`), inAll), /216 701 pour 5 organisations/);
   await publishReport(lead, await lead.get(`${team}/2025`));
   const { rows } = await sql`select content from reports.edition`.execute(world.ctx.db);
@@ -120,7 +125,7 @@ onPeople('confidential facts are added from three companies on, and with one sum
   await importFacts(lead, 'Nom;Effectif 2025\nSigma;74449\n', secretly);
   const four = await lead.submit(await lead.get(`${team}/2025/modifier`), w.save.fr);
   assert.ok(!four.text.includes(inAll));
-  assert.match(reportCard(four, 'Emplois'), /^Emplois 30 .*ont changé/);
+  assert.match(reportCard(four, 'Emplois'), /^Emplois 37 .*ont changé/);
 });
 
 onPeople('a report counts members, events, survey answers and the cohort', async (world) => {
@@ -166,7 +171,8 @@ onPeople('a report counts members, events, survey answers and the cohort', async
   );
   assert.match(reportCard(report, 'Embauches (total)'), /15 5 réponses, 3 en moyenne/);
   assert.match(reportCard(report, 'Taux de réponse'), /83 %/);
-  for (const label of [sectionTitles.members.fr, sectionTitles.events.fr, 'Champions'])
+  assert.match(reportCard(report, sectionTitles.members.fr), /1 0 à jour de cotisation, 1 sans paiement/);
+  for (const label of [sectionTitles.events.fr, 'Champions'])
     assert.ok(reportCard(report, label).startsWith(`${label} 1 2024 : non connu`), label);
   assert.doesNotMatch(report.text, /Présences|Inscriptions/);
   for (const format of ['pdf', 'docx']) await checksum(lead, `${team}/2025/rapport.${format}`);

@@ -2,6 +2,7 @@
 import type { Confidentiality } from '#register/public.ts';
 import type { FactName } from '../metrics/catalogue.rules.ts';
 import { type Measure, measurerOf, type Reference, readsFact } from '../metrics/measure.rules.ts';
+import type { Criterion } from '../rule-sets/rule-set.rules.ts';
 import type { Measured } from '../selection/run.rules.ts';
 
 /**
@@ -33,5 +34,22 @@ export function maskedToday(
     const frozen = Object.entries(company.measures) as [FactName, Measure][];
     const measures = frozen.map(([fact, one]) => [fact, maskedMeasure(fact, one, reference, own)]);
     return { ...company, measures: Object.fromEntries(measures) };
+  });
+}
+
+/** Masks the criteria on a column that the company has since declared confidential in a survey. */
+export function withoutConfidentialColumns(
+  companies: readonly Measured[],
+  criteria: readonly Criterion[],
+  byActor: ReadonlyMap<string, readonly string[]>,
+): Measured[] {
+  return companies.map((company) => {
+    const keys = byActor.get(company.id);
+    if (!keys) return company;
+    const masked = criteria.flatMap(({ fact, test }) => {
+      const measure = company.measures[fact];
+      return measure && test && keys.includes(test.key) ? [[fact, { ...measure, confidential: true }]] : [];
+    });
+    return { ...company, measures: { ...company.measures, ...Object.fromEntries(masked) } };
   });
 }

@@ -2,12 +2,13 @@ import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { readConfidentiality } from '#register/public.ts';
+import { confidentialColumns, readConfidentiality } from '#register/public.ts';
 import type { Cohort } from '../core/cohort.rules.ts';
 import { publicRules, rulesOfCohort } from '../rule-sets/queries.ts';
+import { everyCriterion } from '../rule-sets/rule-set.rules.ts';
 import { type Admission, admissionsOf, type Run, runSelection, withVerdict } from '../selection/run.rules.ts';
 import { type Trace, traceOf } from '../selection/trace.rules.ts';
-import { maskedToday } from './masking.rules.ts';
+import { maskedToday, withoutConfidentialColumns } from './masking.rules.ts';
 import { cohortHash, type Frozen, type Snapshot } from './snapshot.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
@@ -58,7 +59,10 @@ const frozenRun = cached({
     const { snapshot } = await readFrozen(ctx, cohort);
     const rules = await publicRules(ctx, cohort);
     const { companies }: Snapshot = JSON.parse(snapshot);
-    return runSelection(rules, maskedToday(companies, rules, await readConfidentiality(ctx)));
+    const masked = maskedToday(companies, rules, await readConfidentiality(ctx));
+    const tests = everyCriterion(rules).filter((one) => one.test);
+    const columns = tests.length === 0 ? new Map<string, string[]>() : await confidentialColumns(ctx);
+    return runSelection(rules, withoutConfidentialColumns(masked, tests, columns));
   },
 });
 

@@ -7,6 +7,7 @@ import {
   type FactType,
   isYearly,
   type Company as Listed,
+  lacksAmount,
   latestFact,
   openOffices,
 } from '#register/public.ts';
@@ -222,7 +223,7 @@ function fromDeals(
   const used = deals.filter((one) => earliestDay(one.date) <= to && endOf(one.date) >= from);
   for (const one of used) {
     if (earliestDay(one.date) < from || endOf(one.date) > to) return citing(used, unknown('imprecise_date'));
-    if (one.euroCents === null)
+    if (lacksAmount(one))
       return citing(used, unknown(one.cents === null ? 'undisclosed' : 'foreign_currency'));
   }
   // An empty period is known to be empty only through the deals outside it.

@@ -9,6 +9,7 @@ import {
   type Headline,
   type HeadlineType,
   headlineOf,
+  lacksAmount,
   openOffices,
   quantityOf,
   type StoredLogo,
@@ -140,9 +141,7 @@ export function cohortTotal(champions: readonly Champion[], type: HeadlineType, 
   );
   if (type === 'round') {
     const known = champions.flatMap((one) => one.headlines.round.quantity ?? []);
-    const isMinimum = champions.some((one) =>
-      one.headlines.round.facts.some((fact) => quantityOf(fact) === null),
-    );
+    const isMinimum = champions.some((one) => one.headlines.round.facts.some(lacksAmount));
     return {
       total: known.length === 0 ? null : sumCents(known),
       companies: known.length,

@@ -18,7 +18,17 @@ import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { letterheadOf, programmeLetterhead } from '#people/public.ts';
-import { codesOf, domains, figureSaid, kinds, periodSaid, summaryIn, sumSaid } from '#register/public.ts';
+import {
+  ageDetail,
+  codesOf,
+  domains,
+  figureSaid,
+  kinds,
+  latestWords,
+  periodSaid,
+  summaryIn,
+  sumSaid,
+} from '#register/public.ts';
 import { missionPath, outreachPermissions, pressPath } from '../core/access.rules.ts';
 import { crumbsOf, whereAndWhen } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
@@ -144,7 +154,7 @@ function territoryBlocks({ counts, totals }: PressFacts, day: string, lang: Lang
     ...(rows.length > 0
       ? [{ kind: 'table', caption: w.byKind, head: [w.kind, w.number], rows } as const]
       : []),
-    ...totals.flatMap(({ indicator, total }) => [
+    ...totals.flatMap(({ indicator, total, known }) => [
       {
         kind: 'heading',
         level: 2,
@@ -153,10 +163,16 @@ function territoryBlocks({ counts, totals }: PressFacts, day: string, lang: Lang
       } as const,
       ...said(indicator.definition[lang], untranslated(indicator.definition, lang)),
       facts([
-        [periodSaid(indicator.kind, String(total.year), lang), sumSaid(total.sum, indicator, lang)],
+        [
+          known && known.ages.length > 1
+            ? latestWords.name[lang]
+            : periodSaid(indicator.kind, String(known?.ages[0]?.year ?? total.year), lang),
+          sumSaid(total.sum, indicator, lang),
+        ],
         [w.perimeter, w.over(total.known, listed)],
         [w.source, readIn(total.sources.join(' · '), total.readOn, lang)],
       ]),
+      ...said(known && known.ages.length > 1 ? ageDetail(known, lang) : null),
       ...said(total.contested > 0 ? w.contested : null),
     ]),
   ];

@@ -5,13 +5,15 @@ import { readAwards, standings } from '#funding/public.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { listOrganisations, mainOrganisation } from '#people/public.ts';
 import {
   type Actor,
+  carriesOver,
   everyActor,
   figureTotals,
   findActor,
-  latestTotal,
+  latestTotals,
   listActors,
   portraitFacts,
   portraitFigures,
@@ -177,12 +179,11 @@ async function pickedActors(ctx: Ctx, { cohort, picked }: CohortChoice): Promise
 export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: CohortChoice | null = null) {
   const { counts, actors } = await listActors(ctx, { filters: everyActor, sort: 'linked', page: 1 });
   const sums = await figureTotals(ctx, everyActor);
+  const latest = await latestTotals(ctx, everyActor, Number(civilDay(ctx.now()).slice(0, 4)));
   const totals = (await totalledIndicators(ctx)).flatMap((indicator) => {
-    const total =
-      indicator.type === 'headcount' || indicator.type === 'turnover'
-        ? latestTotal(sums, indicator.code)
-        : sums.findLast((one) => one.code === indicator.code && one.sum !== null);
-    return total ? [{ indicator, total }] : [];
+    const known = carriesOver(indicator) ? latest.get(indicator.code) : undefined;
+    const total = known ?? sums.findLast((one) => one.code === indicator.code && one.sum !== null);
+    return total?.sum ? [{ indicator, total, known }] : [];
   });
   const mostLinked = actors.filter((one) => one.activeUntil === null).slice(0, portraitsMax);
   const shown = mission ? delegationOf(mission) : choice ? await pickedActors(ctx, choice) : mostLinked;

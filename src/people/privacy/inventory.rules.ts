@@ -308,6 +308,7 @@ const publishing: readonly Reference[] = [
 
 export const references: readonly Reference[] = [
   ...erasedReferences,
+  ...kept('publishing', 'register', 'count', 'survey_answer.corrected_by'),
   ...kept('mandates', 'people', 'rows', 'mandate.person_id'),
   ...kept('mandates', 'people', 'count', 'mandate.granted_by outbox_message.mandate_id'),
   ...council,

@@ -13,6 +13,7 @@ import {
   isAmount,
   kindsOf,
   measures,
+  reportsOf,
 } from '../figure-data/fact.rules.ts';
 import { sourceShape } from '../open-data/api-schemas.rules.ts';
 import { markShape, sourceInput, text } from './shapes.rules.ts';
@@ -23,7 +24,10 @@ const cents = z.int().min(0).nullable();
 const editable = {
   date: z.string().describe('A year, a month or a day: 2025, 2025-03, 2025-03-31'),
   until: text.describe('When an office closed'),
-  kind: z.enum(codesOf(factKinds)).nullable().describe('Of a round or an exit'),
+  kind: z
+    .enum(codesOf(factKinds))
+    .nullable()
+    .describe('Of a round or an exit. A year_total includes the rounds of its year'),
   amountCents: cents.describe('In hundredths of the currency; null when undisclosed'),
   currency: text.describe('ISO 4217; EUR by default'),
   euroCents: cents.describe('Null for another currency whose equivalent the source does not give'),
@@ -68,7 +72,7 @@ export interface FactRow {
 
 export function factRows(actorId: string, facts: FactsByType | undefined): FactRow[] {
   const rowsOf = (fact: CompanyFact): FactRow[] =>
-    [fact, ...fact.repeats].map((report) => ({ id: report.id, actorId, report, counted: report === fact }));
+    reportsOf(fact).map((one) => ({ id: one.report.id, actorId, ...one }));
   return Object.values(facts ?? {}).flatMap((ofType) => ofType.flatMap(rowsOf));
 }
 

@@ -2,7 +2,14 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { decimalEuros } from '#kit/base/money.ts';
 import { csvChunks, inBatches } from '#kit/formats/csv-stream.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
-import { type Company, type FactReport, factKinds, factTypes, measures } from '../figure-data/fact.rules.ts';
+import {
+  type Company,
+  type FactReport,
+  factKinds,
+  factTypes,
+  measures,
+  reportsOf,
+} from '../figure-data/fact.rules.ts';
 
 interface Row {
   readonly company: Company;
@@ -140,7 +147,7 @@ function factLines(companies: readonly Company[]): (string | null)[][] {
   const rows = companies.flatMap((company) =>
     Object.values(company.facts)
       .flat()
-      .flatMap((one) => [one, ...one.repeats].map((fact) => ({ company, fact, counted: fact === one }))),
+      .flatMap((one) => reportsOf(one).map(({ report, counted }) => ({ company, fact: report, counted }))),
   );
   return rows.map((row) => columns.map((one) => one.cell(row)));
 }

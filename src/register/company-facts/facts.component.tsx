@@ -13,6 +13,8 @@ import {
   type FactsByType,
   type FactType,
   factTypes,
+  isYearTotal,
+  reportsOf,
 } from '../figure-data/fact.rules.ts';
 import {
   isStale,
@@ -185,7 +187,13 @@ const groups = {
 interface Line {
   readonly fact: FactReport;
   readonly stale: boolean;
-  readonly counted: boolean;
+  /** Why it is not added to the totals; null if it is. */
+  readonly leftOut: 'repeated' | 'inYearTotal' | 'reachedByRounds' | null;
+}
+
+function whyLeftOut(report: FactReport, fact: CompanyFact): Line['leftOut'] {
+  if (report === fact) return 'inYearTotal';
+  return isYearTotal(report) && !isYearTotal(fact) ? 'reachedByRounds' : 'repeated';
 }
 
 function linesOf(facts: FactsByType, type: FactType, today: string): Line[] {
@@ -193,7 +201,11 @@ function linesOf(facts: FactsByType, type: FactType, today: string): Line[] {
   return facts[type].toReversed().flatMap((one) => {
     // An older value is history, not a stale view of the present.
     const stale = (one === latest || type === 'office') && isStale(one, today);
-    return [one, ...one.repeats].map((fact) => ({ fact, stale, counted: fact === one }));
+    return reportsOf(one).map(({ report, counted }) => ({
+      fact: report,
+      stale,
+      leftOut: counted ? null : whyLeftOut(report, one),
+    }));
   });
 }
 
@@ -206,10 +218,10 @@ export function FactTables({
   const { lang } = visit;
   const w = inLang(factWords, lang);
   const today = civilDay(visit.ctx.now());
-  const value = ({ fact, stale, counted }: Line): VNode => (
+  const value = ({ fact, stale, leftOut }: Line): VNode => (
     <div>
       <FactValue fact={fact} stale={stale} lang={lang} />
-      {!counted && <Badge text={w.repeated} tone="warning" />}
+      {leftOut && <Badge text={w[leftOut]} tone={leftOut === 'repeated' ? 'warning' : 'info'} />}
       <FactDetails visit={visit} fact={fact} />
     </div>
   );

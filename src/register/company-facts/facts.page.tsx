@@ -19,6 +19,7 @@ import { movedNotice } from '../duplicates/redirect.page.tsx';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import { allReports, type FactReport, type FactsByType } from '../figure-data/fact.rules.ts';
 import { freshMonths } from '../figure-data/summary.rules.ts';
+import { hasDuplicate } from '../figure-data/year-total.rules.ts';
 import { optionalSourceQuestions, sourceGiven } from '../figures/source-form.page.ts';
 import { sourceFaultWords } from '../sources/messages.ts';
 import { factText } from './display.rules.ts';
@@ -50,7 +51,7 @@ function Summary({ visit, facts }: { visit: Visit; facts: FactsByType }): VNode 
   if (!hasFacts(facts)) return <p class="muted">{w.none}</p>;
   return (
     <>
-      {Object.values(facts).some((ofType) => ofType.some((one) => one.repeats.length > 0)) && (
+      {Object.values(facts).some((ofType) => ofType.some((one) => hasDuplicate(one, ofType))) && (
         <Notice kind="warning" text={w.repeatedAlert} />
       )}
       <KeyFacts visit={visit} facts={facts} />

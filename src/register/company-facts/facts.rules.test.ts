@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { sumCents } from '#kit/base/money.ts';
 import { readFacts } from '../../../test/harness/facts-file.ts';
 import { ActorIndex, type KnownActor } from '../actors/name-index.rules.ts';
 import { countOnce } from '../figure-data/count-once.rules.ts';
 import type { Company, FactReport, FactType } from '../figure-data/fact.rules.ts';
+import { reportsOf } from '../figure-data/fact.rules.ts';
+import { combineFigures } from '../figure-data/figures.rules.ts';
 import { isSameThing, SameThingIndex } from '../figure-data/same-thing.rules.ts';
 import {
   currentFact,
@@ -12,6 +15,10 @@ import {
   statusPeriods,
   totalOf,
 } from '../figure-data/summary.rules.ts';
+import { hasDuplicate } from '../figure-data/year-total.rules.ts';
+import { withBuiltIn } from '../figures/built-in.rules.ts';
+import { latestKnownTotal } from '../figures/latest.rules.ts';
+import { yearQuantity } from '../figures/totals.rules.ts';
 import { templateText } from '../imports/facts.messages.ts';
 import { type FactsPlan, planFacts } from '../imports/facts-plan.rules.ts';
 import { factText } from './display.rules.ts';
@@ -394,4 +401,67 @@ test('twice the facts of one company and year take twice the work, to count and 
     const [few, many] = [await readsFor(300), await readsFor(600)];
     assert.ok(many < few * 2.2, `${type}: ${few} reads, then ${many}`);
   }
+});
+
+test('a year’s total includes its rounds, and gives way to rounds that exceed it', () => {
+  const total = (value: string, date = '2024'): FactReport =>
+    report('round', date, value, { kind: 'Total de l’année' });
+  const round = (date: string, value: string): FactReport => report('round', date, value);
+  const cases: [FactReport[], number, boolean][] = [
+    [[total('2 M€')], 2, false],
+    [[total('2 M€'), round('2024-03-10', '1,5 M€')], 2, false],
+    [[total('2 M€', '2024-12-31'), round('2024', '1,5 M€')], 2, false],
+    [[total('2 M€'), round('2024-03', '1 M€'), round('2024-09', '1 M€')], 2, false],
+    [[total('2 M€'), round('2024-03', '2 M€'), round('2024-09', '1 M€')], 3, true],
+    [[total('2 M€'), round('2024-03', ''), round('2024-09', '$1M')], 2, false],
+    [[total('2 M€'), round('2023-12-20', '2 M€'), round('2025-01-05', '2 M€')], 6, false],
+    [[total('2 M€'), total('3 M€'), round('2024-03', '1 M€')], 3, true],
+  ];
+  for (const [reports, millions, isFlagged] of cases) {
+    const { facts, years } = combineFigures(reports, []);
+    const listed = facts.round.flatMap(reportsOf);
+    const cents = BigInt(millions * 1e8);
+    assert.partialDeepStrictEqual(totalOf(facts.round), { euroCents: cents, isComplete: true });
+    assert.equal(sumCents(years.map((one) => yearQuantity(one) ?? 0n)), cents);
+    assert.equal(sumCents(listed.map((one) => (one.counted && one.report.euroCents) || 0n)), cents);
+    assert.deepEqual(
+      new Map(listed.map(({ report: one }) => [one.id, one.cents])),
+      new Map(reports.map((one) => [one.id, one.cents])),
+    );
+    assert.equal(
+      facts.round.some((one) => hasDuplicate(one, facts.round)),
+      isFlagged,
+    );
+  }
+});
+
+test('a total takes each company’s latest figure, and none from before a closing', () => {
+  const company = (figures: Record<string, number>, activeUntil: string | null = null) => ({
+    activeUntil,
+    years: combineFigures(
+      Object.entries(figures).map(([year, people]) => report('headcount', year, String(people))),
+      [],
+    ).years,
+  });
+  const all = [
+    company({ 2022: 6000 }),
+    company({ 2023: 10, 2024: 12, 2025: 99 }),
+    company({ 2023: 500 }, '2024-06'),
+    company({}),
+  ];
+  const [headcount = assert.fail(), , raised = assert.fail()] = withBuiltIn([]);
+  assert.partialDeepStrictEqual(latestKnownTotal(all, headcount, 2024), {
+    sum: '6012',
+    known: 2,
+    ages: [
+      { year: 2024, count: 1 },
+      { year: 2022, count: 1 },
+    ],
+  });
+  assert.deepEqual(
+    [2021, 2023].map((year) => latestKnownTotal(all, headcount, year).sum),
+    [null, '6510'],
+  );
+  const funded = { activeUntil: null, years: combineFigures([report('round', '2023', '1 M€')], []).years };
+  assert.equal(latestKnownTotal([funded], raised, 2024).sum, null);
 });

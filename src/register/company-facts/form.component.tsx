@@ -98,6 +98,7 @@ export function factQuestions(type: FactType, lang: Lang): Question[] {
       kind: 'choice',
       name: 'kind',
       label: w.kind,
+      hint: type === 'round' ? w.yearTotalHint : '',
       prompt: w.otherKind,
       choices,
       optional: true,

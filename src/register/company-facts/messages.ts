@@ -42,6 +42,8 @@ export const factWords = {
   disputed: { fr: 'Contesté par l’entreprise', en: 'Disputed by the company' },
   confidential: { fr: 'Confidentiel', en: 'Confidential' },
   repeated: { fr: 'Doublon, non compté', en: 'Duplicate, not counted' },
+  inYearTotal: { fr: 'Incluse dans le total de l’année', en: 'Included in the year’s total' },
+  reachedByRounds: { fr: 'Atteint par les levées, non ajouté', en: 'Reached by the rounds, not added' },
   repeatedAlert: {
     fr: 'Certaines données sont en double. Chacune ne compte qu’une fois dans les totaux.',
     en: 'Some entries are reported more than once. Each counts once in the totals.',
@@ -137,6 +139,10 @@ export const factFormWords = {
   no: { fr: 'Non', en: 'No' },
   kind: { fr: 'Type d’opération', en: 'Type of deal' },
   otherKind: { fr: 'Autre ou non connu', en: 'Other or not known' },
+  yearTotalHint: {
+    fr: 'Choisissez « Total de l’année » si le montant regroupe toutes les levées de l’année : elles ne s’y ajouteront pas.',
+    en: 'Choose “Total for the year” if the amount covers all the year’s rounds. They will not be added to it.',
+  },
   partiesHint: {
     fr: 'Saisissez les organisations, séparées par des points-virgules. Celles de l’annuaire sont liées à leur fiche.',
     en: 'Enter the organisations, separated by semicolons. Those in the directory are linked to their profiles.',
@@ -293,8 +299,8 @@ export const factFaultWords: Readonly<Record<FactFaultCode | 'CHANGED_SINCE', Sa
   },
   YES_OR_NO: { fr: 'Répondez par oui ou non.', en: 'Answer yes or no.' },
   KIND_UNKNOWN: {
-    fr: 'Pour une levée : amorçage, série A à D, obligations convertibles, financement participatif ou autre. Pour une sortie : rachat, introduction en bourse, LBO ou cession de titres.',
-    en: 'For a round: seed, series A to D, convertible notes, crowdfunding or other. For an exit: acquisition, IPO, buyout or secondary sale.',
+    fr: 'Pour une levée : amorçage, série A à D, obligations convertibles, financement participatif, total de l’année ou autre. Pour une sortie : rachat, introduction en bourse, LBO ou cession de titres.',
+    en: 'For a round: seed, series A to D, convertible notes, crowdfunding, total for the year or other. For an exit: acquisition, IPO, buyout or secondary sale.',
   },
   COUNTRY_UNKNOWN: {
     fr: 'Saisissez le nom du pays ou son code : Allemagne, DE.',

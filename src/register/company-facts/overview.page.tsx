@@ -6,7 +6,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
-import { type Company, factTypes } from '../figure-data/fact.rules.ts';
+import { type Company, factTypes, reportsOf } from '../figure-data/fact.rules.ts';
 import { factText } from './display.rules.ts';
 import { Latest, Total } from './facts.component.tsx';
 import { factWords, overviewWords } from './messages.ts';
@@ -19,7 +19,7 @@ const reportsShown = 10;
 
 function alertText(alert: DuplicateAlert, lang: Lang): string {
   if ('fact' in alert) {
-    const reports = [alert.fact, ...alert.fact.repeats];
+    const reports = reportsOf(alert.fact).map((one) => one.report);
     const texts = reports.slice(0, reportsShown).map((one) => factText(one, lang));
     return (reports.length > reportsShown ? [...texts, '…'] : texts).join(' / ');
   }

@@ -1,5 +1,6 @@
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import type { Company, CompanyFact } from '../figure-data/fact.rules.ts';
+import { hasDuplicate } from '../figure-data/year-total.rules.ts';
 
 export type DuplicateAlert = { readonly company: Company } & (
   | { readonly fact: CompanyFact }
@@ -31,7 +32,7 @@ export function overviewOf(all: readonly Company[]): FactsOverview {
   );
   for (const company of known) {
     for (const fact of Object.values(company.facts).flat()) {
-      if (fact.repeats.length > 0) duplicates.push({ company, fact });
+      if (hasDuplicate(fact, company.facts[fact.type])) duplicates.push({ company, fact });
       if (fact.type !== 'round' && fact.type !== 'grant' && fact.type !== 'debt') continue;
       const year = fact.date.slice(0, 4);
       const deals = years.get(year) ?? { year, round: [], grant: [], debt: [] };

@@ -18,6 +18,7 @@ import {
   factTypes,
   hasParties,
   isYearly,
+  isYearTotal,
   kindsOf,
   measures,
   type Party,
@@ -123,6 +124,7 @@ export const parseFactKind: (text: string) => FactKind | null = lookUp(factKinds
   late_stage: 'série D, série E, série F, series D, series E, series F, D, E, F, growth',
   convertible: 'OC, BSA AIR, convertible note',
   crowdfunding: 'crowdequity, crowdfunding',
+  year_total: 'total annuel, cumul annuel, annual total, yearly total',
   acquisition: 'M&A, fusion, merger',
   buyout: 'LBO',
   secondary: 'secondary market, secondary',
@@ -260,11 +262,12 @@ export function readFact(
       ? readDate('until', given.until, conventions.order, today, fail)
       : null;
   if (until !== null && lastDay(until) < date) fail('until', 'CLOSED_BEFORE_OPENING');
+  const kind = readKind(type, given.kind, fail);
   const content: FactContent = {
     type,
-    date: isYearly(type) ? date.slice(0, 4) : date,
+    date: isYearly(type) || isYearTotal({ kind }) ? date.slice(0, 4) : date,
     until,
-    kind: readKind(type, given.kind, fail),
+    kind,
     ...amount,
     number,
     country,

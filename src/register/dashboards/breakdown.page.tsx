@@ -12,6 +12,7 @@ import { activeIn, createdIn } from '../actors/active-years.rules.ts';
 import { lookingWords } from '../charts/messages.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
+import { ageDetail, ageText, carriesOver, latestWords } from '../figures/latest.rules.ts';
 import { definitionText, FigureCell } from '../figures/table.component.tsx';
 import { sumSaid } from '../figures/totals.rules.ts';
 import { periodSaid } from '../model/indicator.rules.ts';
@@ -23,7 +24,10 @@ import { type Board, readBoard, totalOf } from './dashboard.queries.ts';
 import { behindWords, dashboardWords } from './messages.ts';
 import { actorsBehind, type FigureBehind, figuresBehind, linesMax } from './numbers.queries.ts';
 
-/** GET /acteurs/tableau/:mesure: who stands behind a number of the dashboard, with the same perimeter, year and filters. */
+/**
+ * GET /acteurs/tableau/:mesure: who stands behind a number of the dashboard, with the same perimeter, year and filters.
+ * With `derniers=oui`, each organisation's latest figure.
+ */
 export const showBehind: Screen = async (visit) => {
   const { searchParams } = visit.url;
   const { request } = await readLooking(visit.ctx, searchParams);
@@ -36,19 +40,30 @@ export const showBehind: Screen = async (visit) => {
 async function drawFigures(visit: Visit, board: Board, indicator: TypedIndicator): Promise<Response> {
   const { lang } = visit;
   const w = inLang(behindWords, lang);
-  const total = totalOf(board, indicator.code, board.year);
-  const lines = await figuresBehind(visit.ctx, board.filters, indicator, board.year);
+  const isLatest = visit.url.searchParams.get('derniers') === 'oui' && carriesOver(indicator);
+  const latest = isLatest ? found(board.latest.get(indicator.code)) : null;
+  const total = latest ?? totalOf(board, indicator.code, board.year);
+  const lines = await figuresBehind(visit.ctx, board.filters, indicator, total.year, isLatest);
   const told = lines.filter((one) => one.figure !== null);
   const silent = lines.filter((one) => one.figure === null);
   return drawPage(visit, board, {
     name: indicator.name[lang],
-    period: periodSaid(indicator.kind, String(board.year), lang),
+    period: latest?.sum ? ageText(latest, lang) : periodSaid(indicator.kind, String(total.year), lang),
     said: `${sumSaid(total.sum, indicator, lang)}, ${coverageSaid(total, board, visit)}.`,
     definition: definitionText(indicator, visit),
     count: lines.length,
     body: (
       <>
-        {told.length === 0 ? <p>{w.nothing}</p> : <ToldTable {...{ visit, indicator, lines: told }} />}
+        {latest?.sum && (
+          <p>
+            {latestWords.rule[lang](latest.year)} {ageDetail(latest, lang)}
+          </p>
+        )}
+        {told.length === 0 ? (
+          <p>{w.nothing}</p>
+        ) : (
+          <ToldTable {...{ visit, indicator, isLatest, lines: told }} />
+        )}
         {silent.length > 0 && (
           <details>
             <summary>
@@ -71,9 +86,14 @@ async function drawFigures(visit: Visit, board: Board, indicator: TypedIndicator
   });
 }
 
-type TableProps = { visit: Visit; indicator: TypedIndicator; lines: readonly FigureBehind[] };
+type TableProps = {
+  visit: Visit;
+  indicator: TypedIndicator;
+  isLatest: boolean;
+  lines: readonly FigureBehind[];
+};
 
-function ToldTable({ visit, indicator, lines }: TableProps) {
+function ToldTable({ visit, indicator, isLatest, lines }: TableProps) {
   const { lang } = visit;
   const w = inLang(behindWords, lang);
   const pageOf = ({ figure }: FigureBehind): string =>
@@ -98,6 +118,7 @@ function ToldTable({ visit, indicator, lines }: TableProps) {
               <FigureCell visit={visit} indicator={indicator} figure={line.figure} />
             ),
         },
+        isLatest && { head: dashboardWords.year[lang], cell: (line) => line.figure?.period.slice(0, 4) },
         {
           head: w.source,
           text: true,

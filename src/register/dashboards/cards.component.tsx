@@ -1,4 +1,4 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -6,9 +6,11 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { activeIn, createdIn } from '../actors/active-years.rules.ts';
+import type { TypedIndicator } from '../figures/built-in.rules.ts';
+import { ageText, carriesOver, latestWords } from '../figures/latest.rules.ts';
 import { type FigureTotal, sumSaid, sumShort } from '../figures/totals.rules.ts';
 import { addressOf } from '../model/filters.rules.ts';
-import { figureKinds, type Indicator, periodSaid } from '../model/indicator.rules.ts';
+import { figureKinds, periodSaid } from '../model/indicator.rules.ts';
 import { type Board, totalOf } from './dashboard.queries.ts';
 import { behindAddress } from './drawing.component.tsx';
 import { dashboardWords } from './messages.ts';
@@ -92,7 +94,7 @@ function OwnCard({ visit, board, label, value, unit, coverage, definition, path 
   );
 }
 
-function IndicatorCard({ visit, board, indicator }: Props & { indicator: Indicator }) {
+function IndicatorCard({ visit, board, indicator }: Props & { indicator: TypedIndicator }) {
   const { lang } = visit;
   const w = inLang(dashboardWords, lang);
   const total = totalOf(board, indicator.code, board.year);
@@ -116,6 +118,7 @@ function IndicatorCard({ visit, board, indicator }: Props & { indicator: Indicat
         )}
       </p>
       <p class="figure-perimeter">{coverageSaid(total, board, visit)}</p>
+      <LatestLine {...{ visit, board, indicator }} />
       <CardProof visit={visit} name={indicator.name[lang]}>
         <Fact term={w.definition}>
           <span lang={untranslated(indicator.definition, lang)}>{indicator.definition[lang]}</span> (
@@ -129,6 +132,31 @@ function IndicatorCard({ visit, board, indicator }: Props & { indicator: Indicat
         {total.readOn !== null && <Fact term={w.readOn}>{formatPartialDate(total.readOn, lang)}</Fact>}
       </CardProof>
     </li>
+  );
+}
+
+/** The total that the home page and the report quote, where it is not the card's own. */
+function LatestLine({ visit, board, indicator }: Props & { indicator: TypedIndicator }): VNode | null {
+  const { lang } = visit;
+  const latest = board.latest.get(indicator.code);
+  if (!latest?.sum || !carriesOver(indicator) || latest.ages.every((one) => one.year === board.year))
+    return null;
+  return (
+    <p class="figure-perimeter">
+      <a href={visit.href(`${behindAddress(board, indicator.code, latest.year)}&derniers=oui`)}>
+        {latestWords.name[lang]}
+        {lang === 'fr' ? ' : ' : ': '}
+        {sumShort(latest.sum, indicator.measure, lang)}
+        <span class="visually-hidden"> ({indicator.name[lang]})</span>
+      </a>{' '}
+      ({ageText(latest, lang)},{' '}
+      {dashboardWords.coverage[lang](
+        latest.known,
+        formatNumber(latest.known, lang),
+        formatNumber(board.numbers.total, lang),
+      )}
+      )
+    </p>
   );
 }
 

@@ -2,10 +2,11 @@ import { registerDate } from '../core/last-change.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { totalledIndicators } from '../figures/indicators.queries.ts';
+import type { LatestTotal } from '../figures/latest.rules.ts';
 import { type FigureTotal, noTotal } from '../figures/totals.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
-import { type DashboardNumbers, dashboardNumbers, lastFigureYear } from './numbers.queries.ts';
+import { type DashboardNumbers, dashboardNumbers, lastFigureYear, latestTotals } from './numbers.queries.ts';
 import { findPerimeter, listPlaces, type Places } from './perimeters.queries.ts';
 import { dashboardExtra, type Perimeter, readYear, within } from './request.rules.ts';
 
@@ -26,6 +27,8 @@ export interface Board {
   /** The same, within the perimeter. */
   readonly filters: ActorFilters;
   readonly numbers: DashboardNumbers;
+  /** By indicator's code, as of `year`, or as of today when the address names no year. */
+  readonly latest: ReadonlyMap<string, LatestTotal>;
   readonly indicators: readonly TypedIndicator[];
   readonly notices: readonly BoardNotice[];
   /** What the addresses of this dashboard keep. */
@@ -64,6 +67,7 @@ export async function readBoard(
     asked,
     filters,
     numbers: await dashboardNumbers(ctx, filters),
+    latest: await latestTotals(ctx, filters, typed ?? thisYear),
     indicators: await totalledIndicators(ctx),
     notices,
     extra: dashboardExtra(perimeter.token, typed),

@@ -12,6 +12,7 @@ import type { Figure } from '../figure-data/figures.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { listedFigures } from '../figures/figures.queries.ts';
 import { totalledIndicators } from '../figures/indicators.queries.ts';
+import { type LatestTotal, latestKnown, latestKnownTotal } from '../figures/latest.rules.ts';
 import { defaultYear, type FigureTotal, totalsOf, yearsOf } from '../figures/totals.rules.ts';
 import {
   type ActorFilters,
@@ -92,6 +93,19 @@ async function readFigureTotals(ctx: Reader, filters: ActorFilters): Promise<Fig
 
 const wholeTotals = memoize(totalsOf);
 
+/** By indicator's code, the sum of these actors' latest public figures up to this year. For a yearly flow, the year's total. */
+export const latestTotals = keptByArguments(readLatestTotals);
+
+async function readLatestTotals(
+  ctx: Reader,
+  filters: ActorFilters,
+  year: number,
+): Promise<ReadonlyMap<string, LatestTotal>> {
+  const [indicators, actors] = await Promise.all([totalledIndicators(ctx), listedFigures(ctx, filters)]);
+  const known = actors.filter((one) => one.years.length > 0);
+  return new Map(indicators.map((one) => [one.code, latestKnownTotal(known, one, year)]));
+}
+
 /** The year that the register's figures are shown for by default, not after this one; null when it holds none. */
 export async function lastFigureYear(ctx: Reader, thisYear: number): Promise<number | null> {
   return defaultYear(await figureTotals(ctx, everyActor), await totalledIndicators(ctx), thisYear);
@@ -115,10 +129,14 @@ async function readFiguresBehind(
   filters: ActorFilters,
   indicator: TypedIndicator,
   year: number,
+  isLatest: boolean,
 ): Promise<FigureBehind[]> {
-  const lines = (await listedFigures(ctx, filters)).flatMap(({ slug, name, years }): FigureBehind[] => {
-    const shown = yearsOf(indicator, years).find((one) => one.year === year)?.shown ?? [null];
-    return shown.map((figure) => ({ slug, name, figure }));
+  const lines = (await listedFigures(ctx, filters)).flatMap((actor): FigureBehind[] => {
+    const { slug, name, years } = actor;
+    const counted = isLatest
+      ? latestKnown(actor, indicator, year)
+      : yearsOf(indicator, years).find((one) => one.year === year);
+    return (counted?.shown ?? [null]).map((figure) => ({ slug, name, figure }));
   });
   const place = ({ figure }: FigureBehind): number => contentOrder[figure?.content.is ?? 'none'];
   return lines.sort((a, b) => place(a) - place(b)).slice(0, linesMax);

@@ -1,23 +1,28 @@
 import { sql } from 'kysely';
+import { present } from '#kit/base/result.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { countIn, type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { publicFigureRows } from '../figure-data/cache.queries.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import type { ActorFigures, TotalledType } from '../figure-data/figures.rules.ts';
+import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { totalledIndicators } from '../figures/indicators.queries.ts';
-import { compareYears, type FigureTotal, noTotal, type YearComparison } from '../figures/totals.rules.ts';
+import { type LatestTotal, latestKnown } from '../figures/latest.rules.ts';
+import { compareYears, type YearComparison, yearQuantity } from '../figures/totals.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
-import { figureTotals } from './numbers.queries.ts';
+import { latestTotals } from './numbers.queries.ts';
 
 export interface RegisterTotal {
   readonly type: TotalledType;
   readonly indicator: Indicator;
-  /** The dashboard's total. */
-  readonly total: FigureTotal;
-  /** What each company's confidential facts add to it, in people or cents. */
+  /** The home page's total, as of this year. */
+  readonly total: LatestTotal;
+  /** Each company's confidential value of this year, in people or cents. None is carried over: two years' sums could be subtracted. */
   readonly confidential: readonly { readonly actorId: string; readonly value: bigint }[];
+  /** The earlier public figures in `total` that those values replace, as a sum of `yearQuantity`. */
+  readonly replaced: bigint;
   /** The organisations that bring a public or a confidential value. */
   readonly knownInAll: number;
   /** The public values against last year's. Null for rounds, which do not recur. */
@@ -64,23 +69,39 @@ function countCompanies(rows: readonly ListedRow[], year: number): YearCompanies
 export const registerYear: (ctx: Reader, year: number) => Promise<RegisterYear> = keptByArguments(readYear);
 
 async function readYear(ctx: Reader, year: number): Promise<RegisterYear> {
-  const [rows, totals] = [await listedRows(ctx), await figureTotals(ctx, everyActor)];
+  const [rows, totals] = [await listedRows(ctx), await latestTotals(ctx, everyActor, year)];
   const figures = [...(await withConfidentialFacts(ctx, year))];
   const actors = await publicFigureRows(ctx);
+  const closings = new Map(
+    rows.flatMap(({ id, activeUntil }) => (activeUntil === null ? [] : [[id, activeUntil] as const])),
+  );
+  const quantitiesOf = (indicator: TypedIndicator, asOf: number): Map<string, bigint> =>
+    new Map(
+      actors.flatMap(({ id, years }) => {
+        const latest = latestKnown({ years, activeUntil: closings.get(id) ?? null }, indicator, asOf);
+        const quantity = latest ? yearQuantity(latest) : null;
+        return quantity === null ? [] : [[id, quantity] as const];
+      }),
+    );
   return {
     listed: rows.length,
     companies: countCompanies(rows, year),
-    totals: (await totalledIndicators(ctx)).flatMap((indicator) => {
+    totals: (await totalledIndicators(ctx)).flatMap((indicator): RegisterTotal | [] => {
       const { type, code } = indicator;
       if (type === null) return [];
-      const total = totals.find((one) => one.code === code && one.year === year) ?? noTotal(code, year);
+      const total = present(totals.get(code), 'each indicator has a total');
       const confidential = figures.flatMap(([actorId, own]) => {
-        const part = confidentialPart(own, type, year);
-        return part ? [{ actorId, ...part }] : [];
+        const value = confidentialPart(own, type, year);
+        return value === null ? [] : [{ actorId, value }];
       });
-      const knownInAll = total.known + confidential.filter((one) => !one.hasPublic).length;
-      const change = type === 'round' ? null : compareYears(actors, type, year - 1, year);
-      return [{ type, indicator, total, confidential, knownInAll, change }];
+      const counted = quantitiesOf(indicator, year);
+      const knownInAll = total.known + confidential.filter((one) => !counted.has(one.actorId)).length;
+      const shared = { type, indicator, total, confidential, knownInAll };
+      if (type === 'round') return { ...shared, replaced: 0n, change: null };
+      const replaced = confidential.reduce((sum, one) => sum + (counted.get(one.actorId) ?? 0n), 0n);
+      const before = quantitiesOf(indicator, year - 1);
+      const isSameActors = before.size === counted.size && [...before.keys()].every((id) => counted.has(id));
+      return { ...shared, replaced, change: { ...compareYears(actors, type, year - 1, year), isSameActors } };
     }),
   };
 }
@@ -96,11 +117,7 @@ async function withConfidentialFacts(ctx: Reader, year: number): Promise<Map<str
 }
 
 /** A fact that a public source also gives a value for is in the dashboard's total already. */
-function confidentialPart(
-  { facts }: ActorFigures,
-  type: TotalledType,
-  year: number,
-): { value: bigint; hasPublic: boolean } | null {
+function confidentialPart({ facts }: ActorFigures, type: TotalledType, year: number): bigint | null {
   const known = facts[type].filter(
     (fact) => fact.date.startsWith(String(year)) && (fact.number ?? fact.euroCents) !== null,
   );
@@ -108,8 +125,5 @@ function confidentialPart(
     [fact, ...fact.repeats].every((one) => one.confidential || (one.number ?? one.euroCents) === null),
   );
   if (secret.length === 0) return null;
-  return {
-    value: secret.reduce((sum, fact) => sum + BigInt(fact.number ?? fact.euroCents ?? 0), 0n),
-    hasPublic: secret.length < known.length,
-  };
+  return secret.reduce((sum, fact) => sum + BigInt(fact.number ?? fact.euroCents ?? 0), 0n);
 }

@@ -1,6 +1,7 @@
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { type CompanyFact, type FactReport, type FactsByType, factTypes } from './fact.rules.ts';
 import { SameThingIndex } from './same-thing.rules.ts';
+import { netOfRounds } from './year-total.rules.ts';
 
 const marks = 'SPI?';
 
@@ -49,5 +50,5 @@ export function countOnce(reports: readonly FactReport[]): FactsByType {
     index.add(fact);
   }
   for (const ofType of Object.values(counted)) ofType.sort(byDate);
-  return { ...noFacts, ...counted };
+  return { ...noFacts, ...counted, round: netOfRounds(counted.round ?? noFacts.round) };
 }

@@ -28,6 +28,7 @@ export const roundKinds = {
   late_stage: { fr: 'Série D ou suivante', en: 'Series D or later' },
   convertible: { fr: 'Obligations convertibles', en: 'Convertible notes' },
   crowdfunding: { fr: 'Financement participatif', en: 'Equity crowdfunding' },
+  year_total: { fr: 'Total de l’année', en: 'Total for the year' },
 } as const satisfies Record<string, Said>;
 
 export const exitKinds = {
@@ -107,6 +108,11 @@ export interface FactContent {
   readonly note: string | null;
 }
 
+/** All that a company says it raised in a year. It includes that year's rounds. */
+export function isYearTotal({ kind }: Pick<FactContent, 'kind'>): boolean {
+  return kind === 'year_total';
+}
+
 /** What one source says. */
 export interface FactReport extends FactContent {
   readonly id: string;
@@ -125,6 +131,10 @@ export interface FactReport extends FactContent {
 export interface CompanyFact extends FactReport {
   /** The other reports of the same thing, which count in no total. */
   readonly repeats: readonly FactReport[];
+  /** On a year's total, the report as its source gave it. The fact's own amount is what the year's rounds leave of it. */
+  readonly stated?: FactReport;
+  /** On a round: its year's total counts, so the year's sum is exact even if this round's amount is not known. */
+  readonly inYearTotal?: true;
 }
 
 /** Each thing once, oldest first. An empty list means unknown, not none. */
@@ -145,7 +155,26 @@ export interface Company {
 
 export const companyKinds: readonly Kind[] = ['startup', 'sme', 'large_company'];
 
+export interface ListedReport {
+  readonly report: FactReport;
+  /** Those that count add up to the totals. Where a year's total counts, the rounds that it includes do not. */
+  readonly counted: boolean;
+}
+
+/** The reports behind a fact, each with the amount that its source gave. */
+export function reportsOf(fact: CompanyFact): ListedReport[] {
+  return [
+    { report: fact.stated ?? fact, counted: !fact.inYearTotal },
+    ...fact.repeats.map((report) => ({ report, counted: false })),
+  ];
+}
+
 /** Every report, whether it counts or not. */
 export function allReports(facts: FactsByType | undefined): FactReport[] {
-  return Object.values(facts ?? {}).flatMap((ofType) => ofType.flatMap((one) => [one, ...one.repeats]));
+  return Object.values(facts ?? {}).flatMap((ofType) => ofType.flatMap(reportsOf).map((one) => one.report));
+}
+
+/** Whether a sum that includes this fact lacks its amount, and is therefore a minimum. */
+export function lacksAmount(fact: CompanyFact): boolean {
+  return fact.number === null && fact.euroCents === null && !fact.inYearTotal;
 }

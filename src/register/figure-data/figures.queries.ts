@@ -58,15 +58,31 @@ interface ReportRow extends Omit<FactReport, 'source' | 'parties'> {
   readonly parties: readonly Party[] | null;
 }
 
+/** The kind of a fact, including the yearly totals that surveys stored without one. */
+function kindOf(alias: string): RawBuilder<string | null> {
+  return sql`case when ${sql.ref(`${alias}.id`)} in (select fact_id from register.earlier_year_total) then 'year_total'
+    else ${sql.ref(`${alias}.kind`)} end`;
+}
+
+/** Whether the fact `f` is confidential. A year's total is if one of its rounds is: a reader could subtract the others from it. */
+function isConfidential(actors: Actors): RawBuilder<boolean> {
+  return sql`(f.confidential or case when ${kindOf('f')} = 'year_total' then (coalesce(a.survivor_id, a.id), f.date) in (
+      select coalesce(a.survivor_id, a.id), left(c.date, 4)
+      from register.actor as a join register.standing_company_fact as c on c.actor_id = a.id
+      where ${actors} and c.confidential and c.type = 'round' and ${kindOf('c')} is distinct from 'year_total')
+    else false end)`;
+}
+
 async function readReports(db: ReadDb, actors: Actors, audience: Audience): Promise<ReportRow[]> {
   const { rows } = await sql<ReportRow>`
-    select coalesce(a.survivor_id, a.id) as "actorId", f.id, f.type, f.date, f.until, f.kind, f.cents, f.currency,
-      f.euro_cents as "euroCents", f.number, f.country, f.city, f.separate, f.confidential, f.note, f.source_id as "sourceId", f.mark,
+    select coalesce(a.survivor_id, a.id) as "actorId", f.id, f.type, f.date, f.until, ${kindOf('f')} as kind, f.cents, f.currency,
+      f.euro_cents as "euroCents", f.number, f.country, f.city, f.separate, ${isConfidential(actors)} as confidential,
+      f.note, f.source_id as "sourceId", f.mark,
       f.read_on as "readOn", f.rank::int, false as "fromFigures",
       f.id in (select disputes from register.waiting_fact_request where disputes is not null) as disputed,
       case when f.type in ('round', 'grant', 'debt', 'exit', 'held_share') then ${parties} end as parties
     from register.actor as a join register.standing_company_fact as f on f.actor_id = a.id
-    where ${actors} ${audience === 'public' ? sql`and not f.confidential` : sql``} order by f.rank`.execute(
+    where ${actors} ${audience === 'public' ? sql`and not ${isConfidential(actors)}` : sql``} order by f.rank`.execute(
     db,
   );
   return rows;

@@ -30,9 +30,9 @@ export interface YearFigures {
   /** Null for any other indicator, which the figures' `code` names. */
   readonly type: TotalledType | null;
   readonly year: number;
-  /** What counts: one figure, or each round of the year. */
+  /** What counts: one figure, or each round of the year, or the year's total if it includes them. */
   readonly shown: readonly Figure[];
-  /** Other sources' values, which count in no total. */
+  /** Other sources' values, or the rounds that a year's total includes. They are added to no total. */
   readonly competing: readonly Figure[];
 }
 
@@ -125,7 +125,12 @@ export function combineFigures(
       });
     }
   for (const [year, rounds] of Map.groupBy(facts.round, (one) => yearOf(one.date)))
-    years.push({ type: 'round', year, shown: rounds.map(asFigure), competing: [] });
+    years.push({
+      type: 'round',
+      year,
+      shown: rounds.filter((one) => !one.inYearTotal).map((one) => asFigure(one.stated ?? one)),
+      competing: rounds.filter((one) => one.inYearTotal).map(asFigure),
+    });
   for (const group of groups.values()) {
     const [first, ...competing] = group.toSorted(byShownRule);
     if (first) years.push({ type: first.type, year: yearOf(first.period), shown: [first], competing });

@@ -1,7 +1,7 @@
 // When two reports say the same thing, and how to find such a report without comparing every pair.
 import { addDays, lastDay } from '#kit/dates/calendar.ts';
 import { plainText } from '../core/plain-text.rules.ts';
-import { type FactContent, measures } from './fact.rules.ts';
+import { type FactContent, isYearTotal, measures } from './fact.rules.ts';
 
 /** A round is often announced some weeks after it closes. */
 const announcementDays = 45;
@@ -18,6 +18,7 @@ function announcedBy(date: string): string {
 /** Whether two facts of one company report the same thing. */
 export function isSameThing(a: FactContent, b: FactContent): boolean {
   if (a.type !== b.type) return false;
+  if (isYearTotal(a) || isYearTotal(b)) return a.kind === b.kind && a.date === b.date;
   if (measures[a.type] === 'deal') return !a.separate && !b.separate && isSameDeal(a, b);
   if (a.type !== 'office') return a.date === b.date;
   const [first, second] = a.date <= b.date ? [a, b] : [b, a];
@@ -117,11 +118,13 @@ function isOpenLonger(a: FactContent, b: FactContent): boolean {
 }
 
 function slotsOf(fact: FactContent): Slot[] {
+  if (isYearTotal(fact)) return [[`total ${fact.date}`, '']];
   if (measures[fact.type] === 'deal') return fact.separate ? [] : dealSlots(fact);
   return fact.type === 'office' ? officeSlots(fact) : [[fact.date, '']];
 }
 
 function bucketsOf(fact: FactContent, lastYear: number): string[] {
+  if (isYearTotal(fact)) return [`total ${fact.date}`];
   if (measures[fact.type] === 'deal') return dealBuckets(fact);
   return fact.type === 'office' ? officeBuckets(fact, lastYear) : [fact.date];
 }

@@ -24,13 +24,14 @@ export interface FactTotal {
 /** Adds up facts of one type, such as `facts.round`. */
 export function totalOf(facts: readonly CompanyFact[]): FactTotal {
   const known = facts.flatMap((one) => one.euroCents ?? []);
-  const undisclosed = facts.filter((one) => one.cents === null).length;
+  const lacking = facts.filter((one) => one.euroCents === null && !one.inYearTotal);
+  const undisclosed = lacking.filter((one) => one.cents === null).length;
   return {
     euroCents: known.length === 0 ? null : known.reduce((sum, one) => sum + one, 0n),
     count: facts.length,
     undisclosed,
-    foreign: facts.length - known.length - undisclosed,
-    isComplete: facts.length > 0 && known.length === facts.length,
+    foreign: lacking.length - undisclosed,
+    isComplete: facts.length > 0 && lacking.length === 0,
   };
 }
 

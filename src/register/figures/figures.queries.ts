@@ -162,6 +162,7 @@ function goneOf(row: HistoryRow): GoneFigure {
 }
 
 export interface ActorWithFigures extends ActorName {
+  readonly activeUntil: PartialDate | null;
   readonly years: readonly YearFigures[];
 }
 
@@ -171,7 +172,12 @@ const figuresById = memoize((rows: readonly FiguresRow[]) => new Map(rows.map((o
 export async function listedFigures(ctx: Reader, filters: ActorFilters): Promise<ActorWithFigures[]> {
   const [rows, figures] = await Promise.all([passingRows(ctx, filters), publicFigureRows(ctx)]);
   const read = figuresById(figures);
-  return rows.map(({ id, slug, name }) => ({ slug, name, years: read.get(id)?.years ?? [] }));
+  return rows.map(({ id, slug, name, activeUntil }) => ({
+    slug,
+    name,
+    activeUntil,
+    years: read.get(id)?.years ?? [],
+  }));
 }
 
 /**
@@ -208,7 +214,7 @@ export async function teamFigures(
 }
 
 function fileFigures(
-  { slug, name, years }: ActorWithFigures,
+  { slug, name, years }: Omit<ActorWithFigures, 'activeUntil'>,
   indicators: readonly TypedIndicator[],
   withFacts: boolean,
 ): FileFigure[] {

@@ -105,14 +105,16 @@ export function yearQuantity({ shown }: YearFigures): bigint | null {
   return known.length === 0 ? null : known.reduce((sum, one) => sum + one);
 }
 
-function totalOfYear(indicator: Indicator, year: number, years: readonly YearFigures[]): FigureTotal {
+export function totalOfYear(indicator: Indicator, year: number, years: readonly YearFigures[]): FigureTotal {
   const known = years.flatMap((one) => yearQuantity(one) ?? []);
   const shown = years.flatMap((one) => one.shown);
   const added = shown.filter(({ content }) => content.is === 'number' || content.is === 'money');
   const apart = (is: FigureContent['is'], isFact: boolean): number =>
     shown.filter((one) => one.content.is === is && (one.code === null) === isFact).length;
-  const contested = years.filter(({ shown: [first], competing }) =>
-    competing.some((one) => first !== undefined && !sameFigure(one.content, first.content)),
+  const contested = years.filter(
+    ({ type, shown: [first], competing }) =>
+      type !== 'round' &&
+      competing.some((one) => first !== undefined && !sameFigure(one.content, first.content)),
   );
   const sum = known.reduce((all, one) => all + one, 0n);
   return {

@@ -179,10 +179,14 @@ async function noticeOf(visit: Visit, year: number): Promise<NoticeProps | null>
   };
 }
 
-function summary({ count, joined, duesPaidCents, paidWithoutAmount }: MembershipYear, lang: Lang): string {
+function summary(
+  { count, unpaid, joined, duesPaidCents, paidWithoutAmount }: MembershipYear,
+  lang: Lang,
+): string {
   const w = inLang(memberWords, lang);
   return [
     w.members(count),
+    w.paidAndUnpaid(count - unpaid, unpaid),
     joined !== null && w.joined(joined),
     w.duesPaid(formatAmount(duesPaidCents, lang)),
     paidWithoutAmount > 0 && w.withoutAmount(paidWithoutAmount),

@@ -71,6 +71,10 @@ export const memberWords = {
     fr: (count: number) => counted(count, 'fr', 'nouveau', 'nouveaux'),
     en: (count: number) => `${count} new`,
   },
+  paidAndUnpaid: {
+    fr: (paid: number, unpaid: number) => `${paid} à jour de cotisation, ${unpaid} sans paiement`,
+    en: (paid: number, unpaid: number) => `${paid} paid up, ${unpaid} unpaid`,
+  },
   duesPaid: {
     fr: (amount: string) => `cotisations payées : ${amount}`,
     en: (amount: string) => `dues paid: ${amount}`,

@@ -98,6 +98,7 @@ export interface MembershipYear {
   readonly duesPaidCents: Cents | null;
   /** Paid memberships that `duesPaidCents` leaves out. */
   readonly paidWithoutAmount: number;
+  /** Members with no paid membership in the year. Merged profiles are one member. */
   readonly unpaid: number;
   /** Members who were in no earlier year. Null if no earlier year is recorded. */
   readonly joined: number | null;
@@ -109,6 +110,7 @@ export function yearTotals(all: readonly Membership[], year: number): Membership
   const { members, joined, notRenewed } = membersOfYear(all, year);
   const rows = all.filter((row) => row.year === year);
   const paid = rows.filter((row) => row.paid);
+  const payers = new Set(paid.flatMap((row) => [row.holder, row.actorId ?? row.holder]));
   const amounts = paid.flatMap((row) => row.duesCents ?? []);
   return {
     count: members.length,
@@ -118,7 +120,7 @@ export function yearTotals(all: readonly Membership[], year: number): Membership
     duesPaidCents:
       paid.length > 0 && amounts.length === 0 ? null : amounts.reduce((sum, one) => sum + one, 0n),
     paidWithoutAmount: paid.length - amounts.length,
-    unpaid: rows.length - paid.length,
+    unpaid: members.filter((row) => !payers.has(row.holder) && !payers.has(row.actorId ?? '')).length,
     joined: all.some((row) => row.year < year) ? joined.length : null,
     notRenewed: all.some((row) => row.year === year - 1) ? notRenewed.length : null,
   };

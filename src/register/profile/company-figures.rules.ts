@@ -2,7 +2,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { sumCents } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
-import type { CompanyFact, FactsByType } from '../figure-data/fact.rules.ts';
+import { type CompanyFact, type FactsByType, isYearTotal, lacksAmount } from '../figure-data/fact.rules.ts';
 import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import { isStale, latestFact, totalOf } from '../figure-data/summary.rules.ts';
 
@@ -22,6 +22,10 @@ export const headlineWords = {
     fr: (count: number) => (count === 1 ? '1 levée publiée' : `${count} levées publiées`),
     en: (count: number) => (count === 1 ? '1 published round' : `${count} published rounds`),
   },
+  yearTotals: {
+    fr: (count: number) => (count === 1 ? '1 total annuel' : `${count} totaux annuels`),
+    en: (count: number) => (count === 1 ? '1 yearly total' : `${count} yearly totals`),
+  },
 } as const;
 
 /** Euro cents, or people. Null for an undisclosed amount, or one in another currency. */
@@ -33,7 +37,9 @@ export function quantityText(type: HeadlineType, quantity: bigint, lang: Lang): 
   return type === 'headcount' ? formatNumber(quantity, lang) : shortAmount(quantity, lang);
 }
 
-export function factText(fact: CompanyFact, lang: Lang): string {
+/** The value that the source gave. */
+export function factText(counted: CompanyFact, lang: Lang): string {
+  const fact = counted.stated ?? counted;
   if (fact.number !== null) return formatNumber(fact.number, lang);
   if (fact.euroCents !== null) return shortAmount(fact.euroCents, lang);
   return fact.cents === null
@@ -92,11 +98,13 @@ export function headlineText({ type, facts, quantity, growth, stale }: Headline,
   const w = inLang(headlineWords, lang);
   const last = facts.at(-1);
   if (!last) return { label: w[type], value: null, growth: null, note: '' };
-  const isMinimum = facts.some((one) => quantityOf(one) === null);
+  const isMinimum = facts.some(lacksAmount);
+  const totals = facts.filter(isYearTotal).length;
   const unsummed =
     facts.length === 1 || facts.every((one) => one.cents === null) ? factText(last, lang) : null;
   const notes = [
-    type === 'round' ? w.rounds(facts.length) : last.date,
+    type === 'round' ? facts.length > totals && w.rounds(facts.length - totals) : last.date,
+    totals > 0 && w.yearTotals(totals),
     stale && w.stale,
     facts.some((one) => one.disputed) && w.disputed,
   ];
@@ -145,5 +153,5 @@ export function yearTotals(companies: readonly FactsByType[], type: HeadlineType
 /** A total as text; a minimum when some amounts of the year are not known in euros. */
 export function yearText(type: HeadlineType, { total, facts }: YearTotal, lang: Lang): string | null {
   if (total === null) return null;
-  return `${facts.some((one) => quantityOf(one) === null) ? '≥\u00a0' : ''}${quantityText(type, total, lang)}`;
+  return `${facts.some(lacksAmount) ? '≥\u00a0' : ''}${quantityText(type, total, lang)}`;
 }

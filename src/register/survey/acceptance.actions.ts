@@ -1,9 +1,12 @@
 // Writes accepted answers into the register through its usual writes, and takes them back.
 import { sql } from 'kysely';
-import { newId } from '#kit/base/ids.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { storeFacts } from '../company-facts/facts.actions.ts';
-import { type FigureOrigin, storeYearlyFigures, yearContent } from '../company-facts/headcounts.actions.ts';
+import { type FigureOrigin, storeYearlyFigures } from '../company-facts/headcounts.actions.ts';
+import {
+  restoreYearTotals,
+  storeYearTotals,
+  type YearTotalChange,
+} from '../company-facts/year-totals.actions.ts';
 import { storeChange } from '../fields/history.actions.ts';
 import type { FieldEdit } from '../fields/queries.ts';
 import { writeFields } from '../fields/values.actions.ts';
@@ -18,8 +21,8 @@ import { storeConfirmations } from '../table/bulk.actions.ts';
 import type { Writer } from '../table/change.actions.ts';
 import { listedIds } from '../table/rows.queries.ts';
 import { revertChange } from '../table/undo.actions.ts';
-import { type Holdings, readHoldings } from './held.queries.ts';
-import type { Answer } from './queries.ts';
+import { columnsToClear, type Holdings, readHoldings } from './held.queries.ts';
+import { type Answer, acceptedAnswers } from './queries.ts';
 import { type Campaign, convert, questionFields } from './questions.rules.ts';
 
 interface WrittenFigure {
@@ -40,7 +43,9 @@ export interface Written {
   /** The change of the table's history that holds the profiles' cells. */
   readonly changeId: string | null;
   readonly figures: readonly WrittenFigure[];
-  readonly roundIds: readonly string[];
+  readonly totals?: readonly Omit<WrittenFigure, 'type'>[];
+  /** In place of `totals`, in the decisions of earlier versions. */
+  readonly roundIds?: readonly string[];
   readonly logos: readonly WrittenLogo[];
 }
 
@@ -70,7 +75,15 @@ export async function writeAnswers(
 ): Promise<Written> {
   const ids = answers.map((one) => one.actorId);
   const holdings = await readHoldings(writer, campaign, ids, 'team');
-  const edits = answers.flatMap((answer) => editsOf(answer, campaign, holdings));
+  const earlier = await acceptedAnswers(writer, campaign.id);
+  const edits = answers.flatMap((answer) => [
+    ...editsOf(answer, campaign, holdings),
+    ...columnsToClear(answer, earlier.get(answer.actorId), holdings).map(({ key }) => ({
+      actorId: answer.actorId,
+      key,
+      value: null,
+    })),
+  ]);
   const cells = await writeFields(writer.db, writer, edits, {
     ...writer,
     source: sourceOf(writer, campaign),
@@ -80,7 +93,7 @@ export async function writeAnswers(
   const written = {
     changeId: await storeChange(writer.db, writer, [...cells, ...confirmed], writer),
     figures: await writeFigures(writer, campaign, answers, holdings, origin),
-    roundIds: await writeRounds(writer, campaign, answers, holdings, origin),
+    totals: await writeTotals(writer, campaign, answers, holdings, origin),
     logos: await writeLogos(writer, answers),
   };
   await followConfidentiality(writer, campaign, answers);
@@ -118,7 +131,7 @@ async function writeFigures(
       const isSecret = type in answer.confidential;
       const value = answer.confidential[type] ?? answer.answers[type];
       const held = byActor.get(actorId);
-      const isSame = held?.values[type] === value && (!isSecret || held?.confidential.includes(type));
+      const isSame = held?.values[type] === value && !(isSecret && held?.published.includes(type));
       return !value || isSame
         ? []
         : [{ actorId, value: BigInt(String(value)), confidential: isSecret || undefined }];
@@ -130,22 +143,30 @@ async function writeFigures(
   return written;
 }
 
-/** The year's total becomes one round only where none is known for that year: it would otherwise count them twice. */
-async function writeRounds(
+/** An answer that only repeats the sum of the known rounds is not stored. A confidential total stays confidential. */
+async function writeTotals(
   { db }: Writer,
   { year }: Campaign,
   answers: readonly Answer[],
   { byActor }: Holdings,
   origin: FigureOrigin,
-): Promise<string[]> {
-  const facts = answers.flatMap(({ actorId, answers: open, confidential }) => {
-    const cents = BigInt(String(confidential['raised'] ?? open['raised'] ?? 0));
-    if (cents === 0n || byActor.get(actorId)?.hasRounds) return [];
-    const content = yearContent({ type: 'round', year }, cents, 'raised' in confidential);
-    return [{ ...origin, id: newId(origin.at), actorId, content, replaces: null }];
+): Promise<Omit<WrittenFigure, 'type'>[]> {
+  const changes = answers.flatMap((answer): YearTotalChange[] => {
+    const { actorId } = answer;
+    const value = answer.confidential['raised'] ?? answer.answers['raised'];
+    const held = byActor.get(actorId);
+    if (!value || !held) return [];
+    const confidential = 'raised' in answer.confidential || held.confidential.includes('raised');
+    const isSame = value === (held.statedTotal ?? held.values['raised'] ?? '0');
+    if (isSame && !('raised' in answer.confidential && held.statedTotal !== null)) return [];
+    return [{ actorId, cents: BigInt(String(value)), confidential }];
   });
-  await storeFacts(db, facts, { ...origin, importId: null });
-  return facts.map((one) => one.id);
+  const withdrawn = await storeYearTotals(db, year, changes, origin);
+  return changes.map(({ actorId, cents }) => ({
+    actorId,
+    value: String(cents),
+    withdrawn: withdrawn.get(actorId) ?? [],
+  }));
 }
 
 async function writeLogos(writer: Writer, answers: readonly Answer[]): Promise<WrittenLogo[]> {
@@ -191,10 +212,11 @@ async function followConfidentiality(
 export async function revertAnswers(writer: Writer, campaign: Campaign, written: Written): Promise<void> {
   const { db, at, acting } = writer;
   if (written.changeId !== null) await revertChange(writer, written.changeId);
+  const { totals = [] } = written;
   const ids = [
     ...(await listedIds(
       writer,
-      written.figures.map((one) => one.actorId),
+      [...written.figures, ...totals].map((one) => one.actorId),
       { withArchived: true },
     )),
   ];
@@ -206,8 +228,19 @@ export async function revertAnswers(writer: Writer, campaign: Campaign, written:
       .map(({ actorId, withdrawn }) => ({ actorId, value: null, restored: withdrawn, confidential: false }));
     await storeYearlyFigures(db, { type, year: campaign.year }, changes, origin);
   }
+  const unchanged = totals.filter(({ actorId, value }) => {
+    const held = byActor.get(actorId);
+    return held !== undefined && (held.statedTotal ?? '0') === value;
+  });
+  const cleared = unchanged.map(({ actorId }) => ({ actorId, cents: 0n, confidential: false }));
+  await storeYearTotals(db, campaign.year, cleared, origin);
+  await restoreYearTotals(
+    db,
+    unchanged.flatMap((one) => one.withdrawn),
+    origin,
+  );
   await sql`insert into register.company_fact_withdrawal (fact_id, at, mandate_id)
-    select unnest(${written.roundIds}::uuid[]), ${at}::timestamptz, ${acting.id}::uuid on conflict do nothing`.execute(
+    select unnest(${written.roundIds ?? []}::uuid[]), ${at}::timestamptz, ${acting.id}::uuid on conflict do nothing`.execute(
     db,
   );
   const shown = await actorLogos(

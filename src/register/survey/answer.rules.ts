@@ -21,13 +21,13 @@ export function formValues(fields: readonly Field[], values: Values, lang: Lang)
   return Object.fromEntries(fields.map((one) => [one.key, formValue(one, values[one.key] ?? null, lang)]));
 }
 
-/** Reads these fields, and who typed them, from `author` and `email`. A text left as it was `shown` keeps its value. */
-export function readTyped(
+/** Reads these fields. A text left as it was `shown` keeps its value. */
+export function readValues(
   form: Form,
   fields: readonly Field[],
   shown: Values,
   lang: Lang,
-): Result<Typed, TypedFault> {
+): Result<Values, TypedFault> {
   const faults: TypedFault[] = [];
   const values: Record<string, CellValue> = {};
   for (const field of fields) {
@@ -41,15 +41,41 @@ export function readTyped(
     else if (field.required && read.value === null) faults.push({ field: field.key, code: 'REQUIRED' });
     else values[field.key] = read.value;
   }
+  return faults.length === 0 ? ok(values) : refuse(...faults);
+}
+
+/** The same with who typed them, from `author` and `email`. */
+export function readTyped(
+  form: Form,
+  fields: readonly Field[],
+  shown: Values,
+  lang: Lang,
+): Result<Typed, TypedFault> {
+  const values = readValues(form, fields, shown, lang);
   const reader = new FormReader<'ADDRESS_INVALID'>(form);
   const [name, email] = [reader.text('author'), reader.text('email').toLowerCase()];
   if (addressFaults(email, null).length > 0) reader.object('email', 'ADDRESS_INVALID');
-  const typed = reader.result({ name, email, values });
-  return faults.length === 0 ? typed : refuse(...faults, ...(typed.ok ? [] : typed.refusals));
+  const typed = reader.result({ name, email, values: values.ok ? values.value : {} });
+  return values.ok ? typed : refuse(...values.refusals, ...(typed.ok ? [] : typed.refusals));
+}
+
+type Sorted = Readonly<Record<'answers' | 'confidential', Values>>;
+
+export function allValues({ answers, confidential }: Sorted): Values {
+  return { ...answers, ...confidential };
+}
+
+/** The keys that have another value, or that only one of the two answers. */
+export function changedKeys(before: Sorted, after: Sorted): string[] {
+  const [was, is] = [allValues(before), allValues(after)];
+  return Object.keys({ ...was, ...is }).filter(
+    (key) => key in was !== key in is || !sameValue(was[key] ?? null, is[key] ?? null),
+  );
 }
 
 interface Sorting {
   readonly profile: readonly Field[];
+  /** What the public sees today. A blank that is marked confidential takes this value, so that accepting withdraws it. */
   readonly held: Values;
   /** The keys that the company marked confidential. */
   readonly marked: readonly string[];
@@ -58,10 +84,7 @@ interface Sorting {
 }
 
 /** What is stored of the typed values: the profile's changes and the open answers, apart from the confidential ones. */
-export function sortValues(
-  values: Values,
-  { profile, held, marked, kept }: Sorting,
-): { readonly answers: Values; readonly confidential: Values } {
+export function sortValues(values: Values, { profile, held, marked, kept }: Sorting): Sorted {
   const answers: Record<string, CellValue> = {};
   const confidential: Record<string, CellValue> = {};
   for (const [key, value] of Object.entries(values)) {
@@ -69,6 +92,7 @@ export function sortValues(
       if (!sameValue(value, held[key] ?? null)) answers[key] = value;
     } else if (value !== null) (marked.includes(key) ? confidential : answers)[key] = value;
     else if (kept[key]) confidential[key] = kept[key];
+    else if (marked.includes(key) && held[key]) confidential[key] = held[key];
   }
   return { answers, confidential };
 }

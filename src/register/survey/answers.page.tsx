@@ -16,7 +16,7 @@ import type { Field } from '../fields/field.rules.ts';
 import { actorFields } from '../fields/queries.ts';
 import { campaignFrame, loadCampaign } from './campaign.page.tsx';
 import { campaignPath } from './campaign.rules.ts';
-import { comparison } from './comparison.component.tsx';
+import { comparison, originalTexts } from './comparison.component.tsx';
 import { decideAnswers, takenAnswers, undoDecision, versionOf } from './decisions.actions.ts';
 import {
   answerStates,
@@ -25,7 +25,7 @@ import {
   questionnaireWords,
   surveyRefusals,
 } from './messages.ts';
-import { type Answer, findDecision, readAnswers } from './queries.ts';
+import { type Answer, awaitsDecision, findDecision, readAnswers } from './queries.ts';
 import {
   type Campaign,
   figureFields,
@@ -108,6 +108,16 @@ export async function answerList(
       },
       { id: 'fiche', head: w.changed, type: 'text', value: (row) => changes(row).join(', ') || null },
       ...profile.map((field) => valueColumn(field, lang, true)),
+      {
+        id: 'corrections',
+        head: w.originals,
+        type: 'text',
+        exportOnly: true,
+        value: (row) =>
+          [...originalTexts([...profile, ...asked], row, lang)]
+            .map(([field, text]) => `${field.label[lang]} = ${text}`)
+            .join(' | ') || null,
+      },
     ],
     empty: { title: w.empty, text: w.emptyHint },
     actions: [{ path: `${path}/decision`, label: w.decide }],
@@ -197,13 +207,12 @@ export const showAnswer: Screen = async (visit) => {
   const campaign = await loadCampaign(visit);
   const answer = found((await readAnswers(ctx, campaign.id)).find((one) => one.id === params['answer']));
   const path = campaignPath(campaign, 'reponses');
-  const canDecide = answer.isListed && answer.state !== 'accepted';
   return page(visit, {
     title: answer.actorName,
     heading: { lead: answerStates[answer.state][lang] },
     crumbs: [{ path, label: campaign.title }],
     actions: [
-      canDecide && {
+      awaitsDecision(answer) && {
         path: `${path}/decision?ligne=${answer.id}`,
         label: answerWords.decide[lang],
         main: true,

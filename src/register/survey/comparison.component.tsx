@@ -1,5 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -8,10 +9,12 @@ import type { Field } from '../fields/field.rules.ts';
 import { Logo } from '../logos/logo.component.tsx';
 import { actorLogos, logoBytes } from '../logos/queries.ts';
 import { pngAddress, type StoredLogo } from '../logos/rules.ts';
-import { type Held, readHoldings } from './held.queries.ts';
+import { allValues, changedKeys } from './answer.rules.ts';
+import { campaignPath } from './campaign.rules.ts';
+import { columnsToClear, type Held, type Holdings, readHoldings } from './held.queries.ts';
 import { answerWords, questionnaireWords } from './messages.ts';
-import { type Answer, readAnswers } from './queries.ts';
-import { type Campaign, isLargeJump, surveyFields, valueText } from './questions.rules.ts';
+import { type Answer, acceptedAnswers, awaitsDecision } from './queries.ts';
+import { type Campaign, isLargeJump, profileKeys, surveyFields, valueText } from './questions.rules.ts';
 
 interface Line {
   readonly label: string;
@@ -22,21 +25,52 @@ interface Line {
 
 interface Known {
   readonly year: number;
-  readonly held: Held | undefined;
+  readonly holdings: Holdings;
   /** The organisation's accepted answer, which alone holds the values of questions that fill no column. */
   readonly accepted: Answer | undefined;
+}
+
+/** What the company sent for each field that the team corrected. */
+export function originalTexts(fields: readonly Field[], answer: Answer, lang: Lang): Map<Field, string> {
+  if (answer.original === null) return new Map();
+  const w = inLang(answerWords, lang);
+  const [keys, given] = [changedKeys(answer.original, answer), allValues(answer.original)];
+  const text = (field: Field): string =>
+    profileKeys.includes(field.key) && !(field.key in given)
+      ? w.unchanged
+      : valueText(field, given[field.key] ?? null, lang) || w.blank;
+  return new Map(fields.filter(({ key }) => keys.includes(key)).map((field) => [field, text(field)]));
+}
+
+/** How the year's total relates to the rounds that the register holds. */
+function roundNotes(
+  total: CellValue,
+  rounds: Held['rounds'],
+  isSecret: boolean,
+  lang: Lang,
+): (string | false)[] {
+  if (total === null || rounds === null) return [];
+  const w = inLang(answerWords, lang);
+  const note = BigInt(String(total)) < rounds.cents ? w.belowRounds : w.includesRounds;
+  return [
+    rounds.cents > 0n && note(formatAmount(rounds.cents, lang)),
+    isSecret && rounds.hasPublic && w.roundsStayPublic,
+  ];
 }
 
 function linesOf(
   { lang }: Visit,
   fields: readonly Field[],
   answer: Answer,
-  { year, held, accepted }: Known,
+  { year, holdings, accepted }: Known,
 ): Line[] {
   const w = inLang(answerWords, lang);
-  const values = { ...answer.answers, ...answer.confidential };
+  const values = allValues(answer);
+  const held = holdings.byActor.get(answer.actorId);
+  const originals = originalTexts(fields, answer, lang);
+  const cleared = awaitsDecision(answer) ? columnsToClear(answer, accepted, holdings) : [];
   return fields
-    .filter(({ key }) => key in values)
+    .filter((field) => field.key in values || originals.has(field))
     .map((field) => {
       const { key } = field;
       const text = (value: CellValue | undefined, notes: readonly (string | false | undefined)[]): string =>
@@ -49,9 +83,18 @@ function linesOf(
         key.startsWith('question_') && (held?.values[key] ?? null) === null ? accepted : undefined;
       const before = held?.lastYear[key] ?? null;
       const isJump = answer.state !== 'accepted' && isLargeJump(key, before, values[key] ?? null);
-      const given = text(values[key], [
+      const [original, column] = [originals.get(field), holdings.columns.get(key)];
+      const isDropped = profileKeys.includes(key) && !(key in values);
+      const given = text(isDropped ? held?.values[key] : values[key], [
+        original !== undefined && w.original(original),
         (isSecret || key in answer.confidential) && w.confidential,
-        key === 'raised' && held?.hasRounds && held.values[key] !== values[key] && w.roundsKept,
+        ...(key === 'raised'
+          ? roundNotes(values[key] ?? null, held?.rounds ?? null, key in answer.confidential, lang)
+          : []),
+        column &&
+          cleared.includes(column) &&
+          Boolean(held?.values[key]) &&
+          w.clearsColumn(column.label[lang]),
         isJump && w.jump,
       ]);
       return {
@@ -72,6 +115,25 @@ async function logoAddress({ ctx }: Visit, logo: StoredLogo, answerCount: number
   return pngAddress(bytes?.toString('base64') ?? logo.icon);
 }
 
+function CorrectionLink({
+  visit,
+  campaign,
+  answer,
+}: {
+  visit: Visit;
+  campaign: Campaign;
+  answer: Answer;
+}): VNode {
+  return (
+    <p>
+      <a href={visit.href(campaignPath(campaign, `reponses/correction/${answer.id}`))}>
+        {answerWords.correct[visit.lang]}
+        <span class="visually-hidden">, {answer.actorName}</span>
+      </a>
+    </p>
+  );
+}
+
 /** Each answer beside what the register holds. `jumps` names the organisations with a figure far from last year's. */
 export async function comparison(
   visit: Visit,
@@ -80,7 +142,7 @@ export async function comparison(
 ): Promise<{ readonly tables: VNode[]; readonly jumps: string[] }> {
   const { ctx, lang } = visit;
   const w = inLang(answerWords, lang);
-  const { profile, byActor } = await readHoldings(
+  const holdings = await readHoldings(
     ctx,
     campaign,
     answers.map((one) => one.actorId),
@@ -90,19 +152,15 @@ export async function comparison(
     ctx,
     answers.map((one) => one.slug),
   );
-  const fields = [...profile, ...surveyFields(campaign)];
-  const accepted = new Map(
-    (await readAnswers(ctx, campaign.id))
-      .filter((one) => one.state === 'accepted')
-      .map((one) => [one.actorId, one]),
-  );
+  const fields = [...holdings.profile, ...surveyFields(campaign)];
+  const accepted = await acceptedAnswers(ctx, campaign.id);
   const tables: VNode[] = [];
   const jumps: string[] = [];
   for (const answer of answers) {
     const { actorName, name, email, logo } = answer;
     const lines = linesOf(visit, fields, answer, {
       year: campaign.year,
-      held: byActor.get(answer.actorId),
+      holdings,
       accepted: accepted.get(answer.actorId),
     });
     if (lines.some((line) => line.isJump)) jumps.push(actorName);
@@ -113,7 +171,9 @@ export async function comparison(
         current: logos.has(answer.slug) ? <Logo name={actorName} logo={logos.get(answer.slug)} /> : w.blank,
         answer: <img class="logo" src={await logoAddress(visit, logo, answers.length)} alt={label} />,
       });
-    const caption = [actorName, name && `${name} (${email})`, formatDay(answer.at, lang)]
+    const correction =
+      answer.correctedAt && w.correctedBy(answer.correctedBy ?? '', formatDay(answer.correctedAt, lang));
+    const caption = [actorName, name && `${name} (${email})`, formatDay(answer.at, lang), correction]
       .filter(Boolean)
       .join(' · ');
     tables.push(
@@ -130,6 +190,8 @@ export async function comparison(
         ]}
       />,
     );
+    if (awaitsDecision(answer))
+      tables.push(<CorrectionLink key={`${answer.id} link`} {...{ visit, campaign, answer }} />);
   }
   return { tables, jumps };
 }

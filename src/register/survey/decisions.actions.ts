@@ -8,11 +8,14 @@ import { revertAnswers, type Written, writeAnswers } from './acceptance.actions.
 import { lockCampaign } from './campaign.actions.ts';
 import { type Answer, type AnswerState, type Decision, findDecision, readAnswers } from './queries.ts';
 
-/** Changes when one of these answers is saved again or decided. */
+/** Changes when one of these answers is saved again, corrected or decided. */
 export function versionOf(answers: readonly Answer[]): string {
   return sha256(
     answers
-      .map((one) => `${one.rank} ${one.state}`)
+      .map(
+        (one) =>
+          `${one.rank} ${one.state} ${one.original ? JSON.stringify([one.answers, one.confidential]) : ''}`,
+      )
       .sort()
       .join(),
   );

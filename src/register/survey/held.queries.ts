@@ -1,18 +1,31 @@
 // What the register holds today for the fields that a survey asks.
 import { sumCents } from '#kit/base/money.ts';
-import type { CellValue } from '#kit/fields/field.ts';
+import { type CellValue, sameValue } from '#kit/fields/field.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { actorFields, storedActors } from '../fields/queries.ts';
-import type { CompanyFact, FactType } from '../figure-data/fact.rules.ts';
+import {
+  type CompanyFact,
+  type FactReport,
+  type FactType,
+  isYearTotal,
+  lacksAmount,
+  reportsOf,
+} from '../figure-data/fact.rules.ts';
 import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
+import type { Answer } from './queries.ts';
 import { type Campaign, convert, profileKeys, questionFields, type Values } from './questions.rules.ts';
 
 export interface Held {
   readonly values: Values;
   /** The keys of the figures that are confidential. */
   readonly confidential: readonly string[];
-  readonly hasRounds: boolean;
+  /** Of `headcount` and `turnover`, those that a source gives publicly. */
+  readonly published: readonly string[];
+  /** The year's total of funds raised, as it was stated. */
+  readonly statedTotal: string | null;
+  /** What the year's known rounds add up to; null without any. */
+  readonly rounds: { readonly cents: bigint; readonly hasPublic: boolean } | null;
   /** The headcount and turnover of the year before the survey's. */
   readonly lastYear: Values;
 }
@@ -57,20 +70,72 @@ export async function readHoldings(
       const column = columns.get(question.key);
       values[question.key] = column ? convert(column.read(actor), column, question) : null;
     }
-    const confidential = Object.entries(figures).flatMap(([key, all]) =>
-      all.some((one) => one.confidential) ? [key] : [],
+    const totals = figures.raised
+      .flatMap(reportsOf)
+      .flatMap(({ report }) => (isYearTotal(report) ? report : []));
+    const confidential = keysWhere(
+      { ...figures, raised: [...figures.raised, ...totals] },
+      (one) => one.confidential,
+    );
+    const published = keysWhere(
+      { headcount: withRepeats(figures.headcount), turnover: withRepeats(figures.turnover) },
+      (one) => !one.confidential,
     );
     const lastYear = {
       headcount: ofYear('headcount', campaign.year - 1)[0]?.number?.toString() ?? null,
       turnover: totalOf(ofYear('turnover', campaign.year - 1)),
     };
-    byActor.set(actor.id, { values, confidential, lastYear, hasRounds: figures.raised.length > 0 });
+    byActor.set(actor.id, {
+      values,
+      confidential,
+      published,
+      lastYear,
+      statedTotal: totals[0]?.euroCents?.toString() ?? null,
+      rounds: roundsOf(figures.raised),
+    });
   }
   return { profile, columns, byActor };
+}
+
+/**
+ * The columns that accepting this answer empties, because it makes their question confidential. A private column keeps a value that
+ * came from the team and not from the company.
+ */
+export function columnsToClear(
+  answer: Answer,
+  accepted: Answer | undefined,
+  { columns, byActor }: Holdings,
+): Field[] {
+  return [...columns].flatMap(([key, column]) => {
+    if (!(key in answer.confidential)) return [];
+    const held = byActor.get(answer.actorId)?.values[key] ?? null;
+    const given = [answer.confidential[key], accepted?.answers[key]];
+    return column.public || given.some((value) => value && sameValue(value, held)) ? column : [];
+  });
+}
+
+function withRepeats(facts: readonly CompanyFact[]): FactReport[] {
+  return facts.flatMap((one) => [one, ...one.repeats]);
+}
+
+function keysWhere(
+  reports: Readonly<Record<string, readonly FactReport[]>>,
+  holds: (one: FactReport) => boolean,
+): string[] {
+  return Object.entries(reports).flatMap(([key, all]) => (all.some(holds) ? key : []));
+}
+
+function roundsOf(facts: readonly CompanyFact[]): Held['rounds'] {
+  const rounds = facts.filter((one) => !isYearTotal(one));
+  if (rounds.length === 0) return null;
+  return {
+    cents: sumCents(rounds.map((one) => one.euroCents ?? 0n)),
+    hasPublic: withRepeats(rounds).some((one) => !isYearTotal(one) && !one.confidential),
+  };
 }
 
 /** Unknown as soon as one amount is. */
 function totalOf(facts: readonly CompanyFact[]): string | null {
   const amounts = facts.flatMap((one) => one.euroCents ?? []);
-  return facts.length === 0 || amounts.length < facts.length ? null : String(sumCents(amounts));
+  return facts.length === 0 || facts.some(lacksAmount) ? null : String(sumCents(amounts));
 }

@@ -10,7 +10,7 @@ import { messageStates, unsubscribedAmong } from '#people/public.ts';
 import { contactWords } from '../contacts/messages.ts';
 import { campaignFrame, loadCampaign } from './campaign.page.tsx';
 import { campaignPath } from './campaign.rules.ts';
-import { awaitsAnswer } from './links.actions.ts';
+import { awaitsAnswer, awaitsMail } from './links.actions.ts';
 import { campaignWords, invitationStates, invitationWords } from './messages.ts';
 import { type Invitation, readInvitations } from './queries.ts';
 import type { Campaign } from './questions.rules.ts';
@@ -106,10 +106,19 @@ export const showInvitations: Screen = async (visit) => {
   const { campaign, rows } = list;
   const unreached = rows.filter((row) => row.state === 'failed' || row.state === 'unsent').length;
   const canRemind = campaign.closesOn >= civilDay(ctx.now()) && rows.some(awaitsAnswer);
+  const canInvite =
+    canRemind &&
+    visit.site.mail !== 'none' &&
+    rows.some((row) => awaitsMail(row) && row.state !== 'unsubscribed');
   return page(visit, {
     ...(await campaignFrame(visit, campaign)),
     actions: [
-      canRemind && { path: `${list.path}/relance?selection=tout`, label: w.remindAll, main: true },
+      canInvite && {
+        path: `${list.path}/relance?selection=tout&envoi=premier`,
+        label: w.mailAll,
+        main: true,
+      },
+      canRemind && { path: `${list.path}/relance?selection=tout`, label: w.remindAll, main: !canInvite },
       { path: campaignPath(campaign, 'modifier'), label: campaignWords.edit[lang] },
     ],
     notice: url.searchParams.has('desactives')

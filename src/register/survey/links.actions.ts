@@ -94,7 +94,8 @@ function issueLinks(
         ), links as (
           insert into register.survey_link (token_hash, invitation_id, contact_id) select hash, id, contact from given
         )
-        update register.survey_invitation as i set sent_at = ${at}, message_id = given.message, revoked_at = null
+        update register.survey_invitation as i set sent_at = ${at}, message_id = given.message, revoked_at = null,
+          mailed = mailed or ${byMail}
         from given where i.id = given.id`.execute(tx);
       return ok(links);
     },
@@ -170,7 +171,7 @@ function inviteBatch(ctx: Ctx, sending: Sending, guests: readonly Guest[]): Issu
     );
     return ok(
       all.filter(
-        (one) => keys.has(one.contactId ?? one.actorId) && awaitsAnswer(one) && !(byMail && one.sentAt),
+        (one) => keys.has(one.contactId ?? one.actorId) && awaitsAnswer(one) && !(byMail && one.isMailed),
       ),
     );
   });
@@ -178,6 +179,11 @@ function inviteBatch(ctx: Ctx, sending: Sending, guests: readonly Guest[]): Issu
 
 export function awaitsAnswer({ hasAnswered, isRevoked, isListed }: Invitation): boolean {
   return isListed && !hasAnswered && !isRevoked;
+}
+
+/** Its link was only downloaded, and can still be mailed as a first invitation. */
+export function awaitsMail(invitation: Invitation): boolean {
+  return awaitsAnswer(invitation) && invitation.email !== null && !invitation.isMailed;
 }
 
 export function remind(ctx: Ctx, sending: Sending, invitations: readonly Invitation[]): Issued {
@@ -213,6 +219,7 @@ export function reissue(ctx: Ctx, sending: Sending, id: string, email: string | 
       );
     }
     await sql`delete from register.survey_link where invitation_id = ${id}`.execute(tx);
+    await sql`update register.survey_invitation set mailed = false where id = ${id}`.execute(tx);
     return ok([await read()]);
   });
 }

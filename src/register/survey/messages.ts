@@ -77,8 +77,8 @@ export const invitationWords = {
   },
   inviteAll: { fr: 'Inviter tout l’annuaire', en: 'Invite the whole directory' },
   inviteLead: {
-    fr: 'Chaque contact reçoit un lien personnel vers un questionnaire prérempli. Les contacts déjà invités ne reçoivent pas de second courriel.',
-    en: 'Each contact gets a personal link to a prefilled questionnaire. Contacts already invited are not emailed again.',
+    fr: 'Chaque contact reçoit un lien personnel vers un questionnaire prérempli. Les contacts déjà invités par courriel ne reçoivent pas de second courriel.',
+    en: 'Each contact gets a personal link to a prefilled questionnaire. Contacts already invited by email are not emailed again.',
   },
   noCampaign: { fr: 'Aucune enquête n’est ouverte.', en: 'No survey is open.' },
   counts: {
@@ -93,6 +93,11 @@ export const invitationWords = {
     en: 'This site does not send email. Download the links, then send them from your own email account.',
   },
   link: { fr: 'Lien', en: 'Link' },
+  mailAll: { fr: 'Envoyer les invitations par courriel', en: 'Email the invitations' },
+  mailLead: {
+    fr: 'L’invitation est envoyée aux contacts qui ne l’ont pas reçue de ce site. Les liens déjà téléchargés restent valables.',
+    en: 'The invitation goes to the contacts who have not had it from this site. Links already downloaded stay valid.',
+  },
   remind: { fr: 'Relancer', en: 'Remind' },
   remindAll: { fr: 'Relancer les contacts sans réponse', en: 'Remind those who have not answered' },
   remindLead: {
@@ -196,6 +201,14 @@ export const questionnaireWords = {
     fr: (day: string) => `Une réponse a été enregistrée le ${day}. Merci. Vous pouvez fermer cette page.`,
     en: (day: string) => `An answer was saved on ${day}. Thank you. You can close this page.`,
   },
+  corrected: {
+    fr: 'L’équipe a corrigé votre réponse. Les valeurs ci-dessous tiennent compte de ses corrections.',
+    en: 'The team has corrected your answer. The values below include its corrections.',
+  },
+  raisedHint: {
+    fr: 'Le total de l’année, toutes levées comprises. Une levée déjà annoncée reste publiée, même si ce total est confidentiel.',
+    en: 'The total for the year, including every round. A round already announced stays published, even if this total is confidential.',
+  },
   refused: {
     fr: 'L’équipe n’a pas retenu la dernière réponse. Vous pouvez la corriger.',
     en: 'The team did not accept the last answer. You can correct it.',
@@ -269,9 +282,40 @@ export const answerWords = {
     fr: (names: string) => `Écart important avec l’année précédente, à vérifier : ${names}.`,
     en: (names: string) => `Large change from the previous year, please check: ${names}.`,
   },
-  roundsKept: {
-    fr: 'les levées déjà enregistrées pour cette année sont conservées',
-    en: 'the rounds already recorded for this year are kept',
+  includesRounds: {
+    fr: (amount: string) => `comprend ${amount} de levées déjà enregistrées`,
+    en: (amount: string) => `includes ${amount} of rounds already recorded`,
+  },
+  belowRounds: {
+    fr: (amount: string) =>
+      `inférieur aux ${amount} de levées déjà enregistrées, qui seront comptées à la place`,
+    en: (amount: string) => `less than the ${amount} of rounds already recorded, which will count instead`,
+  },
+  roundsStayPublic: { fr: 'les levées publiques restent publiées', en: 'public rounds stay published' },
+  clearsColumn: {
+    fr: (name: string) => `sera retiré de la colonne « ${name} »`,
+    en: (name: string) => `will be removed from the “${name}” column`,
+  },
+  correct: { fr: 'Corriger la réponse', en: 'Correct the answer' },
+  correctLead: {
+    fr: 'La réponse de l’entreprise reste lisible à côté de vos corrections. Rien n’est publié avant l’acceptation.',
+    en: 'The company’s own answer stays readable beside your corrections. Nothing is published until you accept.',
+  },
+  saveCorrection: { fr: 'Enregistrer la correction', en: 'Save the correction' },
+  makeConfidential: { fr: 'Rendre confidentiel', en: 'Make confidential' },
+  markedByCompany: {
+    fr: 'Déclaré confidentiel par l’entreprise.',
+    en: 'Marked confidential by the company.',
+  },
+  original: {
+    fr: (value: string) => `corrigé ; réponse de l’entreprise : ${value}`,
+    en: (value: string) => `corrected; the company answered: ${value}`,
+  },
+  originals: { fr: 'Réponses de l’entreprise avant correction', en: 'Company’s answers before correction' },
+  unchanged: { fr: 'sans modification', en: 'no change' },
+  correctedBy: {
+    fr: (name: string, day: string) => `corrigée par ${name} le ${day}`,
+    en: (name: string, day: string) => `corrected by ${name} on ${day}`,
   },
 } as const;
 
@@ -328,6 +372,14 @@ export const surveyRefusals = {
   NOTHING_TO_DECIDE: {
     fr: 'Aucune ligne de la sélection n’attend de décision.',
     en: 'None of the selected rows is awaiting a decision.',
+  },
+  NOT_CORRECTABLE: {
+    fr: 'Cette réponse est acceptée, ou la fiche est archivée. Annulez la décision ou restaurez la fiche pour la corriger.',
+    en: 'This answer has been accepted, or the profile is archived. Undo the decision or restore the profile to correct it.',
+  },
+  ANSWER_CHANGED: {
+    fr: 'Cette réponse a été modifiée entre-temps. Vérifiez les valeurs, puis enregistrez à nouveau.',
+    en: 'This answer was changed in the meantime. Check the values, then save again.',
   },
   DECIDED_SINCE: {
     fr: 'Une autre décision a été prise depuis sur ces réponses. Annulez-la d’abord.',

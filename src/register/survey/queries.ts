@@ -35,7 +35,9 @@ export interface Invitation extends Invited {
   readonly contactName: string | null;
   readonly email: string | null;
   readonly messageId: string | null;
+  /** When its last link was mailed or downloaded. */
   readonly sentAt: Date | null;
+  readonly isMailed: boolean;
   readonly isRevoked: boolean;
   /** Through any of the organisation's links. A refused answer does not count. */
   readonly hasAnswered: boolean;
@@ -52,7 +54,7 @@ export async function readInvitations(
     : sql`true`;
   const { rows } = await sql<Invitation>`
     select i.id, ${invited}, c.id as "contactId", c.name as "contactName", c.email, i.message_id as "messageId",
-      i.sent_at as "sentAt", i.revoked_at is not null as "isRevoked",
+      i.sent_at as "sentAt", i.mailed as "isMailed", i.revoked_at is not null as "isRevoked",
       bool_or(i.id in (select invitation_id from register.survey_answer where state in ('waiting', 'accepted')))
         over (partition by a.id) as "hasAnswered"
     from register.survey_invitation as i ${withProfile}
@@ -76,16 +78,33 @@ export interface Answer extends Invited {
   /** Of several answers that wait, or that were accepted before a merge, only the latest keeps that state. */
   readonly state: AnswerState;
   readonly decisionId: string | null;
+  /** Once the team has corrected it: what the company sent, and the last correction. */
+  readonly original: Pick<Answer, 'answers' | 'confidential'> | null;
+  readonly correctedAt: Date | null;
+  readonly correctedBy: string | null;
+}
+
+/** Whether the team can still correct or accept it. */
+export function awaitsDecision({ isListed, state }: Answer): boolean {
+  return isListed && state !== 'accepted';
 }
 
 /** By organisation, the latest first. */
 export async function readAnswers({ db }: Reader, campaignId: string): Promise<Answer[]> {
   const { rows } = await sql<Answer>`
     select r.id, r.rank::int, ${invited}, r.name, r.email, r.answers, r.confidential, r.logo, r.at, r.decision_id as "decisionId",
+      r.original, r.corrected_at as "correctedAt",
+      (select p.name from people.mandate as m join people.person as p on p.id = m.person_id where m.id = r.corrected_by) as "correctedBy",
       case when r.state = 'refused' or r.rank = max(r.rank) over (partition by a.id, r.state) then r.state else 'replaced' end as state
     from register.survey_answer as r join register.survey_invitation as i on i.id = r.invitation_id ${withProfile}
     where i.campaign_id = ${campaignId} order by a.sort_name, a.id, r.rank desc`.execute(db);
   return rows;
+}
+
+/** By organisation. */
+export async function acceptedAnswers(ctx: Reader, campaignId: string): Promise<Map<string, Answer>> {
+  const accepted = (await readAnswers(ctx, campaignId)).filter((one) => one.state === 'accepted');
+  return new Map(accepted.map((one) => [one.actorId, one]));
 }
 
 /** Numbers of organisations, whatever the number of their contacts. */
@@ -124,7 +143,10 @@ export interface SurveyLink extends Invited {
   readonly isAccepted: boolean;
   /** The last answer sent through this invitation. */
   readonly last:
-    | (Pick<Answer, 'answers' | 'confidential' | 'logo' | 'state'> & { readonly at: string })
+    | (Pick<Answer, 'answers' | 'confidential' | 'logo' | 'state'> & {
+        readonly at: string;
+        readonly isCorrected: boolean;
+      })
     | null;
 }
 
@@ -133,7 +155,7 @@ export async function findLink(ctx: Reader, token: string): Promise<SurveyLink |
   const { rows } = await sql<SurveyLink>`
     select i.id as "invitationId", i.campaign_id as "campaignId", ${invited}, l.decision_id is not null as "isAccepted",
       (select name from people.organisation where id = a.territory_id) as team,
-      (select to_jsonb(r) from (select answers, confidential, logo, state, at from register.survey_answer
+      (select to_jsonb(r) from (select answers, confidential, logo, state, at, original is not null as "isCorrected" from register.survey_answer
         where invitation_id = i.id order by rank desc limit 1) as r) as last
     from register.survey_link as l join register.survey_invitation as i on i.id = l.invitation_id ${withProfile}
     where l.token_hash = ${sha256(token)} and a.state = 'listed' and ${owned(ctx, 'a')}`.execute(ctx.db);

@@ -56,9 +56,8 @@ export function saveAnswer(
         values (${own?.id ?? newId(at)}, ${invitationId}, ${name}, ${email}, ${JSON.stringify(answers)}::jsonb,
           ${JSON.stringify(confidential)}::jsonb, ${logo && JSON.stringify(logo)}::jsonb, ${at}, 'waiting')
         on conflict (id) do update set rank = excluded.rank, name = excluded.name, answers = excluded.answers,
-          confidential = excluded.confidential, logo = excluded.logo, at = excluded.at, state = 'waiting', decision_id = null`.execute(
-        tx,
-      );
+          confidential = excluded.confidential, logo = excluded.logo, at = excluded.at, state = 'waiting', decision_id = null,
+          original = null, corrected_at = null, corrected_by = null`.execute(tx);
       return ok(null);
     },
   });

@@ -64,6 +64,11 @@ export function profileQuestion(field: Field, lang: Lang): Question {
   };
 }
 
+export function surveyQuestion(field: Field, lang: Lang, hint: string): Question {
+  const question = fieldQuestion(field, lang, hint);
+  return field.type === 'number' ? { ...question, kind: 'number' } : question;
+}
+
 export function authorSection(lang: Lang): Question {
   const w = inLang(questionnaireWords, lang);
   const questions: Question[] = [
@@ -83,12 +88,9 @@ function questionsOf(lang: Lang, { campaign, profile, columns, link, hasLogo }: 
   const w = inLang(questionnaireWords, lang);
   const kept = link.last?.confidential ?? {};
   const ask = (field: Field): Question => {
-    const question = fieldQuestion(
-      field,
-      lang,
-      field.key in kept ? w.kept : columns.has(field.key) ? w.published : '',
-    );
-    return field.type === 'number' ? { ...question, kind: 'number' } : question;
+    if (field.key in kept) return surveyQuestion(field, lang, w.kept);
+    if (field.key === 'raised') return surveyQuestion(field, lang, w.raisedHint);
+    return surveyQuestion(field, lang, columns.has(field.key) ? w.published : '');
   };
   const logo: Question = {
     kind: 'files',
@@ -157,7 +159,12 @@ function questionnairePage({ lang }: Visit, thing: Questionnaire): ActPage {
       last?.state === 'refused' ? (
         <Notice kind="warning" text={w.refused} />
       ) : (
-        last && <Notice kind="success" text={w.saved(formatDay(new Date(last.at), lang))} />
+        last && (
+          <Notice
+            kind="success"
+            text={last.isCorrected ? w.corrected : w.saved(formatDay(new Date(last.at), lang))}
+          />
+        )
       ),
     saved: { ...formValues([...profile, ...surveyFields(campaign)], shown, lang), confidential },
   };

@@ -5,6 +5,7 @@ import { registerPermissions } from '../core/permissions.ts';
 import { decisionForm, loadAnswerList, showAnswer, showAnswers, undoForm } from './answers.page.tsx';
 import { campaignForm, deletionForm, showCampaigns } from './campaign.page.tsx';
 import { surveysPath } from './campaign.rules.ts';
+import { correctionForm } from './correction.page.ts';
 import { invitationList, showInvitations } from './invitations.page.tsx';
 import { questionnaireForm } from './questionnaire.page.tsx';
 import { invitationForm, reissueForm, reminderForm, revocationForm } from './sending.page.tsx';
@@ -28,6 +29,7 @@ export const surveyRoutes: readonly Route[] = [
   at('GET', answers, edit, showAnswers),
   ...listRoutes(answers, { readers: edit, load: loadAnswerList }),
   at('GET', `${answers}/detail/:answer`, edit, showAnswer),
+  ...form(`${answers}/correction/:answer`, edit, correctionForm),
   ...form(`${answers}/decision`, edit, decisionForm),
   at('POST', `${answers}/annulation`, edit, undoForm.postOn(showAnswers)),
   ...form('/territoire/questionnaire/:token', everybody(), questionnaireForm),

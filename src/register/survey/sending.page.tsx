@@ -23,6 +23,7 @@ import { campaignPath, surveysPath } from './campaign.rules.ts';
 import { type InvitationRow, invitationList } from './invitations.page.tsx';
 import {
   awaitsAnswer,
+  awaitsMail,
   type Guest,
   type Issued,
   invite,
@@ -194,20 +195,39 @@ function selectionFrame({ lang }: Visit, { campaign, rows, list }: Selection): O
   };
 }
 
-/** /territoire/enquetes/:id/invitations/relance */
+function isFirstMail({ list }: Selection): boolean {
+  return new URLSearchParams(list).get('envoi') === 'premier';
+}
+
+/** /territoire/enquetes/:id/invitations/relance. With `envoi=premier`, the invitation itself, to those who were never mailed. */
 export const reminderForm: ActScreens = actScreens({
   load: loadSelection,
-  page: (visit, selection) => ({
-    ...selectionFrame(visit, selection),
-    ...sendingLook(
-      visit,
-      selection.rows.filter((row) => awaitsAnswer(row) && row.state !== 'unsubscribed'),
+  page: (visit, selection) => {
+    const w = inLang(invitationWords, visit.lang);
+    const isFirst = isFirstMail(selection);
+    const rows = selection.rows.filter(isFirst ? awaitsMail : awaitsAnswer);
+    return {
+      ...selectionFrame(visit, selection),
+      ...sendingLook(
+        visit,
+        rows.filter((row) => row.state !== 'unsubscribed'),
+      ),
+      title: isFirst ? w.mailAll : w.remindAll,
+      lead: isFirst ? w.mailLead : w.remindLead,
+    };
+  },
+  act: (visit, selection, sent) =>
+    sendLinks(visit, selection.campaign.id, sent, (sending) =>
+      isFirstMail(selection)
+        ? invite(
+            visit.ctx,
+            sending,
+            selection.rows
+              .filter((row) => row.email !== null)
+              .map(({ actorId, contactId }) => ({ actorId, contactId })),
+          )
+        : remind(visit.ctx, sending, selection.rows),
     ),
-    title: invitationWords.remindAll[visit.lang],
-    lead: invitationWords.remindLead[visit.lang],
-  }),
-  act: (visit, { campaign, rows }, sent) =>
-    sendLinks(visit, campaign.id, sent, (sending) => remind(visit.ctx, sending, rows)),
   refusals,
   next: (answer) => answer,
 });

@@ -15,7 +15,7 @@ import {
 } from '../company-facts/facts.queries.ts';
 import { listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import { dashboardNumbers } from '../dashboards/numbers.queries.ts';
+import { dashboardNumbers, latestTotals } from '../dashboards/numbers.queries.ts';
 import { registerYear } from '../dashboards/year.queries.ts';
 import { listDuplicates } from '../duplicates/pairs.queries.ts';
 import { publicFigureRows } from '../figure-data/cache.queries.ts';
@@ -56,6 +56,7 @@ const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
   subdomainNames,
   namedActors,
   publicFields: async (ctx) => (await publicFields(ctx)).map(({ key, choices }) => [key, choices]),
+  latest: (ctx) => latestTotals(ctx, everyActor, 2026),
   year: (ctx) => registerYear(ctx, 2024),
   actorIndex: async (ctx) => {
     const [index, known] = [await actorIndex(ctx), await everyKnownActor(ctx)];

@@ -20,8 +20,15 @@ export function memberMeasures({ members, today }: YearData): Measure[] {
     label: both((lang) => category ?? w.notProvided[lang]),
     value: count,
   }));
+  const { count, unpaid } = members;
   return [
-    measure('members', figure(members.count)),
+    {
+      ...measure('members', figure(count)),
+      basis: both((lang) => w.paidAndUnpaid[lang](count - unpaid, unpaid)),
+    },
+    ...(unpaid > 0
+      ? [measure('paidMembers', figure(count - unpaid)), measure('unpaidMembers', figure(unpaid))]
+      : []),
     ...(['joined', 'notRenewed'] as const)
       .filter((key) => members[key] !== null)
       .map((key) => measure(key, figure(members[key]))),

@@ -33,6 +33,20 @@ export const measureNames = {
     fr: ['Adhérents', 'Organisations et personnes ayant une adhésion pour l’année, payée ou non.'],
     en: ['Members', 'Organisations and people with a membership for the year, paid or not.'],
   },
+  paidMembers: {
+    fr: [
+      'Adhérents à jour de cotisation',
+      'Adhérents de l’année dont l’adhésion est enregistrée comme payée.',
+    ],
+    en: ['Paid-up members', 'Members for the year whose membership is recorded as paid.'],
+  },
+  unpaidMembers: {
+    fr: [
+      'Adhérents sans paiement',
+      'Adhérents de l’année dont l’adhésion n’est pas enregistrée comme payée.',
+    ],
+    en: ['Unpaid members', 'Members for the year whose membership is not recorded as paid.'],
+  },
   joined: {
     fr: ['Nouveaux adhérents', 'Adhérents de l’année qui n’avaient aucune adhésion les années précédentes.'],
     en: ['New members', 'Members for the year who had no membership in any earlier year.'],
@@ -150,6 +164,7 @@ export const measureWords = {
     fr: (count: number) => `pour ${counted(count, 'fr', 'organisation')}`,
     en: (count: number) => `from ${counted(count, 'en', 'organisation')}`,
   },
+  latestKnown: { fr: 'derniers chiffres connus', en: 'latest known figures' },
   knownFor: {
     fr: (share: string) =>
       `Organisations dont le chiffre est connu : ${share}. Aucune estimation n’est faite pour les autres.`,
@@ -193,6 +208,12 @@ export const measureWords = {
     },
   },
   memberList: { fr: 'Liste des adhérents tenue par l’équipe', en: 'The team’s list of members' },
+  paidAndUnpaid: {
+    fr: (paid: number, unpaid: number) =>
+      `${formatNumber(paid, 'fr')} à jour de cotisation, ${formatNumber(unpaid, 'fr')} sans paiement`,
+    en: (paid: number, unpaid: number) =>
+      `${formatNumber(paid, 'en')} paid up, ${formatNumber(unpaid, 'en')} unpaid`,
+  },
   allMembers: { fr: 'Adhérents du territoire.', en: 'The territory’s members.' },
   allRecorded: { fr: 'Tout ce que l’équipe a enregistré.', en: 'Everything that the team recorded.' },
   agenda: { fr: 'Agenda et inscriptions', en: 'Events calendar and registrations' },

@@ -1,7 +1,16 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
-import { domains, kinds, type RegisterTotal, sumShort, sumText } from '#register/public.ts';
+import {
+  ageDetail,
+  ageText,
+  domains,
+  kinds,
+  latestWords,
+  type RegisterTotal,
+  sumShort,
+  sumText,
+} from '#register/public.ts';
 import { both, type Measure } from '../core/rules.ts';
 import { countChart, type Fingerprints, figure, measuresFrom, remarkOf } from './measure.component.ts';
 import { measureWords as w } from './messages.ts';
@@ -65,13 +74,21 @@ function likeForLike({ change, indicator: { measure }, total }: RegisterTotal): 
   });
 }
 
-/** The dashboard's total, then the total with confidential facts where the secrecy rules allow it. */
+/** The home page's total, then the total with confidential facts where the secrecy rules allow it. */
 export function totalMeasures(data: YearData, own: RegisterTotal, earlier: Fingerprints): Measure[] {
   const { type, indicator, total, confidential } = own;
   const isMoney = indicator.measure === 'money';
   const label = type === 'headcount' ? w.jobs : indicator.name;
   const apart = total.inWords + total.toldUnknown + total.foreign + total.undisclosed;
-  const measure = (sum: string | null, known: number, counted: Said, sources: Said[]): Measure => ({
+  const isLatest = type !== 'round';
+  const hasEarlier = total.ages.some((one) => one.year < data.year);
+  const measure = (
+    sum: string | null,
+    known: number,
+    counted: Said,
+    sources: Said[],
+    age: (lang: Lang) => string | false,
+  ): Measure => ({
     key: type,
     section: type === 'round' ? 'funding' : 'jobs',
     label,
@@ -79,14 +96,20 @@ export function totalMeasures(data: YearData, own: RegisterTotal, earlier: Finge
       kind: 'figure',
       text: sum === null ? null : both((lang) => sumShort(sum, indicator.measure, lang)),
     },
-    basis: sum === null ? undefined : both((lang) => w.organisations[lang](known)),
+    basis:
+      sum === null
+        ? undefined
+        : both((lang) => [w.organisations[lang](known), age(lang)].filter(Boolean).join(', ')),
     note: {
-      definition: indicator.definition,
+      definition: isLatest
+        ? both((lang) => `${indicator.definition[lang]} ${latestWords.rule[lang](data.year)}`)
+        : indicator.definition,
       perimeter: both((lang) => `${w.allListed[lang]} ${counted[lang]}`),
       source: both((lang) => sourcesText([...sources.map((one) => one[lang]), ...total.sources], lang)),
       coverage: both((lang) =>
         [
           w.knownFor[lang](w.outOf[lang](known, data.register.listed)),
+          hasEarlier && sources.length === 0 && ageDetail(total, lang),
           apart > 0 && w.notAdded[lang](apart),
           isMoney && sum !== null && w.exact[lang](formatAmount(BigInt(sum), lang)),
         ]
@@ -99,17 +122,26 @@ export function totalMeasures(data: YearData, own: RegisterTotal, earlier: Finge
   const key = `${type}-all`;
   const release = releaseSum(confidential, earlier.get(key));
   const open = {
-    ...measure(total.sum, total.known, indicator.counted, []),
+    ...measure(total.sum, total.known, indicator.counted, [], (lang) => isLatest && ageText(total, lang)),
     remark: remarkOf(release),
     comparison: likeForLike(own),
   };
   if (release.verdict !== 'included') return [open];
   const added = sumOf(confidential);
-  const sum = isMoney ? BigInt(total.sum ?? 0) + added : Number(total.sum ?? 0) + Number(added);
+  const replaced = sumText(own.replaced, indicator.measure);
+  const sum = isMoney
+    ? BigInt(total.sum ?? 0) - BigInt(replaced) + added
+    : Number(total.sum ?? 0) - Number(replaced) + Number(added);
   return [
     open,
     {
-      ...measure(String(sum), own.knownInAll, w.included, [w.confidentialSource]),
+      ...measure(
+        String(sum),
+        own.knownInAll,
+        w.included,
+        [w.confidentialSource],
+        (lang) => hasEarlier && w.latestKnown[lang],
+      ),
       key,
       label: both((lang) => w.inAll[lang](label[lang])),
       comparison: own.change ? w.publicChangeOnly : undefined,

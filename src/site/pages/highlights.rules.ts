@@ -1,6 +1,6 @@
 import { memoize } from '#kit/base/memoize.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
-import { type Company, type CompanyFact, headlineOf } from '#register/public.ts';
+import { type Company, type CompanyFact, headlineOf, isYearTotal } from '#register/public.ts';
 
 export const companiesShown = 8;
 const roundsShown = 5;
@@ -39,7 +39,7 @@ export const latestRounds = memoize((all: readonly Company[], day: string): Roun
   all
     .filter((company) => company.facts.round.length > 0)
     .flatMap((company) => company.facts.round.map((fact) => ({ company, fact })))
-    .filter(({ fact }) => earliestDay(fact.date) <= day)
+    .filter(({ fact }) => !isYearTotal(fact) && earliestDay(fact.date) <= day)
     .sort((a, b) => latestFirst(a.fact.date, b.fact.date))
     .slice(0, roundsShown),
 );

@@ -5,11 +5,13 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import {
+  ageText,
   countActors,
   everyActor,
   figureTotals,
   headlineWords,
   latestTotal,
+  latestTotals,
   quantityText,
   totalledIndicators,
 } from '#register/public.ts';
@@ -55,20 +57,27 @@ export async function keyFigures(visit: Visit): Promise<VNode | null> {
   );
 }
 
-/** The dashboard's totals, each for the year that the press kit quotes. */
+/** Each company's latest headcount and turnover, as in the annual report, and the funds raised in one year. */
 async function sums({ ctx, lang }: Visit): Promise<KeyFigure[]> {
   const w = inLang(highlightWords, lang);
   const thisYear = Number(civilDay(ctx.now()).slice(0, 4));
-  const [all, indicators] = await Promise.all([figureTotals(ctx, everyActor), totalledIndicators(ctx)]);
+  const [all, latest, indicators] = await Promise.all([
+    figureTotals(ctx, everyActor),
+    latestTotals(ctx, everyActor, thisYear),
+    totalledIndicators(ctx),
+  ]);
   const past = all.filter((one) => one.year <= thisYear);
   return (['headcount', 'round', 'turnover'] as const).flatMap((type) => {
-    const total = latestTotal(past, indicators.find((one) => one.type === type)?.code ?? '');
+    const code = indicators.find((one) => one.type === type)?.code ?? '';
+    const known = type === 'round' ? undefined : latest.get(code);
+    const total = known ?? latestTotal(past, code);
     if (!total || total.sum === null) return [];
+    const period = known ? ageText(known, lang) : w.inYear(total.year);
     return {
       value: quantityText(type, BigInt(Math.round(Number(total.sum))), lang),
       label: headlineWords[type][lang],
-      note: `${w.inYear(total.year)}, ${counted(total.known, lang, w.company, w.companies)}`,
-      path: `/acteurs/tableau/${total.code}?annee=${total.year}`,
+      note: `${period}, ${counted(total.known, lang, w.company, w.companies)}`,
+      path: `/acteurs/tableau/${code}?annee=${total.year}${known ? '&derniers=oui' : ''}`,
     };
   });
 }

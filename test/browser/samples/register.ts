@@ -30,6 +30,7 @@ export const registerSamples: Readonly<Record<string, string | null>> = {
   '/territoire/enquetes/:id/reponses.xlsx': null,
   '/territoire/enquetes/:id/reponses.csv': null,
   '/territoire/enquetes/:id/reponses/detail/:answer': null,
+  '/territoire/enquetes/:id/reponses/correction/:answer': null,
   '/territoire/enquetes/:id/reponses/decision': null,
   '/territoire/questionnaire/:token': null,
   '/territoire/demandes/:id': null,

@@ -1,0 +1,145 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { sql } from 'kysely';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { importFacts } from '../../../test/harness/fact-steps.ts';
+import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { mailedTo } from '../../../test/harness/list-steps.ts';
+import { draftReport, reportCard } from '../../../test/harness/report-steps.ts';
+import { lastEntry, storedRow } from '../../../test/harness/stored.ts';
+import { answerSurvey, createSurvey, downloadLinks } from '../../../test/harness/survey-steps.ts';
+import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
+import { filled } from '../../../test/harness/wording.ts';
+import { onPeople, type World } from '../../../test/harness/world.ts';
+import { factWords } from '../company-facts/messages.ts';
+import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
+import { totalOf } from '../figure-data/summary.rules.ts';
+import { answerWords, invitationWords } from './messages.ts';
+import { confidentialColumns } from './results.queries.ts';
+
+async function start(world: World): Promise<{ lead: Visitor; survey: string; link: string }> {
+  world.at('2027-01-15T10:00:00Z');
+  const lead = await world.enter('mandate/territory-lead');
+  await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgolab,PME\n'));
+  await saveForm(lead, '/acteurs/algolab/contacts/nouveau', { email: 'a@exemple.invalid' });
+  await lead.post('/territoire/colonnes/nouvelle', { nameFr: 'Projet', type: 'text', public: 'yes' });
+  const question = { 'question-1-label': 'Votre projet', 'question-1-column': 'col_1' };
+  const survey = await createSurvey(lead, { year: '2026', closesOn: '2027-02-28', ...question });
+  const [link = ''] = (
+    await downloadLinks(lead, '/territoire/acteurs/selection/enquete?selection=tout')
+  ).values();
+  return { lead, survey, link };
+}
+
+async function accept(lead: Visitor, survey: string): Promise<SeenPage> {
+  return lead.submit(await lead.get(`${survey}/reponses/decision?selection=tout`), answerWords.accept.fr);
+}
+
+/** In euros. */
+async function raised(world: World, audience: Audience): Promise<number> {
+  const [facts] = (await readFacts(world.ctx, audience, 'all')).values();
+  return Number(totalOf(facts?.round ?? []).euroCents) / 100;
+}
+
+/** Runs the migration's statement as if an earlier version's survey had stored the round dated 2025, then rolls back. */
+async function raisedAfterMigration(world: World): Promise<number> {
+  const file = readFileSync(
+    new URL('../../../migrations/0830-register-year-totals.sql', import.meta.url),
+    'utf8',
+  );
+  const tx = await world.parts.database.startTransaction().execute();
+  try {
+    await sql`update register.survey_decision set undo = jsonb_set(undo, '{written,roundIds}',
+      (select jsonb_agg(id) from register.company_fact where date = '2025'))`.execute(tx);
+    await sql.raw(/with recursive[^;]+/.exec(file)?.[0] ?? '').execute(tx);
+    return await raised({ ...world, ctx: { ...world.ctx, db: tx } }, 'public');
+  } finally {
+    await tx.rollback().execute();
+  }
+}
+
+const publicPaths = [
+  '/',
+  '/acteurs',
+  '/acteurs/algolab',
+  '/acteurs/algolab/faits',
+  '/acteurs/tableau/fonds-leves?annee=2026',
+  '/acteurs/faits-entreprises.csv',
+  '/acteurs/chiffres.csv?faits=oui',
+  '/acteurs.csv',
+  '/api/v1/facts',
+  '/api/v1/actors',
+];
+
+async function pathsShowing(world: World, pattern: RegExp): Promise<string[]> {
+  const found: string[] = [];
+  for (const path of publicPaths) {
+    const { status, body } = await world.visitor().get(path);
+    assert.equal(status, 200, path);
+    if (pattern.test(body)) found.push(path);
+  }
+  return found;
+}
+
+onPeople(
+  'an answer is corrected, counts its rounds once, and leaves public pages once confidential',
+  async (world) => {
+    const { lead, survey, link } = await start(world);
+    const company = world.visitor();
+    const mailing = await lead.follow(await lead.get(`${survey}/invitations`), invitationWords.mailAll);
+    await lead.submit(mailing, invitationWords.send.fr);
+    assert.deepEqual(await mailedTo(world, 'Enquête annuelle 2026'), ['a@exemple.invalid']);
+    assert.equal((await lead.get(`${survey}/invitations`)).has('link', invitationWords.mailAll), false);
+
+    await answerSurvey(company, link, { headcount: '480', raised: '23,4 M€', question_1: 'zqprojet' });
+    const review = await lead.get(`${survey}/reponses/decision?selection=tout`);
+    const form = (await lead.follow(review, answerWords.correct)).form(answerWords.saveCorrection);
+    assert.equal((await lead.send(form, { headcount: 'douze' })).status, 422);
+    const detail = await lead.send(form, { headcount: '48', raised: '2,34 M€' });
+    detail.shows(filled(answerWords.original, '480'));
+    const entry = await lastEntry(world);
+    assert.partialDeepStrictEqual(entry, { event: 'survey.answer_corrected', role: 'territory_lead' });
+    assert.partialDeepStrictEqual(entry.data, { fields: ['headcount', 'raised'] });
+    assert.partialDeepStrictEqual(await storedRow(world, 'register.survey_answer', { state: 'waiting' }), {
+      answers: { headcount: '48' },
+      original: { answers: { headcount: '480' } },
+    });
+    assert.equal((await lead.submit(review, answerWords.accept.fr)).status, 422);
+    await accept(lead, survey);
+    assert.equal((await lead.send(form, { headcount: '49' })).status >= 409, true);
+
+    await importFacts(lead, 'Nom;Date;Montant;Tour\nAlgolab;10/03/2026;1,5 M€;Série A\n');
+    assert.equal(await raised(world, 'public'), 2_340_000);
+    (await company.get('/acteurs/algolab/faits')).shows(factWords.inYearTotal);
+    assert.match(reportCard(await draftReport(lead, 2026), 'Fonds levés'), /2 340 000/);
+    const total = /2,34\sM|2\s?340\s?000/;
+    assert.equal((await pathsShowing(world, total)).length, 8);
+    assert.ok((await pathsShowing(world, /zqprojet/)).includes('/api/v1/actors'));
+
+    const reissue = await lead.follow(await lead.get(`${survey}/invitations`), invitationWords.reissue);
+    const [again = ''] = (await downloadLinks(lead, reissue.path)).values();
+    await answerSurvey(company, again, {
+      question_1: '',
+      confidential: ['raised', 'question_1', 'headcount'],
+    });
+    const hidden = await accept(lead, survey);
+    assert.deepEqual([await raised(world, 'public'), await raised(world, 'team')], [1_500_000, 2_340_000]);
+    assert.deepEqual(await pathsShowing(world, new RegExp(`${total.source}|840\\s?(000|k)|zqprojet`)), []);
+    assert.equal((await company.get('/acteurs?q=zqprojet')).has('link', 'Algolab'), false);
+    assert.doesNotMatch((await lead.get('/territoire/rapports/2026')).text, /2 340 000|840 000|Emplois 48/);
+    assert.deepEqual([...(await confidentialColumns(world.ctx)).values()], [['col_1']]);
+
+    await lead.submit(hidden, answerWords.undo.fr);
+    assert.deepEqual([await raised(world, 'public'), await raised(world, 'team')], [2_340_000, 2_340_000]);
+    await importFacts(lead, 'Nom;Date;Montant;Tour\nAlgolab;10/09/2026;840 k€;Série B\n', {
+      confidential: 'yes',
+    });
+    assert.deepEqual([await raised(world, 'public'), await raised(world, 'team')], [1_500_000, 2_340_000]);
+
+    await importFacts(lead, 'Nom;Date;Montant\nAlgolab;2025;3 M€\nAlgolab;10/03/2025;1 M€\n');
+    assert.deepEqual(
+      [await raised(world, 'public'), await raisedAfterMigration(world)],
+      [5_500_000, 4_500_000],
+    );
+  },
+);
