@@ -5,11 +5,11 @@ import { shortImportWords } from '#kit/imports/messages.ts';
 import {
   type Cells,
   isCancelledOrder,
-  nameKey,
   type Person,
   personFields,
   personOf,
 } from '#kit/imports/person-columns.ts';
+import { nameKey } from '#kit/imports/person-names.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import type { ImportFile } from '#kit/imports/short-import.tsx';
 import type { ImportTarget } from '#kit/imports/target.ts';

@@ -57,7 +57,7 @@ export function askUnreadColumns(
   return columns.map((column) => {
     if (column.field !== null || column.keep || open.length === 0) return column;
     const cells = samplesOf(rows, column.index);
-    if (!mayDecide(column.heading, cells, rows.length)) return column;
+    if (target.ignores?.(column.heading) || !mayDecide(column.heading, cells, rows.length)) return column;
     const answer = ask({
       name: questionName('column', plainWords(column.heading) || column.index),
       label: questionWords.unreadColumn(columnName(column)),

@@ -17,7 +17,7 @@ import type { PreviewRow } from './preview-rows.tsx';
 import { headerOf, headingsOf, likeness, proposeColumns, sheetOf } from './propose.ts';
 import { hasColumns, openFaults, type Review, reviewChoices } from './review.ts';
 import { type ChosenRow, readRows } from './rows.ts';
-import type { ImportPlan, ImportResult, ImportSpec } from './spec.ts';
+import type { ImportFile, ImportPlan, ImportResult, ImportSpec } from './spec.ts';
 import type { Choices } from './target.ts';
 
 export interface Draft<Open> {
@@ -88,15 +88,24 @@ function whySetAside(row: ChosenRow, { columns }: Choices): keyof typeof unreadR
 }
 
 /** What the import would do with every row. The plan's own questions join the review's. */
-export async function planDraft<Place, Open extends { readonly place: Place }, Item, Event>(
+export function planDraft<Place, Open extends { readonly place: Place }, Item, Event>(
   spec: ImportSpec<Place, Open, Item, Event>,
   { hand, lang }: { readonly hand: ActionContext; readonly lang: Lang },
   open: Open,
+  review: Review,
+): Promise<ImportPlan<Item>> {
+  return planRows(review, lang, (file) => spec.plan(hand, open, file));
+}
+
+/** Gives the readable rows to `planFile`, and accounts for the others. */
+export async function planRows<Item>(
   { target, choices, rows, questions }: Review,
+  lang: Lang,
+  planFile: (file: ImportFile) => ImportPlan<Item> | Promise<ImportPlan<Item>>,
 ): Promise<ImportPlan<Item>> {
   const causes = new Map(rows.map((row) => [row, whySetAside(row, choices)]));
   const readable = rows.filter((row) => causes.get(row) === null);
-  const plan = await spec.plan(hand, open, {
+  const plan = await planFile({
     rows: importRows(readable, target, choices),
     choices,
     lang,

@@ -1,5 +1,6 @@
 // The columns that name a person in a team's spreadsheet, or in HelloAsso's exports of memberships and tickets.
 import { plainWords } from '../base/text.ts';
+import { nameKey } from './person-names.ts';
 import type { TargetField } from './target.ts';
 
 /** A row's text for a field; empty if no column holds it. */
@@ -78,11 +79,6 @@ export interface Person {
   /** In lower case. */
   readonly email: string | null;
   readonly organisation: string | null;
-}
-
-/** The same for « Zoé Martin » and « MARTIN Zoe ». */
-export function nameKey(name: string): string {
-  return plainWords(name).split(' ').sort().join(' ') || name;
 }
 
 /** The payer's address is kept only if the payer is the person. */

@@ -5,6 +5,7 @@ import { sheetFaultSentence } from '../tables/messages.ts';
 import type { SheetHead } from '../tables/read-sheets.ts';
 import { SheetFault } from '../tables/sheet.ts';
 import { type ChoiceFault, choiceFaults, columnName, valueField } from './answers.ts';
+import { samplesOf } from './column-values.ts';
 import { askMissingColumns, askNotation, askUnreadColumns } from './doubts.ts';
 import { guessFields } from './guess.ts';
 import { choiceFaultWords } from './messages.ts';
@@ -101,6 +102,22 @@ function formFaults(
   return faults;
 }
 
+/** By column. A column with some known values is a real status: its other values wait for an answer, even from a program. */
+function releasedOptions(
+  target: ImportTarget,
+  columns: readonly ColumnChoice[],
+  rows: readonly ChosenRow[],
+): Map<number, string> {
+  return new Map(
+    columns.flatMap((column) => {
+      const vocabulary = fieldOf(target, column)?.vocabulary;
+      return vocabulary?.released === undefined || samplesOf(rows, column.index).some(vocabulary.knows)
+        ? []
+        : [[column.index, vocabulary.released]];
+    }),
+  );
+}
+
 export async function reviewChoices(
   { target, sheet, choices: chosen }: Pick<Review, 'target' | 'sheet' | 'choices'>,
   read: () => Promise<ChosenRow[]>,
@@ -119,10 +136,17 @@ export async function reviewChoices(
   const columns = askNotation(target, settled, all, questions.ask);
   const answered = { ...chosen, columns, answers: { ...chosen.answers, ...questions.answers() } };
   const unknown = unknownValues(target, answered, data);
+  const released = releasedOptions(target, isFromProgram(form) ? columns : [], data);
   const before = made ? [made, ...earlier] : earlier;
   const choices = skipsValues
     ? answered
-    : withValues(target, answered, unknown, before, (value) => form?.values[valueField(value)]);
+    : withValues(
+        target,
+        answered,
+        unknown,
+        before,
+        (value) => form?.values[valueField(value)] ?? released.get(value.column),
+      );
   faults.push(...choiceFaults(target, choices));
   const isReadable = faults.length === 0 && questions.asked.every((one) => one.answer !== undefined);
   if (hasColumns(form)) faults.push(...formFaults(form, target, choices, skipsValues ? [] : unknown));

@@ -21,6 +21,8 @@ export interface Vocabulary {
   propose?(text: string): string;
   /** The option that a known value stands for. With it, every other value, a blank included, waits for an answer. */
   read?(text: string): string | undefined;
+  /** The option that a program gets, as in earlier releases, for a column of which no value is known. */
+  readonly released?: string;
 }
 
 /** For a status or a kind: `read` gets the whole cell, and must know only what is certain. Nothing else gets a default. */
@@ -67,6 +69,8 @@ export interface ImportTarget {
   readonly required?: readonly (readonly string[])[];
   /** Words that add nothing to a heading here: with « subvention », « Objet de la subvention » is « Objet ». */
   readonly fillers?: readonly string[];
+  /** Tells the columns that decide nothing here, such as a ticket's name. They are left out without a question. */
+  ignores?(heading: string): boolean;
   /** For headings that a list cannot give, such as « CA 2024 (k€) ». */
   fieldOfHeading?(heading: string): string | null;
   /** Corrects the suggested fields, given the first rows below the header. */

@@ -1,5 +1,6 @@
 import type { Cents } from '#kit/base/money.ts';
-import { nameKey, type Person } from '#kit/imports/person-columns.ts';
+import type { Person } from '#kit/imports/person-columns.ts';
+import { nameKey } from '#kit/imports/person-names.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 
 export const membersPath = '/territoire/adherents';

@@ -1,0 +1,71 @@
+// A person's name as lists write it, and how two names are compared.
+import { plainWords } from '../base/text.ts';
+
+const title = /^(?:(?:m|mr|mrs|ms|mme|mlle|melle|dr|pr|prof|monsieur|madame|mademoiselle|docteur)\.? )+/i;
+const particle = /^(?:saint|sainte|st|ste|de|du|des|d|le|la|de la|van|von|ben|el|al|da|di|mac|mc)$/;
+
+/** « M. Orvanne » keeps its title, which may be an initial. */
+function withoutTitle(name: string): string {
+  const rest = name.replace(title, '');
+  return rest.includes(' ') ? rest : name;
+}
+
+/** The same for « Zoé Martin », « MARTIN Zoe » and « Mme Martin, Zoé ». */
+export function nameKey(name: string): string {
+  return plainWords(withoutTitle(name)).split(' ').sort().join(' ') || name;
+}
+
+/** Whether one name is the other with more words, as « Lise Orvanne-Estival » and « Lise Orvanne ». They may be one person. */
+export function isFullerName(one: string, other: string): boolean {
+  const [short = [], long = []] = [one, other]
+    .map((name) => nameKey(name).split(' '))
+    .sort((a, b) => a.length - b.length);
+  return short.length > 1 && short.length < long.length && short.every((word) => long.includes(word));
+}
+
+function isCapitals(word: string): boolean {
+  return /\p{Lu}{2}/u.test(word) && !/\p{Ll}/u.test(word);
+}
+
+/** « Tessandier, Inès » and « ORVANNE Lise » show which part is the surname. Any other name keeps its order. */
+function firstNameFirst(name: string): string {
+  const [surname = '', first, more] = name.split(/ ?, ?/);
+  if (first && more === undefined && !(surname.includes(' ') && first.includes(' ')))
+    return `${first} ${surname}`.trim();
+  const words = name.split(' ');
+  const start = words.findIndex((word) => !isCapitals(word));
+  const rest = words.slice(start);
+  const isSurnameFirst = start > 0 && rest.every((word) => /^\p{Lu}\p{Ll}/u.test(word));
+  return isSurnameFirst ? [...rest, ...words.slice(0, start)].join(' ') : name;
+}
+
+/** A cell that holds the whole name loses the first name. « Saint-Martin » and « Saint Martin » are surnames. */
+function surnameIn(name: string, firstName: string): string {
+  const words = name.split(/[ ,]+/);
+  const count = firstName.split(' ').length;
+  const isFirstName = (some: readonly string[]): boolean =>
+    plainWords(some.join(' ')) === plainWords(firstName);
+  if (words.length <= count) return name;
+  if (isFirstName(words.slice(0, count))) return words.slice(count).join(' ');
+  const before = words.slice(0, -count).join(' ');
+  return isFirstName(words.slice(-count)) && !particle.test(plainWords(before)) ? before : name;
+}
+
+/** The first name then the surname, without a title. `name` is the surname or the whole name; `firstName` may be empty. */
+export function fullName(firstName: string, name: string): string {
+  const first = firstName.replace(title, '');
+  if (first === '') return firstNameFirst(withoutTitle(name));
+  return `${first} ${surnameIn(name.replace(title, ''), first)}`.trim();
+}
+
+/** The people whom a cell may name: « Lise Orvanne, Malo Brécourt », « Lise et Malo Orvanne ». Otherwise the cell alone. */
+export function namesIn(cell: string): string[] {
+  const parts = cell.split(/ ?[;/|+] ?| (?:et|and|&) /).filter(Boolean);
+  const names = parts.flatMap((part) => {
+    const pieces = part.split(/ ?, ?/).filter(Boolean);
+    return pieces.length > 2 || pieces.every((one) => one.includes(' ')) ? pieces : [part];
+  });
+  if (names.length < 2) return [cell];
+  const surname = fullName('', names.at(-1) ?? '').replace(/^\S+ ?/, '');
+  return names.map((name) => (name.includes(' ') ? fullName('', name) : fullName(name, surname)));
+}
