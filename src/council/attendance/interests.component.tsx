@@ -62,7 +62,7 @@ export function WithdrawalRules({ visit, sitting }: VoicesPanel): VNode | null {
   return (
     <>
       {rules.map((rule) => (
-        <DatedRuleText key={rule.article} visit={visit} rule={rule} />
+        <DatedRuleText key={rule.says.fr} visit={visit} rule={rule} />
       ))}
     </>
   );

@@ -3,7 +3,7 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 export type ActsNumberRefusal = 'NUMBER_EMPTY' | 'NUMBER_OVER_15_CHARACTERS';
 
 const numberMax = 15;
-const objectMax = 500;
+export const objectMax = 500;
 
 /**
  * Puts an act number into the form @CTES takes: letters, digits and underscores, 15 at most (`NumeroInterne`,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { someAct } from '../../../test/harness/act-record.ts';
 import { type DeliberationRecord, scdlFromDeliberation } from '../deliberations/scdl/mapping.rules.ts';
-import { actesXml } from './actes.rules.ts';
+import { actesXml } from '../publication/actes.rules.ts';
 import { aknDebate, aknSectionOf } from './akoma-ntoso.rules.ts';
 import { deliberationExports } from './files.rules.ts';
 import { ocdVoteEvent } from './open-civic-data.rules.ts';

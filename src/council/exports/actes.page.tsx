@@ -10,16 +10,27 @@ import { page } from '#kit/ui/page.tsx';
 import { deliberationPermissions } from '../core/permissions.ts';
 import { actsObject } from '../deliberations/identifiers.rules.ts';
 import { deliberationWords } from '../deliberations/messages.ts';
-import { type ActesRefusal, actesRefusalWords, actesXml, type Transmission } from './actes.rules.ts';
+import { readDeliberation } from '../deliberations/queries.ts';
+import type { Deliberation } from '../model/deliberation.rules.ts';
+import { actesWords } from '../publication/actes.messages.ts';
+import { type ActesContent, readActesContent, readActesSettings } from '../publication/actes.queries.ts';
+import {
+  type ActesRefusal,
+  actesArchivePath,
+  actesRefusalWords,
+  actesXml,
+  askedTransmission,
+  isUsualAnnex,
+  type Transmission,
+} from '../publication/actes.rules.ts';
 import { exportWords } from './messages.ts';
-import { findAct } from './queries.ts';
-import type { ActRecord } from './record.rules.ts';
 
 /** GET /conseil/deliberations/:slug/actes: the message ready to take, or every reason why it is not. */
 export const showActes: Screen = async (visit) => {
-  const act = await ownAct(visit, visit.params['slug'] ?? '');
+  const own = await ownAct(visit, visit.params['slug'] ?? '');
+  const { act, given } = own;
   const w = inLang(exportWords, visit.lang);
-  const given = transmissionOf(visit);
+  const settings = inLang(actesWords, visit.lang);
   const fields = { state: untouched, sentences: {} };
   return page(visit, {
     title: w.actesTitle,
@@ -32,7 +43,7 @@ export const showActes: Screen = async (visit) => {
     body: (
       <>
         {act.standing === 'rehearsal' && <Notice kind="info" text={w.actesRehearsal} />}
-        <Message visit={visit} act={act} given={given} />
+        <Message visit={visit} {...own} />
         <form
           class="form"
           method="get"
@@ -42,8 +53,8 @@ export const showActes: Screen = async (visit) => {
           <TextField
             {...fields}
             name="departement"
-            label={w.department}
-            hint={w.departmentHint}
+            label={settings.department}
+            hint={settings.departmentHint}
             maxlength={3}
             width="short"
             value={given.department}
@@ -51,8 +62,8 @@ export const showActes: Screen = async (visit) => {
           <TextField
             {...fields}
             name="classification"
-            label={w.classification}
-            hint={w.classificationHint}
+            label={settings.classification}
+            hint={settings.classificationHint}
             type="date"
             width="medium"
             value={given.classificationDate}
@@ -71,15 +82,15 @@ export const showActes: Screen = async (visit) => {
 
 /** GET /conseil/deliberations/:slug.actes.xml: the message alone; « introuvable » while it cannot be one. */
 export const downloadActes: Screen = async (visit) => {
-  const act = await ownAct(visit, (visit.params['file'] ?? '').split('.')[0] ?? '');
-  const message = actesXml(act, transmissionOf(visit));
+  const { content, given } = await ownAct(visit, (visit.params['file'] ?? '').split('.')[0] ?? '');
+  const message = actesXml(content, given);
   if (!message.ok) throw new Stop('NOT_FOUND');
   return download(message.value.bytes, message.value.name, 'application/xml');
 };
 
-function Message({ visit, act, given }: { visit: Visit; act: ActRecord; given: Transmission }) {
+function Message({ visit, act, content, given }: OwnAct & { visit: Visit }) {
   const w = inLang(exportWords, visit.lang);
-  const message = actesXml(act, given);
+  const message = actesXml(content, given);
   if (!message.ok) {
     return (
       <section aria-labelledby="message" class="notice" data-kind="warning">
@@ -93,21 +104,38 @@ function Message({ visit, act, given }: { visit: Visit; act: ActRecord; given: T
       </section>
     );
   }
-  const query = `?departement=${given.department}&classification=${given.classificationDate}`;
+  const query = `departement=${given.department}&classification=${given.classificationDate}`;
   return (
     <section aria-labelledby="message" class="notice" data-kind="success">
       <h2 id="message">{w.actesReady}</h2>
       <p>
         <a
           class="button"
-          href={visit.href(`/conseil/deliberations/${act.slug}.actes.xml${query}`)}
+          href={visit.href(`/conseil/deliberations/${act.slug}.actes.xml?${query}`)}
           data-turbo="false"
         >
           {w.actesDownload}
         </a>
       </p>
       <p>{w.actesDocument(message.value.documentName)}</p>
-      {actsObject(act.object) !== act.object && <p>{w.actesCut}</p>}
+      <ul>
+        {content.attachments.map((piece) => {
+          const { annex, notSent, toConvert } = inLang(actesWords, visit.lang);
+          const left = isUsualAnnex(piece) ? notSent : toConvert;
+          return <li key={piece.id}>{(content.annexes.includes(piece) ? annex : left)(piece.filename)}</li>;
+        })}
+      </ul>
+      {act.sitting && act.assembly.openTo === 'everybody' && act.assembly.profile !== 'association' && (
+        <p>
+          <a
+            href={visit.href(`${actesArchivePath(act.sitting.slug, [act.slug])}&${query}`)}
+            data-turbo="false"
+          >
+            {actesWords.download[visit.lang]}
+          </a>
+        </p>
+      )}
+      {actsObject(content.object) !== content.object && <p>{w.actesCut}</p>}
     </section>
   );
 }
@@ -119,7 +147,7 @@ function Remedies({
   refusals,
 }: {
   visit: Visit;
-  act: ActRecord;
+  act: Deliberation;
   refusals: readonly ActesRefusal[];
 }) {
   const numbering = refusals.includes('NUMBER_MISSING') || refusals.includes('MATTER_MISSING');
@@ -141,18 +169,17 @@ function Remedies({
   );
 }
 
-/** For the secretariat of that assembly; of another organisation, or absent, it is « introuvable ». */
-async function ownAct(visit: Visit, slug: string): Promise<ActRecord> {
-  const { act, organisationId } = found(await findAct(visit.ctx, slug, visit.site.publicUrl));
-  if (!may(visit.viewer, deliberationPermissions, 'deliberation.transmit', organisationId))
-    throw new Stop('NOT_FOUND');
-  return act;
+interface OwnAct {
+  readonly act: Deliberation;
+  readonly content: ActesContent;
+  readonly given: Transmission;
 }
 
-function transmissionOf(visit: Visit): Transmission {
-  const query = visit.url.searchParams;
-  return {
-    department: (query.get('departement') ?? '').trim().toUpperCase().slice(0, 3),
-    classificationDate: (query.get('classification') ?? '').trim().slice(0, 10),
-  };
+/** For the secretariat of that assembly; of another organisation, or absent, it is « introuvable ». */
+async function ownAct({ ctx, viewer, url }: Visit, slug: string): Promise<OwnAct> {
+  const act = found(await readDeliberation(ctx, slug));
+  if (!may(viewer, deliberationPermissions, 'deliberation.transmit', act.assembly.organisationId))
+    throw new Stop('NOT_FOUND');
+  const given = askedTransmission(url.searchParams, await readActesSettings(ctx.db, act.assembly.id));
+  return { act, content: await readActesContent(ctx.db, act), given };
 }

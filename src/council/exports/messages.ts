@@ -21,16 +21,6 @@ export const exportWords = {
     fr: 'Le fichier XML que la plateforme de télétransmission envoie à la préfecture avec l’extrait (actes v1.1). La plateforme crée elle-même l’enveloppe et l’archive.',
     en: 'The XML file that your transmission platform sends to the préfecture with the extract (actes v1.1). The platform creates the envelope and the archive.',
   },
-  department: { fr: 'Département', en: 'Département code' },
-  departmentHint: {
-    fr: 'Trois caractères, par exemple 001 ou 02A. Ils figurent dans le nom des fichiers.',
-    en: 'Three characters, such as 001 or 02A. They are used in file names.',
-  },
-  classification: { fr: 'Date de la classification', en: 'Classification date' },
-  classificationHint: {
-    fr: 'La date de la dernière nomenclature envoyée par la préfecture à la plateforme.',
-    en: 'The date of the latest classification the préfecture sent to the platform.',
-  },
   enterSiret: { fr: 'Saisir le SIRET', en: 'Enter the SIRET' },
   prepare: { fr: 'Préparer le message', en: 'Prepare the message' },
   actesRefused: { fr: 'Pas de message pour l’instant', en: 'No message yet' },

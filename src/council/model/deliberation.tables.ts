@@ -151,10 +151,22 @@ export type RecordTables = DeliberationTables & {
   'council.act_transmission': {
     deliberation_id: string;
     rank: number;
-    sent_on: string;
+    /** Null cancels the earlier rows. */
+    sent_on: string | null;
     received_on: string | null;
     receipt: string | null;
     recorded_at: Date;
+  };
+  'council.actes_setting': {
+    assembly_id: string;
+    department: string | null;
+    classification_date: string | null;
+  };
+  'council.actes_message': {
+    deliberation_id: string;
+    object: string | null;
+    /** Ids of the item's attachments. */
+    annexes: Jsonb<readonly string[] | null>;
   };
   'council.act_publication': {
     deliberation_id: string;

@@ -7,7 +7,7 @@ import { downloadExtract, downloadExtractDocx, showExtract } from './extract.pag
 import { postPublication, postTransmission, showPublicity } from './publish.page.tsx';
 import {
   downloadSittingExtracts,
-  postAllPublications,
+  postSittingExtracts,
   showSittingExtracts,
 } from './sitting-extracts.page.tsx';
 import { downloadDraftText, textForm } from './text.page.tsx';
@@ -20,7 +20,7 @@ export const publicationRoutes: readonly Route[] = [
   ...form('/conseil/seances/:slug/textes/:id', prepare, textForm),
   at('GET', '/conseil/seances/:slug/textes/:id/projet.docx', prepare, downloadDraftText),
   at('GET', '/conseil/seances/:slug/extraits', prepare, showSittingExtracts),
-  at('POST', '/conseil/seances/:slug/extraits', transmit, postAllPublications),
+  at('POST', '/conseil/seances/:slug/extraits', transmit, postSittingExtracts),
   at('GET', '/conseil/seances/:slug/extraits.zip', prepare, downloadSittingExtracts),
   at('GET', '/conseil/deliberations/:slug/extrait.docx', everybody(), downloadExtractDocx, steady),
   at('GET', '/conseil/deliberations/:slug/extrait', everybody(), showExtract, steady),

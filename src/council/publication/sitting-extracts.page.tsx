@@ -4,62 +4,26 @@ import { inLang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { type ZipEntry, zipStream } from '#kit/files/zip-stream.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { byField, declareForm } from '#kit/forms/declare-form.tsx';
 import { download } from '#kit/http/answers.ts';
-import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { recordPermissions } from '../core/permissions.ts';
-import { isPublished } from '../deliberations/numbering.queries.ts';
-import { readDeliberation } from '../deliberations/queries.ts';
-import type { Deliberation } from '../model/deliberation.rules.ts';
-import { deliberationSlugOf, type ItemNow, type SittingNow } from '../model/sitting.rules.ts';
 import { sittingCrumbs } from '../sittings/request.page.ts';
+import { actesWords } from './actes.messages.ts';
+import { downloadActesArchive } from './actes-archive.page.ts';
+import { completeActsForm } from './complete-acts.page.tsx';
 import { extractBytes } from './extract.page.tsx';
-import { type HeldRecord, readExtractDetails, readHeldRecord } from './extract.queries.ts';
-import type { ExtractDetails } from './extract.rules.ts';
 import { Lacks } from './lacks.component.tsx';
-import { extractWords } from './messages.ts';
+import { deadlineWords, extractWords } from './messages.ts';
 import { extractFilename } from './publicity.rules.ts';
 import { authorFields, publicationRefusals, publishExtract } from './publish.page.tsx';
 import { readPublishedExtract } from './queries.ts';
 import { preparingWords } from './register.messages.ts';
-import { preparedSitting } from './text.page.tsx';
+import { loadExtracts, type Made } from './sitting-acts.page.ts';
+import { SittingTransmission, transmitAllForm } from './sitting-transmission.page.tsx';
 import { extractsPath, textPath } from './text.rules.ts';
-
-interface Made {
-  readonly act: Deliberation;
-  readonly details: ExtractDetails;
-  readonly isPublished: boolean;
-}
-
-interface SittingExtracts {
-  readonly sitting: SittingNow;
-  readonly held: HeldRecord;
-  readonly rows: readonly { readonly item: ItemNow; readonly made: Made | null }[];
-  readonly all: readonly Made[];
-  readonly unpublished: readonly Made[];
-}
-
-async function loadExtracts(visit: Visit): Promise<SittingExtracts> {
-  const { ctx } = visit;
-  const sitting = await preparedSitting(visit);
-  if (sitting.state === 'drafted') throw new Stop('NOT_FOUND');
-  const held = found(await readHeldRecord(ctx, sitting.slug));
-  const rows = [];
-  for (const item of sitting.items) {
-    const slug = deliberationSlugOf(item);
-    const act = slug === null ? null : await readDeliberation(ctx, slug);
-    const details = act && (await readExtractDetails(ctx, act, held));
-    rows.push({
-      item,
-      made: act && details && { act, details, isPublished: await isPublished(ctx.db, act.id) },
-    });
-  }
-  const all = rows.flatMap((row) => row.made ?? []);
-  return { sitting, held, rows, all, unpublished: all.filter((one) => !one.isPublished) };
-}
 
 const publishAllForm = declareForm({
   load: loadExtracts,
@@ -81,7 +45,11 @@ const publishAllForm = declareForm({
   back: (_visit, { sitting }) => extractsPath(sitting.slug),
 });
 
-export const postAllPublications: Screen = publishAllForm.postOn(showSittingExtracts);
+export const postSittingExtracts: Screen = byField('act', {
+  complete: completeActsForm.postOn(showSittingExtracts),
+  transmit: transmitAllForm.postOn(showSittingExtracts),
+  '': publishAllForm.postOn(showSittingExtracts),
+});
 
 /** GET /conseil/seances/:slug/extraits */
 export async function showSittingExtracts(visit: Visit): Promise<Response> {
@@ -113,7 +81,23 @@ export async function showSittingExtracts(visit: Visit): Promise<Response> {
             { head: w.state, cell: ({ made }) => <Status visit={visit} made={made} /> },
           ]}
         />
-        {publishes && unpublished.length > 0 && <publishAllForm.Form visit={visit} thing={extracts} />}
+        {publishes && all.length > 0 && (
+          <section class="panel" aria-labelledby="completer">
+            <h2 class="panel-title" id="completer">
+              {actesWords.complete[lang]}
+            </h2>
+            <completeActsForm.Form visit={visit} thing={extracts} />
+          </section>
+        )}
+        {publishes && unpublished.length > 0 && (
+          <section class="panel" aria-labelledby="publication">
+            <h2 class="panel-title" id="publication">
+              {deadlineWords.publishTitle[lang]}
+            </h2>
+            <publishAllForm.Form visit={visit} thing={extracts} />
+          </section>
+        )}
+        {publishes && extracts.outgoing.length > 0 && <SittingTransmission visit={visit} acts={extracts} />}
       </>
     ),
   });
@@ -134,6 +118,7 @@ function Status({ visit, made }: { readonly visit: Visit; readonly made: Made | 
 
 /** GET …/extraits.zip: the published file of each deliberation, or its extract as it stands, and its last corrected extract. */
 export const downloadSittingExtracts: Screen = async (visit) => {
+  if (visit.url.searchParams.get('format') === 'actes') return downloadActesArchive(visit);
   const { sitting, all, held } = await loadExtracts(visit);
   async function* entries(): AsyncGenerator<ZipEntry> {
     for (const { act } of all)

@@ -1,9 +1,11 @@
-import { runAction } from '#journal/action.ts';
+import { keyWithContent, runAction, runForEach } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import type { Form } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { recordPermissions } from '../core/permissions.ts';
@@ -12,14 +14,17 @@ import { momentsOf } from '../minutes/build.rules.ts';
 import { type RecordRefused, recordConstraints } from '../minutes/checks.rules.ts';
 import { inRecord, type RecordActed } from '../minutes/draft.actions.ts';
 import { readMinutesLife } from '../minutes/queries.ts';
+import type { Deliberation } from '../model/deliberation.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import { sittingEvent } from '../sittings/transaction.actions.ts';
-import { isReceiptId } from './publicity.rules.ts';
+import { actField } from './actes.rules.ts';
+import { type ActPublicity, isReceiptId } from './publicity.rules.ts';
 import { readSendings } from './queries.ts';
 
 export interface Transmission {
   readonly slug: string;
-  readonly sentOn: string;
+  /** Null cancels a transmission that was recorded by mistake. */
+  readonly sentOn: string | null;
   /** Empty, both: the reception is not known yet. */
   readonly receivedOn: string;
   readonly receipt: string;
@@ -64,7 +69,7 @@ export async function recordTransmission(
       return ok(null);
     },
     events: {
-      event: received === null ? 'deliberation.transmitted' : 'deliberation.received_by_prefecture',
+      event: eventOf(given),
       subject: `council/deliberation/${act.id}`,
       data: { sentOn: given.sentOn, receivedOn: received?.on ?? null, receipt: received?.receipt ?? null },
     },
@@ -72,8 +77,81 @@ export async function recordTransmission(
   });
 }
 
+function eventOf({ sentOn, receivedOn }: Transmission): string {
+  if (sentOn === null) return 'deliberation.transmission_cancelled';
+  return receivedOn === '' ? 'deliberation.transmitted' : 'deliberation.received_by_prefecture';
+}
+
+interface ActToRecord {
+  readonly act: Deliberation;
+  readonly publicity: ActPublicity;
+  /** What is recorded with a reception when the form gives no identifier. */
+  readonly receipt: string;
+}
+
+type BatchRefusal =
+  | RecordRefused
+  | { readonly field: string; readonly code: RecordRefused['code'] | 'NO_ACT_TICKED' | 'SENDING_REQUIRED' };
+
+/** The same for the ticked deliberations of a sitting, all or none. A date left blank stays as it was recorded. */
+export async function recordTransmissions(
+  ctx: Ctx,
+  viewer: Viewer,
+  acts: readonly ActToRecord[],
+  sent: Sent,
+): Promise<Result<number, BatchRefusal>> {
+  const { form } = sent;
+  const ticked = new Set(form.all('acts'));
+  const seen = form.text('version').split('.', acts.length);
+  const once = keyWithContent(sent);
+  const rows = acts.flatMap((one, index) => {
+    if (!ticked.has(one.act.slug)) return [];
+    const { publicity } = one;
+    const rank = /^\d{1,4}$/.test(seen[index] ?? '') ? Number(seen[index]) : publicity.transmissions;
+    const given = {
+      ...entryOf(one, form),
+      slug: one.act.slug,
+      rank: Math.min(rank, publicity.transmissions),
+    };
+    return [{ ...one, given: { ...given, once: `${once}/${index}` } }];
+  });
+  if (rows.length === 0) return refuse({ field: 'acts', code: 'NO_ACT_TICKED' });
+  if (rows.some(({ given }) => given.sentOn === ''))
+    return refuse({ field: 'sentOn', code: 'SENDING_REQUIRED' });
+  const changed = rows.filter(
+    ({ given, publicity }) =>
+      given.sentOn !== publicity.sentOn ||
+      given.receivedOn !== (publicity.receivedOn ?? '') ||
+      given.receipt !== (publicity.receipt ?? ''),
+  );
+  const done = await runForEach(ctx, changed, (joined, { given }) =>
+    recordTransmission(joined, viewer, given),
+  );
+  if (done.ok) return done;
+  const refusals = done.refusals.map(
+    ({ row, refusal }): BatchRefusal =>
+      refusal.field === 'receipt' ? { ...refusal, field: actField('receipt', row.act) } : refusal,
+  );
+  // A wrong date is reported once, not for each deliberation.
+  return refuse(...new Map(refusals.map((one) => [`${one.field} ${one.code}`, one])).values());
+}
+
+function entryOf(
+  { act, publicity, receipt }: ActToRecord,
+  form: Form,
+): Pick<Transmission, 'sentOn' | 'receivedOn' | 'receipt'> {
+  const unreceived = { receivedOn: '', receipt: '' };
+  if (form.text('cancel') === 'sending') return { sentOn: null, ...unreceived };
+  if (form.text('cancel') === 'receipt') return { sentOn: publicity.sentOn, ...unreceived };
+  const sentOn = form.text('sentOn') || (publicity.sentOn ?? '');
+  const receivedOn = form.text('receivedOn') || (publicity.receivedOn ?? '');
+  if (receivedOn === '') return { sentOn, ...unreceived };
+  return { sentOn, receivedOn, receipt: form.text(actField('receipt', act)) || receipt };
+}
+
 function* refusalsOf(given: Transmission, decidedOn: string | null, today: string): Generator<RecordRefused> {
   const { sentOn, receivedOn, receipt } = given;
+  if (sentOn === null) return;
   if (!isPlainDate(sentOn)) yield { field: 'sentOn', code: 'DATE_INVALID' };
   else if (sentOn > today) yield { field: 'sentOn', code: 'DATE_TO_COME' };
   else if (decidedOn !== null && sentOn < decidedOn) yield { field: 'sentOn', code: 'SENT_BEFORE_DECISION' };

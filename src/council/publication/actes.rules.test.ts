@@ -3,15 +3,20 @@ import { test } from 'node:test';
 import { someAct } from '../../../test/harness/act-record.ts';
 import { hasSchemaOrSkip, schemaAssertion } from '../../../test/harness/schemas.ts';
 import { xsdFaults } from '../../../test/harness/xml-validator.ts';
-import { actesXml } from './actes.rules.ts';
-import type { ActRecord } from './record.rules.ts';
+import {
+  type ActesAct,
+  actesXml,
+  departmentOfAddress,
+  isUsualAnnex,
+  typedDepartment,
+} from './actes.rules.ts';
 
 const schema = 'actes/actesv1_1-slow.xsd';
 const assertValid = schemaAssertion(schema, '@CTES validation of the message', xsdFaults);
 const platform = { department: '038', classificationDate: '2026-09-01' };
 
-function message(change: Partial<ActRecord> = {}) {
-  const made = actesXml(someAct(change), platform);
+function message(change: Partial<ActesAct> = {}) {
+  const made = actesXml({ ...someAct(), ...change }, platform);
   assert.ok(made.ok, JSON.stringify(made));
   return { ...made.value, text: Buffer.from(made.value.bytes).toString('latin1') };
 }
@@ -29,6 +34,43 @@ test('the message is valid by the XML schema of @CTES, in ISO-8859-1, and nothin
   assert.equal(name, '038-999901242-20270225-2027_00012-DE-1-1_0.xml');
   assert.equal(documentName, '99_DE-038-999901242-20270225-2027_00012-DE-1-1_1.pdf');
   assert.ok(text.includes(`<actes:NomFichier>${documentName}</actes:NomFichier>`));
+});
+
+test('annexes are declared under names of the standard, whatever they were called', () => {
+  const annexes = [
+    { filename: 'Convention n°1 – œuvre & <suite>.PDF', mediaType: 'application/pdf' },
+    { filename: 'plan.v2.jpeg', mediaType: 'image/jpeg' },
+    { filename: 'tarifs.csv', mediaType: 'text/csv; charset=utf-8' },
+  ];
+  const { bytes, text, id, annexNames } = message({ annexes });
+  assertValid(bytes);
+  assert.deepEqual(
+    annexNames,
+    ['2.pdf', '3.jpg', '4.csv'].map((end) => `99_DE-${id}-1-1_${end}`),
+  );
+  assert.match(text, /actes:Nombre="3"/);
+  for (const name of annexNames) assert.ok(text.includes(`<actes:NomFichier>${name}<`));
+  assert.deepEqual(annexes.map(isUsualAnnex), [true, true, false]);
+});
+
+test('the département is read as clerks write it, and from an address only when it is certain', () => {
+  assert.deepEqual(['38', ' 2a', '1', '974', '038', '', '380', 'Isère'].map(typedDepartment), [
+    '038',
+    '02A',
+    '001',
+    '974',
+    '038',
+    null,
+    null,
+    null,
+  ]);
+  const addresses = [
+    '3 rue Haute, CS 50053\n38031 Grenoble Cedex',
+    '97400 Saint-Denis',
+    '20000 Ajaccio',
+    'BP 12345 Lannion',
+  ];
+  assert.deepEqual(addresses.map(departmentOfAddress), ['038', '974', '', '']);
 });
 
 test('H15: an object of 640 characters is cut within 500 and the message stays valid', () => {

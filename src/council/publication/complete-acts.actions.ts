@@ -1,0 +1,152 @@
+import { keyWithContent, runAction, runForEach } from '#journal/action.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { may, type Viewer } from '#kit/context/viewer.ts';
+import { isPlainDate } from '#kit/dates/calendar.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import type { FieldRefusal } from '#kit/forms/form-reader.ts';
+import { type Form, formOf } from '#kit/http/form.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
+import { Stop } from '#kit/http/stop.ts';
+import { recordPermissions } from '../core/permissions.ts';
+import { type NumberingRefusal, numberDeliberation } from '../deliberations/complete.actions.ts';
+import { objectMax } from '../deliberations/identifiers.rules.ts';
+import type { Deliberation } from '../model/deliberation.rules.ts';
+import type { RecordTables } from '../model/deliberation.tables.ts';
+import type { ActesContent } from './actes.queries.ts';
+import { actField, type Transmission, typedDepartment } from './actes.rules.ts';
+import type { ExtractDetails } from './extract.rules.ts';
+import { saveText } from './text.actions.ts';
+import { textParts } from './text.rules.ts';
+
+interface Act {
+  readonly act: Deliberation;
+  readonly details: ExtractDetails;
+}
+
+interface SittingActs {
+  readonly sitting: { readonly assembly: { readonly id: string; readonly organisationId: string } };
+  readonly all: readonly Act[];
+  readonly outgoing: readonly (Act & { readonly content: ActesContent })[];
+  readonly settings: Transmission;
+}
+
+type Refusal = Objection<
+  NumberingRefusal['code'] | FieldRefusal | 'TEXT_PUBLISHED' | 'DEPARTMENT_UNKNOWN' | 'OBJECT_TOO_LONG'
+>;
+type Saved = Result<unknown, Refusal>;
+type Change = (ctx: Ctx, once: string) => Promise<Saved>;
+
+const allowed = those(recordPermissions, 'act.transmit');
+
+/**
+ * Saves the texts, matters and @CTES details of a sitting's deliberations, all or none. A field that was not sent, or that
+ * did not change, writes nothing.
+ */
+export async function completeActs(ctx: Ctx, viewer: Viewer, acts: SittingActs, sent: Sent): Promise<Saved> {
+  if (!may(viewer, recordPermissions, 'act.transmit', acts.sitting.assembly.organisationId))
+    throw new Stop('NOT_FOUND');
+  const { form } = sent;
+  const changes = [
+    settingsChange(acts, form),
+    ...acts.all.flatMap((one) => [matterChange(viewer, one, form), textChange(one, form)]),
+    ...acts.outgoing.map((one) => messageChange(one, form)),
+  ].filter((change) => change !== null);
+  const once = keyWithContent(sent);
+  const done = await runForEach(ctx, [...changes.entries()], (joined, [index, change]) =>
+    change(joined, `${once.slice(-100)}/${index}`),
+  );
+  return done.ok ? done : refuse(...done.refusals.map(({ refusal }) => refusal));
+}
+
+function settingsChange({ sitting, settings }: SittingActs, form: Form): Change | null {
+  const typed = 'department' in form.values ? form.text('department') : settings.department;
+  const day = 'classification' in form.values ? form.text('classification') : settings.classificationDate;
+  const department = typedDepartment(typed);
+  if (typed === settings.department && day === settings.classificationDate) return null;
+  return async (ctx, once) => {
+    const refusals: Refusal[] = [];
+    if (typed !== '' && department === null)
+      refusals.push({ field: 'department', code: 'DEPARTMENT_UNKNOWN' });
+    if (day !== '' && !isPlainDate(day)) refusals.push({ field: 'classification', code: 'DAY_INVALID' });
+    if (refusals.length > 0) return refuse(...refusals);
+    const values = { department, classification_date: day || null };
+    return runAction<null>(ctx, {
+      allowed,
+      once,
+      work: async (tx) => {
+        await tx
+          .withTables<RecordTables>()
+          .insertInto('council.actes_setting')
+          .values({ assembly_id: sitting.assembly.id, ...values })
+          .onConflict((conflict) => conflict.column('assembly_id').doUpdateSet(values))
+          .execute();
+        return ok(null);
+      },
+      events: { event: 'actes_settings.saved', subject: `council/assembly/${sitting.assembly.id}` },
+    });
+  };
+}
+
+function matterChange(viewer: Viewer, { act }: Act, form: Form): Change | null {
+  const field = actField('matter', act);
+  const matterCode = form.text(field);
+  if (matterCode === '' || matterCode === act.matter?.code) return null;
+  const { slug, matterRank } = act;
+  return async (ctx, once) => {
+    const given = { slug, number: '', matterCode, matterRank, source: null, keepPublished: true, once };
+    const done = await numberDeliberation(ctx, viewer, given);
+    return done.ok ? done : refuse(...done.refusals.map(({ code }) => ({ field, code })));
+  };
+}
+
+function textChange({ act, details }: Act, form: Form): Change | null {
+  const parts = textParts.map((part) => {
+    const [field, saved] = [actField(part, act), details.text?.[part] ?? ''];
+    const typed = field in form.values ? form.text(field) : saved;
+    return { part, typed, isChanged: typed.trim() !== saved.trim() };
+  });
+  if (!parts.some((one) => one.isChanged)) return null;
+  const text = formOf(new URLSearchParams(parts.map(({ part, typed }) => [part, typed])));
+  return async (ctx, once) => {
+    const item = { assemblyId: act.assembly.id, itemId: details.itemId };
+    const done = await saveText(ctx, item, { form: text, files: [], once });
+    if (done.ok) return done;
+    return refuse(...done.refusals.map((one) => ({ ...one, field: one.field && actField(one.field, act) })));
+  };
+}
+
+function messageChange({ act, content }: SittingActs['outgoing'][number], form: Form): Change | null {
+  const field = actField('object', act);
+  // Unticked boxes send nothing: the subject tells that this part of the form was sent.
+  if (!(field in form.values)) return null;
+  const object = oneLine(form.text(field)) || oneLine(act.object);
+  const ticked = new Set(form.all(actField('annexes', act)));
+  const annexes = content.attachments.map((piece) => piece.id).filter((id) => ticked.has(id));
+  const hasSameAnnexes = annexes.join() === content.annexes.map((piece) => piece.id).join();
+  if (hasSameAnnexes && object === oneLine(content.typedObject)) return null;
+  const isOwnObject = object === oneLine(act.object);
+  const values = { object: isOwnObject ? null : object, annexes: JSON.stringify(annexes) };
+  return async (ctx, once) => {
+    if (!isOwnObject && object.length > objectMax) return refuse({ field, code: 'OBJECT_TOO_LONG' });
+    return runAction<null>(ctx, {
+      allowed,
+      once,
+      work: async (tx) => {
+        await tx
+          .withTables<RecordTables>()
+          .insertInto('council.actes_message')
+          .values({ deliberation_id: act.id, ...values })
+          .onConflict((conflict) => conflict.column('deliberation_id').doUpdateSet(values))
+          .execute();
+        return ok(null);
+      },
+      events: { event: 'actes_message.saved', subject: `council/assembly/${act.assembly.id}` },
+    });
+  };
+}
+
+function oneLine(text: string): string {
+  return text.replace(/[ \p{Cc}]+/gu, ' ').trim();
+}
