@@ -6,7 +6,6 @@ import type { ReadDb } from '#kit/db/database.ts';
 import { idArray } from '#kit/db/parameters.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { type Those, thoseActors } from '../core/cache.queries.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { RegisterTables } from '../model/tables.ts';
 import type { KnownActor } from './name-index.rules.ts';
@@ -29,28 +28,6 @@ export async function listedActor(
 
 export interface NamedActor extends ActorName {
   readonly id: string;
-}
-
-/** The slug in a text that holds the link to a profile. */
-export function slugInLink(text: string): string | undefined {
-  return /\/acteurs\/([a-z0-9-]+)/.exec(text)?.[1];
-}
-
-/**
- * The actors that somebody means by a word: the one whose slug or link it is; else those who bear this name or other name, accents and
- * case aside. Withdrawn ones are not listed, so nobody means them.
- */
-export async function namedActors(ctx: Reader, text: string): Promise<readonly NamedActor[]> {
-  const plain = plainText(text).trim();
-  const slug = slugInLink(text) ?? text;
-  const { rows } = await sql<NamedActor & { readonly rank: number }>`
-    select a.id, a.slug, a.name, case when a.slug = ${slug} then 0 else 1 end as rank from register.actor as a
-    where a.state = 'listed' and ${owned(ctx, 'a')} and (a.slug = ${slug} or a.sort_name = ${plain}
-      or (strpos(a.search_names, ${plain}) > 0
-        and exists (select from unnest(a.other_names) as other (name) where register.plain(other.name) = ${plain})))
-    order by rank, a.sort_name collate "C", a.slug limit 20`.execute(ctx.db);
-  const best = rows[0]?.rank;
-  return rows.filter((one) => one.rank === best).map(({ id, slug, name }) => ({ id, slug, name }));
 }
 
 /** For a refusal: the link to type for each of these profiles, and what tells it from the others. */
@@ -189,6 +166,7 @@ interface Row {
   readonly commune_code: string | null;
   readonly names: readonly string[];
   readonly sirens: readonly string[];
+  readonly websites: readonly string[];
   readonly aliases: readonly string[];
 }
 
@@ -204,13 +182,15 @@ export async function knownActors(ctx: Reader, those: Those = thoseActors()): Pr
   const { rows } = await sql<Row>`
     select a.id, a.slug, case when a.archive_reason is not null then 'archived' when gone.actor_id is null then a.state else 'left' end as state, a.name, a.commune_code,
       coalesce(v.names, '{}') as names, case when a.siren is null then '{}' else coalesce(v.sirens, '{}') end as sirens,
+      case when a.website is null then '{}' else coalesce(v.websites, '{}') end as websites,
       array(select m.slug from register.actor as m where m.survivor_id = a.id order by m.slug collate "C") as aliases
     from register.actor as a
     left join (
       select actor_id,
-        array_agg(distinct content #>> '{}') filter (where field <> 'siren') as names,
+        array_agg(distinct content #>> '{}') filter (where field in ('name', 'other_names')) as names,
+        array_agg(distinct content #>> '{}') filter (where field = 'website') as websites,
         array_agg(distinct content #>> '{}') filter (where field = 'siren') as sirens
-      from register.standing_value where field in ('name', 'other_names', 'siren') and jsonb_typeof(content) = 'string'
+      from register.standing_value where field in ('name', 'other_names', 'siren', 'website') and jsonb_typeof(content) = 'string'
         and ${those('actor_id')} group by actor_id
     ) as v on v.actor_id = a.id
     left join (select distinct actor_id from register.actor_left) as gone on gone.actor_id = a.id
@@ -224,6 +204,7 @@ export async function knownActors(ctx: Reader, those: Those = thoseActors()): Pr
     name: row.name,
     names: [row.name, ...row.names],
     sirens: row.sirens,
+    websites: row.websites,
     aliases: row.aliases,
     communeCode: row.commune_code,
   }));

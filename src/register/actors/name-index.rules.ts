@@ -1,6 +1,8 @@
+import { parseSiren, parseSiret } from '#kit/base/siren.ts';
 import { nameForm } from '#sirene/public.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
+import { emailWebsiteKey, websiteKey } from './domains.rules.ts';
 
 /** What an actor of the register is recognised by. */
 export interface KnownActor {
@@ -12,12 +14,41 @@ export interface KnownActor {
   /** Every name that stands, the shown one included. */
   readonly names: readonly string[];
   readonly sirens: readonly string[];
+  readonly websites?: readonly string[];
   /** The addresses of profiles merged into it: a list that still carries one is about this actor. */
   readonly aliases: readonly string[];
   readonly communeCode: string | null;
 }
 
-export interface Sought {
+/** What a row or a form says about an organisation. Anything may be blank. */
+export interface ActorClues {
+  /** A name or a former one. It may also be a profile's link or identifier, a SIREN, a website or an e-mail address. */
+  readonly name?: string | null | undefined;
+  /** Or a SIRET. */
+  readonly siren?: string | null | undefined;
+  readonly website?: string | null | undefined;
+  readonly email?: string | null | undefined;
+  readonly communeCode?: string | null | undefined;
+}
+
+export interface FoundActor {
+  /** Null when there is none, or when somebody must choose among the candidates. */
+  readonly actor: KnownActor | null;
+  /** The listed actors that it may be. Without `actor`, ask: even a single one is then in doubt. */
+  readonly candidates: readonly KnownActor[];
+}
+
+/** The ids of the organisations that have a contact with this e-mail address, in lower case. */
+export type ContactOwners = ReadonlyMap<string, readonly string[]>;
+
+const noContacts: ContactOwners = new Map();
+
+/** The slug in a text that holds the link to a profile. */
+export function slugInLink(text: string): string | undefined {
+  return /\/acteurs\/([a-z0-9-]+)/.exec(text)?.[1];
+}
+
+export interface Sought extends Pick<ActorClues, 'website' | 'email'> {
   readonly slug: string;
   readonly name: string;
   readonly siren: string | null;
@@ -27,7 +58,11 @@ export interface Sought {
 export type Recognised =
   | { readonly as: 'known'; readonly actor: KnownActor; readonly remarks: readonly RowRemark[] }
   | { readonly as: 'new'; readonly remarks: readonly RowRemark[] }
-  | { readonly as: 'refused'; readonly remarks: readonly RowRemark[] };
+  | {
+      readonly as: 'refused';
+      readonly remarks: readonly RowRemark[];
+      readonly among?: readonly KnownActor[];
+    };
 
 const named = (actors: readonly KnownActor[]) => actors.slice(0, 5).map((one) => one.name);
 
@@ -41,6 +76,7 @@ export class ActorIndex {
   readonly #bySlug = new Map<string, KnownActor>();
   readonly #bySiren = new Map<string, KnownActor[]>();
   readonly #byName = new Map<string, KnownActor[]>();
+  readonly #byWebsite = new Map<string, KnownActor[]>();
 
   constructor(actors: readonly KnownActor[]) {
     for (const actor of actors) this.add(actor);
@@ -51,6 +87,7 @@ export class ActorIndex {
     for (const slug of [actor.slug, ...actor.aliases]) this.#bySlug.set(slug, actor);
     for (const siren of actor.sirens) push(this.#bySiren, siren, actor);
     for (const key of new Set(actor.names.map(nameKey))) push(this.#byName, key, actor);
+    for (const key of websiteKeys(actor)) push(this.#byWebsite, key, actor);
   }
 
   /** Puts `fresh` in the place of the actors with these ids. Not for use after `learn`. */
@@ -60,6 +97,7 @@ export class ActorIndex {
       for (const slug of [actor.slug, ...actor.aliases]) this.#bySlug.delete(slug);
       for (const siren of actor.sirens) pull(this.#bySiren, siren, actor);
       for (const name of actor.names) pull(this.#byName, nameKey(name), actor);
+      for (const key of websiteKeys(actor)) pull(this.#byWebsite, key, actor);
     }
     for (const actor of fresh) this.add(actor);
   }
@@ -74,20 +112,67 @@ export class ActorIndex {
     return new Set(this.#bySlug.keys());
   }
 
-  /** Who a link names: by the address of a profile, else by name; who is listed comes before who was withdrawn. */
+  /** Who a link names, with those who were withdrawn when nobody listed answers. */
   named(text: string): readonly KnownActor[] {
-    const bySlug = this.#bySlug.get(text);
-    return bySlug === undefined ? listedFirst(this.#byName.get(nameKey(text)) ?? []) : [bySlug];
+    const bySlug = this.#bySlug.get(slugInLink(text) ?? text);
+    if (bySlug !== undefined) return [bySlug];
+    const { candidates } = this.find({ name: text });
+    return candidates.length > 0 ? candidates : (this.#byName.get(nameKey(text)) ?? []);
   }
 
-  /** `namesOfSiren`: how many names this list gives to the SIREN. */
-  recognise(sought: Sought, namesOfSiren: number): Recognised {
+  /**
+   * The listed organisation that these clues mean: by its profile's link, its SIREN, its name or a former one, its website, a
+   * contact's address, or that address's domain. A weaker clue only chooses among namesakes, or serves when no name is known.
+   */
+  find(clues: ActorClues, contacts: ContactOwners = noContacts): FoundActor {
+    const sought = soughtOf(clues);
+    const among = (actors: readonly KnownActor[], isSure = true): FoundActor => {
+      const candidates = actors.filter(isListed).sort((a, b) => (a.slug < b.slug ? -1 : 1));
+      return { actor: isSure && candidates.length === 1 ? (candidates[0] ?? null) : null, candidates };
+    };
+    const met = this.recognise(sought, 1, contacts);
+    if (met.as === 'refused') return among(met.among ?? [], false);
+    if (met.as === 'known' && (isListed(met.actor) || sought.slug !== '')) return among([met.actor]);
+    const bearers = this.#bySiren.get(sought.siren ?? '') ?? [];
+    const doubtful = [...bearers, ...(this.#byName.get(nameKey(sought.name)) ?? [])].filter(isListed);
+    if (doubtful.length > 0) return among([...new Set(doubtful)], false);
+    const bySlug = this.#bySlug.get(sought.name);
+    if (bySlug) return among([bySlug]);
+    const { actors, by } = this.atAddress(sought, contacts);
+    // A person may work for another organisation than the one that gave them their address.
+    const isSure = by === 'website' || actors.every((one) => mayBeNameOf(sought.name, one));
+    return among(actors, isSure && actors.every((one) => fits(one, { ...sought, communeCode: null })));
+  }
+
+  /** The listed actors with this website, else with this contact, else whose website is this address's domain. */
+  atAddress(
+    { website, email }: Pick<ActorClues, 'website' | 'email'>,
+    contacts: ContactOwners,
+  ): { readonly by: 'website' | 'email'; readonly actors: readonly KnownActor[] } {
+    const at = (key: string | null): KnownActor[] => (this.#byWebsite.get(key ?? '') ?? []).filter(isListed);
+    const sites = website ? at(websiteKey(website)) : [];
+    if (sites.length > 0 || !email) return { by: 'website', actors: sites };
+    const ids = contacts.get(email.trim().toLowerCase()) ?? [];
+    const owners = ids.flatMap((id) => this.#byId.get(id) ?? []).filter(isListed);
+    return { by: 'email', actors: owners.length > 0 ? owners : at(emailWebsiteKey(email)) };
+  }
+
+  /** For a list that may create the actor. `namesOfSiren`: how many names this list gives to the SIREN. */
+  recognise(sought: Sought, namesOfSiren: number, contacts: ContactOwners = noContacts): Recognised {
     if (sought.slug !== '') {
       const actor = this.#bySlug.get(sought.slug);
       if (actor !== undefined) return known(actor);
       return { as: 'refused', remarks: [{ code: 'SLUG_UNKNOWN', field: 'slug', text: sought.slug }] };
     }
-    return (sought.siren === null ? null : this.#bySirenOf(sought, namesOfSiren)) ?? this.#byNameOf(sought);
+    const met =
+      (sought.siren === null ? null : this.#bySirenOf(sought, namesOfSiren)) ?? this.#byNameOf(sought);
+    if (met.as !== 'refused') return met;
+    const [only, other] = this.atAddress(sought, contacts).actors.filter((one) => met.among?.includes(one));
+    if (only && !other) return known(only);
+    // « Alpha SAS » is not « Alpha SARL », nor the company that was once called so.
+    const namesakes = listedFirst(this.#byName.get(nameKey(sought.name)) ?? []);
+    const [spelt, twin] = namesakes.filter((one) => plainText(one.name) === plainText(sought.name));
+    return spelt && !twin && met.among?.includes(spelt) ? known(spelt) : met;
   }
 
   #bySirenOf(sought: Sought, namesOfSiren: number): Recognised | null {
@@ -125,6 +210,40 @@ export function nameKey(name: string): string {
   return nameForm(name)?.whole ?? plainText(name);
 }
 
+function isListed({ state }: KnownActor): boolean {
+  return state === 'listed';
+}
+
+function websiteKeys({ websites = [] }: KnownActor): string[] {
+  return websites.flatMap((website) => websiteKey(website) ?? []);
+}
+
+function sirenIn(text: string): string | null {
+  return /^[\d\s.]{9,}$/.test(text) ? (parseSiren(text) ?? parseSiret(text)?.slice(0, 9) ?? null) : null;
+}
+
+/** A name that is really a link, a SIREN or an address counts as such. « Algolab.io » may be both a name and a website. */
+function soughtOf({ name, siren, website, email, communeCode }: ActorClues): Sought {
+  const text = name?.trim() ?? '';
+  const isAddress = /^\S+@\S+\.\S+$/.test(text);
+  return {
+    slug: slugInLink(text) ?? '',
+    name: isAddress ? '' : text,
+    siren: parseSiren(siren ?? '') ?? parseSiret(siren ?? '')?.slice(0, 9) ?? sirenIn(text),
+    website: website || (isAddress ? null : text),
+    email: isAddress ? text : email,
+    communeCode: communeCode ?? null,
+  };
+}
+
+/** True for no name, and for one that begins or ends another: « Orvanne » for « Atelier Orvanne ». */
+function mayBeNameOf(name: string, { names }: KnownActor): boolean {
+  const isPart = (part: string, whole: string): boolean =>
+    part.length >= 4 && (whole.startsWith(part) || whole.endsWith(part));
+  const key = nameKey(name);
+  return name === '' || names.map(nameKey).some((own) => isPart(key, own) || isPart(own, key));
+}
+
 function fits(actor: KnownActor, { siren, communeCode }: Sought): boolean {
   if (siren !== null && actor.sirens.length > 0 && !actor.sirens.includes(siren)) return false;
   return communeCode === null || actor.communeCode === null || actor.communeCode === communeCode;
@@ -137,7 +256,8 @@ function narrowed(actors: readonly KnownActor[], { communeCode }: Sought): Recog
   if (only !== undefined && here.length === 1) return known(only);
   // Profiles of undone imports are listed nowhere, so nobody could choose among them.
   if (actors.every((one) => one.state === 'withdrawn')) return { as: 'new', remarks: [] };
-  return { as: 'refused', remarks: [{ code: 'ACTOR_AMBIGUOUS', field: 'name', actors: named(actors) }] };
+  const remark: RowRemark = { code: 'ACTOR_AMBIGUOUS', field: 'name', actors: named(actors) };
+  return { as: 'refused', remarks: [remark], among: actors };
 }
 
 function known(actor: KnownActor, remarks: readonly RowRemark[] = []): Recognised {

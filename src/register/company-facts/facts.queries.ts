@@ -2,7 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { namedActors } from '../actors/lookup.queries.ts';
+import { namedActors } from '../actors/finder.queries.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { cachedForActors, cachedRows, idsOfSlugs, type Those, thoseActors } from '../core/cache.queries.ts';
 import { byName } from '../core/listed.queries.ts';

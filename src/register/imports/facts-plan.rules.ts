@@ -2,7 +2,7 @@ import { splitCurrency } from '#kit/base/currency.ts';
 import { decimalMarkOf } from '#kit/base/decimal.ts';
 import { parseSiren, parseSiret } from '#kit/base/siren.ts';
 import { dateOrderOf } from '#kit/dates/parse-date.ts';
-import type { ActorIndex, KnownActor } from '../actors/name-index.rules.ts';
+import type { ActorIndex, ContactOwners, FoundActor, KnownActor } from '../actors/name-index.rules.ts';
 import {
   type Conventions,
   type FactFaultCode,
@@ -74,21 +74,29 @@ export interface FactsDraft {
 
 type Cell = (name: string) => string;
 
-function findCompany(index: ActorIndex, cell: Cell): KnownActor | RowFaultCode {
+export interface FactsRegister {
+  readonly index: ActorIndex;
+  readonly contacts?: ContactOwners;
+  readonly companies: readonly Company[];
+}
+
+function candidatesOf({ index, contacts }: FactsRegister, cell: Cell): FoundActor {
   const [slug, name] = [cell('slug'), cell('company')];
+  // Another program's identifier may stand in that column.
+  const isSlug = slug !== '' && (name === '' || index.named(slug)[0]?.slug === slug);
+  const clues = { siren: cell('siren'), website: cell('website'), email: cell('email') };
+  return index.find(isSlug ? { name: `/acteurs/${slug}` } : { name, ...clues }, contacts);
+}
+
+function findCompany(register: FactsRegister, cell: Cell): KnownActor | RowFaultCode {
   const siren = parseSiren(cell('siren')) ?? parseSiret(cell('siren'))?.slice(0, 9) ?? null;
-  if (slug === '' && name === '' && siren === null) return 'COMPANY_MISSING';
-  const sought = {
-    slug: index.named(slug)[0]?.slug === slug || name === '' ? slug : '',
-    name,
-    siren,
-    communeCode: null,
-  };
-  const found = index.recognise(sought, 1);
-  if (found.as === 'known') return found.actor.state === 'listed' ? found.actor : 'COMPANY_UNKNOWN';
-  const codes = found.remarks.map((one) => one.code);
-  if (codes.includes('ACTOR_AMBIGUOUS') || codes.includes('SIREN_SHARED')) return 'COMPANY_AMBIGUOUS';
-  return codes.includes('HOMONYM') ? 'SIREN_DIFFERS' : 'COMPANY_UNKNOWN';
+  if (siren === null && ['slug', 'company', 'website', 'email'].every((name) => cell(name) === ''))
+    return 'COMPANY_MISSING';
+  const { actor, candidates } = candidatesOf(register, cell);
+  if (actor !== null || candidates.length === 0) return actor ?? 'COMPANY_UNKNOWN';
+  return siren === null || candidates.some((one) => one.sirens.length === 0 || one.sirens.includes(siren))
+    ? 'COMPANY_AMBIGUOUS'
+    : 'SIREN_DIFFERS';
 }
 
 /** The type of the fact that a row describes in its general columns; `none` when only columns such as « CA 2024 » hold facts. */
@@ -224,9 +232,10 @@ function linked(index: ActorIndex, content: FactContent): FactContent {
 /** What importing the file would do to the register as it is. */
 export function planFacts(
   { table, source: list, confidential }: FactsDraft,
-  { index, companies }: { readonly index: ActorIndex; readonly companies: readonly Company[] },
+  register: FactsRegister,
   today: string,
 ): FactsPlan {
+  const { index, companies } = register;
   const { columns } = table;
   const conventions = conventionsOf(table);
   const places = new Map<string, number>(columns.map((one, at) => [one.name, at]));
@@ -235,7 +244,7 @@ export function planFacts(
   for (const { line, cells, separate } of table.rows) {
     const year = cells.find((text, at) => text !== '' && columns[at]?.name === 'year') ?? '';
     const cell: Cell = (name) => (name === 'year' ? year : (cells[places.get(name) ?? -1] ?? ''));
-    const company = cell('company') || cell('slug') || cell('siren');
+    const company = cell('company') || cell('slug') || cell('siren') || cell('website') || cell('email');
     const fail = (code: RowFaultCode, at = -1): void => {
       faults.push({
         line,
@@ -245,7 +254,7 @@ export function planFacts(
         text: cells[at]?.slice(0, 80) ?? '',
       });
     };
-    const actor = findCompany(index, cell);
+    const actor = findCompany(register, cell);
     const type = typeOfRow(cell, table);
     const source = sourceOfCells(list, cell);
     if (typeof actor === 'string') fail(actor);

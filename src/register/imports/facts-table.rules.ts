@@ -280,7 +280,7 @@ export function factsColumnFaults({ columns }: Choices): FactsChoiceFault[] {
   const origins = columns.flatMap(originsOf);
   const has = (...names: readonly string[]): boolean => origins.some((one) => names.includes(one.name));
   const faults: FactsChoiceFault[] = [];
-  if (!has('company', 'slug', 'siren')) faults.push({ code: 'NO_COMPANY_COLUMN' });
+  if (!has('company', 'slug', 'siren', 'website', 'email')) faults.push({ code: 'NO_COMPANY_COLUMN' });
   if (!has('date', 'year', 'month') && origins.every((one) => one.year === null))
     faults.push({ code: 'NO_DATE_COLUMN' });
   const same = Map.groupBy(

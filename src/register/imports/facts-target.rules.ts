@@ -21,6 +21,16 @@ const columns = {
   ],
   slug: ['Identifiant de la fiche', 'Profile identifier', 'identifiant, slug, actor'],
   siren: ['SIREN', 'SIREN', 'n° siren, numéro siren, siret, n° siret'],
+  website: [
+    'Site de l’entreprise',
+    'Company website',
+    'site, site web, site internet, website, domain, company domain name',
+  ],
+  email: [
+    'Adresse d’un contact',
+    'Contact’s e-mail address',
+    'e-mail, email, mail, courriel, adresse e-mail, email address',
+  ],
   type: [
     'Type de donnée',
     'Type of entry',

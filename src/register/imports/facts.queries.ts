@@ -1,9 +1,7 @@
 import { sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
-import { knownActors, leavingTables } from '../actors/lookup.queries.ts';
-import { ActorIndex } from '../actors/name-index.rules.ts';
+import { actorIndex, contactOwners } from '../actors/finder.queries.ts';
 import { companiesWithConfidentialFacts } from '../company-facts/facts.queries.ts';
-import { cachedByActor, thoseActors } from '../core/cache.queries.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { type FactsDraft, type FactsPlan, planFacts } from './facts-plan.rules.ts';
@@ -29,16 +27,6 @@ export async function listFactImports(ctx: Reader): Promise<FactsImport[]> {
   return rows;
 }
 
-/** Shared by all readers, so never call its `add` or `learn`. */
-export const actorIndex = cachedByActor({
-  reloadOn: leavingTables,
-  load: async (ctx): Promise<ActorIndex> => new ActorIndex(await knownActors(ctx)),
-  update: async (index, changed, ctx) => {
-    index.replace(changed, await knownActors(ctx, thoseActors(changed)));
-    return index;
-  },
-});
-
 export type PlannedImport = FactsImport & FactsDraft & { readonly plan: FactsPlan };
 
 /** An import of the territory, with what its file would add to the register today. */
@@ -51,6 +39,10 @@ export const plannedImport: (ctx: Reader, id: string, today: string) => Promise<
       from register.company_fact_import as i where i.id = ${id}::uuid and ${owned(ctx, 'i')}`.execute(ctx.db);
     const [draft] = rows;
     if (draft === undefined) return null;
-    const register = { index: await actorIndex(ctx), companies: await companiesWithConfidentialFacts(ctx) };
+    const register = {
+      index: await actorIndex(ctx),
+      contacts: await contactOwners(ctx),
+      companies: await companiesWithConfidentialFacts(ctx),
+    };
     return { ...draft, plan: planFacts(draft, register, today) };
   });

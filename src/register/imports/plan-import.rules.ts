@@ -2,7 +2,13 @@ import { isSummaryRow, trailingNoteCount } from '#kit/tables/layout.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { nameForm } from '#sirene/public.ts';
 import { nameAlerts } from '../actors/name-alerts.rules.ts';
-import { ActorIndex, type KnownActor, nameKey, type Recognised } from '../actors/name-index.rules.ts';
+import {
+  ActorIndex,
+  type ContactOwners,
+  type KnownActor,
+  nameKey,
+  type Recognised,
+} from '../actors/name-index.rules.ts';
 import { type Choices, differenceOf, type Standing } from '../actors/values.rules.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
 import { type ActorField, type FieldValue, sourceKey } from '../model/actor-fields.rules.ts';
@@ -115,6 +121,7 @@ export interface ImportTerms {
   readonly accepted: ReadonlySet<number>;
   /** The slug of the listed actor that a line is about, where its cells do not say it. */
   readonly sameAs?: ReadonlyMap<number, string>;
+  readonly contacts?: ContactOwners;
 }
 
 /** A row with who it is about, before what it changes is known. */
@@ -165,6 +172,7 @@ export function matchRows(
     const found = index.recognise(
       { ...row, slug: terms.sameAs?.get(row.line) ?? row.slug },
       namesOfSiren.get(row.siren ?? '') ?? 0,
+      terms.contacts,
     );
     return settle(row, [...remarks, ...found.remarks], found, index, terms);
   });
@@ -221,6 +229,7 @@ function settle(
     name: row.name,
     names,
     sirens,
+    websites: row.website === null ? [] : [row.website],
     aliases: [],
     communeCode: row.communeCode,
   });

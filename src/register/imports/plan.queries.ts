@@ -5,6 +5,7 @@ import type { ReadDb } from '#kit/db/database.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { legalStandings } from '#sirene/public.ts';
+import { contactOwners } from '../actors/finder.queries.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
 import { knownActors, takenSlugs } from '../actors/lookup.queries.ts';
 import type { KnownActor } from '../actors/name-index.rules.ts';
@@ -153,7 +154,7 @@ async function identify(
   const match = (sameAs?: ImportTerms['sameAs']): MatchedRow[] =>
     matchRows(rows, { ...terms, sameAs }, known, (siren) => standings.get(siren) ?? null);
   const first = match();
-  const found = await findRenamed(ctx, one, terms.columns, first, known);
+  const found = await findRenamed(ctx, one, terms, first, known);
   const sure = [...found].filter(([line, { code }]) => code === 'FOUND_AGAIN' || same.has(line));
   const sameAs = new Map(sure.map(([line, { slug = '' }]) => [line, slug]));
   return (sameAs.size > 0 ? match(sameAs) : first).map((met) => {
@@ -180,6 +181,9 @@ export async function planOfImport(
     ...chosen,
     source,
     ...(await termsOf(ctx, chosen.columns, fields)),
+    contacts: chosen.columns.some(({ field }) => field === 'contact_email')
+      ? await contactOwners(ctx)
+      : undefined,
     accepted: new Set([...accepted, ...(exported?.keys() ?? [])]),
   };
   const rest = rows.map((row) => exported?.get(row.line)?.rest ?? row);

@@ -110,6 +110,8 @@ export interface ReadRow {
   readonly slug: string;
   readonly siren: string | null;
   readonly communeCode: string | null;
+  readonly website: string | null;
+  readonly email: string;
   readonly address: string;
   readonly values: readonly GivenValue[];
   readonly links: readonly GivenLink[];
@@ -178,6 +180,8 @@ export function readRow(
     slug: cell('slug'),
     siren: identifier.siren,
     communeCode: place.commune?.code ?? null,
+    website: readWebsite(cell('website')),
+    email: cell('contact_email'),
     address: [cell('address'), cell('postcode')].filter((one) => one !== '').join(' '),
     values,
     links: readLinks(cell, remarks),

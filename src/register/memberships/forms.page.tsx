@@ -11,15 +11,17 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ImportFile, ShortImport } from '#kit/imports/short-import.tsx';
 import { isEmail } from '#people/public.ts';
+import { actorFinder } from '../actors/finder.queries.ts';
+import { describeNamesakes } from '../actors/lookup.queries.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { linkFaultWords } from '../links/messages.ts';
 import { actorSuggestions } from '../search/suggestions.component.ts';
 import { changeMemberships, saveMembership, setPublicYear } from './actions.ts';
-import { membersTarget, organisationName, planImport } from './import.rules.ts';
+import { type FindActor, membersTarget, organisationName, planImport } from './import.rules.ts';
 import { askedYear, thisYear, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
-import { actorFinder, membershipYears, publicYear, readMemberships, sharedNames } from './queries.ts';
+import { membershipYears, publicYear, readMemberships } from './queries.ts';
 import { type Membership, type MembershipValues, membersPath } from './rules.ts';
 
 export const refusals = {
@@ -39,13 +41,13 @@ export async function readMembership(
   const email = read.optional('text', 'email')?.toLowerCase() ?? null;
   const typed = organisation ?? '';
   const isSiren = /^[\d\s]{9,}$/.test(typed);
-  const actor =
+  const { actor, candidates } =
     row?.actorId && row.organisation === organisation
-      ? { id: row.actorId, name: typed }
-      : (await actorFinder(ctx))(typed, isSiren ? typed : '');
+      ? { actor: { id: row.actorId, name: typed }, candidates: [] }
+      : (await actorFinder(ctx))({ name: typed });
   if (isSiren && !actor) read.object('organisation', 'SIREN_UNKNOWN');
   const isNewName = !actor && organisation !== null && organisation !== row?.organisation;
-  const links = isNewName && (await sharedNames(ctx, [typed])).get(typed);
+  const links = isNewName && candidates.length > 0 && (await describeNamesakes(ctx.db, candidates));
   if (links) read.object('organisation', 'ACTOR_AMBIGUOUS', { text: links });
   const isErased = row !== null && (row.organisation ?? row.name) === null;
   if ((organisation ?? name) === null && !isErased) read.object('organisation', 'MEMBER_UNNAMED');
@@ -163,9 +165,13 @@ async function plannerOf(
   { ctx, lang }: Visit,
   file: ImportFile,
 ): Promise<(all: readonly Membership[]) => ReturnType<typeof planImport>> {
-  const findActor = await actorFinder(ctx);
-  const names = file.rows.map(({ cells }) => organisationName(cells));
-  const shared = await sharedNames(ctx, names);
+  const find = await actorFinder(ctx);
+  const findActor: FindActor = (name, siren) => find({ name, siren }).actor;
+  const shared = new Map<string, string>();
+  for (const name of new Set(file.rows.map(({ cells }) => organisationName(cells)))) {
+    const { candidates } = find({ name });
+    if (candidates.length > 1) shared.set(name, await describeNamesakes(ctx.db, candidates));
+  }
   return (all) => planImport(all, file, { findActor, shared, lang, newId: () => newId(ctx.now()) });
 }
 

@@ -10,10 +10,11 @@ import { exported, mailedTo, openMail, rowNames, sendMail } from '../../../test/
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { actorFinder } from '../actors/finder.queries.ts';
 import { linkWords } from '../links/messages.ts';
 import { eraseExpiredMembers } from './actions.ts';
 import { memberWords as w } from './messages.ts';
-import { actorFinder, readMemberships } from './queries.ts';
+import { readMemberships } from './queries.ts';
 
 const list = '/territoire/adherents';
 const helloAsso = `\ufeffRéférence commande;Statut de la commande;Nom adhérent;Prénom adhérent;Nom payeur;Prénom payeur;Email payeur;Raison sociale;Tarif;Montant tarif
@@ -30,7 +31,7 @@ onPeople(
     const lead = await world.enter('mandate/territory-lead');
     await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgolab,PME\n'));
     await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgomer SAS,PME\nDataBreizh,PME\n'));
-    const found = (await actorFinder(world.ctx))('Un homonyme (/acteurs/algolab)');
+    const found = (await actorFinder(world.ctx))({ name: 'Un homonyme (/acteurs/algolab)' }).actor;
     assert.equal(found?.name, 'Algolab');
     const spelt = await previewList(
       lead,

@@ -1,13 +1,8 @@
 import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
-import { identifierDigits } from '#kit/base/siren.ts';
-import { describeNamesakes, slugInLink } from '../actors/lookup.queries.ts';
-import { nameKey } from '../actors/name-index.rules.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
-import type { FindActor } from './import.rules.ts';
 import { type Membership, type MembershipYear, yearTotals } from './rules.ts';
 
 /** Every year's memberships, by name, of the whole territory or of some organisations. */
@@ -104,39 +99,6 @@ export async function withMemberships(
       values: { ...actor.values, membership, member: isRecorded ? (membership[0] ?? null) : null },
     };
   });
-}
-
-/** Reads the directory once, to look names, links and SIRENs up. A name that several organisations share finds none. */
-export async function actorFinder(ctx: Reader): Promise<FindActor> {
-  const { rows } = await sql<{ id: string; slug: string; name: string; key: string; siren: string | null }>`
-    select id, slug, name, sort_name as key, siren from register.actor where state = 'listed' and ${owned(ctx)}`.execute(
-    ctx.db,
-  );
-  const [byName, bySiren] = [Map.groupBy(rows, (row) => row.key), Map.groupBy(rows, (row) => row.siren)];
-  const only = (some: typeof rows | undefined): ReturnType<FindActor> =>
-    some?.length === 1 ? (some[0] ?? null) : null;
-  let byNameKey: typeof byName | undefined;
-  return (name, siren = '') => {
-    const slug = slugInLink(name);
-    if (slug) return only(rows.filter((row) => row.slug === slug));
-    const exact = only(bySiren.get(identifierDigits(siren).slice(0, 9))) ?? only(byName.get(plainText(name)));
-    if (exact || name === '') return exact;
-    byNameKey ??= Map.groupBy(rows, (row) => nameKey(row.name));
-    return only(byNameKey.get(nameKey(name)));
-  };
-}
-
-/** Those of these names that several organisations share, compared as `actorFinder` compares them, each with the links to choose from. */
-export async function sharedNames(ctx: Reader, names: readonly string[]): Promise<Map<string, string>> {
-  const { rows } = await sql<{ id: string; name: string }>`
-    select id, name from register.actor where state = 'listed' and ${owned(ctx)}`.execute(ctx.db);
-  const byKey = Map.groupBy(rows, (row) => nameKey(row.name));
-  const shared = new Map<string, string>();
-  for (const name of new Set(names)) {
-    const namesakes = name === '' ? [] : (byKey.get(nameKey(name)) ?? []);
-    if (namesakes.length > 1) shared.set(name, await describeNamesakes(ctx.db, namesakes));
-  }
-  return shared;
 }
 
 /** What an import or a bulk action changed, and nothing has changed since. */

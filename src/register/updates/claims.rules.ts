@@ -1,9 +1,6 @@
 import { deepPage, ownHost } from '#sirene/public.ts';
+import { webmails } from '../actors/domains.rules.ts';
 import { type WebsiteStanding, websiteStanding } from '../core/website.rules.ts';
-
-/** Where anybody gets an address: having one there proves nothing of whom one works for. */
-const webmails =
-  /^(?:gmail|googlemail|outlook|hotmail|live|msn|yahoo|ymail|icloud|me|aol|proton|protonmail|pm|gmx|zoho|tutanota|mail|yandex|laposte|orange|wanadoo|free|sfr|neuf|bbox|numericable|club-internet|aliceadsl|numericable)\.[a-z]{2,3}(?:\.[a-z]{2})?$/;
 
 /** The domain that an actor's own website proves; null where it has none of its own: a platform, a page of somebody else's site. */
 export interface OwnDomain {

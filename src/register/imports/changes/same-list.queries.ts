@@ -1,13 +1,13 @@
 // A list's earlier edition: who was renamed or moved since, and who left.
 import { sql } from 'kysely';
 import { likeness } from '#kit/imports/propose.ts';
-import { buildUnitIndex, frenchTerritories, matchName, ownHost } from '#sirene/public.ts';
-import { type KnownActor, nameKey } from '../../actors/name-index.rules.ts';
-import { owned, type Reader } from '../../core/territory.queries.ts';
+import { buildUnitIndex, frenchTerritories, matchName } from '#sirene/public.ts';
+import { ActorIndex, type KnownActor, nameKey } from '../../actors/name-index.rules.ts';
+import type { Reader } from '../../core/territory.queries.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import { sourceWords } from '../../sources/rules.ts';
-import type { MatchedRow } from '../plan-import.rules.ts';
+import type { ImportTerms, MatchedRow } from '../plan-import.rules.ts';
 import { type ImportNow, listImportRows, listImports } from '../queries.ts';
 import type { ReadRow } from '../read-row.rules.ts';
 import { isExport } from './edits.queries.ts';
@@ -104,7 +104,7 @@ function valuesOf(row: ReadRow, field: string): string[] {
 export async function findRenamed(
   ctx: Reader,
   one: ImportNow,
-  columns: readonly MappedColumn[],
+  { columns, contacts = new Map() }: Pick<ImportTerms, 'columns' | 'contacts'>,
   matched: readonly MatchedRow[],
   known: readonly KnownActor[],
 ): Promise<Map<number, RowRemark>> {
@@ -114,16 +114,7 @@ export async function findRenamed(
   const absent = known.filter(({ id, state }) => state === 'listed' && !present.has(id));
   if (added.length === 0 || absent.length === 0) return found;
   const previous = await previousEdition(ctx, one, columns, present);
-  const { rows: sites } = await sql<{ id: string; website: string }>`select id, website from register.actor
-    where website is not null and ${owned(ctx)}`.execute(ctx.db);
-  const websites = new Map(sites.map(({ id, website }) => [id, website]));
-  const keysOf = (names: readonly string[], website = ''): string[] => [
-    ...new Set([...names.map(nameKey), ...[ownHost(website) ?? []].flat().map((host) => `@${host}`)]),
-  ];
-  const byKey = Map.groupBy(
-    absent.flatMap((actor) => keysOf(actor.names, websites.get(actor.id)).map((key) => ({ key, actor }))),
-    ({ key }) => key,
-  );
+  const others = new ActorIndex(absent);
   const taken = new Set<KnownActor>();
   const propose = (row: ReadRow, candidates: readonly KnownActor[], isExact: boolean): void => {
     const possible = new Set(
@@ -140,12 +131,11 @@ export async function findRenamed(
     });
   };
   for (const row of added) {
-    const keys = keysOf([row.name, ...valuesOf(row, 'other_names')], valuesOf(row, 'website')[0]);
-    propose(
-      row,
-      keys.flatMap((key) => byKey.get(key) ?? []).map(({ actor }) => actor),
-      true,
-    );
+    const named = [row.name, ...valuesOf(row, 'other_names')].flatMap((name) => others.named(name));
+    const { actors, by } = others.atAddress(row, contacts);
+    // One person may be the contact of two companies.
+    const isExact = by === 'website' || named.length > 0;
+    propose(row, [...named, ...(by === 'website' || !isExact ? actors : [])], isExact);
   }
   if (added.length > nearNamesMax) return found;
   const nowhere = { commune: '', postcode: '', department: '', region: '', website: '' };
