@@ -8,6 +8,7 @@ import { electionRecord } from '../model/election.rules.ts';
 import { isUncontested, nextRound, running } from '../model/nomination-round.rules.ts';
 import type { ItemNow, VoteNow } from '../model/sitting.rules.ts';
 import { nominationFaults } from '../sittings/checks.rules.ts';
+import { isByCandidate } from '../sittings/item.rules.ts';
 import { callableModes } from '../votes/callable-modes.rules.ts';
 
 function item(kind: ItemKind, names: string, posts = 1, votes: readonly VoteNow[] = []): ItemNow {
@@ -121,4 +122,21 @@ test('the agenda form keeps what it does not send, and refuses posts that the ki
   assert.deepEqual(saved({ kind: 'election_president' }), ['ONE_PRESIDENT']);
   assert.deepEqual(saved({}, 'commune'), ['DEPUTIES_BY_LIST']);
   assert.deepEqual(saved({ nature: 'initial_budget' }), ['DELIBERATION_ONLY']);
+});
+
+test('a stored election that was voted for or against keeps its result; one still to be voted takes candidates', () => {
+  const read = (state: ItemNow['state'], ...votes: VoteNow['state'][]) =>
+    isByCandidate(
+      { kind: 'election_bureau', state },
+      votes.map((one) => ({ state: one, candidates: [] }) as unknown as VoteNow),
+    );
+  assert.deepEqual(
+    [
+      read('voted', 'proclaimed'),
+      read('voting', 'open'),
+      read('under_discussion', 'annulled'),
+      read('scheduled'),
+    ],
+    [false, false, true, true],
+  );
 });

@@ -83,7 +83,15 @@ onPeople(
 
     await accepted(clerk, `${base}/candidatures`, { rank: '4', seats: '8-10' });
     await round(night, { 8: 6, 9: 3, 10: 1 });
-    await round(night, { 9: 5, 10: 5 });
+    // Secrecy is waived for the second post. The two groups then tie in a roll call.
+    await accepted(clerk, `${base}/points/4/secret`, { against: '0', abstain: '0', noText: 'checked' });
+    const roll = (await desk(night)).form(rollCallWords.proclaim);
+    (await clerk.send(roll, {})).shows(refusalWords.CANDIDATE_MISSING);
+    const candidacies = await storedRows(world, 'council.candidacy');
+    const vote = (seat: number) =>
+      `candidate-${candidacies.find((one) => one['name'] === memberName(seat))?.['id']}`;
+    await clerk.send(roll, { others: vote(9), 'group-1': vote(10) });
+    assert.equal((await storedRows(world, 'council.ballot', { choice: 'candidate' })).length, 10);
     await clerk.send((await desk(night)).form(filled(deskWords.leave_vacant, 4)), {});
     await clerk.send((await desk(night)).form(filled(deskWords.endWithoutVote, 5)), {});
     await accepted(clerk, `${base}/levee`);

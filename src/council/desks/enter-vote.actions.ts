@@ -22,12 +22,21 @@ import {
 import { type BallotRow, storeBallots } from '../votes/ballot.actions.ts';
 import { callVoteStep } from '../votes/call.actions.ts';
 import { closeVoteStep, storeCount } from '../votes/close.actions.ts';
-import { type PaperCount, paperRefusals, paperVoters, pilesOf } from '../votes/paper-count.rules.ts';
 import {
+  ballotKey,
+  type PaperCount,
+  paperRefusals,
+  paperVoters,
+  pilesOf,
+} from '../votes/paper-count.rules.ts';
+import {
+  answersOn,
+  candidateNamed,
   type Exceptions,
   entryRefusals,
   needsOpening,
   positionOf,
+  positions,
   type SpokenMode,
   votersOn,
 } from '../votes/roll-call.rules.ts';
@@ -47,6 +56,8 @@ interface PaperVote extends PaperCount {
 export type EnteredVote = (SpokenVote | PaperVote) & {
   readonly slug: string;
   readonly rank: number;
+  /** The `ballotKey` that the form of an election showed. Released programs do not send it. */
+  readonly ballot: string | null;
   readonly once: string;
 };
 
@@ -82,8 +93,13 @@ function* refusalsOf(
 ): Generator<Refused> {
   if (!may(viewer, councilPermissions, 'presence.note', sitting.assembly.organisationId))
     yield { code: 'ROLE_NOT_ALLOWED' };
+  if (given.ballot !== null && given.ballot !== ballotKey(item)) return yield { code: 'ROUND_CHANGED' };
   yield* entryRefusals(sitting, item, askingOf(sitting, viewer, item), given.mode);
   if (given.mode === 'secret') return yield* paperRefusals(sitting, item, given);
+  const allowed = new Set(answersOn(item));
+  const answers = [given.others, ...given.byGroup.values(), ...given.bySeat.values()];
+  if (given.mode === 'public' && !answers.every((one) => allowed.has(one)))
+    yield { code: 'CANDIDATE_MISSING', field: 'others' };
   const voters = new Set(votersOn(sitting, item).map(({ seat }) => seat.number));
   for (const number of given.bySeat.keys())
     if (!voters.has(number)) yield { code: 'NO_VOICE', field: `seat-${number}` };
@@ -98,7 +114,7 @@ function stepsOf(item: ItemNow, given: EnteredVote): Run[] {
   if (item.state !== 'voting') steps.push((step) => callVoteStep(step, given.mode));
   steps.push((step) => (given.mode === 'public' ? storeRollCall(step, given) : storeHands(step, given)));
   steps.push(closeVoteStep);
-  if (given.proclaims) steps.push((step) => proclaimStep(step, 'proclaim'));
+  if (given.proclaims) steps.push(proclaim);
   return steps;
 }
 
@@ -108,12 +124,12 @@ function paperSteps(item: ItemNow, given: PaperVote): Run[] {
   );
   const steps: Run[] = item.state === 'voting' ? [] : [(step) => callVoteStep(step, 'secret', candidates)];
   steps.push((step) => storePapers(step, given), closeVoteStep);
-  if (given.proclaims && item.nomination) steps.push(proclaimRound);
+  if (given.proclaims && item.nomination) steps.push(proclaim);
   return steps;
 }
 
 /** A tie that needs dates of birth stays proposed, so that the count is not lost. */
-async function proclaimRound(step: ItemStep): Promise<SittingActed> {
+async function proclaim(step: ItemStep): Promise<SittingActed> {
   const { BIRTH_DATE_UNKNOWN, NOBODY_ELECTED } = nominationFaults(step.sitting, step.item);
   return BIRTH_DATE_UNKNOWN ? ok([]) : proclaimStep(step, NOBODY_ELECTED ? 'proclaim_round' : 'proclaim');
 }
@@ -129,7 +145,8 @@ async function storeRollCall(
 ): Promise<SittingActed> {
   const vote = present(lastVote(item), 'the vote was called');
   const ballots = votersOn(sitting, item).flatMap((voter): BallotRow[] => {
-    const choice = positionOf(voter, exceptions);
+    const answer = positionOf(voter, exceptions);
+    const choice = positions.find((one) => one === answer) ?? 'candidate';
     if (choice === 'none') return [];
     const row = {
       vote_id: vote.id,
@@ -137,7 +154,7 @@ async function storeRollCall(
       cast_by_seat_id: voter.holder?.id ?? null,
       attempt: 1,
       choice,
-      candidacy_id: null,
+      candidacy_id: candidateNamed(item, answer)?.id ?? null,
       cast_at: at,
       origin: 'clerk',
     } as const;
@@ -167,7 +184,14 @@ async function storePapers({ tx, sitting, item }: ItemStep, count: PaperCount): 
 function storeHands(step: ItemStep, exceptions: Exceptions): Promise<SittingActed> {
   const { sitting, item } = step;
   const answers = votersOn(sitting, item).map(
-    (voter) => [voter.seat.id, positionOf(voter, exceptions)] as const,
+    (voter) =>
+      [
+        voter.seat.id,
+        present(
+          positions.find((one) => one === positionOf(voter, exceptions)),
+          'hands name no candidate',
+        ),
+      ] as const,
   );
   const count = (position: Position): number => answers.filter((one) => one[1] === position).length;
   const chair = answers.find(([seatId]) => seatId === item.chairSeatId)?.[1] ?? 'none';

@@ -16,7 +16,6 @@ import {
   type ItemNow,
   itemAt,
   lastVote,
-  type Position,
   type SittingNow,
   type VoteNow,
   withAmendments,
@@ -36,7 +35,16 @@ import { voiceWords } from '../sittings/voices.messages.ts';
 import { resultWords } from '../votes/messages.ts';
 import { ballotKey, isSecretBallot, pilesCounted, pilesOf } from '../votes/paper-count.rules.ts';
 import { rollCallWords } from '../votes/roll-call.messages.ts';
-import { entryRefusals, nextToVote, positions, spokenModes, votersOn } from '../votes/roll-call.rules.ts';
+import {
+  type Answer,
+  answersOn,
+  candidateNamed,
+  entryRefusals,
+  nextToVote,
+  positions,
+  spokenModes,
+  votersOn,
+} from '../votes/roll-call.rules.ts';
 import { enterVote } from './enter-vote.actions.ts';
 import { countIn, seatNumbersIn, withLaw } from './form-reading.page.ts';
 import { memberTicks } from './voices-forms.page.tsx';
@@ -54,10 +62,12 @@ async function placeOf(visit: Visit): Promise<Place> {
 function questionsOf({ sitting, item }: Place, lang: Lang): Question[] {
   const w = inLang(rollCallWords, lang);
   const voters = votersOn(sitting, item);
-  const choices = [
-    { value: '', label: w.noException },
-    ...positions.map((value) => ({ value, label: w[value] })),
-  ];
+  const answers = answersOn(item).map((value) => {
+    const position = positions.find((one) => one === value);
+    return { value, label: position ? w[position] : (candidateNamed(item, value)?.name ?? '') };
+  });
+  const choices = [{ value: '', label: w.noException }, ...answers];
+  const others: Question = { kind: 'radio', name: 'others', label: w.others, choices: answers };
   const groups = sitting.groups
     .filter((group) => voters.some(({ seat }) => seat.groupId === group.id))
     .map((group): Question => ({ kind: 'radio', name: `group-${group.rank}`, label: group.name, choices }));
@@ -76,6 +86,7 @@ function questionsOf({ sitting, item }: Place, lang: Lang): Question[] {
   const modes = spokenModes(sitting, item).map((value) => ({ value, label: w[value] }));
   return [
     { kind: 'radio', name: 'mode', label: voiceWords.mode[lang], choices: modes },
+    ...(item.nomination ? [others] : []),
     { kind: 'group', name: 'groups', label: w.byGroup, folded: true, questions: groups },
     {
       kind: 'group',
@@ -89,18 +100,23 @@ function questionsOf({ sitting, item }: Place, lang: Lang): Question[] {
 }
 
 /** The answers named `<prefix>-<number>`, by that number. What is no answer goes to `faults`. */
-function answersIn(form: Form, prefix: string, faults: Refused[]): Map<number, Position> {
-  const answers = new Map<number, Position>();
+function answersIn(
+  form: Form,
+  prefix: string,
+  allowed: readonly Answer[],
+  faults: Refused[],
+): Map<number, Answer> {
+  const answers = new Map<number, Answer>();
   for (const field of Object.keys(form.values)) {
     if (!field.startsWith(`${prefix}-`) || form.text(field) === '') continue;
-    const position = positions.find((one) => one === form.text(field));
+    const position = allowed.find((one) => one === form.text(field));
     if (position) answers.set(Number(field.slice(prefix.length + 1)), position);
     else faults.push({ code: 'CHOICE_MISSING', field });
   }
   return answers;
 }
 
-/** POST …/points/:rank/vote: `mode`, `group-<rank>` and `seat-<number>` for the exceptions, `proclaim`. */
+/** POST …/points/:rank/vote: `mode`, `group-<rank>` and `seat-<number>` for the exceptions, `others` in an election, `proclaim`. */
 export const voteForm = declareForm({
   load: placeOf,
   form: ({ lang }, place) => {
@@ -110,6 +126,7 @@ export const voteForm = declareForm({
     const blank = Object.fromEntries(fieldsOf(questions, lang).map(({ name }) => [name, '']));
     return {
       path: addressOf(sitting, `/points/${item.rank}/vote`),
+      ...(item.nomination && { hidden: { ballot: ballotKey(item) } }),
       questions,
       values: { ...blank, mode: spokenModes(sitting, item)[0] },
       // Enter presses the first button, and a proclamation cannot be taken back.
@@ -121,9 +138,11 @@ export const voteForm = declareForm({
   },
   act: async ({ ctx, viewer, lang }, { sitting, item }, { form, once }) => {
     const faults: Refused[] = [];
-    const bySeat = answersIn(form, 'seat', faults);
-    const byGroup = new Map<string, Position>();
-    for (const [rank, position] of answersIn(form, 'group', faults)) {
+    const allowed = answersOn(item);
+    const others = (item.nomination && allowed.find((one) => one === form.text('others'))) ?? 'for';
+    const bySeat = answersIn(form, 'seat', allowed, faults);
+    const byGroup = new Map<string, Answer>();
+    for (const [rank, position] of answersIn(form, 'group', allowed, faults)) {
       const group = sitting.groups.find((one) => one.rank === rank);
       if (group) byGroup.set(group.id, position);
       else faults.push({ code: 'GROUP_UNKNOWN' });
@@ -133,7 +152,8 @@ export const voteForm = declareForm({
       return withLaw(refuse<Refused>({ code: 'MODE_UNKNOWN', field: 'mode' }, ...faults), lang);
     if (faults.length > 0) return withLaw(refuse(...faults), lang);
     const proclaims = form.text('proclaim') === 'yes';
-    const given = { slug: sitting.slug, rank: item.rank, mode, bySeat, byGroup, proclaims, once } as const;
+    const place = { slug: sitting.slug, rank: item.rank, ballot: form.text('ballot') || null, once };
+    const given = { ...place, mode, bySeat, byGroup, others, proclaims } as const;
     const done = await enterVote(ctx, viewer, given);
     const worded = withLaw(done, lang);
     if (worded.ok) return worded;
@@ -236,7 +256,8 @@ export function VoteEntry({ visit, sitting, item }: Place & { readonly visit: Vi
         {itemHeading(item, lang)}
       </h2>
       <p>
-        {voiceWords.countRoom[lang](own.length, represented.length)} {isPaper ? w.paperLead : w.lead}{' '}
+        {voiceWords.countRoom[lang](own.length, represented.length)}{' '}
+        {isPaper ? w.paperLead : item.nomination ? w.candidatesLead : w.lead}{' '}
         {excluded.length > 0 && <strong>{w.recused(excluded.join(', '))}</strong>}
       </p>
       {item.nomination && (

@@ -1,5 +1,15 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { ItemNow } from '../model/sitting.rules.ts';
+import { fillsPosts } from '../law/item-kind.rules.ts';
+import type { ItemNow, VoteNow } from '../model/sitting.rules.ts';
+
+/** Earlier versions let an election be voted for or against, or noted. Such an item is still read as it was recorded. */
+export function isByCandidate(
+  { kind, state }: Pick<ItemNow, 'kind' | 'state'>,
+  votes: readonly VoteNow[],
+): boolean {
+  const hadSides = votes.some((vote) => vote.state !== 'annulled' && vote.candidates.length === 0);
+  return fillsPosts(kind) && !hadSides && state !== 'noted';
+}
 
 /** An item's kind and posts can change until a vote is called on it or on an amendment. A cancelled vote does not count. */
 export function isKindOpen(item: Pick<ItemNow, 'state' | 'votes' | 'amendments'>): boolean {

@@ -1,6 +1,5 @@
 import type { ReadDb } from '#kit/db/database.ts';
 import { titleSaid } from '../core/wording.rules.ts';
-import { fillsPosts } from '../law/item-kind.rules.ts';
 import type { DeliberationTables } from '../model/deliberation.tables.ts';
 import type {
   AmendsNow,
@@ -8,9 +7,9 @@ import type {
   InterventionNow,
   ItemNow,
   QuorumFound,
-  VoteNow,
 } from '../model/sitting.rules.ts';
 import type { CouncilTables, DebateTables } from '../model/sitting.tables.ts';
+import { isByCandidate } from './item.rules.ts';
 import { inSpeakingOrder } from './speaker-order.rules.ts';
 import { readItemVoices } from './voices.queries.ts';
 import { readNominations, readVotes } from './votes.queries.ts';
@@ -106,12 +105,6 @@ export async function readWithoutVote(
       itemId === null ? [] : [[itemId, { slug, wording: { fr, en } }]],
     ),
   );
-}
-
-/** Earlier versions let an election be voted for or against, or noted. Such an item is still read as it was recorded. */
-function isByCandidate({ kind, state }: Pick<ItemNow, 'kind' | 'state'>, votes: readonly VoteNow[]): boolean {
-  const hadSides = votes.some((vote) => vote.state !== 'annulled' && vote.candidates.length === 0);
-  return fillsPosts(kind) && !hadSides && state !== 'noted';
 }
 
 /** The agenda of a sitting in order, each item with its amendments, quorum snapshots, interventions and votes. */

@@ -1,8 +1,8 @@
-import { nextRound, postNumberOf, running } from '../model/nomination-round.rules.ts';
+import { nextRound, postNumberOf } from '../model/nomination-round.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import { type ItemNow, lastVote, type SittingNow } from '../model/sitting.rules.ts';
 import { callableModes } from './callable-modes.rules.ts';
-import { type Voter, votersOn } from './roll-call.rules.ts';
+import { ballotCandidates, type Voter, votersOn } from './roll-call.rules.ts';
 
 /** The papers that say the same thing. `field` is the name of their count in the form. */
 export interface Pile {
@@ -18,8 +18,6 @@ export interface PaperCount {
   readonly counts: ReadonlyMap<string, number | null>;
   /** The seats that have a vote and put no envelope in the box. */
   readonly notVoting: readonly number[];
-  /** The `ballotKey` that the form showed. Released programs do not send it. */
-  readonly ballot: string | null;
 }
 
 /** Names the post and round being voted, so that a count sent from an older page is not taken for the next round. */
@@ -29,12 +27,14 @@ export function ballotKey(item: ItemNow): string {
 
 export function isSecretBallot(sitting: SittingNow, item: ItemNow): boolean {
   if (item.state === 'voting') return lastVote(item)?.mode === 'secret';
-  return callableModes(sitting, item).secret.length === 0;
+  const modes = callableModes(sitting, item);
+  const isWaived = item.nomination?.secrecy?.outcome === 'set_aside' && modes.public.length === 0;
+  return modes.secret.length === 0 && !isWaived;
 }
 
 export function pilesOf(item: ItemNow): Pile[] {
   const pile = (choice: Pile['choice']): Pile => ({ field: choice, choice, candidate: null });
-  const candidates = item.state === 'voting' ? (lastVote(item)?.candidates ?? []) : running(item);
+  const candidates = ballotCandidates(item);
   const cast = item.nomination
     ? candidates.map(
         (candidate): Pile => ({ field: `votes-${candidate.id}`, choice: 'candidate', candidate }),
@@ -58,7 +58,6 @@ export function paperVoters(sitting: SittingNow, item: ItemNow, { notVoting }: P
 
 /** Voters, envelopes and papers must be the same number: no difference is filled in. */
 export function* paperRefusals(sitting: SittingNow, item: ItemNow, count: PaperCount): Generator<Refused> {
-  if (count.ballot !== null && count.ballot !== ballotKey(item)) return yield { code: 'ROUND_CHANGED' };
   const voters = paperVoters(sitting, item, count).length;
   if (voters + count.notVoting.length !== votersOn(sitting, item).length)
     yield { code: 'NO_VOICE', field: 'seats' };

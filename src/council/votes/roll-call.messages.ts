@@ -4,6 +4,11 @@ export const rollCallWords = {
     fr: 'Toutes les voix sont comptées « pour », sauf les exceptions que vous cochez.',
     en: 'Every vote counts as in favour, except those you tick.',
   },
+  candidatesLead: {
+    fr: 'Scrutin public : cochez le vote le plus fréquent, puis les exceptions.',
+    en: 'Roll call: tick the most common vote, then the exceptions.',
+  },
+  others: { fr: 'Vote des membres, sauf exceptions', en: 'Members’ vote, apart from exceptions' },
   ordinary: { fr: 'À main levée', en: 'Show of hands' },
   public: { fr: 'Appel nominal (scrutin public)', en: 'Roll call (public ballot)' },
   byGroup: { fr: 'Exceptions par groupe', en: 'Exceptions by group' },

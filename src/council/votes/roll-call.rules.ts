@@ -1,5 +1,6 @@
 import { statesOf } from '../model/amendment-state.rules.ts';
 import { itemVoices } from '../model/item-voices.rules.ts';
+import { running } from '../model/nomination-round.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import {
   currentItem,
@@ -35,15 +36,38 @@ export function votersOn(sitting: SittingNow, item: ItemNow): Voter[] {
     .map((seat) => ({ seat, holder: sitting.seats.find((one) => one.id === holders.get(seat.id)) ?? null }));
 }
 
+/** A position, or in an election the id of a candidacy. */
+export type Answer = Position | `candidate-${string}`;
+
 export interface Exceptions {
-  readonly bySeat: ReadonlyMap<number, Position>;
-  readonly byGroup: ReadonlyMap<string, Position>;
+  readonly bySeat: ReadonlyMap<number, Answer>;
+  readonly byGroup: ReadonlyMap<string, Answer>;
+  /** Everybody else's vote. It is for, except in an election. */
+  readonly others: Answer;
 }
 
-/** A member's vote: the one entered for them, else for their group, else their proxy holder's, else for. */
-export function positionOf({ seat, holder }: Voter, { bySeat, byGroup }: Exceptions): Position {
-  const entered = (one: SeatNow): Position | undefined => bySeat.get(one.number) ?? byGroup.get(one.groupId);
-  return entered(seat) ?? (holder && entered(holder)) ?? 'for';
+/** A member's vote: the one entered for them, else for their group, else their proxy holder's, else that of the others. */
+export function positionOf({ seat, holder }: Voter, { bySeat, byGroup, others }: Exceptions): Answer {
+  const entered = (one: SeatNow): Answer | undefined => bySeat.get(one.number) ?? byGroup.get(one.groupId);
+  return entered(seat) ?? (holder && entered(holder)) ?? others;
+}
+
+/** Who is on the open ballot, or will be on the next. */
+export function ballotCandidates(item: ItemNow): readonly { readonly id: string; readonly name: string }[] {
+  return item.state === 'voting' ? (lastVote(item)?.candidates ?? []) : running(item);
+}
+
+/** What a member can answer on this item. */
+export function answersOn(item: ItemNow): readonly Answer[] {
+  if (!item.nomination) return positions;
+  return [...ballotCandidates(item).map(({ id }): Answer => `candidate-${id}`), 'abstain', 'none'];
+}
+
+export function candidateNamed(
+  item: ItemNow,
+  answer: Answer,
+): { readonly id: string; readonly name: string } | null {
+  return ballotCandidates(item).find(({ id }) => answer === `candidate-${id}`) ?? null;
 }
 
 /** What is voted next: a waiting amendment before its item, else the current item, else the next on the agenda. */
@@ -76,7 +100,7 @@ export function entryRefusals(
   // The secretariat of an investment committee proposes the awards, so it never enters a member's vote.
   if (sitting.personalVotes) return [{ code: 'PERSONAL_VOTES_ONLY' }];
   if (asking.chairOnly) return [{ code: 'CHAIR_ONLY' }];
-  if (item.nomination && mode !== 'secret')
+  if (item.nomination && mode === 'ordinary')
     return [{ code: callableModes(sitting, item)[mode][0] ?? 'NOMINATION_BY_PAPER' }];
   if (sitting.state !== 'opened') return [{ code: 'SITTING_NOT_OPEN' }];
   if (asking.chairMissing) return [{ code: 'CHAIR_MISSING' }];
