@@ -108,7 +108,7 @@ onPeople(
     await accept(lead, survey);
     assert.equal((await lead.send(form, { headcount: '49' })).status >= 409, true);
 
-    await importFacts(lead, 'Nom;Date;Montant;Tour\nAlgolab;10/03/2026;1,5 M€;Série A\n');
+    await importFacts(lead, 'Nom;Date;Montant;Tour\nAlgolab;2026-03-10;1,5 M€;Série A\n');
     assert.equal(await raised(world, 'public'), 2_340_000);
     (await company.get('/acteurs/algolab/faits')).shows(factWords.inYearTotal);
     assert.match(reportCard(await draftReport(lead, 2026), 'Fonds levés'), /2 340 000/);
@@ -131,12 +131,12 @@ onPeople(
 
     await lead.submit(hidden, answerWords.undo.fr);
     assert.deepEqual([await raised(world, 'public'), await raised(world, 'team')], [2_340_000, 2_340_000]);
-    await importFacts(lead, 'Nom;Date;Montant;Tour\nAlgolab;10/09/2026;840 k€;Série B\n', {
+    await importFacts(lead, 'Nom;Date;Montant;Tour\nAlgolab;2026-09-10;840 k€;Série B\n', {
       confidential: 'yes',
     });
     assert.deepEqual([await raised(world, 'public'), await raised(world, 'team')], [1_500_000, 2_340_000]);
 
-    await importFacts(lead, 'Nom;Date;Montant\nAlgolab;2025;3 M€\nAlgolab;10/03/2025;1 M€\n');
+    await importFacts(lead, 'Nom;Date;Montant\nAlgolab;2025;3 M€\nAlgolab;2025-03-10;1 M€\n');
     assert.deepEqual(
       [await raised(world, 'public'), await raisedAfterMigration(world)],
       [5_500_000, 4_500_000],
