@@ -10,6 +10,7 @@ import type { Recount } from './desks/conduct.page.ts';
 import { deskRoutes } from './desks/routes.ts';
 import { exportRoutes } from './exports/routes.ts';
 import { legalProfileRoutes } from './legal-profile/routes.ts';
+import { memberImportRoutes } from './member-import/routes.ts';
 import { memberRoutes } from './members/routes.ts';
 import { minutesRoutes } from './minutes/routes.ts';
 import { nameRoutes } from './names/routes.ts';
@@ -39,6 +40,7 @@ export function councilRoutes({ dossiers, mayOpenSubject, recount }: Dependencie
     ...deskRoutes(recount),
     ...exportRoutes,
     ...memberRoutes,
+    ...memberImportRoutes,
     ...nameRoutes,
     ...legalProfileRoutes,
     ...minutesRoutes,

@@ -101,6 +101,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'model',
     'assemblies',
     'members',
+    'member-import',
     'names',
     'legal-profile',
     'sittings',

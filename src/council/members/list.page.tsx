@@ -16,7 +16,6 @@ import { membersList } from './members-list.page.tsx';
 import { memberWords } from './messages.ts';
 import { precedenceWords } from './precedence.messages.ts';
 import type { MembersFound } from './queries.ts';
-import { renewalWords } from './renewal.messages.ts';
 import { mayKeep, membersOf, membersPath } from './request.page.ts';
 
 /** Members in office, vacant seats and quorum on the day of the answer. */
@@ -177,7 +176,7 @@ function Keeping({ visit, members }: Props) {
       )}
       {members.assembly.standing === 'real' && (
         <a class="button" data-kind="secondary" href={visit.href(`${membersPath}/renouvellement`)}>
-          {renewalWords.title[visit.lang]}
+          {memberWords.renew[visit.lang]}
         </a>
       )}
       <a class="button" data-kind="secondary" href={visit.href('/conseil/groupes/nouveau')}>

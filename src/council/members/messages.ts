@@ -61,6 +61,7 @@ export const memberWords = {
     fr: (day: string) => `jusqu’au ${day} (exclu)`,
     en: (day: string) => `until ${day} (not included)`,
   },
+  renew: { fr: 'Renouveler l’assemblée', en: 'Update the assembly after an election' },
   leavesOn: { fr: 'Ne siège plus à partir du', en: 'No longer a member from' },
   count: {
     fr: (n: number) => (n > 1 ? `${n} membres` : `${n} membre`),

@@ -6,17 +6,9 @@ import { bulkGroupForm } from './bulk-group.page.ts';
 import { correctionForm } from './correction.page.ts';
 import { postAssemblyForm, showAssemblyForm } from './create-assembly.page.tsx';
 import { groupForm } from './group.page.tsx';
-import {
-  downloadRefused,
-  downloadTemplate,
-  postImport,
-  postImportConfirmation,
-  showImport,
-} from './import.page.tsx';
 import { loadMembersList, showMembers } from './list.page.tsx';
 import { precedenceForm } from './precedence.page.ts';
 import { presidentForm } from './president.page.ts';
-import { postRenewal, postRenewalConfirmation, showRenewal } from './renewal.page.tsx';
 import { showSeat } from './seat.page.tsx';
 import { departureForm, groupChangeForm, installationForm, replacementForm } from './seat-forms.page.tsx';
 import { substituteEndForm, substituteForm } from './substitute.page.ts';
@@ -34,14 +26,6 @@ export const memberRoutes: readonly Route[] = [
   at('GET', '/conseil/membres', everybody(), showMembers),
   ...listRoutes('/conseil/membres', { readers: everybody(), writers: keep, load: loadMembersList }),
   ...form('/conseil/membres/selection/groupe', keep, bulkGroupForm),
-  at('GET', '/conseil/membres/modele.csv', keep, downloadTemplate),
-  at('GET', '/conseil/membres/import', keep, showImport),
-  at('POST', '/conseil/membres/import', keep, postImport, { upload: true }),
-  at('POST', '/conseil/membres/import/confirmation', keep, postImportConfirmation),
-  at('POST', '/conseil/membres/import/refus', keep, downloadRefused),
-  at('GET', '/conseil/membres/renouvellement', keep, showRenewal),
-  at('POST', '/conseil/membres/renouvellement', keep, postRenewal, { upload: true }),
-  at('POST', '/conseil/membres/renouvellement/confirmation', keep, postRenewalConfirmation),
   at('GET', '/conseil/membres/:number', everybody(), showSeat),
   ...form('/conseil/membres/:number/installation', keep, installationForm),
   ...form('/conseil/membres/:number/correction', keep, correctionForm),

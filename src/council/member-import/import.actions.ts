@@ -9,11 +9,11 @@ import type { Tx } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
 import { memberPermissions } from '../core/permissions.ts';
+import { storeGroup } from '../members/groups.actions.ts';
+import { memberEvent, type Notice, storeMember } from '../members/seats.actions.ts';
 import type { AssemblyNow } from '../model/assembly.rules.ts';
-import { storeGroup } from './groups.actions.ts';
 import { judgeMembersFile } from './import.queries.ts';
 import type { JudgedRow } from './import.rules.ts';
-import { memberEvent, type Notice, storeMember } from './seats.actions.ts';
 
 export type ImportRefusal =
   | 'IMPORT_NOT_IN_REHEARSAL'

@@ -1,5 +1,7 @@
+import { memberWords } from '../members/messages.ts';
+
 export const renewalWords = {
-  title: { fr: 'Renouveler l’assemblée', en: 'Update the assembly after an election' },
+  title: memberWords.renew,
   lead: {
     fr: 'Après une élection, importez la liste complète des nouveaux membres. Un aperçu s’affiche d’abord. Les séances passées ne changent pas.',
     en: 'After an election, upload the full list of new members. You will see a preview first. Past meetings do not change.',

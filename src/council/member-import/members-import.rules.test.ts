@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { answersSearch } from '../members/search.rules.ts';
 import type { AssemblyNow } from '../model/assembly.rules.ts';
 import { civilDayOf, judgeMembers } from './import.rules.ts';
 import { readMembers } from './import-file.rules.ts';
-import { answersSearch } from './search.rules.ts';
 
 const head = 'Numéro de siège;Nom;Groupe;Début;E-mail';
 const assembly: AssemblyNow = {

@@ -8,8 +8,8 @@ import { accepted, convenedSitting, laterOn, seatAssembly } from '../../../test/
 import { newCouncil } from '../../../test/harness/real-assembly.ts';
 import { SeenPage, type Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
+import { correctionWords } from '../members/correction.messages.ts';
 import { verifyVotes } from '../recount/verify.command.ts';
-import { correctionWords } from './correction.messages.ts';
 import { membersImportWords } from './import.messages.ts';
 import { renewalWords as w } from './renewal.messages.ts';
 import { ranksOf } from './renewal-roles.rules.ts';

@@ -7,9 +7,9 @@ import {
   parseDate,
   parseDayNumber,
 } from '#kit/dates/parse-date.ts';
+import { heldFrom, nameFaults } from '../members/faults.rules.ts';
 import type { AssemblyNow } from '../model/assembly.rules.ts';
 import { overlap } from '../model/holding.rules.ts';
-import { heldFrom, nameFaults } from './faults.rules.ts';
 
 /** The columns of a file of members; all but the e-mail must be there. */
 export const memberColumns = ['number', 'name', 'group', 'starts', 'email'] as const;

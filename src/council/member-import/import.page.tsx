@@ -21,7 +21,11 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { refusalsIn } from '../core/form.rules.ts';
-import { heldFrom } from './faults.rules.ts';
+import { heldFrom } from '../members/faults.rules.ts';
+import { RehearsalNotice } from '../members/members.component.tsx';
+import { memberWords } from '../members/messages.ts';
+import type { MembersFound } from '../members/queries.ts';
+import { checkInvited, membersPath, noticeOf, ownMembersOf } from '../members/request.page.ts';
 import { importMembers } from './import.actions.ts';
 import { columnHints, columnNames, membersImportWords } from './import.messages.ts';
 import { judgeMembersFile } from './import.queries.ts';
@@ -34,10 +38,6 @@ import {
   unknownGroup,
 } from './import-file.rules.ts';
 import type { ListedAssembly } from './import-rne.rules.ts';
-import { RehearsalNotice } from './members.component.tsx';
-import { memberWords } from './messages.ts';
-import type { MembersFound } from './queries.ts';
-import { checkInvited, membersPath, noticeOf, ownMembersOf } from './request.page.ts';
 
 type ImportPreviewProps = { readonly visit: Visit; readonly judged: JudgedImport };
 

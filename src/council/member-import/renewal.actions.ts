@@ -11,13 +11,13 @@ import { personCards } from '#people/public.ts';
 import { addMessage, enterPerson, postponeHolders, replaceHolders } from '#people/writes.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
 import { memberPermissions } from '../core/permissions.ts';
+import { readPrecedence } from '../members/precedence.queries.ts';
+import { memberEvent, type Notice, noticeDays, storeEnd, storeHolding } from '../members/seats.actions.ts';
 import type { AssemblyNow } from '../model/assembly.rules.ts';
 import type { MemberTables, PrecedenceTables } from '../model/member.tables.ts';
 import { memberOf, storeGroups } from './import.actions.ts';
-import { readPrecedence } from './precedence.queries.ts';
 import { judgeRenewal } from './renewal.queries.ts';
 import { type RenewalPlan, termsEnded } from './renewal.rules.ts';
-import { memberEvent, type Notice, noticeDays, storeEnd, storeHolding } from './seats.actions.ts';
 
 type Outcome = Result<readonly JournalEvent[], 'PREVIEW_OUTDATED' | Repeated>;
 

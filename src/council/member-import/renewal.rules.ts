@@ -1,8 +1,8 @@
 import { plainWords } from '#kit/base/text.ts';
+import { nextDay } from '../members/faults.rules.ts';
 import type { AssemblyNow } from '../model/assembly.rules.ts';
 import { holdsOn } from '../model/holding.rules.ts';
 import type { Renewal } from '../model/renewal.rules.ts';
-import { nextDay } from './faults.rules.ts';
 import {
   type JudgedImport,
   type JudgedRow,
