@@ -104,9 +104,9 @@ test('a team surveys 200 companies and publishes a report, then compares the nex
   const first = await steps.readReport(visitor, 2026);
   assertFigures(first, {
     Entreprises: /^200 \|/,
-    Emplois: /^50 pour 5 organisations \| 2025 : non connu/,
+    Emplois: /^50 pour 5 organisations, chiffres de 2026 \| 2025 : non connu/,
     [allJobs]: /^21 056 pour 8 organisations/,
-    Adhérents: /^30 \|/,
+    Adhérents: /^30 \d+ à jour de cotisation, \d+ sans paiement \|/,
     Présences: /^1 /,
     'Taux de réponse': /^4 %/,
     'Embauches prévues (total)': /^9 8 réponses/,
@@ -120,9 +120,10 @@ test('a team surveys 200 companies and publishes a report, then compares the nex
   await surveyAndReport(2027, 9, 12);
   assertFigures(await steps.readReport(visitor, 2027), {
     Entreprises: /^200 \| 2026 : 200$/,
-    Emplois: /^84 pour 7 organisations \| 2026 : 50 \(pour 5 organisations\)$/,
+    Emplois:
+      /^84 pour 7 organisations, chiffres de 2027 \| 2026 : 50 \(pour 5 organisations, chiffres de 2026\)$/,
     [allJobs]: /^21 090 pour 10 organisations \| 2026 : 21 056 \(pour 8 organisations\)$/,
-    Adhérents: /^40 \| 2026 : 30$/,
+    Adhérents: /^40 \d+ à jour de cotisation, \d+ sans paiement \| 2026 : 30 \(/,
     Inscriptions: /^3 \| 2026 : 2$/,
     'Taux de réponse': /^5 % \| 2026 : 4 %$/,
     'Embauches prévues (total)': /^11 10 réponses.* \| 2026 : 9 /,
