@@ -46,8 +46,8 @@ export const deliberationWords = {
     en: 'Totem does not estimate figures missing from the source. The votes in favour cannot be worked out without the number of members present and the number of proxies.',
   },
   noSides: {
-    fr: 'Pour une nomination, les voix sont comptées par candidat et figurent dans le résultat (L2121-21 CGCT).',
-    en: 'For an appointment, votes are counted by candidate and shown in the result (L2121-21 CGCT).',
+    fr: 'Pour une nomination, les voix sont comptées par candidat, à chaque tour.',
+    en: 'For an appointment, votes are counted by candidate in each round.',
   },
   noBallot: {
     fr: 'Il n’y a pas eu de scrutin, car il n’y avait qu’une candidature (L2121-21 CGCT).',

@@ -55,11 +55,9 @@ export function HallNomination({ visit, sitting, item }: HallNominationProps & {
   return (
     <>
       <div class="hall-part">
-        {last && (
+        {last && !fillsPost(last) && (
           <p class="hall-speaker" role="status">
-            {last.proclamation && fillsPost(last)
-              ? resultWords.verdict[visit.lang](last.proclamation.prose[visit.lang])
-              : nominationWords.nobodyAt[visit.lang](roundOf(item, last))}
+            {nominationWords.nobodyAt[visit.lang](roundOf(item, last))}
           </p>
         )}
         <NominationCandidates visit={visit} sitting={sitting} item={item} />
