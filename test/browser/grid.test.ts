@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { exampleId } from '#kit/base/ids.ts';
+import { choiceWords } from '#kit/imports/messages.ts';
 import { gridWords } from '#register/table/grid-words.rules.ts';
 import { cellFaults, tableWords } from '#register/table/messages.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
@@ -230,6 +231,37 @@ test('a paste goes on into the rows that are not loaded yet', async () => {
   assert.deepEqual(
     [await textOf(page, 262, 'name'), await textOf(page, 262, 'headcount')],
     ['Zone 1259', '259'],
+  );
+  assert.deepEqual(errors, []);
+});
+
+test('a doubtful pasted date is asked about; quotes and line breaks stay in their cell', async () => {
+  for (const type of ['date', 'text'])
+    await page.request.post(`${app.url}/territoire/colonnes/nouvelle`, { form: { nameFr: type, type } });
+  await page.goto(`${app.url}/territoire/acteurs?colonne=name&colonne=col_1&colonne=col_2`);
+  await cell(page, 0, 'col_1').click();
+  await paste(page, '03/04/2026\t"Ligne 1\nLigne 2"\n05/05/2026\t');
+  await says(page, '2 cellules modifiées.');
+  assert.deepEqual(await axeViolations(page), []);
+  await page.getByRole('button', { name: choiceWords.monthFirst.fr }).click();
+  await cell(page, 0, 'col_1').getByText('04/03/2026').waitFor();
+
+  await cell(page, 0, 'col_2').dblclick();
+  await page.locator('.grid-lines:focus').waitFor();
+  await press(page, 'Shift+Enter', '3', 'Enter');
+  await cell(page, 0, 'col_2').and(page.locator(':not(.grid-unsaved)')).getByText('Ligne 2 3').waitFor();
+  assert.equal(await textOf(page, 0, 'col_2'), 'Ligne 1\nLigne 2\n3');
+
+  await page.evaluate(() => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', '"À voir\nÉcran 27"');
+    clipboardData.setData('text/html', '<table><tr><td style="color:red">"À voir<tr><td>Écran 27"</table>');
+    document.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+  });
+  await says(page, '2 cellules modifiées.');
+  assert.deepEqual(
+    [await textOf(page, 1, 'col_2'), await textOf(page, 2, 'col_2')],
+    ['"À voir', 'Écran 27"'],
   );
   assert.deepEqual(errors, []);
 });

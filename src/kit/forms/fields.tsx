@@ -109,6 +109,9 @@ type InputProps = FieldProps & {
 };
 
 export function TextField(props: InputProps) {
+  // An input would drop the line breaks of a text that was pasted or imported.
+  if ((props.state.values[props.name] ?? props.value)?.includes('\n'))
+    return <TextArea {...props} rows={3} />;
   return (
     <Field
       {...props}

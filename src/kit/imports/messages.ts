@@ -113,8 +113,8 @@ export const questionWords = {
   },
   dateOrder: (example: string): Wording => ({
     label: {
-      fr: `Comment lire les dates de ce fichier, par exemple ${example.slice(0, 30)} ?`,
-      en: `How should this file’s dates be read, for example ${example.slice(0, 30)}?`,
+      fr: `Comment lire les dates, par exemple ${example.slice(0, 30)} ?`,
+      en: `How should the dates be read, for example ${example.slice(0, 30)}?`,
     },
     options: [
       { value: 'day-first', label: choiceWords.dayFirst },
@@ -125,8 +125,8 @@ export const questionWords = {
     const [mark, other] = /\d,\d{3}/.test(example) ? [',', '.'] : ['.', ','];
     return {
       label: {
-        fr: `Comment lire les nombres de ce fichier, par exemple ${example.slice(0, 30)} ?`,
-        en: `How should this file’s numbers be read, for example ${example.slice(0, 30)}?`,
+        fr: `Comment lire les nombres, par exemple ${example.slice(0, 30)} ?`,
+        en: `How should the numbers be read, for example ${example.slice(0, 30)}?`,
       },
       options: [
         {
@@ -322,6 +322,10 @@ export const importRefusals = {
   IMPORT_CHANGED: {
     fr: 'Cet import a changé depuis l’affichage de la page. Vérifiez-le, puis recommencez.',
     en: 'This import has changed since the page was shown. Check it and try again.',
+  },
+  FILE_TYPE_NOT_ALLOWED: {
+    fr: 'Le nom doit finir par .csv, .tsv, .txt, .xlsx, .ods ou .zip. Pour un ancien classeur .xls, ouvrez-le dans votre tableur, puis choisissez « Enregistrer sous » et le format .xlsx.',
+    en: 'The name must end in .csv, .tsv, .txt, .xlsx, .ods or .zip. For an old .xls workbook, open it in your spreadsheet, then choose “Save as” and the .xlsx format.',
   },
   FILE_MISSING: { fr: 'Choisissez un fichier.', en: 'Choose a file.' },
 } as const;

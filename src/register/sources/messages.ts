@@ -1,3 +1,4 @@
+import { importRefusals } from '#kit/imports/messages.ts';
 /** What the pages of imports say. */
 export const importWords = {
   title: { fr: 'Imports', en: 'Imports' },
@@ -153,10 +154,7 @@ export const importFaultWords = {
   FILE_MISSING: { fr: 'Choisissez un fichier.', en: 'Choose a file.' },
   FILE_EMPTY: { fr: 'Ce fichier est vide.', en: 'This file is empty.' },
   FILE_TOO_LARGE: { fr: 'Ce fichier dépasse 100 Mo.', en: 'This file is over 100 MB.' },
-  FILE_TYPE_NOT_ALLOWED: {
-    fr: 'Le nom doit finir par .csv, .tsv, .txt, .xlsx, .ods ou .zip. Enregistrez un ancien classeur .xls en .xlsx.',
-    en: 'The name must end in .csv, .tsv, .txt, .xlsx, .ods or .zip. Save an old .xls workbook as .xlsx.',
-  },
+  FILE_TYPE_NOT_ALLOWED: importRefusals.FILE_TYPE_NOT_ALLOWED,
   FILE_CONTENT_MISMATCH: {
     fr: 'Le contenu ne correspond pas à l’extension : c’est peut-être un PDF, une image, un classeur renommé ou protégé. Enregistrez la liste en .csv ou .xlsx.',
     en: 'The content does not match the file extension: it may be a PDF, an image, or a renamed or protected workbook. Save the list as .csv or .xlsx.',

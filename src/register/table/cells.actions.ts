@@ -3,7 +3,8 @@ import type { Repeated } from '#journal/action.ts';
 import { type Lang, languages } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { withoutInvisibleMarks } from '#kit/base/text.ts';
-import { type CellValue, sameValue, valueList } from '#kit/fields/field.ts';
+import { type CellValue, type Notation, sameValue, valueList } from '#kit/fields/field.ts';
+import type { Ask } from '#kit/imports/questions.ts';
 import { whoDecided } from '../core/author.queries.ts';
 import { placeKey } from '../fields/change.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
@@ -15,6 +16,7 @@ import type { ChangedCell } from './change.rules.ts';
 import { lastAuthors } from './changes.queries.ts';
 import type { TypedCell } from './grid.rules.ts';
 import { cellFaults } from './messages.ts';
+import { batchNotation } from './paste.rules.ts';
 import { listedIds, readActors, readTableFields } from './rows.queries.ts';
 
 export interface BatchCell extends TypedCell {
@@ -28,6 +30,8 @@ export interface Batch {
   /** Of the texts, and of the faults. */
   readonly lang: Lang;
   readonly once: string;
+  /** Given for a paste from another program. */
+  readonly ask?: Ask | undefined;
 }
 
 export interface RowOutcome {
@@ -78,7 +82,7 @@ interface ReadBatch {
   readonly newRows: (NewRow & { readonly outcome: RowOutcome })[];
 }
 
-async function readBatch(writer: Writer, { rows, lang }: Batch): Promise<ReadBatch> {
+async function readBatch(writer: Writer, { rows, lang, ask }: Batch): Promise<ReadBatch> {
   const fields = new Map((await readTableFields(writer)).map((field) => [field.key, field]));
   const ids = await listedIds(
     writer,
@@ -88,7 +92,7 @@ async function readBatch(writer: Writer, { rows, lang }: Batch): Promise<ReadBat
   const actors = new Map((await readActors(writer, { ids: [...ids] }, keys)).map((one) => [one.id, one]));
   const read: ReadBatch = { rows: [], edits: [], conflicts: [], newRows: [] };
   const met = new Set<string>();
-  const parse = parserOf(lang);
+  const parse = parserOf(rows, lang, ask);
   for (const [index, { id, cells }] of rows.entries()) {
     const actor = actors.get(id ?? '') ?? null;
     const row: RowOutcome = { actor, shown: new Map(), faults: new Map() };
@@ -124,15 +128,27 @@ async function readBatch(writer: Writer, { rows, lang }: Batch): Promise<ReadBat
   return read;
 }
 
-type Parse = (field: Field, text: string) => ReturnType<Field['parse']>;
+interface Parse {
+  (field: Field, text: string): ReturnType<Field['parse']>;
+  /** Whether a text that the cell shows already would be read as the cell means it. */
+  keeps(field: Field, text: string): boolean;
+}
 
 /** A selection gives one text to all its rows: it is read once, not once a row. */
-function parserOf(lang: Lang): Parse {
+function parserOf(rows: Batch['rows'], lang: Lang, ask: Ask | undefined): Parse {
+  const cells = rows.flatMap((row) => row.cells);
+  const notationOf = batchNotation(cells, lang, ask ?? null);
+  const shownBy = batchNotation(cells, lang, ask ? () => undefined : null);
+  const read = (field: Field, text: string, notation: Notation | null): ReturnType<Parse> =>
+    notation ? field.parse(text, notation) : refuse({ code: 'AMBIGUOUS', message: cellFaults.AMBIGUOUS });
   let last: { field: Field; text: string; read: ReturnType<Parse> } | null = null;
-  return (field, text) => {
-    if (last?.field !== field || last.text !== text) last = { field, text, read: field.parse(text, lang) };
+  const parse = (field: Field, text: string): ReturnType<Parse> => {
+    if (last?.field !== field || last.text !== text)
+      last = { field, text, read: read(field, text, notationOf(field, text)) };
     return last.read;
   };
+  const keeps = (field: Field, text: string): boolean => shownBy(field, text)?.dateOrder !== 'month-first';
+  return Object.assign(parse, { keeps });
 }
 
 function wantedValue(
@@ -143,7 +159,8 @@ function wantedValue(
   parse: Parse,
 ): Result<CellValue, string> {
   // A value left as it was is not checked, so an odd imported one blocks nothing.
-  if (!mode && before !== null && text === field.show(before, lang)) return ok(before);
+  if (!mode && before !== null && text === field.show(before, lang) && parse.keeps(field, text))
+    return ok(before);
   const read = parse(field, text);
   if (!read.ok) return refuse(...read.refusals.map((one) => one.message[lang]));
   // Only an empty text clears a value: not « ? », « NC » or a formula's error, which `parse` reads as blank.

@@ -3,19 +3,23 @@ import { parse } from 'csv-parse/browser/esm/sync';
 /** The cells of a block copied from a spreadsheet. An empty line is an empty cell; the last line end is not. */
 export function readClipboard(text: string): string[][] {
   const lines = `${text.replace(/\r\n?/g, '\n').replace(/\n$/, '')}\n`;
+  const plain = lines
+    .slice(0, -1)
+    .split('\n')
+    .map((line) => line.split('\t'));
   try {
-    return parse(lines, {
+    const quoted: string[][] = parse(lines, {
       delimiter: '\t',
       record_delimiter: '\n',
       relax_quotes: true,
       relax_column_count: true,
     });
+    // Some spreadsheets copy a lone opening quote as it is. It would take in whole rows, up to the next quote.
+    const holdsRows = quoted.some((line) => line.some((cell) => cell.includes('\t') && cell.includes('\n')));
+    const isEven = plain.every((line) => line.length === plain[0]?.length);
+    return holdsRows && isEven && !lines.includes('""') ? plain : quoted;
   } catch {
-    // Some spreadsheets copy a lone opening quote as it is.
-    return lines
-      .slice(0, -1)
-      .split('\n')
-      .map((line) => line.split('\t'));
+    return plain;
   }
 }
 

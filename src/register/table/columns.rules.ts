@@ -16,6 +16,20 @@ const headcountFault = {
   },
 };
 
+const bracketFault = {
+  code: 'HEADCOUNT_BRACKET',
+  message: {
+    fr: 'Une tranche n’est pas un effectif. Saisissez le nombre exact de personnes, ou gardez la tranche dans une colonne à vous.',
+    en: 'A range is not a headcount. Enter the exact number of people, or keep the range in a column of your own.',
+  },
+};
+
+function isBracket(text: string): boolean {
+  return /\d ?(?:[-–—]|à|a|to|et|and|ou|or) ?\d|\d ?(?:\+|(?:et|ou|or|and) (?:plus|more|over))|^(?:[<>≤≥+]|(?:plus|moins) de|over|under|(?:more|less|fewer) than) ?\d/i.test(
+    text.trim(),
+  );
+}
+
 function numberField(key: string, label: Said): Field {
   return { ...ownField({ key, label, type: 'number', choices: [], public: true }), own: false };
 }
@@ -28,8 +42,10 @@ export function headcountField(year: number): Field {
   const field = numberField(`headcount_${year}`, { fr: `Effectif ${year}`, en: `Headcount ${year}` });
   return {
     ...field,
-    parse: (text, lang) => {
-      const read = field.parse(text, lang);
+    parse: (text) => {
+      if (isBracket(text.slice(0, 100))) return refuse(bracketFault);
+      // People are whole: « 1,200 » and « 1.200 » are twelve hundred.
+      const read = field.parse(text, { decimalMark: text.includes(',') ? '.' : ',' });
       return read.ok && /^\d{0,9}$/.test(String(read.value ?? '')) ? read : refuse(headcountFault);
     },
   };

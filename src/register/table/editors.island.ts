@@ -1,4 +1,4 @@
-// The editors of cells that hold choices, made of the browser's own controls.
+// The editors of cells that hold choices or several lines, made of the browser's own controls.
 import type { ICellEditorComp, ICellEditorParams } from 'ag-grid-community';
 import { plainWords } from '#kit/base/text.ts';
 import { button, element } from './element.island.ts';
@@ -45,6 +45,36 @@ export class OneChoice implements ICellEditorComp {
 
   getValue(): string {
     return this.#select.value;
+  }
+}
+
+/** Enter saves, as in any cell; with Shift or Alt, it adds a line. */
+export class SeveralLines implements ICellEditorComp {
+  readonly #area = element('textarea', { className: 'grid-lines', rows: 5 });
+
+  init({ value, eventKey, label }: Params): void {
+    this.#area.value = eventKey?.length === 1 ? eventKey : (value ?? '');
+    this.#area.ariaLabel = label;
+    this.#area.onkeydown = (event) => {
+      const addsLine = event.key === 'Enter' && (event.shiftKey || event.altKey);
+      if (addsLine) this.#area.setRangeText('\n', this.#area.selectionStart, this.#area.selectionEnd, 'end');
+      if (event.key === 'Enter') event.preventDefault();
+      if (addsLine || /^(?:Arrow|Home|End|Page)/.test(event.key)) event.stopPropagation();
+    };
+  }
+
+  getGui(): HTMLElement {
+    return this.#area;
+  }
+
+  afterGuiAttached(): void {
+    this.#area.closest('[role=dialog]')?.setAttribute('aria-label', this.#area.ariaLabel ?? '');
+    this.#area.focus();
+    this.#area.setSelectionRange(this.#area.value.length, this.#area.value.length);
+  }
+
+  getValue(): string {
+    return this.#area.value;
   }
 }
 

@@ -25,6 +25,17 @@ export function faultList(
     work();
     focusCell(Math.min(row, sheet.rows.length - 1), 'name');
   };
+  const pastes = new Set(wrong.flatMap((one) => one.paste ?? []));
+  const questions = [...pastes].flatMap((paste) =>
+    paste.questions.map(({ name, label, options }) => {
+      const answer = (value: string) => (): void => {
+        paste.answers[name] = value;
+        sheet.save(sheet.unsaved().filter((one) => one.paste === paste));
+      };
+      const buttons = options.map((one) => button(one.label, then(answer(one.value)), 'secondary'));
+      return element('p', { className: 'row', role: 'group', ariaLabel: label }, label, ...buttons);
+    }),
+  );
   const notice = element(
     'div',
     { className: 'notice', role: 'alert' },
@@ -42,6 +53,7 @@ export function faultList(
         then(() => sheet.discard()),
       ),
     ),
+    ...questions,
     element('ul', {}, ...items),
   );
   notice.dataset['kind'] = 'error';

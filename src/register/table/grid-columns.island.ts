@@ -1,6 +1,6 @@
 // How the grid draws and edits each column.
 import type { ColDef, ICellRendererParams } from 'ag-grid-community';
-import { type ChoiceParams, OneChoice, SeveralChoices } from './editors.island.ts';
+import { type ChoiceParams, OneChoice, SeveralChoices, SeveralLines } from './editors.island.ts';
 import { element } from './element.island.ts';
 import type { GridColumn } from './grid.rules.ts';
 import type { GridWords } from './grid-words.rules.ts';
@@ -46,6 +46,10 @@ export function columnDefinition(
       'grid-unsaved': ({ data }) => data?.entries.get(id)?.fault === null,
       'grid-read-only': () => !column.isEditable,
     },
+    cellEditorSelector: ({ data }) =>
+      !choices && textAt(data, id).includes('\n')
+        ? { component: SeveralLines, params, popup: true }
+        : undefined,
     ...(choices && {
       cellEditor: column.isMultiple ? SeveralChoices : OneChoice,
       cellEditorPopup: column.isMultiple,

@@ -1,17 +1,18 @@
 // What the grid's script reads and sends.
 import { z } from 'zod';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { unguarded } from '#kit/formats/csv.ts';
 import { idempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { isFromProgram, Questions } from '#kit/imports/questions.ts';
 import { isShown, offeredColumns } from '#kit/lists/query.ts';
 import { addedActors, effectOf } from '../fields/change.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { saveCells } from './cells.actions.ts';
 import { namesOf, readChanges } from './changes.queries.ts';
 import { cellText } from './columns.rules.ts';
-import type { GridAnswer, GridBlock, GridRow, TypedRow } from './grid.rules.ts';
+import type { GridAnswer, GridBlock, GridQuestion, GridRow, TypedRow } from './grid.rules.ts';
 import { type GridWords, gridWords } from './grid-words.rules.ts';
 import { skippedText, undoAddress } from './history.page.tsx';
 import { actorTable } from './list.page.tsx';
@@ -77,12 +78,24 @@ function readRows(json: string): TypedRow[] {
   }
 }
 
-/** POST /territoire/acteurs/cellules.json: the field `rows` holds the typed rows as JSON. */
+function openQuestions({ asked }: Questions, lang: Lang): GridQuestion[] {
+  return asked
+    .filter((one) => one.answer === undefined)
+    .map(({ name, label, options }) => ({
+      name,
+      label: label[lang],
+      options: options.map((one) => ({ value: one.value, label: one.label[lang] })),
+    }));
+}
+
+/** POST /territoire/acteurs/cellules.json: the field `rows` holds the typed rows as JSON. A paste also sends `asks`, and any answers. */
 export const saveGridCells: Screen = async (visit) => {
   const { lang } = visit;
   const form = await visit.form();
   const once = idempotencyKey(visit, form.text('once'), 100);
-  const done = await saveCells(visit, { rows: readRows(form.text('rows')), lang, once });
+  const questions = new Questions(form);
+  const ask = isFromProgram(form) ? undefined : questions.ask;
+  const done = await saveCells(visit, { rows: readRows(form.text('rows')), lang, once, ask });
   if (!done.ok) return privateJson({ message: countsText({}, lang), undo: null, rows: [] });
   const { changeId, counts, detail: rows } = done.value;
   const wrong = rows.reduce((sum, row) => sum + row.faults.size, 0);
@@ -97,6 +110,7 @@ export const saveGridCells: Screen = async (visit) => {
       row: actor && gridRow(visit, actor, shown),
       faults: Object.fromEntries(faults),
     })),
+    ...(ask && { questions: openQuestions(questions, lang) }),
   });
 };
 

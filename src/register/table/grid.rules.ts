@@ -50,6 +50,13 @@ export interface RowAnswer {
   readonly faults: Readonly<Record<string, string>>;
 }
 
+/** About a paste. The chosen option's value is sent in the field `name`. */
+export interface GridQuestion {
+  readonly name: string;
+  readonly label: string;
+  readonly options: readonly { readonly value: string; readonly label: string }[];
+}
+
 export interface GridAnswer {
   readonly message: string;
   /** Where to post to undo it; null when nothing was changed. */
@@ -59,4 +66,6 @@ export interface GridAnswer {
   /** After an undo: the ids of the organisations that left the list, and whether others were archived or restored. */
   readonly removed?: readonly string[];
   readonly needsReload?: boolean;
+  /** After a paste: what must be answered before its other cells are saved. */
+  readonly questions?: readonly GridQuestion[];
 }

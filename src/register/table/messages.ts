@@ -135,6 +135,7 @@ export const cellFaults = {
       `${name ?? 'Someone'} ${value ? `changed this cell to “${value}”` : 'emptied this cell'} in the meantime.`,
   },
   NO_VALUE: editWords.noValue,
+  AMBIGUOUS: { fr: 'Cette valeur peut se lire de deux façons.', en: 'This value can be read in two ways.' },
   ROW_GONE: {
     fr: 'Cette fiche a été archivée ou fusionnée entre-temps.',
     en: 'This profile was archived or merged in the meantime.',

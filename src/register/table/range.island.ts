@@ -3,7 +3,7 @@ import type { GridApi } from 'ag-grid-community';
 import { clipboardText, readClipboard } from './clipboard.rules.ts';
 import type { GridColumn } from './grid.rules.ts';
 import type { GridWords } from './grid-words.rules.ts';
-import { type Sheet, type SheetRow, textAt } from './sheet.island.ts';
+import { type Paste, type Sheet, type SheetRow, textAt } from './sheet.island.ts';
 
 interface Place {
   readonly row: number;
@@ -19,6 +19,26 @@ interface Parts {
   readonly columns: readonly GridColumn[];
   readonly words: GridWords;
   say(message: string): void;
+}
+
+/** Marks cells that were copied from the table, whose dates and numbers are written as its language writes them. */
+const ownCopy = 'application/x-totem-cells';
+
+/** The cells of a spreadsheet's HTML copy, in which a quotation mark is never a delimiter. Null without a table. */
+function htmlBlock(html = ''): string[][] | null {
+  // The page's policy forbids inline styles, even in a document that is only parsed.
+  const bare = html.replace(
+    /<style[^>]*>[^<]*(?:<(?!\/style)[^<]*)*<\/style>|\sstyle=(?:"[^"]*"|'[^']*')/gi,
+    '',
+  );
+  const table = new DOMParser()
+    .parseFromString(bare.replace(/\s*\n\s*/g, ' '), 'text/html')
+    .querySelector('table');
+  if (!table || table.querySelector('[rowspan]:not([rowspan="1"])')) return null;
+  for (const lineBreak of table.querySelectorAll('br')) lineBreak.replaceWith('\n');
+  return [...table.rows].map((row) =>
+    [...row.cells].flatMap((cell) => [cell.textContent.trim(), ...Array<string>(cell.colSpan - 1).fill('')]),
+  );
 }
 
 function isSamePlace(a: Place | null, b: Place | null): boolean {
@@ -132,21 +152,21 @@ export class CellRange {
     event.stopPropagation();
   }
 
-  #write(top: number, left: number, block: Block): void {
+  #write(top: number, left: number, block: Block, paste?: Paste): void {
     const { sheet, columns } = this.#parts;
     const edits = block.flatMap((line, y) =>
       line.flatMap((text, x) => {
         const row = sheet.rows[top + y];
         const column = columns[left + x];
-        return row && column?.isEditable ? [{ row, column: column.id, text }] : [];
+        return row && column?.isEditable ? [{ row, column: column.id, text, paste }] : [];
       }),
     );
     sheet.save(edits);
   }
 
-  #fill(text: string): void {
+  #fill(text: string, paste?: Paste): void {
     const { top, left, height, width } = this.#bounds();
-    this.#write(top, left, Array(height).fill(Array(width).fill(text)));
+    this.#write(top, left, Array(height).fill(Array(width).fill(text)), paste);
   }
 
   #copy(event: ClipboardEvent): void {
@@ -157,6 +177,7 @@ export class CellRange {
     const ids = columns.slice(left, left + width).map((one) => one.id);
     const block = sheet.rows.slice(top, top + height).map((row) => ids.map((id) => textAt(row, id)));
     event.clipboardData?.setData('text/plain', clipboardText(block));
+    event.clipboardData?.setData(ownCopy, document.documentElement.lang);
     event.preventDefault();
     if (event.type === 'cut') this.#fill('');
     else say(words.copied);
@@ -169,9 +190,13 @@ export class CellRange {
     const text = event.clipboardData?.getData('text/plain');
     if (!text || height === 0 || !this.#isOnCell()) return;
     event.preventDefault();
-    const block = readClipboard(text);
+    const block =
+      (/(?:^|[\t\n])"/.test(text) && htmlBlock(event.clipboardData?.getData('text/html'))) ||
+      readClipboard(text);
+    const isOwn = event.clipboardData?.getData(ownCopy) === document.documentElement.lang;
+    const paste = isOwn ? undefined : { answers: {}, questions: [] };
     const [first = []] = block;
-    if (block.length === 1 && first.length === 1) return this.#fill(first[0] ?? '');
+    if (block.length === 1 && first.length === 1) return this.#fill(first[0] ?? '', paste);
     if (block.some((line) => line.slice(columns.length - left).some((cell) => cell !== '')))
       return say(words.tooWide);
     const isNew = sheet.rows[top]?.saved === null;
@@ -182,7 +207,7 @@ export class CellRange {
     sheet.insert(end, Math.max(0, top + block.length - end));
     this.#anchor = { row: top, column: left };
     this.#corner = { row: top + block.length - 1, column: Math.min(left + first.length, columns.length) - 1 };
-    this.#write(top, left, block);
+    this.#write(top, left, block, paste);
     api.refreshCells();
   }
 }

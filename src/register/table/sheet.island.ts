@@ -1,9 +1,16 @@
 // The rows that the grid holds, and their exchanges with the server.
-import type { GridAnswer, GridBlock, GridRow, TypedRow } from './grid.rules.ts';
+import type { GridAnswer, GridBlock, GridQuestion, GridRow, TypedRow } from './grid.rules.ts';
 import type { GridWords } from './grid-words.rules.ts';
+
+/** Cells pasted together from another program, which are read in one way. */
+export interface Paste {
+  readonly answers: Record<string, string>;
+  questions: readonly GridQuestion[];
+}
 
 export interface Entry {
   readonly text: string;
+  readonly paste?: Paste | undefined;
   /** Why it was not saved; null while it is being sent. */
   fault: string | null;
 }
@@ -20,6 +27,7 @@ export interface Edit {
   readonly row: SheetRow;
   readonly column: string;
   readonly text: string;
+  readonly paste?: Paste | undefined;
 }
 
 export interface SheetListener {
@@ -93,13 +101,22 @@ export class Sheet {
     });
   }
 
-  /** Shows the edits at once, and saves them as one batch. */
+  /** Shows the edits at once, and saves them: one batch for each paste, and one for what was typed. */
   save(edits: readonly Edit[]): void {
+    for (const paste of new Set(edits.map((one) => one.paste)))
+      this.#saveBatch(
+        edits.filter((one) => one.paste === paste),
+        paste,
+      );
+  }
+
+  #saveBatch(edits: readonly Edit[], paste: Paste | undefined): void {
     const sent = new Map<SheetRow, Map<string, Entry>>();
     for (const { row, column, text } of edits) {
       if (text === '' && row.saved === null) row.entries.delete(column);
-      else if (row.entries.has(column) || text !== textAt(row, column))
-        row.entries.set(column, { text, fault: null });
+      // A pasted date that looks unchanged may still be another day, and tells how to read the others.
+      else if (row.entries.has(column) || text !== textAt(row, column) || (paste && /\d[/.,-]\d/.test(text)))
+        row.entries.set(column, { text, paste, fault: null });
       const entry = row.entries.get(column);
       if (entry) sent.set(row, (sent.get(row) ?? new Map()).set(column, entry));
     }
@@ -108,7 +125,7 @@ export class Sheet {
     if (sent.size === 0) return;
     this.#listener.say(this.#words.saving);
     void this.#inTurn(
-      () => this.#send(sent),
+      () => this.#send(sent, paste),
       (fault) => {
         for (const entries of sent.values()) for (const entry of entries.values()) entry.fault = fault;
         this.#listener.changed([...sent.keys()]);
@@ -145,7 +162,7 @@ export class Sheet {
     });
   }
 
-  async #send(sent: Map<SheetRow, Map<string, Entry>>): Promise<void> {
+  async #send(sent: Map<SheetRow, Map<string, Entry>>, paste: Paste | undefined): Promise<void> {
     // A new row is sent whole, since it is added only once it has a name and a type.
     for (const row of sent.keys()) if (row.saved === null) sent.set(row, new Map(row.entries));
     const rows = [...sent].map(
@@ -154,7 +171,11 @@ export class Sheet {
         cells: [...entries].map(([column, { text }]) => ({ column, text, seen: saved?.cells[column] })),
       }),
     );
-    const answer = await this.#post(this.#addresses.save, { rows: JSON.stringify(rows) });
+    const origin =
+      paste ?? [...sent.values()].flatMap((one) => [...one.values()]).find((one) => one.paste)?.paste;
+    const fields = { rows: JSON.stringify(rows), ...(origin && { asks: 'yes', ...origin.answers }) };
+    const answer = await this.#post(this.#addresses.save, fields);
+    if (origin) origin.questions = answer.questions ?? [];
     for (const [index, [row, entries]] of [...sent].entries()) {
       const { row: latest = null, faults = {} } = answer.rows[index] ?? {};
       this.#merge(row, latest);
@@ -162,7 +183,7 @@ export class Sheet {
         if (latest && !(column in faults) && row.entries.get(column) === entry) row.entries.delete(column);
         else entry.fault = null;
       for (const [column, fault] of Object.entries(faults))
-        row.entries.set(column, { text: textAt(row, column), fault });
+        row.entries.set(column, { text: textAt(row, column), paste: row.entries.get(column)?.paste, fault });
     }
     this.#edited += sent.size;
     if (answer.undo) this.undos.push(answer.undo);
