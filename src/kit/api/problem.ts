@@ -1,6 +1,7 @@
 // The errors of /api/v1, as problem details (RFC 9457).
 import { z } from 'zod';
 import type { Lang, Said } from '../base/i18n.ts';
+import type { FaultAt } from '../fields/record.ts';
 import { fieldRefusals } from '../forms/messages.ts';
 import { type Objection, worded } from '../http/objection.ts';
 import { apiFaults, type ProblemCode, problems } from './messages.ts';
@@ -63,9 +64,9 @@ export function apiFault(field: string | null, code: keyof typeof apiFaults, lan
   return { field, code, detail: apiFaults[code][lang] };
 }
 
-/** An action's refusals with the form's own sentences. `names` gives the API's name of a form field, or the field of a bare code. */
+/** An action's refusals with the form's own sentences. `names` gives the API's name of a field, or the field of a bare code. */
 export function faultsFrom<Code extends string>(
-  refusals: readonly (Objection<Code> | Code)[],
+  refusals: readonly (Objection<Code> | Code | (FaultAt & { readonly code: Code }))[],
   sentences: Readonly<Partial<Record<NoInfer<Code>, Said>>>,
   lang: Lang,
   names: Readonly<Record<string, string>> = {},
@@ -73,7 +74,8 @@ export function faultsFrom<Code extends string>(
   const known: Readonly<Record<string, Said | undefined>> = { ...fieldRefusals, ...sentences };
   return refusals.map((refusal) => {
     const one = typeof refusal === 'string' ? { field: null, code: refusal } : refusal;
-    const detail = worded(known[one.code] ?? apiFaults.REFUSED, one, lang);
+    const detail =
+      'message' in one ? one.message[lang] : worded(known[one.code] ?? apiFaults.REFUSED, one, lang);
     return { field: names[one.field ?? one.code] ?? one.field, code: one.code, detail };
   });
 }

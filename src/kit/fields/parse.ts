@@ -75,19 +75,23 @@ function readDay(text: string, { lang, dateOrder }: Notation): string | null {
   return day !== null && /^(19|2[01])\d\d-\d\d-\d\d$/.test(day) ? day : null;
 }
 
-/** With its offset, or as a day and an hour in the instance's time zone. */
+/** With its offset, or as a day and an hour in the instance's time zone. It is kept to the minute. */
 function readInstant(text: string, notation: Notation): string | null {
   const [, exactDay] =
     /^(\d{4}-\d\d-\d\d)T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/.exec(text) ?? [];
-  if (exactDay) return readDay(exactDay, notation) === null ? null : new Date(text).toJSON();
+  if (exactDay)
+    return readDay(exactDay, notation) && new Date(Math.floor(Date.parse(text) / 60_000) * 60_000).toJSON();
   const [, day = '', hour = ''] =
     /^(.+?)(?:T|,? (?:à |at )?)(\d{1,2} ?(?:[:h][\d :]*(?:[ap]m)?|[ap]m))$/i.exec(tidyValue(text)) ?? [];
   return momentOf(readDay(day, notation) ?? '', parseHour(hour) ?? '')?.toISOString() ?? null;
 }
 
-function readYesNo(text: string): string | null {
+/** Also by the field's own names for them, such as « Payée » and « Non payée ». */
+function readYesNo(text: string, choices: readonly FieldChoice[]): string | null {
   const yes = parseBoolean(text);
-  return yes === null ? null : yes ? 'yes' : 'no';
+  if (yes !== null) return yes ? 'yes' : 'no';
+  const isNamed = (name: string): boolean => name.toLowerCase() === text.toLowerCase();
+  return choices.find(({ label }) => isNamed(label.fr) || isNamed(label.en))?.code ?? null;
 }
 
 function readEmail(text: string): string | null {
@@ -147,7 +151,7 @@ export function typeParser({ type, min, max }: FieldOptions, choices: readonly F
     case 'instant':
       return parser(readInstant, 'INSTANT_INVALID');
     case 'boolean':
-      return parser(readYesNo, 'BOOLEAN_INVALID');
+      return parser((text) => readYesNo(text, choices), 'BOOLEAN_INVALID');
     case 'siren':
       return parser((text) => parseSiren(text) ?? parseSiret(text)?.slice(0, 9) ?? null, 'SIREN_INVALID');
     case 'siret':

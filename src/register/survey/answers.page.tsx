@@ -6,6 +6,7 @@ import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { fieldColumn } from '#kit/lists/field-column.ts';
 import type { DataColumn, List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
@@ -37,17 +38,9 @@ import {
 
 function valueColumn(field: Field, lang: Lang, exportOnly: boolean): DataColumn<Answer> {
   const { key } = field;
-  const base = { id: key, head: field.label[lang], exportOnly };
-  const known =
-    <Value,>(read: (value: string | readonly string[]) => Value) =>
-    (row: Answer): Value | null => {
-      const value = row.confidential[key] ?? row.answers[key] ?? null;
-      return value === null ? null : read(value);
-    };
-  if (isAmount(key)) return { ...base, type: 'money', value: known((value) => BigInt(String(value))) };
-  if (field.type === 'number') return { ...base, type: 'number', value: known(Number) };
-  if (field.type === 'date') return { ...base, type: 'date', value: known(String) };
-  return { ...base, type: 'text', value: known((value) => field.show(value, lang)) };
+  const typed = isAmount(key) ? ({ ...field, type: 'amount' } as const) : field;
+  const column = fieldColumn(typed, lang, (row: Answer) => row.confidential[key] ?? row.answers[key] ?? null);
+  return { ...column, exportOnly, filter: false };
 }
 
 export async function answerList(
