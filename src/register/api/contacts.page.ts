@@ -1,16 +1,15 @@
 import { z } from 'zod';
 import { cached } from '#journal/public.ts';
-import { asForm } from '#kit/api/input.ts';
+import { apiFields } from '#kit/api/fields.ts';
 import { byId, pageOf, passes } from '#kit/api/paging.ts';
 import { faultsFrom, Problem } from '#kit/api/problem.ts';
 import { type ApiRequest, declareResource, type Resource, type Written } from '#kit/api/resource.ts';
-import { newId } from '#kit/base/ids.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { those } from '#kit/http/route-line.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { deleteRows, saveContact } from '../contacts/actions.ts';
-import { readContact } from '../contacts/forms.page.tsx';
+import { changedContact, contactFields } from '../contacts/fields.rules.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import { type Contact, readContacts } from '../contacts/queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
@@ -24,20 +23,15 @@ import {
 } from './actor-reference.page.ts';
 import { contactWords } from './messages.ts';
 import { actorOfRow } from './owners.queries.ts';
-import { text } from './shapes.rules.ts';
 
-const editable = { name: text, jobTitle: text, email: text, phone: text, main: z.boolean() };
-const contactRecord = z.object({ id: z.uuid(), territory: z.string(), actorId: z.uuid(), ...editable });
-const contactPatch = z.strictObject(editable).partial();
-const contactInput = contactPatch.extend({ actorId: actorReference });
+const api = apiFields(contactFields, 'team');
+const contactRecord = z.object({ id: z.uuid(), territory: z.string(), actorId: z.uuid(), ...api.record });
+const contactInput = z.strictObject({ ...api.created, actorId: actorReference });
 type ContactRecord = z.output<typeof contactRecord>;
 type ContactInput = z.output<typeof contactInput>;
 
-function recordOf(
-  { id, actorId, name, jobTitle, email, phone, main }: Contact,
-  territory: Scope,
-): ContactRecord {
-  return { id, territory: territory.slug, actorId, name, jobTitle, email, phone, main };
+function recordOf(contact: Contact, territory: Scope): ContactRecord {
+  return { id: contact.id, territory: territory.slug, actorId: contact.actorId, ...api.valuesOf(contact) };
 }
 
 const allContacts = cached({
@@ -46,17 +40,23 @@ const allContacts = cached({
 });
 
 async function save(
-  request: ApiRequest,
-  id: string,
-  actorId: string | null,
-  input: Partial<ContactInput>,
+  { ctx, lang }: ApiRequest,
+  contact: { readonly id: string | null; readonly actorId: string },
+  input: object,
 ): Promise<Written> {
-  const values = readContact(asForm(input));
-  const faults = values.ok ? [] : faultsFrom(values.refusals, contactRefusals, request.lang);
-  if (actorId === null || !values.ok)
-    return refuse(...(actorId === null ? unknownActor(request) : []), ...faults);
-  const done = await saveContact(request.ctx, { ...values.value, id, actorId }, crypto.randomUUID());
-  return done.ok ? ok(id) : refuse(...faultsFrom(done.refusals, contactRefusals, request.lang));
+  const done = await saveContact(ctx, contact, api.changesOf(input), crypto.randomUUID());
+  return done.ok ? done : refuse(...faultsFrom(done.refusals, contactRefusals, lang, api.names));
+}
+
+async function create(request: ApiRequest, input: Partial<ContactInput>): Promise<Written> {
+  const actor = await referredActor(request, input.actorId);
+  if (actor && !actor.archived) {
+    const isFirst = (await readContacts(request.ctx, [actor.id])).length === 0;
+    return save(request, { id: null, actorId: actor.id }, { main: isFirst, ...input });
+  }
+  const checked = changedContact(null, api.changesOf(input));
+  const faults = faultsFrom(checked.ok ? [] : checked.refusals, contactRefusals, request.lang, api.names);
+  return refuse(...unknownActor(request), ...faults);
 }
 
 const team = those(registerPermissions, 'actor.edit');
@@ -95,16 +95,11 @@ export const contactResource: Resource = declareResource<
   writes: {
     writers: team,
     created: contactInput,
-    patch: contactPatch,
+    patch: z.strictObject(api.patch),
     removal: contactWords.removal,
     lock: holdValues,
-    create: async (request, input) => {
-      const actor = await referredActor(request, input.actorId);
-      const actorId = actor && !actor.archived ? actor.id : null;
-      const isFirst = actorId !== null && (await readContacts(request.ctx, [actorId])).length === 0;
-      return save(request, newId(request.ctx.now()), actorId, { main: isFirst, ...input });
-    },
-    update: (request, current, input) => save(request, current.id, current.actorId, { ...current, ...input }),
+    create,
+    update: save,
     remove: async ({ ctx, lang }, { id }) => {
       const done = await deleteRows(ctx, 'contact', [id], crypto.randomUUID());
       return done.ok ? ok(id) : refuse(...faultsFrom(done.refusals, contactRefusals, lang));

@@ -1,15 +1,15 @@
 import { z } from 'zod';
-import { asForm } from '#kit/api/input.ts';
+import { apiFields } from '#kit/api/fields.ts';
 import { pageOf, passes } from '#kit/api/paging.ts';
 import { faultsFrom, Problem } from '#kit/api/problem.ts';
 import { type ApiRequest, declareResource, type Resource, type Written } from '#kit/api/resource.ts';
-import { centsAsNumber, decimalEuros } from '#kit/base/money.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { those } from '#kit/http/route-line.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { changeMemberships, lockMemberships, saveMembership } from '../memberships/actions.ts';
-import { refusals as membershipRefusals, readMembership } from '../memberships/forms.page.tsx';
+import { memberFields } from '../memberships/fields.rules.ts';
+import { refusals as membershipRefusals } from '../memberships/forms.page.tsx';
 import { findMembership, readMemberships } from '../memberships/queries.ts';
 import type { Membership } from '../memberships/rules.ts';
 import {
@@ -21,73 +21,40 @@ import {
 } from './actor-reference.page.ts';
 import { membershipWords } from './messages.ts';
 import { territoryOfRow } from './owners.queries.ts';
-import { text } from './shapes.rules.ts';
 
-const editable = {
-  year: z.int(),
-  organisation: text.describe('Without actorId, a name or a SIREN that is looked up in the directory'),
-  name: text,
-  email: text,
-  category: text,
-  duesCents: z.int().min(0).nullable(),
-  paid: z.boolean(),
-};
+const api = apiFields(memberFields, 'team');
 const membershipRecord = z.object({
   id: z.uuid(),
   territory: z.string(),
   actorId: z.uuid().nullable(),
-  ...editable,
+  ...api.record,
 });
-const membershipPatch = z.strictObject({ actorId: actorReference.nullable(), ...editable }).partial();
-const membershipInput = membershipPatch.extend({ year: editable.year });
+const membershipPatch = z.strictObject({ actorId: actorReference.nullable().optional(), ...api.patch });
 type MembershipRecord = z.output<typeof membershipRecord>;
-type MembershipInput = z.output<typeof membershipInput>;
+type MembershipInput = z.output<typeof membershipPatch>;
 
 function recordOf(row: Membership, territory: Scope): MembershipRecord {
-  const { id, actorId, year, organisation, name, email, category, paid } = row;
-  const duesCents = centsAsNumber(row.duesCents);
-  return {
-    id,
-    territory: territory.slug,
-    actorId,
-    year,
-    organisation,
-    name,
-    email,
-    category,
-    duesCents,
-    paid,
-  };
+  return { id: row.id, territory: territory.slug, actorId: row.actorId, ...api.valuesOf(row) };
 }
 
-const fieldNames = { dues: 'duesCents', ALREADY_MEMBER: 'year' };
+const fieldNames = { ...api.names, ALREADY_MEMBER: 'year' };
 
 async function save(
   request: ApiRequest,
   current: MembershipRecord | null,
-  input: Partial<MembershipInput>,
+  input: MembershipInput,
 ): Promise<Written> {
   const { ctx, lang } = request;
-  const actor = await referredActor(request, input.actorId ?? undefined);
-  const isUnknown = typeof input.actorId === 'string' && (!actor || actor.archived);
+  const profile = await referredActor(request, input.actorId ?? undefined);
   // Taken off its profile, a membership does not keep the profile's name, which would link it again.
   const unlinked = input.actorId === null && current ? { organisation: null } : {};
-  const { duesCents = null, ...values } = { ...current, ...unlinked, ...input };
-  const organisation = actor?.name ?? (isUnknown ? '?' : values.organisation);
-  const form = asForm({
-    ...values,
-    organisation,
-    dues: duesCents === null ? null : decimalEuros(BigInt(duesCents)),
-  });
-  const read = await readMembership(
-    ctx,
-    form,
-    actor ? { actorId: actor.id, organisation: actor.name, name: null } : current,
-  );
-  const faults = read.ok ? [] : faultsFrom(read.refusals, membershipRefusals, lang, fieldNames);
-  if (isUnknown || !read.ok) return refuse(...(isUnknown ? unknownActor(request) : []), ...faults);
-  const done = await saveMembership(ctx, current?.id ?? null, read.value, crypto.randomUUID());
-  return done.ok ? done : refuse(...faultsFrom(done.refusals, membershipRefusals, lang, fieldNames));
+  const changes = api.changesOf({ ...unlinked, ...input });
+  if (typeof input.actorId === 'string' && (!profile || profile.archived))
+    return refuse(...unknownActor(request), ...faultsFrom(changes.faults, {}, lang, fieldNames));
+  const done = await saveMembership(ctx, { id: current?.id ?? null, profile }, changes, crypto.randomUUID());
+  return done.ok
+    ? ok(done.value.id)
+    : refuse(...faultsFrom(done.refusals, membershipRefusals, lang, fieldNames));
 }
 
 interface Filters {
@@ -130,7 +97,7 @@ export const membershipResource: Resource = declareResource<MembershipRecord, Fi
   },
   writes: {
     writers: team,
-    created: membershipInput,
+    created: membershipPatch.extend(api.created),
     patch: membershipPatch,
     removal: membershipWords.removal,
     lock: (tx, { ctx }) => lockMemberships(tx, ctx),

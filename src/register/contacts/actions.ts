@@ -1,59 +1,84 @@
 // The journal is public: its entries name neither a contact nor an organisation.
+
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
+import type { Changes, FaultAt } from '#kit/fields/record.ts';
+import { columnsOf, insertRow, updateRow } from '#kit/fields/sql.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
 import { contactRetentionYears } from '#people/public.ts';
 import { discardUploadsWith, removeDiscardedUploads } from '#people/writes.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import { type Contact, type ContactValues, type Note, readContacts } from './queries.ts';
+import type { ContactValues } from './fields.rules.ts';
+import { changedContact, contactFields } from './fields.rules.ts';
+import { type Contact, type Note, readContacts } from './queries.ts';
 
 const deletedDays = 30;
 
 type Refusal = Objection<'ADDRESS_TAKEN' | 'NOT_IN_BIN' | 'ALREADY_DONE'>;
+type ContactRefusal = Refusal | FaultAt | Objection<'CONTACT_EMPTY'>;
 type Done = Promise<Result<null, Refusal>>;
 type Row = ContactValues & Pick<Contact, 'id' | 'actorId'>;
 
-function change(ctx: Ctx, event: string, once: string, work: (tx: Tx) => Promise<Refusal | null>): Done {
-  return runAction<null, Refusal>(ctx, {
+function change<Other = never>(
+  ctx: Ctx,
+  event: string,
+  once: string,
+  work: (tx: Tx) => Promise<Refusal | readonly NoInfer<Other>[] | null>,
+): Promise<Result<null, Refusal | Other>> {
+  return runAction<null, Refusal | Other>(ctx, {
     allowed: those(registerPermissions, 'actor.edit'),
     once,
     events: { event, subject: 'register/contacts' },
     constraints: { contact_address_once: { field: null, code: 'ADDRESS_TAKEN' } },
     work: async (tx) => {
       await holdValues(tx);
-      const refusal = await work(tx);
-      return refusal ? refuse(refusal) : ok(null);
+      const refused = await work(tx);
+      if (refused === null) return ok(null);
+      return 'code' in refused ? refuse(refused) : refuse(...refused);
     },
   });
 }
 
-async function writeContact(tx: Tx, { id, actorId, name, jobTitle, email, phone, main }: Row): Promise<void> {
-  if (main)
+async function writeContact(tx: Tx, row: Row, isNew: boolean): Promise<void> {
+  const { id, actorId } = row;
+  if (row.main)
     await sql`update register.contact set main = false where main and deleted_at is null and actor_id in (
       select id from register.actor where id = ${actorId} or survivor_id = ${actorId})`.execute(tx);
-  await sql`insert into register.contact (id, actor_id, name, job_title, email, phone, main)
-    values (${id}, ${actorId}, ${name}, ${jobTitle}, ${email}, ${phone}, ${main})
-    on conflict (id) do update set name = excluded.name, job_title = excluded.job_title, email = excluded.email,
-      phone = excluded.phone, main = excluded.main`.execute(tx);
+  const columns = columnsOf(contactFields, row);
+  await (isNew
+    ? insertRow(tx, 'register.contact', { id, actor_id: actorId, ...columns })
+    : updateRow(tx, 'register.contact', id, columns));
 }
 
-export function saveContact(ctx: Ctx, row: Row, once: string): Done {
-  return change(ctx, 'contact.saved', once, async (tx) => {
-    const held = await readContacts({ db: tx, territory: ctx.territory }, [row.actorId]);
-    const same = held.filter((one) => one.email !== null && one.email === row.email);
-    if (same.length > 0 && !same.some((one) => one.id === row.id))
+/** Adds a contact to an actor, or edits the one with this id. Answers its id. */
+export async function saveContact(
+  ctx: Ctx,
+  { id: editedId, actorId }: { readonly id: string | null; readonly actorId: string },
+  changes: Changes<ContactValues>,
+  once: string,
+): Promise<Result<string, ContactRefusal>> {
+  const id = editedId ?? newId(ctx.now());
+  const done = await change<ContactRefusal>(ctx, 'contact.saved', once, async (tx) => {
+    const held = await readContacts({ db: tx, territory: ctx.territory }, [actorId]);
+    const before = editedId === null ? null : found(held.find((one) => one.id === id));
+    const changed = changedContact(before, changes);
+    if (!changed.ok) return changed.refusals;
+    const same = held.filter((one) => one.email !== null && one.email === changed.value.email);
+    if (same.length > 0 && !same.some((one) => one.id === id))
       return { field: 'email', code: 'ADDRESS_TAKEN' };
-    await writeContact(tx, row);
+    await writeContact(tx, { ...changed.value, id, actorId }, before === null);
     return null;
   });
+  return done.ok ? ok(id) : done;
 }
 
 export function saveNote(ctx: Ctx, note: Omit<Note, 'slug' | 'actorName'>, once: string): Done {
@@ -150,7 +175,7 @@ export async function upsertContacts(
     const fields = ['name', 'jobTitle', 'email', 'phone'] as const;
     if ((row.name ?? row.email ?? row.phone) === null || fields.every((key) => row[key] === before?.[key]))
       continue;
-    await writeContact(writer.db, row);
+    await writeContact(writer.db, row, before === undefined);
     byActor.set(one.actorId, [...held.filter((other) => other !== before), row]);
     if (!changes.has(row.id)) changes.set(row.id, { id: row.id, before: before ?? null });
   }

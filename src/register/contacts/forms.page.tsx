@@ -3,20 +3,19 @@ import { newId } from '#kit/base/ids.ts';
 import type { Result } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { fieldScreens } from '#kit/fields/record-form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
-import type { Form } from '#kit/http/form.ts';
-import type { Objection } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type ShownActor, shownActor } from '../actors/values.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { addressFaults } from '../updates/claims.rules.ts';
 import { deleteRows, saveContact, saveNote } from './actions.ts';
+import { contactFields } from './fields.rules.ts';
 import { contactRefusals, contactWords } from './messages.ts';
-import { type Contact, type ContactValues, contactName, readContacts, readNotes } from './queries.ts';
+import { type Contact, contactName, readContacts, readNotes } from './queries.ts';
 
 export function isTeam({ ctx, viewer }: Visit): boolean {
   return may(viewer, registerPermissions, 'actor.edit', found(ctx.territory).id);
@@ -32,55 +31,22 @@ function edited<Row extends { readonly id: string }>({ params }: Visit, rows: re
   return params['id'] === undefined ? null : found(rows.find((one) => one.id === params['id']));
 }
 
-export function readContact(
-  form: Form,
-): Result<ContactValues, Objection<keyof typeof contactRefusals | FieldRefusal>> {
-  const read = new FormReader<keyof typeof contactRefusals>(form);
-  const name = read.optional('text', 'name');
-  const email = read.optional('text', 'email')?.toLowerCase() ?? null;
-  const phone = read.optional('text', 'phone');
-  if (email !== null && addressFaults(email, null).length > 0) read.object('email', 'ADDRESS_INVALID');
-  if ((name ?? email ?? phone) === null) read.object('name', 'CONTACT_EMPTY');
-  return read.result({
-    name,
-    jobTitle: read.optional('text', 'jobTitle'),
-    email,
-    phone,
-    main: read.has('main'),
-  });
-}
-
 /** /acteurs/:slug/contacts/nouveau and /acteurs/:slug/contacts/:id */
-export const contactForm: ActScreens = actScreens({
+export const contactForm: ActScreens = fieldScreens({
+  fields: contactFields,
   load: async (visit) => {
     const { actor, contacts } = await loadProfile(visit);
     return { actor, contact: edited(visit, contacts), isFirst: contacts.length === 0 };
   },
   page: (visit, { actor, contact, isFirst }) => {
     const w = inLang(contactWords, visit.lang);
-    const field = { optional: true, autocomplete: 'off' };
     return {
       kicker: actor.name,
       title: contact ? w.editContact : w.add,
       lead: w.private,
       crumbs: directoryCrumbs(visit.lang, actor),
-      questions: [
-        { ...field, kind: 'text', name: 'name', label: w.name },
-        { ...field, kind: 'text', name: 'jobTitle', label: w.jobTitle },
-        { ...field, kind: 'email', name: 'email', label: w.email },
-        { ...field, kind: 'text', name: 'phone', label: w.phone, width: 'medium' },
-        { kind: 'tick', name: 'main', label: w.main, optional: true },
-      ],
-      values: { main: isFirst ? 'yes' : '' },
-      saved: contact
-        ? {
-            name: contact.name,
-            jobTitle: contact.jobTitle,
-            email: contact.email,
-            phone: contact.phone,
-            main: contact.main ? 'yes' : '',
-          }
-        : undefined,
+      values: { main: isFirst },
+      saved: contact,
       button: w.save,
       after: contact && (
         <p>
@@ -91,15 +57,8 @@ export const contactForm: ActScreens = actScreens({
       ),
     };
   },
-  act: async ({ ctx }, { actor, contact }, { form, once }) => {
-    const values = readContact(form);
-    if (!values.ok) return values;
-    return saveContact(
-      ctx,
-      { ...values.value, id: contact?.id ?? newId(ctx.now()), actorId: actor.id },
-      once,
-    );
-  },
+  act: ({ ctx }, { actor, contact }, { changes, once }) =>
+    saveContact(ctx, { id: contact?.id ?? null, actorId: actor.id }, changes, once),
   refusals: contactRefusals,
 });
 

@@ -3,9 +3,9 @@ import { inLang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { refuse } from '#kit/base/result.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { choicesOf } from '#kit/forms/questions.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { fieldColumns } from '#kit/lists/field-column.ts';
 import type { List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { listWords } from '#kit/lists/messages.ts';
@@ -13,6 +13,7 @@ import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { page } from '#kit/ui/page.tsx';
 import { deleteRows } from './actions.ts';
 import { deletedPath, deletionNotice } from './deleted.page.tsx';
+import { contactFields } from './fields.rules.ts';
 import { isTeam } from './forms.page.tsx';
 import { contactRefusals, contactWords, deletedWords } from './messages.ts';
 import { type Contact, contactName, readContacts } from './queries.ts';
@@ -22,6 +23,7 @@ const path = '/territoire/contacts';
 export async function contactList(visit: Visit): Promise<List<Contact>> {
   if (!isTeam(visit)) throw new Stop('NOT_FOUND');
   const w = inLang(contactWords, visit.lang);
+  const { name, main, ...others } = fieldColumns(contactFields, visit.lang);
   return {
     path,
     title: w.title,
@@ -32,10 +34,7 @@ export async function contactList(visit: Visit): Promise<List<Contact>> {
     name: contactName,
     columns: [
       {
-        id: 'nom',
-        head: w.name,
-        type: 'text',
-        value: (row) => row.name,
+        ...name,
         cell: (row) =>
           row.isListed ? (
             <a href={visit.href(`/acteurs/${row.slug}/contacts/${row.id}`)}>{contactName(row)}</a>
@@ -44,18 +43,8 @@ export async function contactList(visit: Visit): Promise<List<Contact>> {
           ),
       },
       { id: 'organisation', head: w.organisation, type: 'text', value: (row) => row.actorName },
-      { id: 'fonction', head: w.jobTitle, type: 'text', value: (row) => row.jobTitle },
-      { id: 'courriel', head: w.email, type: 'text', value: (row) => row.email },
-      { id: 'telephone', head: w.phone, type: 'text', value: (row) => row.phone },
-      {
-        id: 'principal',
-        head: w.main,
-        type: 'choice',
-        filter: true,
-        searchable: false,
-        choices: choicesOf({ oui: w.yes, non: w.no }),
-        value: (row) => (row.main ? 'oui' : 'non'),
-      },
+      ...Object.values(others),
+      { ...main, searchable: false },
     ],
     empty: { title: w.empty, text: w.emptyHint },
     actions: [

@@ -1,5 +1,6 @@
 import { counted } from '#kit/base/grammar.ts';
 import { listWords } from '#kit/lists/messages.ts';
+import { contactFields } from './fields.rules.ts';
 
 export const contactWords = {
   title: { fr: 'Contacts', en: 'Contacts' },
@@ -10,11 +11,11 @@ export const contactWords = {
   editContact: { fr: 'Modifier le contact', en: 'Edit the contact' },
   addNote: { fr: 'Ajouter une note', en: 'Add a note' },
   editNote: { fr: 'Modifier la note', en: 'Edit the note' },
-  name: { fr: 'Nom', en: 'Name' },
-  jobTitle: { fr: 'Fonction', en: 'Job title' },
-  email: { fr: 'Adresse électronique', en: 'E-mail address' },
-  phone: { fr: 'Téléphone', en: 'Phone' },
-  main: { fr: 'Contact principal', en: 'Main contact' },
+  name: contactFields.name.label,
+  jobTitle: contactFields.jobTitle.label,
+  email: contactFields.email.label,
+  phone: contactFields.phone.label,
+  main: contactFields.main.label,
   yes: { fr: 'Oui', en: 'Yes' },
   no: { fr: 'Non', en: 'No' },
   organisation: { fr: 'Organisation', en: 'Organisation' },

@@ -1,14 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
+import { selectFields } from '#kit/fields/sql.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
-
-export interface ContactValues {
-  readonly name: string | null;
-  readonly jobTitle: string | null;
-  /** In lower case. */
-  readonly email: string | null;
-  readonly phone: string | null;
-  readonly main: boolean;
-}
+import { type ContactValues, contactFields } from './fields.rules.ts';
 
 /** A row with the profile that shows it, after merges. */
 interface OnProfile {
@@ -45,10 +38,12 @@ function onProfiles(ctx: Reader, actorIds: Actors): RawBuilder<unknown> {
     join register.actor as a on a.id = coalesce(origin.survivor_id, origin.id) where ${owned(ctx, 'a')} and ${wanted}`;
 }
 
+const { main, ...storedAsShown } = contactFields;
+
 /** By organisation, its main contact first. Where merged profiles each had one, that of the profile kept is the main one. */
 export async function readContacts(ctx: Reader, actorIds: Actors): Promise<Contact[]> {
   const { rows } = await sql<Contact>`
-    select ${profile}, r.name, r.job_title as "jobTitle", r.email, r.phone, a.state = 'listed' as "isListed",
+    select ${profile}, ${selectFields(storedAsShown, 'r')}, a.state = 'listed' as "isListed",
       r.main and row_number() over (partition by a.id order by r.main desc, r.actor_id = a.id desc, r.id) = 1 as main
     from register.contact as r ${onProfiles(ctx, actorIds)} and r.deleted_at is null
     order by a.sort_name, a.id, main desc, r.name, r.id`.execute(ctx.db);

@@ -1,4 +1,5 @@
 // The journal is public: its entries name no member.
+
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { isId, newId } from '#kit/base/ids.ts';
@@ -7,16 +8,22 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
+import { applyChanges, type Changes, type FaultAt } from '#kit/fields/record.ts';
+import { columnsOf, insertRow, updateRow } from '#kit/fields/sql.ts';
+import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
+import { actorFinder } from '../actors/finder.queries.ts';
+import { describeNamesakes } from '../actors/lookup.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { owned, territoryOf } from '../core/territory.queries.ts';
+import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
+import { type MemberValues, memberFields } from './fields.rules.ts';
 import { memberWords } from './messages.ts';
 import { readMemberships } from './queries.ts';
 import { MemberIndex, type Membership, type MembershipValues } from './rules.ts';
 
-type Done<Value> = Promise<Result<Value, 'ALREADY_MEMBER' | Repeated>>;
+type Done<Value, Other = never> = Promise<Result<Value, 'ALREADY_MEMBER' | Other | Repeated>>;
 
 /** A member is recognised by comparing names, so a territory's writes take turns. */
 export function lockMemberships(tx: Tx, ctx: Pick<Ctx, 'territory'>): Promise<unknown> {
@@ -25,13 +32,13 @@ export function lockMemberships(tx: Tx, ctx: Pick<Ctx, 'territory'>): Promise<un
   );
 }
 
-function change<Value>(
+function change<Value, Other = never>(
   ctx: Ctx,
   event: string,
   once: string,
-  work: (tx: Tx, all: readonly Membership[]) => Promise<Result<Value, 'ALREADY_MEMBER'>>,
-): Done<Value> {
-  return runAction<Value, 'ALREADY_MEMBER', unknown>(ctx, {
+  work: (tx: Tx, all: readonly Membership[]) => Promise<Result<Value, 'ALREADY_MEMBER' | NoInfer<Other>>>,
+): Done<Value, Other> {
+  return runAction<Value, 'ALREADY_MEMBER' | Other, unknown>(ctx, {
     allowed: those(registerPermissions, 'actor.edit'),
     once,
     events: { event, subject: 'register/memberships' },
@@ -41,33 +48,84 @@ function change<Value>(
   });
 }
 
-/** Adds a membership, or corrects the one with this id. Answers its id. */
+type MemberFault = Objection<'SIREN_UNKNOWN' | 'ACTOR_AMBIGUOUS' | 'MEMBER_UNNAMED'>;
+
+interface Profile {
+  readonly id: string;
+  readonly name: string;
+}
+
+/** The profile that a typed organisation stands for. A membership stays on its profile while it keeps that name. */
+async function findProfile(
+  ctx: Reader,
+  before: Membership | null,
+  typed: string | null,
+): Promise<{ readonly profile: Profile | null; readonly faults: readonly MemberFault[] }> {
+  if (typed === null) return { profile: null, faults: [] };
+  const isKept = typed === before?.organisation;
+  if (isKept && before.actorId) return { profile: { id: before.actorId, name: typed }, faults: [] };
+  const { actor: profile, candidates } = (await actorFinder(ctx))({ name: typed });
+  if (profile) return { profile, faults: [] };
+  if (/^[\d\s]{9,}$/.test(typed))
+    return { profile, faults: [{ field: 'organisation', code: 'SIREN_UNKNOWN' }] };
+  const links = !isKept && candidates.length > 0 && (await describeNamesakes(ctx.db, candidates));
+  return { profile, faults: links ? [{ field: 'organisation', code: 'ACTOR_AMBIGUOUS', text: links }] : [] };
+}
+
+async function changedMembership(
+  ctx: Reader,
+  before: Membership | null,
+  changes: Changes<MemberValues>,
+  chosen: Profile | null,
+): Promise<Result<MembershipValues, FaultAt | MemberFault>> {
+  const { organisation: typed = before?.organisation ?? null } = changes.values;
+  const { profile, faults } = chosen
+    ? { profile: chosen, faults: [] }
+    : await findProfile(ctx, before, typed);
+  const isErased = before !== null && (before.organisation ?? before.name) === null;
+  const values = { ...changes.values, organisation: profile?.name ?? typed };
+  const changed = applyChanges(memberFields, before, { ...changes, values }, ({ organisation, name }) =>
+    organisation === null && name === null && !isErased
+      ? [{ field: 'organisation', code: 'MEMBER_UNNAMED' } as const]
+      : faults,
+  );
+  return changed.ok ? ok({ ...changed.value, actorId: profile?.id ?? null }) : changed;
+}
+
+/** Adds a membership, or corrects the one with this id. Without a `profile`, the organisation is looked up in the directory. */
 export function saveMembership(
   ctx: Ctx,
-  id: string | null,
-  values: MembershipValues,
+  { id, profile = null }: { readonly id: string | null; readonly profile?: Profile | null },
+  changes: Changes<MemberValues>,
   once: string,
-): Done<string> {
+): Done<Pick<Membership, 'id' | 'year'>, FaultAt | MemberFault> {
   const savedId = id ?? newId(ctx.now());
-  return change(ctx, 'membership.saved', once, async (tx, all) => {
-    const before = id === null ? null : found(all.find((row) => row.id === id));
-    const { year, actorId, organisation, name, email, category, duesCents, paid } = values;
-    const known = new MemberIndex(all.filter((row) => row !== before)).find(values);
-    // Two merged profiles may each have a membership, and both can still be corrected.
-    const isSameProfile = actorId !== null && before?.actorId === actorId;
-    if (!(isSameProfile && before.year === year) && known.some((row) => row.year === year))
-      return refuse('ALREADY_MEMBER');
-    const corrected = before?.actorId === null ? before.holder : newId(ctx.now());
-    const holder = isSameProfile ? before.holder : (known[0]?.holder ?? corrected);
-    await sql`insert into register.membership as m (id, territory_id, year, holder, actor_id, organisation, name, email, category, dues_cents, paid)
-      values (${savedId}, ${territoryOf(ctx)}, ${year}, ${holder}, ${actorId}, ${actorId ? null : organisation},
-        ${name}, ${email}, ${category}, ${duesCents}, ${paid})
-      on conflict (id) do update set year = excluded.year, holder = excluded.holder,
-        actor_id = ${isSameProfile ? sql`m.actor_id` : sql`excluded.actor_id`}, organisation = excluded.organisation,
-        name = excluded.name, email = excluded.email, category = excluded.category, dues_cents = excluded.dues_cents,
-        paid = excluded.paid, change_id = null, earlier = null`.execute(tx);
-    return ok(savedId);
-  });
+  return change<Pick<Membership, 'id' | 'year'>, FaultAt | MemberFault>(
+    ctx,
+    'membership.saved',
+    once,
+    async (tx, all) => {
+      const before = id === null ? null : found(all.find((row) => row.id === id));
+      const changed = await changedMembership({ db: tx, territory: ctx.territory }, before, changes, profile);
+      if (!changed.ok) return changed;
+      const values = changed.value;
+      const { year, actorId } = values;
+      const known = new MemberIndex(all.filter((row) => row !== before)).find(values);
+      // Two merged profiles may each have a membership, and both can still be corrected.
+      const isSameProfile = actorId !== null && before?.actorId === actorId;
+      if (!(isSameProfile && before.year === year) && known.some((row) => row.year === year))
+        return refuse('ALREADY_MEMBER');
+      const corrected = before?.actorId === null ? before.holder : newId(ctx.now());
+      const columns = {
+        ...columnsOf(memberFields, actorId ? { ...values, organisation: null } : values),
+        ...(!isSameProfile && { actor_id: actorId, holder: known[0]?.holder ?? corrected }),
+      };
+      await (before
+        ? updateRow(tx, 'register.membership', savedId, { ...columns, change_id: null, earlier: null })
+        : insertRow(tx, 'register.membership', { id: savedId, territory_id: territoryOf(ctx), ...columns }));
+      return ok({ id: savedId, year });
+    },
+  );
 }
 
 /** The rows to add, or whose terms change, given those stored. */

@@ -1,28 +1,25 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
-import { decimalEuros } from '#kit/base/money.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import { fieldScreens } from '#kit/fields/record-form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import { FormReader } from '#kit/forms/form-reader.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
-import type { Form } from '#kit/http/form.ts';
-import type { Objection } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ImportFile, ShortImport } from '#kit/imports/short-import.tsx';
-import { isEmail } from '#people/public.ts';
 import { actorFinder } from '../actors/finder.queries.ts';
 import { describeNamesakes } from '../actors/lookup.queries.ts';
 import { contactRefusals } from '../contacts/messages.ts';
-import type { Reader } from '../core/territory.queries.ts';
 import { linkFaultWords } from '../links/messages.ts';
 import { actorSuggestions } from '../search/suggestions.component.ts';
 import { changeMemberships, saveMembership, setPublicYear } from './actions.ts';
+import { memberFields } from './fields.rules.ts';
 import { type FindActor, membersTarget, organisationName, planImport } from './import.rules.ts';
 import { askedYear, thisYear, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
 import { membershipYears, publicYear, readMemberships } from './queries.ts';
-import { type Membership, type MembershipValues, membersPath } from './rules.ts';
+import { type Membership, membersPath } from './rules.ts';
 
 export const refusals = {
   ...memberRefusals,
@@ -30,42 +27,9 @@ export const refusals = {
   ACTOR_AMBIGUOUS: linkFaultWords.OTHER_AMBIGUOUS,
 };
 
-/** `row` is the membership that is corrected: it stays on its profile while it keeps that name. */
-export async function readMembership(
-  ctx: Reader,
-  form: Form,
-  row: Pick<Membership, 'actorId' | 'organisation' | 'name'> | null,
-): Promise<Result<MembershipValues, Objection<keyof typeof refusals | FieldRefusal>>> {
-  const read = new FormReader<keyof typeof refusals>(form);
-  const [organisation, name] = [read.optional('text', 'organisation'), read.optional('text', 'name')];
-  const email = read.optional('text', 'email')?.toLowerCase() ?? null;
-  const typed = organisation ?? '';
-  const isSiren = /^[\d\s]{9,}$/.test(typed);
-  const { actor, candidates } =
-    row?.actorId && row.organisation === organisation
-      ? { actor: { id: row.actorId, name: typed }, candidates: [] }
-      : (await actorFinder(ctx))({ name: typed });
-  if (isSiren && !actor) read.object('organisation', 'SIREN_UNKNOWN');
-  const isNewName = !actor && organisation !== null && organisation !== row?.organisation;
-  const links = isNewName && candidates.length > 0 && (await describeNamesakes(ctx.db, candidates));
-  if (links) read.object('organisation', 'ACTOR_AMBIGUOUS', { text: links });
-  const isErased = row !== null && (row.organisation ?? row.name) === null;
-  if ((organisation ?? name) === null && !isErased) read.object('organisation', 'MEMBER_UNNAMED');
-  if (email !== null && !isEmail(email)) read.object('email', 'ADDRESS_INVALID');
-  return read.result({
-    actorId: actor?.id ?? null,
-    organisation: actor?.name ?? organisation,
-    name,
-    email,
-    year: read.count('year', 1990, 2199),
-    category: read.optional('text', 'category'),
-    duesCents: read.optional('amountOrZero', 'dues'),
-    paid: read.has('paid'),
-  });
-}
-
 /** /territoire/adherents/nouvelle and /territoire/adherents/:id */
-export const membershipForm: ActScreens = actScreens({
+export const membershipForm: ActScreens = fieldScreens({
+  fields: memberFields,
   load: async (visit) => {
     const [year, id] = [askedYear(visit), visit.params['id']];
     const row =
@@ -74,38 +38,12 @@ export const membershipForm: ActScreens = actScreens({
   },
   page: (visit, { row, year }) => {
     const w = inLang(memberWords, visit.lang);
-    const field = { optional: true, autocomplete: 'off' };
     return {
       title: row ? w.edit : w.add,
       crumbs: [{ path: yearPath(year), label: w.title }],
-      questions: [
-        {
-          ...field,
-          kind: 'text',
-          name: 'organisation',
-          label: w.organisation,
-          hint: w.organisationHint,
-          data: actorSuggestions(visit),
-        },
-        { ...field, kind: 'text', name: 'name', label: w.name },
-        { ...field, kind: 'email', name: 'email', label: w.email },
-        { kind: 'number', name: 'year', label: w.year, width: 'short' },
-        { ...field, kind: 'text', name: 'category', label: w.category, hint: w.categoryHint, maxlength: 100 },
-        { ...field, kind: 'amount', name: 'dues', label: w.dues },
-        { kind: 'tick', name: 'paid', label: w.isPaid, optional: true },
-      ],
-      values: { year: String(year) },
-      saved: row
-        ? {
-            organisation: row.organisation,
-            name: row.name,
-            email: row.email,
-            year: String(row.year),
-            category: row.category,
-            dues: row.duesCents === null ? null : decimalEuros(row.duesCents),
-            paid: row.paid ? 'yes' : '',
-          }
-        : undefined,
+      adjust: { organisation: { data: actorSuggestions(visit) } },
+      values: { year },
+      saved: row,
       button: w.save,
       after: row && (
         <p>
@@ -116,14 +54,9 @@ export const membershipForm: ActScreens = actScreens({
       ),
     };
   },
-  act: async ({ ctx }, { row }, { form, once }) => {
-    const values = await readMembership(ctx, form, row);
-    if (!values.ok) return values;
-    const done = await saveMembership(ctx, row?.id ?? null, values.value, once);
-    return done.ok ? ok(values.value.year) : done;
-  },
+  act: ({ ctx }, { row }, { changes, once }) => saveMembership(ctx, { id: row?.id ?? null }, changes, once),
   refusals,
-  next: (year) => `${yearPath(year)}&fait=enregistrement`,
+  next: ({ year }) => `${yearPath(year)}&fait=enregistrement`,
 });
 
 /** /territoire/adherents/affichage */

@@ -2,9 +2,9 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
-import { choicesOf } from '#kit/forms/questions.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { fieldColumns } from '#kit/lists/field-column.ts';
 import type { List, ListColumn, Recipient } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
@@ -12,6 +12,7 @@ import { page } from '#kit/ui/page.tsx';
 import { isTeam } from '../contacts/forms.page.tsx';
 import { readContacts } from '../contacts/queries.ts';
 import { undoChange } from './actions.ts';
+import { memberFields } from './fields.rules.ts';
 import { memberRefusals, memberWords } from './messages.ts';
 import { countChanged, readMemberships } from './queries.ts';
 import {
@@ -45,6 +46,7 @@ export function memberName({ organisation, name }: Membership, lang: Lang): stri
 function columns(visit: Visit, rows: readonly Membership[]): ListColumn<Membership>[] {
   const { lang } = visit;
   const w = inLang(memberWords, lang);
+  const { year, organisation, name, email, category, ...others } = fieldColumns(memberFields, lang);
   const categories = [...new Set(rows.flatMap((row) => row.category ?? []))].sort();
   return [
     {
@@ -54,33 +56,16 @@ function columns(visit: Visit, rows: readonly Membership[]): ListColumn<Membersh
       value: (row) => memberName(row, lang),
       cell: (row) => <a href={visit.href(`${membersPath}/${row.id}`)}>{memberName(row, lang)}</a>,
     },
-    { id: 'exercice', head: w.year, type: 'text', exportOnly: true, value: (row) => String(row.year) },
+    ...[year, organisation, name].map((column) => ({ ...column, exportOnly: true })),
+    email,
     {
-      id: 'organisation',
-      head: w.organisation,
-      type: 'text',
-      exportOnly: true,
-      value: (row) => row.organisation,
-    },
-    { id: 'nom', head: w.name, type: 'text', exportOnly: true, value: (row) => row.name },
-    { id: 'courriel', head: w.email, type: 'text', value: (row) => row.email },
-    {
-      id: 'categorie',
-      head: w.category,
+      ...category,
       type: 'choice',
       filter: true,
       choices: categories.map((one) => ({ value: one, label: one })),
       value: (row) => row.category,
     },
-    { id: 'cotisation', head: w.dues, type: 'money', value: (row) => row.duesCents },
-    {
-      id: 'paiement',
-      head: w.payment,
-      type: 'choice',
-      filter: true,
-      choices: choicesOf({ oui: w.paid, non: w.unpaid }),
-      value: (row) => (row.paid ? 'oui' : 'non'),
-    },
+    ...Object.values(others),
     {
       type: 'links',
       head: w.profile,

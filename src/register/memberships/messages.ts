@@ -1,4 +1,5 @@
 import { counted } from '#kit/base/grammar.ts';
+import { memberFields } from './fields.rules.ts';
 
 export const memberWords = {
   title: { fr: 'Adhérents', en: 'Members' },
@@ -9,19 +10,14 @@ export const memberWords = {
   badge: { fr: (year: number) => `Adhérent ${year}`, en: (year: number) => `${year} member` },
   member: { fr: 'Adhérent', en: 'Member' },
   erased: { fr: 'Nom effacé', en: 'Name erased' },
-  organisation: { fr: 'Organisation', en: 'Organisation' },
-  organisationHint: {
-    fr: 'Son nom dans l’annuaire, le lien vers sa fiche ou son SIREN. Laissez vide pour une adhésion individuelle.',
-    en: 'Its name in the directory, the link to its profile or its SIREN. Leave blank for an individual member.',
-  },
-  name: { fr: 'Nom de la personne', en: 'Person’s name' },
-  email: { fr: 'Adresse électronique', en: 'E-mail address' },
-  year: { fr: 'Année', en: 'Year' },
-  category: { fr: 'Catégorie', en: 'Category' },
-  categoryHint: { fr: 'Par exemple : start-up, partenaire.', en: 'For example: start-up, partner.' },
-  dues: { fr: 'Cotisation', en: 'Dues' },
+  organisation: memberFields.organisation.label,
+  name: memberFields.name.label,
+  email: memberFields.email.label,
+  year: memberFields.year.label,
+  category: memberFields.category.label,
+  dues: memberFields.duesCents.label,
   payment: { fr: 'Paiement', en: 'Payment' },
-  isPaid: { fr: 'La cotisation est payée', en: 'The dues are paid' },
+  isPaid: memberFields.paid.label,
   paid: { fr: 'Payée', en: 'Paid' },
   unpaid: { fr: 'Non payée', en: 'Not paid' },
   profile: { fr: 'Fiche', en: 'Profile' },

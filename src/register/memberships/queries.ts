@@ -1,8 +1,10 @@
 import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
+import { selectFields } from '#kit/fields/sql.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
+import { memberFields } from './fields.rules.ts';
 import { type Membership, type MembershipYear, yearTotals } from './rules.ts';
 
 /** Every year's memberships, by name, of the whole territory or of some organisations. */
@@ -14,10 +16,12 @@ export async function findMembership(ctx: Reader, id: string): Promise<Membershi
   return (await membershipsWhere(ctx, sql`m.id = ${id}`))[0] ?? null;
 }
 
+const { organisation, ...storedAsShown } = memberFields;
+
 async function membershipsWhere(ctx: Reader, condition: RawBuilder<unknown>): Promise<Membership[]> {
   const { rows } = await sql<Membership>`
-    select m.id, m.holder, m.year, a.id as "actorId", case a.state when 'listed' then a.slug end as slug,
-      coalesce(a.name, m.organisation) as organisation, m.name, m.email, m.category, m.dues_cents as "duesCents", m.paid
+    select m.id, m.holder, a.id as "actorId", case a.state when 'listed' then a.slug end as slug,
+      coalesce(a.name, m.organisation) as organisation, ${selectFields(storedAsShown, 'm')}
     from register.membership as m
     left join register.actor as origin on origin.id = m.actor_id
     left join register.actor as a on a.id = coalesce(origin.survivor_id, origin.id)

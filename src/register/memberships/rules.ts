@@ -2,6 +2,7 @@ import type { Cents } from '#kit/base/money.ts';
 import type { Person } from '#kit/imports/person-columns.ts';
 import { nameKey } from '#kit/imports/person-names.ts';
 import { plainText } from '../core/plain-text.rules.ts';
+import type { MemberValues } from './fields.rules.ts';
 
 export const membersPath = '/territoire/adherents';
 
@@ -16,8 +17,8 @@ export interface Terms {
   readonly paid: boolean;
 }
 
-export interface MembershipValues extends Member, Terms {
-  readonly year: number;
+export interface MembershipValues extends MemberValues {
+  readonly actorId: string | null;
 }
 
 export interface Membership extends MembershipValues {

@@ -1,0 +1,59 @@
+import { declareFields, type ValuesOf } from '#kit/fields/record.ts';
+
+// The browser would offer the user's own details.
+const question = { autocomplete: 'off' };
+
+export const memberFields = declareFields({
+  /** Not stored for a member who has a profile: it is that profile's name. */
+  organisation: {
+    type: 'text',
+    label: { fr: 'Organisation', en: 'Organisation' },
+    hint: {
+      fr: 'Son nom dans l’annuaire, le lien vers sa fiche ou son SIREN. Laissez vide pour une adhésion individuelle.',
+      en: 'Its name in the directory, the link to its profile or its SIREN. Leave blank for an individual member.',
+    },
+    question,
+    apiNote: 'Without actorId, a name or a SIREN that is looked up in the directory',
+  },
+  name: {
+    type: 'text',
+    label: { fr: 'Nom de la personne', en: 'Person’s name' },
+    question,
+    names: { list: 'nom' },
+  },
+  email: {
+    type: 'email',
+    label: { fr: 'Adresse électronique', en: 'E-mail address' },
+    question,
+    names: { list: 'courriel' },
+  },
+  year: {
+    type: 'year',
+    label: { fr: 'Année', en: 'Year' },
+    required: true,
+    min: 1990,
+    names: { list: 'exercice' },
+  },
+  category: {
+    type: 'text',
+    label: { fr: 'Catégorie', en: 'Category' },
+    hint: { fr: 'Par exemple : start-up, partenaire.', en: 'For example: start-up, partner.' },
+    question: { ...question, maxlength: 100 },
+    names: { list: 'categorie' },
+  },
+  duesCents: {
+    type: 'amount',
+    label: { fr: 'Cotisation', en: 'Dues' },
+    question,
+    names: { form: 'dues', list: 'cotisation' },
+  },
+  paid: {
+    type: 'boolean',
+    label: { fr: 'La cotisation est payée', en: 'The dues are paid' },
+    blank: false,
+    choices: { yes: { fr: 'Payée', en: 'Paid' }, no: { fr: 'Non payée', en: 'Not paid' } },
+    names: { list: 'paiement', heading: { fr: 'Paiement', en: 'Payment' } },
+  },
+});
+
+export type MemberValues = ValuesOf<typeof memberFields>;
