@@ -75,6 +75,45 @@ onPeople('visitors register, wait, cancel by link, and are told of changes', asy
 });
 
 onPeople(
+  'an event lasts whole days or ends after midnight, and an edit keeps what it does not send',
+  async (world) => {
+    const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
+    const id = await publishEvent(lead, {
+      hour: '',
+      endDay: '12/12/2026',
+      description: 'Salon',
+      capacity: '5',
+    });
+    const [path, edit] = [`/agenda/${id}`, `${events}/${id}/modifier`];
+    const calendar = async () => (await visitor.get(`${path}/evenement.ics`)).body;
+    assert.match(await calendar(), /DTSTART;VALUE=DATE:20261210\r\nDTEND;VALUE=DATE:20261213\r\n/);
+    const days = '10 décembre 2026 – 12 décembre 2026 (toute la journée)';
+    assert.ok((await visitor.get(path)).text.includes(days));
+    await visitor.post(path, { name: 'Ana', email: address('ana') });
+    const mails = await sqlOn(world, 'select body from people.outbox_message where recipient = $1', [
+      address('ana'),
+    ]);
+    assert.ok(JSON.stringify(mails).includes(days));
+
+    const refused = await lead.post(edit, {
+      title: '',
+      hour: '14h',
+      endHour: '12h',
+      endDay: '',
+      venue: 'elsewhere',
+    });
+    assert.deepEqual(
+      refused.root.querySelectorAll('[aria-invalid="true"]').map((one) => one.getAttribute('name')),
+      ['title', 'endHour', 'elsewhere'],
+    );
+    await lead.post(edit, { hour: '20h', endHour: '1h', endDay: '' });
+    assert.match(await calendar(), /DTSTART:20261210T190000Z\r\nDTEND:20261211T000000Z.*DESCRIPTION:Salon/s);
+    await saveForm(lead, edit, { day: '17/12/2026' });
+    assert.match(await calendar(), /DTSTART:20261217T190000Z\r\nDTEND:20261218T000000Z/);
+  },
+);
+
+onPeople(
   'with a mail server the form tells nobody who is registered, and a flood is stopped, in a second territory',
   async (world) => {
     const lead = await territoryLead(world, 'Armor', 'lead@armor.invalid');

@@ -1,2 +1,3 @@
 export { eventYear, nextEvents, territoriesWithAgenda } from './core/queries.ts';
-export { agendaTopic, publicPlace, whenText } from './core/rules.ts';
+export { agendaTopic, publicPlace } from './core/rules.ts';
+export { whenText } from './core/schedule.rules.ts';

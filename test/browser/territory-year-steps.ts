@@ -1,9 +1,11 @@
 // The tasks of a territory's year, in the words of docs/guides/territory.fr.md. All companies and people are fictitious.
+
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { agendaWords } from '#events/agenda/messages.ts';
 import { attendanceWords } from '#events/attendance/messages.ts';
 import { eventWords } from '#events/core/messages.ts';
+import { eventFormFields } from '#events/editing/form.rules.ts';
 import { editWords } from '#events/editing/messages.ts';
 import { registrationWords } from '#events/registrations/messages.ts';
 import { importWords } from '#register/sources/messages.ts';
@@ -68,10 +70,10 @@ export async function holdEvent(
   await team.goTo(bold('Communauté'), bold('Événements'));
   await team.follow(bold('Créer un événement'));
   await team.submit(eventWords.save.fr, {
-    [editWords.title.fr]: title,
+    [eventFormFields.title.label.fr]: title,
     [eventWords.date.fr]: day,
-    [editWords.startHour.fr]: '18:00',
-    [editWords.ownPlace.fr]: 'La Criée, Lannion',
+    [eventFormFields.hour.label.fr]: '18:00',
+    [eventFormFields.own.label.fr]: 'La Criée, Lannion',
   });
   await team.follow(editWords.steps.fr.publish);
   await team.submit(editWords.steps.fr.publish);

@@ -11,7 +11,8 @@ import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
 import { isTeam } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { findEvent, publicEvents } from '../core/queries.ts';
-import { givesSeats, isOver, publicPlace, type TerritoryEvent, whenText } from '../core/rules.ts';
+import { givesSeats, isOver, publicPlace, type TerritoryEvent } from '../core/rules.ts';
+import { whenText } from '../core/schedule.rules.ts';
 import { agendaWords } from './messages.ts';
 import { calendarEntry, seatsLeft } from './rules.ts';
 

@@ -1,10 +1,11 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
-import { timeZoneName } from '#kit/dates/instant.ts';
+import { PublicFacts } from '#kit/fields/facts.tsx';
+import { applyChanges } from '#kit/fields/record.ts';
+import { fieldForm } from '#kit/fields/record-form.ts';
 import { firstParagraph, markdownHtml } from '#kit/formats/markdown.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
@@ -13,18 +14,13 @@ import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { contactRetentionYears } from '#people/public.ts';
 import { isTeam } from '../core/access.page.ts';
+import { eventDetails } from '../core/fields.rules.ts';
 import { eventWords } from '../core/messages.ts';
 import { findEvent } from '../core/queries.ts';
-import {
-  givesSeats,
-  isOver,
-  publicPlace,
-  registrationsPath,
-  type TerritoryEvent,
-  whenText,
-} from '../core/rules.ts';
+import { givesSeats, isOver, publicPlace, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
+import { whenAndZone, whenText } from '../core/schedule.rules.ts';
 import { cancelRegistration, register } from '../registrations/actions.ts';
-import { personQuestions, readPerson } from '../registrations/forms.page.tsx';
+import { visitorFields } from '../registrations/fields.rules.ts';
 import { registrationRefusals, registrationWords } from '../registrations/messages.ts';
 import { findByLink } from '../registrations/queries.ts';
 import { isActive, type Registration } from '../registrations/rules.ts';
@@ -37,21 +33,16 @@ interface Props {
   readonly event: TerritoryEvent;
 }
 
-export const publicForm: DeclaredForm<TerritoryEvent> = declareForm({
+export const publicForm: DeclaredForm<TerritoryEvent> = fieldForm({
+  fields: visitorFields,
   load: visibleEvent,
   form: ({ lang }, event) => ({
     path: `/agenda/${event.id}`,
-    questions: personQuestions(lang, 'visitor'),
     button: agendaWords[seatsLeft(event) === 0 ? 'wait' : 'register'][lang],
   }),
-  act: async (visit, event, { form, once }) => {
-    const read = new FormReader<'EMAIL_INVALID'>(form);
-    const person = read.result({
-      ...readPerson(read),
-      email: read.text('email').toLowerCase(),
-      lang: visit.lang,
-    });
-    return person.ok ? register(visit, event.id, person.value, once) : person;
+  act: async (visit, event, { changes, once }) => {
+    const person = applyChanges(visitorFields, null, changes);
+    return person.ok ? register(visit, event.id, { ...person.value, lang: visit.lang }, once) : person;
   },
   refusals: registrationRefusals,
   faultFields: { ALREADY_REGISTERED: 'email', MAILBOX_BUSY: 'email' },
@@ -66,7 +57,7 @@ function EventFacts({ visit, event, showsLink }: Props & { readonly showsLink: b
   return (
     <>
       <dl class="facts">
-        <Fact term={w.date}>{`${whenText(event, lang)} (${timeZoneName(lang)})`}</Fact>
+        <Fact term={w.date}>{whenAndZone(event, lang)}</Fact>
         <Fact term={w.place}>{publicPlace(event, lang)}</Fact>
         {isOn && showsLink && event.venue === 'online' && event.place !== '' && (
           <Fact term={w.link}>
@@ -75,6 +66,7 @@ function EventFacts({ visit, event, showsLink }: Props & { readonly showsLink: b
             </a>
           </Fact>
         )}
+        <PublicFacts fields={eventDetails} record={event} lang={lang} />
       </dl>
       {isOn && (
         <p>

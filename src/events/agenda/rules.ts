@@ -1,7 +1,10 @@
 import type { Lang } from '#kit/base/i18n.ts';
+import { addDays } from '#kit/dates/calendar.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { CalendarEvent } from '#kit/formats/icalendar.ts';
 import { firstParagraph } from '#kit/formats/markdown.ts';
 import { publicPlace, type TerritoryEvent } from '../core/rules.ts';
+import { hasStartHour, lastDayOf } from '../core/schedule.rules.ts';
 
 /** Null without a capacity. */
 export function seatsLeft({ capacity, registered }: TerritoryEvent): number | null {
@@ -14,12 +17,13 @@ export function hasPublicLink({ takesRegistrations, registered, waiting }: Terri
 }
 
 export function calendarEntry(event: TerritoryEvent, url: string, lang: Lang): CalendarEvent {
+  const { startsAt, endsAt, allDay } = event;
   return {
     uid: `${event.id}@${new URL(url).hostname}`,
     sequence: event.revision,
     stamp: event.updatedAt,
-    start: event.startsAt,
-    end: event.endsAt,
+    start: allDay ? civilDay(startsAt) : startsAt,
+    end: allDay ? addDays(lastDayOf(event), 1) : endsAt,
     status: event.state === 'cancelled' ? 'CANCELLED' : 'CONFIRMED',
     summary: event.title,
     location: publicPlace(event, lang),
@@ -36,8 +40,8 @@ export function eventJsonLd(event: TerritoryEvent, url: string, organiser: strin
     name: event.title,
     url,
     description: firstParagraph(event.description) || undefined,
-    startDate: event.startsAt,
-    endDate: event.endsAt ?? undefined,
+    startDate: hasStartHour(event) ? event.startsAt : civilDay(event.startsAt),
+    endDate: event.allDay ? lastDayOf(event) : (event.endsAt ?? undefined),
     eventStatus: `https://schema.org/Event${event.state === 'cancelled' ? 'Cancelled' : 'Scheduled'}`,
     eventAttendanceMode: `https://schema.org/${isOnline ? 'Online' : 'Offline'}EventAttendanceMode`,
     location: isOnline

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { asForm } from '#kit/api/input.ts';
+import { apiFields } from '#kit/api/fields.ts';
 import { pageOf, passes } from '#kit/api/paging.ts';
 import { faultsFrom } from '#kit/api/problem.ts';
 import {
@@ -13,42 +13,28 @@ import { isId } from '#kit/base/ids.ts';
 import { ok, present, refuse } from '#kit/base/result.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
-import { civilDay, formatHour } from '#kit/dates/instant.ts';
-import type { Form } from '#kit/http/form.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { Changes } from '#kit/fields/record.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { hasPublicLink, seatsLeft } from '../agenda/rules.ts';
+import { type EventValues, eventFields } from '../core/fields.rules.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { findEvent, lockEvent, publicEvents, readEvents } from '../core/queries.ts';
-import { givesSeats, type TerritoryEvent, venues } from '../core/rules.ts';
+import { givesSeats, type TerritoryEvent } from '../core/rules.ts';
+import { isMidnight, startOfDay } from '../core/schedule.rules.ts';
 import { saveEvent, takeStep } from '../editing/actions.ts';
-import { readEvent } from '../editing/forms.page.ts';
 import { editRefusals } from '../editing/messages.ts';
 import type { Sender } from '../registrations/seats.actions.ts';
 import { removalRefusals, resourceWords, stateRefusals } from './messages.ts';
 import { territoryOfEvent } from './queries.ts';
 
-const moment = z.iso
-  .datetime({ offset: true })
-  .describe('With seconds and an offset, such as 2027-01-15T18:00:00+01:00. Kept to the minute');
+const api = apiFields(eventFields, 'everybody');
 const state = z.enum(['draft', 'published', 'cancelled']);
-const editable = {
-  state,
-  title: z.string(),
-  description: z.string().nullable().describe('Markdown'),
-  startsAt: moment,
-  endsAt: moment.nullable(),
-  venue: z.enum(venues).describe('`own` is the territory’s own building'),
-  place: z
-    .string()
-    .nullable()
-    .describe('An address, or the link of an online event. Required in a new event'),
-  takesRegistrations: z.boolean(),
-  capacity: z.int().nullable(),
-};
 const eventRecord = z.object({
   id: z.uuid(),
   territory: z.string(),
-  ...editable,
+  state,
+  ...api.record,
   seatsLeft: z.int().nullable(),
   registrations: z
     .object({ registered: z.int(), waiting: z.int(), attended: z.int().nullable() })
@@ -56,7 +42,7 @@ const eventRecord = z.object({
     .describe('For the team'),
   url: z.string(),
 });
-const eventPatch = z.strictObject(editable).partial();
+const eventPatch = z.strictObject({ state: state.optional(), ...api.patch });
 type EventRecord = z.output<typeof eventRecord>;
 type EventInput = z.output<typeof eventPatch>;
 
@@ -72,46 +58,23 @@ function recordOf(request: ApiRequest, territory: Scope, event: TerritoryEvent):
     id,
     territory: territory.slug,
     state: event.state,
-    title: event.title,
-    description: event.description || null,
-    startsAt: event.startsAt.toISOString(),
-    endsAt: event.endsAt?.toISOString() ?? null,
-    venue,
-    place: (showsPlace && event.place) || null,
-    takesRegistrations,
-    capacity: event.capacity,
+    ...api.valuesOf(showsPlace ? event : { ...event, place: '' }, isTeam),
     seatsLeft: takesRegistrations && givesSeats(event, request.ctx.now()) ? seatsLeft(event) : null,
     ...(isTeam && { registrations: { registered, waiting, attended } }),
     url: request.publicUrl + scopedPath('territory', territory, `/agenda/${id}`),
   };
 }
 
-function formOf(current: EventRecord | null, input: EventInput): Form {
-  // A place belongs to its venue: a private link must not become a public address.
-  const event = { ...current, ...(input.venue && { place: null }), ...input };
-  const [start, end] = [event.startsAt, event.endsAt].map((one) => (one ? new Date(one) : null));
-  return asForm({
-    title: event.title,
-    description: event.description,
-    day: start && civilDay(start),
-    hour: start && formatHour(start, 'fr'),
-    endDay: end && civilDay(end),
-    endHour: end && formatHour(end, 'fr'),
-    venue: event.venue,
-    [event.venue ?? 'own']: event.place,
-    registration: event.takesRegistrations,
-    capacity: event.capacity,
-  });
+/** A start given with `"allDay": true` loses its hour. An end at another hour than midnight, given alone, makes an event timed again. */
+function changesOf(input: EventInput): Changes<EventValues> {
+  const { values, faults } = api.changesOf(input);
+  const { startsAt, endsAt, allDay } = values;
+  if (allDay && startsAt) return { values: { ...values, startsAt: startOfDay(civilDay(startsAt)) }, faults };
+  const isTimed = allDay === undefined && endsAt && !isMidnight(endsAt);
+  return { values: isTimed ? { ...values, allDay: false } : values, faults };
 }
 
-const fieldNames = {
-  day: 'startsAt',
-  hour: 'startsAt',
-  endDay: 'endsAt',
-  endHour: 'endsAt',
-  STATE_CHANGED: 'state',
-  ...Object.fromEntries(venues.map((venue) => [venue, 'place'])),
-};
+const fieldNames = { ...api.names, STATE_CHANGED: 'state' };
 
 function senderOf({ ctx, site }: WriteRequest): Sender {
   return { ctx, site: present(site, 'a resource that sends mail gets the site') };
@@ -122,10 +85,7 @@ async function saveValues(
   current: EventRecord | null,
   input: EventInput,
 ): Promise<Written> {
-  const values = readEvent(formOf(current, input));
-  const done = values.ok
-    ? await saveEvent(senderOf(request), current?.id ?? null, values.value, crypto.randomUUID())
-    : values;
+  const done = await saveEvent(senderOf(request), current?.id ?? null, changesOf(input), crypto.randomUUID());
   return done.ok ? done : refuse(...faultsFrom(done.refusals, editRefusals, request.lang, fieldNames));
 }
 
@@ -182,7 +142,7 @@ export const eventResource: Resource = declareResource<EventRecord, Filters, Eve
   },
   writes: {
     writers: those(eventPermissions, 'event.manage'),
-    created: eventPatch.extend({ title: editable.title, startsAt: moment, venue: editable.venue }),
+    created: eventPatch.extend(api.created),
     patch: eventPatch,
     removal: resourceWords.removal,
     sendsMail: true,

@@ -2,14 +2,14 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { plainWords } from '#kit/base/text.ts';
+import { fieldForm } from '#kit/fields/record-form.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { ownEvent } from '../core/access.page.ts';
 import { eventsPath, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
 import { changeRegistrations, saveRegistration } from '../registrations/actions.ts';
-import { personQuestions, readPerson } from '../registrations/forms.page.tsx';
+import { personFields } from '../registrations/fields.rules.ts';
 import { personName } from '../registrations/list.page.tsx';
 import { registrationRefusals, registrationWords } from '../registrations/messages.ts';
 import { readRegistrations } from '../registrations/queries.ts';
@@ -57,26 +57,21 @@ export const tickForm: DeclaredForm<{ event: TerritoryEvent; id: string; attende
   back: (visit, { event }) => withSearch(visit, checkInPath(event)),
 });
 
-export const walkInForm: DeclaredForm<TerritoryEvent> = declareForm({
+export const walkInForm: DeclaredForm<TerritoryEvent> = fieldForm({
+  fields: personFields,
   load: ownEvent,
   form: ({ lang }, event) => ({
     path: `${checkInPath(event)}/ajout`,
     folded: attendanceWords.walkIn[lang],
-    questions: personQuestions(lang, 'team'),
     button: attendanceWords.addPresent[lang],
   }),
-  act: async (visit, event, { form, once }) => {
-    const read = new FormReader<'EMAIL_INVALID'>(form);
-    const person = read.result(readPerson(read));
-    if (!person.ok) return person;
-    const id = newId(visit.ctx.now());
-    return saveRegistration(
+  act: (visit, event, { changes: { values, faults }, once }) =>
+    saveRegistration(
       visit,
-      event.id,
-      { ...person.value, id, state: 'registered', attended: true, lang: visit.lang },
+      { eventId: event.id, id: newId(visit.ctx.now()), lang: visit.lang },
+      { values: { ...values, state: 'registered', attended: true }, faults },
       once,
-    );
-  },
+    ),
   refusals: registrationRefusals,
   faultFields: { ALREADY_REGISTERED: 'email' },
   back: (_, event) => checkInPath(event),

@@ -1,6 +1,8 @@
 import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { selectFields } from '#kit/fields/sql.ts';
+import { eventFields } from './fields.rules.ts';
 import { type EventYear, isOver, type TerritoryEvent, yearTotals } from './rules.ts';
 
 export type Reader = Pick<Ctx, 'db' | 'territory'>;
@@ -12,8 +14,7 @@ export async function readEvents(
   which: RawBuilder<unknown> = sql`true`,
 ): Promise<TerritoryEvent[]> {
   const { rows } = await sql<TerritoryEvent>`
-    select e.id, e.state, title, description, starts_at as "startsAt", ends_at as "endsAt", venue, place,
-      takes_registrations as "takesRegistrations", capacity, revision, updated_at as "updatedAt", counts.*
+    select e.id, e.state, ${selectFields(eventFields, 'e')}, revision, updated_at as "updatedAt", counts.*
     from events.event as e, lateral (
       select count(seat)::int as registered, count(*) filter (where r.state = 'waiting')::int as waiting,
         nullif(count(seat) filter (where r.attended), 0)::int as attended

@@ -1,26 +1,12 @@
 import type { Lang } from '#kit/base/i18n.ts';
-import { civilDay, formatHour, formatInstant } from '#kit/dates/instant.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { EventValues } from './fields.rules.ts';
+import { hasStartHour } from './schedule.rules.ts';
 
 export const eventsPath = '/territoire/evenements';
 
 /** Announced whenever an event is saved, for the public menu. */
 export const agendaTopic = 'events/agenda';
-
-export const venues = ['own', 'elsewhere', 'online'] as const;
-
-export interface EventValues {
-  readonly title: string;
-  /** Markdown. */
-  readonly description: string;
-  readonly startsAt: Date;
-  readonly endsAt: Date | null;
-  /** `own` is the territory's own building. */
-  readonly venue: (typeof venues)[number];
-  /** An address, or the link of an online event, which may be empty. Show it with `publicPlace`. */
-  readonly place: string;
-  readonly takesRegistrations: boolean;
-  readonly capacity: number | null;
-}
 
 export interface TerritoryEvent extends EventValues {
   readonly id: string;
@@ -42,16 +28,12 @@ export function isOver({ startsAt, endsAt }: EventValues, now: Date): boolean {
   return endsAt === null ? civilDay(now) > civilDay(startsAt) : now >= endsAt;
 }
 
-/** Seats are given, by the public form or from the waiting list, until the event starts. */
-export function givesSeats({ state, startsAt }: TerritoryEvent, now: Date): boolean {
-  return state === 'published' && now < startsAt;
-}
-
-export function whenText({ startsAt, endsAt }: EventValues, lang: Lang): string {
-  const start = formatInstant(startsAt, lang);
-  if (endsAt === null) return start;
-  const isSameDay = civilDay(startsAt) === civilDay(endsAt);
-  return `${start} – ${(isSameDay ? formatHour : formatInstant)(endsAt, lang)}`;
+/** Seats are given, by the public form or from the waiting list, until the event starts; without a start time, through its first day. */
+export function givesSeats(event: TerritoryEvent, now: Date): boolean {
+  const { state, startsAt } = event;
+  return (
+    state === 'published' && (hasStartHour(event) ? now < startsAt : civilDay(now) <= civilDay(startsAt))
+  );
 }
 
 /** Never the link of an online event. */

@@ -2,15 +2,19 @@ import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Changes } from '#kit/fields/record.ts';
+import { columnsOf, insertRow, updateRow } from '#kit/fields/sql.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
+import type { EventValues } from '../core/fields.rules.ts';
+import { eventFields } from '../core/fields.rules.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { lockEvent } from '../core/queries.ts';
-import { agendaTopic, type EventValues } from '../core/rules.ts';
+import { agendaTopic } from '../core/rules.ts';
 import { readRegistrations } from '../registrations/queries.ts';
 import { isActive } from '../registrations/rules.ts';
 import { fillSeats, type Locked, type Sender, tell } from '../registrations/seats.actions.ts';
-import { hasMoved, mayTake, type Step } from './rules.ts';
+import { changedEvent, type EventRefusal, hasMoved, mayTake, type Step } from './rules.ts';
 
 const allowed = those(eventPermissions, 'event.manage');
 
@@ -27,27 +31,26 @@ async function tellEverybody(locked: Locked, kind: Parameters<typeof tell>[2], n
 export function saveEvent(
   { ctx, site }: Sender,
   editedId: string | null,
-  values: EventValues,
+  changes: Changes<EventValues>,
   once: string,
-): Promise<Result<string, Repeated>> {
+): Promise<Result<string, EventRefusal | Repeated>> {
   const id = editedId ?? newId(ctx.now());
-  const { title, description, startsAt, endsAt, venue, place, takesRegistrations, capacity } = values;
-  return runAction<string>(ctx, {
+  return runAction<string, EventRefusal>(ctx, {
     allowed,
     once,
     events: { event: 'event.saved', subject: `events/event/${id}`, topic: agendaTopic },
     work: async (tx) => {
-      const before = editedId && found(await lockEvent({ db: tx, territory: ctx.territory }, id));
-      await sql`insert into events.event as e (id, territory_id, state, title, description, starts_at, ends_at, venue, place,
-          takes_registrations, capacity, revision, updated_at)
-        values (${id}, ${found(ctx.territory).id}, 'draft', ${title}, ${description}, ${startsAt}, ${endsAt}, ${venue}, ${place},
-          ${takesRegistrations}, ${capacity}, 0, ${ctx.now()})
-        on conflict (id) do update set title = excluded.title, description = excluded.description, starts_at = excluded.starts_at,
-          ends_at = excluded.ends_at, venue = excluded.venue, place = excluded.place, capacity = excluded.capacity,
-          takes_registrations = excluded.takes_registrations, revision = e.revision + 1, updated_at = excluded.updated_at`.execute(
-        tx,
-      );
-      if (!before) return ok(id);
+      const before = editedId ? found(await lockEvent({ db: tx, territory: ctx.territory }, id)) : null;
+      const changed = changedEvent(before, changes);
+      if (!changed.ok) return changed;
+      const values = changed.value;
+      const columns = { ...columnsOf(eventFields, values), updated_at: ctx.now() };
+      if (!before) {
+        const draft = { id, territory_id: found(ctx.territory).id, state: 'draft', revision: 0 };
+        await insertRow(tx, 'events.event', { ...draft, ...columns });
+        return ok(id);
+      }
+      await updateRow(tx, 'events.event', id, { ...columns, revision: before.revision + 1 });
       const locked = { ctx, site, tx, event: { ...before, ...values } };
       if (before.state === 'published' && hasMoved(before, values)) await tellEverybody(locked, 'eventMoved');
       await fillSeats(locked);

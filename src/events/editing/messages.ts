@@ -11,28 +11,6 @@ export const editWords = {
     fr: 'Créez un événement pour l’annoncer dans l’agenda public et recevoir les inscriptions.',
     en: 'Create an event to list it in the public calendar and take registrations.',
   },
-  title: { fr: 'Titre', en: 'Title' },
-  description: { fr: 'Description', en: 'Description' },
-  startHour: { fr: 'Heure de début', en: 'Start time' },
-  endHour: { fr: 'Heure de fin', en: 'End time' },
-  endDay: { fr: 'Date de fin', en: 'End date' },
-  endDayHint: { fr: 'Si l’événement dure plusieurs jours.', en: 'If the event lasts several days.' },
-  venues: {
-    fr: { own: 'Dans nos locaux', elsewhere: 'Ailleurs', online: 'En ligne' },
-    en: { own: 'In our building', elsewhere: 'Elsewhere', online: 'Online' },
-  },
-  ownPlace: { fr: 'Nom et adresse de vos locaux', en: 'Name and address of your building' },
-  otherPlace: { fr: 'Nom et adresse du lieu', en: 'Name and address of the venue' },
-  linkHint: {
-    fr: 'Réservé aux inscrits. Si l’événement n’a ni inscriptions en ligne ni inscrits, le lien est public.',
-    en: 'Shown only to registered attendees. If online registration is off and nobody is registered, the link is public.',
-  },
-  takesRegistrations: { fr: 'Ouvrir les inscriptions en ligne', en: 'Open online registration' },
-  capacity: { fr: 'Nombre de places', en: 'Number of places' },
-  capacityHint: {
-    fr: 'Une fois ce nombre atteint, les inscriptions vont sur une liste d’attente. Le réduire n’annule aucune inscription.',
-    en: 'Further registrations go on a waiting list. Lowering this number does not cancel any registration.',
-  },
   savedAsDraft: {
     fr: 'L’événement reste un brouillon jusqu’à sa publication.',
     en: 'The event stays a draft until you publish it.',

@@ -7,16 +7,20 @@ import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { exportList } from '#kit/lists/export.ts';
+import { fieldColumns } from '#kit/lists/field-column.ts';
 import type { List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ownEvent, requireTeam } from '../core/access.page.ts';
+import { type EventValues, eventDetails, eventFields } from '../core/fields.rules.ts';
 import { eventWords } from '../core/messages.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { readEvents } from '../core/queries.ts';
-import { eventsPath, publicPlace, registrationsPath, type TerritoryEvent, whenText } from '../core/rules.ts';
+import { eventsPath, publicPlace, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
+import { whenText } from '../core/schedule.rules.ts';
 import { changeNotice, registrationList } from '../registrations/list.page.tsx';
 import { registrationWords } from '../registrations/messages.ts';
+import { eventFormFields } from './form.rules.ts';
 import { editWords } from './messages.ts';
 import { mayTake, stepPaths } from './rules.ts';
 
@@ -31,6 +35,7 @@ export async function eventList(visit: Visit): Promise<List<TerritoryEvent>> {
   requireTeam(visit);
   const { lang } = visit;
   const [w, e] = [inLang(editWords, lang), inLang(eventWords, lang)];
+  const columns = fieldColumns(eventFields, lang);
   return {
     path: eventsPath,
     title: e.events,
@@ -40,37 +45,18 @@ export async function eventList(visit: Visit): Promise<List<TerritoryEvent>> {
     key: (row) => row.id,
     name: (row) => row.title,
     columns: [
-      {
-        id: 'titre',
-        head: e.event,
-        type: 'text',
-        value: (row) => row.title,
-        cell: (row) => <a href={visit.href(registrationsPath(row))}>{row.title}</a>,
-      },
+      { ...columns.title, cell: (row) => <a href={visit.href(registrationsPath(row))}>{row.title}</a> },
       { id: 'date', head: e.date, type: 'date', filter: true, value: (row) => civilDay(row.startsAt) },
       {
         id: 'horaire',
-        head: w.startHour,
+        head: eventFormFields.hour.label[lang],
         type: 'text',
         exportOnly: true,
         sortable: false,
         value: (row) => whenText(row, lang),
       },
-      {
-        id: 'lieu',
-        head: e.place,
-        type: 'choice',
-        filter: true,
-        choices: choicesOf(w.venues),
-        value: (row) => row.venue,
-      },
-      {
-        id: 'adresse',
-        head: w.otherPlace,
-        type: 'text',
-        exportOnly: true,
-        value: (row) => row.place || null,
-      },
+      columns.venue,
+      { ...columns.place, exportOnly: true },
       {
         id: 'etat',
         head: e.state,
@@ -79,17 +65,12 @@ export async function eventList(visit: Visit): Promise<List<TerritoryEvent>> {
         choices: choicesOf(e.states),
         value: (row) => row.state,
       },
-      { id: 'places', head: w.capacity, type: 'number', exportOnly: true, value: (row) => row.capacity },
+      { ...columns.capacity, exportOnly: true },
       { id: 'inscrits', head: e.registered, type: 'number', value: (row) => row.registered },
       { id: 'attente', head: e.waiting, type: 'number', value: (row) => row.waiting },
       { id: 'presents', head: e.attended, type: 'number', value: (row) => row.attended },
-      {
-        id: 'description',
-        head: w.description,
-        type: 'text',
-        exportOnly: true,
-        value: (row) => row.description || null,
-      },
+      { ...columns.description, exportOnly: true },
+      ...eventDetails.map((field) => ({ ...columns[field.key as keyof EventValues], exportOnly: true })),
     ],
     empty: { title: w.empty, text: w.emptyHint },
   };

@@ -1,4 +1,11 @@
-import type { EventValues, TerritoryEvent } from '../core/rules.ts';
+import { ok, type Result } from '#kit/base/result.ts';
+import { applyChanges, type Changes, type FaultAt } from '#kit/fields/record.ts';
+import { isWebAddress } from '#kit/formats/markdown.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import type { EventValues } from '../core/fields.rules.ts';
+import { eventFields } from '../core/fields.rules.ts';
+import type { TerritoryEvent } from '../core/rules.ts';
+import { endOf } from '../core/schedule.rules.ts';
 
 export const stepPaths = { publish: 'publication', cancel: 'annulation', delete: 'suppression' } as const;
 export type Step = keyof typeof stepPaths;
@@ -7,6 +14,27 @@ export type Step = keyof typeof stepPaths;
 export function mayTake(step: Step, { state, registered, waiting }: TerritoryEvent): boolean {
   if (step === 'delete') return registered + waiting === 0;
   return (state === 'published') === (step === 'cancel');
+}
+
+export type EventRefusal = FaultAt | Objection<'END_BEFORE_START' | 'REQUIRED' | 'LINK_INVALID'>;
+
+/** The event after these changes. `before` is null for a new one. */
+export function changedEvent(
+  before: EventValues | null,
+  { values, faults }: Changes<EventValues>,
+): Result<EventValues, EventRefusal> {
+  // A place belongs to its venue: a private link must not become a public address.
+  const keepsPlace = values.venue === undefined || values.venue === before?.venue;
+  const changes = { values: keepsPlace ? values : { ...values, place: values.place ?? '' }, faults };
+  const read = applyChanges(eventFields, before, changes, ({ startsAt, endsAt, venue, place }) => {
+    const found: Exclude<EventRefusal, FaultAt>[] = [];
+    if (startsAt && endsAt && endsAt <= startsAt) found.push({ field: 'endsAt', code: 'END_BEFORE_START' });
+    if (venue && venue !== 'online' && place === '') found.push({ field: 'place', code: 'REQUIRED' });
+    if (venue === 'online' && place && !isWebAddress(place))
+      found.push({ field: 'place', code: 'LINK_INVALID' });
+    return found;
+  });
+  return read.ok ? ok({ ...read.value, endsAt: endOf(read.value) }) : read;
 }
 
 export function hasMoved(before: EventValues, after: EventValues): boolean {

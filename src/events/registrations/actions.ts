@@ -1,9 +1,12 @@
 // The journal is public: its entries name neither a person nor an event.
+
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { applyChanges, type Changes, type FaultAt } from '#kit/fields/record.ts';
 import type { Gate } from '#kit/http/route.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
@@ -12,8 +15,15 @@ import { countMailboxRequest } from '#people/writes.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { lockEvent } from '../core/queries.ts';
 import { givesSeats, type TerritoryEvent } from '../core/rules.ts';
+import { type EnteredRegistration, registrationFields } from './fields.rules.ts';
 import { readRegistrations } from './queries.ts';
-import { isActive, type Registration, type RegistrationValues, registrationsMax } from './rules.ts';
+import {
+  enteredValues,
+  isActive,
+  type Registration,
+  type RegistrationValues,
+  registrationsMax,
+} from './rules.ts';
 import { addLinks, fillSeats, type Locked, type Sender, store, tell } from './seats.actions.ts';
 
 type Refusal = 'ALREADY_REGISTERED' | 'REGISTRATION_CLOSED' | 'LIST_FULL';
@@ -94,19 +104,23 @@ export function cancelRegistration(sender: Sender, eventId: string, id: string):
   );
 }
 
-/** The team adds or corrects one. The person is told of a new state or address, unless they have come already. */
+/** The team adds one, or corrects the one with this id. The person is told of a new state or address, unless they have come already. */
 export function saveRegistration(
   sender: Sender,
-  eventId: string,
-  row: RegistrationValues,
+  { eventId, id, lang }: { readonly eventId: string; readonly id: string; readonly lang: Lang },
+  changes: Changes<EnteredRegistration>,
   once: string,
-): Done<null> {
-  return change(
+): Done<null, FaultAt> {
+  return change<null, FaultAt>(
     sender,
     { eventId, allowed: team, name: 'registration.saved', once },
     async (locked, held) => {
-      const { id, name, email, organisation } = row;
       const before = held.find((one) => one.id === id);
+      const changed = applyChanges(registrationFields, before ? enteredValues(before) : null, changes);
+      if (!changed.ok) return changed;
+      const { name, email, organisation, state } = changed.value;
+      const attended = state === 'registered' && changed.value.attended;
+      const row = { ...changed.value, id, attended, lang: before?.lang ?? lang };
       // The links went to a wrong address.
       if (before?.email && before.email !== email)
         await sql`delete from events.link where registration_id = ${id}`.execute(locked.tx);

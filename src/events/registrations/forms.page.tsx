@@ -1,50 +1,31 @@
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { refuse } from '#kit/base/result.ts';
+import { fieldScreens } from '#kit/fields/record-form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
-import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { Person } from '#kit/imports/person-columns.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
-import { isEmail } from '#people/public.ts';
 import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { registrationsPath } from '../core/rules.ts';
 import { changeRegistrations, saveRegistration } from './actions.ts';
+import { registrationFields } from './fields.rules.ts';
 import { personName, registrationList } from './list.page.tsx';
 import { registrationRefusals, registrationWords } from './messages.ts';
 import { readRegistrations } from './queries.ts';
-import { isActive, type Registration, type RegistrationValues, withAttendance } from './rules.ts';
-
-/** Visitors give their own details, and must give an address. */
-export function personQuestions(lang: Lang, by: 'visitor' | 'team'): Question[] {
-  const w = inLang(registrationWords, lang);
-  const own = (autocomplete: string): string => (by === 'visitor' ? autocomplete : 'off');
-  return [
-    { kind: 'text', name: 'name', label: w.name, autocomplete: own('name') },
-    { kind: 'email', name: 'email', label: w.email, autocomplete: own('email'), optional: by === 'team' },
-    {
-      kind: 'text',
-      name: 'organisation',
-      label: w.organisation,
-      autocomplete: own('organization'),
-      optional: true,
-    },
-  ];
-}
-
-export function readPerson(read: FormReader<'EMAIL_INVALID'>): Person {
-  const name = read.text('name');
-  const email = read.optional('text', 'email')?.toLowerCase() ?? null;
-  if (email !== null && !isEmail(email)) read.object('email', 'EMAIL_INVALID');
-  return { name, email, organisation: read.optional('text', 'organisation') };
-}
+import {
+  enteredValues,
+  isActive,
+  type Registration,
+  type RegistrationValues,
+  withAttendance,
+} from './rules.ts';
 
 /** …/inscrits/nouvelle and …/inscrits/:registration */
-export const registrationForm: ActScreens = actScreens({
+export const registrationForm: ActScreens = fieldScreens({
+  fields: registrationFields,
   load: async (visit) => {
     const [event, id] = [await ownEvent(visit), visit.params['registration']];
     const held = id === undefined ? null : await readRegistrations(visit.ctx, event.id);
@@ -56,42 +37,15 @@ export const registrationForm: ActScreens = actScreens({
     return {
       title: row ? w.edit : w.add,
       crumbs: [{ path: registrationsPath(event), label: event.title }],
-      questions: [
-        ...personQuestions(lang, 'team'),
-        { kind: 'radio', name: 'state', label: w.state, hint, choices: choicesOf(w.states) },
-        {
-          kind: 'tick',
-          name: 'attended',
-          label: w.present,
-          optional: true,
-          when: { name: 'state', is: ['registered'] },
-        },
-      ],
-      values: { state: 'registered' },
-      saved: row
-        ? {
-            name: row.name,
-            email: row.email,
-            organisation: row.organisation,
-            state: row.state,
-            attended: row.attended ? 'yes' : '',
-          }
-        : undefined,
+      adjust: { state: { hint } },
+      values: { state: 'registered' as const },
+      saved: row && enteredValues(row),
       button: eventWords.save[lang],
     };
   },
-  act: async (visit, { event, row }, { form, once }) => {
-    const read = new FormReader<'EMAIL_INVALID'>(form);
-    const person = readPerson(read);
-    const state = read.choice('state', ['registered', 'waiting', 'cancelled']);
-    const values = read.result({
-      ...person,
-      id: row?.id ?? newId(visit.ctx.now()),
-      state,
-      attended: state === 'registered' && read.has('attended'),
-      lang: row?.lang ?? visit.lang,
-    });
-    return values.ok ? saveRegistration(visit, event.id, values.value, once) : values;
+  act: (visit, { event, row }, { changes, once }) => {
+    const id = row?.id ?? newId(visit.ctx.now());
+    return saveRegistration(visit, { eventId: event.id, id, lang: visit.lang }, changes, once);
   },
   refusals: registrationRefusals,
   faultFields: { ALREADY_REGISTERED: 'email' },

@@ -1,16 +1,17 @@
 import { counted } from '#kit/base/grammar.ts';
 import { listWords } from '#kit/lists/messages.ts';
+import { registrationFields } from './fields.rules.ts';
 
 export const registrationWords = {
   count: {
     fr: (count: number) => counted(count, 'fr', 'inscription'),
     en: (count: number) => counted(count, 'en', 'registration'),
   },
-  name: { fr: 'Prénom et nom', en: 'Full name' },
-  email: { fr: 'Adresse électronique', en: 'E-mail address' },
-  organisation: { fr: 'Organisation', en: 'Organisation' },
+  name: registrationFields.name.label,
+  email: registrationFields.email.label,
+  organisation: registrationFields.organisation.label,
   erased: { fr: 'Nom effacé', en: 'Name erased' },
-  state: { fr: 'Inscription', en: 'Registration' },
+  state: registrationFields.state.label,
   states: {
     fr: { registered: 'Confirmée', waiting: 'Liste d’attente', cancelled: 'Annulée' },
     en: { registered: 'Confirmed', waiting: 'Waiting list', cancelled: 'Cancelled' },
@@ -21,7 +22,7 @@ export const registrationWords = {
   },
   registeredOn: { fr: 'Date d’inscription', en: 'Registered on' },
   attendance: { fr: 'Présence', en: 'Attendance' },
-  present: { fr: 'Présent', en: 'Present' },
+  present: registrationFields.attended.label,
   notTicked: { fr: 'Présence non pointée', en: 'Not checked in' },
   add: { fr: 'Ajouter une inscription', en: 'Add a registration' },
   edit: { fr: 'Modifier l’inscription', en: 'Edit the registration' },
@@ -102,10 +103,6 @@ export const linkSentence = {
 } as const;
 
 export const registrationRefusals = {
-  EMAIL_INVALID: {
-    fr: 'Saisissez une adresse électronique, par exemple nom@exemple.fr.',
-    en: 'Enter an e-mail address, for example name@example.org.',
-  },
   ALREADY_REGISTERED: {
     fr: 'Cette adresse est déjà inscrite à cet événement.',
     en: 'This address is already registered for this event.',

@@ -1,5 +1,6 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Person } from '#kit/imports/person-columns.ts';
+import type { EnteredRegistration } from './fields.rules.ts';
 
 /** Bounds what a flood on the public form can store. */
 export const registrationsMax = 5000;
@@ -19,6 +20,11 @@ export interface Registration extends RegistrationValues {
   /** The last import or bulk action, and the values that undo it: null if it added the row. */
   readonly changeId: string | null;
   readonly earlier: Pick<RegistrationValues, 'state' | 'attended'> | null;
+}
+
+/** A registration as the team's form holds it. An erased name is blank. */
+export function enteredValues(row: RegistrationValues): EnteredRegistration {
+  return { ...row, name: row.name ?? '', state: row.state === 'removed' ? 'cancelled' : row.state };
 }
 
 export function isActive({ state }: RegistrationValues): boolean {

@@ -4,12 +4,12 @@ import { addressIn } from '#kit/base/i18n.ts';
 import { newSecret, sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { scopedPath } from '#kit/context/scope.ts';
-import { timeZoneName } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
 import { addMessages } from '#people/writes.ts';
-import { givesSeats, isOver, publicPlace, type TerritoryEvent, whenText } from '../core/rules.ts';
+import { givesSeats, isOver, publicPlace, type TerritoryEvent } from '../core/rules.ts';
+import { whenAndZone } from '../core/schedule.rules.ts';
 import { linkSentence, mailWords } from './messages.ts';
 import { readRegistrations } from './queries.ts';
 import { placed, promotions, type RegistrationValues } from './rules.ts';
@@ -69,12 +69,7 @@ export async function tell(
     const [subject, sentence] = mailWords[kind][lang];
     const link = site.publicUrl + addressIn(lang, scopedPath('territory', ctx.territory, links[index] ?? ''));
     const joins = event.venue === 'online' && event.state === 'published' && state === 'registered';
-    const facts = [
-      event.title,
-      `${whenText(event, lang)} (${timeZoneName(lang)})`,
-      publicPlace(event, lang),
-      joins && event.place,
-    ];
+    const facts = [event.title, whenAndZone(event, lang), publicPlace(event, lang), joins && event.place];
     const paragraphs = [
       sentence,
       note,

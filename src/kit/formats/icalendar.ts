@@ -5,9 +5,10 @@ export interface CalendarEvent {
   readonly sequence: number;
   /** When it last changed. */
   readonly stamp: Date;
-  readonly start: Date;
+  /** For whole days, a day as YYYY-MM-DD; the end is then the day after the last (RFC 5545 §3.6.1). */
+  readonly start: Date | string;
   /** Null: when it ends is not known, and no end is made up. */
-  readonly end: Date | null;
+  readonly end: Date | string | null;
   readonly status: 'CONFIRMED' | 'CANCELLED';
   readonly summary: string;
   readonly location: string;
@@ -56,8 +57,8 @@ function eventLines(event: CalendarEvent): string[] {
     `DTSTAMP:${moment(event.stamp)}`,
     `LAST-MODIFIED:${moment(event.stamp)}`,
     `SEQUENCE:${event.sequence}`,
-    `DTSTART:${moment(event.start)}`,
-    ...(event.end === null ? [] : [`DTEND:${moment(event.end)}`]),
+    `DTSTART${bound(event.start)}`,
+    ...(event.end === null ? [] : [`DTEND${bound(event.end)}`]),
     `STATUS:${event.status}`,
     `SUMMARY:${text(event.summary)}`,
     `LOCATION:${text(event.location)}`,
@@ -65,6 +66,10 @@ function eventLines(event: CalendarEvent): string[] {
     `URL:${event.url}`,
     'END:VEVENT',
   ];
+}
+
+function bound(at: Date | string): string {
+  return typeof at === 'string' ? `;VALUE=DATE:${at.replaceAll('-', '')}` : `:${moment(at)}`;
 }
 
 /** 20261203T173000Z */

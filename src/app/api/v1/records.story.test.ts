@@ -161,6 +161,13 @@ onPeople('an event is drafted, published, cancelled and deleted; its link stays 
   assert.equal((await api.done('PATCH', path, { state: 'published', capacity: 10 })).place, place);
   const [shown] = await visitor.all('/events?from=2027-03-04&until=2027-03-04');
   assert.deepEqual([shown.place, shown.seatsLeft, shown.registrations], [null, 10, undefined]);
+  const whole = await api.done('PATCH', path, { allDay: true, startsAt: '2027-03-05T00:00:00Z' });
+  assert.deepEqual(
+    [whole.startsAt, whole.endsAt, whole.capacity],
+    ['2027-03-04T23:00:00.000Z', '2027-03-05T23:00:00.000Z', 10],
+  );
+  const timed = { startsAt: '2027-03-05T17:00:00Z', endsAt: '2027-03-05T19:00:00Z' };
+  assert.equal((await api.done('PATCH', path, timed)).allDay, false);
   assert.equal((await api.done('PATCH', path, { state: 'cancelled' })).state, 'cancelled');
   await api.done('DELETE', path);
   assert.deepEqual(await api.all('/events'), []);

@@ -1,0 +1,110 @@
+// An event's fields. One that is added here, with its column, is in the form, the public page, the team's list and the API.
+import { ok } from '#kit/base/result.ts';
+import { faultOf } from '#kit/fields/faults.ts';
+import { declareFields, type ValuesOf } from '#kit/fields/record.ts';
+
+export const eventFields = declareFields({
+  title: {
+    type: 'text',
+    label: { fr: 'Titre', en: 'Title' },
+    required: true,
+    public: true,
+    max: 150,
+    parseOne: (text) => ok(text.replace(/\s+/g, ' ')),
+    names: { list: 'titre', heading: { fr: 'Événement', en: 'Event' } },
+  },
+  /** For an all-day event, the midnight that starts its first day, unless an hour was given. */
+  startsAt: {
+    type: 'instant',
+    label: { fr: 'Début', en: 'Start' },
+    required: true,
+    public: true,
+    faults: { INSTANT_INVALID: faultOf('DAY_INVALID') },
+  },
+  /** For an all-day event, the midnight that ends its last day. */
+  endsAt: {
+    type: 'instant',
+    label: { fr: 'Fin', en: 'End' },
+    public: true,
+    faults: { INSTANT_INVALID: faultOf('DAY_INVALID') },
+  },
+  allDay: {
+    type: 'boolean',
+    label: { fr: 'Toute la journée', en: 'All day' },
+    blank: false,
+    public: true,
+    apiNote:
+      'It lasts one or several whole days: endsAt is the midnight after the last one, in the site’s time zone',
+  },
+  venue: {
+    type: 'choice',
+    label: { fr: 'Lieu', en: 'Place' },
+    choices: {
+      own: { fr: 'Dans nos locaux', en: 'In our building' },
+      elsewhere: { fr: 'Ailleurs', en: 'Elsewhere' },
+      online: { fr: 'En ligne', en: 'Online' },
+    },
+    required: true,
+    public: true,
+    question: { kind: 'radio' },
+    names: { list: 'lieu' },
+    apiNote: '`own` is the territory’s own building',
+  },
+  /** The link of an online event may be empty, and is not for everybody: show it with `publicPlace`. */
+  place: {
+    type: 'text',
+    label: { fr: 'Nom et adresse du lieu', en: 'Name and address of the venue' },
+    blank: '',
+    public: true,
+    max: 1000,
+    names: { list: 'adresse' },
+    apiNote: 'An address, or the link of an online event. Required in a new event',
+  },
+  description: {
+    type: 'markdown',
+    label: { fr: 'Description', en: 'Description' },
+    blank: '',
+    public: true,
+    max: 10_000,
+    apiNote: 'Markdown',
+  },
+  takesRegistrations: {
+    type: 'boolean',
+    label: { fr: 'Ouvrir les inscriptions en ligne', en: 'Open online registration' },
+    blank: false,
+    public: true,
+    names: { form: 'registration' },
+  },
+  capacity: {
+    type: 'integer',
+    label: { fr: 'Nombre de places', en: 'Number of places' },
+    hint: {
+      fr: 'Une fois ce nombre atteint, les inscriptions vont sur une liste d’attente. Le réduire n’annule aucune inscription.',
+      en: 'Further registrations go on a waiting list. Lowering this number does not cancel any registration.',
+    },
+    public: true,
+    min: 1,
+    max: 100_000,
+    names: { list: 'places' },
+  },
+});
+
+export type EventValues = ValuesOf<typeof eventFields>;
+
+/** Pages show these in their own way. */
+const laidOut: readonly (keyof EventValues)[] = [
+  'title',
+  'startsAt',
+  'endsAt',
+  'allDay',
+  'venue',
+  'place',
+  'description',
+  'takesRegistrations',
+  'capacity',
+];
+
+/** The others: a line of the public page when they are public, and the last columns of the team's list. */
+export const eventDetails = Object.values(eventFields).filter(
+  ({ key }) => !laidOut.some((one) => one === key),
+);
