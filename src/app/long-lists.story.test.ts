@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { z } from 'zod';
 import { seatNumbersIn } from '#council/desks/form-reading.page.ts';
-import { asForm, readFields } from '#kit/api/input.ts';
+import { readFields } from '#kit/api/input.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
-import { formValuesMax } from '#kit/http/form.ts';
+import { type Form, formOf, formValuesMax } from '#kit/http/form.ts';
 import { announcesTooManyRows } from '#label/call-editor/draft-form.rules.ts';
 import { differenceBudget, textDifference } from '#label/filing/text-difference.rules.ts';
 import { readTerritories } from '#label/model/territory.rules.ts';
@@ -19,6 +19,13 @@ import { onEmpty, onPeople } from '../../test/harness/world.ts';
 
 function listOf(length: number, item: (rank: number) => string): string[] {
   return Array.from({ length }, (_, rank) => item(rank));
+}
+
+function formWith(values: Readonly<Record<string, string | number | readonly string[]>>): Form {
+  const pairs = Object.entries(values).flatMap(([name, value]) =>
+    [value].flat().map((one): [string, string] => [name, String(one)]),
+  );
+  return formOf(new URLSearchParams(pairs));
 }
 
 test('pasted choices are read no further than the limit, and repeats do not count', async () => {
@@ -43,20 +50,20 @@ test('5,000 communes are accepted as a territory, less those of a department amo
 });
 
 test('ranges and counts are checked before they are expanded', () => {
-  assert.equal(seatNumbersIn(asForm({ seats: listOf(1000, (rank) => String(rank + 1)) })).length, 1000);
+  assert.equal(seatNumbersIn(formWith({ seats: listOf(1000, (rank) => String(rank + 1)) })).length, 1000);
   assert.deepEqual(
-    seatNumbersIn(asForm({ seats: listOf(1001, (rank) => `${rank}-${rank + 999}`).join() })),
+    seatNumbersIn(formWith({ seats: listOf(1001, (rank) => `${rank}-${rank + 999}`).join() })),
     [0],
   );
   const counts = Object.fromEntries(
     listOf(200, (rank) => `rules.${rank}.values.count`).map((name) => [name, 200]),
   );
-  assert.equal(announcesTooManyRows(asForm({ 'rules.count': 200 })), false);
-  assert.equal(announcesTooManyRows(asForm({ 'rules.count': 200, ...counts })), true);
+  assert.equal(announcesTooManyRows(formWith({ 'rules.count': 200 })), false);
+  assert.equal(announcesTooManyRows(formWith({ 'rules.count': 200, ...counts })), true);
 });
 
 test('nothing reads a text past its limit, and the API reports only the first faults of a list', () => {
-  const read = new FormReader(asForm({ name: 'a'.repeat(500_000) }));
+  const read = new FormReader(formWith({ name: 'a'.repeat(500_000) }));
   assert.deepEqual([read.text('name', 100).length, read.result(null).ok], [101, false]);
   const { faults } = readFields(
     z.object({ names: z.array(z.number()) }),

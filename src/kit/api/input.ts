@@ -2,7 +2,6 @@
 import { z } from 'zod';
 import { en, fr } from 'zod/locales';
 import type { Lang } from '../base/i18n.ts';
-import { type Form, formOf } from '../http/form.ts';
 import { apiLimits } from './messages.ts';
 import { type ApiFault, apiFault, Problem } from './problem.ts';
 
@@ -122,16 +121,4 @@ async function bytesOf(request: Request): Promise<Uint8Array> {
     chunks.push(chunk);
   }
   return Buffer.concat(chunks);
-}
-
-type FormValue = string | number | boolean | null | undefined;
-
-/** These values as a form would send them, for the functions that read forms. True is a ticked box. */
-export function asForm(values: Readonly<Record<string, FormValue | readonly string[]>>): Form {
-  const params = new URLSearchParams();
-  for (const [name, value] of Object.entries(values)) {
-    const texts = value === true ? ['yes'] : value === false ? [] : [value ?? []].flat();
-    for (const text of texts.length === 0 ? [''] : texts) params.append(name, String(text));
-  }
-  return formOf(params);
 }

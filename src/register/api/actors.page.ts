@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { asForm } from '#kit/api/input.ts';
 import { apiFaults } from '#kit/api/messages.ts';
 import { type Page, type PageRequest, pageOf } from '#kit/api/paging.ts';
 import { type ApiFault, apiFault, faultsFrom, Problem } from '#kit/api/problem.ts';
@@ -20,7 +19,7 @@ import { ownField } from '../fields/describe.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { ownColumns } from '../fields/queries.ts';
 import { queryLengthMax, readFilters } from '../search/read-filters.rules.ts';
-import { actorFieldNames, columnValue, fillActorForm } from './actor-form.rules.ts';
+import { actorChanges, actorFieldNames, columnValue } from './actor-changes.rules.ts';
 import { isTeamOf } from './actor-reference.page.ts';
 import {
   type ActorRow,
@@ -148,12 +147,11 @@ async function save(
   const faults: ApiFault[] = [];
   const saved = await saveActor(ctx, viewer, {
     slug: current?.slug ?? null,
-    form: (actor) => {
-      const filled = fillActorForm(actor, input, lang);
-      faults.push(...faultsFrom(filled.faults, sentences, lang));
-      return asForm({ ...filled.answers, version: actor.version });
+    changes: (actor) => {
+      const read = actorChanges(actor, input, lang);
+      faults.push(...faultsFrom(read.faults, sentences, lang));
+      return read.changes;
     },
-    lang,
     source: givenSource(input.source),
     once: null,
   });

@@ -14,12 +14,13 @@ import { companiesWithConfidentialFacts, companiesWithPublicFacts } from '../com
 import { factFaultWords } from '../company-facts/messages.ts';
 import { readFact } from '../company-facts/read-fact.rules.ts';
 import { figurePermissions } from '../core/permissions.ts';
-import { type Company, type FactType, isAmount } from '../figure-data/fact.rules.ts';
+import { type Company, type FactReport, type FactType, isAmount } from '../figure-data/fact.rules.ts';
 import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
 import type { GivenFigureSource } from '../figures/forms.rules.ts';
 import { sourceFaultWords } from '../sources/messages.ts';
 import { actorFilter, actorReference, referredActor, unknownActor } from './actor-reference.page.ts';
 import {
+  changedFact,
   type FactInput,
   type FactRecord,
   factPatch,
@@ -27,7 +28,6 @@ import {
   factRecordOf,
   factRows,
   factTypeShape,
-  typedFact,
   unusedFields,
 } from './facts.rules.ts';
 import { factRefusals, factWords } from './messages.ts';
@@ -57,6 +57,11 @@ function inFigures({ lang }: ApiRequest): Written {
   return refuse(...faultsFrom(['IN_FIGURES'], sentences, lang));
 }
 
+async function storedFact({ ctx }: ApiRequest, { id, actorId }: FactRecord): Promise<FactReport> {
+  const facts = await readFacts({ db: ctx.db }, 'team', [actorId]);
+  return found(factRows(actorId, facts.get(actorId)).find((row) => row.id === id)).report;
+}
+
 async function save(
   request: ApiRequest,
   current: FactRecord | null,
@@ -70,7 +75,7 @@ async function save(
   if (type === undefined) return refuse(...faults);
   const unused = unusedFields(type, input).map((field) => ({ field, code: 'NOT_FOR_TYPE' as const }));
   faults.push(...faultsFrom(unused, sentences, lang));
-  const given = typedFact(type, current, input);
+  const given = changedFact(type, current && (await storedFact(request, current)), input);
   const source = sourceFor(current, input);
   const done =
     slug === null

@@ -1,9 +1,10 @@
 import { z } from 'zod';
 import { centsAsNumber, decimalEuros } from '#kit/base/money.ts';
-import { type GivenFact, givenFact } from '../company-facts/read-fact.rules.ts';
+import { factAsGiven, type GivenFact, givenFact } from '../company-facts/read-fact.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import {
   type CompanyFact,
+  type FactContent,
   type FactReport,
   type FactsByType,
   type FactType,
@@ -123,23 +124,29 @@ export function unusedFields(type: FactType, input: Partial<FactInput>): string[
   return codesOf(uses).filter((name) => !uses[name] && !['', 'false'].includes(String(input[name] ?? '')));
 }
 
-/** The fact with these changes, as the form's texts. */
-export function typedFact(type: FactType, current: FactRecord | null, input: Partial<FactInput>): GivenFact {
+/** A stored fact, or a new one, with these changes. What they leave out stays as the fact's own form holds it. */
+export function changedFact(
+  type: FactType,
+  before: FactContent | null,
+  input: Partial<FactInput>,
+): GivenFact {
+  const { amountCents, euroCents, currency, number, parties } = input;
+  const amount = (cents: number | null | undefined): string | null | undefined =>
+    typeof cents === 'number' ? decimalEuros(BigInt(cents)) : cents;
+  // With three decimals, a number would be read as thousands.
+  const count = typeof number === 'number' ? String(number).replace(/\.\d{3}$/, '$&0') : number;
   // The equivalent in euros belongs to the amount that it came with.
-  const isSameAmount =
-    input.amountCents === undefined && input.currency === undefined && input.euroCents === undefined;
-  const fact = { ...current, ...(!isSameAmount && { euroCents: null }), ...input };
-  const amount = (value: number | null = null): string => (value === null ? '' : decimalEuros(BigInt(value)));
-  const { number = null } = fact;
-  // With three decimals, the form would read a thousands separator.
-  const count = number === null ? '' : String(number).replace(/\.\d{3}$/, '$&0');
-  const texts = {
-    ...fact,
-    value: isAmount(type) ? amount(fact.amountCents) : count,
-    euros: amount(fact.euroCents),
-    parties: fact.parties?.map((name) => `${name} ;`).join(' '),
-    separate: fact.separate ? 'yes' : '',
-    confidential: fact.confidential ? 'yes' : '',
+  const isSameAmount = amountCents === undefined && currency === undefined && euroCents === undefined;
+  const changes = {
+    ...input,
+    value: isAmount(type) ? amount(amountCents) : count,
+    euros: isSameAmount ? undefined : (amount(euroCents) ?? null),
+    parties: parties === null ? null : parties?.map((name) => `${name} ;`).join(' '),
   };
-  return givenFact((field) => texts[field] ?? '');
+  const held = before && factAsGiven(before);
+  return givenFact((field) => {
+    const value = changes[field];
+    if (value === undefined) return held?.[field] ?? '';
+    return value === true ? 'yes' : value || '';
+  });
 }

@@ -1,5 +1,4 @@
 import { runAction } from '#journal/action.ts';
-import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -8,7 +7,6 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { sendAhead, type Tx } from '#kit/db/database.ts';
 import { sameValue } from '#kit/fields/field.ts';
-import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
@@ -37,7 +35,7 @@ import {
   sourceOf,
 } from '../sources/rules.ts';
 import { type EditableActor, editableActor } from './queries.ts';
-import { type ActorFormCode, readActorForm, readOwnAnswers } from './rules.ts';
+import { type ActorChanges, type ActorFormCode, changedFacts } from './rules.ts';
 
 export type SaveActorCode =
   | ActorFormCode
@@ -53,9 +51,8 @@ type Refusal = Objection<SaveActorCode | 'ALREADY_DONE'>;
 interface GivenActor {
   /** Null to add an actor. */
   readonly slug: string | null;
-  /** A function gets the actor as it is under the lock. */
-  readonly form: Form | ((actor: EditableActor) => Form);
-  readonly lang: Lang;
+  /** Gets the actor as it is under the lock. */
+  readonly changes: (actor: EditableActor) => ActorChanges;
   readonly source: GivenSource;
   /** Null for the API, which has its own idempotency keys. */
   readonly once: string | null;
@@ -113,14 +110,14 @@ export async function saveActor(
       const reader = { ...ctx, db: tx };
       const actor = found(await read.actor());
       const sourceId = await read.sourceId?.();
-      const form = typeof given.form === 'function' ? given.form(actor) : given.form;
-      const { wanted, faults } = readActorForm(form, actor.shown, actor.domains);
-      const own = readOwnAnswers(form, actor, given.lang);
+      const changes = given.changes(actor);
+      const { wanted, faults } = changedFacts(actor.shown, changes);
+      const { own } = changes;
       const refusals = [
         ...faults,
         ...own.faults.filter(({ field }) => !faults.some((fault) => fault.field === field)),
         ...citedFaults,
-        ...(await conflicts(reader, actor, wanted, form)),
+        ...(await conflicts(reader, actor, wanted, changes)),
       ];
       if (refusals.length > 0) return refuse(...refusals);
 
@@ -189,24 +186,24 @@ async function conflicts(
   ctx: Reader,
   actor: EditableActor,
   wanted: ShownFacts,
-  form: Form,
+  { texts, version = actor.version, isDistinct }: ActorChanges,
 ): Promise<Refusal[]> {
   const refusals: Refusal[] = [];
   const sirens = (wanted.get('siren') ?? []).map(String);
   if ([...(await legalStandings(ctx, sirens)).values()].includes('natural_person'))
     refusals.push({ field: 'siren', code: 'SIREN_IS_PERSON' });
-  if (actor.profile !== null && form.text('version') !== actor.version)
+  if (actor.profile !== null && version !== actor.version)
     refusals.push({ field: null, code: 'CHANGED_MEANWHILE' });
   if (actor.profile !== null) return refusals;
 
   // Namesakes and shared SIRENs are legitimate, so a likely duplicate is a question that the checkbox answers.
-  const key = nameKey(form.text('name'));
+  const key = nameKey(texts.name?.[0] ?? '');
   const codes = { listed: 'ALREADY_LISTED', archived: 'ALREADY_ARCHIVED', left: 'ASKED_TO_LEAVE' } as const;
   for (const known of await knownActorsUnderLock(ctx)) {
     const sameSiren = known.sirens.some((siren) => sirens.includes(siren));
     const sameName = nameKeys(known).includes(key);
     if (known.state === 'withdrawn' || !(sameSiren || sameName)) continue;
-    if (form.text('distinct') === '' || (known.state === 'left' && sameSiren && sameName))
+    if (!isDistinct || (known.state === 'left' && sameSiren && sameName))
       return [...refusals, { field: 'distinct', code: codes[known.state], text: known.name }];
   }
   return refusals;

@@ -13,7 +13,7 @@ import { sourceQuestions } from '../sources/questions.page.ts';
 import { type SaveActorCode, type SavedActor, saveActor } from './actions.ts';
 import { editRefusals, editWords } from './messages.ts';
 import { type EditableActor, editableActor } from './queries.ts';
-import { actorFormValues, domainBox, refusePlaceholders } from './rules.ts';
+import { actorFormChanges, actorFormValues, domainBox, refusePlaceholders } from './rules.ts';
 import { afterChange, offerUndo } from './undo-offer.page.ts';
 
 /** Saving reads the actor again under its lock, so it need not repeat the read that drew the form. */
@@ -55,7 +55,12 @@ export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, Sa
     };
   },
   act: ({ ctx, viewer, lang }, { profile }, { form, once }) =>
-    saveActor(ctx, viewer, { slug: profile?.slug ?? null, form, lang, source: givenSource(form), once }),
+    saveActor(ctx, viewer, {
+      slug: profile?.slug ?? null,
+      changes: (actor) => actorFormChanges(form, actor, lang),
+      source: givenSource(form),
+      once,
+    }),
   refusals: editRefusals,
   next: ({ slug, changeId }, visit) => afterChange(visit, `/acteurs/${slug}`, changeId),
 });

@@ -41,40 +41,80 @@ export function actorFormValues(shown: ShownFacts, lang: Lang): Record<string, s
   ]);
 }
 
-/** Reads what the profile should show. A text left as it was is kept unchecked, so an odd imported value never blocks an edit. */
-export function readActorForm(
-  form: Form,
+export type TypedField = (typeof typedFields)[number];
+type OwnFault = Objection<'FIELD_INVALID' | 'NO_VALUE'>;
+
+/** What the form or the API changes in an actor. What is absent is untouched. */
+export interface ActorChanges {
+  /** One text for each value; none clears the field. */
+  readonly texts: Readonly<Partial<Record<TypedField, readonly string[]>>>;
+  /** Among those that the actor is offered. */
+  readonly domains?: readonly string[] | undefined;
+  /** The own kind and the own columns, by key, and the faults of those that could not be read. */
+  readonly own: { readonly values: ReadonlyMap<string, CellValue>; readonly faults: readonly OwnFault[] };
+  /** Tells apart towns of the same name. */
+  readonly postcode: string;
+  /** « N/A » over a stored value is refused. Otherwise it clears it. */
+  readonly refusesPlaceholders: boolean;
+  /** Adds the actor although another has its name or SIREN. */
+  readonly isDistinct: boolean;
+  /** That of the actor as it was shown, to notice somebody else's edit. */
+  readonly version?: string;
+}
+
+interface Edited {
+  readonly domains: readonly string[];
+  readonly fields: readonly Field[];
+  readonly stored: Pick<StoredActor, 'values'>;
+}
+
+export function actorFormChanges(form: Form, actor: Edited, lang: Lang): ActorChanges {
+  // A program written before the position existed does not send it, and must not erase it.
+  const sent = typedFields.filter((field) => field !== 'position' || field in form.values);
+  const textsOf = (field: TypedField): string[] =>
+    addsUp(field)
+      ? form.text(field).split('\n')
+      : [field === 'kind' ? shippedKind(form.text(field)) : form.text(field)];
+  return {
+    texts: Object.fromEntries(sent.map((field) => [field, textsOf(field)])),
+    domains: actor.domains.filter((one) => form.text(domainBox(one)) !== ''),
+    own: readOwnAnswers(form, actor, lang),
+    postcode: form.text('postcode'),
+    refusesPlaceholders: form.text('_placeholders') === refusePlaceholders._placeholders,
+    isDistinct: form.text('distinct') !== '',
+    version: form.text('version'),
+  };
+}
+
+/** What the profile should show. A text left as it was is kept unchecked, so an odd imported value never blocks an edit. */
+export function changedFacts(
   shown: ShownFacts,
-  offeredDomains: readonly string[],
+  changes: ActorChanges,
 ): { readonly wanted: ShownFacts; readonly faults: readonly Objection<ActorFormCode>[] } {
   const wanted = new Map<ActorField, FieldContent[]>();
   const faults = new Map<ActorField, ActorFormCode>();
   const placeholders: Objection<'NO_VALUE'>[] = [];
-  const isStrict = form.text('_placeholders') === refusePlaceholders._placeholders;
   for (const field of typedFields) {
-    const typed = addsUp(field)
-      ? form.text(field).split('\n')
-      : [field === 'kind' ? shippedKind(form) : form.text(field)];
+    const typed = changes.texts[field];
     const held = shown.get(field) ?? [];
+    if (typed === undefined && held.length > 0) {
+      wanted.set(field, [...held]);
+      continue;
+    }
     const [heldAsIs, heldByText] = [new Set(held), contentsByText(field, held)];
-    const read = typed.flatMap((one) => {
+    const read = (typed ?? []).flatMap((one) => {
       const { text } = cleanCell(one);
-      if (text !== '') return readText(field, text, heldByText.get(text), form.text('postcode'));
+      if (text !== '') return readText(field, text, heldByText.get(text), changes.postcode);
       return heldAsIs.has(one) ? { content: one } : [];
     });
-    const placeholder = typed.find((one) => isPlaceholder(one) && !heldAsIs.has(one));
-    if (isStrict && placeholder && held.length > 0 && mayBeRemoved(field))
+    const placeholder = typed?.find((one) => isPlaceholder(one) && !heldAsIs.has(one));
+    if (changes.refusesPlaceholders && placeholder && held.length > 0 && mayBeRemoved(field))
       placeholders.push({ field, code: 'NO_VALUE', text: placeholder });
     if (read.length === 0 && !mayBeRemoved(field)) faults.set(field, 'REQUIRED');
     for (const one of read) if ('fault' in one) faults.set(field, one.fault);
     wanted.set(field, [...new Set(read.flatMap((one) => ('content' in one ? [one.content] : [])))]);
   }
-  wanted.set(
-    'domains',
-    offeredDomains.filter((one) => form.text(domainBox(one)) !== ''),
-  );
-  // A program written before this field existed does not send it, and must not erase it.
-  if (!('position' in form.values)) wanted.set('position', [...(shown.get('position') ?? [])]);
+  wanted.set('domains', [...(changes.domains ?? shown.get('domains') ?? [])]);
   if (endsBeforeItStarts(wanted)) faults.set('active_until', 'DATES_REVERSED');
   return { wanted, faults: [...[...faults].map(([field, code]) => ({ field, code })), ...placeholders] };
 }
@@ -115,25 +155,18 @@ function endsBeforeItStarts(facts: ShownFacts): boolean {
 }
 
 /** The code of an own kind starts with that of the shipped one. */
-function shippedKind(form: Form): string {
-  return form.text('kind').split('.')[0] ?? '';
+export function shippedKind(code: string): string {
+  return code.split('.')[0] ?? '';
 }
 
 /**
  * The answers for the own kind and the own columns. A column that the form did not have is left alone; `ticked` names those whose
  * boxes send nothing when none is ticked.
  */
-export function readOwnAnswers(
-  form: Form,
-  { fields, stored }: { readonly fields: readonly Field[]; readonly stored: Pick<StoredActor, 'values'> },
-  lang: Lang,
-): {
-  readonly values: ReadonlyMap<string, CellValue>;
-  readonly faults: readonly Objection<'FIELD_INVALID' | 'NO_VALUE'>[];
-} {
+function readOwnAnswers(form: Form, { fields, stored }: Edited, lang: Lang): ActorChanges['own'] {
   const sent = new Set([...Object.keys(form.values), ...form.text('ticked').split(' ')]);
   const values = new Map<string, CellValue>();
-  const faults: Objection<'FIELD_INVALID' | 'NO_VALUE'>[] = [];
+  const faults: OwnFault[] = [];
   for (const field of fields.filter(({ key, own }) => (own || key === 'kind') && sent.has(key))) {
     const read = readAnswer(field, form, lang);
     const text = form.text(field.key);
