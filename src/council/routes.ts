@@ -13,6 +13,7 @@ import { legalProfileRoutes } from './legal-profile/routes.ts';
 import { memberImportRoutes } from './member-import/routes.ts';
 import { memberRoutes } from './members/routes.ts';
 import { minutesRoutes } from './minutes/routes.ts';
+import { minutesProposals } from './minutes/submission.page.tsx';
 import { nameRoutes } from './names/routes.ts';
 import type { MayOpenSubject } from './overview/deliberations.page.tsx';
 import { overviewRoutes } from './overview/routes.ts';
@@ -32,7 +33,7 @@ interface Dependencies {
 
 export function councilRoutes({ dossiers, mayOpenSubject, recount }: Dependencies): readonly Route[] {
   return [
-    ...agendaRoutes(dossiers),
+    ...agendaRoutes(dossiers, minutesProposals),
     ...assemblyRoutes,
     ...convocationRoutes,
     ...correctionRoutes,

@@ -161,15 +161,15 @@ test('adopted and signed in the page, the minutes open to everybody', async () =
   await page.getByText('Sans vote.').waitFor();
   const today = new Intl.DateTimeFormat('sv-SE', { dateStyle: 'short', timeZone: 'Europe/Paris' });
   for (const left of [2, 1]) {
-    assert.equal(await page.getByRole('button', { name: 'Enregistrer cette signature' }).count(), left);
+    assert.equal(await page.getByLabel(/^Date de signature/).count(), left);
     await page
       .getByLabel(/^Date de signature/)
       .first()
       .fill(today.format(new Date()));
-    await page.getByRole('button', { name: 'Enregistrer cette signature' }).first().click();
-    // The form of whoever signed goes away.
+    await page.getByRole('button', { name: 'Enregistrer les signatures' }).click();
+    // The field of whoever signed goes away.
     await page
-      .getByRole('button', { name: 'Enregistrer cette signature' })
+      .getByLabel(/^Date de signature/)
       .nth(left - 1)
       .waitFor({ state: 'detached' });
     await look(await windowOf('mandate/council-secretariat'), `${base}/proces-verbal/correction`);

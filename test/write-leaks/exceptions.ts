@@ -63,4 +63,5 @@ export const sharedReferences: ReadonlySet<string> = new Set([
   // One person may sit in two assemblies.
   'people.mandate.person_id',
   'council.seat.person_id',
+  'council.member_commune.person_id',
 ]);

@@ -118,6 +118,10 @@ export async function storeCarried(
     await sql`insert into council.item_text
       select ${id}, 1, report, visas, recitals, articles, ${at} from council.item_text
       where item_id = ${item.id} order by version desc limit 1`.execute(tx);
+    await sql`insert into council.minutes_submission
+      select ${id}, sitting_id, version, sha256 from council.minutes_submission where item_id = ${item.id}`.execute(
+      tx,
+    );
     await carryKnownInterests(tx, { from: item.id, to: id }, at);
     for (const piece of pieces) {
       const { slot, filename, mediaType, bytes, sha256, addedBy } = piece;

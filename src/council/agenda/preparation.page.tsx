@@ -170,14 +170,17 @@ export function PlanFacts({ visit, draft, live }: { visit: Visit; draft: Draft; 
   );
 }
 
-/** POST …/preparation/points/:id/rang: one place up or down. */
-export const postDraftRank: Screen = moveForm.postOn(showPreparation);
+/** What later features propose for an agenda being prepared, such as earlier minutes. The routes supply it. */
+export type Proposals = (visit: Visit, draft: Draft) => Promise<VNode[]>;
 
-/** POST …/preparation/points/:id/retrait: off the agenda. */
-export const postDraftRemoval: Screen = removalForm.postOn(showPreparation);
+/** The page, and the two buttons of each line: one place up or down, and off the agenda. */
+export function preparationScreens(proposals: Proposals): Record<'show' | 'move' | 'remove', Screen> {
+  const show: Screen = (visit) => showPreparation(visit, proposals);
+  return { show, move: moveForm.postOn(show), remove: removalForm.postOn(show) };
+}
 
 /** GET /conseil/seances/:slug/preparation: the sitting being prepared, its agenda, what is left to write. */
-export async function showPreparation(visit: Visit): Promise<Response> {
+export async function showPreparation(visit: Visit, proposals: Proposals): Promise<Response> {
   const w = inLang(preparationWords, visit.lang);
   const draft = await draftOf(visit);
   const v = inLang(videoWords, visit.lang);
@@ -205,6 +208,7 @@ export async function showPreparation(visit: Visit): Promise<Response> {
         {drafted && <SemesterNotice visit={visit} found={await findSemester(visit.ctx, draft)} />}
         <section class="stack" id="ordre-du-jour" aria-labelledby="agenda">
           <h2 id="agenda">{w.agenda}</h2>
+          {drafted && (await proposals(visit, draft))}
           <DraftAgenda visit={visit} draft={draft} />
         </section>
       </>

@@ -19,6 +19,7 @@ import { sittingIsOver } from '../model/sitting-state.rules.ts';
 import { sittingDay } from '../sittings/day.rules.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 import type { VoicesPanel } from './proxies.component.tsx';
+import { RapporteurWarnings } from './rapporteur.component.tsx';
 
 /** The interests that members have declared, item by item, and the form to note one. */
 export function InterestsPanel({ visit, sitting, children }: VoicesPanel) {
@@ -34,6 +35,7 @@ export function InterestsPanel({ visit, sitting, children }: VoicesPanel) {
       </p>
       <WithdrawalRules visit={visit} sitting={sitting} />
       <DeclarationsToReview visit={visit} sitting={sitting} />
+      <RapporteurWarnings lang={visit.lang} sitting={sitting} items={sitting.items.filter(isOpen)} />
       {declared.length === 0 && <p>{w.noInterest}</p>}
       <ul>
         {declared.map(({ item, recusal }) => (

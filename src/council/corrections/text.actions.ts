@@ -6,6 +6,7 @@ import { actsNumber } from '../deliberations/identifiers.rules.ts';
 import { storeTypedNumber } from '../deliberations/numbering.actions.ts';
 import { isPublished } from '../deliberations/numbering.queries.ts';
 import { readDeliberation } from '../deliberations/queries.ts';
+import { textParts } from '../minutes/resolution-text.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import { wasInClosedSession } from '../model/public-debate.rules.ts';
 import {
@@ -16,7 +17,6 @@ import {
 } from '../model/sitting.rules.ts';
 import { readText } from '../publication/extract.queries.ts';
 import { preparingWords } from '../publication/register.messages.ts';
-import { textParts } from '../publication/text.rules.ts';
 import { notedProse } from '../votes/prose.rules.ts';
 import type { Reader, Worked } from './actions.ts';
 import { correctionWords } from './messages.ts';

@@ -59,8 +59,8 @@ export const deliberationWords = {
     en: 'Quorum: more than half of the members in office, excluding proxies (L2121-17 CGCT).',
   },
   castArticle: {
-    fr: 'Les abstentions ne sont pas des suffrages exprimés (L2121-20 CGCT).',
-    en: 'Abstentions do not count as votes cast (L2121-20 CGCT).',
+    fr: 'Les abstentions ne sont pas des suffrages exprimés (L2121-20 CGCT). Les présents et les représentés comprennent ceux qui ne prennent pas part au vote.',
+    en: 'Abstentions do not count as votes cast (L2121-20 CGCT). Those present and represented include those who take no part in the vote.',
   },
   act: { fr: 'Informations sur l’acte', en: 'Details' },
   date: { fr: 'Date', en: 'Date' },

@@ -43,6 +43,7 @@ import {
   storeItemStep,
 } from '../sittings/transaction.actions.ts';
 import { notedProse, prose } from '../votes/prose.rules.ts';
+import { adoptSubmittedMinutes } from './minutes-approval.actions.ts';
 import { giveNextNumber } from './numbering.actions.ts';
 import { deliberationRecorded, writeDeliberation, writeWithoutVote } from './store.actions.ts';
 
@@ -140,7 +141,9 @@ export async function proclaimStep(
   // An amendment makes no deliberation: the text it amends will.
   if (item.amends !== null) return ok([proclaimedEvent]);
   const votes = item.votes.map((one) => (one.id === vote.id ? { ...vote, proclamation } : one));
-  return ok([proclaimedEvent, await recordVoted({ ...step, item: { ...item, votes } }, vote, proclamation)]);
+  const recorded = await recordVoted({ ...step, item: { ...item, votes } }, vote, proclamation);
+  const minutes = outcome === 'adopted' ? await adoptSubmittedMinutes(tx, step, counted) : [];
+  return ok([proclaimedEvent, recorded, ...minutes]);
 }
 
 /** The one place where a vote makes a deliberation. An item with several posts makes one, which names all those elected. */
@@ -248,9 +251,11 @@ async function settleStep(
   await stopSpeeches(tx, item, 'end', at);
   await storeItemStep(tx, item, taken.value, at);
   const settled = sittingEvent(sitting, journalNames[event], { item: item.rank });
-  if (event !== 'take_note' || decidesNothing(item.kind)) return ok([settled]);
+  if (event !== 'take_note') return ok([settled]);
+  const minutes = await adoptSubmittedMinutes(tx, { sitting, item, at }, null);
+  if (decidesNothing(item.kind)) return ok([settled, ...minutes]);
   const noted = { at, outcome: 'noted', prose: notedProse(item.title) } as const;
-  return ok([settled, await writeWithoutVote(tx, sitting, item, noted)]);
+  return ok([settled, await writeWithoutVote(tx, sitting, item, noted), ...minutes]);
 }
 
 /** Postponing an election that has filled some of its posts: those elected stay so, and get their deliberation. */

@@ -114,7 +114,7 @@ export async function writeWithoutVote(
   return deliberationRecorded(id);
 }
 
-function firstVersion(given: ProclaimedVote) {
+export function firstVersion(given: ProclaimedVote) {
   const { sitting, item, vote, proclamation, represented } = given;
   const { counted, outcome } = proclamation;
   assert(outcome !== 'not_appointed', 'a round that elects nobody makes no deliberation');

@@ -6,6 +6,7 @@ import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { RapporteurWarnings } from '../attendance/rapporteur.component.tsx';
 import { decidesNothing } from '../law/item-kind.rules.ts';
 import { itemStates } from '../model/item-state.rules.ts';
 import { itemVoices } from '../model/item-voices.rules.ts';
@@ -267,6 +268,7 @@ export function VoteEntry({ visit, sitting, item }: Place & { readonly visit: Vi
           {candidaciesOpen(item) && <CandidatesLink visit={visit} sitting={sitting} />}
         </>
       )}
+      <RapporteurWarnings lang={lang} sitting={sitting} items={[item]} />
       <entry.Form visit={visit} thing={{ sitting, item }} />
     </section>
   );

@@ -111,44 +111,56 @@ async function laterSitting(
   return { id: row.id };
 }
 
+export interface Signature {
+  readonly seat: number;
+  readonly capacity: MinutesSignature['capacity'];
+  readonly signedOn: string;
+  /** Where a refusal of the date is shown. */
+  readonly field: string;
+}
+
 /**
- * Records that the president or a secretary signed the adopted minutes, and on which day (L2121-15 CGCT). With the last
+ * Records that the president or secretaries signed the adopted minutes, and on which day (L2121-15 CGCT). With the last
  * of them the minutes become public.
  */
 export function signMinutes(
   ctx: Ctx,
   viewer: Viewer,
-  given: {
-    readonly slug: string;
-    readonly seat: number;
-    readonly capacity: MinutesSignature['capacity'];
-    readonly signedOn: string;
-    readonly once: string;
-  },
+  given: { readonly slug: string; readonly signatures: readonly Signature[]; readonly once: string },
 ): Promise<RecordActed> {
   return inRecord(ctx, viewer, 'minutes.adopt', given, async (tx, kept, at) => {
     const { sitting } = kept;
     const life = await readMinutesLife(tx, sitting.id);
-    const seat = sitting.seats.find((one) => one.number === given.seat);
     const due = dueSignatures(presidentSeatId(sitting), kept.secretarySeatIds ?? [], life.signatures);
-    const isDue = due.some((one) => one.seatId === seat?.id && one.capacity === given.capacity);
-    const refusals = [...signMinutesRefusals(life, given.signedOn, isDue, civilDay(at))];
-    if (refusals.length > 0 || !seat) return refuse(...refusals);
+    const signed = given.signatures.map((one) => ({
+      ...one,
+      seatId: sitting.seats.find((seat) => seat.number === one.seat)?.id ?? '',
+    }));
+    const refusals = signed.flatMap(({ seatId, capacity, signedOn, field }) => {
+      const isDue = due.some((one) => one.seatId === seatId && one.capacity === capacity);
+      return [...signMinutesRefusals(life, signedOn, isDue, civilDay(at))].map((one) => ({
+        ...one,
+        field: one.field && field,
+      }));
+    });
+    if (refusals.length > 0) return refuse(...refusals);
+    if (signed.length === 0) return refuse<RecordRefused>({ field: null, code: 'SIGNATURE_DATE_MISSING' });
     await tx
       .withTables<RecordTables>()
       .insertInto('council.minutes_signature')
-      .values({
-        sitting_id: sitting.id,
-        seat_id: seat.id,
-        capacity: given.capacity,
-        signed_on: given.signedOn,
-        recorded_at: at,
-      })
+      .values(
+        signed.map(({ seatId, capacity, signedOn }) => ({
+          sitting_id: sitting.id,
+          seat_id: seatId,
+          capacity,
+          signed_on: signedOn,
+          recorded_at: at,
+        })),
+      )
       .execute();
-    const last = due.length === 1;
     return ok([
-      sittingEvent(sitting, 'minutes.signed', { seat: seat.number, capacity: given.capacity }),
-      ...(last ? [sittingEvent(sitting, 'minutes.published')] : []),
+      ...signed.map(({ seat, capacity }) => sittingEvent(sitting, 'minutes.signed', { seat, capacity })),
+      ...(signed.length === due.length ? [sittingEvent(sitting, 'minutes.published')] : []),
     ]);
   });
 }

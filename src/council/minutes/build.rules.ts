@@ -1,16 +1,22 @@
+import { categoryOf } from '../law/item-kind.rules.ts';
 import { quorumOf } from '../law/quorum.rules.ts';
 import { declarationsOn } from '../model/declarations.rules.ts';
+import { electionRecord, roundCounts } from '../model/election.rules.ts';
 import { recusalOf } from '../model/item-voices.rules.ts';
 import type { Member } from '../model/member-list.rules.ts';
+import { fillsPost } from '../model/nomination-round.rules.ts';
 import { publicSpeeches, wasInClosedSession } from '../model/public-debate.rules.ts';
 import { quorumRequiredNow } from '../model/quorum-required.rules.ts';
 import { deliberationSlugOf, type ItemNow, type SittingNow, type VoteNow } from '../model/sitting.rules.ts';
-import { elapsedAt, speechOf } from '../sittings/clock.rules.ts';
+import { electedProse } from '../nominations/proclamation.rules.ts';
+import { speechOf } from '../sittings/clock.rules.ts';
 import { presentAt, sitsAt } from '../sittings/history.rules.ts';
 import { requestsNow } from '../votes/callable-modes.rules.ts';
-import { namedPositions } from '../votes/roll-call.rules.ts';
+import { countOf } from './count.rules.ts';
 import type {
+  FullRecord,
   Minutes,
+  MinutesAmendment,
   MinutesItem,
   MinutesProxy,
   MinutesQuorum,
@@ -23,23 +29,30 @@ import type {
 } from './minutes.rules.ts';
 
 /** One item as minutes tell it (L2121-15, L2121-21, L2131-11 CGCT). */
-export function minutesItem(record: SittingRecord, item: ItemNow, member: Named): MinutesItem {
+export function minutesItem(record: FullRecord, item: ItemNow, member: Named): MinutesItem {
   const written = record.written.get(item.id);
   const slug = deliberationSlugOf(item);
   const away = item.chairSeatId !== null && item.chairSeatId !== item.presidentSeatId;
+  const isOver = item.state !== 'under_discussion' && item.state !== 'voting';
   return {
     rank: item.rank,
-    nature: item.amends ? 'amendment' : 'item',
-    withoutVote: item.withoutVote?.wording ?? null,
+    category: categoryOf(item.kind),
+    decision: decisionOf(item),
     title: item.title,
     object: item.object,
     state: item.state,
     chair: away && item.chairSeatId !== null ? member(item.chairSeatId) : null,
     rapporteur: item.rapporteur,
     number: slug === null ? null : (record.numbers.get(slug) ?? null),
-    // The report is what the secretary named, else the note the members had received, else the amendment's own text.
-    report: filled(written?.report) ?? record.notes.get(item.id) ?? item.amends?.text ?? null,
+    // The report is what the secretary named, else the note the members had received.
+    report: filled(written?.report) ?? record.notes.get(item.id) ?? null,
     openedAt: item.openedAt,
+    endedAt: isOver ? item.changedAt : null,
+    quorum: itemQuorum(record.sitting, item),
+    text: record.texts.get(item.id) ?? null,
+    note: filled(record.noteTexts.get(item.id)),
+    amendments: item.amendments.flatMap((one) => amendmentOf(record, one, member)),
+    count: decisionCount(record, item, member),
     speeches: speechesOf(record, item),
     closedSession: wasInClosedSession(record.sitting, item),
     summary: filled(written?.summary),
@@ -55,7 +68,7 @@ export function minutesItem(record: SittingRecord, item: ItemNow, member: Named)
       return kind === null ? [] : [{ member: member(seat.id, at), kind }];
     }),
     requests: requestsMade(record, item, member),
-    votes: item.votes.flatMap((vote) => voteOf(vote, member)),
+    votes: votesOf(record, item, member),
   };
 }
 
@@ -65,14 +78,12 @@ function filled(text: string | undefined): string | null {
 }
 
 function speechesOf({ sitting }: SittingRecord, item: ItemNow): MinutesSpeech[] {
-  const until = item.changedAt?.getTime() ?? 0;
   return publicSpeeches(sitting, item)
     .flatMap((one): MinutesSpeech[] => {
       const speech = speechOf(one.events);
       if (speech === null) return [];
       const group = sitting.groups.find((each) => each.id === one.groupId)?.name ?? null;
-      const seconds = Math.round(elapsedAt(speech, Math.max(until, speech.begin)) / 1000);
-      return [{ at: new Date(speech.begin), speaker: one.speaker, group, kind: one.kind, seconds }];
+      return [{ at: new Date(speech.begin), speaker: one.speaker, group, kind: one.kind }];
     })
     .toSorted((a, b) => a.at.getTime() - b.at.getTime());
 }
@@ -114,50 +125,64 @@ function requestsMade(record: SittingRecord, item: ItemNow, member: Named): Minu
   });
 }
 
-/** Names only where the ballot was public: of a secret one nothing but the count may be told (L2121-21 CGCT). */
-function voteOf(vote: VoteNow, member: Named): MinutesVote[] {
-  const { number, mode } = vote;
-  if (vote.state === 'annulled') {
-    const at = vote.closedAt ?? vote.openedAt;
-    return [{ number, mode, state: 'annulled', at, result: null, voices: null, left: null, silent: null }];
-  }
-  const { proclamation } = vote;
-  const closed = vote.closedAt ?? undefined;
-  if (proclamation === null) return [];
-  const { inOffice, present, represented, counted, outcome, prose } = proclamation;
-  const open = mode === 'public';
-  return [
-    {
-      number,
-      mode,
-      state: 'proclaimed',
-      at: proclamation.at,
-      result: { inOffice, present, represented, counted, outcome, wording: prose },
-      voices: open
-        ? vote.ballots
-            .map((one) => ({
-              // By proxy, it is the member's voice; in person, that of whoever sat when it was cast.
-              member: member(one.seatId, one.castBySeatId === null ? one.castAt : undefined),
-              choice: one.choice,
-              candidate: vote.candidates.find((each) => each.id === one.candidacyId)?.name ?? null,
-              by: one.castBySeatId === null ? null : member(one.castBySeatId),
-            }))
-            .toSorted((a, b) => a.member.seat - b.member.seat)
-        : null,
-      ...(vote.entered?.named && {
-        named: namedPositions(vote).map(({ position, seatIds }) => ({
-          position,
-          members: seatIds.map((id) => member(id, closed)),
-        })),
-      }),
-      left: open ? (vote.count?.leftSeatIds ?? []).map((id) => member(id)) : null,
-      silent: open ? (vote.count?.silentSeatIds ?? []).map((id) => member(id, closed)) : null,
-    },
-  ];
+function amendmentOf(record: FullRecord, item: ItemNow, member: Named): MinutesAmendment[] {
+  if (item.amends === null) return [];
+  const { number, text, authorSeatNumber, authorGroupId, receivedAt } = item.amends;
+  const { seats, groups } = record.sitting;
+  const seat = seats.find((one) => one.number === authorSeatNumber);
+  const group = groups.find((one) => one.id === authorGroupId);
+  const author = seat
+    ? member(seat.id, receivedAt)
+    : (group?.name ?? { seat: authorSeatNumber ?? 0, name: null });
+  return [{ number, text, author, state: item.state, votes: votesOf(record, item, member) }];
+}
+
+function votesOf(record: FullRecord, item: ItemNow, member: Named): MinutesVote[] {
+  return item.votes.flatMap((vote): MinutesVote[] => {
+    const { mode, proclamation } = vote;
+    const at = vote.count?.at ?? vote.closedAt ?? vote.openedAt;
+    if (vote.state === 'annulled')
+      return [{ mode, state: 'annulled', at, result: null, count: null, round: null }];
+    if (proclamation === null) return [];
+    return [
+      {
+        mode,
+        state: 'proclaimed',
+        at: proclamation.at,
+        result: { outcome: proclamation.outcome, wording: proclamation.prose },
+        count: countOf(record, member, { at, item, vote }),
+        round: roundCounts(item, vote),
+      },
+    ];
+  });
+}
+
+/** An item that fills several posts makes one deliberation, which names all those elected. */
+function decisionOf(item: ItemNow): MinutesItem['decision'] {
+  const { withoutVote, nomination, state } = item;
+  if (withoutVote)
+    return { outcome: state === 'appointed' ? 'appointed' : 'noted', wording: withoutVote.wording };
+  const result = decidingVote(item)?.proclamation;
+  if (!result || result.outcome === 'not_appointed') return null;
+  const names = electionRecord(item)?.filled.map((one) => one.candidacy.name) ?? [];
+  const wording = nomination && nomination.posts > 1 ? electedProse(nomination, names) : result.prose;
+  return { outcome: result.outcome, wording };
+}
+
+function decidingVote({ state, votes }: ItemNow): VoteNow | undefined {
+  return state === 'voted'
+    ? (votes.findLast(fillsPost) ?? votes.findLast((one) => one.proclamation))
+    : undefined;
+}
+
+function decisionCount(record: FullRecord, item: ItemNow, member: Named): MinutesItem['count'] {
+  const vote = decidingVote(item);
+  if (vote?.count) return countOf(record, member, { at: vote.count.at, item, vote });
+  return item.withoutVote && item.changedAt && countOf(record, member, { at: item.changedAt, item });
 }
 
 /** Builds the minutes of a sitting from what was recorded while it was held (L2121-15 CGCT): nothing is made up. */
-export function minutesOf(record: SittingRecord): Minutes {
+export function minutesOf(record: FullRecord): Minutes {
   const { sitting } = record;
   const member = memberBy(record);
   const when = momentsOf(sitting);
@@ -167,20 +192,19 @@ export function minutesOf(record: SittingRecord): Minutes {
     assembly: sitting.assembly.name,
     title: sitting.title,
     venue: sitting.venue,
+    place: record.place,
+    convenedAt: sitting.convocation?.sentAt ?? null,
     plannedAt: sitting.plannedAt,
     ...when,
     president: presidentOf(sitting, member),
-    inOffice: sitting.seats.length,
-    present: start === null ? null : whoCame(record, start, member),
-    movements: movementsOf(record, when.openedAt, member),
+    opening: start === null ? null : countOf(record, member, { at: start }),
+    movements: movementsOf(record, when.openedAt, member).filter(
+      ({ at }) => !when.closedAt || at < when.closedAt,
+    ),
     represented: proxiesOf(sitting, member),
     secretaries: record.secretarySeatIds?.map((id) => member(id)) ?? null,
-    quorum: start === null ? null : quorumLines(record, start, member),
-    // Amendments were voted before the text, inside its discussion: they are told under it.
-    items: sitting.items.flatMap((item) => [
-      minutesItem(record, item, member),
-      ...item.amendments.map((one) => minutesItem(record, one, member)),
-    ]),
+    quorum: start === null ? null : quorumLines(record, start),
+    items: sitting.items.map((item) => minutesItem(record, item, member)),
     ...(sitting.corrections && {
       corrected: { corrections: sitting.corrections, members: sitting.seats.map((seat) => member(seat.id)) },
     }),
@@ -191,7 +215,9 @@ export function minutesOf(record: SittingRecord): Minutes {
  * Names a seat: the member's name in a real sitting, the number alone in a rehearsal. With a moment, the substitute who sat
  * then is named, and whose place they took (L5211-6 CGCT); without one, the member.
  */
-export function memberBy(record: Pick<SittingRecord, 'sitting' | 'names' | 'presences'>): Named {
+export function memberBy(
+  record: Pick<SittingRecord, 'sitting' | 'names' | 'presences'> & Partial<Pick<FullRecord, 'communes'>>,
+): Named {
   const seats = new Map(record.sitting.seats.map((seat) => [seat.id, seat]));
   const nameOf = (personId: string | undefined) => record.names.get(personId ?? '') ?? null;
   return (seatId, who = 'titular') => {
@@ -199,8 +225,10 @@ export function memberBy(record: Pick<SittingRecord, 'sitting' | 'names' | 'pres
     if (!seat) return { seat: 0, name: null };
     const name = nameOf(seat.personId);
     const sits = who instanceof Date ? sitsAt(record.presences, seatId, who) : who;
-    if (sits === 'titular') return { seat: seat.number, name };
-    return { seat: seat.number, name: nameOf(seat.substitute?.personId), substituteOf: { name } };
+    const commune = record.communes?.get(seat.personId);
+    const place = { seat: seat.number, ...(commune && { commune }) };
+    if (sits === 'titular') return { ...place, name };
+    return { ...place, name: nameOf(seat.substitute?.personId), substituteOf: { name } };
   };
 }
 
@@ -239,18 +267,6 @@ export function momentsOf({
   };
 }
 
-/** Whoever came, for however long: a seat whose member and substitute both sat is there twice. */
-function whoCame(record: SittingRecord, start: Date, member: Named): Member[] | null {
-  const came = [...presentAt(record.presences, start)].map((seatId) => member(seatId, start));
-  for (const step of record.presences)
-    if (step.kind === 'arrived' && step.at > start) came.push(member(step.seatId, step.at));
-  const once = new Map(
-    came.map((one) => [`${one.seat} ${one.substituteOf ? 'substitute' : 'titular'}`, one]),
-  );
-  if (once.size === 0) return null;
-  return [...once.values()].sort((a, b) => a.seat - b.seat);
-}
-
 /** Arrivals and departures after the opening; a member who arrives sends the substitute away at the same moment. */
 function movementsOf({ presences }: SittingRecord, opened: Date | null, member: Named): Movement[] {
   return presences.flatMap((step, rank): Movement[] => {
@@ -272,13 +288,14 @@ function proxiesOf({ proxies }: SittingNow, member: (seatId: string) => Member):
     grantor: member(one.grantorSeatId),
     holder: member(one.holderSeatId),
     writtenOn: one.writtenOn,
+    givenAt: one.givenAt,
     state: one.state,
     endedAt: one.endedAt,
   }));
 }
 
-/** Judged at the opening, after each suspension, and when each item was put under discussion (CE Ass., n° 77054). */
-function quorumLines(record: SittingRecord, start: Date, member: Named): MinutesQuorum[] {
+/** Judged at the opening and after each suspension; each item has its own (CE Ass., n° 77054). */
+function quorumLines(record: SittingRecord, start: Date): MinutesQuorum[] {
   const { sitting, presences } = record;
   const own = new Set(sitting.seats.map((seat) => seat.id));
   const ofSitting = (on: 'opening' | 'resumption', at: Date): MinutesQuorum => {
@@ -287,7 +304,6 @@ function quorumLines(record: SittingRecord, start: Date, member: Named): Minutes
     const { required, reached } = quorumOf({ inOffice, present: seats.length, rule: sitting.rules.quorum });
     return {
       on,
-      rank: null,
       at,
       inOffice,
       notCounted: 0,
@@ -295,26 +311,12 @@ function quorumLines(record: SittingRecord, start: Date, member: Named): Minutes
       required,
       reached: reached ? 'reached' : 'not_reached',
       exempt: null,
-      members: sorted(seats.map((id) => member(id, at))),
     };
   };
   const resumed = sitting.transitions.filter((one) => one.event === 'resume').map((one) => one.at);
-  const ofItems = sitting.items.flatMap((item) =>
-    item.quorum.map(
-      ({ seatIds, ...found }): MinutesQuorum => ({
-        on: 'item',
-        rank: item.rank,
-        ...found,
-        exempt: exemptBy(sitting, item, found.at),
-        members: sorted(seatIds.map((id) => member(id, found.at))),
-      }),
-    ),
+  return [ofSitting('opening', start), ...resumed.map((at) => ofSitting('resumption', at))].toSorted(
+    (a, b) => a.at.getTime() - b.at.getTime(),
   );
-  return [
-    ofSitting('opening', start),
-    ...resumed.map((at) => ofSitting('resumption', at)),
-    ...ofItems,
-  ].toSorted((a, b) => a.at.getTime() - b.at.getTime());
 }
 
 /** A count that found the quorum missing, on an item that needed none then: by which text. */
@@ -323,6 +325,10 @@ function exemptBy(sitting: SittingNow, item: SittingNow['items'][number], at: Da
   return rule.required === 'no' ? rule.article : null;
 }
 
-function sorted(members: Member[]): Member[] {
-  return members.sort((a, b) => a.seat - b.seat);
+function itemQuorum(sitting: SittingNow, item: ItemNow): MinutesQuorum[] {
+  return item.quorum.map(({ seatIds: _, ...found }) => ({
+    on: 'item',
+    ...found,
+    exempt: exemptBy(sitting, item, found.at),
+  }));
 }

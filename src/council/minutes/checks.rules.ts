@@ -1,5 +1,11 @@
 import type { SittingNow } from '../model/sitting.rules.ts';
-import { type Minutes, type MinutesItem, type MinutesVote, standingVote } from './minutes.rules.ts';
+import {
+  isTextOutdated,
+  type Minutes,
+  type MinutesItem,
+  type MinutesVote,
+  standingVote,
+} from './minutes.rules.ts';
 
 /** The twelve fields that minutes must bear, in the order of L2121-15 CGCT. */
 export const minutesFields = [
@@ -58,17 +64,18 @@ export function minutesFaults(minutes: Minutes): readonly MinutesFault[] {
 const checks: Readonly<Record<MinutesField, (minutes: Minutes) => Missing>> = {
   TIME: (one) => whole((one.openedAt ?? one.lackOfQuorumAt) !== null && one.closedAt !== null),
   PRESIDENT: (one) => whole(one.president !== null),
-  PRESENT: (one) => whole(one.present !== null && one.present.length > 0),
+  PRESENT: (one) => whole((one.opening?.present.length ?? 0) > 0),
   REPRESENTED: (one) => whole(one.represented?.every((proxy) => proxy.writtenOn !== '') ?? false),
   // A sitting that never opened named nobody.
   SECRETARIES: (one) => whole(one.openedAt === null || (one.secretaries?.length ?? 0) > 0),
   QUORUM: quorumMissing,
   AGENDA: (one) => whole(one.items.length > 0),
   DELIBERATIONS: (one) => ranksOf(one, (item) => !isSettled(item)),
-  REPORTS: (one) => ranksOf(one, (item) => isOnReport(item) && item.report === null),
+  REPORTS: (one) => ranksOf(one, (item) => isOnReport(item) && item.report === null && !item.text?.report),
   REQUESTS: (one) => ranksOf(one, (item) => item.openedAt !== null && item.requests === null),
   BALLOTS: (one) => ranksOf(one, (item) => item.state === 'voted' && !isTold(standingVote(item))),
-  DISCUSSIONS: (one) => ranksOf(one, (item) => item.openedAt !== null && item.summary === null),
+  DISCUSSIONS: (one) =>
+    ranksOf(one, (item) => item.openedAt !== null && wasDebated(item) && item.summary === null),
 };
 
 function whole(there: boolean): Missing {
@@ -81,8 +88,7 @@ function ranksOf(minutes: Minutes, isMissing: (item: MinutesItem) => boolean): r
 
 function quorumMissing({ quorum, items }: Minutes): Missing {
   if (quorum === null || !quorum.some((one) => one.on === 'opening')) return 'all';
-  const judged = new Set(quorum.map((one) => one.rank));
-  return items.filter((item) => item.openedAt !== null && !judged.has(item.rank)).map((item) => item.rank);
+  return items.filter((item) => item.openedAt !== null && item.quorum.length === 0).map((item) => item.rank);
 }
 
 /** Every item is decided, left aside, or was not reached: none stays in the middle of its discussion. */
@@ -93,21 +99,33 @@ function isSettled(item: MinutesItem): boolean {
 
 /** Adopted, or noted: what the council takes note of is a report as well. */
 function isOnReport(item: MinutesItem): boolean {
-  return item.state === 'noted' || standingVote(item)?.result?.outcome === 'adopted';
+  return item.decision?.outcome === 'noted' || item.decision?.outcome === 'adopted';
+}
+
+/** Somebody other than the rapporteur is recorded as having spoken. */
+function wasDebated(item: MinutesItem): boolean {
+  return item.speeches.some((one) => one.kind !== 'presentation');
 }
 
 /** A result with its numbers and, where the ballot was public, a name and a sense behind each voice. */
 function isTold(vote: MinutesVote | null): boolean {
-  if (vote?.result == null) return false;
-  if (vote.mode !== 'public') return true;
-  const { counted } = vote.result;
-  const voices = vote.voices ?? [];
-  const named = (choice: string) => voices.filter((one) => one.choice === choice).length;
+  if (!vote?.count) return false;
+  if (vote.mode !== 'public' || vote.round) return true;
+  const { figures, voices, against, abstaining, left } = vote.count;
   return (
-    named('for') === counted.for &&
-    named('against') === counted.against &&
-    named('abstain') + (vote.left?.length ?? 0) === counted.abstain
+    voices?.filter((one) => one.choice === 'for').length === figures.for &&
+    against.length === figures.against &&
+    abstaining.length + left.length === figures.abstain
   );
+}
+
+/** The adopted items whose text the minutes cannot give: none was written, or it was not updated after an amendment. */
+export function textGaps({ items }: Minutes): Readonly<Record<'unwritten' | 'outdated', readonly number[]>> {
+  const adopted = items.filter((item) => item.decision?.outcome === 'adopted');
+  return {
+    unwritten: adopted.filter((item) => !item.text?.articles).map((item) => item.rank),
+    outdated: adopted.filter((item) => item.text?.articles && isTextOutdated(item)).map((item) => item.rank),
+  };
 }
 
 /** A settled version of the draft. */
@@ -190,6 +208,7 @@ export type RecordRefusalCode =
   | 'NAMED_TWICE'
   | 'NAMED_MEANWHILE'
   | 'MINUTES_INCOMPLETE'
+  | 'WRITTEN_MEANWHILE'
   | 'SETTLED_MEANWHILE'
   | 'MINUTES_ADOPTED'
   | 'MINUTES_NOT_SETTLED'
@@ -202,6 +221,7 @@ export type RecordRefusalCode =
   | 'NOT_ADOPTED_BY_VOTE'
   | 'MINUTES_NOT_ADOPTED'
   | 'SIGNATURE_NOT_DUE'
+  | 'SIGNATURE_DATE_MISSING'
   | 'ALREADY_SIGNED'
   | 'DATE_INVALID'
   | 'DATE_TO_COME'
@@ -235,6 +255,7 @@ export const recordArticles: Readonly<Record<RecordRefusalCode, string | null>> 
   NAMED_TWICE: null,
   NAMED_MEANWHILE: null,
   MINUTES_INCOMPLETE: 'L2121-15 CGCT',
+  WRITTEN_MEANWHILE: null,
   SETTLED_MEANWHILE: null,
   MINUTES_ADOPTED: 'L2121-15 CGCT',
   MINUTES_NOT_SETTLED: 'L2121-15 CGCT',
@@ -247,6 +268,7 @@ export const recordArticles: Readonly<Record<RecordRefusalCode, string | null>> 
   NOT_ADOPTED_BY_VOTE: 'L2121-20 CGCT',
   MINUTES_NOT_ADOPTED: 'L2121-15 CGCT',
   SIGNATURE_NOT_DUE: 'L2121-15 CGCT',
+  SIGNATURE_DATE_MISSING: null,
   ALREADY_SIGNED: 'L2121-15 CGCT',
   DATE_INVALID: null,
   DATE_TO_COME: null,
@@ -267,6 +289,7 @@ export const recordArticles: Readonly<Record<RecordRefusalCode, string | null>> 
 export const recordConstraints: Readonly<Record<string, RecordRefused>> = {
   secretary_naming_once: { field: null, code: 'NAMED_MEANWHILE' },
   secretary_named_once: { field: 'seats', code: 'NAMED_TWICE' },
+  item_record_once: { field: null, code: 'WRITTEN_MEANWHILE' },
   minutes_version_once: { field: null, code: 'SETTLED_MEANWHILE' },
   minutes_adopted_once: { field: null, code: 'MINUTES_ADOPTED' },
   minutes_adopted_later: { field: 'adopting', code: 'ADOPTING_SITTING_NOT_LATER' },

@@ -1,20 +1,29 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { recordPermissions } from '../core/permissions.ts';
 import { citation } from '../core/wording.rules.ts';
 import { memberName } from '../model/member-list.rules.ts';
-import { memberBy, minutesOf } from './build.rules.ts';
-import { fieldArticles, type MinutesFault, type MinutesField, minutesFaults } from './checks.rules.ts';
+import { memberBy } from './build.rules.ts';
+import {
+  fieldArticles,
+  type MinutesFault,
+  type MinutesField,
+  minutesFaults,
+  textGaps,
+} from './checks.rules.ts';
 import { DocumentBlocks } from './document-blocks.component.tsx';
 import { settlingForm, signatureForm } from './forms.page.ts';
 import { fieldWords, recordWords } from './messages.ts';
 import type { MinutesFound } from './queries.ts';
-import { minutesText } from './text.rules.ts';
+import { minutesContent, minutesText } from './text.rules.ts';
+import { type MinutesDraft, writeUpForm } from './write-up.page.ts';
 
 /** Who adopted the minutes, how, with which corrections, and who signed them. Nothing before the adoption. */
 export function MinutesAdopted({ visit, found }: { visit: Visit; found: MinutesFound }) {
@@ -84,7 +93,7 @@ const places: Readonly<Record<MinutesField, string>> = {
 };
 
 /** What the minutes lack of the twelve fields, each with its article and, for who writes them, the place where it is mended. */
-export function MinutesMissing({
+function MinutesMissing({
   visit,
   slug,
   faults,
@@ -96,7 +105,6 @@ export function MinutesMissing({
   mends: boolean;
 }) {
   const w = inLang(recordWords, visit.lang);
-  if (faults.length === 0) return <p>{w.nothingMissing}</p>;
   const base = `/conseil/seances/${slug}`;
   return (
     <>
@@ -149,8 +157,13 @@ interface Props {
   readonly found: MinutesFound;
 }
 
-/** The desk of whoever keeps the minutes: what is missing, item by item, preview, settled versions. */
-export function MinutesDesk({ visit, found }: Props) {
+interface DeskProps extends Props {
+  /** Null once the minutes are adopted. */
+  readonly draft: MinutesDraft | null;
+}
+
+/** The desk of whoever keeps the minutes: what is missing, what to write, settled versions, preview. */
+export function MinutesDesk({ visit, found, draft }: DeskProps): VNode {
   const { lang } = visit;
   const w = inLang(recordWords, lang);
   const { sitting } = found.record;
@@ -160,73 +173,76 @@ export function MinutesDesk({ visit, found }: Props) {
     'minutes.write',
     sitting.assembly.organisationId,
   );
-  const minutes = minutesOf(found.record);
-  const text = minutesText(minutes, lang);
-  const open = found.life.adoption === null;
+  if (draft === null) return <Versions visit={visit} found={found} draft={null} writes={false} />;
+  const text = minutesText(draft.minutes, lang);
   return (
     <>
-      {open && (
-        <section class="panel" aria-labelledby="missing">
-          <h2 class="panel-title" id="missing">
-            {w.missing}
-          </h2>
-          <p>{w.minutesLead}</p>
-          <MinutesMissing visit={visit} slug={sitting.slug} faults={minutesFaults(minutes)} mends={writes} />
+      <section class="panel" aria-labelledby="missing">
+        <h2 class="panel-title" id="missing">
+          {w.missing}
+        </h2>
+        <p>{w.minutesLead}</p>
+        <Gaps visit={visit} draft={draft} mends={writes} />
+        <p>
+          <a href={visit.href(`/conseil/seances/${sitting.slug}/proces-verbal.pdf`)}>{w.draftPdf}</a>
+        </p>
+      </section>
+      {writes && draft.minutes.opening !== null && (
+        <section class="stack" aria-labelledby="items">
+          <h2 id="items">{w.byItem}</h2>
+          <writeUpForm.Form visit={visit} thing={draft} intro={w.byItemHint} />
         </section>
       )}
-      {open && <ItemsToWrite visit={visit} found={found} writes={writes} />}
-      <Versions visit={visit} found={found} writes={writes && open} />
-      {open && (
-        <details class="panel">
-          <summary>{w.preview}</summary>
-          <h2>{text.title}</h2>
-          <p class="muted">{text.subtitle}</p>
-          <DocumentBlocks blocks={text.blocks} />
-        </details>
+      <Versions visit={visit} found={found} draft={draft} writes={writes} />
+      <details class="panel">
+        <summary>{w.preview}</summary>
+        <h2>{text.title}</h2>
+        <p class="muted">{text.subtitle}</p>
+        <DocumentBlocks blocks={text.blocks} />
+      </details>
+    </>
+  );
+}
+
+/** The mandatory fields that are missing, then the adopted texts that are. Only the first block a version. */
+function Gaps({ visit, draft, mends }: { visit: Visit; draft: MinutesDraft; mends: boolean }): VNode {
+  const w = inLang(recordWords, visit.lang);
+  const { slug, items, assembly } = draft.record.sitting;
+  const faults = minutesFaults(draft.minutes);
+  const gaps = assembly.openTo === 'everybody' ? textGaps(draft.minutes) : { unwritten: [], outdated: [] };
+  const links = (ranks: readonly number[]): VNode[] =>
+    items
+      .filter((item) => ranks.includes(item.rank))
+      .map(({ id, rank }) => (
+        <a key={id} href={visit.href(`/conseil/seances/${slug}/textes/${id}`)}>
+          {w.atItem(rank)}
+        </a>
+      ));
+  return (
+    <>
+      {faults.length > 0 && <MinutesMissing visit={visit} slug={slug} faults={faults} mends={mends} />}
+      {faults.length === 0 && gaps.unwritten.length === 0 && <p>{w.nothingMissing}</p>}
+      {(['unwritten', 'outdated'] as const).map(
+        (gap) =>
+          gaps[gap].length > 0 && (
+            <Notice key={gap} kind="warning" text={w[gap]}>
+              <p class="row">{links(gaps[gap])}</p>
+            </Notice>
+          ),
       )}
     </>
   );
 }
 
-function ItemsToWrite({ visit, found, writes }: Props & { writes: boolean }) {
-  const { lang } = visit;
-  const w = inLang(recordWords, lang);
-  const { sitting, written } = found.record;
-  return (
-    <section class="stack" aria-labelledby="items">
-      <h2 id="items">{w.byItem}</h2>
-      <ol class="agenda">
-        {sitting.items.map((item) => {
-          const state = (written.get(item.id)?.summary.trim() ?? '') === '' ? 'todo' : 'written';
-          const badge = state === 'written' ? w.written : item.openedAt === null ? w.noNeed : w.notWritten;
-          return (
-            <li key={item.id} class="agenda-item">
-              <span class="agenda-number">{item.rank}</span>
-              <p class="agenda-title">{item.title[lang]}</p>
-              <span class="badge" data-tone={state === 'written' ? 'success' : 'todo'}>
-                {badge}
-              </span>
-              {writes && (
-                <p>
-                  <a href={visit.href(`/conseil/seances/${sitting.slug}/proces-verbal/points/${item.rank}`)}>
-                    {w.writeItem(item.rank)}
-                  </a>
-                </p>
-              )}
-            </li>
-          );
-        })}
-      </ol>
-    </section>
-  );
-}
-
-function Versions({ visit, found, writes }: Props & { writes: boolean }) {
+function Versions({ visit, found, draft, writes }: DeskProps & { writes: boolean }) {
   const { lang } = visit;
   const w = inLang(recordWords, lang);
   const { versions, adoption } = found.life;
   const ready =
-    found.record.sitting.state === 'closed' && minutesFaults(minutesOf(found.record)).length === 0;
+    draft !== null && found.record.sitting.state === 'closed' && minutesFaults(draft.minutes).length === 0;
+  const last = versions.at(-1);
+  const hasChanged =
+    draft !== null && last !== undefined && sha256(minutesContent(draft.minutes)) !== last.sha256;
   const base = `/conseil/seances/${found.record.sitting.slug}/proces-verbal`;
   return (
     <section class="panel" aria-labelledby="versions">
@@ -247,6 +263,7 @@ function Versions({ visit, found, writes }: Props & { writes: boolean }) {
           </li>
         ))}
       </ul>
+      {hasChanged && <Notice kind="warning" text={w.changedSince} />}
       {writes && (
         <settlingForm.Form
           visit={visit}
@@ -265,12 +282,11 @@ function Versions({ visit, found, writes }: Props & { writes: boolean }) {
   );
 }
 
-/** The signatures still to come, one form each. Nothing before the adoption, nor once all are there. */
+/** The signatures still to come. Nothing before the adoption, nor once all are there. */
 export function MinutesSignatures({ visit, found }: Props): VNode | null {
   const { lang } = visit;
   const w = inLang(recordWords, lang);
   if (found.life.adoption === null || found.due.length === 0) return null;
-  const member = memberBy(found.record);
   return (
     <section class="panel" aria-labelledby="signatures">
       <h2 class="panel-title" id="signatures">
@@ -283,10 +299,7 @@ export function MinutesSignatures({ visit, found }: Props): VNode | null {
           {w.correctAdoption}
         </a>
       </p>
-      {found.due.map((one) => {
-        const who = `${one.capacity}-${member(one.seatId).seat}`;
-        return <signatureForm.Form key={who} visit={visit} thing={{ found, who }} />;
-      })}
+      <signatureForm.Form visit={visit} thing={found} />
     </section>
   );
 }

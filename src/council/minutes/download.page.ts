@@ -1,5 +1,6 @@
 import { documentCheckpoint, withCheckpoint } from '#journal/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { download } from '#kit/http/answers.ts';
@@ -12,6 +13,7 @@ import { formerNames, letterheadOf } from '#people/public.ts';
 import { memberName } from '../model/member-list.rules.ts';
 import { sittingOf } from '../sittings/request.page.ts';
 import { memberBy, minutesOf } from './build.rules.ts';
+import { readFullRecord } from './full-record.queries.ts';
 import { recordWords } from './messages.ts';
 import { findMinutes, findSettled, type MinutesFound } from './queries.ts';
 import { checkDemoAccess, mayKeep } from './request.page.ts';
@@ -34,8 +36,9 @@ export function minutesDocument(
     lang,
     ...text,
     blocks: [
-      ...text.blocks,
+      ...text.blocks.filter((block) => block.kind !== 'signatures'),
       ...(adopted ? adoptionBlocks(lang, found) : []),
+      ...text.blocks.filter((block) => block.kind === 'signatures'),
       ...(print === null ? [] : [{ kind: 'hash', label: w.print, value: print } as const]),
     ],
     footer: footer + rehearsal,
@@ -93,32 +96,45 @@ async function asked(visit: Visit): Promise<{ document: PdfDocument; letterhead:
   const keeps = mayKeep(visit, sitting, 'minutes.read');
   if (!keeps && found.state !== 'published') throw new Stop('NOT_FOUND');
   if (found.state !== 'published') await checkDemoAccess(visit, sitting);
-  const { adoption, versions } = found.life;
+  const { adoption } = found.life;
   const text = visit.url.searchParams.get('version');
   const version = text === null ? (adoption?.version ?? null) : Number(text);
   const w = inLang(recordWords, visit.lang);
   const name = `proces-verbal-${sitting.slug}`;
   const { organisationId } = sitting.assembly;
   if (version === null) {
-    const draft = minutesText(minutesOf(found.record), visit.lang);
+    const draft = minutesText(minutesOf(await readFullRecord(visit.ctx.db, found.record)), visit.lang);
     const document = minutesDocument(visit.lang, draft, found, w.notSettled, visit.ctx.now());
     return { document, letterhead: await letterheadOf(visit.ctx, organisationId), name };
   }
   if (!keeps && version !== adoption?.version) throw new Stop('NOT_FOUND');
+  return { ...(await settledFile(visit.ctx, visit.lang, found, version)), name: `${name}-v${version}` };
+}
+
+/** One settled version, as it is printed. */
+export async function settledFile(
+  ctx: Ctx,
+  lang: Lang,
+  found: MinutesFound,
+  version: number,
+): Promise<{ document: PdfDocument; letterhead: PageHead }> {
+  const w = inLang(recordWords, lang);
+  const { record } = found;
+  const { sitting } = record;
+  const { adoption, versions } = found.life;
   const settled = orNotFound(versions.find((one) => one.version === version));
-  const kept = orNotFound(await findSettled(visit.ctx, sitting.id, version));
+  const kept = orNotFound(await findSettled(ctx, sitting.id, version));
   const adopted = adoption?.version === version;
   const footer = adopted ? w.adoptedFooter(version) : w.projectFooter(version);
   const at = adopted ? (found.publishedAt ?? adoption.recordedAt) : settled.frozenAt;
   const subject = `council/sitting/${sitting.id}`;
   // By rank: the rows of a closed assembly do not name their version.
   const checkpoint = await (adopted && found.state === 'published'
-    ? documentCheckpoint(visit.ctx, subject, ['minutes.published'])
-    : documentCheckpoint(visit.ctx, subject, ['minutes.settled'], (rows) => rows[version - 1]));
-  const { record } = found;
-  const former = found.publishedAt ? await formerNames(visit.ctx.db, [...record.names.keys()], at) : [];
+    ? documentCheckpoint(ctx, subject, ['minutes.published'])
+    : documentCheckpoint(ctx, subject, ['minutes.settled'], (rows) => rows[version - 1]));
+  const former = found.publishedAt ? await formerNames(ctx.db, [...record.names.keys()], at) : [];
   const issued = { ...found, record: { ...record, names: new Map([...record.names, ...former]) } };
-  const document = minutesDocument(visit.lang, kept[visit.lang], issued, footer, at, settled.sha256, adopted);
-  const letterhead = await letterheadOf(visit.ctx, organisationId, at);
-  return { document: withCheckpoint(document, checkpoint), letterhead, name: `${name}-v${version}` };
+  const document = minutesDocument(lang, kept[lang], issued, footer, at, settled.sha256, adopted);
+  const letterhead = await letterheadOf(ctx, sitting.assembly.organisationId, at);
+  return { document: withCheckpoint(document, checkpoint), letterhead };
 }

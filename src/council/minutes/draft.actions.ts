@@ -6,7 +6,6 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import { hidden, those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { recordPermissions } from '../core/permissions.ts';
@@ -14,9 +13,10 @@ import type { RecordTables } from '../model/deliberation.tables.ts';
 import { lockSitting, sittingEvent } from '../sittings/transaction.actions.ts';
 import { minutesOf, momentsOf } from './build.rules.ts';
 import { minutesFaults, type RecordRefused, recordConstraints } from './checks.rules.ts';
+import { readFullRecord } from './full-record.queries.ts';
 import type { ItemWritten, SittingRecord } from './minutes.rules.ts';
 import { readMinutesLife, readRecord, readWritten } from './queries.ts';
-import { minutesText } from './text.rules.ts';
+import { minutesContent } from './text.rules.ts';
 
 export type RecordActed = Result<readonly JournalEvent[], RecordRefused>;
 
@@ -196,7 +196,7 @@ export function settleMinutes(
   return inRecord(ctx, viewer, 'minutes.write', given, async (tx, kept, at) => {
     const { sitting } = kept;
     const life = await readMinutesLife(tx, sitting.id);
-    const minutes = minutesOf(kept);
+    const minutes = minutesOf(await readFullRecord(tx, kept));
     const faults = minutesFaults(minutes);
     const refusals: RecordRefused[] = [];
     if (sitting.state !== 'closed') refusals.push({ field: null, code: 'SITTING_NOT_CLOSED' });
@@ -204,9 +204,7 @@ export function settleMinutes(
     if (life.versions.length !== given.version) refusals.push({ field: null, code: 'SETTLED_MEANWHILE' });
     if (faults.length > 0) refusals.push({ field: null, code: 'MINUTES_INCOMPLETE', faults });
     if (refusals.length > 0) return refuse(...refusals);
-    const text = { fr: minutesText(minutes, 'fr'), en: minutesText(minutes, 'en') };
-    // Through JSON once: what is hashed is what will be read back, nothing else.
-    const content = canonicalJson(JSON.parse(JSON.stringify(text)) as Json);
+    const content = minutesContent(minutes);
     const version = given.version + 1;
     const print = sha256(content);
     await tx

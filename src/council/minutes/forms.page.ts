@@ -1,5 +1,4 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { refuse } from '#kit/base/result.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { memberName } from '../model/member-list.rules.ts';
@@ -38,33 +37,42 @@ function signerOf(who: string): { readonly seat: number; readonly capacity: 'pre
   return { seat: Number(seat), capacity: capacity === 'president' ? 'president' : 'secretary' };
 }
 
-export const signatureForm: DeclaredForm<{ readonly found: MinutesFound; readonly who: string }> =
-  declareForm({
-    load: async (visit) => ({
-      found: await findMinutes(visit.ctx, await keptSittingOf(visit, 'minutes.adopt')),
-      who: (await visit.form()).text('who'),
-    }),
-    form: ({ lang }, { found, who }) => {
-      const w = inLang(recordWords, lang);
-      const { seat, capacity } = signerOf(who);
-      const member = memberBy(found.record)(
-        found.record.sitting.seats.find((one) => one.number === seat)?.id ?? '',
-      );
-      return {
-        path: minutesPath(found, '/signatures'),
-        hidden: { who },
-        questions: [
-          { kind: 'day', name: `signedOn-${who}`, label: w.signedOn(memberName(member, lang), w[capacity]) },
-        ],
-        button: { label: w.recordSignature, kind: 'secondary' },
-      };
-    },
-    act: async ({ ctx, viewer }, { found, who }, { form, once }) => {
+/** Those who still have to sign, each with the `who` that names their field. */
+function signersOf({ record, due }: MinutesFound) {
+  const member = memberBy(record);
+  return due.map(({ seatId, capacity }) => ({
+    who: `${capacity}-${member(seatId).seat}`,
+    member: member(seatId),
+    capacity,
+  }));
+}
+
+/** A date for each signer, `signedOn-<who>`; a blank one is still to come. With `who`, that signature alone is read. */
+export const signatureForm: DeclaredForm<MinutesFound> = declareForm({
+  load: async (visit) => findMinutes(visit.ctx, await keptSittingOf(visit, 'minutes.adopt')),
+  form: ({ lang }, found) => {
+    const w = inLang(recordWords, lang);
+    return {
+      path: minutesPath(found, '/signatures'),
+      questions: signersOf(found).map(({ who, member, capacity }) => ({
+        kind: 'day',
+        name: `signedOn-${who}`,
+        label: w.signedOn(memberName(member, lang), w[capacity]),
+        optional: true,
+      })),
+      button: w.recordSignatures,
+    };
+  },
+  act: ({ ctx, viewer }, found, { form, once }) => {
+    const dated = signersOf(found)
+      .map((one) => one.who)
+      .filter((who) => form.text(`signedOn-${who}`) !== '');
+    const signatures = (form.text('who') === '' ? dated : [form.text('who')]).map((who) => {
       const field = `signedOn-${who}`;
-      const given = { slug: found.record.sitting.slug, ...signerOf(who), signedOn: form.text(field), once };
-      const done = await signMinutes(ctx, viewer, given);
-      return done.ok ? done : refuse(...done.refusals.map((one) => ({ ...one, field: one.field && field })));
-    },
-    refusals: recordRefusals,
-    back: (_visit, { found }) => minutesPath(found),
-  });
+      return { ...signerOf(who), signedOn: form.text(field), field };
+    });
+    return signMinutes(ctx, viewer, { slug: found.record.sitting.slug, signatures, once });
+  },
+  refusals: recordRefusals,
+  back: (_visit, found) => minutesPath(found),
+});

@@ -55,8 +55,8 @@ export const recordWords = {
   rtf: { fr: 'Texte modifiable (RTF)', en: 'Editable text (RTF)' },
   back: { fr: 'Retour à la séance', en: 'Back to the meeting' },
   minutesLead: {
-    fr: 'Le projet reprend ce qui a été saisi pendant la séance. Ajoutez le rapport et la teneur des discussions de chaque point.',
-    en: 'The draft is based on what was recorded during the meeting. Add the report and a summary of the discussion for each item.',
+    fr: 'Le projet reprend les notes, les textes des délibérations et ce qui a été saisi pendant la séance.',
+    en: 'The draft is built from the notes, the texts of the resolutions and what was recorded during the meeting.',
   },
   missing: { fr: 'Mentions obligatoires', en: 'Mandatory fields' },
   nothingMissing: {
@@ -70,13 +70,29 @@ export const recordWords = {
   },
   atItem: { fr: (rank: number) => `point ${rank}`, en: (rank: number) => `item ${rank}` },
   byItem: { fr: 'Point par point', en: 'Item by item' },
-  written: { fr: 'écrit', en: 'written' },
-  notWritten: { fr: 'à écrire', en: 'to be written' },
-  noNeed: { fr: 'point non ouvert', en: 'item not opened' },
-  writeItem: {
-    fr: (rank: number) => `Rédiger le point ${rank}`,
-    en: (rank: number) => `Write up item ${rank}`,
+  byItemHint: {
+    fr: 'Résumez les points qui ont donné lieu à un débat. Pour les autres, le procès-verbal indique qu’aucune prise de parole n’a été relevée.',
+    en: 'Summarise the items that were debated. For the others, the minutes say that no speech was recorded.',
   },
+  excused: { fr: 'Absents excusés', en: 'Apologies for absence' },
+  excusedHint: {
+    fr: 'Les membres qui ont annoncé leur absence en réponse à la convocation sont déjà cochés.',
+    en: 'Members who replied to the meeting notice that they would be absent are already ticked.',
+  },
+  saveAll: { fr: 'Enregistrer le brouillon', en: 'Save the draft' },
+  unwritten: {
+    fr: 'Le texte adopté manque : le procès-verbal ne donne que l’objet et la note de ces points. Rédigez leurs articles avant de l’arrêter (L2121-15 CGCT).',
+    en: 'The adopted text is missing: the minutes only give the subject and the note of these items. Write their articles before you finalise them (L2121-15 CGCT).',
+  },
+  outdated: {
+    fr: 'Un amendement a été adopté après la dernière modification de ces textes. Le procès-verbal donne le texte initial et l’amendement.',
+    en: 'An amendment was adopted after these texts were last saved. The minutes give the original text and the amendment.',
+  },
+  changedSince: {
+    fr: 'Le brouillon a changé depuis la dernière version arrêtée. Arrêtez-le de nouveau pour que ces changements soient soumis au conseil.',
+    en: 'The draft has changed since the last finalised version. Finalise it again to submit these changes to the council.',
+  },
+  draftPdf: { fr: 'Relire le brouillon (PDF)', en: 'Read the draft (PDF)' },
   preview: { fr: 'Aperçu du projet', en: 'Preview of the draft' },
   settle: { fr: 'Arrêter le projet', en: 'Finalise the draft' },
   settleBlocked: {
@@ -84,8 +100,8 @@ export const recordWords = {
     en: 'Available once the meeting is closed and all mandatory fields are complete.',
   },
   settleHint: {
-    fr: 'Cette version sera conservée telle quelle et soumise à la prochaine séance. Vous pouvez en arrêter une autre jusqu’à l’adoption.',
-    en: 'This version will be kept unchanged and submitted to the next meeting. You can finalise another one until the minutes are adopted.',
+    fr: 'Cette version sera conservée telle quelle et proposée à l’ordre du jour de la prochaine séance. Vous pouvez en arrêter une autre jusqu’à l’adoption.',
+    en: 'This version will be kept unchanged and proposed for the next meeting’s agenda. You can finalise another one until the minutes are adopted.',
   },
   versions: { fr: 'Versions arrêtées', en: 'Finalised versions' },
   version: { fr: (version: number) => `Version ${version}`, en: (version: number) => `Version ${version}` },
@@ -164,7 +180,7 @@ export const recordWords = {
     fr: (who: string, capacity: string) => `Date de signature par ${who} (${capacity})`,
     en: (who: string, capacity: string) => `Date signed by ${who} (${capacity})`,
   },
-  recordSignature: { fr: 'Enregistrer cette signature', en: 'Record this signature' },
+  recordSignatures: { fr: 'Enregistrer les signatures', en: 'Record the signatures' },
   save: { fr: 'Enregistrer', en: 'Save' },
   itemTitle: {
     fr: (rank: number) => `Procès-verbal, point ${rank}`,
@@ -172,13 +188,13 @@ export const recordWords = {
   },
   report: { fr: 'Rapport au vu duquel il a été délibéré', en: 'Report on which the decision was based' },
   reportHint: {
-    fr: 'Indiquez le numéro, le titre et la date du rapport. Obligatoire pour une délibération adoptée.',
-    en: 'Enter the report’s number, title and date. Required for an adopted resolution.',
+    fr: 'Numéro, titre et date du rapport. Par défaut, la note jointe à la convocation.',
+    en: 'The report’s number, title and date. By default, the note sent with the meeting notice.',
   },
   summary: { fr: 'Teneur des discussions', en: 'Summary of the discussion' },
   summaryHint: {
-    fr: 'Résumez les échanges, ou indiquez qu’il n’y a pas eu de débat. Les orateurs et les horaires figurent déjà au procès-verbal.',
-    en: 'Summarise what was said, or state that there was no debate. Speakers and times are already in the minutes.',
+    fr: 'Résumez les échanges, ou indiquez qu’il n’y a pas eu de débat. Les orateurs figurent déjà au procès-verbal.',
+    en: 'Summarise what was said, or state that there was no debate. Speakers are already in the minutes.',
   },
   tooLong: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
   savedVersion: {
@@ -346,6 +362,14 @@ const sentences: Readonly<Record<RecordRefusalCode, Said>> = {
   SIGNATURE_NOT_DUE: {
     fr: 'Seuls le président et les secrétaires de cette séance signent, une fois chacun.',
     en: 'Only the chair and the secretaries of this meeting sign, once each.',
+  },
+  SIGNATURE_DATE_MISSING: {
+    fr: 'Saisissez la date d’au moins une signature.',
+    en: 'Enter the date of at least one signature.',
+  },
+  WRITTEN_MEANWHILE: {
+    fr: 'Un collègue vient de modifier un de ces textes. Enregistrez de nouveau.',
+    en: 'A colleague has just edited one of these texts. Save again.',
   },
   ALREADY_SIGNED: { fr: 'Cette signature est déjà notée.', en: 'This signature is already recorded.' },
   DATE_INVALID: {

@@ -6,14 +6,17 @@ import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { addressOf, sittingCrumbs, sittingOf } from '../sittings/request.page.ts';
+import { minutesOf } from './build.rules.ts';
 import { CorrectionsNotice } from './corrections.component.tsx';
 import { MinutesAdopted, MinutesDesk, MinutesSignatures } from './desk.page.tsx';
 import { DocumentBlocks } from './document-blocks.component.tsx';
 import { settlingForm, signatureForm } from './forms.page.ts';
+import { readFullRecord } from './full-record.queries.ts';
 import { minutesStates, recordWords } from './messages.ts';
 import { findMinutes, findSettled, type MinutesFound } from './queries.ts';
 import { checkDemoAccess, mayKeep } from './request.page.ts';
 import type { MinutesText } from './text.rules.ts';
+import { writeUpForm } from './write-up.page.ts';
 
 /** GET /conseil/seances/:slug/proces-verbal: the desk's draft; for everybody else the published minutes, or nothing. */
 export async function showMinutes(from: Visit): Promise<Response> {
@@ -30,6 +33,7 @@ export async function showMinutes(from: Visit): Promise<Response> {
   const frozenAt = found.life.versions.at(-1)?.frozenAt;
   const later = sitting.corrections?.filter((one) => frozenAt !== undefined && one.at >= frozenAt);
   const corrections = settled === null ? [] : await correctionsOn(visit.ctx, visit.path);
+  const record = keeps && settled === null ? await readFullRecord(visit.ctx.db, found.record) : null;
   return page(visit, {
     title,
     crumbs: sittingCrumbs(visit, sitting),
@@ -41,7 +45,9 @@ export async function showMinutes(from: Visit): Promise<Response> {
         <MinutesAdopted visit={visit} found={found} />
         <Corrections visit={visit} corrections={corrections} mayEdit={keeps} />
         {keeps && <MinutesSignatures visit={visit} found={found} />}
-        {keeps && <MinutesDesk visit={visit} found={found} />}
+        {keeps && (
+          <MinutesDesk visit={visit} found={found} draft={record && { record, minutes: minutesOf(record) }} />
+        )}
         {settled !== null && <Sheet text={settled[visit.lang]} title={w.minutes} />}
         <p>
           <a href={visit.href(addressOf(sitting))}>{w.back}</a>
@@ -86,8 +92,11 @@ function Sheet({ text, title }: { text: MinutesText; title: string }) {
   );
 }
 
+/** POST …/proces-verbal: saves what the secretary wrote. */
+export const postWriteUp: Screen = writeUpForm.postOn(showMinutes);
+
 /** POST …/proces-verbal/projet: settles the draft, or says everything that stands against it. */
 export const postSettling: Screen = settlingForm.postOn(showMinutes);
 
-/** POST …/proces-verbal/signatures: records one signature. */
+/** POST …/proces-verbal/signatures: records the signatures. */
 export const postSignature: Screen = signatureForm.postOn(showMinutes);

@@ -1,12 +1,17 @@
 import type { Said } from '#kit/base/i18n.ts';
+import type { BlockLine } from '../deliberations/figures.rules.ts';
 import type { BallotMode } from '../law/ballot-mode.rules.ts';
 import type { Recusal } from '../law/headcount.rules.ts';
+import type { ItemCategory } from '../law/item-kind.rules.ts';
 import type { Choice, OutcomeName } from '../law/outcome.rules.ts';
 import type { Declaration } from '../model/declarations.rules.ts';
+import type { Deliberation } from '../model/deliberation.rules.ts';
+import type { RoundCounts } from '../model/election.rules.ts';
 import type { ItemState } from '../model/item-state.rules.ts';
 import type { Member } from '../model/member-list.rules.ts';
-import type { Correction, Counted, NominationOutcome, Position, SittingNow } from '../model/sitting.rules.ts';
+import type { Correction, NominationOutcome, SittingNow } from '../model/sitting.rules.ts';
 import type { PresenceStep } from '../sittings/history.rules.ts';
+import type { SavedText } from './resolution-text.rules.ts';
 
 // The minutes of a sitting as data: the twelve fields that L2121-15 CGCT wants. Null is what nobody recorded.
 
@@ -24,14 +29,13 @@ export interface MinutesProxy {
   readonly holder: Member;
   /** Civil day of the writing. */
   readonly writtenOn: string;
+  readonly givenAt: Date;
   readonly state: 'in_force' | 'revoked' | 'lapsed';
   readonly endedAt: Date | null;
 }
 
 export interface MinutesQuorum {
   readonly on: 'opening' | 'resumption' | 'item';
-  /** Rank of the item put under discussion; null at the opening and after a suspension. */
-  readonly rank: number | null;
   readonly at: Date;
   readonly inOffice: number;
   /** Members designated by law in the body concerned, removed from those in office (L1111-6 II CGCT). */
@@ -41,7 +45,6 @@ export interface MinutesQuorum {
   readonly reached: 'reached' | 'not_reached';
   /** The article by which this item needed none; null where the quorum was asked for. */
   readonly exempt: string | null;
-  readonly members: readonly Member[];
 }
 
 export interface MinutesRequest {
@@ -53,46 +56,63 @@ export interface MinutesRequest {
   readonly granted: 'granted' | 'not_granted';
 }
 
-export interface MinutesVoice {
+/** A member who has a vote. `by` holds their proxy; null: in person. */
+export interface Voter {
   readonly member: Member;
-  readonly choice: Choice | 'candidate';
-  /** Whom a nomination’s ballot names; null for any other choice. */
-  readonly candidate: string | null;
-  /** The holder who gave this voice; null: the member in person. */
   readonly by: Member | null;
 }
 
+export interface MinutesVoice extends Voter {
+  readonly choice: Choice | 'candidate';
+  /** Whom a nomination’s ballot names; null for any other choice. */
+  readonly candidate: string | null;
+}
+
+/** Null where a line does not apply or is not known. */
+export type Figures = Readonly<Record<BlockLine, number | null>>;
+
+/** The figures of one moment of a sitting, and the members behind each of them. */
+export interface Count {
+  /** Null where nothing was voted. */
+  readonly mode: BallotMode | null;
+  readonly figures: Figures;
+  readonly present: readonly Member[];
+  /** Void proxies are apart. */
+  readonly represented: readonly Voter[];
+  readonly excused: readonly Member[];
+  readonly absent: readonly Member[];
+  /** In the room, and kept out by an interest. */
+  readonly withdrawn: readonly Member[];
+  /** Given to or by a member whom an interest keeps out. */
+  readonly voidProxies: readonly Voter[];
+  /** Empty in a secret ballot, and where a show of hands was entered as numbers. */
+  readonly against: readonly Voter[];
+  readonly abstaining: readonly Voter[];
+  /** Left after the item opened without voting: counted as present and abstaining. */
+  readonly left: readonly Member[];
+  /** Could vote and did not. */
+  readonly notVoting: readonly Voter[];
+  /** Public ballots only: each voter and the sense. */
+  readonly voices: readonly MinutesVoice[] | null;
+}
+
 export interface MinutesVote {
-  readonly number: number;
   readonly mode: BallotMode;
   /** proclaimed counts; annulled is told and not counted. */
   readonly state: 'proclaimed' | 'annulled';
   readonly at: Date;
-  /** Null for an annulled ballot. */
-  readonly result: {
-    readonly inOffice: number;
-    readonly present: number;
-    readonly represented: number;
-    readonly counted: Counted;
-    readonly outcome: OutcomeName | NominationOutcome;
-    readonly wording: Said;
-  } | null;
-  /** Public ballots only: each voter and the sense. Null for the others, whatever is known of them. */
-  readonly voices: readonly MinutesVoice[] | null;
-  /** A show of hands: those whom the clerk named as not voting for. */
-  readonly named?: readonly { readonly position: Position; readonly members: readonly Member[] }[];
-  /** Public ballots only: who left after the opening of the item without voting, deemed abstaining. */
-  readonly left: readonly Member[] | null;
-  /** Public ballots only: who was there and gave no voice, and so took no part. */
-  readonly silent: readonly Member[] | null;
+  /** Null for an annulled ballot, as is `count`. */
+  readonly result: { readonly outcome: OutcomeName | NominationOutcome; readonly wording: Said } | null;
+  readonly count: Count | null;
+  /** Null unless it is an election. */
+  readonly round: RoundCounts | null;
 }
 
 export interface MinutesItem {
   readonly rank: number;
-  /** What was decided without a vote: taken note of, or a single candidacy (L2121-21 CGCT); null for anything else. */
-  readonly withoutVote: Said | null;
-  /** An amendment is told under the item whose text it amends; its title says which. */
-  readonly nature: 'item' | 'amendment';
+  readonly category: ItemCategory;
+  /** What its deliberation says; null when it made none. */
+  readonly decision: Pick<Deliberation, 'outcome' | 'wording'> | null;
   readonly title: Said;
   readonly object: string;
   readonly state: ItemState;
@@ -105,6 +125,15 @@ export interface MinutesItem {
   readonly report: string | null;
   /** When it was put under discussion; null when it never was. */
   readonly openedAt: Date | null;
+  /** Null until it is decided or set aside. */
+  readonly endedAt: Date | null;
+  readonly quorum: readonly MinutesQuorum[];
+  readonly text: SavedText | null;
+  /** The explanatory note sent with the convocation, in Markdown. */
+  readonly note: string | null;
+  readonly amendments: readonly MinutesAmendment[];
+  /** Of the decision, voted or not; null when there was none. */
+  readonly count: Count | null;
   readonly speeches: readonly MinutesSpeech[];
   /** Discussed wholly or partly in closed session, whose speeches are left out. */
   readonly closedSession: boolean;
@@ -115,12 +144,18 @@ export interface MinutesItem {
   readonly votes: readonly MinutesVote[];
 }
 
+export interface MinutesAmendment extends Pick<MinutesItem, 'state' | 'votes'> {
+  readonly number: number;
+  /** A member, or the name of a group. */
+  readonly author: Member | string;
+  readonly text: string;
+}
+
 export interface MinutesSpeech {
   readonly at: Date;
   readonly speaker: string;
   readonly group: string | null;
   readonly kind: 'presentation' | 'group' | 'point_of_order';
-  readonly seconds: number;
 }
 
 export interface Minutes {
@@ -128,6 +163,8 @@ export interface Minutes {
   readonly assembly: string;
   readonly title: Said;
   readonly venue: 'hall' | 'video';
+  readonly place: string | null;
+  readonly convenedAt: Date | null;
   readonly plannedAt: Date | null;
   readonly openedAt: Date | null;
   /** A sitting that never found its quorum was closed without having opened. */
@@ -135,10 +172,9 @@ export interface Minutes {
   readonly suspensions: readonly { readonly from: Date; readonly to: Date | null }[];
   readonly closedAt: Date | null;
   readonly president: Member | null;
-  readonly inOffice: number;
-  /** Whoever was there, for however long. */
-  readonly present: readonly Member[] | null;
-  /** After the opening. */
+  /** Who was there at the opening; null before it. */
+  readonly opening: Count | null;
+  /** Between the opening and the close. */
   readonly movements: readonly Movement[];
   /** Empty: nobody gave a proxy. */
   readonly represented: readonly MinutesProxy[] | null;
@@ -152,6 +188,16 @@ export interface Minutes {
 /** The vote whose result stands, if any. */
 export function standingVote(item: Pick<MinutesItem, 'votes'>): MinutesVote | null {
   return item.votes.findLast((vote) => vote.state === 'proclaimed') ?? null;
+}
+
+export function adoptedAmendments({ amendments }: MinutesItem): MinutesAmendment[] {
+  return amendments.filter((one) => standingVote(one)?.result?.outcome === 'adopted');
+}
+
+/** Whether an amendment was adopted after the text was last saved. */
+export function isTextOutdated(item: MinutesItem): boolean {
+  const { text } = item;
+  return text !== null && adoptedAmendments(item).some((one) => text.at < (standingVote(one)?.at ?? text.at));
 }
 
 /** What the secretary wrote of an item, and how many times. */
@@ -183,4 +229,17 @@ export interface SittingRecord {
   readonly names: ReadonlyMap<string, string | null>;
   /** Number in the register, by address of the deliberation. */
   readonly numbers: ReadonlyMap<string, string>;
+}
+
+/** The record with what minutes and extracts print besides. */
+export interface FullRecord extends SittingRecord {
+  readonly place: string | null;
+  /** By id of item. */
+  readonly texts: ReadonlyMap<string, SavedText>;
+  /** The explanatory notes in Markdown, by id of item. */
+  readonly noteTexts: ReadonlyMap<string, string>;
+  /** By id of person. */
+  readonly communes: ReadonlyMap<string, string>;
+  /** Ids of seats. */
+  readonly excused: ReadonlySet<string>;
 }

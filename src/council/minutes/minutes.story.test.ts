@@ -24,7 +24,9 @@ async function heldSitting(world: World): Promise<Rehearsal> {
   await play.press('Donner la parole : Rapporteur 1 (fictif)');
   world.at('2026-11-23T17:30:00Z');
   await play.press('Terminer : Rapporteur 1 (fictif)');
+  await play.press('Donner la parole : Orateur 1 (fictif)');
   await play.leave(70, 70);
+  world.at('2026-11-23T17:31:00Z');
   await play.press('Mettre aux voix le point 2');
   await play.vote([1], 'for');
   await castBallots(world, 2, seatsFrom(2, 60), 'for');
@@ -130,10 +132,12 @@ story(
     await play.press('Lever la séance');
     await name(play, '12');
     await write(play, 2, 'Présentation, sans débat.', 'Rapport n° 2 (fictif)');
-    assert.match(
-      (await play.secretariat.get(minutesOf(play))).text,
-      /Les douze mentions obligatoires sont renseignées/,
-    );
+    const written = await play.secretariat.get(minutesOf(play));
+    written.shows(recordWords.unwritten);
+    written.lacks(recordWords.nothingMissing, recordWords.missingCount.fr(1));
+    const text = written.root.querySelector('#missing ~ * a[href*="/textes/"]')?.getAttribute('href') ?? '';
+    await play.secretariat.post(text, { articles: 'Soutient le projet.' });
+    (await play.secretariat.get(minutesOf(play))).shows(recordWords.nothingMissing);
   },
 );
 
@@ -143,22 +147,20 @@ story(
     const play = await settledSitting(world);
     const { text } = await play.secretariat.get(minutesOf(play));
     assert.match(text, /Procès-verbal de la séance du 23 novembre 2026/);
-    assert.match(text, /Ouverte 23 novembre 2026 à 18:00/);
-    assert.match(text, /Levée 23 novembre 2026 à 20:00/);
-    assert.match(text, /70 des 124 membres en exercice ont été présents\. sièges 1 à 70/i);
-    assert.match(text, /18:30 départ siège 70/);
-    assert.match(text, /5\. Secrétaires de séance sièges 12 et 57/i);
-    assert.match(text, /point 2 18:10 124 0 70 63 atteint/);
+    assert.match(text, /Ouverture 23 novembre 2026 à 18:00 Levée 23 novembre 2026 à 20:00/);
+    assert.match(text, /Présents \(70\) : sièges 1 à 70\./);
+    assert.match(text, /18:30 Pendant le point 2 Départ : siège 70/);
+    assert.match(text, /Secrétaires de séance sièges 12 et 57/);
+    assert.match(text, /Atteint : 70 présents à l’ouverture du point, .* pour 63 requis/);
     assert.match(text, /Aucune demande de scrutin particulier/);
-    assert.match(text, /Nombre de membres en exercice 124 Présents 70 Représentés \(pouvoirs\) 0 Votants 64/);
+    assert.match(text, /exercice : 124 · Présents : 70 \(dont 1 parti pendant le point\) · Pouvoirs : 0/);
+    assert.match(text, /Votants : 64 · Suffrages exprimés : 62 · Pour : 60 · Contre : 2 · Abstentions : 2/);
     assert.match(
       text,
-      /Suffrages exprimés 62 Pour 60 Contre 2 Abstentions \(dont 1 parti en cours de point\) 2/,
+      /pour sièges 1 à 60 Ont voté contre sièges 61 et 62 Se sont abstenus siège 63 ; siège 70 \(départ/,
     );
-    assert.match(text, /Pour sièges 1 à 60 Contre sièges 61 et 62 Abstention siège 63/);
-    assert.match(text, /Réputés s’abstenir siège 70/);
-    assert.match(text, /Présents sans vote sièges 64 à 69/);
-    assert.match(text, /Rapporteur 1 \(fictif\) présentation du rapport 20 min 00 s/);
+    assert.match(text, /N’ont pas pris part sièges 64 à 69/);
+    assert.match(text, /Rapporteur 1 \(fictif\) \(présentation du rapport\) ; Orateur 1/);
     assert.match(text, /Le rapporteur présente le projet\. Personne ne s’y oppose\./);
     assert.match(text, /Point 3 : .* Retiré\./);
   },

@@ -1,8 +1,10 @@
+import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import type { BlockLine } from '../deliberations/figures.rules.ts';
 import type { Recusal } from '../law/headcount.rules.ts';
-import type { Choice } from '../law/outcome.rules.ts';
+import type { OutcomeName } from '../law/outcome.rules.ts';
 import type { Declaration } from '../model/declarations.rules.ts';
-import type { MinutesQuorum, MinutesRequest, MinutesSpeech } from './minutes.rules.ts';
+import type { MinutesRequest, MinutesSpeech } from './minutes.rules.ts';
 
 // The words of the minutes: what is settled, printed and hashed, so they live with the rule and not with the pages.
 
@@ -18,140 +20,136 @@ export const minutesPhrases = {
   },
   courtesy: { fr: '', en: 'Courtesy translation: only the French text is legally binding.' },
   unknown: { fr: 'non connu', en: 'not known' },
-  time: { fr: '1. Date et heure', en: '1. Date and time' },
-  planned: { fr: 'Prévue', en: 'Scheduled' },
-  opened: { fr: 'Ouverte', en: 'Opened' },
-  suspended: { fr: 'Suspendue', en: 'Suspended' },
-  closed: { fr: 'Levée', en: 'Closed' },
-  lackOfQuorum: { fr: 'Défaut de quorum', en: 'Lack of quorum' },
-  place: { fr: 'Réunion', en: 'Meeting' },
+  place: { fr: 'Lieu', en: 'Venue' },
   hall: { fr: 'dans une salle', en: 'in person' },
   video: { fr: 'par visioconférence (L5211-11-1 CGCT)', en: 'by video (L5211-11-1 CGCT)' },
-  from: {
-    fr: (from: string, to: string) => `de ${from} à ${to}`,
-    en: (from: string, to: string) => `from ${from} to ${to}`,
-  },
-  notResumed: { fr: 'la levée', en: 'the close' },
-  chair: { fr: '2. Présidence', en: '2. Chair' },
+  convened: { fr: 'Date de convocation', en: 'Date of the notice' },
+  opened: { fr: 'Ouverture', en: 'Opened' },
+  closed: { fr: 'Levée', en: 'Closed' },
+  lackOfQuorum: { fr: 'Défaut de quorum', en: 'Lack of quorum' },
   president: { fr: 'Président de séance', en: 'Chair of the sitting' },
-  chairOf: {
-    fr: (rank: number) => `Président pour le point ${rank}`,
-    en: (rank: number) => `Chair of item ${rank}`,
+  secretaries: {
+    fr: (count: number) => `Secrétaire${count > 1 ? 's' : ''} de séance`,
+    en: (count: number) => (count > 1 ? 'Secretaries' : 'Secretary'),
   },
-  present: { fr: '3. Membres présents', en: '3. Members present' },
-  presentCount: {
-    fr: (count: number, all: number) => `${count} des ${all} membres en exercice ont été présents.`,
-    en: (count: number, all: number) => `${count} of the ${all} members in office were present.`,
+  attendance: { fr: 'Présences à l’ouverture', en: 'Attendance at the opening' },
+  quorum: {
+    fr: (verdict: string, present: number, required: number) =>
+      `Quorum ${verdict} : ${counted(present, 'fr', 'présent')}, hors pouvoirs, pour ${required} requis (L2121-17 CGCT).`,
+    en: (verdict: string, present: number, required: number) =>
+      `Quorum ${verdict}: ${present} present, excluding proxies, ${required} required (L2121-17 CGCT).`,
   },
   noMovement: {
     fr: 'Ni arrivée ni départ n’a été noté après l’ouverture.',
     en: 'No arrivals or departures were recorded after the opening.',
   },
-  movements: { fr: 'Arrivées et départs', en: 'Arrivals and departures' },
+  movements: { fr: 'Mouvements en cours de séance', en: 'Changes during the sitting' },
   hour: { fr: 'Heure', en: 'Time' },
-  movement: { fr: 'Mouvement', en: 'Arrival or departure' },
-  members: { fr: 'Membres', en: 'Members' },
-  arrived: { fr: 'arrivée', en: 'arrival' },
-  left: { fr: 'départ', en: 'departure' },
-  represented: { fr: '4. Membres représentés', en: '4. Members represented' },
-  noProxy: { fr: 'Aucun pouvoir n’a été donné.', en: 'No proxy was given.' },
-  proxies: { fr: 'Pouvoirs écrits (L2121-20 CGCT)', en: 'Written proxies (L2121-20 CGCT)' },
-  grantor: { fr: 'Membre représenté', en: 'Member represented' },
-  holder: { fr: 'A reçu pouvoir', en: 'Proxy holder' },
-  writtenOn: { fr: 'Écrit du', en: 'Dated' },
-  ended: { fr: 'Fin', en: 'End' },
-  whole: { fr: 'fin de la séance', en: 'end of the sitting' },
-  revoked: { fr: (hour: string) => `révoqué à ${hour}`, en: (hour: string) => `revoked at ${hour}` },
+  when: { fr: 'Moment', en: 'When' },
+  movement: { fr: 'Mouvement', en: 'Change' },
+  beforeItem: { fr: (rank: number) => `Avant le point ${rank}`, en: (rank: number) => `Before item ${rank}` },
+  duringItem: {
+    fr: (rank: number) => `Pendant le point ${rank}`,
+    en: (rank: number) => `During item ${rank}`,
+  },
+  afterItems: { fr: 'En fin de séance', en: 'At the end' },
+  arrived: { fr: (who: string) => `Arrivée : ${who}`, en: (who: string) => `Arrived: ${who}` },
+  left: { fr: (who: string) => `Départ : ${who}`, en: (who: string) => `Left: ${who}` },
+  notInUse: {
+    fr: (proxy: string) => `${proxy}, non exercé à l’ouverture`,
+    en: (proxy: string) => `${proxy}, not in use at the opening`,
+  },
+  revoked: {
+    fr: (grantor: string, holder: string) => `${grantor} révoque son pouvoir à ${holder}`,
+    en: (grantor: string, holder: string) => `${grantor} revokes the proxy to ${holder}`,
+  },
   lapsed: {
-    fr: (hour: string) => `caduc à ${hour}, son auteur étant arrivé`,
-    en: (hour: string) => `lapsed at ${hour}, when the member who gave it arrived`,
+    fr: (grantor: string, holder: string) => `Fin du pouvoir donné par ${grantor} à ${holder}`,
+    en: (grantor: string, holder: string) => `End of the proxy given by ${grantor} to ${holder}`,
   },
-  secretaries: { fr: '5. Secrétaires de séance', en: '5. Secretaries of the sitting' },
-  quorum: { fr: '6. Quorum', en: '6. Quorum' },
-  quorumCaption: {
-    fr: 'Membres présents, sans les pouvoirs (L2121-17 CGCT)',
-    en: 'Members present, excluding proxies (L2121-17 CGCT)',
-  },
-  when: { fr: 'Constaté', en: 'Checked at' },
-  inOffice: { fr: 'En exercice', en: 'In office' },
-  notCounted: { fr: 'Non comptés', en: 'Not counted' },
-  presentColumn: { fr: 'Présents', en: 'Present' },
-  required: { fr: 'Requis', en: 'Required' },
+  suspended: { fr: 'Suspension de la séance', en: 'Sitting suspended' },
+  resumed: { fr: 'Reprise de la séance.', en: 'Sitting resumed.' },
   notReachedItem: { fr: 'non examiné', en: 'not examined' },
-  reached: { fr: 'atteint', en: 'reached' },
-  notAsked: {
-    fr: (article: string) => `non exigé (${article})`,
-    en: (article: string) => `not required (${article})`,
-  },
-  notReached: { fr: 'non atteint', en: 'not reached' },
-  result: { fr: 'Quorum', en: 'Quorum' },
-  counted: { fr: 'Membres comptés', en: 'Members counted' },
-  agenda: { fr: '7. Ordre du jour', en: '7. Agenda' },
-  deliberations: {
-    fr: '8. Délibérations adoptées, rejetées, points retirés ou reportés',
-    en: '8. Deliberations adopted or rejected, and items withdrawn or postponed',
-  },
+  agenda: { fr: 'Ordre du jour', en: 'Agenda' },
+  deliberations: { fr: 'Points inscrits et décisions', en: 'Items and decisions' },
   item: { fr: 'Point', en: 'Item' },
-  number: { fr: 'Numéro', en: 'Number' },
+  resolution: { fr: 'Délibération', en: 'Resolution' },
+  numbered: { fr: (number: string) => `n° ${number}`, en: (number: string) => `no. ${number}` },
   object: { fr: 'Objet', en: 'Subject' },
   decision: { fr: 'Décision', en: 'Decision' },
-  examined: {
-    fr: '9 à 12. Rapports, demandes de scrutin, résultats et teneur des discussions',
-    en: '9 to 12. Reports, ballot requests, results and summary of the discussions',
-  },
+  examined: { fr: 'Déroulement de la séance', en: 'Proceedings' },
   itemTitle: {
     fr: (rank: number, title: string) => `Point ${rank} : ${title}`,
     en: (rank: number, title: string) => `Item ${rank}: ${title}`,
   },
   rapporteur: { fr: 'Rapporteur', en: 'Rapporteur' },
   report: { fr: 'Au vu du rapport', en: 'Based on the report' },
-  noReport: { fr: 'non indiqué', en: 'not given' },
   discussion: { fr: 'Teneur des discussions', en: 'Summary of the discussion' },
-  noSummary: { fr: 'Non rédigée.', en: 'Not written yet.' },
+  noSpeech: { fr: 'Aucune prise de parole n’a été relevée.', en: 'No speech was recorded.' },
   closedSession: {
     fr: 'Ce point a été examiné, en tout ou partie, à huis clos. Les prises de parole à huis clos ne sont pas reproduites (L2121-18 CGCT).',
     en: 'This item was taken wholly or partly in closed session. Speeches made in closed session are left out (L2121-18 CGCT).',
   },
-  speakers: { fr: 'Prises de parole', en: 'Speeches' },
-  speaker: { fr: 'Orateur', en: 'Speaker' },
-  group: { fr: 'Au titre de', en: 'On behalf of' },
-  duration: { fr: 'Durée', en: 'Length' },
-  requests: { fr: 'Demandes de scrutin particulier', en: 'Requests for a specific voting method' },
+  speakers: { fr: (who: string) => `Prises de parole : ${who}.`, en: (who: string) => `Speakers: ${who}.` },
   noRequest: {
-    fr: 'Aucune demande de scrutin particulier.',
+    fr: 'Aucune demande de scrutin particulier n’a été faite.',
     en: 'No specific voting method was requested.',
   },
-  recusals: { fr: 'Membres intéressés', en: 'Members with an interest' },
-  ballot: {
-    fr: (mode: string, hour: string) => `Résultat du ${mode}, proclamé à ${hour}`,
-    en: (mode: string, hour: string) => `Result of the ${mode}, announced at ${hour}`,
+  someRequests: {
+    fr: 'Les demandes de scrutin particulier figurent sous le point qu’elles concernent.',
+    en: 'Requests for a specific voting method are given under their item.',
   },
-  noVote: { fr: 'Sans vote.', en: 'Without a vote.' },
+  amendment: {
+    fr: (number: number, author: string) => `Amendement n° ${number}, présenté par ${author}`,
+    en: (number: number, author: string) => `Amendment no. ${number}, tabled by ${author}`,
+  },
+  amendmentResult: {
+    fr: (number: number, result: string) => `Amendement n° ${number} ${result}`,
+    en: (number: number, result: string) => `Amendment no. ${number} ${result}`,
+  },
+  amendedBy: {
+    fr: (numbers: readonly number[]) =>
+      `Ce texte est modifié par ${numbers.length > 1 ? 'les amendements' : 'l’amendement'} n° ${numbers.join(', ')} ci-dessus.`,
+    en: (numbers: readonly number[]) =>
+      `This text is changed by amendment${numbers.length > 1 ? 's' : ''} no. ${numbers.join(', ')} above.`,
+  },
+  asAmended: {
+    fr: (numbers: readonly number[]) =>
+      `Texte établi après l’adoption ${numbers.length > 1 ? 'des amendements' : 'de l’amendement'} n° ${numbers.join(', ')}.`,
+    en: (numbers: readonly number[]) =>
+      `Text drawn up after the adoption of amendment${numbers.length > 1 ? 's' : ''} no. ${numbers.join(', ')}.`,
+  },
+  notAdopted: { fr: 'Texte soumis au vote, non adopté :', en: 'Text put to the vote and not adopted:' },
+  round: {
+    fr: (number: number) => `${number === 1 ? '1er' : `${number}e`} tour de scrutin`,
+    en: (number: number) => `Round ${number}`,
+  },
+  vote: { fr: 'Vote', en: 'Vote' },
+  noDecision: {
+    fr: 'Ce point ne donne lieu ni à un vote ni à une délibération.',
+    en: 'This item has no vote and no resolution.',
+  },
+  noVote: { fr: 'Sans vote', en: 'Without a vote' },
   annulled: {
     fr: (mode: string, hour: string) => `Le ${mode} a été annulé à ${hour} avant sa proclamation.`,
     en: (mode: string, hour: string) =>
       `The ${mode} was cancelled at ${hour}, before the result was announced.`,
   },
-  secretBallot: {
-    fr: 'Scrutin secret : aucun nom n’est joint au sens du vote (L2121-21 CGCT).',
-    en: 'Secret ballot: there is no record of how each member voted (L2121-21 CGCT).',
+  closedAt: {
+    fr: (hour: string) => `La séance a été levée à ${hour}.`,
+    en: (hour: string) => `The sitting was closed at ${hour}.`,
   },
-  count: { fr: 'Décompte', en: 'Count' },
-  howMany: { fr: 'Nombre', en: 'Number' },
-  voices: { fr: 'Noms des votants et sens de leur vote', en: 'Names of the voters and how they voted' },
-  sense: { fr: 'Sens', en: 'Vote' },
-  deemed: {
-    fr: (count: number) => `dont ${count} parti${count > 1 ? 's' : ''} en cours de point`,
-    en: (count: number) => `of whom ${count} left during the item`,
-  },
-  byProxy: {
-    fr: (member: string, holder: string) => `${member} (par pouvoir donné à ${holder})`,
-    en: (member: string, holder: string) => `${member} (by proxy given to ${holder})`,
-  },
-  silent: { fr: 'Présents sans vote', en: 'Present but did not vote' },
-  leftDeemed: { fr: 'Réputés s’abstenir', en: 'Counted as abstaining' },
-  nobody: { fr: 'Aucun.', en: 'None.' },
+  notClosed: { fr: 'La séance n’est pas encore levée.', en: 'The sitting is not closed yet.' },
 } as const;
+
+export const outcomePhrases: Readonly<Record<OutcomeName | 'appointed' | 'elected' | 'noted', Said>> = {
+  adopted: { fr: 'adopté', en: 'adopted' },
+  rejected: { fr: 'rejeté', en: 'rejected' },
+  not_adopted: { fr: 'non adopté', en: 'not adopted' },
+  appointed: { fr: 'nomination', en: 'appointment' },
+  elected: { fr: 'élection', en: 'election' },
+  noted: { fr: 'il en est pris acte', en: 'noted' },
+};
 
 /** The header block of a deliberation, as in use. */
 export const countPhrases = {
@@ -168,16 +166,13 @@ export const countPhrases = {
   notTakingPart: { fr: 'Ne prennent pas part au vote', en: 'Not taking part in the vote' },
 } as const satisfies Record<string, Said>;
 
-export const senses: Readonly<Record<Choice, Said>> = {
-  for: { fr: 'Pour', en: 'For' },
-  against: { fr: 'Contre', en: 'Against' },
-  abstain: { fr: 'Abstention', en: 'Abstention' },
-};
-
-export const quorumMoments: Readonly<Record<MinutesQuorum['on'], Said<(rank: number) => string>>> = {
-  opening: { fr: () => 'ouverture', en: () => 'opening' },
-  resumption: { fr: () => 'reprise', en: () => 'resumption' },
-  item: { fr: (rank) => `point ${rank}`, en: (rank) => `item ${rank}` },
+/** The same lines in a sentence of figures. */
+export const figurePhrases: Readonly<Record<BlockLine, Said>> = {
+  ...countPhrases,
+  inOffice: { fr: 'Membres en exercice', en: 'Members in office' },
+  quorum: { fr: 'Quorum requis', en: 'Quorum required' },
+  represented: { fr: 'Pouvoirs', en: 'Proxies' },
+  notTakingPart: { fr: 'Ne prennent pas part', en: 'Not taking part' },
 };
 
 export const speechKinds: Readonly<Record<MinutesSpeech['kind'], Said>> = {
@@ -194,7 +189,7 @@ export const recusalPhrases: Readonly<
     fr: (who, count) =>
       count > 1
         ? `${who}, intéressés à l’affaire, ne prennent part ni au débat ni au vote (L2131-11 CGCT).`
-        : `${who}, intéressé à l’affaire, ne prend part ni au débat ni au vote (L2131-11 CGCT).`,
+        : `${who}, ayant un intérêt à l’affaire, ne prend part ni au débat ni au vote (L2131-11 CGCT).`,
     en: (who, count) =>
       count > 1
         ? `${who}, interested in the matter, take part neither in the debate nor in the vote (L2131-11 CGCT).`

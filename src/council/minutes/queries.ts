@@ -23,6 +23,7 @@ import {
   minutesState,
   publishedAt,
 } from './checks.rules.ts';
+import { readFullRecord } from './full-record.queries.ts';
 import type { ItemWritten, SittingRecord } from './minutes.rules.ts';
 import { type MinutesText, minutesText } from './text.rules.ts';
 
@@ -274,7 +275,7 @@ async function readSeats(ctx: Pick<Ctx, 'db'>, sittingId: string): Promise<reado
 export async function minutesToday(ctx: Pick<Ctx, 'db' | 'now'>, id: string, lang: Lang) {
   const { record, life, state } = await findMinutes(ctx, { id });
   const settled = await findSettled(ctx, id, life.adoption?.version ?? life.versions.length);
-  const minutes = minutesOf(record);
+  const minutes = minutesOf(await readFullRecord(ctx.db, record));
   return { state, openedAt: minutes.openedAt, text: settled?.[lang] ?? minutesText(minutes, lang) };
 }
 

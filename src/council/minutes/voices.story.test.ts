@@ -67,18 +67,18 @@ story(
     await discussed(world);
     await voted(world, 'public');
     const text = await draft(world);
-    assert.match(text, /siège 100 siège 7 20 novembre 2026 fin de la séance/);
+    assert.match(text, /siège 100, pouvoir du 20 novembre 2026 à siège 7/);
     assert.match(
       text,
       /Sièges 12 et 14, intéressés à l’affaire, ne prennent part ni au débat ni au vote \(L2131-11 CGCT\)/,
     );
-    assert.match(text, /point 2 \d\d:\d\d 124 0 64 63 atteint/);
+    assert.match(text, /Atteint : 64 présents à l’ouverture du point, .* pour 63 requis/);
     assert.match(
       text,
-      /Présents 66 Représentés \(pouvoirs\) 1 Votants 9 Suffrages exprimés 8 Pour 7 Contre 1/,
+      /Présents : 66 \(dont 2 en déport\) · Pouvoirs : 1 .* Votants : 9 · Suffrages exprimés : 8 · Pour : 7 · Contre : 1/,
     );
-    assert.match(text, /Pour sièges 1 à 6, siège 100 \(par pouvoir donné à siège 7\) Contre siège 7 /);
-    assert.match(text, /Ne prennent pas part au vote 58/);
+    assert.match(text, /pour sièges 1 à 6 ; siège 100 \(pouvoir à siège 7\) Ont voté contre siège 7 /);
+    assert.match(text, /Ne prennent pas part : 58/);
   },
 );
 
@@ -102,9 +102,8 @@ story(
     );
     assert.match(
       text,
-      /Votants 9 Suffrages exprimés 8 Pour 7 Contre 1 Abstentions 0 Bulletins blancs 1 Bulletins nuls 0/,
+      /Scrutin secret Votants : 9 · .* Pour : 7 · Contre : 1 · Abstentions : 0 · Bulletins blancs : 1 · Bulletins nuls : 0/,
     );
-    assert.match(text, /aucun nom n’est joint au sens du vote \(L2121-21 CGCT\)/);
-    assert.doesNotMatch(text, /Noms des votants|sièges 1 à 6\b|par pouvoir donné|Présents sans vote/);
+    assert.doesNotMatch(text, /Ont voté|Se sont abstenus|sièges 1 à 6\b|\(pouvoir à/);
   },
 );

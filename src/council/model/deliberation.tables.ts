@@ -134,6 +134,8 @@ export type RecordTables = DeliberationTables & {
     abstentions: number | null;
     recorded_at: Date;
   };
+  'council.sitting_excuse': { sitting_id: string; seat_id: string; excused: boolean };
+  'council.minutes_submission': { item_id: string; sitting_id: string; version: number; sha256: string };
   'council.minutes_signature': {
     sitting_id: string;
     seat_id: string;

@@ -57,6 +57,8 @@ function joined(parts: readonly string[], lang: Lang): string {
 export interface Member {
   readonly seat: number;
   readonly name: string | null;
+  /** The commune that the seat represents, where it is known. */
+  readonly commune?: string;
   /** The member in whose place a substitute sat (L5211-6 CGCT); absent, it is the member. */
   readonly substituteOf?: { readonly name: string | null };
 }

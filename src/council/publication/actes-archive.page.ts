@@ -73,7 +73,7 @@ async function* filesOf(
     content: corrected
       ? ((await pieceStream(ctx, corrected))?.body ?? null)
       : await extractBytes({ ...visit, lang: 'fr' }, act, held),
-    about: details.closedSession ? `${w.extract}. ${w.closedSession}` : w.extract,
+    about: details.item.closedSession ? `${w.extract}. ${w.closedSession}` : w.extract,
   };
   for (const [index, piece] of content.attachments.entries()) {
     const name = message.annexNames[content.annexes.indexOf(piece)];

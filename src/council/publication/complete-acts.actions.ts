@@ -12,13 +12,13 @@ import { Stop } from '#kit/http/stop.ts';
 import { recordPermissions } from '../core/permissions.ts';
 import { type NumberingRefusal, numberDeliberation } from '../deliberations/complete.actions.ts';
 import { objectMax } from '../deliberations/identifiers.rules.ts';
+import { textParts } from '../minutes/resolution-text.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import type { ActesContent } from './actes.queries.ts';
 import { actField, type Transmission, typedDepartment } from './actes.rules.ts';
 import type { ExtractDetails } from './extract.rules.ts';
 import { saveText } from './text.actions.ts';
-import { textParts } from './text.rules.ts';
 
 interface Act {
   readonly act: Deliberation;

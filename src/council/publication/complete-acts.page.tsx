@@ -6,6 +6,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { refusalsIn } from '../core/form.rules.ts';
 import { deliberationFormWords } from '../deliberations/messages.ts';
 import { actsMatters } from '../law/acts-matter.rules.ts';
+import { textParts } from '../minutes/resolution-text.rules.ts';
 import { actesRefusals, actesWords } from './actes.messages.ts';
 import { actField, isUsualAnnex, suggestedMatter } from './actes.rules.ts';
 import { completeActs } from './complete-acts.actions.ts';
@@ -18,7 +19,7 @@ import {
   type SittingExtracts,
 } from './sitting-acts.page.ts';
 import { textQuestions } from './text.page.tsx';
-import { extractsPath, textParts } from './text.rules.ts';
+import { extractsPath } from './text.rules.ts';
 
 /** Everything that a sitting's deliberations need before they are published and sent, in one form. */
 export const completeActsForm = declareForm({
@@ -143,6 +144,6 @@ function messageQuestions({ lang }: Visit, { act, details, content }: Outgoing):
     hint: isUsualAnnex(piece) ? undefined : w.unusualAnnex,
   }));
   const name = actField('annexes', act);
-  const hint = details.closedSession ? w.closedSession : w.annexesHint;
+  const hint = details.item.closedSession ? w.closedSession : w.annexesHint;
   return [object, { kind: 'ticks', name, label: w.annexes, hint, choices, optional: true }];
 }

@@ -1,25 +1,17 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { readDraft } from '../agenda/queries.ts';
-import type { SittingRecord } from '../minutes/minutes.rules.ts';
+import { readFullRecord, readTexts } from '../minutes/full-record.queries.ts';
+import type { FullRecord } from '../minutes/minutes.rules.ts';
 import { readRecord } from '../minutes/queries.ts';
+import type { SavedText } from '../minutes/resolution-text.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import { findSitting } from '../sittings/sitting.queries.ts';
 import { type ExtractDetails, extractDetails } from './extract.rules.ts';
-import type { SavedText } from './text.rules.ts';
 
 export async function readText(db: ReadDb, itemId: string): Promise<SavedText | null> {
-  const row = await db
-    .withTables<RecordTables>()
-    .selectFrom('council.item_text')
-    .select(['version', 'report', 'visas', 'recitals', 'articles', 'at'])
-    .where('item_id', '=', itemId)
-    .orderBy('version', 'desc')
-    .limit(1)
-    .executeTakeFirst();
-  return row ?? null;
+  return (await readTexts(db, [itemId])).get(itemId) ?? null;
 }
 
 export async function isItemPublished(db: ReadDb, itemId: string): Promise<boolean> {
@@ -35,15 +27,14 @@ export async function isItemPublished(db: ReadDb, itemId: string): Promise<boole
 
 /** What all the extracts of a sitting share. */
 export interface HeldRecord {
-  readonly record: SittingRecord;
-  readonly place: string | null;
+  readonly record: FullRecord;
 }
 
 export async function readHeldRecord(ctx: Pick<Ctx, 'db' | 'now'>, slug: string): Promise<HeldRecord | null> {
   const sitting = await findSitting(ctx, slug);
   if (!sitting) return null;
   const record = await readRecord(ctx.db, sitting.id, civilDay(ctx.now()));
-  return { record, place: (await readDraft(ctx.db, slug))?.place || null };
+  return { record: await readFullRecord(ctx.db, record) };
 }
 
 /** Null for a deliberation that no sitting held here made. */
@@ -55,9 +46,6 @@ export async function readExtractDetails(
   const held = known ?? (act.sitting && (await readHeldRecord(ctx, act.sitting.slug)));
   const item = held?.record.sitting.items.find((one) => one.rank === act.sitting?.rank);
   if (!held || !item) return null;
-  return {
-    ...extractDetails(held.record, item, act),
-    place: held.place,
-    text: await readText(ctx.db, item.id),
-  };
+  // The text is read again: it may have been saved since `known` was.
+  return extractDetails({ ...held.record, texts: await readTexts(ctx.db, [item.id]) }, item);
 }

@@ -4,25 +4,42 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
-import {
-  type BlockLine,
-  blockLinesOf,
-  deliberationSentence,
-  headerBlock,
-  printedLines,
-} from '../deliberations/figures.rules.ts';
-import { blockWords } from '../deliberations/messages.ts';
+import { deliberationSentence } from '../deliberations/figures.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
 import { mentionWords } from '../minutes/correction-phrases.rules.ts';
 import { correctionBlocks, correctionTitle } from '../minutes/corrections.rules.ts';
-import type { Deliberation } from '../model/deliberation.rules.ts';
-import { type Member, memberList, memberName } from '../model/member-list.rules.ts';
+import { figuresOf } from '../minutes/count.rules.ts';
+import { attendancePhrases } from '../minutes/count-phrases.rules.ts';
+import {
+  attendanceBlocks,
+  attendanceFact,
+  figuresLine,
+  type NamesShown,
+  quorumFacts,
+  resultLine,
+} from '../minutes/count-text.rules.ts';
+import {
+  amendmentBlocks,
+  articleBlocks,
+  earlierVoteBlocks,
+  interestBlocks,
+  knownFacts,
+  paragraph,
+  resultBlocks,
+} from '../minutes/item-text.rules.ts';
+import {
+  type DeliberationText,
+  groundsOf,
+  markdownBlocks,
+  numberedArticles,
+} from '../minutes/resolution-text.rules.ts';
+import { type Deliberation, hasSides } from '../model/deliberation.rules.ts';
+import { memberList, memberName } from '../model/member-list.rules.ts';
 import { modeOf, stampOf } from './extract.component.ts';
 import type { ExtractDetails } from './extract.rules.ts';
 import { extractNotes, extractTitles, extractWords } from './messages.ts';
 import type { ActPublicity } from './publicity.rules.ts';
 import { registerWords } from './register.messages.ts';
-import { type DeliberationText, numberedArticles, openedWith } from './text.rules.ts';
 
 /** `details` is null for a reader who may not see the names and the text yet. */
 export function registerExtract(
@@ -54,7 +71,7 @@ export function registerExtract(
     meta: sittingFacts(lang, act, details),
     blocks: [
       ...(notes.length > 0 ? [{ kind: 'note', text: notes.join(' ') } as const] : []),
-      ...(details ? attendance(lang, details) : []),
+      ...(details?.item.count ? attendanceBlocks(details.item.count, lang) : []),
       { kind: 'heading', level: 1, text: [numbered, act.title[lang]].filter(Boolean).join(' – ') },
       { kind: 'facts', rows: subjectFacts(lang, act) },
       ...decision(lang, act, details),
@@ -81,68 +98,38 @@ export function draftText(lang: Lang, title: string, text: DeliberationText | nu
     centered: true,
     meta: [],
     blocks: text
-      ? [...markdown(text.report), ...grounds(text), ...markdown(numberedArticles(text.articles))]
+      ? [text.report, groundsOf(text), numberedArticles(text.articles)].flatMap((part) =>
+          markdownBlocks(part),
+        )
       : [],
     footer: '',
     at,
   };
 }
 
-function markdown(text = ''): PdfBlock[] {
-  return text === '' ? [] : [{ kind: 'markdown', text }];
-}
-
-function grounds({ visas, recitals }: DeliberationText): PdfBlock[] {
-  return [...markdown(openedWith('Vu', visas)), ...markdown(openedWith('Considérant', recitals))];
-}
-
-/** A fact that is not known has no line. */
-function known(rows: readonly (readonly [label: string, value: string | null | undefined])[]): PdfFact[] {
-  return rows.flatMap(([label, value]) => (value ? [{ label, value }] : []));
-}
-
-const attendanceLines: readonly BlockLine[] = ['inOffice', 'quorum', 'present', 'represented', 'voters'];
-
-function counts(lang: Lang, act: Deliberation, keep: (line: BlockLine) => boolean): string {
-  const block = headerBlock(act);
-  return printedLines(act.mode, blockLinesOf(act))
-    .filter((line) => keep(line) && block[line].value !== null)
-    .map((line) => `${blockWords[line][lang]}${colon(lang)}${block[line].value}`.replaceAll(' ', '\u00a0'))
-    .join(' · ');
-}
-
-function colon(lang: Lang): string {
-  return lang === 'fr' ? '\u00a0: ' : ': ';
-}
-
 function sittingFacts(lang: Lang, act: Deliberation, details: ExtractDetails | null): PdfFact[] {
   const w = inLang(registerWords, lang);
-  return known([
-    [w.opened, details?.openedAt && formatInstant(details.openedAt, lang)],
-    [w.place, details?.place],
-    [w.convened, details?.convenedAt && formatDay(details.convenedAt, lang)],
-    [w.chair, details?.chair && memberName(details.chair, lang)],
-    [w.secretary, details && memberList(details.secretaries, lang)],
-    [extractWords.members[lang], counts(lang, act, (line) => attendanceLines.includes(line))],
-  ]);
-}
-
-function attendance(lang: Lang, { present, represented, absent, recused }: ExtractDetails): PdfBlock[] {
-  const w = inLang(registerWords, lang);
-  const name = (member: Member): string => memberName(member, lang);
-  const proxies = represented.map(({ grantor, holder }) => w.proxy(name(grantor), name(holder)));
-  const lines = known([
-    [w.present, memberList(present, lang)],
-    [w.represented, proxies.join(', ') || w.nobody],
-    [w.absent, memberList(absent, lang) || w.nobody],
-    [w.recused, memberList(recused, lang)],
-  ]);
-  return lines.map(({ label, value }) => ({ kind: 'paragraph', text: `${label}${colon(lang)}${value}.` }));
+  const count = details?.item.count;
+  if (!details || !count) {
+    const figures = figuresLine(figuresOf(act), ['inOffice', 'quorum', 'present', 'represented'], lang);
+    return knownFacts([[extractWords.members[lang], figures]]);
+  }
+  return [
+    ...knownFacts([
+      [w.opened, details.openedAt && formatInstant(details.openedAt, lang)],
+      [w.place, details.place],
+      [w.convened, details.convenedAt && formatDay(details.convenedAt, lang)],
+      [w.chair, details.chair && memberName(details.chair, lang)],
+      [w.secretary, memberList(details.secretaries, lang)],
+    ]),
+    ...quorumFacts(details.item.quorum.slice(-1), lang),
+    attendanceFact(count, lang),
+  ];
 }
 
 function subjectFacts(lang: Lang, { object, title, matter, rapporteur }: Deliberation): PdfFact[] {
   const e = inLang(extractWords, lang);
-  return known([
+  return knownFacts([
     [e.object, object === title[lang] ? null : object],
     [e.matter, matter && `${matter.code} ${matter.name[lang]}`],
     [e.rapporteur, rapporteur?.name],
@@ -153,16 +140,25 @@ function decision(lang: Lang, act: Deliberation, details: ExtractDetails | null)
   const w = inLang(registerWords, lang);
   const text = details?.text;
   const isUnderCode = profiles[act.assembly.profile].rules.legalityControl.value !== 'none';
-  const failed = act.outcome === 'rejected' || act.outcome === 'not_adopted';
-  const paragraph = (sentence: string): PdfBlock => ({ kind: 'paragraph', text: sentence });
+  const item = details?.item;
+  const before = item
+    ? [...amendmentBlocks(item, lang, namesShown(item)), ...earlierVoteBlocks(item, lang, namesShown(item))]
+    : [];
   return [
-    ...(details?.closedSession ? [paragraph(w.closedSession)] : markdown(text?.report)),
+    ...(item ? interestBlocks(item, lang) : []),
+    ...(item?.closedSession ? [paragraph(w.closedSession)] : markdownBlocks(text?.report)),
+    ...before,
+    ...(before.length > 0 ? [{ kind: 'heading', level: 2, text: w.decision } as const] : []),
     ...(isUnderCode && !text?.visas ? [paragraph(usualVisa(lang, act))] : []),
-    ...(text ? grounds(text) : []),
+    ...markdownBlocks(text && groundsOf(text)),
     paragraph(deliberationSentence(act)[lang]),
-    ...(failed && text?.articles ? [{ kind: 'heading', level: 2, text: w.notAdopted } as const] : []),
-    ...markdown(numberedArticles(text?.articles ?? '')),
+    ...(item ? articleBlocks(item, lang) : []),
   ];
+}
+
+/** An extract does not say how anybody voted in closed session. */
+function namesShown({ closedSession }: ExtractDetails['item']): NamesShown {
+  return closedSession ? 'none' : 'exceptions';
 }
 
 function usualVisa(lang: Lang, { outcome }: Deliberation): string {
@@ -173,21 +169,27 @@ function usualVisa(lang: Lang, { outcome }: Deliberation): string {
 
 function vote(lang: Lang, act: Deliberation, details: ExtractDetails | null): PdfBlock[] {
   const w = inLang(registerWords, lang);
-  const e = inLang(extractWords, lang);
+  const definitions: PdfBlock = { kind: 'paragraph', muted: true, text: attendancePhrases.definitions[lang] };
+  if (!details) {
+    const result = hasSides(act) ? resultLine(figuresOf(act), act.mode, lang) : null;
+    const rows = knownFacts([
+      [extractWords.mode[lang], modeOf(lang, act.mode)],
+      [w.vote, result],
+    ]);
+    return [{ kind: 'facts', rows }, ...(result ? [definitions] : [])];
+  }
+  const { item } = details;
   const choices: Readonly<Record<string, string>> = w.choices;
-  const rows = (details?.voices ?? []).map(({ member, by, choice, candidate }) => [
-    by ? w.proxy(memberName(member, lang), memberName(by, lang)) : memberName(member, lang),
+  const voices = item.closedSession ? [] : (item.count?.voices ?? []);
+  const rows = voices.map(({ member, by, choice, candidate }) => [
+    by
+      ? attendancePhrases.proxy[lang](memberName(member, lang), memberName(by, lang))
+      : memberName(member, lang),
     candidate ?? choices[choice] ?? '',
   ]);
-  const result = counts(lang, act, (line) => !attendanceLines.includes(line));
   return [
-    {
-      kind: 'facts',
-      rows: known([
-        [e.mode, modeOf(lang, act.mode)],
-        [w.vote, result],
-      ]),
-    },
+    ...resultBlocks(item, lang, namesShown(item)),
+    ...(item.state === 'voted' ? [definitions] : []),
     ...(rows.length > 0
       ? [{ kind: 'table', caption: w.rollCall, head: [w.member, w.vote], rows } as const]
       : []),

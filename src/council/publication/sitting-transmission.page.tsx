@@ -192,7 +192,7 @@ function Annexes({ visit, one }: { readonly visit: Visit; readonly one: Outgoing
         const left = isUsualAnnex(piece) ? w.notSent : w.toConvert;
         return <li key={piece.id}>{annexes.includes(piece) ? piece.filename : left(piece.filename)}</li>;
       })}
-      {one.details.closedSession && <li>{w.closedSession}</li>}
+      {one.details.item.closedSession && <li>{w.closedSession}</li>}
     </ul>
   );
 }

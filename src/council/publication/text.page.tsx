@@ -14,13 +14,14 @@ import { preparationPath } from '../agenda/request.page.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import { titleSaid } from '../core/wording.rules.ts';
 import { DocumentBlocks } from '../minutes/document-blocks.component.tsx';
+import { type SavedText, textParts } from '../minutes/resolution-text.rules.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { findSitting } from '../sittings/sitting.queries.ts';
 import { isItemPublished, readText } from './extract.queries.ts';
 import { draftText } from './register.component.ts';
 import { preparingRefusals, preparingWords } from './register.messages.ts';
 import { saveText } from './text.actions.ts';
-import { extractsPath, type SavedText, textParts, textPath } from './text.rules.ts';
+import { extractsPath, textPath } from './text.rules.ts';
 
 /** A sitting of the public assembly that this person prepares, drafted or not. */
 export async function preparedSitting({ ctx, viewer, params }: Visit): Promise<SittingNow> {

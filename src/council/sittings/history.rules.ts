@@ -68,7 +68,7 @@ export interface HeldSitting {
 /** Who was in the room and which proxies were in force at that moment. */
 export function hallAt(
   sitting: Pick<SittingNow, 'seats' | 'proxies'>,
-  past: SittingPast,
+  past: Pick<SittingPast, 'presences'>,
   at: Date,
 ): Pick<SittingNow, 'seats' | 'proxies'> {
   const last = new Map(past.presences.filter((one) => one.at <= at).map((one) => [one.seatId, one.kind]));

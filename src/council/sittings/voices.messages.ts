@@ -51,6 +51,12 @@ export const voiceWords = {
   giveProxy: { fr: 'Enregistrer ce pouvoir', en: 'Record this proxy' },
   revoke: { fr: 'Révoquer', en: 'Revoke' },
   interests: { fr: 'Intérêts déclarés', en: 'Declared interests' },
+  rapporteurWithdraws: {
+    fr: (who: string, rank: number) =>
+      `${who} doit se déporter du point ${rank} et en est le rapporteur. Faites présenter le rapport par un autre membre : la délibération pourrait être illégale (L2131-11 CGCT).`,
+    en: (who: string, rank: number) =>
+      `${who} must withdraw from item ${rank} and is its rapporteur. Have another member present the report, or the resolution could be unlawful (L2131-11 CGCT).`,
+  },
   interestsLead: {
     fr: 'Chaque membre déclare ses intérêts, point par point, avant le vote. Totem n’exclut personne automatiquement (L2131-11 CGCT).',
     en: 'Members declare their interests for each item before the vote. Totem does not exclude anyone automatically (L2131-11 CGCT).',

@@ -1,4 +1,5 @@
 import { inLang } from '../base/i18n.ts';
+import { type MarkdownNode, markdownTree } from '../formats/markdown-tree.ts';
 import {
   asFacts,
   logoSize,
@@ -94,10 +95,26 @@ function blockLines(block: PdfBlock): string[] {
     case 'signatures':
       return [block.text, ...block.signers.map((one) => `${one.capacity}\n${one.name}`)].map(paragraph);
     case 'markdown':
+      return markdownTree(block.text).flatMap((node) => markdownLines(node));
     case 'paragraph':
     case 'note':
       return block.text.split(/\n{2,}/).map(paragraph);
   }
+}
+
+/** `mark` is the bullet or the number of a list item's first line. */
+function markdownLines(node: MarkdownNode, depth = 0, mark = ''): string[] {
+  if (node.kind === 'list')
+    return node.items.flatMap((item, rank) => {
+      const first = node.start === null ? "\\'95" : `${node.start + rank}.`;
+      return item.flatMap((child, index) => markdownLines(child, depth + 1, index === 0 ? first : ''));
+    });
+  const runs = node.runs.map(({ text, bold, italic }) => {
+    const style = `${bold || node.kind === 'heading' ? '\\b ' : ''}${italic ? '\\i ' : ''}`;
+    return `{${style}${escaped(text)}}`;
+  });
+  const start = mark === '' ? ' ' : `\\fi-283 ${mark}\\tab `;
+  return [`\\pard\\s0\\li${283 * depth}\\sa120\\fs22${start}${runs.join('')}\\par`];
 }
 
 function paragraph(text: string): string {

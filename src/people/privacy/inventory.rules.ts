@@ -196,7 +196,7 @@ const council: readonly Reference[] = [
     'rows',
     `seat.person_id member_commune.person_id substitute.person_id convocation_sending.person_id
     substitute_sending.substitute_id substitute_notice.substitute_id presence_event.seat_id presence_event.substitute_id
-    item_chair.seat_id sitting_secretary.seat_id minutes_signature.seat_id`,
+    item_chair.seat_id sitting_secretary.seat_id sitting_excuse.seat_id minutes_signature.seat_id`,
   ),
   ...kept(
     'council',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { numberedArticles, openedWith } from './text.rules.ts';
+import { numberedArticles, openedWith } from './resolution-text.rules.ts';
 
 test('each visa starts with « Vu » once, whether or not it was typed', () => {
   assert.equal(

@@ -1,0 +1,70 @@
+import type { ReadDb } from '#kit/db/database.ts';
+import { readDraft } from '../agenda/queries.ts';
+import { readCommunes } from '../members/communes.queries.ts';
+import type { ConvocationTables } from '../model/convocation.tables.ts';
+import type { RecordTables } from '../model/deliberation.tables.ts';
+import { noteOf } from '../model/draft.rules.ts';
+import type { FullRecord, SittingRecord } from './minutes.rules.ts';
+import type { SavedText } from './resolution-text.rules.ts';
+
+/** Adds what only the documents need. Deadlines and signatures do without it. */
+export async function readFullRecord(db: ReadDb, record: SittingRecord): Promise<FullRecord> {
+  const { sitting } = record;
+  const draft = await readDraft(db, sitting.slug);
+  // A committee's files are confidential, and hidden from a member who has an interest in them.
+  const isPublic = sitting.assembly.openTo === 'everybody';
+  const notes = (isPublic ? (draft?.items ?? []) : []).map(
+    (item) => [item.id, noteOf(item)?.text ?? ''] as const,
+  );
+  return {
+    ...record,
+    place: draft?.place || null,
+    noteTexts: new Map(notes),
+    texts: await readTexts(db, isPublic ? sitting.items.map((item) => item.id) : []),
+    communes: await readCommunes(db, sitting.assembly.id),
+    excused: await readExcused(db, sitting.id),
+  };
+}
+
+/** The last version of each item's text. */
+export async function readTexts(
+  db: ReadDb,
+  itemIds: readonly string[],
+): Promise<ReadonlyMap<string, SavedText>> {
+  if (itemIds.length === 0) return new Map();
+  const rows = await db
+    .withTables<RecordTables>()
+    .selectFrom('council.item_text')
+    .selectAll()
+    .distinctOn('item_id')
+    .where('item_id', 'in', itemIds)
+    .orderBy('item_id')
+    .orderBy('version', 'desc')
+    .execute();
+  return new Map(rows.map(({ item_id, ...text }) => [item_id, text]));
+}
+
+/** Seats whose last reply to the convocation announced an absence, unless the clerk says otherwise. */
+export async function readExcused(db: ReadDb, sittingId: string): Promise<ReadonlySet<string>> {
+  const replies = await db
+    .withTables<ConvocationTables>()
+    .selectFrom('council.attendance_reply as reply')
+    .innerJoin('council.convocation_sending as sending', 'sending.id', 'reply.sending_id')
+    .innerJoin('council.convocation as convocation', 'convocation.id', 'sending.convocation_id')
+    .select(['sending.seat_id', 'reply.answer'])
+    .where('convocation.sitting_id', '=', sittingId)
+    .orderBy('reply.at')
+    .orderBy('reply.number')
+    .execute();
+  const said = await db
+    .withTables<RecordTables>()
+    .selectFrom('council.sitting_excuse')
+    .select(['seat_id', 'excused'])
+    .where('sitting_id', '=', sittingId)
+    .execute();
+  const last = new Map([
+    ...replies.map((row) => [row.seat_id, row.answer === 'absent' || row.answer === 'represented'] as const),
+    ...said.map((row) => [row.seat_id, row.excused] as const),
+  ]);
+  return new Set([...last].filter(([, excused]) => excused).map(([seatId]) => seatId));
+}

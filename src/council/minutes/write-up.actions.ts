@@ -1,0 +1,102 @@
+import type { JournalEvent } from '#journal/record.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import type { Tx } from '#kit/db/database.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import type { RecordTables } from '../model/deliberation.tables.ts';
+import type { SeatNow } from '../model/sitting.rules.ts';
+import { sittingEvent } from '../sittings/transaction.actions.ts';
+import type { RecordRefused } from './checks.rules.ts';
+import { inRecord } from './draft.actions.ts';
+import { readExcused } from './full-record.queries.ts';
+import type { SittingRecord } from './minutes.rules.ts';
+import { readMinutesLife } from './queries.ts';
+
+interface Typed {
+  readonly itemId: string;
+  readonly rank: number;
+  /** Undefined where the form has no such field. */
+  readonly report: string | undefined;
+  readonly summary: string | undefined;
+}
+
+/** Saves the reports, the summaries and the apologies of a whole sitting. Only what changed gets a new version. */
+export async function saveWriteUp(
+  ctx: Ctx,
+  viewer: Viewer,
+  { record, away }: { readonly record: SittingRecord; readonly away: readonly SeatNow[] },
+  { form, once }: Sent,
+): Promise<Result<unknown, RecordRefused | Objection<FieldRefusal>>> {
+  const read = new FormReader(form);
+  const text = (field: string, longest: number): string | undefined => {
+    if (!(field in form.values)) return undefined;
+    return read.has(field) ? read.text(field, longest) : '';
+  };
+  const typed = read.result(
+    record.sitting.items.map(
+      ({ id, rank }): Typed => ({
+        itemId: id,
+        rank,
+        report: text(`report-${rank}`, 2000),
+        summary: text(`summary-${rank}`, 100_000),
+      }),
+    ),
+  );
+  if (!typed.ok) return typed;
+  const ticked = new Map(away.map((seat) => [seat, form.text(`excused-${seat.number}`) !== '']));
+  return inRecord(ctx, viewer, 'minutes.write', { slug: record.sitting.slug, once }, async (tx, kept, at) => {
+    const { adoption } = await readMinutesLife(tx, kept.sitting.id);
+    if (adoption !== null) return refuse<RecordRefused>({ field: null, code: 'MINUTES_ADOPTED' });
+    const editedBy = present(viewer.personId, 'a secretariat is a person');
+    const items = await storeWritten(tx, kept, typed.value, { edited_by: editedBy, edited_at: at });
+    const seats = await storeExcuses(tx, kept, ticked);
+    const event: JournalEvent = sittingEvent(kept.sitting, 'minutes.written', { items, excuses: seats });
+    return ok([event]);
+  });
+}
+
+/** Answers the ranks of the items that changed. */
+async function storeWritten(
+  tx: Tx,
+  { written }: SittingRecord,
+  typed: readonly Typed[],
+  signed: { readonly edited_by: string; readonly edited_at: Date },
+): Promise<number[]> {
+  const changed = typed.flatMap(({ itemId, rank, ...texts }) => {
+    const before = written.get(itemId) ?? { version: 0, report: '', summary: '' };
+    const { report = before.report, summary = before.summary } = texts;
+    if (report === before.report && summary === before.summary) return [];
+    return [{ rank, row: { item_id: itemId, version: before.version + 1, report, summary, ...signed } }];
+  });
+  if (changed.length === 0) return [];
+  const rows = changed.map((one) => one.row);
+  await tx.withTables<RecordTables>().insertInto('council.item_record').values(rows).execute();
+  return changed.map((one) => one.rank);
+}
+
+/** Answers how many members changed. */
+async function storeExcuses(
+  tx: Tx,
+  { sitting }: SittingRecord,
+  ticked: ReadonlyMap<SeatNow, boolean>,
+): Promise<number> {
+  const before = await readExcused(tx, sitting.id);
+  const rows = [...ticked]
+    .filter(([seat, excused]) => excused !== before.has(seat.id))
+    .map(([seat, excused]) => ({ sitting_id: sitting.id, seat_id: seat.id, excused }));
+  if (rows.length === 0) return 0;
+  await tx
+    .withTables<RecordTables>()
+    .insertInto('council.sitting_excuse')
+    .values(rows)
+    .onConflict((conflict) =>
+      conflict
+        .columns(['sitting_id', 'seat_id'])
+        .doUpdateSet((row) => ({ excused: row.ref('excluded.excused') })),
+    )
+    .execute();
+  return rows.length;
+}

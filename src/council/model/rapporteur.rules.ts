@@ -1,0 +1,29 @@
+import { plainWords } from '#kit/base/text.ts';
+import type { ItemNow, SeatNow, SittingNow } from './sitting.rules.ts';
+
+const civilities = new Set(['m', 'mr', 'mme', 'monsieur', 'madame', 'dr']);
+
+/** Whether a typed rapporteur, such as « Mme C. Martin, vice-présidente », names this member. */
+export function namesMember(rapporteur: string, name: string): boolean {
+  const own = plainWords(name).split(' ');
+  const all = plainWords(rapporteur).split(' ');
+  if (own.every((word) => all.includes(word))) return true;
+  const typed = plainWords(rapporteur.split(/[,(]| [-–] /)[0] ?? '')
+    .split(' ')
+    .filter((word) => !civilities.has(word));
+  const isInitial = (word: string): boolean => /^\p{L}$/u.test(word);
+  const matches = (word: string): boolean =>
+    own.some((one) => (isInitial(word) ? one.startsWith(word) : one === word));
+  return typed.some((word) => word.length > 1) && typed.every(matches);
+}
+
+/** The members who must withdraw from an item that they present. The seats must have their names. */
+export function withdrawingRapporteurs(
+  { seats }: Pick<SittingNow, 'seats'>,
+  item: Pick<ItemNow, 'recusals' | 'rapporteur' | 'interventions'>,
+): SeatNow[] {
+  const presents = (seat: SeatNow): boolean =>
+    item.interventions.some((one) => one.kind === 'presentation' && one.seatId === seat.id) ||
+    Boolean(item.rapporteur && seat.name && namesMember(item.rapporteur, seat.name));
+  return seats.filter((seat) => item.recusals.some((one) => one.seatId === seat.id) && presents(seat));
+}
