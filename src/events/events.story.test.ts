@@ -3,6 +3,7 @@ import { createApp } from '#app/app.ts';
 import { shortImportWords } from '#kit/imports/messages.ts';
 import { mainOrganisation } from '#people/public.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
+import { apiAs } from '../../test/harness/api-client.ts';
 import { eraseAddress, previewList, publishEvent } from '../../test/harness/community-steps.ts';
 import { exported, mailedTo, openMail, rowNames, sendMail } from '../../test/harness/list-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
@@ -110,6 +111,15 @@ onPeople(
     assert.match(await calendar(), /DTSTART:20261210T190000Z\r\nDTEND:20261211T000000Z.*DESCRIPTION:Salon/s);
     await saveForm(lead, edit, { day: '17/12/2026' });
     assert.match(await calendar(), /DTSTART:20261217T190000Z\r\nDTEND:20261218T000000Z/);
+
+    const price = 'Gratuit pour les adhérents';
+    await saveForm(lead, edit, { price });
+    const api = await apiAs(world, 'territory-lead');
+    assert.equal((await api.done('PATCH', `/events/${id}`, { capacity: 6 })).price, price);
+    assert.equal((await visitor.get(`/en${path}`)).root.querySelector('.facts [lang="fr"]')?.text, price);
+    assert.equal((await exported(lead, await lead.get(events)))[0]?.['Tarif'], price);
+    assert.equal((await api.done('PATCH', `/events/${id}`, { price: null })).price, null);
+    assert.match((await visitor.get('/api/openapi.json')).body, /"price":/);
   },
 );
 

@@ -60,6 +60,17 @@ export const eventFields = declareFields({
     names: { list: 'adresse' },
     apiNote: 'An address, or the link of an online event. Required in a new event',
   },
+  price: {
+    type: 'text',
+    label: { fr: 'Tarif', en: 'Price' },
+    hint: {
+      fr: 'Par exemple : gratuit pour les adhérents, 15 € sinon.',
+      en: 'For example: free for members, otherwise €15.',
+    },
+    public: true,
+    max: 150,
+    apiNote: 'In words. Totem takes no payment',
+  },
   description: {
     type: 'markdown',
     label: { fr: 'Description', en: 'Description' },

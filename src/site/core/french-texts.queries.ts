@@ -64,7 +64,7 @@ export const textGroups: readonly TextGroup[] = [
   {
     dependsOn: ['events', 'champions', 'outreach', 'reports'],
     tables: [
-      { table: 'events.event', french: 'title description', where: "state <> 'draft'" },
+      { table: 'events.event', french: 'title description price', where: "state <> 'draft'" },
       { table: 'champions.cohort', json: 'title' },
       { table: 'champions.cohort_withdrawal', french: 'reason' },
       { table: 'champions.goal', json: 'content' },
