@@ -338,11 +338,11 @@ moment(
     for (const said of [/Approbation du procès-verbal/, /Soutien de la Métropole/, /Vœu relatif/])
       assert.match(listed, said);
     await secretariat.opens(`${sitting}/proces-verbal`);
-    await secretariat.reads(/Il manque \d+ mentions sur douze/);
+    await secretariat.reads(/Il manque \d+ mentions? sur douze/);
     const draft = await wordsOf(secretariat.page.locator('main'));
-    assert.match(draft, /siège 100\s*siège 7/);
-    assert.match(draft, /Siège 12, intéressé à l’affaire/);
-    assert.match(draft, /aucun nom n’est joint au sens du vote/);
+    assert.match(draft, /siège 100, pouvoir du .* à siège 7/);
+    assert.match(draft, /Siège 12, ayant un intérêt à l’affaire/);
+    assert.match(draft, /Scrutin secret\s*Votants/);
     await inOrder('16-record', { public: hall.public, secretariat });
   },
 );

@@ -226,7 +226,10 @@ function Gaps({ visit, draft, mends }: { visit: Visit; draft: MinutesDraft; mend
         (gap) =>
           gaps[gap].length > 0 && (
             <Notice key={gap} kind="warning" text={w[gap]}>
-              <p class="row">{links(gaps[gap])}</p>
+              <p class="row">
+                {links(gaps[gap])}
+                <a href={visit.href(`/conseil/seances/${slug}/extraits`)}>{w.allTexts}</a>
+              </p>
             </Notice>
           ),
       )}

@@ -88,6 +88,7 @@ export const recordWords = {
     fr: 'Un amendement a été adopté après la dernière modification de ces textes. Le procès-verbal donne le texte initial et l’amendement.',
     en: 'An amendment was adopted after these texts were last saved. The minutes give the original text and the amendment.',
   },
+  allTexts: { fr: 'Tous les textes sur une page', en: 'All texts on one page' },
   changedSince: {
     fr: 'Le brouillon a changé depuis la dernière version arrêtée. Arrêtez-le de nouveau pour que ces changements soient soumis au conseil.',
     en: 'The draft has changed since the last finalised version. Finalise it again to submit these changes to the council.',
