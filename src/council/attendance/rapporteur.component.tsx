@@ -8,12 +8,14 @@ import { voiceWords } from '../sittings/voices.messages.ts';
 
 interface Props {
   readonly lang: Lang;
+  /** Where the rapporteur is changed, when that is another page. */
+  readonly href?: string;
   readonly sitting: SittingNow;
   readonly items: readonly ItemNow[];
 }
 
 /** A warning for each of these items whose rapporteur must withdraw from it. */
-export function RapporteurWarnings({ lang, sitting, items }: Props): VNode {
+export function RapporteurWarnings({ lang, href, sitting, items }: Props): VNode {
   return (
     <>
       {items.flatMap((item) =>
@@ -22,7 +24,9 @@ export function RapporteurWarnings({ lang, sitting, items }: Props): VNode {
             key={item.id + seat.id}
             kind="warning"
             text={voiceWords.rapporteurWithdraws[lang](seatName(seat, lang), item.rank)}
-          />
+          >
+{href && <p><a href={href}>{voiceWords.replaceRapporteur[lang]}</a></p>}
+</Notice>
         )),
       )}
     </>

@@ -122,7 +122,7 @@ onPeople('the clerk corrects counts and attendance, and never an outcome', async
   assert.doesNotMatch(list, /Membre \d/);
   const extract = (await clerk.get(`${act}/extrait`)).text;
   assert.match(extract, /Pour : 6 · Contre : 1 · Abstentions : 1/);
-  assert.match(extract, /Absents : Membre 02 \(fictif\)\./);
+  assert.match(extract, /Absents \(1\) : Membre 02 \(fictif\)\./);
   assert.match(extract, /Membre 07 \(fictif\) \(pouvoir à Membre 06 \(fictif\)\) Pour/);
   const word = unzipSync(await bytes(clerk, `${act}/extrait.docx`))['word/document.xml'] ?? [];
   assert.match(Buffer.from(word).toString(), /Rectificatif n°.3/);

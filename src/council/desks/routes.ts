@@ -73,6 +73,7 @@ import {
   postItemKind,
   postProxy,
   postProxyEnd,
+  postRapporteur,
   postRequests,
   showVoices,
 } from './voices.page.tsx';
@@ -110,6 +111,7 @@ export const deskRoutes = (recount: Recount): readonly Route[] => [
   at('POST', `${base}/pouvoirs`, clerk, postProxy),
   at('POST', `${base}/pouvoirs/:id/revocation`, clerk, postProxyEnd),
   at('POST', `${base}/interets`, clerk, postInterest),
+  at('POST', `${base}/rapporteurs`, clerk, postRapporteur),
   at('POST', `${base}/demandes`, clerk, postRequests),
   at('POST', `${base}/presidence`, clerk, postItemChair),
   at('POST', `${base}/natures`, clerk, postItemKind),

@@ -8,11 +8,13 @@ import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { declareInterest, interestIn } from '../attendance/interests.actions.ts';
 import { giveProxy, leaveIn } from '../attendance/proxies.actions.ts';
+import { replaceRapporteur } from '../attendance/rapporteur.actions.ts';
+import { itemsToReassign } from '../model/rapporteur.rules.ts';
 import { maternityRule } from '../law/dated-law.rules.ts';
 import { kindChoices } from '../law/item-kind.messages.ts';
 import { itemKinds, kindIn } from '../law/item-kind.rules.ts';
 import { declarationsOffered } from '../model/declarations.rules.ts';
-import { seatChoices } from '../model/seat-names.rules.ts';
+import { seatChoices, seatName } from '../model/seat-names.rules.ts';
 import {
   currentItem,
   type ItemNow,
@@ -199,5 +201,25 @@ export const kindForm = declareForm({
   act: async ({ ctx, viewer, lang }, { slug }, { form, once }) => {
     const given = { slug, rank: numberIn(form.text('rank')), kind: kindIn(form.text('kind')), once };
     return withLaw(await classifyItem(ctx, viewer, { ...given, event: 'item.classified' }), lang);
+  },
+});
+
+export const rapporteurForm = declareForm({
+  ...onVoicesPage,
+  form: ({ lang }, sitting) => {
+    const w = inLang(voiceWords, lang);
+    return {
+      path: addressOf(sitting, '/rapporteurs'),
+      questions: [
+        itemQuestion(lang, itemsToReassign(sitting)),
+        { kind: 'picker', name: 'rapporteur', label: w.newRapporteur, choices: seatChoices(sitting.seats, lang) },
+      ],
+      button: { label: w.replaceRapporteur, kind: 'secondary' },
+    };
+  },
+  act: async ({ ctx, viewer, lang }, { slug, seats }, { form, once }) => {
+    const seat = seats.find((one) => one.number === numberIn(form.text('rapporteur')));
+    const member = seat ? { seat: seat.number, name: seatName(seat, 'fr') } : null;
+    return withLaw(await replaceRapporteur(ctx, viewer, { slug, rank: numberIn(form.text('rank')), member, once }), lang);
   },
 });

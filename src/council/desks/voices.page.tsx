@@ -9,6 +9,7 @@ import { acceptRepeat } from '../core/form.rules.ts';
 import { Panel } from '../core/panel.component.tsx';
 import { itemKindWords } from '../law/item-kind.messages.ts';
 import type { Choice } from '../law/outcome.rules.ts';
+import { itemsToReassign } from '../model/rapporteur.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import { currentItem } from '../model/sitting.rules.ts';
 import { isKindOpen } from '../sittings/item.rules.ts';
@@ -20,7 +21,7 @@ import { closeVote, enterCount } from '../votes/close.actions.ts';
 import { chairChoiceOf, chairForm } from './chair-form.page.tsx';
 import { answerAct, deskPage, showSecretariat } from './desks.page.tsx';
 import { countIn } from './form-reading.page.ts';
-import { interestForm, kindForm, proxyForm, requestForm } from './voices-forms.page.tsx';
+import { interestForm, kindForm, proxyForm, rapporteurForm, requestForm } from './voices-forms.page.tsx';
 
 /** GET /conseil/seances/:slug/pouvoirs: the secretariat notes who votes for whom, who takes no part, who asks, who chairs. */
 export const showVoices: Screen = (visit) => drawVoices(visit, [], 200);
@@ -51,6 +52,7 @@ async function drawVoices(from: Visit, refusals: readonly Refused[], status: num
           <proxyForm.Form {...form} />
         </ProxiesPanel>
         <InterestsPanel {...given}>
+          {itemsToReassign(sitting).length > 0 && <rapporteurForm.Form {...form} />}
           <interestForm.Form {...form} />
         </InterestsPanel>
         {!discussed && requests}
@@ -65,6 +67,7 @@ async function drawVoices(from: Visit, refusals: readonly Refused[], status: num
 
 export const postProxy: Screen = proxyForm.postOn(showVoices);
 export const postInterest: Screen = interestForm.postOn(showVoices);
+export const postRapporteur: Screen = rapporteurForm.postOn(showVoices);
 export const postRequests: Screen = requestForm.postOn(showVoices);
 export const postItemKind: Screen = kindForm.postOn(showVoices);
 export const postItemChair: Screen = chairForm.postOn((visit, { onDesk }) =>

@@ -47,11 +47,15 @@ async function hold({ world, clerk, base }: Night): Promise<void> {
   await post('ouverture');
   await post('interets', { rank: '1', seat: '3', kind: 'personal_interest' });
   (await clerk.get(`${base}/secretariat`)).shows(filled(voiceWords.rapporteurWithdraws, memberName(3), 1));
+  const voices = await clerk.get(`${base}/pouvoirs`);
+  const replaced = await clerk.send(voices.form(voiceWords.replaceRapporteur), { rapporteur: '8' });
+  replaced.lacks(voiceWords.replaceRapporteur);
   await post('points/1/amendements', { seat: '5', text: 'Verser en deux fois.' });
   await post('points/1/ouverture');
   const hands = { mode: 'ordinary', proclaim: 'yes' };
   await post('points/1001/vote', { ...hands, 'seat-2': 'against' });
   await post('points/1/vote', { ...hands, 'seat-4': 'against', 'seat-6': 'abstain', 'seat-7': 'none' });
+  assert.equal((await clerk.post(`${base}/rapporteurs`, { rank: '1', rapporteur: '2' })).status, 422);
   await post('presences', { arrived: '9' });
   await post('points/2/vote', hands);
   await post('candidatures', { rank: '3', seats: '2' });
@@ -81,6 +85,7 @@ async function checkDocuments({ clerk, base }: Night): Promise<void> {
   for (const page of [minutes, extract])
     page.shows(
       'Salle 1 (fictive)',
+      `Rapporteur ${memberName(8)}`,
       `${m5} (Plouaret)`,
       `Absents excusés (1) : ${m11}`,
       'Attribue 12 500 € au club',

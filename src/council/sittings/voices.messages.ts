@@ -51,6 +51,8 @@ export const voiceWords = {
   giveProxy: { fr: 'Enregistrer ce pouvoir', en: 'Record this proxy' },
   revoke: { fr: 'Révoquer', en: 'Revoke' },
   interests: { fr: 'Intérêts déclarés', en: 'Declared interests' },
+  newRapporteur: { fr: 'Nouveau rapporteur', en: 'New rapporteur' },
+  replaceRapporteur: { fr: 'Changer de rapporteur', en: 'Change the rapporteur' },
   rapporteurWithdraws: {
     fr: (who: string, rank: number) =>
       `${who} doit se déporter du point ${rank} et en est le rapporteur. Faites présenter le rapport par un autre membre : la délibération pourrait être illégale (L2131-11 CGCT).`,
