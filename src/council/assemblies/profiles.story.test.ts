@@ -217,7 +217,7 @@ story(
     const minutes = await play.secretariat.get(`${play.base}/proces-verbal`);
     assert.match(
       minutes.text,
-      /point 1 18:00 8 0 3 5 non atteint point 1 18:05 8 0 2 5 non exigé \(L2541-4 2° CGCT\)/,
+      /Non atteint : 3 présents .*? 5 requis Quorum Non exigé \(L2541-4 2° CGCT\) : 2 présents .*? 5 requis/,
     );
     const file = await world.visitor().get(`${play.base}.votes.json`);
     const recount = verifyVotes(file.body);

@@ -22,7 +22,8 @@ export function replaceRapporteur(ctx: Ctx, viewer: Viewer, given: NewRapporteur
     if (!may(viewer, councilPermissions, 'presence.note', sitting.assembly.organisationId))
       return refuse<Refused>({ code: 'ROLE_NOT_ALLOWED' });
     if (!item) return refuse<Refused>({ code: 'ITEM_UNKNOWN' });
-    if (!isBeforeVote(item) || sitting.state === 'closed') return refuse<Refused>({ code: 'EVENT_NOT_ALLOWED' });
+    if (!isBeforeVote(item) || sitting.state === 'closed')
+      return refuse<Refused>({ code: 'EVENT_NOT_ALLOWED' });
     if (!given.member) return refuse<Refused>({ code: 'SEAT_UNKNOWN', field: 'rapporteur' });
     await tx
       .withTables<CouncilTables>()
@@ -30,6 +31,8 @@ export function replaceRapporteur(ctx: Ctx, viewer: Viewer, given: NewRapporteur
       .set({ rapporteur: given.member.name })
       .where('id', '=', item.id)
       .execute();
-    return ok([sittingEvent(sitting, 'item.rapporteur_replaced', { item: item.rank, seat: given.member.seat })]);
+    return ok([
+      sittingEvent(sitting, 'item.rapporteur_replaced', { item: item.rank, seat: given.member.seat }),
+    ]);
   });
 }

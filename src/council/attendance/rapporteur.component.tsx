@@ -25,8 +25,12 @@ export function RapporteurWarnings({ lang, href, sitting, items }: Props): VNode
             kind="warning"
             text={voiceWords.rapporteurWithdraws[lang](seatName(seat, lang), item.rank)}
           >
-{href && <p><a href={href}>{voiceWords.replaceRapporteur[lang]}</a></p>}
-</Notice>
+            {href && (
+              <p>
+                <a href={href}>{voiceWords.replaceRapporteur[lang]}</a>
+              </p>
+            )}
+          </Notice>
         )),
       )}
     </>

@@ -36,13 +36,13 @@ const others = [...seatsFrom(1, 10), ...seatsFrom(19, 70)];
 story('on a subsidy, eight designated representatives of 124 vote, and the quorum is 63', async (world) => {
   await runSql(world, "update council.item set matter_code = '7.5', matter_name = 'Subventions'");
   const minutes = await minutesAfter(world, 'designated_by_law', seatsFrom(1, 70));
-  assert.match(minutes, /124 0 70 63/);
+  assert.match(minutes, /Atteint : 70 présents à l’ouverture du point, \D* 63 requis/);
   assert.match(minutes, /représentants désignés et non rémunérés .* n’ont pas à se retirer \(L1111-6 I CGCT/);
 });
 
 story('on a public contract they withdraw, and the quorum is 59', async (world) => {
   const minutes = await minutesAfter(world, 'procurement', others);
-  assert.match(minutes, /124 8 62 59/);
+  assert.match(minutes, /Atteint : 62 présents \D* 59 requis \(8 non comptés/);
   assert.match(minutes, /contrat de la commande publique, ne prennent part ni au débat ni au vote/);
 });
 
@@ -71,7 +71,7 @@ story(
           /Déclarations à revoir, point 1/,
         );
     });
-    assert.match(minutes, /124 8 62 59/);
+    assert.match(minutes, /Atteint : 62 présents \D* 59 requis \(8 non comptés/);
     assert.match(minutes, /désignés par la loi dans l’organisme concerné, ne prennent part/);
     assert.doesNotMatch(minutes, /à revoir/);
   },

@@ -80,7 +80,7 @@ story(
     const page = await world.visitor().get(`${act}/extrait`);
     assert.match(page.text, said);
     assert.match(page.text, /Mode de scrutin prise d’acte, sans vote/);
-    assert.match(page.text, /Présents : 69 · Représentés \(pouvoirs\) : 0 (?!·)/);
+    assert.match(page.text, /Présents : 69 · Pouvoirs : 0 (?!·)/);
     assert.match(page.text, /articles L2121-17 \(quorum\) et L5211-1/);
     assert.doesNotMatch(page.text, /L2121-20|après en avoir délibéré|Suffrages|nombre de voix/);
     const english = await world.visitor().get(`/en${act}/extrait`);

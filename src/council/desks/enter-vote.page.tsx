@@ -268,7 +268,12 @@ export function VoteEntry({ visit, sitting, item }: Place & { readonly visit: Vi
           {candidaciesOpen(item) && <CandidatesLink visit={visit} sitting={sitting} />}
         </>
       )}
-      <RapporteurWarnings lang={lang} href={visit.href(addressOf(sitting, '/pouvoirs#interests'))} sitting={sitting} items={[item]} />
+      <RapporteurWarnings
+        lang={lang}
+        href={visit.href(addressOf(sitting, '/pouvoirs#interests'))}
+        sitting={sitting}
+        items={[item]}
+      />
       <entry.Form visit={visit} thing={{ sitting, item }} />
     </section>
   );

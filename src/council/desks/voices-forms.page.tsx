@@ -9,11 +9,11 @@ import type { Visit } from '#kit/http/visit.ts';
 import { declareInterest, interestIn } from '../attendance/interests.actions.ts';
 import { giveProxy, leaveIn } from '../attendance/proxies.actions.ts';
 import { replaceRapporteur } from '../attendance/rapporteur.actions.ts';
-import { itemsToReassign } from '../model/rapporteur.rules.ts';
 import { maternityRule } from '../law/dated-law.rules.ts';
 import { kindChoices } from '../law/item-kind.messages.ts';
 import { itemKinds, kindIn } from '../law/item-kind.rules.ts';
 import { declarationsOffered } from '../model/declarations.rules.ts';
+import { itemsToReassign } from '../model/rapporteur.rules.ts';
 import { seatChoices, seatName } from '../model/seat-names.rules.ts';
 import {
   currentItem,
@@ -212,7 +212,12 @@ export const rapporteurForm = declareForm({
       path: addressOf(sitting, '/rapporteurs'),
       questions: [
         itemQuestion(lang, itemsToReassign(sitting)),
-        { kind: 'picker', name: 'rapporteur', label: w.newRapporteur, choices: seatChoices(sitting.seats, lang) },
+        {
+          kind: 'picker',
+          name: 'rapporteur',
+          label: w.newRapporteur,
+          choices: seatChoices(sitting.seats, lang),
+        },
       ],
       button: { label: w.replaceRapporteur, kind: 'secondary' },
     };
@@ -220,6 +225,9 @@ export const rapporteurForm = declareForm({
   act: async ({ ctx, viewer, lang }, { slug, seats }, { form, once }) => {
     const seat = seats.find((one) => one.number === numberIn(form.text('rapporteur')));
     const member = seat ? { seat: seat.number, name: seatName(seat, 'fr') } : null;
-    return withLaw(await replaceRapporteur(ctx, viewer, { slug, rank: numberIn(form.text('rank')), member, once }), lang);
+    return withLaw(
+      await replaceRapporteur(ctx, viewer, { slug, rank: numberIn(form.text('rank')), member, once }),
+      lang,
+    );
   },
 });

@@ -211,12 +211,9 @@ story('the minutes name the substitute, and the published votes count again', as
   world.at('2026-11-23T17:15:00Z');
   await play.secretariat.submit(await play.secretary(), 'Arrivée du titulaire du siège 12');
   const minutes = await play.secretariat.get(`${play.base}/proces-verbal`);
-  assert.match(
-    minutes.text,
-    /64 des 124 membres en exercice ont été présents\. Suppléant\(e\) du siège 12 et sièges 12 à 75/,
-  );
-  assert.match(minutes.text, /18:15 départ suppléant\(e\) du siège 12 18:15 arrivée siège 12/);
-  assert.match(minutes.text, /Contre suppléant\(e\) du siège 12/);
+  assert.match(minutes.text, /Présents \(64\) : suppléant\(e\) du siège 12 et sièges 13 à 75/);
+  assert.match(minutes.text, /18:15 \D+ Départ : suppléant\(e\) du siège 12 18:15 \D+ Arrivée : siège 12/);
+  assert.match(minutes.text, /Ont voté contre suppléant\(e\) du siège 12/);
   const file = await world.visitor().get(`${play.base}.votes.json`);
   const { votes } = JSON.parse(file.body) as { votes: { facts: { closing: { substituted?: number[] } } }[] };
   assert.deepEqual(votes[0]?.facts.closing.substituted, [12]);

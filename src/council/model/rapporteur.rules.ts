@@ -23,8 +23,10 @@ export function withdrawingRapporteurs(
   item: Pick<ItemNow, 'recusals' | 'rapporteur' | 'interventions'>,
 ): SeatNow[] {
   const presents = (seat: SeatNow): boolean =>
-    item.interventions.some(({ kind, seatId, events }) => kind === 'presentation' && seatId === seat.id && events.at(-1)?.kind !== 'withdrawn') ||
-    Boolean(item.rapporteur && seat.name && namesMember(item.rapporteur, seat.name));
+    item.interventions.some(
+      ({ kind, seatId, events }) =>
+        kind === 'presentation' && seatId === seat.id && events.at(-1)?.kind !== 'withdrawn',
+    ) || Boolean(item.rapporteur && seat.name && namesMember(item.rapporteur, seat.name));
   return seats.filter((seat) => item.recusals.some((one) => one.seatId === seat.id) && presents(seat));
 }
 
@@ -34,5 +36,7 @@ export function isBeforeVote({ state }: Pick<ItemNow, 'state'>): boolean {
 
 /** The items still to be voted whose rapporteur must withdraw. */
 export function itemsToReassign(sitting: Pick<SittingNow, 'seats' | 'items'>): ItemNow[] {
-  return sitting.items.filter((item) => isBeforeVote(item) && withdrawingRapporteurs(sitting, item).length > 0);
+  return sitting.items.filter(
+    (item) => isBeforeVote(item) && withdrawingRapporteurs(sitting, item).length > 0,
+  );
 }
