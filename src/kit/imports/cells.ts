@@ -84,7 +84,13 @@ function cellOf(row: ChosenRow, column: ColumnChoice, target: ImportTarget): Imp
       const read = parseDate(text, column.dateOrder);
       return read.ok ? read.value : (parseDayNumber(text) ?? false);
     },
-    amount: () => (text === '' ? null : signedCentsOf(text, column)),
+    amount: () =>
+      text === ''
+        ? null
+        : signedCentsOf(
+            text.replace(/[０-９．，]/g, (one) => one.normalize('NFKC')),
+            column,
+          ),
     option: () => field?.vocabulary?.read?.(text) ?? (chosenValue(column, text) || undefined),
   };
 }

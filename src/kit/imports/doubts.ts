@@ -57,7 +57,9 @@ export function askUnreadColumns(
   return columns.map((column) => {
     if (column.field !== null || column.keep || open.length === 0) return column;
     const cells = samplesOf(rows, column.index);
-    if (target.ignores?.(column.heading) || !mayDecide(column.heading, cells, rows.length)) return column;
+    const isDoubtful =
+      target.suspects?.(column.heading, cells) || mayDecide(column.heading, cells, rows.length);
+    if (target.ignores?.(column.heading) || !isDoubtful) return column;
     const answer = ask({
       name: questionName('column', plainWords(column.heading) || column.index),
       label: questionWords.unreadColumn(columnName(column)),

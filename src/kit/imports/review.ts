@@ -71,7 +71,8 @@ function settledFields(
   const sent = choices.columns.map((column) => {
     const field = fieldOf(target, { field: guessed[column.index] ?? null });
     const isFree = field?.repeats || !choices.columns.some((one) => one.field === field?.name);
-    const isAdded = isFromProgram(form) && column.field === null && field?.decides && isFree;
+    const isFigure = field?.type === 'amount' || field?.type === 'date';
+    const isAdded = isFromProgram(form) && column.field === null && field?.decides && isFree && !isFigure;
     return isAdded ? { ...column, field: field.name } : column;
   });
   const removed = ({ index }: ColumnChoice): boolean => Boolean(guessed[index]);

@@ -71,6 +71,8 @@ export interface ImportTarget {
   readonly fillers?: readonly string[];
   /** Tells the columns that decide nothing here, such as a ticket's name. They are left out without a question. */
   ignores?(heading: string): boolean;
+  /** Tells further unread columns to ask about, such as amounts that may be payments. */
+  suspects?(heading: string, cells: readonly string[]): boolean;
   /** For headings that a list cannot give, such as « CA 2024 (k€) ». */
   fieldOfHeading?(heading: string): string | null;
   /** Corrects the suggested fields, given the first rows below the header. */
