@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { storedImportWords } from '#kit/imports/messages.ts';
+import { storedImportWords, uploadWords } from '#kit/imports/messages.ts';
 import { correct, linkWith } from '../../../test/harness/corrections.ts';
 import { fills, says } from '../../../test/harness/funding-steps.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
@@ -94,7 +94,7 @@ onEmpty('past labels are imported after a preview, once, and the import is undon
   const preview = async () => {
     const body = new FormData();
     for (const [name, value] of Object.entries({
-      ...(await office.get('/labels/imports')).form(storedImportWords.next.fr).fields,
+      ...(await office.get('/labels/imports')).form(uploadWords.next.fr).fields,
       name: 'Liste fictive',
     }))
       body.set(name, value);

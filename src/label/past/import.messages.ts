@@ -1,18 +1,16 @@
 import { counted } from '#kit/base/grammar.ts';
-import { unreadRowWords } from '#kit/imports/messages.ts';
+import type { ImportQuestion } from '#kit/imports/questions.ts';
 
 export const importWords = {
   title: { fr: 'Importer des labels antérieurs', en: 'Import earlier labels' },
   lead: {
-    fr: 'Une ligne par label. Seul le titre est obligatoire. Les autres colonnes possibles sont : date, date de fin, structure porteuse, départements, territoire, appel, source et lien. Vous verrez un aperçu avant l’import.',
-    en: 'One row per label. Only the title is required. The other possible columns are: date, end date, lead organisation, departments, territory, call, source and link. You will see a preview before importing.',
+    fr: 'Une ligne par label. Seul le titre est obligatoire. Les autres colonnes possibles sont : date, date de fin, statut, structure porteuse, départements, territoire, appel, source et lien. Vous verrez un aperçu avant l’import.',
+    en: 'One row per label. Only the title is required. The other possible columns are: date, end date, status, lead organisation, departments, territory, call, source and link. You will see a preview before importing.',
   },
   sourceHint: {
     fr: 'Cette source est publiée avec chaque label qui n’a pas sa propre source dans le fichier.',
     en: 'This source is published with each label that has no source of its own in the file.',
   },
-  toAdd: { fr: 'Labels à ajouter', en: 'Labels to add' },
-  until: { fr: 'Date de fin', en: 'End date' },
   apply: {
     fr: (count: number) => `Importer ${counted(count, 'fr', 'label')}`,
     en: (count: number) => `Import ${counted(count, 'en', 'label')}`,
@@ -23,8 +21,68 @@ export const importWords = {
   },
 } as const;
 
+/** What an unknown status may stand for. */
+export const statusNames = {
+  granted: { fr: 'Label attribué', en: 'Label awarded' },
+  ended: { fr: 'Label attribué, et terminé depuis', en: 'Label awarded, and ended since' },
+  refused: { fr: 'Refusé ou retiré : ne pas importer', en: 'Refused or withdrawn: do not import' },
+  pending: { fr: 'Pas encore décidé : ne pas importer', en: 'Not decided yet: do not import' },
+} as const;
+
+export const blankStatusQuestion: ImportQuestion = {
+  name: 'blank-status',
+  label: {
+    fr: 'Les lignes sans statut sont-elles des labels attribués ?',
+    en: 'Are the rows without a status labels that were awarded?',
+  },
+  options: [
+    { value: 'granted', label: { fr: 'Oui, ils sont attribués', en: 'Yes, they were awarded' } },
+    { value: 'skip', label: { fr: 'Ne pas importer ces lignes', en: 'Do not import these rows' } },
+  ],
+  released: 'granted',
+};
+
+export const likeWords = {
+  until: { fr: (day: string) => `fin : ${day}`, en: (day: string) => `ends: ${day}` },
+  source: { fr: (name: string) => `Source : ${name}.`, en: (name: string) => `Source: ${name}.` },
+  question: {
+    fr: (title: string, line: number, facts: string) =>
+      `${title}, ligne ${line} : ${facts}. De quoi s’agit-il ?`,
+    en: (title: string, line: number, facts: string) => `${title}, row ${line}: ${facts}. What is it?`,
+  },
+  hint: {
+    fr: (line: number, facts: string) =>
+      `Elle ressemble à ${line ? `la ligne ${line}` : 'un label enregistré'} : ${facts}.`,
+    en: (line: number, facts: string) =>
+      `It resembles ${line ? `row ${line}` : 'a recorded label'}: ${facts}.`,
+  },
+  replace: { fr: 'Le même label : garder cette ligne', en: 'The same label: keep this row' },
+  another: { fr: 'Un autre label', en: 'Another label' },
+  skip: { fr: 'Le même label : ne pas importer cette ligne', en: 'The same label: do not import this row' },
+} as const;
+
 export const rowFaults = {
-  ...unreadRowWords,
+  REFUSED: {
+    fr: 'Le label a été refusé ou retiré. Pour garder son historique, enregistrez-le à la main.',
+    en: 'The label was refused or withdrawn. To keep its history, record it by hand.',
+  },
+  PENDING: {
+    fr: 'La candidature n’est pas encore décidée.',
+    en: 'The application has not been decided yet.',
+  },
+  LEFT_OUT: {
+    fr: 'Vous avez choisi de ne pas importer cette ligne.',
+    en: 'You chose not to import this row.',
+  },
+  END_MISSING: {
+    fr: 'Le label est terminé : indiquez sa date de fin, sans quoi il paraîtrait en vigueur.',
+    en: 'The label has ended: give its end date, or it would appear to be in force.',
+  },
+  DIFFERS: {
+    fr: 'La ligne diffère du label enregistré, qui reste inchangé. Corrigez le label sur sa page.',
+    en: 'The row differs from the recorded label, which stays as it is. Correct the label on its page.',
+  },
+  REPLACED: { fr: 'Une ligne plus bas la remplace.', en: 'A later row replaces it.' },
   NO_TITLE: { fr: 'Le titre manque.', en: 'The title is missing.' },
   TOO_LONG: {
     fr: 'Une valeur est trop longue. La limite est de 150 caractères pour le titre et de 256 pour les autres colonnes.',

@@ -11,9 +11,10 @@ import type { SourceRef } from '../model/call-content.rules.ts';
 import { type PastFault, readSource } from '../model/past-step.rules.ts';
 import { labelsWords } from '../network/messages.ts';
 import { applyImport, undoImport, writeImport } from './import.actions.ts';
-import { importWords, rowFaults } from './import.messages.ts';
+import { importWords } from './import.messages.ts';
 import { importContext, standingLabels } from './import.queries.ts';
-import { labelsTarget, type PlannedLabel, planImport } from './import.rules.ts';
+import { labelsTarget, type PlannedLabel } from './import.rules.ts';
+import { planImport } from './import-plan.rules.ts';
 import { importsPath, pastPath } from './paths.rules.ts';
 import { markQuestion } from './record.page.tsx';
 
@@ -50,20 +51,8 @@ export const labelsImport: StoredImportSpec<null, SourceRef, PlannedLabel, never
     return read.result(readSource(read, ''));
   },
   target: async ({ ctx, viewer }) => labelsTarget(await importContext(ctx, viewer)),
-  plan: async ({ ctx, viewer }, { stored }, { rows, lang }) => {
-    const { labels, skipped } = planImport(rows, stored.source, await importContext(ctx, viewer));
-    return {
-      items: labels,
-      rows: [
-        ...labels.map(({ line, title }) => ({ line, name: title, outcome: 'added', detail: '' }) as const),
-        ...skipped.map(
-          ({ line, title, fault }) =>
-            ({ line, name: title, outcome: 'skipped', detail: rowFaults[fault][lang] }) as const,
-        ),
-      ],
-    };
-  },
-  preview,
+  plan: async ({ ctx, viewer }, { stored }, file) =>
+    planImport(file, stored.source, await importContext(ctx, viewer)),
   added,
   write: writeImport,
   apply: (tx, hand, _, labels) => applyImport(tx, hand, labels),
@@ -82,30 +71,6 @@ async function added({ ctx, lang, href }: Visit, stored: StoredImport<SourceRef>
           cell: ({ slug, title }) => <a href={href(`/candidatures/${slug}`)}>{title[lang]}</a>,
         },
         { head: w.date, cell: ({ date }) => formatPartialDate(date, lang) },
-      ]}
-    />
-  );
-}
-
-async function preview({ ctx, lang, viewer }: Visit, labels: readonly PlannedLabel[]): Promise<VNode> {
-  const w = inLang(texts, lang);
-  const { calls, territories } = await importContext(ctx, viewer);
-  const names = new Map<string | null, string>(
-    [...calls, ...territories].map((one) => [one.value, one.label[lang]]),
-  );
-  return (
-    <DataTable
-      caption={w.toAdd}
-      rows={labels}
-      columns={[
-        { head: w.name, cell: (one) => one.title },
-        { head: w.date, cell: (one) => formatPartialDate(one.date, lang) },
-        { head: w.until, cell: (one) => (one.until ? formatPartialDate(one.until, lang) : '—') },
-        { head: w.carrier, cell: (one) => one.carrier || '—' },
-        { head: w.departments, cell: (one) => one.departments.join(', ') || '—' },
-        { head: w.territory, cell: (one) => names.get(one.territoryId) ?? '—' },
-        { head: w.call, cell: (one) => names.get(one.callId) ?? (one.callName || '—') },
-        { head: w.source, cell: (one) => one.source.name },
       ]}
     />
   );

@@ -7,7 +7,7 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { listCalls } from '../calls/queries.ts';
 import { isTeamRole } from '../candidatures/membership.queries.ts';
-import { type ImportContext, labelKey } from './import.rules.ts';
+import type { ImportContext, LabelFacts } from './import.rules.ts';
 import { listTerritories, withdrawnSlugs } from './queries.ts';
 
 type Reader = Pick<Ctx, 'db' | 'now'>;
@@ -34,6 +34,19 @@ async function readStandingLabels({ db }: Reader): Promise<StandingLabel[]> {
   return rows;
 }
 
+/** What a row is compared with. Calls are not compared, since a label keeps the version that it cited. */
+async function pastLabels({ db }: Reader): Promise<LabelFacts[]> {
+  const { rows } = await sql<LabelFacts>`
+    select title_fr as title, step.known_date as date, step.details ->> 'until' as until, carrier,
+      to_json(array(select department from label.place where candidature_id = c.id)) as departments,
+      (select id from people.organisation where id = c.organisation_id and kind = 'territory') as "territoryId",
+      null as "callId"
+    from label.candidature as c join label.corrected_transition as step on step.candidature_id = c.id and event = 'labelled'
+    where not ${isWithdrawn('label/candidature', 'c.id')} and (standing = 'historical' or known_date is not null)
+    order by slug, number`.execute(db);
+  return rows;
+}
+
 export async function importContext(ctx: Reader, viewer: Viewer): Promise<ImportContext> {
   const labels = await standingLabels(ctx);
   return {
@@ -43,9 +56,8 @@ export async function importContext(ctx: Reader, viewer: Viewer): Promise<Import
       label: { fr: name, en: name },
     })),
     ownTerritories: viewer.mandates.filter((one) => isTeamRole(one.role)).map((one) => one.organisationId),
-    known: new Set(
-      labels.flatMap(({ slug, title, date }) => (date ? [slug, labelKey(title.fr, date)] : [slug])),
-    ),
+    recorded: await pastLabels(ctx),
+    slugs: new Set(labels.map((one) => one.slug)),
     withdrawn: await withdrawnSlugs(ctx),
     today: civilDay(ctx.now()),
   };

@@ -3,10 +3,19 @@ import { slugOf } from '#kit/base/slug-of.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import type { ImportRow, UnreadRow } from '#kit/imports/cells.ts';
-import type { ImportTarget, ValueOption, Vocabulary } from '#kit/imports/target.ts';
+import type { ImportRow } from '#kit/imports/cells.ts';
+import { mostly, samplesOf } from '#kit/imports/column-values.ts';
+import { decisionOf, statusWords } from '#kit/imports/decision-words.ts';
+import type { ImportFile } from '#kit/imports/spec.ts';
+import {
+  closedVocabulary,
+  type ImportTarget,
+  type ValueOption,
+  type Vocabulary,
+} from '#kit/imports/target.ts';
 import type { SourceRef } from '../model/call-content.rules.ts';
 import { departmentsIn } from '../model/past-step.rules.ts';
+import { blankStatusQuestion, type rowFaults, statusNames } from './import.messages.ts';
 import { freeSlug } from './paths.rules.ts';
 
 /** What a file is compared with. The values of calls and territories are their ids. */
@@ -14,15 +23,15 @@ export interface ImportContext {
   readonly calls: readonly ValueOption[];
   readonly territories: readonly ValueOption[];
   readonly ownTerritories: readonly string[];
-  /** The `labelKey` of each label that stands, and the slug of each candidature that does. */
-  readonly known: ReadonlySet<string>;
+  /** The past labels that stand. */
+  readonly recorded: readonly LabelFacts[];
+  /** Of every candidature that stands. */
+  readonly slugs: ReadonlySet<string>;
   readonly withdrawn: ReadonlySet<string>;
   readonly today: string;
 }
 
-export interface PlannedLabel {
-  readonly line: number;
-  readonly slug: string;
+export interface LabelFacts {
   readonly title: string;
   readonly date: PartialDate | null;
   readonly until: PartialDate | null;
@@ -30,27 +39,29 @@ export interface PlannedLabel {
   readonly departments: readonly string[];
   readonly territoryId: string | null;
   readonly callId: string | null;
+}
+
+export interface PlannedLabel extends LabelFacts {
+  readonly line: number;
+  readonly slug: string;
   /** As the file writes it. */
   readonly callName: string;
   readonly source: SourceRef;
 }
 
-export type RowFault =
-  | UnreadRow
-  | 'NO_TITLE'
-  | 'TOO_LONG'
-  | 'DATE_INVALID'
-  | 'DAY_TO_COME'
-  | 'ENDS_BEFORE'
-  | 'DEPARTMENT_INVALID'
-  | 'URL_INVALID'
-  | 'OWN_TERRITORY'
-  | 'KNOWN'
-  | 'REPEATED';
+export type RowFault = keyof typeof rowFaults;
 
-export interface ImportPlan {
-  readonly labels: readonly PlannedLabel[];
-  readonly skipped: readonly { line: number; title: string; fault: RowFault }[];
+/** A blank, or a word that is said of requests and of labels alike. The plan asks about it. */
+const unclear = 'unclear';
+
+function statusOf(text: string): keyof typeof statusNames | typeof unclear | undefined {
+  const words = statusWords(text);
+  if (text === '') return unclear;
+  if (/^(?:(?:labell?is|renouvel)ee?s?|actif|active|en vigueur|labell?ed|renewed|in force)$/.test(words))
+    return 'granted';
+  if (/^(?:(?:expir|termin)ee?s?|echue?s?|expired|ended|lapsed)$/.test(words)) return 'ended';
+  if (/^(?:non labell?isee?s?|(?:revoqu|radi)ee?s?|revoked)$/.test(words)) return 'refused';
+  return /^(?:en attente|pending|candidate?)$/.test(words) ? 'pending' : decisionOf(text);
 }
 
 function optionNamed(options: readonly ValueOption[], text: string): string | undefined {
@@ -64,6 +75,93 @@ function vocabularyOf(options: readonly ValueOption[]): Vocabulary | undefined {
     : undefined;
 }
 
+const ownFields: ImportTarget['fields'] = [
+  {
+    name: 'title',
+    label: { fr: 'Titre', en: 'Title' },
+    headings: [
+      'titre',
+      'nom',
+      'label',
+      'intitulé',
+      'nom du label',
+      'lauréat',
+      'title',
+      'name',
+      'nom du territoire',
+      'candidature',
+    ],
+  },
+  {
+    name: 'date',
+    label: { fr: 'Date du label', en: 'Date awarded' },
+    type: 'date',
+    decides: true,
+    headings: [
+      'date d’attribution',
+      'date d’obtention',
+      'date de décision',
+      'date de début',
+      'attribué le',
+      'obtenu le',
+      'awarded on',
+      'start date',
+      'date',
+      'année',
+      'date du label',
+      'date de labellisation',
+      'labellisé le',
+      'début',
+      'year',
+      'date awarded',
+    ],
+  },
+  {
+    name: 'until',
+    label: { fr: 'Date de fin', en: 'End date' },
+    type: 'date',
+    decides: true,
+    headings: [
+      'fin',
+      'date de fin',
+      'échéance',
+      'date d’échéance',
+      'date d’expiration',
+      'fin de validité',
+      'valable jusqu’au',
+      'end',
+      'end date',
+      'until',
+      'valid until',
+      'expiry date',
+    ],
+  },
+  {
+    name: 'status',
+    label: { fr: 'Statut ou décision', en: 'Status or decision' },
+    headings: ['statut', 'état', 'décision', 'avis', 'résultat', 'status', 'outcome'],
+    decides: true,
+    repeats: true,
+    vocabulary: {
+      ...closedVocabulary(
+        Object.entries(statusNames).map(([value, label]) => ({ value, label })),
+        statusOf,
+      ),
+      released: 'granted',
+    },
+  },
+  {
+    name: 'carrier',
+    label: { fr: 'Structure porteuse', en: 'Lead organisation' },
+    headings: ['structure porteuse', 'porteur', 'structure', 'lead organisation'],
+  },
+  {
+    name: 'departments',
+    label: { fr: 'Numéros des départements', en: 'Department numbers' },
+    headings: ['département', 'départements', 'department', 'departments'],
+  },
+];
+
 export function labelsTarget({
   calls,
   territories,
@@ -73,43 +171,9 @@ export function labelsTarget({
     label: { fr: 'Labels antérieurs', en: 'Earlier labels' },
     rowsMax: 1000,
     required: [['title']],
+    fillers: ['label', 'labellisation'],
     fields: [
-      {
-        name: 'title',
-        label: { fr: 'Titre', en: 'Title' },
-        headings: ['titre', 'nom', 'label', 'intitulé', 'nom du label', 'lauréat', 'title', 'name'],
-      },
-      {
-        name: 'date',
-        label: { fr: 'Date du label', en: 'Date awarded' },
-        type: 'date',
-        headings: [
-          'date',
-          'année',
-          'date du label',
-          'date de labellisation',
-          'labellisé le',
-          'début',
-          'year',
-          'date awarded',
-        ],
-      },
-      {
-        name: 'until',
-        label: { fr: 'Date de fin', en: 'End date' },
-        type: 'date',
-        headings: ['fin', 'date de fin', 'échéance', 'end', 'end date', 'until'],
-      },
-      {
-        name: 'carrier',
-        label: { fr: 'Structure porteuse', en: 'Lead organisation' },
-        headings: ['structure porteuse', 'porteur', 'structure', 'lead organisation'],
-      },
-      {
-        name: 'departments',
-        label: { fr: 'Numéros des départements', en: 'Department numbers' },
-        headings: ['département', 'départements', 'department', 'departments'],
-      },
+      ...ownFields,
       {
         name: 'territory',
         label: { fr: 'Territoire', en: 'Territory' },
@@ -129,9 +193,21 @@ export function labelsTarget({
         headings: ['lien', 'url', 'link'],
       },
     ],
-    // A list of labels is often a list of territories, with no other title.
-    review: (fields) =>
-      fields.map((field) => (field === 'territory' && !fields.includes('title') ? 'title' : field)),
+    review: (fields, headings, rows) =>
+      fields.map((field, index) => {
+        const cells = samplesOf(rows, index);
+        if (field === 'title' && mostly('yes-no', cells)) return null;
+        if (field === 'status' && mostly('date', cells)) return fields.includes('date') ? null : 'date';
+        // Words such as « Actif » may be said of something else: under another heading, the page asks.
+        const isOther =
+          !/^(?:statut|etat|decision|avis|resultat|status|outcome)(?: du label| de la candidature)?$/.test(
+            plainWords(headings[index] ?? ''),
+          );
+        if (field === 'status' && isOther && !cells.some(decisionOf)) return null;
+        // A list of labels is often a list of territories, with no other title.
+        return field === 'territory' && !fields.includes('title') ? 'title' : field;
+      }),
+    suspects: (_, cells) => mostly('date', cells) || mostly('year', cells),
   };
 }
 
@@ -149,21 +225,44 @@ export function basisOf({ callId, callName }: PlannedLabel): Said {
     : { fr: 'Label attribué.', en: 'Label awarded.' };
 }
 
-function readRow(row: ImportRow, fileSource: SourceRef, context: ImportContext): PlannedLabel | RowFault {
+/** Why the row is no label, if it is not. */
+function whyNoLabel(row: ImportRow, { ask }: ImportFile): RowFault | null {
+  const statuses = row.all('status').map((cell) => cell.option());
+  if (statuses.includes('refused')) return 'REFUSED';
+  if (statuses.includes('pending')) return 'PENDING';
+  if (statuses.includes(undefined)) return 'LEFT_OUT';
+  const isBlank = statuses.length > 0 && statuses.every((one) => one === unclear);
+  return isBlank && ask(blankStatusQuestion, row.cell('title')) !== 'granted' ? 'LEFT_OUT' : null;
+}
+
+export function readRow(
+  row: ImportRow,
+  file: ImportFile,
+  fileSource: SourceRef,
+  context: ImportContext,
+): PlannedLabel | RowFault {
   const { cell } = row;
   const option = (field: string, options: readonly ValueOption[]): string | null =>
     (cell(field) && (optionNamed(options, cell(field)) ?? row.chosen(field))) || null;
-  if (row.unread) return row.unread;
   const title = cell('title');
   if (!/[\p{L}\d]/u.test(title)) return 'NO_TITLE';
+  const notLabel = whyNoLabel(row, file);
+  if (notLabel) return notLabel;
   const isLong = ['carrier', 'call', 'source'].some((field) => cell(field).length > 256);
   if (isLong || title.length > 150 || cell('url').length > 2000) return 'TOO_LONG';
   const [date, until] = [row.date('date'), row.date('until')];
   if (date === false || until === false) return 'DATE_INVALID';
   if (date !== null && date > context.today) return 'DAY_TO_COME';
   if (date !== null && until !== null && lastDay(until) < date) return 'ENDS_BEFORE';
-  // A spreadsheet drops the zero of 06.
-  const departments = departmentsIn(cell('departments').replace(/\b\d\b/g, '0$&'));
+  const isEnded = row.all('status').some((one) => one.option() === 'ended');
+  if (isEnded && (until === null || until > context.today)) return 'END_MISSING';
+  // A spreadsheet drops the zero of 06, and may write 22 as 22.0.
+  const departments = departmentsIn(
+    cell('departments')
+      .normalize('NFKC')
+      .replace(/^(\d+)\.0$/, '$1')
+      .replace(/\b\d\b/g, '0$&'),
+  );
   if (departments === null) return 'DEPARTMENT_INVALID';
   const url = cell('url') || null;
   if (url !== null && !(/^https?:\/\//.test(url) && URL.canParse(url))) return 'URL_INVALID';
@@ -171,7 +270,6 @@ function readRow(row: ImportRow, fileSource: SourceRef, context: ImportContext):
   if (territoryId !== null && context.ownTerritories.includes(territoryId)) return 'OWN_TERRITORY';
   const key = labelKey(title, date);
   const slug = freeSlug(key === 'nouvelle' ? 'nouvelle-1' : key, context.withdrawn);
-  if (context.known.has(key) || context.known.has(slug)) return 'KNOWN';
   return {
     line: row.line,
     slug,
@@ -187,25 +285,4 @@ function readRow(row: ImportRow, fileSource: SourceRef, context: ImportContext):
       ? { ...fileSource, name: cell('source'), url }
       : { ...fileSource, url: url ?? fileSource.url },
   };
-}
-
-/** What each row would add, or why it is skipped. */
-export function planImport(
-  rows: readonly ImportRow[],
-  source: SourceRef,
-  context: ImportContext,
-): ImportPlan {
-  const labels = new Map<string, PlannedLabel>();
-  const skipped: ImportPlan['skipped'][number][] = [];
-  for (const row of rows) {
-    const label = readRow(row, source, context);
-    if (typeof label !== 'string' && !labels.has(label.slug)) labels.set(label.slug, label);
-    else
-      skipped.push({
-        line: row.line,
-        title: row.cell('title'),
-        fault: typeof label === 'string' ? label : 'REPEATED',
-      });
-  }
-  return { labels: [...labels.values()], skipped };
 }
