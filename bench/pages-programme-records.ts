@@ -8,7 +8,7 @@ import { pastWords } from '#funding/past/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { storedImportWords } from '#kit/imports/messages.ts';
+import { uploadWords } from '#kit/imports/messages.ts';
 import { presses } from '../test/harness/applying-steps.ts';
 import { events, fills } from '../test/harness/funding-steps.ts';
 import { dossierSlug } from '../test/harness/jury-rows.ts';
@@ -51,7 +51,7 @@ export async function inOutreach(as: Site): Promise<SeenPage[]> {
 
 /** Sends a table, accepts the columns as they were guessed, and answers the preview. */
 async function previewImport(who: Visitor, path: string, csv: string): Promise<SeenPage> {
-  const { fields } = (await who.get(path)).form(storedImportWords.next.fr);
+  const { fields } = (await who.get(path)).form(uploadWords.next.fr);
   const body = new FormData();
   for (const [name, value] of Object.entries({ ...fields, name: 'Liste fictive' })) body.set(name, value);
   body.set('file', new Blob([csv]), 'liste.csv');

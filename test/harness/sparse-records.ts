@@ -5,7 +5,7 @@ import { rollCallWords } from '#council/votes/roll-call.messages.ts';
 import { rehearsalIbans, rehearsalSirets } from '#funding/example/example.ts';
 import { pastWords } from '#funding/past/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
-import { choiceWords, storedImportWords } from '#kit/imports/messages.ts';
+import { choiceWords, uploadWords } from '#kit/imports/messages.ts';
 import { apiAs } from './api-client.ts';
 import { arrive } from './convocation-steps.ts';
 import { fills, says } from './funding-steps.ts';
@@ -88,7 +88,7 @@ async function addAward(world: World): Promise<void> {
   says(opened, 200);
   const file = new File(['Bénéficiaire;Objet;Montant (€);Date\nAcme;Étude;1 000;14/02/2025'], 'aides.csv');
   const upload = await operator.get('/financements/enveloppes/fonds/imports');
-  const columns = await operator.send(upload.form(storedImportWords.next), { file });
+  const columns = await operator.send(upload.form(uploadWords.next), { file });
   const preview = await operator.send(columns.form(choiceWords.check));
   says(await operator.send(preview.form(filled(pastWords.apply, 1))), 200);
 }

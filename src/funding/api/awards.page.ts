@@ -6,6 +6,7 @@ import { everybody } from '#kit/http/route-line.ts';
 import { findApplication, readAwards } from '../applications/queries.ts';
 import { type Award, isAward } from '../model/application.rules.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
+import { sirenOf } from '../model/beneficiary.rules.ts';
 import { contextOf, projectOf, projectShape } from './records.page.ts';
 
 const awardRecord = projectShape.extend({
@@ -74,7 +75,7 @@ export const awardResource: Resource = declareResource({
     const kept = awards.filter(
       (one) =>
         passes(state, stateOf(one)) &&
-        passes(siren, one.siret?.slice(0, 9) ?? null) &&
+        passes(siren, sirenOf(one)) &&
         passes(year, Number(one.decision.day.slice(0, 4))),
     );
     return pageOf(kept, page, (one) => recordOf(one, publicUrl));

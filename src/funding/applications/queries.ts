@@ -120,11 +120,13 @@ async function idsOfUnits(
   // By key and without a join, whose plan would be as good as the statistics are fresh.
   const { rows } = await sql<{ id: string }>`
     ${prepared} select unnest(case when unit ~ '^[0-9]'
-      then array(select id from funding.application where left(siret, 9) = unit and ${where})
-      else array(select id from funding.application where country is not null and ${where}
-        and country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C") = unit) end
+      then array(select id from funding.application where left(siret, 9) = unit and ${where}) end
+      || array(select id from funding.application where country is not null and ${where}
+        and country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C") = registered)
       || array(select application_id from funding.amendment
-        where coalesce(left(siret, 9), country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C")) = unit)) as id
-    from unnest((select string_to_array(${keys}, ','))) as unit`.execute(ctx.db);
+        where coalesce(left(siret, 9), country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C")) in (unit, registered))) as id
+    from unnest((select string_to_array(${keys}, ','))) as unit, regexp_replace(unit, '^(?=[0-9])', 'FR-') as registered`.execute(
+    ctx.db,
+  );
   return rows.map((one) => one.id);
 }

@@ -63,7 +63,10 @@ export const booksChecks = [
     ) order by seq`,
 
   sql`select 'NOT_APPROVED' as fault, id as subject from funding.entry where kind = 'past_payment'
-    and not exists (select from funding.imported_award where application_id = award_id and paid_cents = cents) order by seq`,
+    and not exists (select from funding.imported_award where application_id = award_id and paid_cents = entry.cents)
+    and reverses is null and not exists (
+      select from funding.imported_payment as stated where entry_key = key and application_id = award_id and stated.cents = entry.cents
+    ) order by seq`,
 
   sql`select 'SETTLED_TWICE' as fault, resolves as subject from funding.entry
     where resolves is not null group by resolves having sum(sign(signed_cents)) > 1 order by subject`,

@@ -15,7 +15,7 @@ import { deMinimisOn } from '../calls/ceilings.rules.ts';
 import { rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames, selectionWords } from '../core/messages.ts';
 import { DoneNotice, selectionForm } from '../core/selection.page.tsx';
-import { isKnownByName, legalUnitOf } from '../model/beneficiary.rules.ts';
+import { isKnownByName, legalUnitOf, sirenOf } from '../model/beneficiary.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { mayPay } from '../model/order.rules.ts';
 import { applicationPath, deMinimisPath, inBooks } from '../model/paths.rules.ts';
@@ -119,7 +119,7 @@ function columnsOf(
       cell: (one) => <a href={visit.href(applicationPath(one.award.id))}>{nameOf(one)}</a>,
     },
     exported('identifiant', w.identifier, (one) =>
-      isKnownByName(one.award) ? null : legalUnitOf(one.award),
+      isKnownByName(one.award) ? sirenOf(one.award) : legalUnitOf(one.award),
     ),
     exported('projet', names.project, (one) => one.award.title),
     { type: 'money', id: 'montant', head: names.amount, value: (one) => one.cents },

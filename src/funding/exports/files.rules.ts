@@ -2,7 +2,7 @@ import type { Cents } from '#kit/base/money.ts';
 import { isAdvance, isOnCosts } from '../applications/forms.rules.ts';
 import type { InKind } from '../in-kind/rules.ts';
 import type { Award } from '../model/application.rules.ts';
-import { legalUnitOf } from '../model/beneficiary.rules.ts';
+import { legalUnitOf, sirenOf } from '../model/beneficiary.rules.ts';
 import { type Entry, type EntryKind, linesOf, signedCents } from '../model/entry.rules.ts';
 import type { Envelope, Standing } from '../model/envelope.rules.ts';
 import { fundingPath } from '../model/paths.rules.ts';
@@ -63,9 +63,11 @@ export function hasFile(format: ExportFormat, books: ExportBooks): boolean {
   return format !== 'iati' || awardsOf(books).length > 0;
 }
 
+export const rehearsalMark = '[Répétition, fictif] ';
+
 /** Each record of a rehearsal says so: a row outlives the name of its file. */
 export function marked({ standing }: Scope, text: string): string {
-  return standing === 'rehearsal' ? `[Répétition, fictif] ${text}` : text;
+  return standing === 'rehearsal' ? rehearsalMark + text : text;
 }
 
 /** A legal unit as org-id.guide names it, where the list FR-RCS took over from FR-INSEE. */
@@ -76,9 +78,8 @@ export const recordRef = ({ funder }: Envelope, id: string) => `${organisationRe
 
 /** A beneficiary abroad gets an identifier under its funder's, as both standards allow: its register is not known. */
 export function beneficiaryRef(award: Award): string {
-  return award.siret === null
-    ? recordRef(award.call.envelope, legalUnitOf(award))
-    : organisationRef(award.siret);
+  const siren = sirenOf(award);
+  return siren === null ? recordRef(award.call.envelope, legalUnitOf(award)) : organisationRef(siren);
 }
 
 /** IATI's codelist TransactionType, as far as the ledger needs it. */

@@ -1,7 +1,7 @@
 import { countryCodes, countryName } from '#kit/base/countries.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
-import { formatSiret } from '#kit/base/siren.ts';
+import { formatSiren, formatSiret } from '#kit/base/siren.ts';
 import { plainWords } from '#kit/base/text.ts';
 import type { FormReader } from '#kit/forms/form-reader.ts';
 import type { Request } from './application.rules.ts';
@@ -18,11 +18,21 @@ export function countriesAbroad(): string[] {
 }
 
 /** What ceilings and totals count as one beneficiary: a SIREN, or a country and a registration number, as in `US-123456789`. */
-export function legalUnitOf({ siret, country, registration }: Identity): string {
-  return siret?.slice(0, 9) ?? `${country}-${registration?.replace(/[^A-Za-z0-9]/g, '').toUpperCase()}`;
+export function legalUnitOf(identity: Identity): string {
+  const { country, registration } = identity;
+  return sirenOf(identity) ?? `${country}-${registration?.replace(/[^A-Za-z0-9]/g, '').toUpperCase()}`;
 }
 
-/** For an imported beneficiary without a SIRET: ceilings and totals go by its name. No applicant can choose this country. */
+export function sirenOf({ siret, country, registration }: Identity): string | null {
+  return siret?.slice(0, 9) ?? (country === 'FR' && registration?.length === 9 ? registration : null);
+}
+
+/** For an imported beneficiary whose establishment is not known. */
+export function identityBySiren(siren: string): Identity {
+  return { siret: null, country: 'FR', registration: siren };
+}
+
+/** For an imported beneficiary without a SIREN: ceilings and totals go by its name. No applicant can choose this country. */
 export function identityByName(name: string): Identity {
   return { siret: null, country: 'FR', registration: sha256(plainWords(name)).slice(0, 12) };
 }
@@ -33,6 +43,8 @@ export function isKnownByName({ country }: Pick<Identity, 'country'>): boolean {
 
 /** « SIRET 000 000 109 00017 », or « États-Unis, 12-3456789 ». */
 export function formatIdentity({ siret, country, registration }: Identity, lang: Lang): string {
+  const siren = sirenOf({ siret, country, registration });
+  if (siret === null && siren !== null) return `SIREN ${formatSiren(siren)}`;
   if (isKnownByName({ country })) return lang === 'fr' ? 'SIRET non connu' : 'SIRET not known';
   return siret === null
     ? `${countryName(country ?? '', lang)}, ${registration}`

@@ -9,11 +9,15 @@ import { those } from '#kit/http/route-line.ts';
 import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import type { OpenImport } from '#kit/imports/stored-routes.tsx';
 import { enterOrganisation } from '#people/writes.ts';
+import { unchanged } from '../amendments/rules.ts';
 import { lockLegalUnits } from '../applications/locking.queries.ts';
 import { applicationsById } from '../applications/queries.ts';
 import { legalThreshold } from '../calls/ceilings.rules.ts';
 import { ledgerConstraints } from '../ledger/booking.rules.ts';
 import { writeEntries } from '../ledger/record.actions.ts';
+import { approvedAmendments } from '../model/amendment.rules.ts';
+import { type Award, isAward } from '../model/application.rules.ts';
+import { tranchesNow } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { type CallRules, instruments } from '../model/call.rules.ts';
 import { entryEvent, type Posting } from '../model/entry.rules.ts';
@@ -21,9 +25,21 @@ import type { Envelope } from '../model/envelope.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import { fundingPermissions, stopIfInterested } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
+import { nextRank, recordAmendment, tranchesWithout } from './amend.actions.ts';
+import { type NewTranche, newTranches, postingsOf } from './entries.rules.ts';
+import { openSince } from './likeness.rules.ts';
 import { pastWords, storedWords } from './messages.ts';
-import type { PlannedAward } from './plan.actions.ts';
-import { earliestDay, entryKeyPrefix, type ImportSource, importedEntries, movementOf } from './rules.ts';
+import {
+  earliestDay,
+  entryKeyPrefix,
+  type ImportSource,
+  importedEntries,
+  isByImport,
+  lastCommitmentDay,
+  movementOf,
+  type PlannedAward,
+  sumOf,
+} from './rules.ts';
 import type { ImportedTables } from './tables.ts';
 
 type Open = OpenImport<Envelope, ImportSource>;
@@ -102,62 +118,112 @@ async function organisationsOf(
   return ids;
 }
 
-interface NewTranche {
+type Unkeyed = Omit<Posting, 'key'>;
+
+interface Written {
   readonly id: string;
-  readonly rank: number;
-  readonly cents: bigint;
-  readonly due_on: string;
-  readonly condition: string;
+  readonly postings: readonly Unkeyed[];
 }
 
-/** What was paid, then the rest. */
-function tranchesOf({ cents, payment }: PlannedAward, today: string, at: Date): NewTranche[] {
-  return [
-    { cents: payment?.cents ?? 0n, due_on: payment?.day ?? today, condition: storedWords.paid },
-    { cents: cents - (payment?.cents ?? 0n), due_on: today, condition: storedWords.balance },
-  ]
-    .filter((one) => one.cents > 0n)
-    .map((one, index) => ({ ...one, id: newId(at), rank: index + 1 }));
+/** Adds every award and every change with its entries, or none. The envelope is locked. */
+export async function applyImport(
+  tx: Tx,
+  hand: ActionContext,
+  open: Open,
+  items: readonly PlannedAward[],
+): ImportResult<{ added: string[]; events: JournalEvent[] }> {
+  await lockLegalUnits(tx, items.map(legalUnitOf));
+  const written = [
+    ...(await addAwards(
+      tx,
+      hand,
+      open,
+      items.filter((one) => one.recordedId === null),
+    )),
+    ...(await changeAwards(tx, hand, open, items)),
+  ];
+  const added = written.map((one) => one.id);
+  const events = await post(
+    tx,
+    hand,
+    `${entryKeyPrefix(open.stored.id)}add`,
+    written.flatMap((one) => one.postings),
+  );
+  return events.ok
+    ? ok({ added, events: [...awardEvents('award.imported', added), ...events.value] })
+    : events;
+}
+
+async function changeAwards(
+  tx: Tx,
+  hand: ActionContext,
+  { place, stored }: Open,
+  items: readonly PlannedAward[],
+): Promise<Written[]> {
+  const at = hand.ctx.now();
+  const changes = new Map(items.flatMap((one) => (one.recordedId ? [[one.recordedId, one]] : [])));
+  const awards = (await applicationsById({ db: readOnly(tx) }, [...changes.keys()])).filter(isAward);
+  const written: Written[] = [];
+  for (const award of awards) {
+    const { moves, line } = present(changes.get(award.id), 'it was asked for');
+    const [added] = newTranches(moves, false, hand.today, () => newId(at));
+    if (added)
+      await recordAmendment(tx, award, {
+        tranches: [...unchanged(award).terms.tranches, { ...added, rank: nextRank(award) }],
+        act: storedWords.amended,
+        reasons: storedWords.source(stored.file_name, line, stored.file_sha256),
+        day: added.since,
+        at,
+      });
+    const open = tranchesNow(award).map(({ id, balances }) => ({
+      id,
+      cents: balances.committed,
+      since: openSince(award, id),
+    }));
+    const common = { envelopeId: place.id, awardId: award.id };
+    const postings = postingsOf(moves, open, added ? [added] : []).map((one) => ({
+      ...one,
+      ...common,
+      act: one.kind === 'past_payment' ? award.decision.act : storedWords.amended,
+    }));
+    written.push({ id: award.id, postings });
+  }
+  return written;
 }
 
 interface NewAward extends PlannedAward {
   readonly id: string;
+  readonly cents: bigint;
+  readonly proposalId: string;
   readonly act: string;
+  readonly row: { readonly application_id: string; readonly on_day: string; readonly at: Date };
   readonly tranches: readonly NewTranche[];
 }
 
-function postingsOf(envelopeId: string, awards: readonly NewAward[]): Omit<Posting, 'key'>[] {
-  return awards.flatMap(({ id: awardId, act, day, payment, tranches: own }) => {
-    const common = { envelopeId, awardId, act };
-    return [
-      ...own.map(({ id, cents }) => ({ ...common, kind: 'commitment' as const, trancheId: id, cents, day })),
-      ...(payment ? [{ ...common, ...payment, kind: 'past_payment' as const, trancheId: own[0]?.id }] : []),
-    ];
-  });
+function newAward(item: PlannedAward, today: string, at: Date): NewAward {
+  const id = newId(at);
+  return {
+    ...item,
+    id,
+    cents: sumOf(item.moves, 'commitment'),
+    proposalId: newId(at),
+    act: item.reference || storedWords.act,
+    row: { application_id: id, on_day: item.day, at },
+    tranches: newTranches(item.moves, true, today, () => newId(at)),
+  };
 }
 
-/** Adds every award with its entries, or none. The envelope is locked. */
-export async function applyImport(
+async function addAwards(
   tx: Tx,
   hand: ActionContext,
   { place: envelope, stored }: Open,
   items: readonly PlannedAward[],
-): ImportResult<{ added: string[]; events: JournalEvent[] }> {
+): Promise<Written[]> {
+  if (items.length === 0) return [];
   const at = hand.ctx.now();
-  await lockLegalUnits(tx, items.map(legalUnitOf));
   const callId = await callOfImports(tx, envelope, at);
   const organisations = await organisationsOf(tx, items, at);
-  const awards = items.map((item) => {
-    const id = newId(at);
-    return {
-      ...item,
-      id,
-      proposalId: newId(at),
-      act: item.reference || storedWords.act,
-      row: { application_id: id, on_day: item.day, at },
-      tranches: tranchesOf(item, hand.today, at),
-    };
-  });
+  const awards = items.map((item) => newAward(item, hand.today, at));
   const db = tx.withTables<FundingTables & ImportedTables>();
   const applications = awards.map((one) => ({
     id: one.id,
@@ -190,7 +256,14 @@ export async function applyImport(
     final_report_on: hand.today,
   }));
   const tranches = awards.flatMap((award) =>
-    award.tranches.map((one) => ({ ...one, proposal_id: award.proposalId })),
+    award.tranches.map(({ id, cents, dueOn, condition }, index) => ({
+      id,
+      proposal_id: award.proposalId,
+      rank: index + 1,
+      cents,
+      due_on: dueOn,
+      condition,
+    })),
   );
   const decisions = awards.map(({ row, proposalId, act, line }) => ({
     ...row,
@@ -201,12 +274,12 @@ export async function applyImport(
     reasons: storedWords.source(stored.file_name, line, stored.file_sha256),
   }));
   const agreements = awards.map((one) => one.row);
-  const imported = awards.map(({ id, key, version, payment }) => ({
+  const imported = awards.map(({ id, key, version, moves }) => ({
     application_id: id,
     import_id: stored.id,
     key,
     version,
-    paid_cents: payment?.cents ?? 0n,
+    paid_cents: sumOf(moves, 'past_payment'),
   }));
   await db.insertInto('funding.application').values(applications).execute();
   await db.insertInto('funding.proposal').values(proposals).execute();
@@ -214,12 +287,15 @@ export async function applyImport(
   await db.insertInto('funding.decision').values(decisions).execute();
   await db.insertInto('funding.agreement').values(agreements).execute();
   await db.insertInto('funding.imported_award').values(imported).execute();
-  const postings = postingsOf(envelope.id, awards);
-  const added = awards.map((one) => one.id);
-  const events = await post(tx, hand, `${entryKeyPrefix(stored.id)}add`, postings);
-  return events.ok
-    ? ok({ added, events: [...awardEvents('award.imported', added), ...events.value] })
-    : events;
+  return awards.map(({ id, act, moves, tranches: own }) => ({
+    id,
+    postings: postingsOf(moves, [], own).map((one) => ({
+      ...one,
+      envelopeId: envelope.id,
+      awardId: id,
+      act,
+    })),
+  }));
 }
 
 /** Reverses the import's entries on their own days, so that past balances are again what they were. The envelope is locked. */
@@ -236,19 +312,39 @@ export async function undoImport(
     return code ? [{ field: null, code, text: `${award.beneficiary}, ${award.title}` }] : [];
   });
   if (moved.length > 0) return refuse(...moved);
-  const reversals = awards.flatMap((award) => {
-    const standing = importedEntries(award, stored.id).filter((one) => !one.reversedBy);
-    // A payment that was reversed by hand stood until that day, and so must its commitment.
-    const since = award.entries.flatMap((one) => (one.reverses ? [one.day] : []));
-    return standing.toReversed().map((one) => ({
-      ...one,
-      day: [one.day, ...since].sort().at(-1) ?? one.day,
-      act: storedWords.undone,
-      reverses: one.id,
-    }));
-  });
+  const reversals: Unkeyed[] = [];
+  for (const award of awards.filter(isAward))
+    reversals.push(...(await undoAward(tx, hand, award, stored.id)));
   const events = await post(tx, hand, `${entryKeyPrefix(stored.id)}undo`, reversals);
   return events.ok ? ok([...awardEvents('award.import_undone', stored.added), ...events.value]) : events;
+}
+
+/** The reversals of what one import posted for an award. Amended terms fix the amount, so a further amendment restores them. */
+async function undoAward(tx: Tx, hand: ActionContext, award: Award, importId: string): Promise<Unkeyed[]> {
+  const own = importedEntries(award, importId);
+  const standing = own.filter((one) => !one.reversedBy);
+  // A payment that was reversed by hand stood until that day, and so must its commitment.
+  const since = award.entries.flatMap((one) =>
+    one.reverses && !isByImport(one) && own.some(({ id }) => id === one.reverses) ? [one.day] : [],
+  );
+  if (approvedAmendments(award).length > 0) since.push(lastCommitmentDay(award));
+  const dayAfter = (day: string): string => [day, ...since].sort().at(-1) ?? day;
+  const changes = standing.filter(({ kind }) => kind === 'commitment' || kind === 'decommitment');
+  const [change] = changes;
+  if (change && award.entries[0] !== own[0] && approvedAmendments(award).length > 0) {
+    const tranches = tranchesWithout(award, changes);
+    const { undone } = storedWords;
+    await recordAmendment(tx, award, {
+      tranches,
+      act: undone,
+      reasons: undone,
+      day: dayAfter(change.day),
+      at: hand.ctx.now(),
+    });
+  }
+  return standing
+    .toReversed()
+    .map((one) => ({ ...one, day: dayAfter(one.day), act: storedWords.undone, reverses: one.id }));
 }
 
 function awardEvents(event: string, ids: readonly string[]): JournalEvent[] {
@@ -259,9 +355,18 @@ async function post(
   tx: Tx,
   hand: ActionContext,
   key: string,
-  postings: readonly Omit<Posting, 'key'>[],
+  postings: readonly Unkeyed[],
 ): ImportResult<JournalEvent[]> {
   const keyed = postings.map((one, rank) => ({ ...one, key: `${key}/${rank}` }));
+  const payments = keyed
+    .filter((one) => one.kind === 'past_payment' && !one.reverses)
+    .map((one) => ({
+      entry_key: one.key,
+      application_id: present(one.awardId, 'a payment has its award'),
+      cents: one.cents,
+    }));
+  if (payments.length > 0)
+    await tx.withTables<ImportedTables>().insertInto('funding.imported_payment').values(payments).execute();
   const written = await writeEntries(tx, hand, keyed);
   return written.ok ? ok(written.value.map(entryEvent)) : written;
 }

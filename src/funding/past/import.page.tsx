@@ -1,10 +1,8 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { formatAmount, sumCents } from '#kit/base/money.ts';
+import { type Cents, formatAmount } from '#kit/base/money.ts';
 import { ok } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { worded } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { StoredImportSpec } from '#kit/imports/stored-routes.tsx';
@@ -12,7 +10,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { ApplicationTable } from '../applications/list.component.tsx';
 import { applicationsById } from '../applications/queries.ts';
 import { fundingCrumb } from '../core/layout.component.tsx';
-import { instrumentNames } from '../core/messages.ts';
+import { instrumentNames, totalNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { findEnvelope } from '../ledger/envelopes.queries.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
@@ -20,9 +18,10 @@ import type { Envelope } from '../model/envelope.rules.ts';
 import { envelopePath } from '../model/paths.rules.ts';
 import { keepsBooks, manages } from '../model/rights.rules.ts';
 import { applyImport, type ImportEvent, undoImport, writeImport } from './actions.ts';
-import { awardsTarget, columnNames, pastWords, undoRefusals } from './messages.ts';
-import { type PlannedAward, planAwards } from './plan.actions.ts';
-import type { ImportSource } from './rules.ts';
+import { awardsTarget } from './columns.rules.ts';
+import { pastWords, undoRefusals } from './messages.ts';
+import { planAwards } from './plan.actions.ts';
+import { type ImportSource, type Move, type PlannedAward, sumOf } from './rules.ts';
 
 /** /financements/enveloppes/:slug/imports */
 export const awardsImport: StoredImportSpec<Envelope, ImportSource, PlannedAward, ImportEvent> = {
@@ -63,28 +62,48 @@ export const awardsImport: StoredImportSpec<Envelope, ImportSource, PlannedAward
   undo: undoImport,
 };
 
-function preview({ lang }: Visit, items: readonly PlannedAward[]): VNode {
-  const [w, names] = [inLang(pastWords, lang), inLang(columnNames, lang)];
-  const totals = {
-    amount: sumCents(items.map((one) => one.cents)),
-    limit: sumCents(items.map((one) => one.payment?.cents ?? 0n)),
-  };
+/** The totals to check against the file's own, by year of the award and instrument. */
+function preview({ lang }: Visit, items: readonly PlannedAward[]): VNode | null {
+  if (items.length === 0) return null;
+  const w = inLang(pastWords, lang);
+  const groups = Map.groupBy(
+    items,
+    (one) => `${one.day.slice(0, 4)}, ${instrumentNames[one.instrument][lang]}`,
+  );
+  const rows = [...groups].sort(([a], [b]) => a.localeCompare(b));
+  const total = (awards: readonly PlannedAward[], kind: Move['kind']): Cents =>
+    sumOf(
+      awards.flatMap((one) => one.moves),
+      kind,
+    );
+  const amounts = [
+    {
+      head: totalNames.committed[lang],
+      of: (awards: readonly PlannedAward[]) => total(awards, 'commitment') - total(awards, 'decommitment'),
+    },
+    { head: totalNames.paid[lang], of: (awards: readonly PlannedAward[]) => total(awards, 'past_payment') },
+    ...(total(items, 'repayment') > 0n
+      ? [
+          {
+            head: totalNames.returned[lang],
+            of: (awards: readonly PlannedAward[]) => total(awards, 'repayment'),
+          },
+        ]
+      : []),
+  ];
+  type Group = readonly [string, readonly PlannedAward[]];
   return (
-    <DataTable
-      caption={w.toAdd}
-      note={worded(pastWords.totals, totals, lang)}
-      rows={items}
+    <DataTable<Group>
+      caption={w.totals}
+      rows={rows.length > 1 ? [...rows, [w.total, items]] : rows}
       columns={[
-        { head: names.beneficiary, cell: (one) => one.beneficiary },
-        { head: names.siret, cell: (one) => one.siret ?? '—' },
-        { head: names.purpose, cell: (one) => one.purpose },
-        { head: names.instrument, cell: (one) => instrumentNames[one.instrument][lang] },
-        { head: names.amount, num: true, cell: (one) => formatAmount(one.cents, lang) },
-        { head: names.day, cell: (one) => formatPartialDate(one.day, lang) },
-        { head: names.paid, num: true, cell: (one) => formatAmount(one.payment?.cents ?? 0n, lang) },
-        { head: names.paidOn, cell: ({ payment }) => (payment ? formatPartialDate(payment.day, lang) : '—') },
-        { head: names.deMinimis, cell: (one) => (one.isDeMinimis ? w.yes : w.no) },
-        { head: names.reference, cell: (one) => one.reference || '—' },
+        { head: w.group, cell: ([name]) => name },
+        { head: w.count, num: true, cell: ([, awards]) => awards.length },
+        ...amounts.map(({ head, of }) => ({
+          head,
+          num: true,
+          cell: ([, awards]: Group) => formatAmount(of(awards), lang),
+        })),
       ]}
     />
   );

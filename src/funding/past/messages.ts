@@ -1,34 +1,27 @@
 import { counted } from '#kit/base/grammar.ts';
-import type { Said } from '#kit/base/i18n.ts';
-import { unreadRowWords } from '#kit/imports/messages.ts';
-import type { ImportTarget } from '#kit/imports/target.ts';
 import { instrumentNames } from '../core/messages.ts';
 import { envelopePageWords } from '../ledger/position.messages.ts';
-import { instruments } from '../model/call.rules.ts';
-import { instrumentNamed, type Movement, type RowFault } from './rules.ts';
 
 export const pastWords = {
   title: envelopePageWords.imports,
   lead: {
-    fr: 'Une ligne par aide, avec son bénéficiaire, son objet, son montant et sa date d’attribution. Colonnes facultatives : SIRET, montant versé, date du versement, instrument, de minimis (oui ou non), référence et territoire. Les aides et le nom du fichier seront publics. Vous verrez un aperçu avant l’import.',
-    en: 'One row per award, with its beneficiary, purpose, amount and award date. Optional columns: SIRET, amount paid, payment date, instrument, de minimis (yes or no), reference and territory. The awards and the file’s name will be public. You will see a preview before importing.',
+    fr: 'Une ligne par aide ou par versement, avec le bénéficiaire, l’objet, le montant attribué et sa date. Un fichier SCDL ou 360Giving convient. Sans colonne d’instrument, les aides sont des subventions. Les aides et le nom du fichier seront publics. Vous verrez un aperçu avant l’import.',
+    en: 'One row per award or per payment, with the beneficiary, the purpose, the amount awarded and its date. An SCDL or 360Giving file will do. Without an instrument column, the awards are grants. The awards and the file’s name will be public. You will see a preview before importing.',
   },
+  target: { fr: 'Des aides antérieures', en: 'Earlier awards' },
   awards: { fr: 'Aides antérieures', en: 'Earlier awards' },
-  toAdd: { fr: 'Aides à ajouter', en: 'Awards to add' },
-  totals: {
-    fr: 'Total attribué : {amount}. Total déjà versé : {limit}.',
-    en: 'Total awarded: {amount}. Total already paid: {limit}.',
-  },
+  totals: { fr: 'Ce que l’import ajoute aux comptes', en: 'What the import adds to the accounts' },
+  group: { fr: 'Année et instrument', en: 'Year and instrument' },
+  count: { fr: 'Aides', en: 'Awards' },
+  total: { fr: 'Total', en: 'Total' },
   apply: {
     fr: (count: number) => `Importer ${counted(count, 'fr', 'aide')}`,
     en: (count: number) => `Import ${counted(count, 'en', 'award')}`,
   },
   undoHint: {
-    fr: 'Annuler l’import contre-passe toutes ses écritures. Ses aides restent visibles, avec la mention « Annulé ».',
-    en: 'Undoing the import reverses all its entries. Its awards stay visible, marked as cancelled.',
+    fr: 'Annuler l’import contre-passe toutes ses écritures. Les aides qu’il a ajoutées restent visibles, avec la mention « Annulé ».',
+    en: 'Undoing the import reverses all its entries. The awards that it added stay visible, marked as cancelled.',
   },
-  yes: { fr: 'Oui', en: 'Yes' },
-  no: { fr: 'Non', en: 'No' },
   inviteLead: {
     fr: 'Cette personne pourra indiquer le compte bancaire et remettre le rapport. Les deux sont nécessaires pour payer le solde.',
     en: 'This person will be able to enter the bank details and submit the report required for the balance to be paid.',
@@ -47,65 +40,103 @@ export const columnNames = {
   deMinimis: { fr: 'De minimis', en: 'De minimis' },
   reference: { fr: 'Référence', en: 'Reference' },
   territory: { fr: 'Territoire', en: 'Territory' },
+  status: { fr: 'Statut ou décision', en: 'Status or decision' },
+  isPaid: { fr: 'Versée ou non', en: 'Paid or not' },
+  currency: { fr: 'Devise', en: 'Currency' },
+  share: { fr: 'Part du bénéficiaire', en: 'Beneficiary’s share' },
+  funder: { fr: 'Financeur', en: 'Funder' },
+  books: { fr: 'Comptes réels ou d’essai', en: 'Real or practice accounts' },
 } as const;
 
-const headings: Readonly<Record<keyof typeof columnNames, readonly string[]>> = {
-  beneficiary: ['entreprise', 'raison sociale', 'structure', 'nom', 'nomBeneficiaire', 'company', 'name'],
-  siret: ['n° SIRET', 'numéro SIRET', 'idBeneficiaire'],
-  purpose: ['projet', 'intitulé', 'objet de l’aide', 'project', 'title'],
-  amount: ['montant', 'montant accordé', 'montant voté', 'amount'],
-  day: ['date', 'attribuée le', 'date de décision', 'date de la décision', 'dateConvention', 'awarded on'],
-  paid: ['versé', 'déjà versé', 'montant déjà versé', 'payé', 'montant payé', 'paid'],
-  paidOn: ['versé le', 'payé le', 'date de versement', 'date de paiement', 'paid on'],
-  instrument: ['type', 'type d’aide', 'forme'],
-  deMinimis: ['minimis', 'aide de minimis'],
-  reference: ['réf', 'délibération', 'décision', 'acte', 'referenceDecision'],
-  territory: ['commune', 'ville'],
-};
-
-const types = { amount: 'amount', paid: 'amount', day: 'date', paidOn: 'date' } as const;
-
-const fields: ImportTarget['fields'] = Object.entries(columnNames).map(([name, label]) => ({
-  name,
-  label,
-  headings: [label.fr, label.en, ...headings[name as keyof typeof headings]],
-  type: types[name as keyof typeof types],
-  ...(name === 'instrument' && {
-    vocabulary: {
-      options: instruments.map((value) => ({ value, label: instrumentNames[value] })),
-      knows: (text: string): boolean => instrumentNamed(text) !== undefined,
-    },
-  }),
-}));
-
-export const awardsTarget: ImportTarget = {
-  name: 'past-awards',
-  label: { fr: 'Des aides antérieures', en: 'Earlier awards' },
-  rowsMax: 1000,
-  fields,
-  // « Montant versé (k€) », « Montant en euros »
-  fieldOfHeading: (heading) => {
-    const bare = heading
-      .slice(0, 500)
-      .replace(/ *(?:\(.*\)|en (?:k?€|euros)|k?€)$/i, '')
-      .toLowerCase();
-    return fields.find((one) => one.headings?.some((name) => name.toLowerCase() === bare))?.name ?? null;
+/** What an unknown value may stand for. */
+export const valueNames = {
+  status: {
+    granted: { fr: 'Attribuée', en: 'Granted' },
+    paid: { fr: 'Attribuée et versée', en: 'Granted and paid' },
+    refused: { fr: 'Refusée ou annulée : ne pas importer', en: 'Refused or cancelled: do not import' },
+    pending: { fr: 'Pas encore décidée : ne pas importer', en: 'Not decided yet: do not import' },
   },
-};
+  isPaid: {
+    paid: { fr: 'Versée en totalité', en: 'Paid in full' },
+    unpaid: { fr: 'Non versée, ou selon le montant versé', en: 'Not paid, or as the amount paid says' },
+  },
+  instrument: {
+    ...instrumentNames,
+    in_kind: { fr: 'Aide en nature : ne pas importer', en: 'Aid in kind: do not import' },
+  },
+  currency: {
+    euro: { fr: 'Euros', en: 'Euros' },
+    other: { fr: 'Autre devise : ne pas importer', en: 'Another currency: do not import' },
+  },
+  wholeShare: { fr: 'La totalité du montant', en: 'The whole amount' },
+} as const;
+
+export const moveWords = {
+  commitment: { fr: '{amount} engagés le {day}.', en: '{amount} committed on {day}.' },
+  decommitment: { fr: '{amount} dégagés le {day}.', en: '{amount} released on {day}.' },
+  past_payment: { fr: '{amount} versés le {day}.', en: '{amount} paid on {day}.' },
+  repayment: { fr: '{amount} remboursés le {day}.', en: '{amount} repaid on {day}.' },
+} as const;
 
 /** Stored with each award. */
 export const storedWords = {
   act: 'Aide antérieure',
   territory: 'Non renseigné',
+  noBankReference: 'Non renseignée (import)',
   paid: 'Versé avant l’import',
   balance: 'Solde restant dû',
+  amended: 'Modification importée / Imported change',
   undone: 'Import annulé / Import undone',
   source: (file: string, line: number, hash: string): string =>
     `Importée du fichier « ${file} », ligne ${line}.\nImported from the file “${file}”, row ${line}.\nSHA-256 ${hash}`,
 } as const;
 
-export const rowFaults: Readonly<Record<RowFault, Said>> = {
-  ...unreadRowWords,
+export const rowFaults = {
+  REFUSED: {
+    fr: 'La demande a été refusée, retirée ou annulée.',
+    en: 'The request was refused, withdrawn or cancelled.',
+  },
+  PENDING: { fr: 'La demande n’est pas encore décidée.', en: 'The request has not been decided yet.' },
+  IN_KIND: {
+    fr: 'L’aide est en nature, en tout ou en partie. Saisissez-la dans les apports en nature, et n’importez que sa part en numéraire.',
+    en: 'The aid is wholly or partly in kind. Record it under contributions in kind, and import only its cash part.',
+  },
+  NOT_EUROS: {
+    fr: 'Le montant n’est pas en euros. Convertissez-le dans le fichier.',
+    en: 'The amount is not in euros. Convert it in the file.',
+  },
+  LEFT_OUT: {
+    fr: 'Vous avez choisi de ne pas importer cette ligne.',
+    en: 'You chose not to import this row.',
+  },
+  REHEARSAL: {
+    fr: 'Cette aide vient des comptes d’essai.',
+    en: 'This award comes from the practice accounts.',
+  },
+  RESEMBLES: {
+    fr: 'La ligne ressemble à une autre aide, mais en diffère.',
+    en: 'The row resembles another award, but differs from it.',
+  },
+  DIFFERS: {
+    fr: 'La ligne diffère de l’aide enregistrée, qui reste inchangée. Corrigez l’aide sur sa page.',
+    en: 'The row differs from the recorded award, which stays as it is. Correct the award on its page.',
+  },
+  AMENDED_TWICE: {
+    fr: 'Une autre ligne change déjà le montant de cette aide. Importez de nouveau le fichier ensuite.',
+    en: 'Another row already changes this award’s amount. Import the file again afterwards.',
+  },
+  BELOW_PAID: {
+    fr: 'L’aide ne peut baisser que de {limit} : le reste est déjà versé ou à payer.',
+    en: 'The award can be reduced by {limit} at most: the rest is already paid or payable.',
+  },
+  NOTHING_TO_REDUCE: {
+    fr: 'Le montant est négatif, et aucune aide antérieure de ce bénéficiaire ne peut baisser d’autant.',
+    en: 'The amount is negative, and no earlier award of this beneficiary can be reduced by that much.',
+  },
+  KNOWN_OTHER_AMOUNT: {
+    fr: 'Cette aide est enregistrée pour {amount}, et garde ce montant.',
+    en: 'This award is recorded at {amount}, and keeps that amount.',
+  },
   NO_BENEFICIARY: { fr: 'Le bénéficiaire manque.', en: 'The beneficiary is missing.' },
   NO_PURPOSE: { fr: 'L’objet manque.', en: 'The purpose is missing.' },
   TOO_LONG: {
@@ -113,8 +144,8 @@ export const rowFaults: Readonly<Record<RowFault, Said>> = {
     en: 'A cell is too long. The limit is 256 characters for the purpose and 140 for other columns.',
   },
   SIRET_INVALID: {
-    fr: 'Le SIRET n’est pas valide. Saisissez ses 14 chiffres, ou laissez la cellule vide.',
-    en: 'The SIRET is not valid. Enter its 14 digits, or leave the cell blank.',
+    fr: 'Le SIRET n’est pas valide. Saisissez ses 14 chiffres ou les 9 du SIREN, ou laissez la cellule vide.',
+    en: 'The SIRET is not valid. Enter its 14 digits or the SIREN’s 9, or leave the cell blank.',
   },
   AMOUNT_INVALID: {
     fr: 'Le montant attribué manque ou est illisible. Il doit être en euros et supérieur à zéro.',
@@ -138,10 +169,6 @@ export const rowFaults: Readonly<Record<RowFault, Said>> = {
   },
   PAID_BEFORE: { fr: 'Le versement précède l’attribution.', en: 'The payment is dated before the award.' },
   DAY_TO_COME: { fr: 'Une date est dans le futur.', en: 'A date is in the future.' },
-  INSTRUMENT_UNKNOWN: {
-    fr: 'L’instrument n’est pas reconnu. Indiquez à quel instrument il correspond dans l’étape « Choisir les colonnes ».',
-    en: 'The instrument is not recognised. Select the matching instrument in the “Choose the columns” step.',
-  },
   DE_MINIMIS_INVALID: {
     fr: 'Dans la colonne de minimis, écrivez oui ou non.',
     en: 'In the de minimis column, write yes or no.',
@@ -167,9 +194,13 @@ export const rowFaults: Readonly<Record<RowFault, Said>> = {
     fr: 'Cette aide figure déjà plus haut dans le fichier.',
     en: 'This award appears earlier in the file.',
   },
-};
+} as const;
 
-export const undoRefusals: Readonly<Record<Movement, Said>> = {
+export const undoRefusals = {
+  HAS_LATER_IMPORT: {
+    fr: 'Un import plus récent a modifié l’aide « {text} ». Annulez-le d’abord.',
+    en: 'A later import changed the award “{text}”. Undo that one first.',
+  },
   HAS_AMENDMENT: {
     fr: 'L’import ne peut pas être annulé : l’aide « {text} » a un avenant.',
     en: 'The import cannot be undone: the award “{text}” has an amendment.',

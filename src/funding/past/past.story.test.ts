@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
-import { storedImportWords as w } from '#kit/imports/messages.ts';
+import { previewWords, storedImportWords, uploadWords } from '#kit/imports/messages.ts';
 import { linkTo } from '../../../test/harness/bank-steps.ts';
 import { shapeOf } from '../../../test/harness/file-shape.ts';
 import { fills, says } from '../../../test/harness/funding-steps.ts';
@@ -20,14 +20,15 @@ import { rehearsalIbans, rehearsalSirets } from '../example/example.ts';
 import { totalsOfAwards } from '../model/position.rules.ts';
 import { pastWords, rowFaults } from './messages.ts';
 
+const w = { ...storedImportWords, ...uploadWords };
 const envelope = '/financements/enveloppes/fonds';
 const csv = [
   'Bénéficiaire;SIRET;Objet;Montant (€);Date;Montant versé (€);Date du versement;Instrument;De minimis;Référence',
   `Alpha;${rehearsalSirets[1]};Prototype;30 000;15/03/2024;10 000,50;20/06/2024;Prêt;oui;D-1`,
   `Alpha;${rehearsalSirets[1]};Salon;25 k€;15/03/2025;25 000;16/03/2025;Subvention;oui;D-2`,
-  'Bêta;;Étude;5 000;14/02/2025;;;;;',
-  'Bêta;;Étude;5 000;14/02/2025;;;;;',
-  'Gamma;;Usine;90 000;14/02/2025;;;;;',
+  'Bêta;;Étude;5 000;14/02/2025;;;Subvention;;',
+  'Bêta;;Étude;5 000;14/02/2025;;;Subvention;;',
+  'Gamma;;Usine;90 000;14/02/2025;;;Subvention;;',
   'Delta;;Essai;100;2025;;;;;',
 ].join('\n');
 const assertIati = schemaAssertion('iati/iati-activities-schema.xsd', 'imported awards', (_, file: string) =>
@@ -99,7 +100,7 @@ onEmpty('past awards are imported once, undone, imported again, and their balanc
   assert.deepEqual(await totals(), [6_000_000n, 3_500_050n]);
   assert.deepEqual(await sqlOn(world, 'select id from people.outbox_message'), []);
   const again = await preview();
-  says(again, 200, w.summary.fr(0, 6), rowFaults.KNOWN.fr);
+  says(again, 200, previewWords.nothing.fr, rowFaults.KNOWN.fr);
   says(await manager.submit(again, w.abandon.fr), 200, w.wasAbandoned.fr);
   const file = async (name: string) => (await world.visitor().raw(`/financements/exports/${name}`)).text();
   assertIati(await file('iati.xml'));

@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { EarlierImport } from './plan.rules.ts';
 import type { Room } from './rules.ts';
 
 type Db = Pick<Ctx, 'db'>;
@@ -13,20 +14,9 @@ export async function readRoom({ db }: Db, envelopeId: string): Promise<Room> {
   return room;
 }
 
-export interface EarlierImport {
-  readonly version: number;
-  /** False once its commitments were all reversed. */
-  readonly stands: boolean;
-}
-
-/** The last import of each of these keys. */
-export async function earlierImports(
-  { db }: Db,
-  keys: readonly string[],
-): Promise<Map<string, EarlierImport>> {
-  const { rows } = await sql<EarlierImport & { key: string }>`
-    select key, version, (select sum(signed_cents) from funding.entry
-      where award_id = application_id and kind = 'commitment') > 0 as stands
+/** The awards that were imported from rows with these keys, undone ones included. */
+export async function earlierImports({ db }: Db, keys: readonly string[]): Promise<EarlierImport[]> {
+  const { rows } = await sql<EarlierImport>`select key, version, application_id as "awardId"
     from funding.imported_award where key = any (${keys}::text[]) order by version`.execute(db);
-  return new Map(rows.map((row) => [row.key, row]));
+  return rows;
 }

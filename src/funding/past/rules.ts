@@ -1,15 +1,11 @@
-import { parseBoolean } from '#kit/base/boolean.ts';
-import { sha256 } from '#kit/base/ids.ts';
 import type { Cents } from '#kit/base/money.ts';
-import { parseSiret } from '#kit/base/siren.ts';
-import { plainWords } from '#kit/base/text.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import type { ImportRow, UnreadRow } from '#kit/imports/cells.ts';
+import type { Account } from '../model/accounts.rules.ts';
 import type { Application } from '../model/application.rules.ts';
-import { type Identity, identityByName, legalUnitOf } from '../model/beneficiary.rules.ts';
-import { type Instrument, instruments } from '../model/call.rules.ts';
-import type { Entry } from '../model/entry.rules.ts';
-import type { Envelope } from '../model/envelope.rules.ts';
+import type { Identity } from '../model/beneficiary.rules.ts';
+import type { Instrument } from '../model/call.rules.ts';
+import { moves as accountsMoved, type Entry } from '../model/entry.rules.ts';
+import { type rowFaults, storedWords, type undoRefusals } from './messages.ts';
 
 export interface ImportSource {
   readonly envelopeId: string;
@@ -17,7 +13,7 @@ export interface ImportSource {
 
 export interface PastAward extends Identity {
   readonly line: number;
-  /** The same for two rows that are one award. */
+  /** The hash of the row that added it. With a version, it keeps two imports from adding one award at once. */
   readonly key: string;
   readonly beneficiary: string;
   readonly purpose: string;
@@ -25,101 +21,34 @@ export interface PastAward extends Identity {
   readonly territory: string;
   readonly instrument: Instrument;
   readonly isDeMinimis: boolean;
+  readonly day: string;
+}
+
+/** A ledger entry of an award, before it is shared among tranches. */
+export interface Move {
+  readonly kind: 'commitment' | 'decommitment' | 'past_payment' | 'repayment';
   readonly cents: Cents;
   readonly day: string;
-  readonly payment: { readonly cents: Cents; readonly day: string } | null;
 }
 
-export type RowFault =
-  | UnreadRow
-  | 'NO_BENEFICIARY'
-  | 'NO_PURPOSE'
-  | 'TOO_LONG'
-  | 'SIRET_INVALID'
-  | 'AMOUNT_INVALID'
-  | 'PAID_INVALID'
-  | 'PAID_ABOVE'
-  | 'DAY_INVALID'
-  | 'PAID_DAY_INVALID'
-  | 'PAID_BEFORE'
-  | 'DAY_TO_COME'
-  | 'INSTRUMENT_UNKNOWN'
-  | 'DE_MINIMIS_INVALID'
-  | 'PERIOD_CLOSED'
-  | 'OVER_ENVELOPE'
-  | 'OVER_CREDITS'
-  | 'OWN_ORGANISATION'
-  | 'KNOWN'
-  | 'REPEATED';
-
-const instrumentWords: Readonly<Record<Instrument, readonly string[]>> = {
-  grant: ['subvention', 'grant'],
-  equity: ['prise de participation', 'participation', 'fonds propres', 'equity'],
-  loan: ['pret', 'loan'],
-  recoverable_advance: ['avance recuperable', 'avance remboursable', 'avance', 'recoverable advance'],
-  guarantee: ['garantie', 'guarantee'],
-};
-
-export function instrumentNamed(text: string): Instrument | undefined {
-  return instruments.find((one) => instrumentWords[one].includes(plainWords(text)));
+/** An award that an import adds, or what it adds to a recorded one. */
+export interface PlannedAward extends PastAward {
+  readonly recordedId: string | null;
+  readonly moves: readonly Move[];
+  readonly version: number;
+  /** The organisation that an earlier import into this envelope made for the same beneficiary. */
+  readonly organisationId: string | null;
 }
+
+export type RowFault = keyof typeof rowFaults;
 
 export const earliestDay = '1990-01-01';
 
-/** The ledger needs a day: a month or a year is not enough. */
-function dayIn(row: ImportRow, field: string): string | null {
-  const date = row.date(field);
-  return date && date.length === 10 && date >= earliestDay ? date : null;
+export function sumOf(moves: readonly Move[], kind: Move['kind']): Cents {
+  return moves.reduce((sum, one) => (one.kind === kind ? sum + one.cents : sum), 0n);
 }
 
-export function readAward(row: ImportRow, envelope: Envelope, today: string): PastAward | RowFault {
-  const { cell, line } = row;
-  if (row.unread) return row.unread;
-  const beneficiary = cell('beneficiary');
-  const purpose = cell('purpose');
-  const reference = cell('reference');
-  const territory = cell('territory');
-  if (plainWords(beneficiary) === '') return 'NO_BENEFICIARY';
-  if (purpose === '') return 'NO_PURPOSE';
-  if ([beneficiary, reference, territory].some((one) => one.length > 140) || purpose.length > 256)
-    return 'TOO_LONG';
-  const siret = parseSiret(cell('siret'));
-  if (siret === null && cell('siret') !== '') return 'SIRET_INVALID';
-  const [cents, paid] = [row.amount('amount'), row.amount('paid')];
-  if (!cents) return 'AMOUNT_INVALID';
-  const [day, paidOn] = [dayIn(row, 'day'), dayIn(row, 'paidOn')];
-  // A date of payment without its amount is not taken to mean that nothing was paid.
-  if (paid === false || (paid === null && paidOn !== null)) return 'PAID_INVALID';
-  if (paid && paid > cents) return 'PAID_ABOVE';
-  if (day === null) return 'DAY_INVALID';
-  if (paid && paidOn === null) return 'PAID_DAY_INVALID';
-  const payment = paid && paidOn ? { cents: paid, day: paidOn } : null;
-  if (payment && payment.day < day) return 'PAID_BEFORE';
-  if ((payment?.day ?? day) > today) return 'DAY_TO_COME';
-  const named = instrumentNamed(cell('instrument')) ?? row.chosen('instrument');
-  const instrument = cell('instrument') === '' ? 'grant' : instruments.find((one) => one === named);
-  if (!instrument) return 'INSTRUMENT_UNKNOWN';
-  const isDeMinimis = cell('deMinimis') === '' ? false : parseBoolean(cell('deMinimis'));
-  if (isDeMinimis === null) return 'DE_MINIMIS_INVALID';
-  const identity = siret ? { siret, country: null, registration: null } : identityByName(beneficiary);
-  const same = [envelope.standing, legalUnitOf(identity), day, cents, plainWords(reference || purpose)];
-  return {
-    ...identity,
-    line,
-    key: sha256(same.join('\n')),
-    beneficiary,
-    purpose,
-    reference,
-    territory,
-    instrument,
-    isDeMinimis,
-    cents,
-    day,
-    payment,
-  };
-}
-
-/** What moved on one account of an envelope, by day. */
+/** What moved on one account, by day. */
 export type Movements = Map<string, Cents>;
 
 export interface Room {
@@ -127,8 +56,14 @@ export interface Room {
   readonly credits: Movements;
 }
 
+/** Of one award. */
+export interface AwardRoom {
+  readonly committed: Movements;
+  readonly outstanding: Movements;
+}
+
 /** The most that can be taken on this day without overdrawing it or any later day. */
-function roomOn(movements: Movements, day: string): Cents {
+export function roomOn(movements: Movements, day: string): Cents {
   let balance = 0n;
   let lowest: Cents | null = null;
   for (const one of [...new Set([day, ...movements.keys()])].sort()) {
@@ -138,17 +73,35 @@ function roomOn(movements: Movements, day: string): Cents {
   return lowest ?? 0n;
 }
 
-/** Takes the award and its payment from `room`, or says which of them does not fit. */
-export function takeRoom(room: Room, award: PastAward): Objection<RowFault> | null {
-  const needs = [
-    { code: 'OVER_ENVELOPE', movements: room.available, day: award.day, cents: award.cents } as const,
-    ...(award.payment ? [{ code: 'OVER_CREDITS', movements: room.credits, ...award.payment } as const] : []),
-  ];
-  for (const { code, movements, day, cents } of needs) {
-    const limit = roomOn(movements, day);
-    if (cents > limit) return { field: null, code, amount: cents, limit, day };
+export function addMovement(movements: Movements | undefined, day: string, cents: Cents): void {
+  movements?.set(day, (movements.get(day) ?? 0n) + cents);
+}
+
+const shortages = {
+  available: 'OVER_ENVELOPE',
+  committed: 'PAID_ABOVE',
+  credits: 'OVER_CREDITS',
+  outstanding: 'PAID_ABOVE',
+} as const;
+
+/** Books all these moves in `room`, or none, and then says which does not fit. */
+export function takeRoom(room: Room & AwardRoom, moves: readonly Move[]): Objection<RowFault> | null {
+  const kept: Partial<Record<Account, Movements>> = room;
+  const book = ({ kind, cents, day }: Move, sign: bigint): void => {
+    for (const [from, to] of Object.entries(accountsMoved[kind]) as [Account, Account][]) {
+      addMovement(kept[from], day, -sign * cents);
+      addMovement(kept[to], day, sign * cents);
+    }
+  };
+  for (const [index, move] of moves.entries()) {
+    for (const account of Object.keys(shortages) as (keyof typeof shortages)[]) {
+      const limit = account in accountsMoved[move.kind] ? roomOn(room[account], move.day) : move.cents;
+      if (move.cents <= limit) continue;
+      for (const booked of moves.slice(0, index)) book(booked, -1n);
+      return { field: null, code: shortages[account], amount: move.cents, limit, day: move.day };
+    }
+    book(move, 1n);
   }
-  for (const { movements, day, cents } of needs) movements.set(day, (movements.get(day) ?? 0n) - cents);
   return null;
 }
 
@@ -157,17 +110,50 @@ export function entryKeyPrefix(importId: string): string {
   return `import/${importId}/`;
 }
 
+export function isByImport({ key }: Entry): boolean {
+  return key.startsWith('import/');
+}
+
 export function importedEntries({ entries }: Application, importId: string): Entry[] {
   return entries.filter((one) => one.key.startsWith(entryKeyPrefix(importId)) && !one.reverses);
 }
 
-export type Movement = 'HAS_AMENDMENT' | 'HAS_RECOVERY' | 'HAS_ENTRY' | 'HAS_REPORT';
+/** Without what an import posted and its undo reversed. */
+export function lastingEntries({ entries }: Pick<Application, 'entries'>): Entry[] {
+  const undone = new Set(
+    entries.flatMap((one) => (one.reverses && isByImport(one) ? [one.id, one.reverses] : [])),
+  );
+  return entries.filter((one) => !undone.has(one.id));
+}
 
-/** What happened to an imported award that an undo would lose. Reversals of the import's own entries do not count. */
-export function movementOf(award: Application, importId: string): Movement | null {
-  const own = new Set<string | null>(importedEntries(award, importId).map((one) => one.id));
-  if (award.amendments.some((one) => one.decision?.number !== null)) return 'HAS_AMENDMENT';
-  if (award.recoveries.some((one) => one.abandonment === null)) return 'HAS_RECOVERY';
-  if (award.entries.some((one) => !own.has(one.id) && !own.has(one.reverses))) return 'HAS_ENTRY';
-  return award.reports.length + award.valuations.length > 0 ? 'HAS_REPORT' : null;
+/** The last day on which its committed amount moved. An amendment cannot be dated before it. */
+export function lastCommitmentDay({ entries }: Pick<Application, 'entries'>): string {
+  const days = entries.flatMap(({ kind, day }) =>
+    kind === 'commitment' || kind === 'decommitment' ? [day] : [],
+  );
+  return days.sort().at(-1) ?? earliestDay;
+}
+
+/** What happened to an award since this import, that an undo would lose. Reversals of the import's own entries do not count. */
+export function movementOf(award: Application, importId: string): keyof typeof undoRefusals | null {
+  const entries = importedEntries(award, importId);
+  const own = new Set<string | null>(entries.map((one) => one.id));
+  const [first] = entries;
+  if (!first) return null;
+  const isLater = (at: string): boolean => new Date(at) >= first.at;
+  const importActs: readonly unknown[] = [storedWords.amended, storedWords.undone];
+  const amendments = award.amendments.filter(
+    ({ decision }) =>
+      decision === null ||
+      (decision.number !== null && isLater(decision.at) && !importActs.includes(decision.act)),
+  );
+  if (amendments.length > 0) return 'HAS_AMENDMENT';
+  if (award.recoveries.some((one) => one.abandonment === null && isLater(one.at))) return 'HAS_RECOVERY';
+  const later = lastingEntries(award).filter(
+    (one) => one.seq > first.seq && !own.has(one.id) && !own.has(one.reverses),
+  );
+  if (later.length > 0) return later.every(isByImport) ? 'HAS_LATER_IMPORT' : 'HAS_ENTRY';
+  return award.entries[0] === first && award.reports.length + award.valuations.length > 0
+    ? 'HAS_REPORT'
+    : null;
 }

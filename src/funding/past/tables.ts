@@ -6,4 +6,5 @@ export type ImportedTables = {
     version: number;
     paid_cents: bigint;
   };
+  'funding.imported_payment': { entry_key: string; application_id: string; cents: bigint };
 };

@@ -1,0 +1,176 @@
+// The columns of a list of awards, and how they are recognised.
+import type { Said } from '#kit/base/i18n.ts';
+import { plainWords } from '#kit/base/text.ts';
+import { mostly, samplesOf } from '#kit/imports/column-values.ts';
+import { decisionOf } from '#kit/imports/decision-words.ts';
+import {
+  closedVocabulary,
+  type ImportTarget,
+  type TargetField,
+  type ValueOption,
+} from '#kit/imports/target.ts';
+import type { SheetRow } from '#kit/tables/sheet.ts';
+import { columnNames, pastWords, valueNames } from './messages.ts';
+import { currencyOf, kindOf, paymentStateOf, shareOf, statusOf, wholeShare } from './values.rules.ts';
+
+type FieldName = keyof typeof columnNames;
+
+const headings: Readonly<Record<FieldName, string>> = {
+  beneficiary: `entreprise, raison sociale, dénomination, structure, société, organisme, association, startup, lauréat, attributaire,
+    tiers, porteur, porteur de projet, nom, nom du bénéficiaire, nom de l’entreprise, nom de la structure, nom de la société,
+    nom de l’organisme, nom de l’association, nom de la startup, entreprise bénéficiaire, organisme bénéficiaire,
+    structure bénéficiaire, company, company name, name, recipient, recipient name, recipient org name, grantee, organisation`,
+  siret: `SIREN, SIRET SIREN, id bénéficiaire, identification du bénéficiaire, SIRET du bénéficiaire, SIREN du bénéficiaire,
+    code SIRET, SIRET de l’entreprise`,
+  purpose: `projet, intitulé, libellé, titre, nom du projet, intitulé du projet, titre du projet, objet du projet, objet du dossier,
+    objet de la demande, objet de la convention, opération, action, project, project name, project title, title, description`,
+  amount: `montant, montant accordé, montant voté, montant octroyé, montant alloué, montant engagé, montant notifié, engagé, accordé,
+    accordée, attribué, attribuée, voté, votée, octroyée, amount, amount granted, amount approved, awarded, committed`,
+  day: `date, attribuée le, accordée le, votée le, décision le, date de décision, date de convention, date de délibération,
+    date du vote, date d’octroi, date de notification, awarded on, date awarded, decided on, decision date`,
+  paid: `versé, déjà versé, montant déjà versé, total versé, payé, montant payé, mandaté, montant mandaté, montant décaissé, paid,
+    amount disbursed, disbursed`,
+  paidOn: 'versé le, payé le, mandaté le, date de paiement, date de mandatement, paid on, date paid',
+  isPaid: 'statut du paiement, état du paiement, statut du versement, état du versement, payment status',
+  status: `statut, état, statut du dossier, état du dossier, statut de la demande, avis, suite donnée, résultat, status, outcome`,
+  instrument:
+    'type, nature, forme, type de financement, nature du financement, kind, funding type, type of aid',
+  currency: 'monnaie, unité',
+  share: 'pourcentage subvention, quote-part',
+  deMinimis: 'minimis',
+  reference: `réf, délibération, décision, acte, convention, référence de la décision, référence de la convention, dossier,
+    référence du dossier, identifier`,
+  territory: 'commune, ville, city',
+  funder: 'nom attribuant, attribuant, funder, funding org name',
+  books: 'comptes, accounts',
+};
+
+function optionsOf(names: Readonly<Record<string, Said>>): ValueOption[] {
+  return Object.entries(names).map(([value, label]) => ({ value, label }));
+}
+
+const traits: Partial<Record<FieldName, Partial<TargetField>>> = {
+  siret: { holds: 'siren' },
+  amount: { type: 'amount' },
+  day: { type: 'date' },
+  paid: { type: 'amount', decides: true, repeats: true },
+  paidOn: { type: 'date', decides: true, repeats: true },
+  isPaid: {
+    decides: true,
+    vocabulary: { ...closedVocabulary(optionsOf(valueNames.isPaid), paymentStateOf), released: 'unpaid' },
+  },
+  status: {
+    decides: true,
+    repeats: true,
+    vocabulary: { ...closedVocabulary(optionsOf(valueNames.status), statusOf), released: 'granted' },
+  },
+  instrument: { decides: true, vocabulary: closedVocabulary(optionsOf(valueNames.instrument), kindOf) },
+  currency: {
+    type: 'unit',
+    decides: true,
+    vocabulary: closedVocabulary(optionsOf(valueNames.currency), currencyOf),
+  },
+  share: {
+    decides: true,
+    vocabulary: closedVocabulary([{ value: `${wholeShare}`, label: valueNames.wholeShare }], (text) =>
+      shareOf(text)?.toString(),
+    ),
+  },
+};
+
+const vagueHeading =
+  /^(?:nom|name|montant|amount|date|description|titre|title|libelle|action|porteur(?: d[eu] projet)?|tiers|dossier|identifier|siren|ville|commune|date de (?:la )?(?:convention|notification))(?: k| eur| en euros)?$/;
+const otherSubject = /\b(?:rapport|bilan|report|paiement|versement|payment|entreprise|structure|company)\b/;
+
+/** What a column holds where its heading alone misleads. */
+function byValues(field: string | null, heading: string, cells: readonly string[]): string | null {
+  const isDecision = /^(?:decision|avis|deliberation)\b/.test(heading);
+  if (isDecision && field !== 'day' && cells.length > 0) {
+    if (field === null && mostly('date', cells)) return null;
+    const numbered = cells.filter((cell) => /\d/.test(cell)).length;
+    if (numbered * 2 < cells.length) return 'status';
+    if (field === 'reference' && mostly('date', cells)) return 'day';
+  }
+  const isTicks = mostly('yes-no', cells) && !mostly('number', cells);
+  if (field === 'beneficiary' && isTicks) return null;
+  if (field === null && isTicks && /^(?:paye|verse|paid)e?$/.test(heading)) return 'isPaid';
+  if (field === 'siret' && /attribuant|financeur|fund/.test(heading)) return null;
+  if (field === 'isPaid' && !/paiement|versement|payment|paye|verse|paid/.test(heading)) return null;
+  // « En attente » may be said of a report or a payment, and a « Type » may be the company's.
+  if (field === 'status' && !/^(?:statut|etat|status)$/.test(heading))
+    return otherSubject.test(heading) || !cells.some(decisionOf) ? null : field;
+  if (field === 'instrument' && /^(?:type|nature|forme|kind)$/.test(heading))
+    return cells.some(kindOf) ? field : null;
+  return field;
+}
+
+function review(
+  guessed: readonly (string | null)[],
+  written: readonly string[],
+  rows: readonly SheetRow[],
+): (string | null)[] {
+  const plain = written.map(plainWords);
+  const fields = guessed.map((field, index) => byValues(field, plain[index] ?? '', samplesOf(rows, index)));
+  const isVague = (index: number): boolean => vagueHeading.test(plain[index] ?? '');
+  // « Montant » gives way to « Montant accordé ». Of two amounts or dates that are as precise, the person chooses.
+  return fields.map((field, index) => {
+    const rivals = fields.flatMap((other, at) => (other === field ? [at] : []));
+    if (field === 'status' || rivals.length === 1) return field;
+    const precise = rivals.filter((at) => !isVague(at));
+    const best = precise.length > 0 ? precise : rivals;
+    if (field === 'amount' || field === 'day') return best.includes(index) ? field : null;
+    return best[0] === index ? field : null;
+  });
+}
+
+/** Columns of SCDL, 360Giving and Totem's own list that change nothing. */
+const standardHeading =
+  /^(?:conditions ?versement|dates ?periode ?versement|id ?rae|notification ?ue|dispositif ?aide|rna ?beneficiaire|id ?attribuant|appel|call|prochaine etape|next step|deposee le|submitted on|numero d immatriculation|registration number|description|last modified|data source|from an open call|(?:recipient org|funding org|beneficiary location|grant programme|planned dates|actual dates|classifications)\b.*)$/;
+const harmlessNumber =
+  /\b(?:demand\w*|sollicit\w*|requested|applied|cout|cost|budget|depenses?|assiette|effectifs?|emplois?|annee|year|exercice|code|n|no|numero|id|siret|siren|departement|duree|duration|tel\w*|reste|restant)\b/;
+
+function wordsOf(heading: string): string {
+  return plainWords(heading.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2'));
+}
+
+/** Any other column of amounts may be what was paid. */
+function suspects(heading: string, cells: readonly string[]): boolean {
+  const words = wordsOf(heading);
+  if (mostly('date', cells)) return /vers|acompte|solde|mandat|decaiss|vire|disburs|pa[iy]|regl/.test(words);
+  return (
+    mostly('number', cells) &&
+    !harmlessNumber.test(words) &&
+    cells.some((cell) => /\d[\s.,]?\d{3}/.test(cell))
+  );
+}
+
+export const awardsTarget: ImportTarget = {
+  name: 'past-awards',
+  label: pastWords.target,
+  rowsMax: 1000,
+  required: [['beneficiary'], ['purpose'], ['amount'], ['day']],
+  fillers: [
+    'subvention',
+    'aide',
+    'grant',
+    'n',
+    'numéro',
+    'en',
+    'in',
+    'eur',
+    'euros',
+    'k',
+    'keur',
+    'ht',
+    'ttc',
+  ],
+  fields: (Object.keys(columnNames) as FieldName[]).map((name) => ({
+    name,
+    label: columnNames[name],
+    headings: [columnNames[name].fr, columnNames[name].en, ...headings[name].split(/,\s+/)],
+    ...traits[name],
+  })),
+  review,
+  ignores: (heading) => standardHeading.test(wordsOf(heading)),
+  suspects,
+};

@@ -1,0 +1,190 @@
+// Whether a row of a file is an award that is already known, resembles one, or is another.
+import type { Cents } from '#kit/base/money.ts';
+import { plainWords } from '#kit/base/text.ts';
+import { type Award, isImported } from '../model/application.rules.ts';
+import { tranchesNow } from '../model/application-state.rules.ts';
+import { type Identity, sirenOf } from '../model/beneficiary.rules.ts';
+import { type Entry, linesOf, signedCents } from '../model/entry.rules.ts';
+import { storedWords } from './messages.ts';
+import type { AwardRow } from './rows.rules.ts';
+import {
+  type AwardRoom,
+  addMovement,
+  lastCommitmentDay,
+  lastingEntries,
+  type Move,
+  type PastAward,
+} from './rules.ts';
+import { barePurpose, beneficiaryKey } from './values.rules.ts';
+
+/** One change of an award's amount, the first included, and the amount after it. */
+export interface AmountStep {
+  readonly day: string;
+  readonly change: Cents;
+  readonly total: Cents;
+}
+
+/** An award that is recorded, or that an earlier row of the file adds. */
+export interface KnownAward extends PastAward {
+  readonly recorded: Award | null;
+  readonly steps: AmountStep[];
+  readonly room: AwardRoom;
+  /** The rows of the file that are about it. */
+  readonly rows: AwardRow[];
+  /** What the import adds to it. */
+  readonly moves: Move[];
+}
+
+export function amountOf({ steps }: KnownAward): Cents {
+  return steps.at(-1)?.total ?? 0n;
+}
+
+export function addStep(steps: AmountStep[], day: string, change: Cents): void {
+  steps.push({ day, change, total: (steps.at(-1)?.total ?? 0n) + change });
+}
+
+/** The entries of one act on one day, such as a commitment for each tranche, are one. */
+export function byAct(entries: readonly Entry[]): Entry[][] {
+  const actOf = ({ kind, day, key }: Entry): string => [kind, day, key.replace(/\/\d+$/, '')].join();
+  return [...Map.groupBy(entries, actOf).values()];
+}
+
+/** The day since which a tranche holds what it still has to pay. */
+export function openSince({ entries }: Award, trancheId: string): string {
+  return lastCommitmentDay({
+    entries: entries.filter((one) => one.trancheId === trancheId && one.kind === 'commitment'),
+  });
+}
+
+export function knownAward(award: Award): KnownAward {
+  const { beneficiary, siret, country, registration, territory, instrument, decision } = award;
+  const steps: AmountStep[] = [];
+  const changes = lastingEntries(award).filter(
+    ({ kind }) => kind === 'commitment' || kind === 'decommitment',
+  );
+  for (const entries of byAct(changes)) {
+    const change = entries.reduce(
+      (sum, one) => sum + (one.kind === 'commitment' ? 1n : -1n) * signedCents(one),
+      0n,
+    );
+    addStep(steps, entries[0]?.day ?? decision.day, change);
+  }
+  const room: AwardRoom = { committed: new Map(), outstanding: new Map() };
+  for (const { id, balances } of tranchesNow(award))
+    addMovement(room.committed, openSince(award, id), balances.committed);
+  for (const entry of award.entries)
+    for (const { account, cents } of linesOf(entry))
+      if (account === 'outstanding') addMovement(room.outstanding, entry.day, cents);
+  return {
+    ...{ beneficiary, siret, country, registration, territory, instrument },
+    line: 0,
+    key: '',
+    purpose: award.title,
+    reference: decision.act === storedWords.act ? '' : decision.act,
+    isDeMinimis: award.deMinimisCents !== null,
+    day: decision.day,
+    recorded: award,
+    steps,
+    room,
+    rows: [],
+    moves: [],
+  };
+}
+
+type Named = Identity & { readonly beneficiary: string };
+
+/** Finds records by their beneficiary: by SIREN where both sides have one, else by name. */
+export class ByBeneficiary<Item extends Named> {
+  readonly #items = new Map<string, Item[]>();
+
+  add(item: Item): void {
+    for (const key of [sirenOf(item), `name ${beneficiaryKey(item.beneficiary)}`]) {
+      const items = key === null ? [] : (this.#items.get(key) ?? []);
+      items.push(item);
+      if (key !== null) this.#items.set(key, items);
+    }
+  }
+
+  find(sought: Named): Item[] {
+    const siren = sirenOf(sought);
+    const named = this.#items.get(`name ${beneficiaryKey(sought.beneficiary)}`) ?? [];
+    return siren === null
+      ? named
+      : [...(this.#items.get(siren) ?? []), ...named.filter((one) => sirenOf(one) === null)];
+  }
+}
+
+interface Comparison {
+  readonly isSamePurpose: boolean;
+  /** But for a word such as « solde » or « avenant ». */
+  readonly isLikePurpose: boolean;
+  readonly reference: 'same' | 'other' | 'unknown';
+  readonly isSameDay: boolean;
+  readonly isSameAmount: boolean;
+  readonly isSameKind: boolean;
+}
+
+export function compare(row: AwardRow, known: KnownAward): Comparison {
+  const [purpose, own] = [plainWords(row.purpose), plainWords(known.purpose)];
+  const [reference, ownReference] = [plainWords(row.reference), plainWords(known.reference)];
+  // An SCDL file cuts a long purpose.
+  const isCut = row.purpose.length > 200 && row.purpose.endsWith('…') && own.startsWith(purpose);
+  const isSamePurpose = purpose === own || isCut;
+  const bare = barePurpose(row.purpose);
+  const sameOrOther = reference === ownReference ? 'same' : 'other';
+  return {
+    isSamePurpose,
+    isLikePurpose: isSamePurpose || bare === '' || bare === barePurpose(known.purpose),
+    reference: reference === '' || ownReference === '' ? 'unknown' : sameOrOther,
+    isSameDay: row.day === known.day || row.day === known.recorded?.agreedOn,
+    isSameAmount: known.steps.some((step) => step.total === row.cents),
+    isSameKind: row.instrument === null || row.instrument === known.instrument,
+  };
+}
+
+/** The row states this award, or a change of its amount that is recorded. Only its payments may be new. */
+export function isSame(row: AwardRow, known: KnownAward): boolean {
+  const { isSamePurpose, isLikePurpose, reference, isSameDay, isSameAmount, isSameKind } = compare(
+    row,
+    known,
+  );
+  if (!isSameKind) return false;
+  const isLaterStep = known.steps
+    .slice(1)
+    .some(({ day, change, total }) => day === row.day && [change, total].includes(row.cents));
+  if (known.recorded && isLikePurpose && isLaterStep) return true;
+  // Two establishments of one company may each get the same aid.
+  const isOtherPlace =
+    known.rows.some((one) => one.siret && row.siret && one.siret !== row.siret) ||
+    known.rows.some(
+      (one) => one.territory && row.territory && plainWords(one.territory) !== plainWords(row.territory),
+    );
+  return isSameDay && isSameAmount && isSamePurpose && reference !== 'other' && !isOtherPlace;
+}
+
+/** An award decided here has the applicant's title and the manager's act, which a list seldom repeats. */
+export function wasDecidedHere(row: AwardRow, known: KnownAward): boolean {
+  const { isSameDay, isSameAmount, isSameKind } = compare(row, known);
+  const isHere = known.recorded !== null && !isImported(known.recorded);
+  return isHere && known.rows.length === 0 && isSameDay && isSameAmount && isSameKind;
+}
+
+const nearMs = 300 * 24 * 3600 * 1000;
+
+/** From 0, for another award, to 4. Above 0, the person says what the row is. */
+export function resemblance(row: AwardRow, known: KnownAward): number {
+  const { isSamePurpose, isLikePurpose, reference, isSameDay, isSameAmount, isSameKind } = compare(
+    row,
+    known,
+  );
+  const traits = [isLikePurpose, reference === 'same', isSameDay, isSameAmount].filter(Boolean).length;
+  // A file that lists both tells them apart by their purpose, their instrument or their reference.
+  const isListed = known.rows.length > 0;
+  const isLaterStep = isLikePurpose && !isSamePurpose;
+  if (isListed && (!isLikePurpose || !isSameKind || (reference === 'other' && !isLaterStep))) return 0;
+  if (isLaterStep || (isLikePurpose && reference === 'same')) return traits;
+  if (reference === 'other') return isSameDay && traits > 1 ? traits : 0;
+  // The same aid a year later is another.
+  const isNear = Math.abs(Date.parse(row.day) - Date.parse(known.day)) < nearMs;
+  return (isLikePurpose && isNear) || (traits > 1 && (isSameDay || reference === 'same')) ? traits : 0;
+}

@@ -1,0 +1,421 @@
+// What each row of a list does to the ledger. The envelope's money goes to the rows in the file's order.
+import { type Cents, sumCents } from '#kit/base/money.ts';
+import { plainWords } from '#kit/base/text.ts';
+import { type Objection, worded } from '#kit/http/objection.ts';
+import type { ImportRow } from '#kit/imports/cells.ts';
+import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
+import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
+import { instrumentNames } from '../core/messages.ts';
+import { pendingAmendment } from '../model/amendment.rules.ts';
+import { type Award, isImported } from '../model/application.rules.ts';
+import { awardTotals } from '../model/application-state.rules.ts';
+import { legalUnitOf, sirenOf } from '../model/beneficiary.rules.ts';
+import { isStandingPayment } from '../model/entry.rules.ts';
+import type { Envelope } from '../model/envelope.rules.ts';
+import {
+  addStep,
+  amountOf,
+  ByBeneficiary,
+  byAct,
+  compare,
+  isSame,
+  type KnownAward,
+  knownAward,
+  resemblance,
+  wasDecidedHere,
+} from './likeness.rules.ts';
+import { moveWords, rowFaults } from './messages.ts';
+import { awardQuestions, type LikeAnswer } from './questions.messages.ts';
+import {
+  type AwardRow,
+  confirmedInstrument,
+  paymentMoves,
+  type ReadRows,
+  type StatedPayment,
+  statedPayments,
+} from './rows.rules.ts';
+import {
+  isByImport,
+  lastCommitmentDay,
+  lastingEntries,
+  type Move,
+  type PlannedAward,
+  type Room,
+  type RowFault,
+  roomOn,
+  sumOf,
+  takeRoom,
+} from './rules.ts';
+
+export interface EarlierImport {
+  readonly key: string;
+  readonly version: number;
+  readonly awardId: string;
+}
+
+/** What a file is compared with. */
+export interface Books {
+  readonly envelope: Envelope;
+  readonly today: string;
+  readonly room: Room;
+  /** Of every envelope of the same books. */
+  readonly awards: readonly Award[];
+  readonly earlier: readonly EarlierImport[];
+  /** The legal units in which the person who imports has an interest. */
+  readonly ownUnits: ReadonlySet<string>;
+}
+
+type Fault = RowFault | Omit<Objection<RowFault>, 'field'>;
+
+function totalOf(payments: readonly { readonly cents: Cents }[]): Cents {
+  return sumCents(payments.map((one) => one.cents));
+}
+
+function isSamePayment(one: StatedPayment, other: StatedPayment): boolean {
+  return one.cents === other.cents && one.day === other.day;
+}
+
+class Planner {
+  readonly #file: ImportFile;
+  readonly #books: Books;
+  readonly #known = new ByBeneficiary<KnownAward>();
+  readonly #byId = new Map<string, KnownAward>();
+  readonly #earlier: Map<string, EarlierImport[]>;
+  readonly #added: KnownAward[] = [];
+  readonly #outcomes = new Map<number, PreviewRow>();
+  readonly #hasSeveralFunders: boolean;
+
+  constructor(file: ImportFile, books: Books) {
+    this.#file = file;
+    this.#books = books;
+    this.#earlier = Map.groupBy(books.earlier, (one) => one.key);
+    this.#hasSeveralFunders =
+      new Set(file.rows.map((row) => plainWords(row.cell('funder'))).filter(Boolean)).size > 1;
+    // An award whose commitments were all reversed can be imported again.
+    for (const award of books.awards) {
+      if (!award.entries.some((one) => one.kind === 'commitment' && !one.reverses && !one.reversedBy))
+        continue;
+      const known = knownAward(award);
+      this.#known.add(known);
+      this.#byId.set(award.id, known);
+    }
+  }
+
+  plan(read: ReadRows): ImportPlan<PlannedAward> {
+    for (const [cells, row] of read) if (typeof row === 'string') this.#skip(cells, row);
+    const rows = this.#identified([...read.values()].filter((row) => typeof row !== 'string'));
+    // Recorded awards go first to the rows that state them exactly, wherever those are in the file.
+    const others = rows.filter((row) => row.cents > 0n && !this.#recognise(row));
+    for (const row of others) this.#place(row);
+    const recorded = [...this.#byId.values()];
+    for (const known of recorded) if (known.rows.length > 0) this.#addPaymentsSince(known);
+    for (const row of rows) if (row.cents < 0n) this.#takeBack(row);
+    const changed = recorded.filter((one) => one.moves.length > 0);
+    return { items: this.#items([...this.#added, ...changed]), rows: [...this.#outcomes.values()] };
+  }
+
+  /** A row without a SIREN gets that of the only beneficiary of its name, in the books or in the file. */
+  #identified(rows: readonly AwardRow[]): AwardRow[] {
+    const listed = new ByBeneficiary<AwardRow>();
+    for (const row of rows) listed.add(row);
+    return rows.map((row) => {
+      if (sirenOf(row) !== null) return row;
+      const namesakes = [...this.#known.find(row), ...listed.find(row)];
+      const registered = namesakes.filter((one) => sirenOf(one) !== null || one.country !== 'FR');
+      const units = new Set(registered.map(legalUnitOf));
+      if (units.size > 1) return row;
+      const { siret, country, registration } = registered[0] ?? namesakes[0] ?? row;
+      return { ...row, siret, country, registration };
+    });
+  }
+
+  #candidates(row: AwardRow): KnownAward[] {
+    const byKey = (this.#earlier.get(row.key) ?? []).flatMap((one) => this.#byId.get(one.awardId) ?? []);
+    return [...new Set([...byKey, ...this.#known.find(row)])];
+  }
+
+  #say(cells: ImportRow, outcome: PreviewRow['outcome'], detail: string): void {
+    const before = this.#outcomes.get(cells.line);
+    // A row may both amend an award and pay it.
+    const isSecond = before?.outcome === 'updated';
+    this.#outcomes.set(cells.line, {
+      line: cells.line,
+      name: cells.cell('beneficiary'),
+      outcome: isSecond ? 'updated' : outcome,
+      detail: isSecond ? `${before.detail} ${detail}` : detail,
+    });
+  }
+
+  #skip(cells: ImportRow, fault: Fault, outcome: PreviewRow['outcome'] = 'skipped'): void {
+    const objection = typeof fault === 'string' ? { code: fault } : fault;
+    this.#say(cells, outcome, worded(rowFaults[objection.code], objection, this.#file.lang));
+  }
+
+  #fault(known: KnownAward, moves: readonly Move[]): Fault | null {
+    const { envelope, ownUnits, room } = this.#books;
+    const { recorded } = known;
+    if (ownUnits.has(legalUnitOf(known))) return 'OWN_ORGANISATION';
+    if (
+      recorded &&
+      (!isImported(recorded) || recorded.call.envelope.id !== envelope.id || pendingAmendment(recorded))
+    )
+      return 'DIFFERS';
+    const amounts = [...known.moves, ...moves].filter(
+      ({ kind }) => kind === 'commitment' || kind === 'decommitment',
+    );
+    if (recorded && amounts.length > 1 && sumOf(amounts, 'commitment') > 0n) return 'AMENDED_TWICE';
+    const { closedThrough } = envelope;
+    if (closedThrough !== null && moves.some((one) => one.day <= closedThrough))
+      return { code: 'PERIOD_CLOSED', day: closedThrough };
+    return takeRoom({ ...room, ...known.room }, moves);
+  }
+
+  /** Adds these moves to the award and says so on the row, or says why not. */
+  #book(row: AwardRow, known: KnownAward, moves: readonly Move[] | RowFault): boolean {
+    const { lang } = this.#file;
+    const fault = typeof moves === 'string' ? moves : this.#fault(known, moves);
+    if (fault !== null) this.#skip(row.cells, fault);
+    if (fault !== null || typeof moves === 'string') return false;
+    known.moves.push(...moves);
+    for (const { kind, day, cents } of moves)
+      if (kind === 'commitment' || kind === 'decommitment')
+        addStep(known.steps, day, kind === 'commitment' ? cents : -cents);
+    const title = `${known.purpose} (${instrumentNames[known.instrument][lang]}${known.isDeMinimis ? ', de minimis' : ''}).`;
+    const said = moves.map(({ kind, cents, day }) => worded(moveWords[kind], { amount: cents, day }, lang));
+    const inFile = known.line === row.line ? 'added' : 'merged';
+    const isFirst = this.#outcomes.get(row.line)?.outcome !== 'updated';
+    this.#say(
+      row.cells,
+      known.recorded ? 'updated' : inFile,
+      [...(isFirst ? [title] : []), ...said].join(' '),
+    );
+    return true;
+  }
+
+  #recognise(row: AwardRow): boolean {
+    const candidates = this.#candidates(row).toSorted((a, b) => a.rows.length - b.rows.length);
+    const known = candidates.find((one) => isSame(row, one));
+    if (known) this.#keep(row, known);
+    return known !== undefined;
+  }
+
+  #keep(row: AwardRow, known: KnownAward): void {
+    known.rows.push(row);
+    const amount = amountOf(known);
+    this.#skip(
+      row.cells,
+      { code: amount === row.cents ? 'KNOWN' : 'KNOWN_OTHER_AMOUNT', amount },
+      'unchanged',
+    );
+  }
+
+  #place(row: AwardRow): void {
+    const candidates = this.#candidates(row);
+    const decided = candidates.find((one) => wasDecidedHere(row, one));
+    if (decided) {
+      this.#keep(row, decided);
+      return;
+    }
+    const same = candidates.find((one) => !one.recorded && isSame(row, one));
+    if (same && this.#joinSame(row, same)) return;
+    const ranked = candidates.map((known) => ({ known, score: resemblance(row, known) }));
+    const like = same ?? ranked.filter((one) => one.score > 0).sort((a, b) => b.score - a.score)[0]?.known;
+    const answer = like ? this.#askLike(row, like) : 'another';
+    if (!like || answer === 'another') this.#add(row);
+    else if (answer === 'amendment') this.#change(row, like, row.cents - amountOf(like));
+    else if (answer === 'instalment') this.#change(row, like, row.cents);
+    else if (answer !== 'same') this.#skip(row.cells, 'RESEMBLES');
+    else if (like.recorded) this.#keep(row, like);
+    else if (!this.#joinSame(row, like)) this.#skip(row.cells, 'PAID_ABOVE');
+  }
+
+  #askLike(row: AwardRow, like: KnownAward): string | undefined {
+    const { isSamePurpose, isSameDay, isSameAmount, reference } = compare(row, like);
+    const isUnlisted = like.recorded !== null && like.rows.length === 0;
+    const isChanged = row.cents !== amountOf(like);
+    const answers: LikeAnswer[] = [
+      ...(isChanged ? ['amendment' as const] : []),
+      'instalment',
+      'another',
+      'same',
+      'skip',
+    ];
+    // Earlier releases knew a row by its day, its amount, and its reference or else its purpose.
+    const isNamed = reference === 'same' || (isSamePurpose && reference === 'unknown');
+    const isDoubled = isSameDay && (isSameAmount ? isNamed : isUnlisted && isSamePurpose && isNamed);
+    const question = awardQuestions.like(row, like, amountOf(like), answers);
+    return this.#file.ask({ ...question, released: isDoubled ? 'skip' : 'another' });
+  }
+
+  #payments(row: AwardRow, awardedOn: string): Move[] | RowFault {
+    const stated = statedPayments(row, this.#file, this.#books.today);
+    return typeof stated === 'string' ? stated : paymentMoves(stated, awardedOn);
+  }
+
+  /** A second row of an award that the file adds: one more payment, or a repeat. False if its payment does not fit. */
+  #joinSame(row: AwardRow, known: KnownAward): boolean {
+    const stated = this.#payments(row, known.day);
+    const paid = known.moves.filter((one) => one.kind === 'past_payment');
+    const moves =
+      typeof stated === 'string'
+        ? stated
+        : stated.filter((one) => !paid.some((other) => isSamePayment(one, other)));
+    if (typeof moves !== 'string' && totalOf([...paid, ...moves]) > amountOf(known)) return false;
+    if (moves.length === 0) this.#skip(row.cells, 'REPEATED');
+    else if (this.#book(row, known, moves)) known.rows.push(row);
+    return true;
+  }
+
+  #add(row: AwardRow): void {
+    const instrument = confirmedInstrument(row, this.#file, this.#hasSeveralFunders);
+    if (instrument === null) {
+      this.#skip(row.cells, 'LEFT_OUT');
+      return;
+    }
+    const { cells: _, payments: __, cents, ...award } = row;
+    const room = { committed: new Map(), outstanding: new Map() };
+    const known: KnownAward = {
+      ...award,
+      instrument,
+      recorded: null,
+      steps: [],
+      room,
+      rows: [row],
+      moves: [],
+    };
+    const paid = this.#payments(row, row.day);
+    const moves =
+      typeof paid === 'string' ? paid : [{ kind: 'commitment', cents, day: row.day } as const, ...paid];
+    if (!this.#book(row, known, moves)) return;
+    this.#known.add(known);
+    this.#added.push(known);
+  }
+
+  /** Dated as the row is, but never before the award's last change, and today if that day is closed. */
+  #change(row: AwardRow, known: KnownAward, change: Cents): void {
+    const { envelope, today } = this.#books;
+    const last = known.recorded ? lastCommitmentDay(known.recorded) : known.day;
+    const stated = [row.day, last, ...known.steps.map((one) => one.day)].sort().at(-1) ?? row.day;
+    const day = stated <= (envelope.closedThrough ?? '') ? today : stated;
+    const limit = roomOn(known.room.committed, day);
+    if (-change > limit) {
+      this.#skip(row.cells, { code: 'BELOW_PAID', limit });
+      return;
+    }
+    const move: Move =
+      change > 0n
+        ? { kind: 'commitment', cents: change, day }
+        : { kind: 'decommitment', cents: -change, day };
+    const paid = known.recorded ? [] : this.#payments(row, known.day);
+    const isNew = (one: Move): boolean =>
+      !known.moves.some((other) => other.kind === one.kind && isSamePayment(one, other));
+    if (this.#book(row, known, typeof paid === 'string' ? paid : [move, ...paid.filter(isNew)]))
+      known.rows.push(row);
+  }
+
+  /** Compares what the rows of a recorded award say was paid with the ledger. It only ever adds. */
+  #addPaymentsSince(known: KnownAward): void {
+    const award = known.recorded;
+    if (!award) return;
+    // A payment that an import stated and somebody reversed since is not added again.
+    const entries = lastingEntries(award).filter(
+      (one) => isStandingPayment(one) || (one.kind === 'past_payment' && isByImport(one)),
+    );
+    const recorded = byAct(entries).map((same) => ({ cents: totalOf(same), day: same[0]?.day ?? '' }));
+    const paid = totalOf(recorded);
+    const stated = known.rows
+      .flatMap((row) => {
+        const payments =
+          paid < amountOf(known) ? statedPayments(row, this.#file, this.#books.today) : row.payments;
+        return typeof payments === 'string' ? [] : payments.map((one) => ({ ...one, row }));
+      })
+      .filter((one, index, all) => all.findIndex((other) => isSamePayment(one, other)) === index);
+    const isRecorded = ({ cents, day }: StatedPayment): boolean => {
+      const through = recorded.filter((one) => day === null || one.day <= day);
+      if (day === null) return cents <= paid;
+      const isListed =
+        entries.some((one) => isSamePayment(one, { cents, day })) ||
+        recorded.some((one) => isSamePayment(one, { cents, day }));
+      return isListed || (totalOf(through) === cents && through.some((one) => one.day === day));
+    };
+    const fresh = stated.filter((one) => !isRecorded(one));
+    const last = fresh.at(-1);
+    if (!last) return;
+    const [total, due] = [totalOf(stated), amountOf(known) - awardTotals(award).paid];
+    const isFurther = total - totalOf(fresh) === paid;
+    const canAdd = totalOf(fresh) <= due && fresh.every((one) => one.day !== null);
+    if (!isFurther && !canAdd && total <= paid) return;
+    const isTotal = !isFurther && !canAdd;
+    const asked = (): string | undefined =>
+      this.#file.ask(awardQuestions.paidSince(last.row, paid, total, totalOf(fresh)));
+    const answer = isFurther ? 'further' : isTotal ? 'total' : asked();
+    if (answer === 'total')
+      this.#book(last.row, known, paymentMoves([{ ...last, cents: total - paid }], known.day));
+    else if (answer === 'further')
+      for (const one of fresh) this.#book(one.row, known, paymentMoves([one], known.day));
+    else this.#skip(last.row.cells, 'DIFFERS');
+  }
+
+  /** A negative row lowers one of its beneficiary's awards, or is money that came back. */
+  #takeBack(row: AwardRow): void {
+    const [cents, { day }] = [-row.cents, row];
+    const candidates = this.#candidates(row).filter((one) => one.day <= day);
+    const isRecorded = ({ recorded }: KnownAward): boolean =>
+      byAct(recorded ? lastingEntries(recorded) : []).some(
+        (same) =>
+          same.every((one) => ['decommitment', 'repayment'].includes(one.kind) && one.day === day) &&
+          totalOf(same) === cents,
+      );
+    if (candidates.some(isRecorded)) {
+      this.#skip(row.cells, 'KNOWN', 'unchanged');
+      return;
+    }
+    const choices = candidates.flatMap((known) =>
+      (['decommitment', 'repayment'] as const)
+        .filter(
+          (kind) => roomOn(known.room[kind === 'repayment' ? 'outstanding' : 'committed'], day) >= cents,
+        )
+        .map((kind) => ({ known, kind, value: `${kind}-${known.recorded?.id ?? known.line}` })),
+    );
+    if (choices.length === 0) {
+      this.#skip(row.cells, 'NOTHING_TO_REDUCE');
+      return;
+    }
+    const answer = this.#file.ask(awardQuestions.negative(row, choices));
+    const chosen = choices.find((one) => one.value === answer);
+    if (chosen) this.#book(row, chosen.known, [{ kind: chosen.kind, cents, day }]);
+    else this.#skip(row.cells, 'LEFT_OUT');
+  }
+
+  #items(awards: readonly KnownAward[]): PlannedAward[] {
+    const { envelope, earlier } = this.#books;
+    const versions = new Map(
+      earlier.toSorted((a, b) => a.version - b.version).map((one) => [one.key, one.version]),
+    );
+    // Never an organisation that signed up: anybody may have typed this SIRET.
+    const holders = new Map(
+      this.#books.awards
+        .filter(
+          (one) => isImported(one) && one.call.envelope.id === envelope.id && one.amendments.length === 0,
+        )
+        .map((one) => [legalUnitOf(one), one.organisationId] as const)
+        .toReversed(),
+    );
+    return awards.map(({ recorded, steps: _, room: __, rows, ...award }) => {
+      const version = (versions.get(award.key) ?? 0) + 1;
+      versions.set(award.key, version);
+      const organisationId = holders.get(legalUnitOf(award)) ?? null;
+      return {
+        ...award,
+        line: rows[0]?.line ?? award.line,
+        recordedId: recorded?.id ?? null,
+        version,
+        organisationId,
+      };
+    });
+  }
+}
+
+export function planRows(read: ReadRows, file: ImportFile, books: Books): ImportPlan<PlannedAward> {
+  return new Planner(file, books).plan(read);
+}

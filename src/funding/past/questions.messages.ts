@@ -1,0 +1,206 @@
+// What the import of awards asks about rows. `released` is what a program gets, since it cannot answer.
+import type { Said } from '#kit/base/i18n.ts';
+import type { Cents } from '#kit/base/money.ts';
+import { plainWords } from '#kit/base/text.ts';
+import { type Particulars, worded } from '#kit/http/objection.ts';
+import { type ImportQuestion, questionName, type ValueOption } from '#kit/imports/questions.ts';
+import { instrumentNames } from '../core/messages.ts';
+import type { Instrument } from '../model/call.rules.ts';
+
+interface Described {
+  readonly line: number;
+  readonly beneficiary: string;
+  readonly purpose: string;
+  readonly reference: string;
+  readonly day: string;
+  readonly instrument: Instrument | null;
+}
+
+type Row = Described & { readonly key: string; readonly cents: Cents };
+
+function said(sentence: Said, particulars: Particulars): Said {
+  return { fr: worded(sentence, particulars, 'fr'), en: worded(sentence, particulars, 'en') };
+}
+
+function optionsOf(labels: Readonly<Record<string, Said>>): ValueOption[] {
+  return Object.entries(labels).map(([value, label]) => ({ value, label }));
+}
+
+/** « Prototype, Prêt, D-1, 30 000 €, 15 mars 2024 » */
+function described({ purpose, reference, instrument, day }: Described, amount: Cents): Said {
+  const figures = said({ fr: '{amount}, {day}', en: '{amount}, {day}' }, { amount, day });
+  const text = (lang: keyof Said): string =>
+    [purpose, instrument && instrumentNames[instrument][lang], reference, figures[lang]]
+      .filter(Boolean)
+      .join(', ');
+  return { fr: text('fr'), en: text('en') };
+}
+
+const skipRows = { fr: 'Ne pas importer ces lignes', en: 'Do not import these rows' };
+const skipRow = { fr: 'Ne pas importer cette ligne', en: 'Do not import this row' };
+
+export const rowQuestions = {
+  status: (text: string): ImportQuestion => ({
+    name: questionName('status', plainWords(text)),
+    label: {
+      fr: `Les lignes ${text ? `marquées « ${text} »` : 'sans statut'} sont-elles des aides attribuées ?`,
+      en: `Are the rows ${text ? `marked “${text}”` : 'without a status'} awards that were granted?`,
+    },
+    options: optionsOf({
+      granted: { fr: 'Oui, elles sont attribuées', en: 'Yes, they were granted' },
+      skip: skipRows,
+    }),
+    released: 'granted',
+  }),
+  currency: {
+    name: 'blank-currency',
+    label: {
+      fr: 'Les montants sans devise sont-ils en euros ?',
+      en: 'Are the amounts without a currency in euros?',
+    },
+    options: optionsOf({ euro: { fr: 'Oui, en euros', en: 'Yes, in euros' }, skip: skipRows }),
+    released: 'euro',
+  } as ImportQuestion,
+  funder: (name: string): ImportQuestion => ({
+    name: questionName('funder', plainWords(name)),
+    label: {
+      fr: `Le fichier cite plusieurs financeurs. Les aides de « ${name || '—'} » relèvent-elles de cette enveloppe ?`,
+      en: `The file names several funders. Do the awards of “${name || '—'}” belong to this budget?`,
+    },
+    options: optionsOf({ own: { fr: 'Oui, les importer', en: 'Yes, import them' }, skip: skipRows }),
+    released: 'own',
+    remembered: true,
+  }),
+  instrument: (text: string | undefined): ImportQuestion => ({
+    name: questionName('instrument', plainWords(text ?? '')),
+    label: text
+      ? { fr: `De quel instrument s’agit-il pour « ${text} » ?`, en: `Which instrument is “${text}”?` }
+      : {
+          fr: 'De quel instrument s’agit-il quand la cellule est vide ?',
+          en: 'Which instrument is it where the cell is blank?',
+        },
+    options: optionsOf({ ...instrumentNames, skip: skipRows }),
+    released: 'grant',
+  }),
+  paid: (hasDay: boolean): ImportQuestion => ({
+    name: hasDay ? 'paid-on-day' : 'paid-without-day',
+    label: {
+      fr: 'Le fichier indique un versement sans donner son montant. Que faut-il enregistrer ?',
+      en: 'The file mentions a payment without giving its amount. What should be recorded?',
+    },
+    options: optionsOf({
+      paid: hasDay
+        ? { fr: 'Tout a été versé à la date du versement', en: 'All was paid on the payment date' }
+        : {
+            fr: 'Tout a été versé, à dater du jour de l’attribution',
+            en: 'All was paid; use the award date',
+          },
+      unpaid: { fr: 'Aucun versement : tout reste dû', en: 'No payment: all is still due' },
+      skip: skipRows,
+    }),
+    released: hasDay ? 'skip' : 'unpaid',
+  }),
+  share: (row: Row): ImportQuestion => ({
+    name: questionName('share', row.day, row.reference, plainWords(row.purpose)),
+    label: {
+      fr: `« ${row.purpose} » est une aide partagée. Que donne la colonne du montant ?`,
+      en: `“${row.purpose}” is a shared award. What does the amount column give?`,
+    },
+    options: optionsOf({
+      own: { fr: 'La part de chaque bénéficiaire', en: 'Each beneficiary’s share' },
+      whole: { fr: 'Le total, à multiplier par la part', en: 'The total, to be multiplied by the share' },
+      skip: skipRows,
+    }),
+    released: 'own',
+  }),
+} as const;
+
+const likeAnswers = {
+  amendment: { fr: 'Un avenant : l’aide passe à {amount}', en: 'An amendment: the award becomes {amount}' },
+  instalment: {
+    fr: 'Une tranche de plus : l’aide passe à {limit}',
+    en: 'A further instalment: the award becomes {limit}',
+  },
+  another: { fr: 'Une autre aide, de {amount}', en: 'Another award, of {amount}' },
+  same: {
+    fr: 'La même aide : ne reprendre que ses versements',
+    en: 'The same award: take only its payments',
+  },
+  skip: skipRow,
+} as const;
+export type LikeAnswer = keyof typeof likeAnswers;
+
+interface Reduction {
+  readonly value: string;
+  readonly kind: 'decommitment' | 'repayment';
+  readonly known: Described;
+}
+
+const reductions = {
+  decommitment: {
+    fr: 'Une baisse de l’aide « {text} » du {day}',
+    en: 'A reduction of the award “{text}” of {day}',
+  },
+  repayment: {
+    fr: 'Un remboursement de l’aide « {text} » du {day}',
+    en: 'A repayment of the award “{text}” of {day}',
+  },
+} as const;
+
+export const awardQuestions = {
+  like: (row: Row, like: Described, amount: Cents, answers: readonly LikeAnswer[]): ImportQuestion => {
+    const [own, other] = [described(row, row.cents), described(like, amount)];
+    const figures = { amount: row.cents, limit: amount + row.cents };
+    return {
+      name: questionName('like', row.line, row.key, amount),
+      label: {
+        fr: `${row.beneficiary}, ligne ${row.line} : ${own.fr}. De quoi s’agit-il ?`,
+        en: `${row.beneficiary}, row ${row.line}: ${own.en}. What is it?`,
+      },
+      hint: {
+        fr: `Elle ressemble à ${like.line ? `la ligne ${like.line}` : 'une aide enregistrée'} : ${other.fr}.`,
+        en: `It resembles ${like.line ? `row ${like.line}` : 'a recorded award'}: ${other.en}.`,
+      },
+      options: answers.map((value) => ({ value, label: said(likeAnswers[value], figures) })),
+    };
+  },
+  paidSince: (row: Row, recorded: Cents, total: Cents, further: Cents): ImportQuestion => ({
+    name: questionName('paid', row.line, row.key, recorded),
+    label: said(
+      {
+        fr: '{text} : {amount} sont enregistrés comme versés, et le fichier indique {limit}. Que faut-il enregistrer ?',
+        en: '{text}: {amount} is recorded as paid, and the file states {limit}. What should be recorded?',
+      },
+      { text: `${row.beneficiary}, ${row.purpose}`, amount: recorded, limit: total },
+    ),
+    options: optionsOf({
+      ...(total > recorded && {
+        total: said(
+          { fr: 'C’est le total versé : ajouter {amount}', en: 'It is the total paid: add {amount}' },
+          { amount: total - recorded },
+        ),
+      }),
+      further: said(
+        { fr: 'Un versement de plus : ajouter {amount}', en: 'A further payment: add {amount}' },
+        { amount: further },
+      ),
+      skip: { fr: 'Ne rien changer', en: 'Change nothing' },
+    }),
+    released: 'skip',
+  }),
+  negative: (row: Row, choices: readonly Reduction[]): ImportQuestion => ({
+    name: questionName('negative', row.line, row.key),
+    label: {
+      fr: `${row.beneficiary}, ligne ${row.line} : ${described(row, row.cents).fr}. À quoi correspond ce montant négatif ?`,
+      en: `${row.beneficiary}, row ${row.line}: ${described(row, row.cents).en}. What is this negative amount?`,
+    },
+    options: [
+      ...choices.map(({ value, kind, known }) => ({
+        value,
+        label: said(reductions[kind], { text: known.purpose, day: known.day }),
+      })),
+      { value: 'skip', label: skipRow },
+    ],
+    released: 'skip',
+  }),
+} as const;
