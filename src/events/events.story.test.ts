@@ -1,13 +1,15 @@
 import assert from 'node:assert/strict';
 import { createApp } from '#app/app.ts';
-import { shortImportWords } from '#kit/imports/messages.ts';
+import { personWords, previewWords } from '#kit/imports/messages.ts';
 import { mainOrganisation } from '#people/public.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { apiAs } from '../../test/harness/api-client.ts';
 import { eraseAddress, previewList, publishEvent } from '../../test/harness/community-steps.ts';
+import { listFixture } from '../../test/harness/import-file.ts';
 import { exported, mailedTo, openMail, rowNames, sendMail } from '../../test/harness/list-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
 import { replyAddresses } from '../../test/harness/reply-addresses.ts';
+import { storedRows } from '../../test/harness/stored.ts';
 import { tablesWith } from '../../test/harness/tables-with.ts';
 import { territoryLead } from '../../test/harness/territories.ts';
 import { Visitor } from '../../test/harness/visitor.ts';
@@ -179,7 +181,7 @@ Validé;Fictif;Léo;Zqmark;Zoé;zqmark@exemple.invalid
 Annulé;Fictif;Max;Fictif;Max;max@exemple.invalid
 `;
   const importTickets = async () =>
-    lead.submit(await previewList(lead, `${base}/import`, tickets), shortImportWords.import.fr);
+    lead.submit(await previewList(lead, `${base}/import`, tickets), attendanceWords.importCount.fr(2));
   assert.deepEqual(rowNames(await lead.submit(await importTickets(), w.undo.fr)), []);
   assert.deepEqual(rowNames(await importTickets()), ['Zoé Zqmark', 'Léo Fictif']);
   assert.match((await previewList(lead, `${base}/import`, tickets)).text, /Déjà enregistrées \(2\)/);
@@ -219,3 +221,28 @@ Annulé;Fictif;Max;Fictif;Max;max@exemple.invalid
     withAttendance: 1,
   });
 });
+
+onPeople(
+  'an imported waiting list waits, and a file does not tick again whom the team unticked',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const id = await publishEvent(lead, {});
+    const upload = (file: string) => previewList(lead, `${events}/${id}/import`, file);
+    const stored = async () =>
+      (await readRegistrations(world.ctx, id)).map((row) => `${row.state} ${row.attended}`);
+    const luma = listFixture('attendees/luma.csv').toString();
+    await lead.submit(await upload(luma), attendanceWords.importCount.fr(3));
+    assert.deepEqual(await stored(), ['registered true', 'waiting false', 'registered false']);
+    assert.deepEqual(await mailedTo(world), []);
+    await lead.submit(
+      await lead.get(`${events}/${id}/presences`),
+      `${attendanceWords.undo.fr}, Lise Orvanne`,
+    );
+    (await upload(luma)).shows(personWords.editedSince, previewWords.nothing);
+    const sheet = 'Nom;Présence\nAVRILLON Zoé;x\n';
+    await lead.submit(await lead.submit(await upload(sheet), attendanceWords.importCount.fr(1)), w.undo.fr);
+    assert.equal((await storedRows(world, 'totem.import_choice')).length, 1);
+    await lead.submit(await upload(sheet), attendanceWords.importCount.fr(1));
+    assert.equal((await stored())[2], 'registered true');
+  },
+);

@@ -1,6 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
-import { shortImportRoutes } from '#kit/imports/short-import.tsx';
+import { unstoredImportRoutes } from '#kit/imports/unstored-routes.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { showAgenda, showAgendaFrame, showCalendar } from './agenda/agenda.page.tsx';
 import { cancellationForm, publicForm, showEvent, showRegistration } from './agenda/event.page.tsx';
@@ -46,7 +46,7 @@ export const eventRoutes: readonly Route[] = [
   at('POST', `${registrations}/annulation`, team, undoForm.postOn(showRegistrations)),
   ...form(`${registrations}/nouvelle`, team, registrationForm),
   ...form(`${registrations}/:registration`, team, registrationForm),
-  ...shortImportRoutes(`${event}/import`, team, attendeesImport),
+  ...unstoredImportRoutes(`${event}/import`, team, attendeesImport),
   at('GET', `${event}/presences`, team, showCheckIn),
   at('POST', `${event}/presences`, team, tickForm.postOn(showCheckIn)),
   at('POST', `${event}/presences/ajout`, team, walkInForm.postOn(showCheckIn)),

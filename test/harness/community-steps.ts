@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { uploadWords } from '#kit/imports/messages.ts';
 import { saveForm } from './actor-steps.ts';
 import { SeenPage, type Visitor } from './visitor.ts';
 import type { World } from './world.ts';
@@ -10,7 +11,7 @@ export async function previewList(
   text: string,
   answers: Record<string, string> = {},
 ): Promise<SeenPage> {
-  const { action, fields } = (await team.get(path)).form('Aperçu');
+  const { action, fields } = (await team.get(path)).form(uploadWords.next.fr);
   const body = new FormData();
   for (const [name, value] of Object.entries({ ...fields, ...answers }))
     if (name !== 'files') body.append(name, value);

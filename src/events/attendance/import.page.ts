@@ -1,58 +1,53 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, refuse } from '#kit/base/result.ts';
+import { ok } from '#kit/base/result.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
-import type { Visit } from '#kit/http/visit.ts';
-import type { ShortImport } from '#kit/imports/short-import.tsx';
+import { found } from '#kit/http/stop.ts';
+import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
 import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { eventsPath, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
-import { changeRegistrations } from '../registrations/actions.ts';
+import { importRegistrations, storeImported } from '../registrations/actions.ts';
 import { registrationRefusals, registrationWords } from '../registrations/messages.ts';
 import { readRegistrations } from '../registrations/queries.ts';
-import { attendeesTarget, planImport } from './import.rules.ts';
+import type { ImportedRegistration } from '../registrations/rules.ts';
+import type { Sender } from '../registrations/seats.actions.ts';
+import { newPrefix, planImport } from './import.rules.ts';
+import { attendeesTarget } from './import-target.rules.ts';
 import { attendanceWords } from './messages.ts';
 
-function planning({ ctx, lang }: Visit): Parameters<typeof planImport>[2] {
-  return { lang, newId: () => newId(ctx.now()) };
+interface Place {
+  readonly event: TerritoryEvent;
+  /** For the mail to those who get a seat that the import frees. */
+  readonly site: Sender['site'];
 }
 
-export const attendeesImport: ShortImport<TerritoryEvent> = {
-  target: attendeesTarget,
-  load: ownEvent,
-  page: ({ lang }, event) => {
+export const attendeesImport: UnstoredImportSpec<Place, ImportedRegistration, never> = {
+  names: { file: 'files', post: 'apercu' },
+  refusals: registrationRefusals,
+  words: { apply: attendanceWords.importCount },
+  load: async (visit) => ({ event: await ownEvent(visit), site: visit.site }),
+  path: ({ event }) => `${eventsPath}/${event.id}/import`,
+  page: ({ lang }, { event }) => {
     const w = inLang(attendanceWords, lang);
     const { registered, attended } = inLang(eventWords, lang);
+    const choices = choicesOf({ registered, attended });
     return {
-      path: `${eventsPath}/${event.id}/import`,
       title: registrationWords.import[lang],
-      back: { path: registrationsPath(event), label: event.title },
+      crumbs: [{ path: registrationsPath(event), label: event.title }],
       questions: [
-        {
-          kind: 'choice',
-          name: 'as',
-          label: w.importAs,
-          hint: w.importHint,
-          prompt: false,
-          choices: choicesOf({ registered, attended }),
-        },
+        { kind: 'choice', name: 'as', label: w.importAs, hint: w.importHint, prompt: false, choices },
       ],
     };
   },
-  preview: async (visit, event, file) =>
-    planImport(await readRegistrations(visit.ctx, event.id), file, planning(visit)).preview,
-  apply: async (visit, event, file, once) => {
-    const done = await changeRegistrations(
-      visit,
-      event.id,
-      (held) => planImport(held, file, planning(visit)).writes,
-      once,
-    );
-    if (done.ok) return ok(`${registrationsPath(event)}?modification=${done.value}`);
-    return refuse(
-      ...done.refusals.map((one) =>
-        typeof one === 'string' ? { code: one, sentence: registrationRefusals[one][visit.lang] } : one,
-      ),
-    );
+  owner: ({ ctx }) => found(ctx.territory).id,
+  target: () => attendeesTarget,
+  plan: async ({ ctx }, { place }, file) => planImport(await readRegistrations(ctx, place.event.id), file),
+  write: ({ ctx }, write, { event }) => importRegistrations(ctx, event.id, write),
+  apply: async (tx, { ctx }, { id, place: { event, site } }, items) => {
+    const rows = items.map((row) => (row.id.startsWith(newPrefix) ? { ...row, id: newId(ctx.now()) } : row));
+    await storeImported({ ctx, site }, tx, { eventId: event.id, changeId: id }, rows);
+    return ok({ added: [], events: [] });
   },
+  next: ({ id, place }) => `${registrationsPath(place.event)}?modification=${id}`,
 };

@@ -1,3 +1,5 @@
+import { counted } from '#kit/base/grammar.ts';
+
 export const attendanceWords = {
   title: { fr: 'Présences', en: 'Attendance' },
   tally: {
@@ -16,9 +18,13 @@ export const attendanceWords = {
   undo: { fr: 'Annuler', en: 'Undo' },
   walkIn: { fr: 'Ajouter une personne non inscrite', en: 'Add a walk-in' },
   addPresent: { fr: 'Ajouter aux présents', en: 'Add as present' },
+  importCount: {
+    fr: (count: number) => `Importer ${counted(count, 'fr', 'inscription')}`,
+    en: (count: number) => `Import ${counted(count, 'en', 'registration')}`,
+  },
   importAs: { fr: 'Importer ces personnes comme', en: 'Import these people as' },
   importHint: {
-    fr: 'Si le fichier a une colonne « Présence », ses valeurs remplacent ce choix. Aucun courriel n’est envoyé.',
-    en: 'If the file has an “Attendance” column, its values override this choice. No e-mail is sent.',
+    fr: 'Ce choix sert si le fichier ne dit pas qui est venu. Ces personnes ne reçoivent aucun courriel.',
+    en: 'Used if the file does not say who came. These people get no e-mail.',
   },
 } as const;

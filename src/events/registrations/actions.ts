@@ -6,10 +6,14 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
 import { applyChanges, type Changes, type FaultAt } from '#kit/fields/record.ts';
+import type { FormRefusal } from '#kit/forms/faults.ts';
 import type { Gate } from '#kit/http/route.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
+import { forgetChoices } from '#kit/imports/memory.ts';
+import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
 import { countMailboxRequest } from '#people/writes.ts';
 import { eventPermissions } from '../core/permissions.ts';
@@ -19,6 +23,7 @@ import { type EnteredRegistration, registrationFields } from './fields.rules.ts'
 import { readRegistrations } from './queries.ts';
 import {
   enteredValues,
+  type ImportedRegistration,
   isActive,
   type Registration,
   type RegistrationValues,
@@ -135,7 +140,7 @@ export function saveRegistration(
   );
 }
 
-/** An import, a bulk action or a check-in: the people changed get no mail. Answers the id that undoes it. */
+/** A bulk action or a check-in: the people changed get no mail. Answers the id that undoes it. */
 export function changeRegistrations(
   sender: Sender,
   eventId: string,
@@ -154,6 +159,37 @@ export function changeRegistrations(
   );
 }
 
+/** Runs an import's `work`, which plans it again and calls `storeImported`. */
+export function importRegistrations(
+  ctx: Ctx,
+  eventId: string,
+  { once, work }: ImportWrite<never>,
+): ImportResult<unknown> {
+  return runAction<unknown, FormRefusal<string>, unknown>(ctx, {
+    allowed: team,
+    once,
+    events: { event: 'registrations.changed', subject: 'events/registrations' },
+    lock: async (tx) => found(await lockEvent({ db: tx, territory: ctx.territory }, eventId)),
+    work,
+    constraints: { registration_address_once: 'ALREADY_REGISTERED' },
+  });
+}
+
+/** Those who wait in the file still wait, as its preview said, unless it frees a seat. */
+export async function storeImported(
+  sender: Sender,
+  tx: Tx,
+  { eventId, changeId }: { readonly eventId: string; readonly changeId: string },
+  rows: readonly ImportedRegistration[],
+): Promise<void> {
+  const event = found(await lockEvent({ db: tx, territory: sender.ctx.territory }, eventId));
+  const locked = { ...sender, tx, event };
+  const held = await readRegistrations({ db: tx }, eventId);
+  const seated = new Set(held.filter((row) => row.state === 'registered').map((row) => row.id));
+  await store(locked, rows, changeId);
+  if (rows.some((row) => row.state === 'cancelled' && seated.has(row.id))) await fillSeats(locked);
+}
+
 /** Rows that were changed again since are left as they are, and nobody loses a seat that they were given. */
 export function undoChange(sender: Sender, eventId: string, changeId: string, once: string): Done<null> {
   return change(
@@ -161,6 +197,7 @@ export function undoChange(sender: Sender, eventId: string, changeId: string, on
     { eventId, allowed: team, name: 'registrations.undone', once },
     async (locked, held) => {
       const changed = held.filter((row) => row.changeId === changeId);
+      if (changed.length > 0) await forgetChoices(locked.tx, changeId);
       const added = changed.filter((row) => row.earlier === null).map((row) => row.id);
       await sql`delete from events.registration where id = any(${added}::uuid[])`.execute(locked.tx);
       await store(

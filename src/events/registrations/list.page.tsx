@@ -18,6 +18,14 @@ export function personName({ name }: Registration, lang: Lang): string {
 }
 
 export async function registrationList(visit: Visit, event: TerritoryEvent): Promise<List<Registration>> {
+  return listOf(visit, event, await readRegistrations(visit.ctx, event.id));
+}
+
+export function listOf(
+  visit: Visit,
+  event: Pick<TerritoryEvent, 'id' | 'title'>,
+  held: readonly Registration[],
+): List<Registration> {
   const { lang } = visit;
   const w = inLang(registrationWords, lang);
   const path = registrationsPath(event);
@@ -26,7 +34,7 @@ export async function registrationList(visit: Visit, event: TerritoryEvent): Pro
     title: event.title,
     fileName: 'inscrits',
     count: w.count,
-    rows: (await readRegistrations(visit.ctx, event.id)).filter((row) => row.state !== 'removed'),
+    rows: held.filter((row) => row.state !== 'removed'),
     key: (row) => row.id,
     name: (row) => personName(row, lang),
     columns: [

@@ -4,7 +4,7 @@ import type { Reader } from '../core/queries.ts';
 import type { Registration } from './rules.ts';
 
 const columns = sql`id, state, seat, rank, attended, name, email, organisation, lang, created_at as "createdAt",
-  change_id as "changeId", earlier`;
+  change_id as "changeId", earlier, imported`;
 
 /** In order of arrival, removed ones included. The caller has read the event in its own territory. */
 export async function readRegistrations(

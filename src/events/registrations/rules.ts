@@ -13,13 +13,22 @@ export interface RegistrationValues extends Person {
   readonly lang: Lang;
 }
 
+type Standing = Pick<RegistrationValues, 'state' | 'attended'>;
+
+/** A registration to write, with what the file said of it. */
+export interface ImportedRegistration extends RegistrationValues {
+  readonly imported: Standing;
+}
+
 export interface Registration extends RegistrationValues {
   readonly seat: number | null;
   readonly rank: number;
   readonly createdAt: Date;
   /** The last import or bulk action, and the values that undo it: null if it added the row. */
   readonly changeId: string | null;
-  readonly earlier: Pick<RegistrationValues, 'state' | 'attended'> | null;
+  readonly earlier: (Standing & { readonly imported?: Standing | null }) | null;
+  /** What the last file said of it. */
+  readonly imported: Standing | null;
 }
 
 /** A registration as the team's form holds it. An erased name is blank. */
@@ -40,7 +49,7 @@ export function withAttendance(row: RegistrationValues, attended: boolean): Regi
 export function placed(
   held: readonly Registration[],
   rows: readonly RegistrationValues[],
-): (RegistrationValues & Pick<Registration, 'seat' | 'rank'>)[] {
+): (RegistrationValues & Pick<Registration, 'seat' | 'rank' | 'imported'>)[] {
   const byId = new Map(held.map((row) => [row.id, row]));
   const taken = new Set(held.map((row) => row.seat));
   let seat = 0;
@@ -51,6 +60,7 @@ export function placed(
     return seat;
   };
   return rows.map((row) => ({
+    imported: byId.get(row.id)?.imported ?? null,
     ...row,
     seat: row.state === 'registered' ? (byId.get(row.id)?.seat ?? freeSeat()) : null,
     rank: byId.get(row.id)?.rank ?? ++rank,

@@ -33,12 +33,13 @@ export async function store(
   if (rows.length === 0) return;
   const given = rowsAsJson(placed(await readRegistrations({ db: tx }, event.id), rows));
   await sql`insert into events.registration as r
-      (id, event_id, rank, state, seat, attended, name, email, organisation, lang, created_at, change_id)
-    select id, ${event.id}::uuid, rank, state, seat, attended, name, email, organisation, lang, ${ctx.now()}::timestamptz, ${changeId}::uuid
+      (id, event_id, rank, state, seat, attended, name, email, organisation, lang, created_at, change_id, imported)
+    select id, ${event.id}::uuid, rank, state, seat, attended, name, email, organisation, lang, ${ctx.now()}::timestamptz, ${changeId}::uuid, imported
     from jsonb_to_recordset(${given}::jsonb) as given
-      (id uuid, rank int, state text, seat int, attended boolean, name text, email text, organisation text, lang text)
+      (id uuid, rank int, state text, seat int, attended boolean, name text, email text, organisation text, lang text, imported jsonb)
     on conflict (id) do update set state = excluded.state, seat = excluded.seat, attended = excluded.attended,
-      change_id = excluded.change_id, earlier = jsonb_build_object('state', r.state, 'attended', r.attended)`.execute(
+      change_id = excluded.change_id, imported = excluded.imported,
+      earlier = jsonb_build_object('state', r.state, 'attended', r.attended, 'imported', r.imported)`.execute(
     tx,
   );
 }

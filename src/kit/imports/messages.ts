@@ -173,48 +173,43 @@ export const choiceFaultWords = {
   NO_ROW_BELOW: { fr: 'Il n’y a aucune ligne sous cet en-tête.', en: 'There are no rows below this header.' },
 } as const;
 
-export const shortImportWords = {
-  file: { fr: 'Fichier', en: 'File' },
-  fileHint: {
-    fr: 'Un tableur (CSV, XLSX, ODS) ou un export HelloAsso. Le fichier n’est pas conservé.',
-    en: 'A spreadsheet (CSV, XLSX, ODS) or a HelloAsso export. The file is not kept.',
-  },
-  notYet: { fr: 'Rien n’est encore importé.', en: 'Nothing has been imported yet.' },
-  update: { fr: 'Actualiser l’aperçu', en: 'Update the preview' },
-  import: { fr: 'Importer', en: 'Import' },
-  line: { fr: 'Ligne', en: 'Row' },
-  name: { fr: 'Nom', en: 'Name' },
-  detail: { fr: 'Détail', en: 'Details' },
-  outcomes: {
-    fr: {
-      skipped: 'Non importées',
-      added: 'À ajouter',
-      updated: 'À mettre à jour',
-      unchanged: 'Déjà enregistrées',
-    },
-    en: { skipped: 'Not imported', added: 'To add', updated: 'To update', unchanged: 'Already recorded' },
-  },
-  firstRows: {
-    fr: (count: number) => `Seules les ${count} premières lignes sont affichées.`,
-    en: (count: number) => `Only the first ${count} rows are shown.`,
-  },
-  nothing: { fr: 'Ce fichier n’apporte aucun changement.', en: 'This file contains no changes to import.' },
-  tooLong: { fr: 'Une cellule dépasse 256 caractères.', en: 'A cell has more than 256 characters.' },
-  tooLarge: {
-    fr: 'Ce fichier est trop lourd. Enregistrez-le en CSV, ou importez-le en plusieurs parties.',
-    en: 'This file is too large. Save it as CSV, or import it in several parts.',
-  },
-  cancelled: { fr: 'Commande annulée ou remboursée.', en: 'Order cancelled or refunded.' },
-  cancelledButListed: {
-    fr: 'Commande annulée ou remboursée. Ce nom figure dans votre liste : retirez-le si nécessaire.',
-    en: 'Order cancelled or refunded. This name is on your list: remove it if necessary.',
-  },
+export const personWords = {
   noName: { fr: 'Le nom manque.', en: 'The name is missing.' },
   badEmail: { fr: 'L’adresse électronique n’est pas valide.', en: 'The e-mail address is not valid.' },
-  repeated: {
-    fr: 'Ce nom figure déjà plus haut dans le fichier.',
-    en: 'This name appears earlier in the file.',
+  tooLong: { fr: 'Une cellule dépasse 256 caractères.', en: 'A cell has more than 256 characters.' },
+  whichPerson: (person: string): Said => ({
+    fr: `${person} figure-t-il ou elle déjà dans votre liste ?`,
+    en: `Is ${person} already on your list?`,
+  }),
+  samePerson: (person: string): Said => ({ fr: `Oui, c’est ${person}`, en: `Yes, as ${person}` }),
+  otherPerson: { fr: 'Non, c’est une autre personne', en: 'No, this is somebody else' },
+  valueLeftOut: (text: string, column: string): Said => ({
+    fr: `La colonne ${column} ${text === '' ? 'est vide' : `indique « ${text.slice(0, 60).toWellFormed()} »`}.`,
+    en: `Column ${column} ${text === '' ? 'is empty' : `says “${text.slice(0, 60).toWellFormed()}”`}.`,
+  }),
+  sameAsRow: (line: number): Said => ({ fr: `Voir la ligne ${line}.`, en: `See row ${line}.` }),
+  editedSince: {
+    fr: 'Modifiée depuis le dernier import : votre saisie est conservée.',
+    en: 'Edited since the last import: your changes are kept.',
   },
+  removedSince: {
+    fr: 'Retirée de la liste depuis le dernier import.',
+    en: 'Removed from the list since the last import.',
+  },
+  addAgain: {
+    name: 'add-again',
+    label: {
+      fr: 'Ces lignes ont été retirées de votre liste. Faut-il les ajouter de nouveau ?',
+      en: 'These rows were removed from your list. Should they be added again?',
+    },
+    options: [
+      { value: 'no', label: { fr: 'Non, ne pas les importer', en: 'No, do not import them' } },
+      { value: 'yes', label: { fr: 'Oui, les ajouter de nouveau', en: 'Yes, add them again' } },
+    ],
+    released: 'yes',
+  },
+  keepRecorded: { fr: 'Garder ce qui est enregistré', en: 'Keep what is recorded' },
+  takeFile: { fr: 'Prendre ce que dit le fichier', en: 'Use what the file says' },
 } as const;
 
 export const unreadRowWords = {

@@ -10,9 +10,12 @@ import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import { applyChanges, type Changes, type FaultAt } from '#kit/fields/record.ts';
 import { columnsOf, insertRow, updateRow } from '#kit/fields/sql.ts';
+import type { FormRefusal } from '#kit/forms/faults.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
+import { forgetChoices } from '#kit/imports/memory.ts';
+import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
 import { actorFinder } from '../actors/finder.queries.ts';
 import { describeNamesakes } from '../actors/lookup.queries.ts';
@@ -21,7 +24,7 @@ import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import { type MemberValues, memberFields } from './fields.rules.ts';
 import { memberWords } from './messages.ts';
 import { readMemberships } from './queries.ts';
-import { MemberIndex, type Membership, type MembershipValues } from './rules.ts';
+import { MemberIndex, type Membership, type MembershipValues, type Terms } from './rules.ts';
 
 type Done<Value, Other = never> = Promise<Result<Value, 'ALREADY_MEMBER' | Other | Repeated>>;
 
@@ -131,21 +134,43 @@ export function saveMembership(
 /** The rows to add, or whose terms change, given those stored. */
 export type Plan = (all: readonly Membership[]) => readonly (Membership & { readonly deleted?: true })[];
 
-/** An import or a bulk action. Answers the id that undoes it. */
+/** Adds rows, or changes their terms, under the id that undoes it. `imported` is what a file said of a row. */
+export async function storeMemberships(
+  tx: Tx,
+  ctx: Ctx,
+  rows: readonly (ReturnType<Plan>[number] & { readonly imported?: Terms })[],
+  changeId: string,
+): Promise<void> {
+  await sql`insert into register.membership as m
+      (id, territory_id, year, holder, actor_id, organisation, name, email, category, dues_cents, paid, deleted_at, change_id, imported)
+    select id, ${territoryOf(ctx)}, year, holder, "actorId", case when "actorId" is null then organisation end, name, email,
+      category, "duesCents", paid, case when deleted then ${ctx.now()}::timestamptz end, ${changeId}::uuid, imported
+    from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb) as given (id uuid, year int, holder uuid, "actorId" uuid,
+      organisation text, name text, email text, category text, "duesCents" bigint, paid boolean, deleted boolean, imported jsonb)
+    on conflict (id) do update set category = excluded.category, dues_cents = excluded.dues_cents, paid = excluded.paid,
+      deleted_at = excluded.deleted_at, change_id = excluded.change_id, imported = coalesce(excluded.imported, m.imported),
+      earlier = jsonb_build_object('category', m.category, 'dues', m.dues_cents, 'paid', m.paid, 'change', m.change_id,
+        'imported', m.imported, 'earlier', m.earlier)`.execute(tx);
+}
+
+/** A bulk action. Answers the id that undoes it. */
 export function changeMemberships(ctx: Ctx, plan: Plan, once: string): Done<string> {
   return change(ctx, 'memberships.changed', once, async (tx, all) => {
     const changeId = newId(ctx.now());
-    await sql`insert into register.membership as m
-        (id, territory_id, year, holder, actor_id, organisation, name, email, category, dues_cents, paid, deleted_at, change_id)
-      select id, ${territoryOf(ctx)}, year, holder, "actorId", case when "actorId" is null then organisation end, name, email,
-        category, "duesCents", paid, case when deleted then ${ctx.now()}::timestamptz end, ${changeId}::uuid
-      from jsonb_to_recordset(${rowsAsJson(plan(all))}::jsonb) as given (id uuid, year int, holder uuid, "actorId" uuid,
-        organisation text, name text, email text, category text, "duesCents" bigint, paid boolean, deleted boolean)
-      on conflict (id) do update set category = excluded.category, dues_cents = excluded.dues_cents, paid = excluded.paid,
-        deleted_at = excluded.deleted_at, change_id = excluded.change_id,
-        earlier = jsonb_build_object('category', m.category, 'dues', m.dues_cents, 'paid', m.paid, 'change', m.change_id,
-          'earlier', m.earlier)`.execute(tx);
+    await storeMemberships(tx, ctx, plan(all), changeId);
     return ok(changeId);
+  });
+}
+
+/** Runs an import's `work`, which plans it again and calls `storeMemberships`. */
+export function importMemberships(ctx: Ctx, { once, work }: ImportWrite<never>): ImportResult<unknown> {
+  return runAction<unknown, FormRefusal<string>, unknown>(ctx, {
+    allowed: those(registerPermissions, 'actor.edit'),
+    once,
+    events: { event: 'memberships.changed', subject: 'register/memberships' },
+    lock: (tx) => lockMemberships(tx, ctx),
+    work,
+    constraints: { membership_once: 'ALREADY_MEMBER' },
   });
 }
 
@@ -155,11 +180,13 @@ export function undoChange(ctx: Ctx, changeId: string, once: string): Done<null>
   return change(ctx, 'memberships.undone', once, async (tx, all) => {
     const known = await sql`select id from register.membership where ${changed} limit 1`.execute(tx);
     if (known.rows.length === 0) throw new Stop('NOT_FOUND', memberWords.noChange);
+    await forgetChoices(tx, changeId);
     await sql`delete from register.membership where ${changed} and earlier is null`.execute(tx);
     const { rows } = await sql<{
       id: string;
     }>`update register.membership set category = earlier ->> 'category',
       dues_cents = (earlier ->> 'dues')::bigint, paid = (earlier ->> 'paid')::boolean, deleted_at = null,
+      imported = nullif(earlier -> 'imported', 'null'),
       change_id = (earlier ->> 'change')::uuid, earlier = nullif(earlier -> 'earlier', 'null') where ${changed} returning id`.execute(
       tx,
     );

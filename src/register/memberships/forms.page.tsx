@@ -1,25 +1,17 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { newId } from '#kit/base/ids.ts';
-import { ok, refuse } from '#kit/base/result.ts';
 import { fieldScreens } from '#kit/fields/record-form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
-import { choicesOf } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
-import type { Visit } from '#kit/http/visit.ts';
-import type { ImportFile, ShortImport } from '#kit/imports/short-import.tsx';
-import { actorFinder } from '../actors/finder.queries.ts';
-import { describeNamesakes } from '../actors/lookup.queries.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import { linkFaultWords } from '../links/messages.ts';
 import { actorSuggestions } from '../search/suggestions.component.ts';
-import { changeMemberships, saveMembership, setPublicYear } from './actions.ts';
+import { saveMembership, setPublicYear } from './actions.ts';
 import { memberFields } from './fields.rules.ts';
-import { type FindActor, membersTarget, organisationName, planImport } from './import.rules.ts';
-import { askedYear, thisYear, yearPath } from './list.page.tsx';
+import { askedYear, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
 import { membershipYears, publicYear, readMemberships } from './queries.ts';
-import { type Membership, membersPath } from './rules.ts';
+import { membersPath } from './rules.ts';
 
 export const refusals = {
   ...memberRefusals,
@@ -93,50 +85,3 @@ export const displayForm: ActScreens = actScreens({
   refusals,
   next: () => `${membersPath}?fait=enregistrement`,
 });
-
-async function plannerOf(
-  { ctx, lang }: Visit,
-  file: ImportFile,
-): Promise<(all: readonly Membership[]) => ReturnType<typeof planImport>> {
-  const find = await actorFinder(ctx);
-  const findActor: FindActor = (name, siren) => find({ name, siren }).actor;
-  const shared = new Map<string, string>();
-  for (const name of new Set(file.rows.map(({ cells }) => organisationName(cells)))) {
-    const { candidates } = find({ name });
-    if (candidates.length > 1) shared.set(name, await describeNamesakes(ctx.db, candidates));
-  }
-  return (all) => planImport(all, file, { findActor, shared, lang, newId: () => newId(ctx.now()) });
-}
-
-export const membersImport: ShortImport<number> = {
-  target: membersTarget,
-  load: askedYear,
-  page: (visit, year) => {
-    const w = inLang(memberWords, visit.lang);
-    const recent = Array.from({ length: 7 }, (_, age) => thisYear(visit) + 1 - age);
-    const years = [...new Set([year, ...recent])].map(String);
-    const question = { kind: 'choice', hint: w.ifUnstated, prompt: false } as const;
-    return {
-      path: `${membersPath}/import`,
-      title: w.import,
-      back: { path: yearPath(year), label: w.title },
-      questions: [
-        {
-          ...question,
-          name: 'year',
-          label: w.year,
-          choices: years.map((one) => ({ value: one, label: one })),
-        },
-        { ...question, name: 'paid', label: w.dues, choices: choicesOf({ yes: w.paid, no: w.unpaid }) },
-      ],
-    };
-  },
-  preview: async (visit, _, file) => (await plannerOf(visit, file))(await readMemberships(visit.ctx)).preview,
-  apply: async (visit, _, file, once) => {
-    const plan = await plannerOf(visit, file);
-    const done = await changeMemberships(visit.ctx, (all) => plan(all).writes, once);
-    if (done.ok) return ok(`${yearPath(Number(file.answers['year']))}&modification=${done.value}`);
-    const sentence = memberRefusals.ALREADY_MEMBER[visit.lang];
-    return refuse(...done.refusals.map((one) => (one === 'ALREADY_MEMBER' ? { code: one, sentence } : one)));
-  },
-};

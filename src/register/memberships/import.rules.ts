@@ -1,159 +1,361 @@
-import { parseBoolean } from '#kit/base/boolean.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { formatAmount, readAmount } from '#kit/base/money.ts';
-import { plainWords } from '#kit/base/text.ts';
-import { shortImportWords } from '#kit/imports/messages.ts';
-import { type Cells, isCancelledOrder, personFields, personOf } from '#kit/imports/person-columns.ts';
+// What an import of members would change: the rows of one membership are combined, then compared with what is recorded.
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { tidyValue } from '#kit/base/text.ts';
+import type { ImportRow } from '#kit/imports/cells.ts';
+import { personWords } from '#kit/imports/messages.ts';
+import { personOf } from '#kit/imports/person-columns.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
-import type { ImportFile } from '#kit/imports/short-import.tsx';
-import type { ImportTarget } from '#kit/imports/target.ts';
-import { isEmail } from '#people/public.ts';
-import { isYear, type Member, MemberIndex, type Membership, type MembershipValues } from './rules.ts';
+import { type ImportQuestion, questionName } from '#kit/imports/questions.ts';
+import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
+import { type FindActor, type FoundMember, memberReader } from './import-members.rules.ts';
+import { type RowTerms, termsReader } from './import-terms.rules.ts';
+import { questions, remarks, termsText } from './import-words.rules.ts';
+import { type RowYear, yearReader } from './import-years.rules.ts';
+import { type ImportHistory, MemberIndex, type Membership, type Terms } from './rules.ts';
 
-export const membersTarget: ImportTarget = {
-  name: 'memberships',
-  label: { fr: 'Des adhésions', en: 'Memberships' },
-  rowsMax: 5000,
-  fields: [
-    ...personFields,
-    { name: 'siren', label: { fr: 'SIREN', en: 'SIREN' }, headings: ['siren', 'siret'] },
-    { name: 'year', label: { fr: 'Année', en: 'Year' }, headings: ['année', 'exercice', 'year'] },
-    {
-      name: 'category',
-      label: { fr: 'Catégorie', en: 'Category' },
-      headings: ['catégorie', 'tarif', 'formule', 'collège', 'category'],
-    },
-    {
-      name: 'dues',
-      label: { fr: 'Cotisation', en: 'Dues' },
-      headings: ['cotisation', 'montant', 'montant tarif', 'montant cotisation', 'dues', 'amount'],
-    },
-    {
-      name: 'paid',
-      label: { fr: 'Payée', en: 'Paid' },
-      headings: ['payé', 'payée', 'réglé', 'réglée', 'paiement', 'paid', 'payment'],
-    },
-  ],
-};
+/** A membership to write, with what the file said of it. The id and holder of a new one start with `newPrefix`. */
+export interface ImportedMembership extends Membership {
+  readonly imported: Terms;
+}
 
-const words = {
-  dues: { fr: 'La cotisation n’est pas un montant en euros.', en: 'The dues must be an amount in euros.' },
-  year: { fr: 'L’année doit avoir quatre chiffres.', en: 'The year must have four digits.' },
-  paid: { fr: 'Indiquez « oui » ou « non » pour le paiement.', en: 'Enter “yes” or “no” for the payment.' },
-  isPaid: { fr: 'payée', en: 'paid' },
-  unpaid: { fr: 'non payée', en: 'not paid' },
-  unlisted: { fr: 'absente de l’annuaire', en: 'not in the directory' },
-  ambiguous: {
-    fr: (links: string) =>
-      `Plusieurs fiches portent ce nom. Ajoutez le SIREN, ou remplacez le nom par l’un de ces liens : ${links}.`,
-    en: (links: string) =>
-      `Several profiles have this name. Add the SIREN, or replace the name with one of these links: ${links}.`,
-  },
-} as const;
+export const newPrefix = 'new-';
 
-/** The one listed organisation with this SIREN, or else this name, or else this name apart from legal forms and spaces. */
-export type FindActor = (
-  name: string,
-  siren?: string,
-) => { readonly id: string; readonly name: string } | null;
-
-interface Planning {
+export interface Recorded extends ImportHistory {
+  readonly all: readonly Membership[];
   readonly findActor: FindActor;
-  /** The file's names that several listed organisations share, each with the links to choose from. */
-  readonly shared: ReadonlyMap<string, string>;
-  readonly newId: () => string;
+  /** For the rows that give none. */
+  readonly year: { readonly suggested: number; readonly choices: readonly string[] };
+}
+
+interface Entry extends RowTerms {
+  readonly line: number;
+}
+
+/** The rows of the file about one membership. */
+interface Group {
+  readonly row: Membership;
+  readonly entries: Entry[];
+}
+
+type Outcome = PreviewRow['outcome'];
+
+interface Planning extends Recorded {
   readonly lang: Lang;
+  /** Asks about one membership, or once about all of them when they are many. */
+  askAbout(group: Group, question: ImportQuestion, facts: string): string | undefined;
+  note(group: Group, entries: readonly Entry[], outcome: Outcome, detail: Said | string): void;
 }
 
-/** The name that a row gives to look up in the directory. In a list of companies, « Nom » is the company's. */
-export function organisationName(cells: Cells): string {
-  return personOf(cells).organisation ?? (cells('firstName') === '' ? cells('name') : '');
+function nameOf({ organisation, name }: Pick<Membership, 'organisation' | 'name'>): string {
+  return organisation ?? name ?? '';
 }
 
-function memberOf(cells: Cells, findActor: FindActor): Member {
-  const person = personOf(cells);
-  const actor = findActor(organisationName(cells), cells('siren'));
-  if (!actor) return { ...person, actorId: null };
-  const isAlone = person.organisation === null && cells('firstName') === '';
-  return { ...person, name: isAlone ? null : person.name, organisation: actor.name, actorId: actor.id };
+function optionsOf(labels: Readonly<Record<string, Said | false>>): ImportQuestion['options'] {
+  return Object.entries(labels).flatMap(([value, label]) => (label ? [{ value, label }] : []));
 }
 
-function paymentOf(text: string): boolean | null {
-  if (/^(non |pas |not |impaye|unpaid|a payer|en attente|pending)/.test(plainWords(text))) return false;
-  return /^(valide|paye|regle|paid|x$)/.test(plainWords(text)) || parseBoolean(text);
+function sumOf(entries: readonly Entry[]): bigint | null {
+  const amounts = entries.flatMap((one) => one.duesCents ?? []);
+  return amounts.length === 0 ? null : amounts.reduce((sum, one) => sum + one);
 }
 
-/** The row's values, or why it has none. */
-function readRow(
-  cells: Cells,
-  member: Member,
-  answers: ImportFile['answers'],
-  lang: Lang,
-): MembershipValues | string {
-  const dues = readAmount(cells('dues'));
-  const year = cells('year').replace(/\s/g, '') || (answers['year'] ?? '');
-  const paid = cells('paid')
-    ? paymentOf(cells('paid'))
-    : (paymentOf(cells('status')) ?? answers['paid'] === 'yes');
-  if ((member.name ?? member.organisation) === null) return shortImportWords.noName[lang];
-  if (member.email !== null && !isEmail(member.email)) return shortImportWords.badEmail[lang];
-  if (!dues.ok) return words.dues[lang];
-  if (!isYear(year)) return words.year[lang];
-  if (paid === null) return words.paid[lang];
-  return { ...member, year: Number(year), category: cells('category') || null, duesCents: dues.value, paid };
+function rowsText(entries: readonly Entry[], lang: Lang): string {
+  const word = lang === 'fr' ? 'ligne' : 'row';
+  return entries
+    .slice(0, 6)
+    .map(
+      ({ line, duesCents }) =>
+        `${word} ${line}${duesCents === null ? '' : `, ${formatAmount(duesCents, lang)}`}`,
+    )
+    .join(' / ');
 }
 
-function describe(row: MembershipValues, isShared: boolean, lang: Lang): string {
-  const w = inLang(words, lang);
-  const dues = row.duesCents !== null && formatAmount(row.duesCents, lang);
-  const isUnlisted = row.organisation !== null && row.actorId === null && !isShared;
-  return [row.year, row.category, dues, row.paid ? w.isPaid : w.unpaid, isUnlisted && w.unlisted]
-    .filter(Boolean)
-    .join(', ');
-}
-
-/** A membership that is recorded already only changes when the file shows that it has been paid since. */
-export function planImport(
-  all: readonly Membership[],
-  { rows, answers }: ImportFile,
-  { findActor, shared, newId, lang }: Planning,
-): { preview: PreviewRow[]; writes: Membership[] } {
-  const w = inLang(shortImportWords, lang);
-  const index = new MemberIndex(all);
-  const stored = new Set(all);
-  const seen = new Set<string>();
-  const writes: Membership[] = [];
-  const judge = (cells: Cells, member: Member): [PreviewRow['outcome'], string] => {
-    const values = readRow(cells, member, answers, lang);
-    if (typeof values === 'string') return ['skipped', isCancelledOrder(cells) ? w.cancelled : values];
-    const known = index.find(values);
-    const held = known.find((row) => row.year === values.year);
-    if (isCancelledOrder(cells))
-      return ['skipped', held && stored.has(held) ? w.cancelledButListed : w.cancelled];
-    if (held && seen.has(held.id)) return ['skipped', w.repeated];
-    // With a SIREN that no profile has, the row is another company of that name.
-    const isByName = member.actorId === null && cells('siren') === '';
-    const links = isByName ? shared.get(organisationName(cells)) : undefined;
-    // A membership that was recorded under the bare name is this row's; one on a profile may be a namesake's.
-    if (links !== undefined && held?.actorId !== null) return ['skipped', words.ambiguous[lang](links)];
-    const row: Membership = held
-      ? {
-          ...held,
-          category: values.category ?? held.category,
-          duesCents: values.duesCents ?? held.duesCents,
-          paid: true,
-        }
-      : { ...values, id: newId(), holder: known[0]?.holder ?? newId(), slug: null };
-    seen.add(row.id);
-    if (held && (held.paid || !values.paid)) return ['unchanged', describe(held, links !== undefined, lang)];
-    if (!held) index.add(row);
-    writes.push(row);
-    return [held ? 'updated' : 'added', describe(row, links !== undefined, lang)];
-  };
-  const preview = rows.map(({ line, cells }) => {
-    const member = memberOf(cells, findActor);
-    const [outcome, detail] = judge(cells, member);
-    return { line, name: member.organisation ?? member.name ?? '', outcome, detail };
+/** One entry for the valid rows, which may be instalments or repeats. */
+function combined(group: Group, [first, ...others]: readonly [Entry, ...Entry[]], plan: Planning): Entry {
+  const all = [first, ...others];
+  const isSame = others.every(
+    (one) => one.duesCents === first.duesCents && one.paid === first.paid && one.category === first.category,
+  );
+  const options = optionsOf({
+    sum: sumOf(all) !== null && questions.instalments,
+    first: questions.firstRow,
+    last: !isSame && questions.lastRow,
   });
-  return { preview, writes };
+  const question = {
+    name: isSame ? 'same-rows' : 'several-rows',
+    label: questions.severalRows,
+    options,
+    released: 'first',
+  };
+  const answer =
+    others.length === 0 || (isSame && !first.duesCents)
+      ? 'first'
+      : plan.askAbout(group, question, rowsText(all, plan.lang));
+  if (answer === 'sum') {
+    plan.note(group, others, 'merged', personWords.sameAsRow(first.line));
+    const paid = all.some((one) => one.paid === false) ? false : all.every((one) => one.paid) || undefined;
+    return { ...first, duesCents: sumOf(all), paid };
+  }
+  const kept = answer === 'last' ? (others.at(-1) ?? first) : first;
+  plan.note(
+    group,
+    all.filter((one) => one !== kept),
+    'skipped',
+    remarks.repeated(kept.line),
+  );
+  return kept;
+}
+
+/** What the file says of a membership, once refunds are counted. Null if nothing is left of it. */
+function settled(group: Group, plan: Planning): Entry | null {
+  const {
+    valid: [first, ...others] = [],
+    refunded = [],
+    cancelled = [],
+  } = Object.groupBy(group.entries, (one) => one.order);
+  if (first === undefined) return null;
+  const valid = [first, ...others] as const;
+  const [refund] = refunded;
+  const balance =
+    (sumOf(valid) ?? 0n) +
+    refunded.reduce((sum, { duesCents: cents }) => sum + (cents && cents > 0n ? -cents : (cents ?? 0n)), 0n);
+  const isNegative = refunded.every(({ duesCents }) => (duesCents ?? 0n) < 0n);
+  const options = optionsOf({
+    cancel: questions.refundCancels,
+    deduct: balance > 0n && questions.refundDeducted,
+    ignore: questions.refundIgnored,
+  });
+  const question = {
+    name: 'refund',
+    label: questions.refund,
+    options,
+    released: isNegative ? 'deduct' : 'ignore',
+  };
+  const answer =
+    refund &&
+    (isNegative && balance === 0n
+      ? 'cancel'
+      : plan.askAbout(group, question, rowsText(group.entries, plan.lang)));
+  if (refund && answer === 'cancel') {
+    plan.note(group, valid, 'skipped', remarks.refundedOn(refund.line));
+    return null;
+  }
+  if (answer === 'deduct') {
+    plan.note(group, cancelled, 'skipped', remarks.cancelled);
+    plan.note(group, [...others, ...refunded], 'merged', personWords.sameAsRow(first.line));
+    return { ...first, duesCents: balance };
+  }
+  plan.note(group, [...cancelled, ...refunded], 'skipped', remarks.cancelled);
+  return combined(group, valid, plan);
+}
+
+const termNames = ['category', 'duesCents', 'paid'] as const;
+
+/** What a recorded membership becomes. A value that the last file gave too is no news, so what was typed since stays. */
+function updatedTerms(group: Group, entry: Entry, plan: Planning): [terms: Terms, said: Terms] {
+  const held = group.row;
+  const last = plan.imported.get(held.id);
+  const paid = entry.paid ?? (held.paid || entry.askPaid());
+  const said = {
+    category: entry.category ?? last?.category ?? null,
+    duesCents: entry.duesCents ?? last?.duesCents ?? null,
+    paid,
+  };
+  const news = termNames.filter(
+    (name) => said[name] !== null && said[name] !== held[name] && said[name] !== last?.[name],
+  );
+  const terms: Terms = { ...held, ...Object.fromEntries(news.map((name) => [name, said[name]])) };
+  const isTyped = (name: keyof Terms): boolean =>
+    last ? held[name] !== last[name] : plan.typed.has(held.id);
+  const isPaidSince = !held.paid && terms.paid;
+  if (!news.some((name) => held[name] !== null && (isTyped(name) || !isPaidSince))) return [terms, said];
+  const sum =
+    held.paid && paid && news.includes('duesCents') && held.duesCents !== null
+      ? held.duesCents + (said.duesCents ?? 0n)
+      : null;
+  const question = {
+    name: sum === null ? 'differs' : 'amount-differs',
+    label: questions.differs,
+    options: optionsOf({
+      keep: personWords.keepRecorded,
+      update: personWords.takeFile,
+      add: sum !== null && questions.instalment,
+    }),
+    released: isPaidSince ? 'update' : 'keep',
+  };
+  const facts = questions.difference(termsText(held, plan.lang), termsText(terms, plan.lang))[plan.lang];
+  const answer = plan.askAbout(group, question, facts);
+  return [answer === 'add' ? { ...terms, duesCents: sum } : answer === 'update' ? terms : held, said];
+}
+
+function describe(row: Membership, lang: Lang): string {
+  const isUnlisted = row.organisation !== null && row.actorId === null;
+  return [row.year, termsText(row, lang), isUnlisted && remarks.unlisted[lang]].filter(Boolean).join(', ');
+}
+
+function planCancelled(group: Group, plan: Planning): ImportedMembership | null {
+  const { row } = group;
+  const entries = group.entries.filter((one) => one.order !== 'valid');
+  const isRecorded = !row.id.startsWith(newPrefix);
+  const options = optionsOf({ unpaid: questions.markUnpaid, keep: personWords.keepRecorded });
+  const question = { name: 'cancelled', label: questions.cancelled, options, released: 'keep' };
+  const isNews = isRecorded && row.paid && plan.imported.get(row.id)?.paid !== false;
+  if (isNews && plan.askAbout(group, question, rowsText(entries, plan.lang)) === 'unpaid') {
+    const unpaid = { ...row, paid: false };
+    plan.note(group, entries, 'updated', describe(unpaid, plan.lang));
+    return { ...unpaid, imported: { category: row.category, duesCents: row.duesCents, paid: false } };
+  }
+  plan.note(group, entries, 'skipped', isRecorded ? remarks.cancelledButListed : remarks.cancelled);
+  return null;
+}
+
+function planRecorded(group: Group, entry: Entry, plan: Planning): ImportedMembership | null {
+  const held = group.row;
+  const [terms, imported] = updatedTerms(group, entry, plan);
+  const row = { ...held, ...terms, imported };
+  const isChanged = termNames.some((name) => row[name] !== held[name]);
+  const last = plan.imported.get(held.id);
+  const isKept = termNames.some(
+    (name) =>
+      last && imported[name] === last[name] && imported[name] !== row[name] && imported[name] !== null,
+  );
+  const detail = describe(row, plan.lang) + (isKept ? `. ${personWords.editedSince[plan.lang]}` : '');
+  plan.note(group, [entry], isChanged ? 'updated' : 'unchanged', detail);
+  return isChanged ? row : null;
+}
+
+function sameKey(year: number | null, ...texts: readonly (string | null)[]): string {
+  return JSON.stringify([
+    year,
+    ...texts.map((text) =>
+      tidyValue(text ?? '')
+        .normalize('NFC')
+        .toLowerCase(),
+    ),
+  ]);
+}
+
+/** Takes the recorded membership that a row repeats exactly, as in the list's own export, where namesakes each have their row. */
+function exactFinder(all: readonly Membership[]): (row: ImportRow, year: RowYear) => Membership | undefined {
+  const byKey = Map.groupBy(all, (row) =>
+    sameKey(row.year, row.organisation, row.name, row.email, row.category),
+  );
+  return (row, { year, cells }) => {
+    const same =
+      byKey.get(sameKey(year, ...['organisation', 'name', 'email', 'category'].map(row.cell))) ?? [];
+    const [dues = null, payment] = [cells('dues')[0]?.amount(), cells('paid')[0]?.option()];
+    const at = same.findIndex((one) => one.duesCents === dues && payment === (one.paid ? 'paid' : 'unpaid'));
+    return at < 0 || row.cell('firstName') !== '' || cells('status').length > 0
+      ? undefined
+      : same.splice(at, 1)[0];
+  };
+}
+
+/** Gathers the rows by membership, and accounts for those that are about none. */
+function groupsOf(recorded: Recorded, file: ImportFile, preview: PreviewRow[]): Group[] {
+  const { all, findActor, year: asked } = recorded;
+  const { lang, ask } = file;
+  const options = asked.choices.map((value) => ({ value, label: { fr: value, en: value } }));
+  const yearsOf = yearReader(file, () =>
+    Number(ask({ name: 'year', label: questions.year, options, suggested: String(asked.suggested) })),
+  );
+  const [memberOf, termsOf] = [memberReader(all, file, findActor), termsReader(file)];
+  // Only Totem's own export has both a year and these exact headings.
+  const isExport = file.choices.columns.some(({ heading }) =>
+    /^(?:Nom de la personne|Person’s name)$/.test(heading),
+  );
+  const exactOf = exactFinder(isExport ? all : []);
+  const index = new MemberIndex(all);
+  const groups = new Map<string, Group>();
+  const groupOf = (member: FoundMember, year: number): Group => {
+    const known = index.find(member);
+    const id = `${newPrefix}${groups.size}`;
+    const held = known.find((one) => one.year === year);
+    const row = held ?? {
+      ...member,
+      year,
+      id,
+      holder: known[0]?.holder ?? `${id}-holder`,
+      slug: null,
+      category: null,
+      duesCents: null,
+      paid: false,
+    };
+    if (!held) index.add(row);
+    const group = groups.get(row.id) ?? { row, entries: [] };
+    groups.set(row.id, group);
+    return group;
+  };
+  for (const row of file.rows) {
+    const { line } = row;
+    const name = nameOf(personOf(row)) || row.cell('email');
+    const skip = (why: Said): unknown => preview.push({ line, name, outcome: 'skipped', detail: why[lang] });
+    const years = yearsOf(row);
+    if (years.length === 0) skip(remarks.noYear);
+    for (const rowYear of years) {
+      const exact = exactOf(row, rowYear);
+      if (exact) {
+        preview.push({ line, name, outcome: 'unchanged', detail: describe(exact, lang) });
+        continue;
+      }
+      const { year } = rowYear;
+      const terms = year === null ? remarks.year : termsOf(row, rowYear, name);
+      const member = year !== null && 'order' in terms ? memberOf(row, year) : null;
+      if (!('order' in terms)) skip(terms);
+      else if (member && !('actorId' in member)) skip(member);
+      else if (member && year !== null) groupOf(member, year).entries.push({ ...terms, line });
+    }
+  }
+  return [...groups.values()];
+}
+
+/** More memberships than this under one question, and it is asked once for all. */
+const separateMax = 10;
+
+export function planImport(recorded: Recorded, file: ImportFile): ImportPlan<ImportedMembership> {
+  const { lang, ask } = file;
+  const rows: PreviewRow[] = [];
+  const groups = groupsOf(recorded, file, rows);
+  const deleted = new MemberIndex(recorded.deleted);
+  const counts = new Map<string, number>();
+  const plan: Planning = {
+    ...recorded,
+    lang,
+    askAbout: ({ row }, question, facts) => {
+      const count = (counts.get(question.name) ?? 0) + 1;
+      counts.set(question.name, count);
+      const who = `${nameOf(row)}, ${row.year}`;
+      const name = count > separateMax ? question.name : questionName(question.name, who, row.email ?? '');
+      return ask({ ...question, name }, `${who} (${facts})`);
+    },
+    note: ({ row }, entries, outcome, detail) => {
+      for (const { line } of entries)
+        rows.push({
+          line,
+          name: nameOf(row),
+          outcome,
+          detail: typeof detail === 'string' ? detail : detail[lang],
+        });
+    },
+  };
+  const items = groups.flatMap((group): ImportedMembership | [] => {
+    const entry = settled(group, plan);
+    if (entry === null) return planCancelled(group, plan) ?? [];
+    if (!group.row.id.startsWith(newPrefix)) return planRecorded(group, entry, plan) ?? [];
+    const wasDeleted = deleted.find(group.row).some((one) => one.year === group.row.year);
+    if (wasDeleted && ask(personWords.addAgain, nameOf(group.row)) !== 'yes') {
+      plan.note(group, [entry], 'skipped', personWords.removedSince);
+      return [];
+    }
+    const imported = {
+      category: entry.category,
+      duesCents: entry.duesCents,
+      paid: entry.paid ?? entry.askPaid(),
+    };
+    const row = { ...group.row, ...imported, imported };
+    plan.note(group, [entry], 'added', describe(row, lang));
+    return row;
+  });
+  return { items, rows };
 }

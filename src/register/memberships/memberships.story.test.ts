@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { shortImportWords } from '#kit/imports/messages.ts';
+import { choiceWords, personWords, previewWords, questionWords } from '#kit/imports/messages.ts';
 import { mainOrganisation } from '#people/public.ts';
 import { columnValues, membershipFields, membershipYear } from '#register/public.ts';
 import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
@@ -8,11 +8,14 @@ import { eraseAddress, previewList } from '../../../test/harness/community-steps
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { exported, mailedTo, openMail, rowNames, sendMail } from '../../../test/harness/list-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
+import { storedRows } from '../../../test/harness/stored.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
+import { filled } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { actorFinder } from '../actors/finder.queries.ts';
 import { linkWords } from '../links/messages.ts';
 import { eraseExpiredMembers } from './actions.ts';
+import { questions, remarks } from './import-words.rules.ts';
 import { memberWords as w } from './messages.ts';
 import { readMemberships } from './queries.ts';
 
@@ -37,6 +40,7 @@ onPeople(
       lead,
       `${list}/import`,
       'Organisation;Cotisation\nAlgomer;1\nData Breizh;1\nKerlum;1\n',
+      { paid: 'no' },
     );
     assert.match(spelt.text, /Algomer SAS.*DataBreizh.*Kerlum.*absente de l’annuaire/s);
     assert.equal(spelt.text.match(/absente de l’annuaire/g)?.length, 1);
@@ -44,11 +48,12 @@ onPeople(
     const first = await preview();
     assert.match(first.text, /Non importées \(2\).*remboursée.*montant en euros.*À ajouter \(3\)/s);
     assert.equal(await membershipYear(world.ctx, 2026), null);
-    const { action, fields } = first.form(shortImportWords.import.fr);
+    const { action, fields } = first.form(w.importCount.fr(3));
     assert.match((await lead.post(action, { ...fields, c9: '' })).text, /À ajouter \(4\)/);
-    await lead.submit(await lead.submit(first, shortImportWords.import.fr), w.undo.fr);
+    await lead.submit(await lead.submit(first, w.importCount.fr(3)), w.undo.fr);
     assert.deepEqual(await readMemberships(world.ctx), []);
-    const imported = await lead.submit(await preview(), shortImportWords.import.fr);
+    assert.deepEqual(await storedRows(world, 'totem.import_choice'), []);
+    const imported = await lead.submit(await preview(), w.importCount.fr(3));
     assert.deepEqual(
       (await exported(lead, imported)).map((row) => [row[w.member.fr], row[w.email.fr]]),
       [
@@ -164,7 +169,7 @@ onPeople(
 );
 
 onPeople(
-  'an imported name that several profiles share is left out until a link settles it',
+  'an import asks about a shared name and unknown words, remembers the answers, and keeps what was typed since',
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
     await saveForm(lead, `${list}/nouvelle`, { organisation: 'Cryo', year: '2025' });
@@ -177,23 +182,61 @@ onPeople(
     });
     const preview = (rows: string) =>
       previewList(lead, `${list}/import`, `Organisation;Année;Payée\n${rows}`);
-    const shared = await preview('Cryo;2026;oui\nKerlum;2026;oui\n');
-    assert.match(
-      shared.text,
-      /Non importées \(1\).*Plusieurs fiches portent ce nom.*SIREN.*\/acteurs\/cryo \(Cryo\), \/acteurs\/cryo-\S+ \(Cryo, Brest\)/s,
-    );
+    const asked = await preview('Cryo;2026;oui\nKerlum;2026;oui\n');
+    assert.match(asked.text, /\/acteurs\/cryo\).*\/acteurs\/cryo-/s);
+    const form = asked.form(choiceWords.check);
+    const shared = await lead.send(form, { [form.named(questions.profile('Cryo'))]: 'skip' });
+    shared.shows(remarks.ambiguous);
     assert.equal(shared.text.match(/absente de l’annuaire/g)?.length, 1);
     const other = await previewList(
       lead,
       `${list}/import`,
       'Organisation;SIREN;Année\nCryo;732829320;2026\n',
+      { asks: '' },
     );
     assert.match(other.text, /absente de l’annuaire/);
     const settled = await preview('/acteurs/cryo;2026;oui\nCryo;2025;oui\n');
     assert.doesNotMatch(settled.text, /Non importées|absente de l’annuaire/);
-    await lead.submit(settled, shortImportWords.import.fr);
+    await lead.submit(settled, w.importCount.fr(2));
     const rows = (await readMemberships(world.ctx)).map((row) => `${row.year} ${row.slug} ${row.paid}`);
     assert.deepEqual(rows.sort(), ['2025 null true', '2026 cryo true']);
+
+    const file = 'Nom;Prénom;Montant;Suivi\nAubrac;Léa;30;Bon\nBelmas;Tom;30;Litige\n';
+    const upload = () => previewList(lead, `${list}/import`, file, { year: '2024' });
+    const unread = (await upload()).form(choiceWords.check);
+    const column = unread.named(questionWords.unreadColumn('D Suivi'));
+    const unknown = (await lead.send(unread, { [column]: 'status' })).form(choiceWords.check);
+    const ready = await lead.send(unknown, {
+      [unknown.named(filled(choiceWords.value, 'Bon', 1))]: 'paid',
+      [unknown.named(filled(choiceWords.value, 'Litige', 1))]: 'unpaid',
+    });
+    await lead.submit(ready, w.importCount.fr(2));
+    const [lea, tom] = (await readMemberships(world.ctx)).filter((row) => row.year === 2024);
+    assert.deepEqual([lea?.paid, tom?.paid], [true, false]);
+    await saveForm(lead, `${list}/${lea?.id}`, { paid: '' });
+    // The answers are remembered, and the same file does not make her paid again.
+    (await upload()).shows(personWords.editedSince, previewWords.nothing);
+
+    const program = await previewList(lead, `${list}/import`, 'Nom;Prénom\nCazal;Eva\n', {
+      asks: '',
+      year: '2023',
+      paid: 'yes',
+    });
+    const { action, fields } = program.form(w.importCount.fr(1));
+    const { file: packed = '', depuis = '', seen = '' } = fields;
+    await lead.post(action, {
+      file: packed,
+      depuis,
+      seen,
+      year: '2023',
+      paid: 'yes',
+      c0: 'name',
+      c1: 'firstName',
+      act: 'import',
+    });
+    assert.partialDeepStrictEqual(await storedRows(world, 'register.membership', { year: 2023 }), [
+      { name: 'Eva Cazal', paid: true },
+    ]);
   },
 );
 

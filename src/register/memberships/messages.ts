@@ -26,6 +26,17 @@ export const memberWords = {
   add: { fr: 'Ajouter une adhésion', en: 'Add a membership' },
   edit: { fr: 'Modifier l’adhésion', en: 'Edit the membership' },
   import: { fr: 'Importer des adhésions', en: 'Import memberships' },
+  importYear: { fr: 'Année', en: 'Year' },
+  importCount: {
+    fr: (count: number) => `Importer ${counted(count, 'fr', 'adhésion')}`,
+    en: (count: number) => `Import ${counted(count, 'en', 'membership')}`,
+  },
+  importTotal: {
+    fr: (paid: number, amount: string, unpaid: number) =>
+      `Cotisations payées : ${paid} (montant : ${amount}). Non payées : ${unpaid}.`,
+    en: (paid: number, amount: string, unpaid: number) =>
+      `Dues paid: ${paid} (amount: ${amount}). Not paid: ${unpaid}.`,
+  },
   ifUnstated: {
     fr: 'Valeur utilisée si le fichier n’en indique pas.',
     en: 'Used if not specified in the file.',

@@ -5,7 +5,7 @@ import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { memberFields } from './fields.rules.ts';
-import { type Membership, type MembershipYear, yearTotals } from './rules.ts';
+import { type ImportHistory, type Membership, type MembershipYear, type Terms, yearTotals } from './rules.ts';
 
 /** Every year's memberships, by name, of the whole territory or of some organisations. */
 export function readMemberships(ctx: Reader, actorIds?: readonly string[]): Promise<Membership[]> {
@@ -18,16 +18,33 @@ export async function findMembership(ctx: Reader, id: string): Promise<Membershi
 
 const { organisation, ...storedAsShown } = memberFields;
 
-async function membershipsWhere(ctx: Reader, condition: RawBuilder<unknown>): Promise<Membership[]> {
+async function membershipsWhere(
+  ctx: Reader,
+  condition: RawBuilder<unknown>,
+  isDeleted = false,
+): Promise<Membership[]> {
   const { rows } = await sql<Membership>`
     select m.id, m.holder, a.id as "actorId", case a.state when 'listed' then a.slug end as slug,
       coalesce(a.name, m.organisation) as organisation, ${selectFields(storedAsShown, 'm')}
     from register.membership as m
     left join register.actor as origin on origin.id = m.actor_id
     left join register.actor as a on a.id = coalesce(origin.survivor_id, origin.id)
-    where ${owned(ctx, 'm')} and m.deleted_at is null and ${condition}
+    where ${owned(ctx, 'm')} and m.deleted_at is ${isDeleted ? sql`not null` : sql`null`} and ${condition}
     order by register.plain(coalesce(a.name, m.organisation, m.name)), m.year, m.id`.execute(ctx.db);
   return rows;
+}
+
+/** What files said of the memberships, and what the team did to them since. */
+export async function readImportHistory(ctx: Reader): Promise<ImportHistory> {
+  const { rows } = await sql<Terms & { id: string; isImported: boolean; isTyped: boolean }>`
+    select id, imported is not null as "isImported", change_id is null as "isTyped", imported ->> 'category' as category,
+      (imported ->> 'duesCents')::bigint as "duesCents", (imported ->> 'paid')::boolean as paid
+    from register.membership where ${owned(ctx)} and deleted_at is null`.execute(ctx.db);
+  return {
+    imported: new Map(rows.filter((row) => row.isImported).map((row) => [row.id, row])),
+    typed: new Set(rows.filter((row) => row.isTyped).map((row) => row.id)),
+    deleted: await membershipsWhere(ctx, sql`m.imported is not null`, true),
+  };
 }
 
 /** The totals of a year; null if it has no membership, since the team may not have recorded them. */

@@ -1,10 +1,11 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
-import { shortImportRoutes } from '#kit/imports/short-import.tsx';
+import { unstoredImportRoutes } from '#kit/imports/unstored-routes.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { bulkForm } from './bulk.page.tsx';
-import { displayForm, membershipForm, membersImport } from './forms.page.tsx';
+import { displayForm, membershipForm } from './forms.page.tsx';
+import { membersImport } from './import.page.tsx';
 import { memberList, showMembers, undoForm } from './list.page.tsx';
 import { membersPath } from './rules.ts';
 
@@ -17,7 +18,7 @@ export const membershipRoutes: readonly Route[] = [
   ...form(`${membersPath}/selection/renouvellement`, edit, bulkForm('renew')),
   ...form(`${membersPath}/selection/suppression`, edit, bulkForm('delete')),
   at('POST', `${membersPath}/annulation`, edit, undoForm.postOn(showMembers)),
-  ...shortImportRoutes(`${membersPath}/import`, edit, membersImport),
+  ...unstoredImportRoutes(`${membersPath}/import`, edit, membersImport),
   ...form(`${membersPath}/affichage`, edit, displayForm),
   ...form(`${membersPath}/nouvelle`, edit, membershipForm),
   ...form(`${membersPath}/:id`, edit, membershipForm),

@@ -29,6 +29,15 @@ export interface Membership extends MembershipValues {
   readonly slug: string | null;
 }
 
+export interface ImportHistory {
+  /** What the last file said of a membership, by id. */
+  readonly imported: ReadonlyMap<string, Terms>;
+  /** The ids of those last saved from their own form. */
+  readonly typed: ReadonlySet<string>;
+  /** Imported, then deleted. */
+  readonly deleted: readonly Membership[];
+}
+
 export function isYear(text: string): boolean {
   return /^(199|2[01]\d)\d$/.test(text);
 }

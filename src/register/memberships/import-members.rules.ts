@@ -1,0 +1,107 @@
+// Which member a row of a list is about.
+import type { Said } from '#kit/base/i18n.ts';
+import type { ImportRow } from '#kit/imports/cells.ts';
+import { personWords } from '#kit/imports/messages.ts';
+import { personFault, personOf } from '#kit/imports/person-columns.ts';
+import { askWhichPerson, PersonIndex } from '#kit/imports/person-index.ts';
+import { nameKey } from '#kit/imports/person-names.ts';
+import { type Ask, questionName } from '#kit/imports/questions.ts';
+import type { ImportFile } from '#kit/imports/spec.ts';
+import { questions, remarks } from './import-words.rules.ts';
+import { type Member, MemberIndex, type Membership } from './rules.ts';
+
+interface Profile {
+  readonly id: string;
+  readonly slug: string;
+  readonly name: string;
+}
+
+/** The register's finder. Without `actor`, the candidates are in doubt. */
+export type FindActor = (clues: Record<'name' | 'siren' | 'website' | 'email', string>) => {
+  readonly actor: Profile | null;
+  readonly candidates: readonly Profile[];
+};
+
+/** With `holder`, a member who is recorded under another name or address. */
+export interface FoundMember extends Member {
+  readonly holder?: string;
+}
+
+function askProfile(
+  { name, siren }: { name: string; siren: string },
+  candidates: readonly Profile[],
+  ask: Ask,
+): Profile | 'none' | 'skip' {
+  const shown = candidates.slice(0, 20);
+  const answer = ask({
+    name: questionName('profile', name),
+    label: questions.profile(name),
+    options: [
+      ...shown.map(({ id, name: own, slug }) => ({
+        value: id,
+        label: { fr: `${own} (/acteurs/${slug})`, en: `${own} (/acteurs/${slug})` },
+      })),
+      { value: 'none', label: questions.noProfile },
+      { value: 'skip', label: questions.leaveOut },
+    ],
+    released: candidates.length > 1 && siren === '' ? 'skip' : 'none',
+  });
+  return shown.find(({ id }) => id === answer) ?? (answer === 'none' ? 'none' : 'skip');
+}
+
+/** Gives a row's member for a year, or why it has none. */
+export function memberReader(
+  all: readonly Membership[],
+  { rows, ask }: ImportFile,
+  findActor: FindActor,
+): (row: ImportRow, year: number) => FoundMember | Said {
+  const index = new MemberIndex(all);
+  const people = new PersonIndex(all.filter((row) => row.organisation === null));
+  const namesInFile = new Set(rows.map(personOf).map(({ name, email }) => `${nameKey(name ?? '')} ${email}`));
+
+  const asPerson = (member: Member, year: number): FoundMember => {
+    if (index.find(member).length > 0) return member;
+    const [same] = people.same(member);
+    // Somebody who has a row of their own in the file is not this one.
+    const candidates = same
+      ? []
+      : people
+          .resembling(member)
+          .filter((row) => row.year === year && !namesInFile.has(`${nameKey(row.name ?? '')} ${row.email}`));
+    const known = same ?? askWhichPerson(ask, member, candidates);
+    return known ? { ...member, name: member.name ?? known.name, holder: known.holder } : member;
+  };
+
+  return (row, year) => {
+    const person = personOf(row);
+    const fault = personFault(person);
+    if (fault) return fault;
+    // In a list of companies, « Nom » is the company's, and keeps its order.
+    const isAlone = person.organisation === null && row.cell('firstName') === '';
+    const name = person.organisation ?? (isAlone ? row.cell('name') : '');
+    const isNamed = person.name !== null || person.organisation !== null;
+    const [asOrganisation, alone] = [
+      { ...person, name: isAlone ? null : person.name, organisation: name, actorId: null },
+      { ...person, name: isAlone && /^\p{Lu}{2}[^,]*$/u.test(name) ? name : person.name, actorId: null },
+    ];
+    const isRecorded = (member: Member): boolean =>
+      index.find(member).some((one) => one.year === year && one.actorId === null);
+    if (person.organisation === null && row.cell('siren') === '' && isRecorded(alone)) return alone;
+    if (!isNamed && people.same(person).length > 0) return asPerson(alone, year);
+    // A person who joins as such is not their employer, whatever their address.
+    const email = person.organisation !== null || !isNamed ? (person.email ?? '') : '';
+    const website = name === '' && isNamed ? '' : row.cell('website');
+    const siren = row.cell('siren');
+    const { actor, candidates } = findActor({ name, siren, website, email });
+    const isBare = name !== '' && isRecorded(asOrganisation);
+    const chosen =
+      actor ??
+      (candidates.length === 0 || isBare
+        ? 'none'
+        : askProfile({ name: name || email || siren, siren }, candidates, ask));
+    if (chosen === 'skip') return remarks.ambiguous;
+    if (chosen !== 'none') return { ...asOrganisation, organisation: chosen.name, actorId: chosen.id };
+    if (!isNamed) return personWords.noName;
+    return person.organisation !== null || isBare ? asOrganisation : asPerson(alone, year);
+  };
+}

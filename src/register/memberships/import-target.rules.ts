@@ -1,0 +1,243 @@
+// The columns of a list of members, and how they are recognised.
+import { mostly, samplesOf } from '#kit/imports/column-values.ts';
+import {
+  isDescriptive,
+  personFields,
+  personFillers,
+  reviewPersonColumns,
+} from '#kit/imports/person-columns.ts';
+import { cancellationHeading, cellWords, headingWords, isBlank, tickOf } from '#kit/imports/status-words.ts';
+import { headingField, type ImportTarget } from '#kit/imports/target.ts';
+import {
+  isMethod,
+  itemOf,
+  itemVocabulary,
+  memberVocabulary,
+  owingVocabulary,
+  paidOnVocabulary,
+  paidVocabulary,
+  refundVocabulary,
+  statusOf,
+  statusVocabulary,
+} from './payment-words.rules.ts';
+
+const deciding = { decides: true, repeats: true };
+const amount = { type: 'amount', mayBeSmall: true, repeats: true } as const;
+
+const paymentWord =
+  /\b(?:payee?s?|paiements?|reglee?s?|reglements?|versee?s?|versements?|encaisse\w*|acquittee?|a jour|paid|payments?|received)\b/;
+const statusWord = /\b(?:statuts?|status|etat|state|situation)\b/;
+const owingWord =
+  /\b(?:reste|restant|impayee?s?|non payee?|non reglee?|unpaid|outstanding|overdue|retard|balance|solde)\b/;
+const duesWord = /\b(?:cotisations?|cotis|montant|amount|dues|prix|price|contribution|membership fee)\b/;
+const otherAmount =
+  /\b(?:dons?|donations?|promo|remise|discount|options?|frais|tva|vat|tax|net|converted|pourboire)\b/;
+const memberWord = /^(?:(?:est|is) )?(?:adherente?|adhesion|membre|member|membership)?$/;
+const endWord = /\b(?:echeance|expir\w*|fin|jusqu|validite|end|ends|until|renewal due)\b/;
+const startWord =
+  /^(?:date|horodateur|timestamp|created(?: date)?(?: utc)?)$|\b(?:adhesion|inscription|commande|cotis\w*|debut|order|start|joined|membership|transaction)\b/;
+
+function withoutYear(heading: string): string {
+  return headingWords(heading.replace(/(?:19|20)\d\d(?: ?[-/–] ?(?:20)?\d\d)?/g, ' '));
+}
+
+function isDates(cells: readonly string[]): boolean {
+  return mostly('date', cells);
+}
+
+function isAmounts(cells: readonly string[]): boolean {
+  return mostly('number', cells) && !cells.every((cell) => /^[01]$/.test(cell));
+}
+
+/** The field of a column whose heading speaks of a payment. */
+function paymentField(words: string, cells: readonly string[]): string | null {
+  if (
+    /\b(?:reference|ref|numero|id|n|lien|link|url|prevue?|souhaitee?|expected|limite|next|prochain|mise a jour|fiscal)\b/.test(
+      words,
+    )
+  )
+    return null;
+  if (/\b(?:mode|moyen|type|method|source)\b/.test(words)) return 'method';
+  if (statusWord.test(words)) return 'status';
+  if (/\b(?:date|le|on|at)\b/.test(words) || isDates(cells)) return 'paidOn';
+  if (/\bamount\b|\bmontant\b/.test(words) || isAmounts(cells)) return 'amountPaid';
+  return 'paid';
+}
+
+/** The field of a column whose heading speaks of dues, of being a member, or is a year. */
+function duesField(words: string, cells: readonly string[]): string | null {
+  if (isAmounts(cells) || (cells.length === 0 && words !== ''))
+    return duesWord.test(words) || !/^(?:adherent|membre|member)/.test(words) ? 'dues' : null;
+  if (isDates(cells)) return null;
+  const most = (test: (cell: string) => boolean): boolean => cells.filter(test).length * 2 > cells.length;
+  if (memberWord.test(words) && most((cell) => tickOf(cell) !== null)) return 'member';
+  return most((cell) => paidVocabulary.knows(cell) && statusOf(cell) !== 'silent') ? 'paid' : null;
+}
+
+/** The field that a column's heading and values show together. Null leaves the first guess. */
+function shownField(heading: string, cells: readonly string[]): string | null {
+  const words = withoutYear(heading);
+  if (cancellationHeading.test(words)) return 'refunded';
+  if (owingWord.test(words) && !isDates(cells)) return 'owing';
+  if (/\ba (?:payer|regler)\b|\bto pay\b/.test(words)) return isAmounts(cells) ? 'dues' : 'owing';
+  if (otherAmount.test(words)) return null;
+  if (paymentWord.test(words)) return paymentField(words, cells);
+  if (isDates(cells) && endWord.test(words)) return 'endsOn';
+  if (isDates(cells) && startWord.test(words) && !/\b(?:premiere|first|depuis|since)\b/.test(words))
+    return 'startsOn';
+  if (duesWord.test(words) && statusWord.test(words)) return 'status';
+  if (heading !== '' && (duesWord.test(words) || memberWord.test(words))) return duesField(words, cells);
+  return cells.some((cell) => itemOf(cell) === 'other') &&
+    /\b(?:type|nature|kind|item|produit|product|objet)\b/.test(words)
+    ? 'item'
+    : null;
+}
+
+/** A vocabulary knows « Validé » under any heading, such as « Certificat médical ». That is asked about, unless the cells speak of money. */
+function believedField(field: string | null, heading: string, cells: readonly string[]): string | null {
+  const { vocabulary } = membersTarget.fields.find((one) => one.name === field) ?? {};
+  if (field === 'category' && isAmounts(cells) && /tarif/i.test(heading)) return 'dues';
+  if (vocabulary === undefined || headingField(membersTarget, heading) === field) return field;
+  if (cells.every(isMethod)) return 'method';
+  if (field === 'item') return field;
+  const isAboutMoney = cells.some(
+    (cell) => statusOf(cell) === 'paid' && !/^recu|^received/.test(cellWords(cell)),
+  );
+  return isAboutMoney ||
+    /^(?:(?:membership|member|order|subscription) status|(?:statut|etat) (?:de l |de la |du )?(?:adhesion|adherent|membre|commande))$/.test(
+      withoutYear(heading),
+    )
+    ? 'status'
+    : null;
+}
+
+export const membersTarget: ImportTarget = {
+  name: 'memberships',
+  label: { fr: 'Des adhésions', en: 'Memberships' },
+  rowsMax: 5000,
+  required: [['name', 'organisation', 'payerName', 'siren', 'email']],
+  fillers: [...personFillers, 'adhésion', 'membership'],
+  fields: [
+    ...personFields,
+    { name: 'siren', label: { fr: 'SIREN', en: 'SIREN' }, headings: ['siren', 'siret'], holds: 'siren' },
+    {
+      name: 'website',
+      label: { fr: 'Site web', en: 'Website' },
+      headings: ['site', 'site web', 'site internet', 'website'],
+    },
+    {
+      name: 'year',
+      label: { fr: 'Année', en: 'Year' },
+      headings: [
+        'année',
+        'exercice',
+        'saison',
+        'période',
+        'millésime',
+        'année de cotisation',
+        'year',
+        'season',
+        'period',
+      ],
+      decides: true,
+    },
+    { name: 'startsOn', label: { fr: 'Date d’adhésion', en: 'Start date' }, repeats: true },
+    { name: 'endsOn', label: { fr: 'Fin de l’adhésion', en: 'End date' }, ...deciding },
+    {
+      name: 'category',
+      label: { fr: 'Catégorie', en: 'Category' },
+      headings: [
+        'catégorie',
+        'tarif',
+        'formule',
+        'collège',
+        'type d’adhésion',
+        'type de membre',
+        'type de cotisation',
+        'category',
+        'membership level',
+        'membership type',
+        'plan',
+      ],
+    },
+    {
+      name: 'dues',
+      label: { fr: 'Cotisation', en: 'Dues' },
+      headings: ['cotisation', 'montant', 'montant tarif', 'montant cotisation', 'dues', 'amount'],
+      ...amount,
+    },
+    {
+      name: 'currency',
+      label: { fr: 'Devise', en: 'Currency' },
+      headings: ['devise', 'monnaie', 'currency'],
+      type: 'unit',
+      decides: true,
+    },
+    {
+      name: 'status',
+      label: { fr: 'Statut', en: 'Status' },
+      headings: ['statut de la commande', 'statut', 'état', 'status'],
+      vocabulary: statusVocabulary,
+      ...deciding,
+    },
+    {
+      name: 'paid',
+      label: { fr: 'Payée (oui ou non)', en: 'Paid (yes or no)' },
+      headings: ['payé', 'payée', 'réglé', 'réglée', 'paiement', 'paid', 'payment'],
+      vocabulary: paidVocabulary,
+      ...deciding,
+    },
+    {
+      name: 'paidOn',
+      label: { fr: 'Date du paiement', en: 'Payment date' },
+      vocabulary: paidOnVocabulary,
+      ...deciding,
+    },
+    { name: 'method', label: { fr: 'Moyen de paiement', en: 'Payment method' }, ...deciding },
+    { name: 'amountPaid', label: { fr: 'Montant payé', en: 'Amount paid' }, ...amount, decides: true },
+    {
+      name: 'owing',
+      label: { fr: 'Reste à payer', en: 'Still owed' },
+      vocabulary: owingVocabulary,
+      ...deciding,
+    },
+    {
+      name: 'refunded',
+      label: { fr: 'Annulée ou remboursée', en: 'Cancelled or refunded' },
+      vocabulary: refundVocabulary,
+      ...deciding,
+    },
+    {
+      name: 'member',
+      label: { fr: 'Adhérent (oui ou non)', en: 'Member (yes or no)' },
+      vocabulary: memberVocabulary,
+      ...deciding,
+    },
+    {
+      name: 'item',
+      label: { fr: 'Adhésion, don ou billet', en: 'Membership, gift or ticket' },
+      vocabulary: itemVocabulary,
+      ...deciding,
+    },
+  ],
+  fieldOfHeading: (heading) =>
+    /^(?:cotisation |dues )?(?:19|20)\d\d$/.test(headingWords(heading)) ? 'dues' : null,
+  ignores: (heading) =>
+    (isDescriptive(heading) && !statusWord.test(headingWords(heading))) ||
+    /^(?:adherent|member|member since|membre depuis|carte d adherent)$/.test(headingWords(heading)),
+  review: (guessed, headings, rows) => {
+    const fields = guessed.map((field, index) => {
+      const [heading = '', cells] = [
+        headings[index],
+        samplesOf(rows, index).filter((cell) => !isBlank(cell)),
+      ];
+      if (field === 'year' || field === 'currency') return field;
+      const isPersonal =
+        personFields.some(({ name }) => name === field) && headingField(membersTarget, heading) !== null;
+      const shown = isPersonal || field === 'category' ? null : shownField(heading, cells);
+      const isSeason = cells.length > 0 && cells.every((cell) => /^20\d\d ?[-/] ?(?:20)?[2-9]\d$/.test(cell));
+      return shown ?? (isSeason && !guessed.includes('year') ? 'year' : believedField(field, heading, cells));
+    });
+    return reviewPersonColumns(fields, headings, rows);
+  },
+};

@@ -1,0 +1,130 @@
+// The questions and remarks of an import of members.
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import type { Terms } from './rules.ts';
+
+export function termsText({ category, duesCents, paid }: Terms, lang: Lang): string {
+  const payment = paid ? { fr: 'payée', en: 'paid' } : { fr: 'non payée', en: 'not paid' };
+  return [category, duesCents !== null && formatAmount(duesCents, lang), payment[lang]]
+    .filter(Boolean)
+    .join(', ');
+}
+
+export const remarks = {
+  dues: { fr: 'La cotisation n’est pas un montant en euros.', en: 'The dues must be an amount in euros.' },
+  year: { fr: 'L’année doit avoir quatre chiffres.', en: 'The year must have four digits.' },
+  noYear: {
+    fr: 'Aucune adhésion dans les colonnes des années.',
+    en: 'No membership in the columns of the years.',
+  },
+  cancelled: { fr: 'Commande annulée ou remboursée.', en: 'Order cancelled or refunded.' },
+  cancelledButListed: {
+    fr: 'Commande annulée ou remboursée. Ce nom figure dans votre liste : retirez-le si nécessaire.',
+    en: 'Order cancelled or refunded. This name is on your list: remove it if necessary.',
+  },
+  refundedOn: (line: number): Said => ({
+    fr: `Remboursée à la ligne ${line}.`,
+    en: `Refunded on row ${line}.`,
+  }),
+  repeated: (line: number): Said => ({
+    fr: `Même adhésion qu’à la ligne ${line}, qui est retenue.`,
+    en: `The same membership as row ${line}, which is used.`,
+  }),
+  unlisted: { fr: 'absente de l’annuaire', en: 'not in the directory' },
+  ambiguous: {
+    fr: 'La fiche de cette organisation reste à choisir. Ajoutez son SIREN, ou remplacez son nom par le lien vers sa fiche.',
+    en: 'This organisation’s profile was not chosen. Add its SIREN, or replace its name with the link to its profile.',
+  },
+} as const;
+
+export const questions = {
+  year: {
+    fr: 'Année des adhésions, si le fichier n’en indique pas',
+    en: 'Year of the memberships, where the file gives none',
+  },
+  paid: {
+    fr: 'Le fichier ne dit pas si ces cotisations sont payées. Le sont-elles ?',
+    en: 'The file does not say whether these dues are paid. Are they?',
+  },
+  paidWithoutAmount: {
+    fr: 'Ces lignes n’ont pas de montant, contrairement aux autres. Leur cotisation est-elle payée ?',
+    en: 'These rows have no amount, unlike the others. Are their dues paid?',
+  },
+  paidWithoutPayment: {
+    fr: 'Ces lignes sont validées, mais n’ont ni date ni moyen de paiement. Leur cotisation est-elle payée ?',
+    en: 'These rows are confirmed, but have no payment date or method. Are their dues paid?',
+  },
+  yes: { fr: 'Payées', en: 'Paid' },
+  no: { fr: 'Non payées', en: 'Not paid' },
+  method: (text: string): Said => ({
+    fr: `Que signifie le moyen de paiement « ${text} » ?`,
+    en: `What does the payment method “${text}” mean?`,
+  }),
+  item: (text: string): Said => ({ fr: `Que désigne « ${text} » ?`, en: `What is “${text}”?` }),
+  whichAmount: { fr: 'Quelle colonne donne la cotisation ?', en: 'Which column gives the dues?' },
+  sumOfColumns: { fr: 'Leur somme', en: 'Their sum' },
+  season: (text: string): Said => ({
+    fr: `Pour quelle année compter une saison comme « ${text} » ?`,
+    en: `Which year does a season such as “${text}” count for?`,
+  }),
+  firstYear: { fr: 'L’année où elle commence', en: 'The year in which it starts' },
+  lastYear: { fr: 'L’année où elle finit', en: 'The year in which it ends' },
+  yearOfDates: (column: string, year: number): Said => ({
+    fr: `La colonne ${column} a des dates hors de ${year}. Pour quelle année sont ces adhésions ?`,
+    en: `Column ${column} has dates outside ${year}. Which year are these memberships for?`,
+  }),
+  ownYear: { fr: 'Chacune pour l’année de sa date', en: 'Each for the year of its date' },
+  oneYear: (year: number): Said => ({ fr: `Toutes pour ${year}`, en: `All for ${year}` }),
+  noInYear: {
+    fr: 'Que signifie « non » ou 0 dans la colonne d’une année ?',
+    en: 'What does “no” or 0 mean in the column of a year?',
+  },
+  notMember: { fr: 'Pas d’adhésion cette année-là', en: 'No membership that year' },
+  unpaidMember: { fr: 'Une adhésion sans paiement', en: 'A membership without a payment' },
+  profile: (name: string): Said => ({
+    fr: `Quelle est la fiche de « ${name} » ?`,
+    en: `Which profile is “${name}”?`,
+  }),
+  noProfile: {
+    fr: 'Aucune : cet adhérent n’est pas dans l’annuaire',
+    en: 'None: this member is not in the directory',
+  },
+  leaveOut: { fr: 'Ne pas importer ces lignes', en: 'Do not import these rows' },
+  severalRows: {
+    fr: 'Plusieurs lignes portent sur la même adhésion. Comment les compter ?',
+    en: 'Several rows are about one membership. How should they count?',
+  },
+  instalments: {
+    fr: 'Ce sont des versements : additionner les montants',
+    en: 'They are instalments: add the amounts up',
+  },
+  firstRow: { fr: 'Ne garder que la première ligne', en: 'Keep the first row only' },
+  lastRow: { fr: 'Ne garder que la dernière ligne', en: 'Keep the last row only' },
+  refund: {
+    fr: 'Une ligne est un remboursement. Que devient l’adhésion ?',
+    en: 'One row is a refund. What becomes of the membership?',
+  },
+  refundCancels: { fr: 'Elle est annulée', en: 'It is cancelled' },
+  refundDeducted: { fr: 'Elle reste, moins le montant remboursé', en: 'It stays, less the amount refunded' },
+  refundIgnored: {
+    fr: 'Elle reste : le remboursement porte sur un autre paiement',
+    en: 'It stays: the refund is of another payment',
+  },
+  differs: {
+    fr: 'Le fichier diffère de ce qui est enregistré. Que faut-il retenir ?',
+    en: 'The file differs from what is recorded. Which is right?',
+  },
+  difference: (recorded: string, given: string): Said => ({
+    fr: `enregistré : ${recorded} ; fichier : ${given}`,
+    en: `recorded: ${recorded}; file: ${given}`,
+  }),
+  instalment: {
+    fr: 'C’est un nouveau versement : additionner les montants',
+    en: 'It is a new instalment: add the amounts up',
+  },
+  cancelled: {
+    fr: 'Le fichier annule ou rembourse une adhésion enregistrée comme payée. Que faut-il faire ?',
+    en: 'The file cancels or refunds a membership that is recorded as paid. What should be done?',
+  },
+  markUnpaid: { fr: 'La marquer comme non payée', en: 'Mark it as not paid' },
+} as const;

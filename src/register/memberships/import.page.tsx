@@ -1,0 +1,81 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { newId } from '#kit/base/ids.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { ok } from '#kit/base/result.ts';
+import { found } from '#kit/http/stop.ts';
+import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
+import { actorFinder } from '../actors/finder.queries.ts';
+import { importMemberships, storeMemberships } from './actions.ts';
+import { type ImportedMembership, newPrefix, planImport } from './import.rules.ts';
+import { membersTarget } from './import-target.rules.ts';
+import { yearChoices } from './import-years.rules.ts';
+import { askedYear, thisYear, yearPath } from './list.page.tsx';
+import { memberRefusals, memberWords } from './messages.ts';
+import { readImportHistory, readMemberships } from './queries.ts';
+import { membersPath, yearTotals } from './rules.ts';
+
+interface Years {
+  readonly suggested: number;
+  readonly choices: readonly string[];
+}
+
+export const membersImport: UnstoredImportSpec<Years, ImportedMembership, never> = {
+  names: { file: 'files', post: 'apercu' },
+  refusals: memberRefusals,
+  words: { apply: memberWords.importCount },
+  load: (visit) => ({ suggested: askedYear(visit), choices: yearChoices(thisYear(visit), askedYear(visit)) }),
+  path: () => `${membersPath}/import`,
+  page: ({ lang }, { suggested, choices }) => {
+    const w = inLang(memberWords, lang);
+    const years = choices.map((one) => ({ value: one, label: one }));
+    return {
+      title: w.import,
+      crumbs: [{ path: yearPath(suggested), label: w.title }],
+      questions: [
+        {
+          kind: 'choice',
+          name: 'year',
+          label: w.importYear,
+          hint: w.ifUnstated,
+          prompt: false,
+          choices: years,
+        },
+      ],
+      values: { year: String(suggested) },
+    };
+  },
+  owner: ({ ctx }) => found(ctx.territory).id,
+  target: () => membersTarget,
+  plan: async ({ ctx }, { place }, file) => {
+    const [all, history] = [await readMemberships(ctx), await readImportHistory(ctx)];
+    return planImport({ all, ...history, findActor: await actorFinder(ctx), year: place }, file);
+  },
+  preview: ({ lang }, items) => {
+    const { duesPaidCents, unpaid } = yearTotals(
+      items.map((row) => ({ ...row, year: 0 })),
+      0,
+    );
+    const total = memberWords.importTotal[lang](
+      items.length - unpaid,
+      formatAmount(duesPaidCents, lang),
+      unpaid,
+    );
+    return items.length === 0 ? null : <p>{total}</p>;
+  },
+  write: ({ ctx }, write) => importMemberships(ctx, write),
+  apply: async (tx, { ctx }, { id }, items) => {
+    const planned = new Set(items.flatMap((row) => [row.id, row.holder]));
+    const ids = new Map([...planned].map((one) => [one, one.startsWith(newPrefix) ? newId(ctx.now()) : one]));
+    const rows = items.map((row) => ({
+      ...row,
+      id: ids.get(row.id) ?? row.id,
+      holder: ids.get(row.holder) ?? row.holder,
+    }));
+    await storeMemberships(tx, ctx, rows, id);
+    return ok({ added: [...new Set(items.map((row) => String(row.year)))].sort(), events: [] });
+  },
+  next: ({ id, place }, years, sent) => {
+    const year = years.find((one) => one === sent.text('year')) ?? years.at(-1) ?? place.suggested;
+    return `${yearPath(Number(year))}&modification=${id}`;
+  },
+};

@@ -1,0 +1,259 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import fc from 'fast-check';
+import { exportList } from '#kit/lists/export.ts';
+import { listFixture, type TriedFile, tryFile } from '../../../test/harness/import-file.ts';
+import { type ImportedMembership, planImport, type Recorded } from './import.rules.ts';
+import { membersTarget } from './import-target.rules.ts';
+import { yearChoices } from './import-years.rules.ts';
+import { listOf } from './list.page.tsx';
+import type { Membership } from './rules.ts';
+
+type Answers = Record<string, string>;
+
+const nothing: Recorded = {
+  all: [],
+  imported: new Map(),
+  typed: new Set(),
+  deleted: [],
+  findActor: () => ({ actor: null, candidates: [] }),
+  year: { suggested: 2026, choices: yearChoices(2026, 2026) },
+};
+
+function tried(
+  file: string | Uint8Array,
+  answers: Answers = {},
+  recorded: Partial<Recorded> = {},
+): Promise<TriedFile<ImportedMembership>> {
+  const content = typeof file === 'string' && file.endsWith('.csv') ? listFixture(`members/${file}`) : file;
+  return tryFile(membersTarget, content, (read) => planImport({ ...nothing, ...recorded }, read), answers);
+}
+
+/** « Lise Orvanne 2026 50 paid », with the dues in euros. */
+function written({ items }: TriedFile<Membership>): string {
+  const textOf = ({ organisation, name, year, duesCents, paid }: Membership): string =>
+    `${organisation ?? name} ${year} ${duesCents === null ? '-' : Number(duesCents) / 100} ${paid ? 'paid' : 'unpaid'}`;
+  return items.map(textOf).join('; ');
+}
+
+/** A file, every question that it raises with its answer, and what is then written. */
+const cases: readonly (readonly [string, Answers, string])[] = [
+  [
+    'paid-blanks-and-x.csv',
+    {},
+    'Lise Orvanne 2026 50 paid; Malo Brécourt 2026 50 unpaid; Inès Tessandier 2026 50 paid; Noé Quillard 2026 50 unpaid',
+  ],
+  [
+    'payment-method.csv',
+    {},
+    'Jade Xardel 2026 70 paid; Karl Yvernel 2026 70 paid; Lina Zélande 2026 70 unpaid',
+  ],
+  ['payment-date.csv', {}, 'Hana Valdrôme 2026 70 paid; Ivan Wissant 2026 70 unpaid'],
+  ['payment-status-heading.csv', {}, 'Anna Halvry 2026 60 paid; Éva Joncourt 2026 60 unpaid'],
+  ['up-to-date.csv', {}, 'Ugo Harvelle 2026 - paid; Véra Irvoas 2026 - unpaid'],
+  [
+    'status-words.csv',
+    {},
+    'Ada Fernhill 2026 80 paid; Cleo Stanwick 2026 80 unpaid; Dan Wrexcombe 2026 80 unpaid; Eve Larkfield 2026 80 unpaid',
+  ],
+  [
+    'status-words-french.csv',
+    {},
+    'Zoé Avrillon 2026 60 paid; Yann Bastarel 2026 60 unpaid; Maud Corvisy 2026 60 unpaid; Hugo Dorlanne 2026 60 unpaid; Rémi Estival 2026 60 unpaid; Léa Fauvarque 2026 60 unpaid',
+  ],
+  [
+    'partly-paid.csv',
+    { 'value:Payé partiellement': 'unpaid', 'value:Payé puis remboursé': '' },
+    'Lou Kervadec 2026 300 paid; Sacha Lantenac 2026 300 unpaid',
+  ],
+  ['refund-on-its-own-row.csv', {}, ''],
+  ['two-instalments.csv', { 'same-rows': 'sum' }, 'Olga Carbonel 2026 300 paid'],
+  ['two-instalments.csv', { 'same-rows': 'first' }, 'Olga Carbonel 2026 150 paid'],
+  ['other-items-in-export.csv', {}, 'Pia Dessaule 2026 50 paid'],
+  [
+    'one-column-per-year.csv',
+    { paid: 'yes' },
+    'Alix Nervaux 2024 50 paid; Alix Nervaux 2025 50 paid; Alix Nervaux 2026 60 paid; Basile Ostrel 2024 50 paid; Chloé Pradoux 2025 50 paid',
+  ],
+  [
+    'several-years-by-date.csv',
+    { paid: 'no' },
+    'Diane Rivolet 2024 40 unpaid; Émile Sarvenne 2025 45 unpaid; Diane Rivolet 2026 50 unpaid',
+  ],
+  ['season.csv', { season: 'last', paid: 'yes' }, 'Fanny Tourvel 2025 30 paid; Gaël Urvoy 2026 30 paid'],
+  ['galette.csv', {}, 'Maya ARMENTEL 2026 - paid'],
+  [
+    'Référence commande;Date de la commande;Statut de la commande;Nom adhérent;Prénom adhérent;Carte d’adhérent;Nom payeur;Prénom payeur;Email payeur;Moyen de paiement;Tarif;Montant tarif;Code Promo;Montant code promo\n' +
+      '1;03/01/2026 10:12;Validé;Aubrac;Léa;https://a.example/1;Aubrac;Léa;lea@aubrac.example;Carte bancaire;Individuel;20,00;;\n' +
+      '2;04/12/2025 09:00;Validé;Belmas;Tom;https://a.example/2;Aubrac;Léa;lea@aubrac.example;Carte bancaire;Étudiant;10,00;AMI;2,00\n' +
+      '2;04/12/2025 09:00;Validé;Belmas;Tom;;Aubrac;Léa;lea@aubrac.example;Carte bancaire;Don de soutien;5,00;;',
+    { 'year-of-dates': 'chosen', item: 'other' },
+    'Léa Aubrac 2026 20 paid; Tom Belmas 2026 10 paid',
+  ],
+  [
+    'id,Created date (UTC),Amount,Amount Refunded,Currency,Fee,Status,Card Name,Customer Email\n' +
+      'ch_1,2026-02-01 10:00:00,50.00,0.00,eur,0.95,Failed,Ada Thorne,ada@thorne.example\n' +
+      'ch_2,2026-02-01 10:05:00,50.00,0.00,eur,0.95,Paid,Ada Thorne,ada@thorne.example\n' +
+      'ch_3,2026-02-02 10:00:00,50.00,50.00,eur,0.95,Paid,Ben Usk,ben@usk.example\n' +
+      'ch_4,2026-02-03 10:00:00,50.00,0.00,usd,0.95,Paid,Cy Vale,cy@vale.example',
+    { 'value:50.00': 'yes' },
+    'Ada Thorne 2026 50 paid',
+  ],
+  [
+    'First name,Last name,Email,Membership level,Membership status,Member since,Renewal due,Balance\n' +
+      'Ada,Thorne,ada@thorne.example,Gold,Active,2019-03-02,2027-01-01,0\n' +
+      'Ben,Usk,ben@usk.example,Silver,Lapsed,2020-05-02,2025-01-01,0\n' +
+      'Cy,Vale,cy@vale.example,Gold,Pending - Renewal,2021-03-02,2026-01-01,80',
+    {},
+    'Ada Thorne 2026 - paid; Cy Vale 2026 - unpaid',
+  ],
+  [
+    'Nom;Prénom;Suivi trésorier\nAubrac;Léa;Bon\nBelmas;Tom;Litige',
+    { column: 'status', 'value:Bon': 'paid', 'value:Litige': 'unpaid' },
+    'Léa Aubrac 2026 - paid; Tom Belmas 2026 - unpaid',
+  ],
+  [
+    'Nom;Prénom;Certificat\nAubrac;Léa;Validé\nBelmas;Tom;En attente',
+    { column: 'ignored', paid: 'no' },
+    'Léa Aubrac 2026 - unpaid; Tom Belmas 2026 - unpaid',
+  ],
+  [
+    'Nom;Prénom;Statut;Réglé ?\nAubrac;Léa;Validé;oui\nBelmas;Tom;Validé;non\nCazal;Eva;En retard;oui',
+    {},
+    'Léa Aubrac 2026 - paid; Tom Belmas 2026 - unpaid; Eva Cazal 2026 - unpaid',
+  ],
+  [
+    'Nom;Prénom;Cotisation;Montant versé\nAubrac;Léa;100;100\nBelmas;Tom;100;40\nCazal;Eva;100;',
+    {},
+    'Léa Aubrac 2026 100 paid; Tom Belmas 2026 100 unpaid; Eva Cazal 2026 100 unpaid',
+  ],
+  [
+    'Nom;Prénom;Montant;Mode de règlement\nAubrac;Léa;30;CB\nBelmas;Tom;30;\nCazal;Eva;30;Chèque promis',
+    { method: 'unpaid' },
+    'Léa Aubrac 2026 30 paid; Tom Belmas 2026 30 unpaid; Eva Cazal 2026 30 unpaid',
+  ],
+  [
+    'Nom;Prénom;Statut;Encaissé le\nAubrac;Léa;Validé;03/02/26\nBelmas;Tom;Validé;',
+    { 'paid-without-payment': 'no' },
+    'Léa Aubrac 2026 - paid; Tom Belmas 2026 - unpaid',
+  ],
+  ['Nom;Prénom;Payé;Remboursé\nAubrac;Léa;oui;non\nBelmas;Tom;oui;oui', {}, 'Léa Aubrac 2026 - paid'],
+  [
+    'Nom;Prénom;Payé\nAubrac;Léa;oui ?\nBelmas;Tom;14/01/2026 rejeté',
+    { 'value:oui ?': 'unpaid', 'value:14/01/2026 rejeté': 'unpaid' },
+    'Léa Aubrac 2026 - unpaid; Tom Belmas 2026 - unpaid',
+  ],
+  [
+    'Structure;2025;2026\nKerlum;x;\nAlgomer;x;x',
+    { paid: 'yes' },
+    'Kerlum 2025 - paid; Algomer 2025 - paid; Algomer 2026 - paid',
+  ],
+  ['Nom;Payé 2025;Payé 2026\nKERLUM Marine;oui;non', { 'no-in-year': 'none' }, 'KERLUM Marine 2025 - paid'],
+  ['Nom;Prénom;Cotisation 2025;Payé\nAubrac;Léa;30;x', {}, 'Léa Aubrac 2025 30 paid'],
+  [
+    'Nom;Montant;Statut\nAubrac, Léa;90;Payé\nMme Léa AUBRAC;-30;Remboursé',
+    { refund: 'deduct' },
+    'Léa Aubrac 2026 60 paid',
+  ],
+];
+
+test('each list gives its right result, after the questions that it needs and no other', async () => {
+  for (const [file, answers, expected] of cases) {
+    const result = await tried(file, answers);
+    assert.deepEqual([result.open, written(result)], [[], expected], file);
+    assert.deepEqual(
+      new Set(result.rows.map((row) => row.line)),
+      new Set(result.review.rows.map((row) => row.line)),
+    );
+    for (const name of Object.keys(answers)) {
+      const { [name]: _, ...others } = answers;
+      assert.ok((await tried(file, others)).open.includes(name), `${file} does not ask ${name}`);
+    }
+  }
+});
+
+test('a program gets what earlier releases gave, without a question', async () => {
+  const file =
+    'Nom;Prénom;Statut;Montant\nAubrac;Léa;Fondatrice;30\nAubrac;Léa;Fondatrice;30\nBelmas;Tom;Ami;';
+  assert.equal(
+    written(await tried(file, { asks: '', year: '2025', paid: 'no' })),
+    'Léa Aubrac 2025 30 unpaid; Tom Belmas 2025 - unpaid',
+  );
+  assert.equal(written(await tried(file, { asks: '' })), 'Léa Aubrac 2026 30 paid; Tom Belmas 2026 - paid');
+});
+
+const terms = { category: null, duesCents: 5000n, paid: true };
+const lea: Membership = {
+  ...terms,
+  id: 'a',
+  holder: 'h',
+  year: 2026,
+  actorId: null,
+  slug: null,
+  organisation: null,
+  name: 'Léa Aubrac',
+  email: 'lea@aubrac.example',
+};
+
+test('a file updates a membership, but not what was typed since the same file', async () => {
+  const file = (cells: string): string => `Nom;Email;Montant;Statut\n${cells}`;
+  const outcome = async (
+    cells: string,
+    held: Partial<Membership>,
+    history: Partial<Recorded>,
+    answers = {},
+  ): Promise<string> => {
+    const result = await tried(file(cells), answers, { all: [{ ...lea, ...held }], ...history });
+    return result.open.join() || written(result);
+  };
+  const imported = { imported: new Map([['a', terms]]) };
+  assert.equal(await outcome('AUBRAC Léa;;50;Payé', { paid: false }, {}), 'Léa Aubrac 2026 50 paid');
+  assert.equal(await outcome('AUBRAC Léa;;50;Payé', { paid: false, duesCents: 7000n }, imported), '');
+  assert.equal(await outcome('AUBRAC Léa;;50;Payé', { paid: false }, { typed: new Set(['a']) }), 'differs');
+  assert.equal(await outcome('Léa Aubrac;;30;Payé', {}, imported), 'amount-differs');
+  assert.equal(
+    await outcome('Léa Aubrac;;30;Payé', {}, imported, { 'amount-differs': 'add' }),
+    'Léa Aubrac 2026 80 paid',
+  );
+  assert.equal(
+    await outcome('Léa Aubrac;;50;Remboursé', {}, imported, { cancelled: 'unpaid' }),
+    'Léa Aubrac 2026 50 unpaid',
+  );
+  assert.equal(await outcome('Léa Aubrac;lea@autre.example;50;Payé', {}, imported), 'person');
+  assert.equal(await outcome('Léa Aubrac;lea@autre.example;50;Payé', {}, imported, { person: 'a' }), '');
+  assert.equal(await outcome('Léa Aubrac;;50;Payé', { year: 2025 }, { deleted: [lea] }), 'add-again');
+});
+
+test('importing the list’s own export changes nothing, in either language and format', async () => {
+  const among = <Value>(...values: Value[]): fc.Arbitrary<Value> => fc.constantFrom(...values);
+  const member = fc.record({
+    organisation: among(null, null, 'Kerlum', 'ACME Robotics', 'Total', '=1+1', 'Oui', '3D, SA'),
+    name: among(
+      null,
+      'Léa Aubrac',
+      'AUBRAC Léa',
+      'M. Tom Belmas',
+      'Cazal, Eva',
+      'Lise et Malo',
+      'Maud',
+      'Zoé (invitée)',
+    ),
+    email: among(null, 'lea@aubrac.example', 'tom@belmas.example'),
+    category: among(null, 'Don', 'Payé', '50', 'Start-up', '2025-2026'),
+    duesCents: fc.option(fc.bigInt(0n, 100_000_000n)),
+    paid: fc.boolean(),
+  });
+  const property = fc.asyncProperty(
+    fc.array(member, { minLength: 1, maxLength: 6 }),
+    among('fr', 'en'),
+    among('csv' as const, 'xlsx' as const),
+    async (members, lang, format) => {
+      const all = members.map((one, at) => ({ ...lea, ...one, year: 2025, id: `${at}`, holder: `h${at}` }));
+      const visit = { lang, url: new URL('http://localhost/'), ctx: { now: () => new Date(0) } } as never;
+      const bytes = new Uint8Array(await (await exportList(visit, listOf(visit, all), format)).arrayBuffer());
+      const { open, items } = await tried(bytes, {}, { all, typed: new Set(all.map((one) => one.id)) });
+      assert.deepEqual([open, items], [[], []]);
+    },
+  );
+  await fc.assert(property, { numRuns: 25 });
+});
