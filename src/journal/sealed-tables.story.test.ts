@@ -104,8 +104,8 @@ onEmpty('every column of every table is sealed, or says why not', async (world) 
 
 /** Tables whose `sha256` is that of their own text, or of a file that another row owns or that is not kept. */
 const ownNoFile =
-  `council.convened_piece council.convocation council.minutes_version label.advice label.deposit label.letter
-  funding.past_import label.past_import label.site_visit_report label.summary register.contour_set register.import proof.credential`.split(
+  `council.convened_piece council.convocation council.minutes_submission council.minutes_version label.advice
+  label.deposit label.letter funding.past_import label.past_import label.site_visit_report label.summary register.contour_set register.import proof.credential`.split(
     /\s+/,
   );
 

@@ -127,7 +127,7 @@ onPeople('the clerk corrects counts and attendance, and never an outcome', async
   const word = unzipSync(await bytes(clerk, `${act}/extrait.docx`))['word/document.xml'] ?? [];
   assert.match(Buffer.from(word).toString(), /Rectificatif n°.3/);
   const minutes = (await clerk.get(`${base}/proces-verbal`)).text;
-  assert.match(minutes, /18:38.*Pour 6 Contre 1 Abstentions 1.*Rectificatif n° 7/);
+  assert.match(minutes, /18:38.*Pour : 6 · Contre : 1 · Abstentions : 1.*Rectificatif n° 7/);
   const event = JSON.parse((await citizen.get(`${act}.ocd.json`)).body);
   assert.deepEqual(
     event.counts.slice(0, 3).map((one: { value: number }) => one.value),

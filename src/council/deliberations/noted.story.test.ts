@@ -120,7 +120,7 @@ story('a vote annulled, then the item noted: the minutes tell both, and count ne
   const minutes = await play.secretariat.get(`${play.base}/proces-verbal`);
   assert.match(
     minutes.text,
-    /a été annulé à .* avant sa proclamation\. Le conseil prend acte de « [^»]+ »\. Sans vote\./,
+    /a été annulé à .* avant sa proclamation\. Décision Le conseil prend acte de « [^»]+ »\. [^.]* Sans vote/,
   );
   assert.match((await world.visitor().get(act)).text, said);
 });
@@ -140,10 +140,10 @@ story(
     const minutes = await play.secretariat.get(`${play.base}/proces-verbal`);
     assert.match(
       minutes.text,
-      /1 2026-001 Approbation [^«]* le conseil prend acte de « /,
+      /1 Approbation [^«]*? n° 2026-001 Il en est pris acte/,
       'it is numbered at once',
     );
-    assert.match(minutes.text, /Le conseil prend acte de « [^»]+ »\. Sans vote\./);
+    assert.match(minutes.text, /Le conseil prend acte de « [^»]+ »\. [^.]* Sans vote/);
     assert.match(minutes.text, /les rapports au vu desquels elles ont été adoptées point 1/);
 
     const replay = await world.visitor().get(`${play.base}/rejeu?etape=3`);
@@ -169,7 +169,7 @@ story('it is numbered, published and transmitted like any other act', async (wor
   await play.press('Lever la séance');
   assert.match(
     (await play.secretariat.get(`${play.base}/proces-verbal`)).text,
-    /1 2026\.00031 Approbation [^«]* le conseil prend acte de « /,
+    /1 Approbation [^«]*? n° 2026\.00031 Il en est pris acte/,
   );
   world.at('2026-11-25T09:00:00Z');
   const secretariat = await world.enter('mandate/council-secretariat');
