@@ -65,6 +65,7 @@ export async function draftPage<Place, Open extends { readonly place: Place }, I
   const faults: ChoiceFault[] = [
     ...refused.map(({ code }) => ({ field: null, sentence: { fr: code, en: code } })),
     ...(hasColumns(sent) ? openFaults(review) : review.faults),
+    ...(plan?.blocked ? [{ field: null, sentence: plan.blocked }] : []),
   ];
   return choicesPage(visit, {
     title: plan ? w.title : undefined,
@@ -81,7 +82,10 @@ export async function draftPage<Place, Open extends { readonly place: Place }, I
         {await spec.preview?.(visit, plan.items, place)}
       </ImportPreview>
     ),
-    confirm: plan && { label: spec.words.apply[lang](plan.items.length), isEmpty: plan.items.length === 0 },
+    confirm:
+      plan && !plan.blocked
+        ? { label: spec.words.apply[lang](plan.items.length, plan.items), isEmpty: plan.items.length === 0 }
+        : null,
     after,
   });
 }

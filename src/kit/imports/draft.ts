@@ -105,8 +105,10 @@ export async function planRows<Item>(
 ): Promise<ImportPlan<Item>> {
   const causes = new Map(rows.map((row) => [row, whySetAside(row, choices)]));
   const readable = rows.filter((row) => causes.get(row) === null);
+  const unread = rows.filter((row) => causes.get(row) && whyUnread(row, choices.columns));
   const plan = await planFile({
     rows: importRows(readable, target, choices),
+    unreadRows: importRows(unread, target, choices),
     choices,
     lang,
     ask: questions.ask,
@@ -123,7 +125,11 @@ export async function planRows<Item>(
         detail: unreadRowWords[causes.get(row) ?? 'NOTHING'][lang],
       }),
     );
-  return { items: plan.items, rows: [...plan.rows, ...others].sort((a, b) => a.line - b.line) };
+  return {
+    ...plan,
+    items: plan.blocked ? [] : plan.items,
+    rows: [...plan.rows, ...others].sort((a, b) => a.line - b.line),
+  };
 }
 
 /** Sent with the button, so that what is imported is what was previewed. */

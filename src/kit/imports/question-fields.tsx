@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '../base/i18n.ts';
 import { BoxList } from '../forms/boxes.tsx';
-import { type Choice, SelectField } from '../forms/fields.tsx';
+import { type Choice, SelectField, TextField } from '../forms/fields.tsx';
 import type { FormState } from '../http/form.ts';
 import { columnName, valueField } from './answers.ts';
 import { choiceWords } from './messages.ts';
@@ -40,6 +40,10 @@ export function QuestionField({
     hint,
     state: { ...state, values: { [name]: answer ?? unanswered } },
   };
+  if (question.isDay) {
+    const typed = { ...state, values: { [name]: answer ?? '' } };
+    return <TextField {...common} state={typed} sentences={{}} type="date" width="short" />;
+  }
   if (choices.length <= radiosMax)
     return <BoxList {...common} id={`f-${name}`} type="radio" choices={choices} />;
   const blank = answer === undefined ? [{ value: unanswered, label: w.choose }] : [];

@@ -1,6 +1,8 @@
 // What an import asks about a file, and where the answers come from.
 import type { Said } from '../base/i18n.ts';
 import { sha256 } from '../base/ids.ts';
+import { isPlainDate } from '../dates/calendar.ts';
+import { parseDate } from '../dates/parse-date.ts';
 import type { Form } from '../http/form.ts';
 
 export interface ValueOption {
@@ -15,6 +17,8 @@ export interface ImportQuestion {
   readonly label: Said;
   readonly hint?: Said;
   readonly options: readonly ValueOption[];
+  /** The answer is a day to type, given as YYYY-MM-DD. There are then no options. */
+  readonly isDay?: boolean;
   /** Preselected. Never an answer that commits money, a seat or a payment. */
   readonly suggested?: string | undefined;
   /** What earlier releases did without asking. A program written for them, which cannot answer, still gets it. */
@@ -51,6 +55,11 @@ export function questionName(prefix: string, ...about: readonly (string | number
   return `${prefix}-${sha256(about.join('\n')).slice(0, 10)}`;
 }
 
+function dayOf(typed = ''): string | undefined {
+  const read = parseDate(typed);
+  return read.ok && isPlainDate(read.value) ? read.value : undefined;
+}
+
 const examplesMax = 5;
 
 /** The questions of one file. An answer comes from the form, else from this file's stored choices, else from the last file's. */
@@ -83,7 +92,11 @@ export class Questions {
       this.#made[name],
       question.remembered ? this.#earlier[name] : undefined,
       isFromProgram(this.#form) ? question.released : undefined,
-    ].find((answer) => options.some((option) => option.value === answer));
+    ]
+      .map((answer) => (question.isDay ? dayOf(answer) : answer))
+      .find((answer) =>
+        question.isDay ? answer !== undefined : options.some((one) => one.value === answer),
+      );
     const isSuggested = given === undefined && suggested !== undefined;
     return { ...question, answer: given ?? suggested, isSuggested, examples: [], count: 0 };
   }

@@ -26,6 +26,8 @@ export interface ImportWrite<Event> {
 export interface ImportFile {
   /** Without totals, notes, and the rows that cannot be read: the preview names those. */
   readonly rows: readonly ImportRow[];
+  /** Those that are hidden or cannot be read, for a list in which a missing row has an effect. */
+  readonly unreadRows: readonly ImportRow[];
   readonly choices: Choices;
   readonly lang: Lang;
   readonly ask: Ask;
@@ -38,6 +40,8 @@ export interface ImportPlan<Item> {
   readonly items: readonly Item[];
   /** What becomes of each row. A row may have several. */
   readonly rows: readonly PreviewRow[];
+  /** Why nothing may be imported, for a file that must go in whole. The rows are still shown. */
+  readonly blocked?: Said | undefined;
 }
 
 export type UploadPage = Pick<
@@ -49,7 +53,9 @@ export type UploadPage = Pick<
 /** `Place` is what the file goes into, such as an envelope or an event; `Open` is that place with one import. */
 export interface ImportSpec<Place, Open extends { readonly place: Place }, Item, Event> {
   readonly refusals: Readonly<Record<string, Said>>;
-  readonly words: { readonly apply: Readonly<Record<Lang, (count: number) => string>> };
+  readonly words: {
+    readonly apply: Readonly<Record<Lang, (count: number, items: readonly Item[]) => string>>;
+  };
   /** Throws `Stop` for whoever may not. */
   load(visit: Visit): Place | Promise<Place>;
   path(place: Place): string;

@@ -5,30 +5,32 @@ import { newId } from '../base/ids.ts';
 import { ok, refuse } from '../base/result.ts';
 import { actionContextOf } from '../context/action-context.ts';
 import { actScreens } from '../forms/act-screens.tsx';
-import { codeOf, type FormRefusal } from '../forms/faults.ts';
+import { codeOf, type FormRefusal, faultsOf } from '../forms/faults.ts';
 import { idempotencyKey } from '../forms/idempotency-key.tsx';
 import { fieldsOf } from '../forms/questions.tsx';
 import { redirect } from '../http/answers.ts';
-import type { Form } from '../http/form.ts';
+import { type Form, formOf } from '../http/form.ts';
 import type { Gate, Route } from '../http/route.ts';
 import { type ActScreens, at, form } from '../http/route-line.ts';
 import { Stop } from '../http/stop.ts';
-import type { Visit } from '../http/visit.ts';
+import type { Screen, Visit } from '../http/visit.ts';
 import { sheetFaultSentence } from '../tables/messages.ts';
 import { SheetFault } from '../tables/sheet.ts';
 import { tableExtensions, tableUpload } from '../tables/upload.ts';
-import { applyDraft, type Draft, type ReadDraft, readDraft } from './draft.ts';
+import { applyDraft, type Draft, planHash, type ReadDraft, readDraft } from './draft.ts';
 import { draftPage, withPlan } from './draft-page.tsx';
 import { importRefusals, uploadWords } from './messages.ts';
-import { asksField } from './questions.ts';
-import { openFaults } from './review.ts';
+import { asksField, isFromProgram } from './questions.ts';
+import { openFaults, type Review } from './review.ts';
 import type { ImportResult, ImportSpec } from './spec.ts';
-import { readTableUpload } from './upload.ts';
+import { readTableBytes, readTableUpload } from './upload.ts';
 
 /** `id` is new: the feature gives it to the change that its list offers to undo. */
 export interface UnstoredImport<Place> {
   readonly place: Place;
   readonly id: string;
+  /** The upload's form, or the page's, which carries the upload's answers. */
+  readonly sent: Form;
 }
 
 export interface UnstoredImportSpec<Place, Item, Event>
@@ -37,6 +39,8 @@ export interface UnstoredImportSpec<Place, Item, Event>
   readonly names: { readonly file: string; readonly post: string };
   /** Keeps only the part of a large file that concerns this place. */
   reduce?(visit: Visit, place: Place, bytes: Uint8Array, sent: Form): ImportResult<Uint8Array>;
+  /** Hidden fields that a program of an earlier release reads in the preview. */
+  releasedFields?(place: Place, review: Review): Readonly<Record<string, string>>;
   /** Where to go once it is imported. `added` is what `apply` answered. */
   next(open: UnstoredImport<Place>, added: readonly string[], sent: Form): string;
 }
@@ -55,9 +59,9 @@ function unpack(packed: string): Buffer {
   }
 }
 
-function draftOf<Place>(visit: Visit, place: Place, bytes: Uint8Array): Unstored<Place> {
+function draftOf<Place>(visit: Visit, place: Place, bytes: Uint8Array, sent: Form): Unstored<Place> {
   const id = newId(visit.ctx.now());
-  return { id, open: { place, id }, bytes, made: null };
+  return { id, open: { place, id, sent }, bytes, made: null };
 }
 
 interface Drawn {
@@ -81,10 +85,11 @@ async function draw<Place, Item, Event>(
   const carried = fieldsOf(spec.page(visit, place).questions, visit.lang)
     .filter(({ name }) => !asked.has(name) && sent.text(name) !== '')
     .map(({ name }) => [name, sent.text(name).slice(0, 200)]);
+  const released = isFromProgram(sent) ? spec.releasedFields?.(place, read.review) : {};
   return draftPage(spec, visit, draft.open, planned, {
     fileName,
     path: `${spec.path(place)}/${spec.names.post}`,
-    hidden: { ...Object.fromEntries(carried), file: packed, fileName },
+    hidden: { ...Object.fromEntries(carried), ...released, file: packed, fileName },
     sent,
     refusals,
   });
@@ -121,7 +126,7 @@ function uploadForm<Place, Item, Event>(spec: UnstoredImportSpec<Place, Item, Ev
       const packed = bytes.value.length > bytesMax ? null : deflateSync(bytes.value).toString('base64url');
       if (packed === null || packed.length > packedMax)
         return refuse({ field, code: 'FILE_UNREAD', sentence: uploadWords.tooLarge[lang] });
-      const draft = draftOf(visit, place, bytes.value);
+      const draft = draftOf(visit, place, bytes.value, sent);
       const read = await readDraft(spec, visit, draft, sent);
       return ok(await draw(spec, visit, draft, { read, packed, fileName: file?.name ?? '', sent }));
     },
@@ -138,7 +143,7 @@ export async function postUnstored<Place, Item, Event>(
   const place = await spec.load(visit);
   const sent = await visit.form();
   const packed = sent.text('file');
-  const draft = draftOf(visit, place, unpack(packed));
+  const draft = draftOf(visit, place, unpack(packed), sent);
   const readAgain = (): Promise<ReadDraft> =>
     readDraft(spec, visit, draft, sent).catch((error: unknown) => {
       if (!(error instanceof SheetFault)) throw error;
@@ -173,14 +178,49 @@ export async function postUnstored<Place, Item, Event>(
   return draw(spec, visit, draft, { ...shown, read: await readAgain(), refusals: done.refusals });
 }
 
-/** The upload at `path`, and the page's form below it. */
+/** Imports a file that a program sends without a preview. A refusal or an open question answers 422, with a page. */
+export async function importUnpreviewed<Place, Item, Event>(
+  spec: UnstoredImportSpec<Place, Item, Event>,
+  visit: Visit,
+  whole: Uint8Array,
+): Promise<Response> {
+  const place = await spec.load(visit);
+  const sent = await visit.form();
+  const refused = ({ body, headers }: Response): Response => new Response(body, { status: 422, headers });
+  const bytes = await readTableBytes(
+    whole,
+    { field: spec.names.file, lang: visit.lang },
+    async (all) => (await spec.reduce?.(visit, place, all, sent)) ?? ok(all),
+  );
+  if (!bytes.ok) {
+    const faults = faultsOf(bytes.refusals, spec.refusals, { lang: visit.lang, fields: [], values: {} });
+    const notice = faults.map((fault) => fault.code).join(' ');
+    return refused(
+      await uploadForm({ ...spec, page: (...shown) => ({ ...spec.page(...shown), closed: notice }) }).show(
+        visit,
+      ),
+    );
+  }
+  const draft = draftOf(visit, place, bytes.value, sent);
+  const { plan } = await withPlan(spec, visit, draft, await readDraft(spec, visit, draft, sent));
+  const confirmed = new URLSearchParams(
+    Object.keys(sent.values).flatMap((name) =>
+      sent.all(name).map((value): [string, string] => [name, value]),
+    ),
+  );
+  confirmed.set('file', deflateSync(bytes.value).toString('base64url'));
+  confirmed.set('act', 'import');
+  confirmed.set('seen', plan ? planHash(plan) : '');
+  const answer = await postUnstored(spec, { ...visit, form: () => Promise.resolve(formOf(confirmed)) });
+  return answer.status === 200 ? refused(answer) : answer;
+}
+
+/** The upload at `path`, and the page's form below it. Give `post` where that address also takes a released form. */
 export function unstoredImportRoutes<Place, Item, Event>(
   path: string,
   gate: Gate,
   spec: UnstoredImportSpec<Place, Item, Event>,
+  post: Screen = (visit) => postUnstored(spec, visit),
 ): Route[] {
-  return [
-    ...form(path, gate, uploadForm(spec)),
-    at('POST', `${path}/${spec.names.post}`, gate, (visit) => postUnstored(spec, visit)),
-  ];
+  return [...form(path, gate, uploadForm(spec)), at('POST', `${path}/${spec.names.post}`, gate, post)];
 }

@@ -14,8 +14,17 @@ export async function readTableUpload(
   reduce: (bytes: Uint8Array) => ImportResult<Uint8Array> = async (bytes) => ok(bytes),
 ): ImportResult<Uint8Array> {
   if (!file) return refuse({ field, code: 'FILE_MISSING' });
+  return readTableBytes(await readFile(file.path), { field, lang }, reduce);
+}
+
+/** The same for a table that came in another way. */
+export async function readTableBytes(
+  whole: Uint8Array,
+  { field, lang }: { readonly field: string; readonly lang: Lang },
+  reduce: (bytes: Uint8Array) => ImportResult<Uint8Array>,
+): ImportResult<Uint8Array> {
   try {
-    const bytes = await reduce(await readFile(file.path));
+    const bytes = await reduce(whole);
     if (bytes.ok) await lookAtSheets(bytes.value);
     return bytes;
   } catch (error) {
