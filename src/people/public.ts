@@ -47,6 +47,7 @@ export {
 } from './mandates/organisations.queries.ts';
 export { type MessageState, messageStates } from './outbox/queries.ts';
 export { unsubscribedAmong } from './outbox/unsubscribe.queries.ts';
+export { takenAddresses, withCorrectableAddress } from './privacy/correction.queries.ts';
 export { isClosedLink, isNotClosedLink } from './privacy/links.queries.ts';
 export { findRetention } from './privacy/retention.queries.ts';
 export { contactRetentionYears, undoDays } from './privacy/retention.rules.ts';

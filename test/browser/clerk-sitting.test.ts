@@ -83,8 +83,8 @@ async function installCouncil(clerk: User): Promise<void> {
   const bytes = Buffer.from(['Numéro de siège;Nom;Groupe;Début;E-mail', ...rows].join('\n'));
   await clerk.goTo(bold('Membres'));
   await clerk.follow(bold('Importer une liste'));
-  await clerk.submit('Aperçu', { Fichier: { name: 'membres.csv', type: 'text/csv', bytes } });
-  await clerk.submit('Installer ces 40 membres', { 'Créer « Littoral »': true, 'Créer « Bocage »': true });
+  await clerk.submit('Continuer', { Fichier: { name: 'membres.csv', type: 'text/csv', bytes } });
+  await clerk.submit('Installer ces 40 membres');
   await clerk.follow('Mon espace', bold('Désigner le président de l’assemblée'));
   await clerk.submit('Désigner le président', { Membre: /Membre 01/ });
   await clerk.goTo(bold('Membres'));

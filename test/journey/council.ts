@@ -54,14 +54,14 @@ export async function seatTheCouncil(anna: User, president: string, today: strin
     `3;Enora;Littoral;${today};`,
   ];
   await anna.follow('Importer une liste');
-  await anna.submit('Aperçu', {
+  await anna.submit('Continuer', {
     Fichier: {
       name: 'membres.csv',
       type: 'text/csv',
       bytes: new TextEncoder().encode(rows.join('\n')),
     },
   });
-  await anna.submit('Installer ces 3 membres', { 'Créer « Littoral »': true });
+  await anna.submit('Installer ces 3 membres');
   await anna.follow('Mon espace', 'Désigner le président');
   await anna.submit('Désigner le président', { Membre: 'Denez' });
 }

@@ -40,7 +40,7 @@ const storiesOf = {
     register/columns/columns#1 register/survey/survey#3 events/events#1 people/tokens/tokens#1
     people/webhooks/webhooks#1`,
   'people-2': `funding/certificates/certificates#4 funding/recoveries/recoveries#1 funding/past/past
-    council/member-import/renewal#1 register/columns/columns#3 register/contacts/contacts#1
+    council/members/renewal#1 register/columns/columns#3 register/contacts/contacts#1
     register/memberships/memberships#2`,
   'people-3': `app/api/v1/actors#1
     funding/de-minimis/de-minimis funding/applicants/applying#3 council/desks/clerk#4

@@ -1,9 +1,10 @@
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { plainWords } from '#kit/base/text.ts';
+import { headingReader } from '#kit/tables/read-table.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 
-/** The columns of the Répertoire national des élus (ministère de l’Intérieur, data.gouv.fr) that tell assemblies and people apart. */
-export const rneHeadings = {
+/** The columns of the Répertoire national des élus (ministère de l’Intérieur, data.gouv.fr) that tell assemblies apart. */
+const rneHeadings = {
   siren: ['N° SIREN'],
   grouping: ['Libellé de l’EPCI'],
   commune: ['Code de la commune', 'Code Insee de la commune'],
@@ -12,9 +13,13 @@ export const rneHeadings = {
   regionName: ['Libellé de la région'],
   department: ['Code du département'],
   departmentName: ['Libellé du département'],
-  born: ['Date de naissance'],
 } as const;
 type RneColumn = keyof typeof rneHeadings;
+const columnOf = headingReader(rneHeadings);
+
+export function isRneHeader(headings: readonly string[]): boolean {
+  return headings.some((heading) => plainWords(heading) === 'nom de l elu');
+}
 
 /** In this order: a grouping's file also gives each member's commune, and every file their department. */
 const levels = [
@@ -29,7 +34,7 @@ export interface ListedAssembly {
   readonly name: string;
 }
 
-type ChoiceFault = {
+export type AssemblyFault = {
   readonly code: 'ASSEMBLY_TO_CHOOSE' | 'ASSEMBLY_NOT_IN_FILE';
   readonly among: readonly ListedAssembly[];
 };
@@ -42,16 +47,14 @@ export class RneRows {
   readonly #columns: readonly (RneColumn | null)[];
   readonly #level: (typeof levels)[number];
   readonly #wanted: string;
-  readonly #personColumns: readonly number[];
   readonly #assemblies = new Map<string, ListedAssembly & { readonly isWanted: boolean }>();
-  readonly #people = new Set<string>();
   #first: string | null = null;
 
-  constructor(columns: readonly (RneColumn | null)[], wanted: string, ...nameColumns: readonly number[]) {
+  constructor(headings: readonly string[], wanted: string) {
+    const columns = headings.map(columnOf);
     this.#columns = columns;
     this.#level = levels.find(([code]) => columns.includes(code)) ?? levels[0];
     this.#wanted = comparable(wanted);
-    this.#personColumns = [...nameColumns, columns.indexOf('born')];
   }
 
   keeps({ cells }: SheetRow): boolean {
@@ -67,14 +70,11 @@ export class RneRows {
       this.#assemblies.set(code, { code, name: cell(label), isWanted });
       if (isWanted) this.#first ??= code;
     }
-    if (code !== this.#first) return false;
-    // Somebody who holds two offices has two rows.
-    const person = this.#personColumns.map((index) => cells[index]).join('\n');
-    return this.#people.size < this.#people.add(person).size;
+    return code === this.#first;
   }
 
   /** The assembly whose rows were kept, once every row was seen. Null when there was no row. */
-  chosen(): Result<ListedAssembly, ChoiceFault> | null {
+  chosen(): Result<ListedAssembly, AssemblyFault> | null {
     const all = [...this.#assemblies.values()];
     const wanted = all.filter((one) => one.isWanted);
     const [only] = wanted;

@@ -1,96 +1,159 @@
-import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import { ok, present, type Result, refuse } from '#kit/base/result.ts';
-import { plainWords } from '#kit/base/text.ts';
-import type { Ctx } from '#kit/context/ctx.ts';
-import type { Viewer } from '#kit/context/viewer.ts';
+import { present } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
+import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
+import { correctPerson, enterPerson, openMandate } from '#people/writes.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
 import { memberPermissions } from '../core/permissions.ts';
+import { storeCommune } from '../members/communes.actions.ts';
 import { storeGroup } from '../members/groups.actions.ts';
 import { memberEvent, type Notice, storeMember } from '../members/seats.actions.ts';
+import { storeSubstitute } from '../members/substitutes.actions.ts';
 import type { AssemblyNow } from '../model/assembly.rules.ts';
-import { judgeMembersFile } from './import.queries.ts';
-import type { JudgedRow } from './import.rules.ts';
+import type { PrecedenceTables } from '../model/member.tables.ts';
+import { newGroupsOf, type Planned, type PlannedMember } from './import.rules.ts';
+import { councilRoles } from './roster.queries.ts';
 
-export type ImportRefusal =
-  | 'IMPORT_NOT_IN_REHEARSAL'
-  | 'FILE_HAS_FAULTS'
-  | 'GROUPS_NOT_ACCEPTED'
-  | 'SEATS_TAKEN_MEANWHILE'
-  | 'PERSON_SITS_MEANWHILE'
-  | 'PERSON_SUBSTITUTES';
-
-export interface MembersFile {
-  /** As previewed: read and judged again here. */
-  readonly text: string;
-  /** The new groups that the secretariat agreed to create. */
-  readonly acceptedGroups: readonly string[];
-  readonly once: string;
+/** Who stores a list, into which locked assembly. */
+export interface Importing {
+  readonly assembly: AssemblyNow;
+  readonly grantedBy: string;
+  readonly at: Date;
+  readonly notice: Notice;
+  readonly substituteNotice: Notice;
 }
 
-/**
- * Installs every member of a file and creates its new groups, all or nothing: while one fault remains, or one new group was
- * not agreed to, nothing is written.
- */
-export async function importMembers(
-  ctx: Ctx,
-  viewer: Viewer,
-  given: MembersFile,
-  notice: Notice,
-): Promise<Result<readonly JournalEvent[], ImportRefusal | Repeated>> {
-  const at = ctx.now();
+/** Runs an import or a renewal, all or nothing, with the assembly locked. */
+export function writeList(
+  { ctx, viewer }: ActionContext,
+  { once, work }: ImportWrite<JournalEvent>,
+): ImportResult<unknown> {
   return runAction(ctx, {
     allowed: hidden(memberPermissions, 'members.keep'),
-    once: given.once,
+    once,
     lock: (tx) => lockAssembly(tx, viewer),
-    work: async (tx, assembly): Promise<Result<readonly JournalEvent[], ImportRefusal>> => {
-      if (assembly.standing === 'rehearsal') return refuse('IMPORT_NOT_IN_REHEARSAL');
-      const judged = await judgeMembersFile(tx, assembly, given.text);
-      if (!judged.ok || judged.value.faulty.length > 0) return refuse('FILE_HAS_FAULTS');
-      const accepted = new Set(given.acceptedGroups.map(plainWords));
-      if (judged.value.newGroups.some((name) => !accepted.has(plainWords(name))))
-        return refuse('GROUPS_NOT_ACCEPTED');
-      const groups = await storeGroups(tx, assembly, judged.value.newGroups, at);
-      const how = { begunBy: 'installed', grantedBy: viewer.acting?.id ?? '', notice } as const;
-      const events: JournalEvent[] = [
-        memberEvent('members.imported', assembly, { seats: judged.value.rows.length }),
-        ...groups.events,
-      ];
-      for (const row of judged.value.rows)
-        events.push(await storeMember(tx, groups.assembly, memberOf(row, groups.assembly), how, at));
-      return ok(events);
-    },
+    work: (tx) => work(tx),
     events: (events) => events,
     constraints: {
       seat_held_once: 'SEATS_TAKEN_MEANWHILE',
       seat_person_once: 'PERSON_SITS_MEANWHILE',
+      SUBSTITUTE_HAS_SEAT: 'PERSON_SITS_MEANWHILE',
       MEMBER_SUBSTITUTES: 'PERSON_SUBSTITUTES',
+      substitute_person_once: 'PERSON_SUBSTITUTES',
+      person_email_key: 'IMPORT_CHANGED',
     },
   });
 }
 
-export async function storeGroups(tx: Tx, before: AssemblyNow, names: readonly string[], at: Date) {
-  const events: JournalEvent[] = [];
-  let assembly = before;
-  for (const name of names) {
-    const { group, event } = await storeGroup(tx, assembly, name, at);
+/** Creates the missing groups, adds their events, and gives the id of a new member's group. */
+export async function storeGroups(
+  tx: Tx,
+  { assembly, at }: Importing,
+  people: readonly Planned[],
+  events: JournalEvent[],
+): Promise<(member: PlannedMember) => string> {
+  const groups = [...assembly.groups];
+  for (const name of newGroupsOf(assembly, people)) {
+    const { group, event } = await storeGroup(tx, { ...assembly, groups }, name, at);
+    groups.push(group);
     events.push(event);
-    assembly = { ...assembly, groups: [...assembly.groups, group] };
   }
-  return { assembly, events };
+  return ({ seating }) =>
+    present(
+      groups.find((one) => one.name === seating?.group),
+      'a new member has a group',
+    ).id;
 }
 
-export function memberOf(row: JudgedRow, assembly: AssemblyNow) {
-  const group = plainWords(row.cells.group);
-  const found = assembly.groups.find((one) => plainWords(one.name) === group);
-  return {
-    number: present(row.number, 'a row without faults has its seat'),
-    name: row.cells.name,
-    email: row.cells.email,
-    groupId: present(found, 'a row without faults has its group').id,
-    startsOn: present(row.startsOn, 'a row without faults has its day'),
-  };
+/** Gives everybody an account, and changes the addresses that the preview announced. */
+export async function storePeople(
+  tx: Tx,
+  { assembly, at }: Importing,
+  people: readonly Planned[],
+  events: JournalEvent[],
+): Promise<(Planned & { readonly personId: string })[]> {
+  const managed = { organisationId: assembly.organisationId, roles: councilRoles };
+  const stored: (Planned & { readonly personId: string })[] = [];
+  for (const one of people) {
+    const person = { name: one.name, email: one.email || null };
+    const personId = one.personId ?? (await enterPerson(tx, { ...person, standing: 'user' }, at));
+    if (one.readdress && (await correctPerson(tx, { id: personId, ...person }, managed, at)).ok)
+      events.push(correctionEvent(assembly, { ...one, personId }, 'email'));
+    stored.push({ ...one, personId });
+  }
+  return stored;
+}
+
+function correctionEvent(assembly: AssemblyNow, { number, personId }: Planned, fields: string): JournalEvent {
+  return memberEvent('member.corrected', assembly, {
+    seat: number,
+    person: personId,
+    fields,
+    imported: true,
+  });
+}
+
+async function storeRank(
+  tx: Tx,
+  { assembly, grantedBy, at }: Importing,
+  personId: string,
+  rank: number,
+  startsOn: string,
+): Promise<void> {
+  const { id, organisationId } = assembly;
+  if (rank === 0)
+    return openMandate(tx, { personId, organisationId, role: 'council_president', startsOn, grantedBy }, at);
+  const db = tx.withTables<PrecedenceTables>();
+  // A former member may still have this rank.
+  await db
+    .updateTable('council.member_precedence')
+    .set({ vice_president_rank: null })
+    .where('assembly_id', '=', id)
+    .where('vice_president_rank', '=', rank)
+    .execute();
+  await db
+    .insertInto('council.member_precedence')
+    .values({ assembly_id: id, person_id: personId, vice_president_rank: rank, born: null })
+    .onConflict((conflict) =>
+      conflict.columns(['assembly_id', 'person_id']).doUpdateSet({ vice_president_rank: rank }),
+    )
+    .execute();
+}
+
+/** Seats the new members, completes the others, and names the substitutes. */
+export async function importMembers(
+  tx: Tx,
+  how: Importing,
+  planned: readonly Planned[],
+  today: string,
+): Promise<JournalEvent[]> {
+  const { assembly, grantedBy, at } = how;
+  const seats = planned.filter((one) => one.kind === 'member' && one.seating !== null).length;
+  const events = [memberEvent('members.imported', assembly, { seats })];
+  const groupIdOf = await storeGroups(tx, how, planned, events);
+  const people = await storePeople(tx, how, planned, events);
+  const members = people.filter((one) => one.kind === 'member');
+  for (const one of members) {
+    const { personId, seating, commune, rank } = one;
+    if (seating !== null) {
+      const given = { ...one, ...seating, commune: commune ?? undefined, groupId: groupIdOf(one) };
+      events.push(
+        await storeMember(tx, assembly, given, { begunBy: 'installed', grantedBy, notice: how.notice }, at),
+      );
+    } else if (commune !== null && (await storeCommune(tx, assembly.id, personId, commune)))
+      events.push(correctionEvent(assembly, one, 'commune'));
+    if (rank !== null) await storeRank(tx, how, personId, rank, seating?.startsOn ?? today);
+  }
+  for (const one of people) {
+    if (one.kind !== 'substitute' || one.startsOn === null) continue;
+    const given = { ...one, startsOn: one.startsOn };
+    events.push(await storeSubstitute(tx, assembly, given, { grantedBy, notice: how.substituteNotice }, at));
+  }
+  if (members.every((one) => one.rank === null)) return events;
+  const president = members.find((one) => one.rank === 0)?.personId ?? null;
+  const vicePresidents = members.filter((one) => one.rank).length;
+  return [...events, memberEvent('members.ranked', assembly, { vicePresidents, president, imported: true })];
 }

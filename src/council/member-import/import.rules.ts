@@ -1,215 +1,230 @@
+// What a list adds to an assembly. It seats new members and fills in what is missing; nobody leaves.
 import { plainWords } from '#kit/base/text.ts';
-import { isPlainDate } from '#kit/dates/calendar.ts';
+import type { ImportFile } from '#kit/imports/spec.ts';
+import { heldFrom } from '../members/faults.rules.ts';
+import type { AssemblyNow, HoldingNow } from '../model/assembly.rules.ts';
+import type { Decide, KnownPerson } from './doubts.rules.ts';
+import { type Entry, type Omission, type Reader, type Remark, readEntries } from './entries.rules.ts';
 import {
-  type DateOrder,
-  dateOrderOf,
-  dependsOnOrder,
-  parseDate,
-  parseDayNumber,
-} from '#kit/dates/parse-date.ts';
-import { heldFrom, nameFaults } from '../members/faults.rules.ts';
-import type { AssemblyNow } from '../model/assembly.rules.ts';
-import { overlap } from '../model/holding.rules.ts';
+  communeOf,
+  groupNamer,
+  type Identified,
+  identify,
+  mergeRepeats,
+  type PlannedPerson,
+  plannedPerson,
+  type Roster,
+  ranksOf,
+  seatsOf,
+  type Titular,
+  titularOf,
+} from './people.rules.ts';
 
-/** The columns of a file of members; all but the e-mail must be there. */
-export const memberColumns = ['number', 'name', 'group', 'starts', 'email'] as const;
-export type MemberColumn = (typeof memberColumns)[number];
-
-export interface TableRow {
-  /** The line of the file it begins on, 1 for the first. */
-  readonly line: number;
-  readonly cells: Readonly<Record<MemberColumn, string>>;
-  /** Cells beyond the last heading: a separator too many. */
-  readonly beyond: number;
-  /** President, vice-president…: read for a renewal only. */
-  readonly role?: string;
+export interface PlannedMember extends PlannedPerson {
+  readonly kind: 'member';
+  readonly number: number;
+  /** Null for somebody who already has their seat. */
+  readonly seating: { readonly group: string; readonly startsOn: string } | null;
+  /** Null: left as it is. */
+  readonly commune: string | null;
+  /** 0 for the president, from 1 for vice-presidents. Null: left as it is. */
+  readonly rank: number | null;
+  /** What the file says otherwise, and does not change. */
+  readonly kept: readonly ('seat' | 'group' | 'role')[];
 }
 
-export type RowCode =
-  | 'GARBLED'
-  | 'CELLS_BEYOND'
-  | 'NUMBER_INVALID'
-  | 'SEAT_UNKNOWN'
-  | 'SEAT_TWICE'
-  | 'SEAT_HELD'
-  | 'NAME_REQUIRED'
-  | 'NAME_TOO_LONG'
-  | 'PERSON_TWICE'
-  | 'PERSON_SITS_ALREADY'
-  | 'GROUP_REQUIRED'
-  | 'GROUP_TOO_LONG'
-  | 'START_INVALID'
-  | 'START_AMBIGUOUS'
-  | 'ROLE_TWICE'
-  | 'EMAIL_INVALID';
-
-export interface RowFault {
-  readonly code: RowCode;
-  readonly column: MemberColumn | null;
-  /** The other line of the file, for what is there twice. */
-  readonly otherLine?: number;
-}
-
-export interface JudgedRow {
-  readonly line: number;
-  readonly cells: TableRow['cells'];
-  readonly faults: readonly RowFault[];
-  /** What the row says, where it can be read. */
-  readonly number: number | null;
+export interface PlannedSubstitute extends PlannedPerson {
+  readonly kind: 'substitute';
+  readonly number: number;
+  readonly titular: string;
+  /** Null for somebody who already is this seat's substitute. */
   readonly startsOn: string | null;
-  /** The group of the assembly; null when it is not one yet. */
-  readonly groupId: string | null;
-  /** The name of the group to create, as first written in the file; null when the group is known or missing. */
-  readonly newGroup: string | null;
 }
 
-/** Somebody who holds a seat, as far as the secretariat knows them. */
-export interface KnownMember {
-  readonly personId: string;
-  readonly name: string | null;
-  readonly email: string | null;
+export type Planned = PlannedMember | PlannedSubstitute;
+
+export interface ListPlan {
+  /** Everybody whom the file names and who has, or will have, a seat or a substitution. */
+  readonly people: readonly Planned[];
+  readonly remarks: readonly Remark[];
 }
 
-export interface JudgedImport {
-  readonly rows: readonly JudgedRow[];
-  /** Groups the assembly lacks, each once, in the order of the file. */
-  readonly newGroups: readonly string[];
-  readonly faulty: readonly JudgedRow[];
-  /** Some dates were read day first, though no value of the column proves it. */
-  readonly orderAssumed: boolean;
+export function changesSomething(one: Planned): boolean {
+  if (one.kind === 'substitute') return one.readdress || one.startsOn !== null;
+  return one.readdress || one.seating !== null || one.commune !== null || one.rank !== null;
 }
 
-/**
- * Everything that is wrong with a file of members, row by row: duplicates inside the file and with those who sit, groups
- * missing, days unread, text spoilt by an earlier conversion. A group that the assembly lacks is not a fault: it is offered.
- */
-export function judgeMembers(
-  assembly: AssemblyNow,
-  known: readonly KnownMember[],
-  rows: readonly TableRow[],
-): JudgedImport {
-  const newGroups = new Map<string, string>();
-  const groups = new Map(assembly.groups.map((group) => [plainWords(group.name), group.id]));
-  const named = rows.map(({ line, cells }) => ({ line, number: cells.number, ...keyOf(cells) }));
-  const members = known.map((one) => ({
-    personId: one.personId,
-    ...keyOf({ name: one.name ?? '', email: one.email ?? '' }),
-  }));
-  const starts = rows.map((row) => row.cells.starts);
-  const order = dateOrderOf(starts);
-  const judged = rows.map((row, index): JudgedRow => {
-    const { cells, line } = row;
-    const group = plainWords(cells.group);
-    const groupId = groups.get(group) ?? null;
-    if (groupId === null && group !== '' && !newGroups.has(group)) newGroups.set(group, cells.group);
-    const number = /^\d{1,4}$/.test(cells.number) ? Number(cells.number) : null;
-    const read = { number, startsOn: civilDayOf(cells.starts, order ?? 'day-first') };
-    const faults = [
-      ...cellFaults(assembly, row, read),
-      ...twiceFaults(named, index),
-      ...sittingFaults(assembly, members, keyOf(cells), read.startsOn),
-    ];
+/** The groups to create, in the order of the file. */
+export function newGroupsOf({ groups }: AssemblyNow, people: readonly Planned[]): string[] {
+  const listed = people.flatMap((one) => (one.kind === 'member' && one.seating ? [one.seating.group] : []));
+  return [...new Set(listed)].filter((name) => !groups.some((group) => group.name === name));
+}
+
+function holdingOf({ assembly, today }: Roster, known: KnownPerson | null): HoldingNow | undefined {
+  return assembly.holdings.findLast(
+    ({ personId, startsOn, endsOn }) =>
+      personId === known?.personId && (endsOn === null || (endsOn > today && endsOn > startsOn)),
+  );
+}
+
+function later(day: string, other: string): string {
+  return day.localeCompare(other) > 0 ? day : other;
+}
+
+function lastEnd(terms: readonly { readonly endsOn: string | null }[]): string {
+  return terms.reduce((last, { endsOn }) => later(last, endsOn ?? ''), '');
+}
+
+/** The new members with their first day. An older file does not bring back somebody who has left. */
+function arrivals(members: readonly Identified[], roster: Roster, { decide, remarks }: Reader): Identified[] {
+  return members.flatMap((row) => {
+    const own = roster.assembly.holdings.filter((one) => one.personId === row.known?.personId);
+    const leftOn = lastEnd(own.filter((one) => one.endsOn !== one.startsOn));
+    const isBack =
+      leftOn === '' ||
+      (row.startsOn === null
+        ? decide({ kind: 'return', row, leftOn }) === 'include'
+        : row.startsOn >= leftOn);
+    const startsOn = isBack ? (row.startsOn ?? decide({ kind: 'start', row }) ?? roster.today) : '';
+    if (isBack) return [{ ...row, startsOn: later(startsOn, leftOn) }];
+    remarks.push({ line: row.line, name: row.name, omission: 'HAS_LEFT' });
+    return [];
+  });
+}
+
+function planMembers(members: readonly Identified[], roster: Roster, reader: Reader): PlannedMember[] {
+  const { assembly, today, typed } = roster;
+  const { decide } = reader;
+  const sitting = members.filter((one) => holdingOf(roster, one.known));
+  const arriving = arrivals(
+    members.filter((one) => !sitting.includes(one)),
+    roster,
+    reader,
+  );
+  const isHeld = (number: number, one: Entry): boolean =>
+    heldFrom(assembly.holdings, number, one.startsOn ?? today);
+  const seats = seatsOf(arriving, assembly.seats, isHeld, reader);
+  const rankOf = (one: Identified): number | undefined => roster.ranks.get(one.known?.personId ?? '');
+  const unranked = sitting.filter(
+    (one) => rankOf(one) === undefined && (one.office === 0 || !typed.has('ranks')),
+  );
+  const ranks = ranksOf([...unranked, ...arriving], new Set(roster.ranks.values()), decide);
+  const groupOf = groupNamer(assembly, decide);
+  return [...sitting, ...seats.keys()].map((one) => {
+    const held = holdingOf(roster, one.known);
+    const group = assembly.groups.find(({ id }) => id === held?.groupId)?.name ?? '';
+    const rank = ranks.get(one) ?? rankOf(one);
+    const differences = {
+      seat: held && one.number !== null && one.number !== held.number,
+      group: held && one.group !== '' && plainWords(one.group) !== plainWords(group),
+      role: one.office === 'next' ? !rank : one.office !== null && one.office !== rank,
+    };
     return {
-      line,
-      cells,
-      faults,
-      ...read,
-      groupId,
-      newGroup: groupId === null ? (newGroups.get(group) ?? null) : null,
+      kind: 'member',
+      ...plannedPerson(one),
+      number: held?.number ?? seats.get(one) ?? 0,
+      seating: held ? null : { group: groupOf(one.group), startsOn: one.startsOn ?? today },
+      commune: communeOf(one, roster, decide),
+      rank: ranks.get(one) ?? null,
+      kept: (['seat', 'group', 'role'] as const).filter((field) => differences[field]),
     };
   });
-  const faulty = judged.filter((row) => row.faults.length > 0);
-  return {
-    rows: judged,
-    newGroups: [...newGroups.values()],
-    faulty,
-    orderAssumed: order === null && starts.some(dependsOnOrder),
+}
+
+interface SeatedTitular extends Titular {
+  readonly number: number;
+  readonly startsOn: string;
+}
+
+/** The members of the file, then those whom it does not list. */
+function titularsOf(members: readonly PlannedMember[], roster: Roster): SeatedTitular[] {
+  const since = (known: KnownPerson | null): string => {
+    const startsOn = holdingOf(roster, known)?.startsOn ?? '';
+    return later(startsOn, roster.today);
   };
+  const listed = members.map(({ line, name, number, personId, commune, seating }) => {
+    const known = roster.people.find((one) => one.personId === personId) ?? null;
+    return {
+      line,
+      name,
+      number,
+      commune: commune ?? known?.commune ?? '',
+      startsOn: seating?.startsOn ?? since(known),
+    };
+  });
+  const others = roster.people.flatMap((known) => {
+    const number = holdingOf(roster, known)?.number;
+    if (number === undefined || members.some((one) => one.personId === known.personId)) return [];
+    return [
+      { line: null, name: known.name ?? '', commune: known.commune ?? '', number, startsOn: since(known) },
+    ];
+  });
+  return [...listed, ...others];
 }
 
-/** A whole day as YYYY-MM-DD; null for anything else, two-digit years included. */
-export function civilDayOf(text: string, order: DateOrder = 'day-first'): string | null {
-  const read = parseDate(text, order);
-  const day = read.ok ? read.value : parseDayNumber(text);
-  return day !== null && isPlainDate(day) ? day : null;
+function planSubstitute(
+  row: Identified,
+  titular: SeatedTitular | null,
+  roster: Roster,
+): PlannedSubstitute | Omission {
+  if (!roster.hasSubstitutes) return 'NO_SUBSTITUTES';
+  if (holdingOf(roster, row.known)) return 'SUBSTITUTE_SITS';
+  if (titular === null) return 'SUBSTITUTE_OF_NOBODY';
+  const { number } = titular;
+  const planned = { kind: 'substitute', ...plannedPerson(row), number, titular: titular.name } as const;
+  const { substitutes, holdings } = roster.assembly;
+  const own = substitutes.filter((one) => one.personId === row.known?.personId);
+  const ofSeat = substitutes.filter((one) => one.number === number);
+  const isCurrent = ({ endsOn }: { readonly endsOn: string | null }): boolean =>
+    endsOn === null || endsOn > roster.today;
+  if (own.some((one) => one.number === number && isCurrent(one))) return { ...planned, startsOn: null };
+  if ([...own, ...ofSeat].some((one) => one.endsOn === null)) return 'SUBSTITUTE_RECORDED';
+  const renewedOn = roster.assembly.renewals.at(-1)?.startsOn ?? '';
+  if (own.some((one) => one.number === number && (one.endsOn ?? '') > renewedOn)) return 'HAS_LEFT';
+  const free = lastEnd([
+    ...own,
+    ...ofSeat,
+    ...holdings.filter((one) => one.personId === row.known?.personId),
+  ]);
+  return { ...planned, startsOn: later(free, titular.startsOn) };
 }
 
-/** U+FFFD, or « Ã© »: UTF-8 once read as something else, that no later reading repairs with certainty. */
-const garbled =
-  /\ufffd|[\u00c2\u00c3][\u0080-\u00bf\u0152\u0153\u0160\u0161\u2018-\u201e\u2020-\u2026\u20ac\u2122]/;
-
-type Read = { readonly number: number | null; readonly startsOn: string | null };
-
-function cellFaults(assembly: AssemblyNow, { cells, beyond }: TableRow, read: Read): RowFault[] {
-  const faults: RowFault[] = [];
-  if (beyond > 0) faults.push({ code: 'CELLS_BEYOND', column: null });
-  for (const column of ['name', 'group'] as const)
-    if (garbled.test(cells[column])) faults.push({ code: 'GARBLED', column });
-  const { number, startsOn } = read;
-  if (number === null) faults.push({ code: 'NUMBER_INVALID', column: 'number' });
-  else if (number < 1 || number > assembly.seats) faults.push({ code: 'SEAT_UNKNOWN', column: 'number' });
-  for (const { code } of nameFaults(cells)) {
-    if (code === 'EMAIL_INVALID') faults.push({ code, column: 'email' });
-    if (code === 'NAME_REQUIRED' || code === 'NAME_TOO_LONG') faults.push({ code, column: 'name' });
+/** Keeps the substitutes that `plan` attaches, one a seat, and names the others. */
+export function attachSubstitutes(
+  rows: readonly Identified[],
+  plan: (row: Identified) => PlannedSubstitute | Omission,
+  { remarks }: Reader,
+): PlannedSubstitute[] {
+  const attached: PlannedSubstitute[] = [];
+  for (const row of rows) {
+    const planned = plan(row);
+    const { line, name } = row;
+    if (typeof planned === 'string') remarks.push({ line, name, omission: planned });
+    else if (attached.some((one) => one.number === planned.number))
+      remarks.push({ line, name, omission: 'SUBSTITUTE_TWICE' });
+    else attached.push(planned);
   }
-  if (cells.group === '') faults.push({ code: 'GROUP_REQUIRED', column: 'group' });
-  if (cells.group.length > 120) faults.push({ code: 'GROUP_TOO_LONG', column: 'group' });
-  if (startsOn === null)
-    faults.push({
-      code: civilDayOf(cells.starts) === null ? 'START_INVALID' : 'START_AMBIGUOUS',
-      column: 'starts',
-    });
-  else if (number !== null && heldFrom(assembly.holdings, number, startsOn))
-    faults.push({ code: 'SEAT_HELD', column: 'number' });
-  return faults;
+  return attached;
 }
 
-type Line = Key & { readonly line: number; readonly number: string };
-
-function twiceFaults(lines: readonly Line[], index: number): RowFault[] {
-  const own = lines[index];
-  if (own === undefined) return [];
-  const others = lines.filter((one) => one !== own);
-  const seat = others.find((one) => sameNumber(one.number, own.number));
-  const person = others.find((one) => samePerson(one, own));
-  return [
-    ...(seat ? [{ code: 'SEAT_TWICE' as const, column: 'number' as const, otherLine: seat.line }] : []),
-    ...(person ? [{ code: 'PERSON_TWICE' as const, column: 'name' as const, otherLine: person.line }] : []),
-  ];
-}
-
-function sittingFaults(
-  assembly: AssemblyNow,
-  members: readonly (Key & { readonly personId: string })[],
-  own: Key,
-  startsOn: string | null,
-): RowFault[] {
-  if (startsOn === null) return [];
-  const sits = members.some(
-    (one) =>
-      samePerson(one, own) &&
-      assembly.holdings.some(
-        (held) => held.personId === one.personId && overlap(held, { startsOn, endsOn: null }),
-      ),
+export function planImport(file: ImportFile, roster: Roster, decide: Decide): ListPlan {
+  const { assembly } = roster;
+  const reader: Reader = { context: assembly, decide, day: roster.today, remarks: [] };
+  const terms = [...assembly.holdings, ...assembly.substitutes];
+  const holdsSeat = ({ personId }: KnownPerson, { number }: Entry): boolean =>
+    terms.some((one) => one.personId === personId && one.number === number && one.endsOn === null);
+  const entries = mergeRepeats(readEntries(file, reader), reader);
+  const found = identify(entries, { roster, candidates: roster.people, holdsSeat, decide });
+  const members = planMembers(
+    found.filter((one) => one.standsFor === null),
+    roster,
+    reader,
   );
-  return sits ? [{ code: 'PERSON_SITS_ALREADY', column: 'name' }] : [];
-}
-
-function sameNumber(one: string, other: string): boolean {
-  return /^\d+$/.test(one) && /^\d+$/.test(other) && Number(one) === Number(other);
-}
-
-interface Key {
-  readonly name: string;
-  readonly email: string;
-}
-
-function keyOf({ name, email }: Key): Key {
-  return { name: plainWords(name), email: email.toLowerCase() };
-}
-
-/** One e-mail is one person; one name is too, unless two different e-mails tell two people of that name apart. */
-function samePerson(one: Key, other: Key): boolean {
-  if (one.email !== '' && one.email === other.email) return true;
-  return one.name !== '' && one.name === other.name && (one.email === '' || other.email === '');
+  const titulars = titularsOf(members, roster);
+  const substitutes = attachSubstitutes(
+    found.filter((one) => one.standsFor !== null),
+    (row) => planSubstitute(row, titularOf(row, titulars), roster),
+    reader,
+  );
+  return { people: [...members, ...substitutes], remarks: reader.remarks };
 }

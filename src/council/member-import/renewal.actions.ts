@@ -1,72 +1,42 @@
 import { sql } from 'kysely';
-import { type Repeated, runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
-import type { Ctx } from '#kit/context/ctx.ts';
-import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
-import { those } from '#kit/http/route-line.ts';
-import { personCards } from '#people/public.ts';
-import { addMessage, enterPerson, postponeHolders, replaceHolders } from '#people/writes.ts';
-import { lockAssembly } from '../assemblies/lock.actions.ts';
-import { memberPermissions } from '../core/permissions.ts';
+import { addMessage, postponeHolders, replaceHolders } from '#people/writes.ts';
+import { storeCommune } from '../members/communes.actions.ts';
 import { readPrecedence } from '../members/precedence.queries.ts';
-import { memberEvent, type Notice, noticeDays, storeEnd, storeHolding } from '../members/seats.actions.ts';
+import { memberEvent, noticeDays, storeEnd, storeHolding } from '../members/seats.actions.ts';
+import { storeSubstitute } from '../members/substitutes.actions.ts';
 import type { AssemblyNow } from '../model/assembly.rules.ts';
 import type { MemberTables, PrecedenceTables } from '../model/member.tables.ts';
-import { memberOf, storeGroups } from './import.actions.ts';
-import { judgeRenewal } from './renewal.queries.ts';
+import { type Importing, storeGroups, storePeople } from './import.actions.ts';
 import { type RenewalPlan, termsEnded } from './renewal.rules.ts';
 
-type Outcome = Result<readonly JournalEvent[], 'PREVIEW_OUTDATED' | Repeated>;
-
-/** The rank of each member of the new assembly, by person. */
+/** The rank of each member and substitute of the new assembly, by person. */
 type Ranks = ReadonlyMap<string, number | null>;
 
-/** Ends every term and seats the members of the file, all or nothing. */
-export function renewAssembly(
-  ctx: Ctx,
-  viewer: Viewer,
-  { form, once }: Sent,
-  notice: Notice,
-): Promise<Outcome> {
-  const at = ctx.now();
-  return runAction(ctx, {
-    allowed: those(memberPermissions, 'members.keep'),
-    once,
-    lock: (tx) => lockAssembly(tx, viewer),
-    work: async (tx, before): Promise<Outcome> => {
-      const people = [...before.holdings, ...before.substitutes].map((one) => one.personId);
-      const cards = await personCards({ db: tx }, people);
-      const judged = await judgeRenewal(tx, before, cards, form.values['text'] ?? '', form);
-      const isCurrent = form.text('renewals') === String(before.renewals.at(-1)?.number ?? 0);
-      if (!judged.ok || judged.value.faulty.length > 0 || !isCurrent) return refuse('PREVIEW_OUTDATED');
-      const plan = judged.value;
-      const events = [await storeRenewal(tx, before, plan, at), ...(await endTerms(tx, before, plan))];
-      const groups = await storeGroups(tx, before, plan.newGroups, at);
-      events.push(...groups.events);
-      const ranks = new Map<string, number | null>();
-      const usefulUntil = new Date(at.getTime() + noticeDays * 86_400_000);
-      for (const row of plan.rows) {
-        const member = memberOf(row, groups.assembly);
-        const email = member.email.toLowerCase() || null;
-        const personId =
-          row.known?.personId ?? (await enterPerson(tx, { name: member.name, email, standing: 'user' }, at));
-        events.push(await storeHolding(tx, before, { ...member, personId, begunBy: 'installed' }, at));
-        ranks.set(personId, row.rank);
-        if (email !== null && !row.stays)
-          await addMessage(
-            tx,
-            { recipient: email, ...notice(member.number, member.startsOn), usefulUntil },
-            at,
-          );
-      }
-      await storeMandates(tx, before, plan, ranks, viewer.acting?.id ?? '', at);
-      return ok([...events, await storeRanks(tx, before, ranks)]);
-    },
-    events: (events) => events,
-  });
+/** Ends every term, then seats the members and names the substitutes of the file. The assembly is locked. */
+export async function renewAssembly(tx: Tx, how: Importing, plan: RenewalPlan): Promise<JournalEvent[]> {
+  const { assembly, grantedBy, at } = how;
+  const startsOn = plan.asked.day;
+  const events = [await storeRenewal(tx, assembly, plan, at), ...(await endTerms(tx, assembly, plan))];
+  const groupIdOf = await storeGroups(tx, how, plan.people, events);
+  const people = await storePeople(tx, how, plan.people, events);
+  const ranks = new Map(people.map((one) => [one.personId, one.kind === 'member' ? one.rank : null]));
+  await storeMandates(tx, assembly, plan, ranks, grantedBy, at);
+  const usefulUntil = new Date(at.getTime() + noticeDays * 86_400_000);
+  for (const one of people) {
+    if (one.kind === 'substitute') {
+      const notice = how.substituteNotice;
+      events.push(await storeSubstitute(tx, assembly, { ...one, startsOn }, { grantedBy, notice }, at));
+      continue;
+    }
+    const holding = { ...one, groupId: groupIdOf(one), startsOn, begunBy: 'installed' } as const;
+    events.push(await storeHolding(tx, assembly, holding, at));
+    if (one.commune !== null) await storeCommune(tx, assembly.id, one.personId, one.commune);
+    if (one.email !== '' && (one.readdress || !plan.staying.includes(one.personId)))
+      await addMessage(tx, { recipient: one.email, ...how.notice(one.number, startsOn), usefulUntil }, at);
+  }
+  return [...events, await storeRanks(tx, assembly, ranks)];
 }
 
 async function storeRenewal(
@@ -75,25 +45,26 @@ async function storeRenewal(
   plan: RenewalPlan,
   at: Date,
 ): Promise<JournalEvent> {
-  const { day, seats, corrects } = plan.asked;
-  const number = (assembly.renewals.at(-1)?.number ?? 0) + 1;
+  const { day, seats, corrected } = plan.asked;
+  const corrects = corrected !== null;
   const lastRank = Math.max(0, ...assembly.groups.map((group) => group.rank));
   await sql`
     insert into council.renewal (assembly_id, number, starts_on, seats, last_group_rank, corrects, at)
-    values (${assembly.id}, ${number}, ${day}, ${seats}, ${plan.corrected?.lastGroupRank ?? lastRank}, ${corrects}, ${at})`.execute(
+    values (${assembly.id}, ${plan.number}, ${day}, ${seats}, ${corrected?.lastGroupRank ?? lastRank}, ${corrects}, ${at})`.execute(
     tx,
   );
   return memberEvent('assembly.renewed', assembly, {
     starts_on: day,
     seats,
-    members: plan.rows.length,
+    members: plan.people.filter((one) => one.kind === 'member').length,
     corrects,
   });
 }
 
 /** Cancels what a corrected renewal began, before moving what it ended, so that no two terms ever overlap. */
 async function endTerms(tx: Tx, assembly: AssemblyNow, plan: RenewalPlan): Promise<JournalEvent[]> {
-  const { asked, corrected } = plan;
+  const { asked } = plan;
+  const { corrected } = asked;
   const moved = corrected?.startsOn === asked.day ? [] : termsEnded(assembly, corrected);
   const terms = [...assembly.holdings, ...assembly.substitutes];
   const ending = [
@@ -122,12 +93,13 @@ async function endTerms(tx: Tx, assembly: AssemblyNow, plan: RenewalPlan): Promi
 async function storeMandates(
   tx: Tx,
   assembly: AssemblyNow,
-  { asked, corrected }: RenewalPlan,
+  { asked }: RenewalPlan,
   ranks: Ranks,
   grantedBy: string,
   at: Date,
 ): Promise<void> {
   const { organisationId } = assembly;
+  const { corrected } = asked;
   if (corrected && corrected.startsOn < asked.day)
     await postponeHolders(
       tx,

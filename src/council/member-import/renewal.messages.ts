@@ -6,10 +6,6 @@ export const renewalWords = {
     fr: 'Après une élection, importez la liste complète des nouveaux membres. Un aperçu s’affiche d’abord. Les séances passées ne changent pas.',
     en: 'After an election, upload the full list of new members. You will see a preview first. Past meetings do not change.',
   },
-  columns: {
-    fr: 'Une ligne par membre. Colonnes : Nom (obligatoire), Prénom, E-mail, Groupe, Numéro de siège, Fonction (« Président », « 1er vice-président »… ; dans une commune, « Maire », « 1er adjoint »…).',
-    en: 'One row per member. Columns: Name (required), First name, E-mail, Group, Seat, Role ("President", "Vice-president 1"…; in a commune, "Mayor", "Deputy mayor 1"…).',
-  },
   day: { fr: 'Date d’effet', en: 'Effective date' },
   dayHint: {
     fr: 'Le jour de la séance d’installation (L5211-8 CGCT pour une intercommunalité). Il peut être à venir.',
@@ -30,7 +26,6 @@ export const renewalWords = {
     en: 'If the file, the date or the number of seats was wrong, start again below.',
   },
   seeMembers: { fr: 'Voir les membres', en: 'See the members' },
-  previewTitle: { fr: 'Aperçu du renouvellement', en: 'Preview of the new membership' },
   replaces: {
     fr: (day: string) => `Ce fichier remplace le renouvellement du ${day}. L’aperçu montre les différences.`,
     en: (day: string) =>
@@ -43,25 +38,18 @@ export const renewalWords = {
   vacant: { fr: 'Sièges vacants', en: 'Vacant seats' },
   president: { fr: 'Présidence', en: 'President' },
   noPresident: { fr: 'À désigner après son élection', en: 'To be recorded once elected' },
-  vicePresident: {
-    fr: (rank: number) => `Vice-présidence n° ${rank}`,
-    en: (rank: number) => `Vice-president ${rank}`,
-  },
-  member: { fr: 'Membre', en: 'Member' },
   name: { fr: 'Nom', en: 'Name' },
-  seat: { fr: 'Siège', en: 'Seat' },
-  group: { fr: 'Groupe', en: 'Group' },
-  role: { fr: 'Fonction', en: 'Role' },
   email: { fr: 'E-mail', en: 'E-mail' },
   staying: { fr: (n: number) => `Membres reconduits : ${n}`, en: (n: number) => `Continuing members: ${n}` },
   arriving: { fr: (n: number) => `Nouveaux membres : ${n}`, en: (n: number) => `New members: ${n}` },
   leaving: { fr: (n: number) => `Membres sortants : ${n}`, en: (n: number) => `Outgoing members: ${n}` },
   effects: {
-    fr: 'Les membres reconduits conservent leur compte. Les nouveaux membres reçoivent un message. À la date d’effet, les membres sortants perdent leur accès et les suppléances prennent fin.',
-    en: 'Continuing members keep their accounts. New members receive a message. On the effective date, outgoing members lose access and all substitutes’ appointments end.',
+    fr: 'Les membres reconduits conservent leur compte. Les nouveaux membres reçoivent un message. À la date d’effet, les sortants perdent leur accès, et les suppléants du fichier remplacent les précédents.',
+    en: 'Continuing members keep their accounts. New members receive a message. On the effective date, outgoing members lose access, and the file’s substitutes replace the previous ones.',
   },
+  stays: { fr: 'Membre reconduit', en: 'Continuing member' },
+  nobody: { fr: 'Le fichier ne nomme aucun membre.', en: 'The file names no member.' },
   confirm: { fr: 'Confirmer le renouvellement', en: 'Confirm the new membership' },
-  again: { fr: 'Changer de fichier, de date ou de nombre de sièges', en: 'Change the file, date or seats' },
   tooEarly: {
     fr: (day: string) =>
       `Choisissez le ${day} ou plus tard. Une date antérieure modifierait une séance ou un changement de membre déjà enregistré.`,
@@ -75,10 +63,6 @@ export const renewalWords = {
   SEATS_INVALID: {
     fr: 'Indiquez un nombre de sièges de 1 à 500.',
     en: 'Enter a number of seats from 1 to 500.',
-  },
-  SEATS_TOO_FEW: {
-    fr: 'Le fichier compte plus de membres que de sièges.',
-    en: 'The file has more members than there are seats.',
   },
   NOT_CORRECTABLE: {
     fr: 'Le dernier renouvellement n’est plus modifiable : une séance ou un changement de membre a été enregistré depuis.',

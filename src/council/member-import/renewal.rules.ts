@@ -1,37 +1,38 @@
-import { plainWords } from '#kit/base/text.ts';
+import type { ImportFile } from '#kit/imports/spec.ts';
 import { nextDay } from '../members/faults.rules.ts';
 import type { AssemblyNow } from '../model/assembly.rules.ts';
 import { holdsOn } from '../model/holding.rules.ts';
 import type { Renewal } from '../model/renewal.rules.ts';
+import type { Decide, KnownPerson } from './doubts.rules.ts';
+import { type Reader, readEntries } from './entries.rules.ts';
+import { attachSubstitutes, type ListPlan, type PlannedMember } from './import.rules.ts';
 import {
-  type JudgedImport,
-  type JudgedRow,
-  judgeMembers,
-  type KnownMember,
-  type TableRow,
-} from './import.rules.ts';
-import { ranksOf } from './renewal-roles.rules.ts';
+  communeOf,
+  groupNamer,
+  identify,
+  mergeRepeats,
+  plannedPerson,
+  type Roster,
+  ranksOf,
+  seatsOf,
+  titularOf,
+} from './people.rules.ts';
 
 export interface RenewalAsked {
   readonly day: string;
   readonly seats: number;
-  /** It replaces the last renewal. Implied by a day that is not later than that one's. */
-  readonly corrects: boolean;
-}
-
-export interface ElectedRow extends JudgedRow {
-  /** 0 for the president, from 1 for vice-presidents. */
-  readonly rank: number | null;
-  /** Their account, when they have sat here. */
-  readonly known: KnownMember | null;
-  readonly stays: boolean;
-}
-
-export interface RenewalPlan extends JudgedImport {
-  readonly asked: RenewalAsked;
+  /** The last renewal, if this one replaces it. Implied by a day that is not later than that one's. */
   readonly corrected: Renewal | null;
-  readonly rows: readonly ElectedRow[];
-  readonly leaving: readonly KnownMember[];
+}
+
+export interface RenewalPlan extends ListPlan {
+  readonly asked: RenewalAsked;
+  /** One more than the last renewal's, so that a preview is outdated by another renewal. */
+  readonly number: number;
+  /** The ids of those who had a seat and keep one. */
+  readonly staying: readonly string[];
+  /** The members and substitutes who lose their access. */
+  readonly leaving: readonly KnownPerson[];
 }
 
 /** The first day that changes no sitting and no recorded arrival or departure, those of `ignored` aside. */
@@ -62,49 +63,68 @@ export function correctable(assembly: AssemblyNow, lastSitting: string | null): 
 
 /** Compares a file with those whom it replaces: the members of the day before, or those of the corrected renewal. */
 export function planRenewal(
-  assembly: AssemblyNow,
-  people: readonly KnownMember[],
-  table: readonly TableRow[],
+  file: ImportFile,
+  roster: Roster,
   asked: RenewalAsked,
-  corrected: Renewal | null,
+  decide: Decide,
 ): RenewalPlan {
-  const dated = table.map((row) => ({ ...row, cells: { ...row.cells, starts: asked.day } }));
-  const judged = judgeMembers({ ...assembly, seats: asked.seats, holdings: [] }, [], dated);
-  const replaced = assembly.holdings.filter(
-    (one) => holdsOn(one, corrected?.startsOn ?? asked.day) || (!corrected && one.endsOn === asked.day),
+  const { assembly, people } = roster;
+  const { day, corrected } = asked;
+  const reader: Reader = { context: assembly, decide, day, remarks: [] };
+  const replaced = [...assembly.holdings, ...assembly.substitutes].filter(
+    (one) => holdsOn(one, corrected?.startsOn ?? day) || (!corrected && one.endsOn === day),
   );
-  const sitting = people.filter((one) => replaced.some((held) => held.personId === one.personId));
   const recent = new Set([...replaced, ...termsEnded(assembly, corrected)].map((one) => one.personId));
-  const emails = new Set(table.map((row) => row.cells.email.toLowerCase()));
-  const unlisted = people.filter((one) => one.email === null || !emails.has(one.email));
-  const ranks = ranksOf(
-    table.map((row) => row.role ?? ''),
-    assembly.profile,
+  const candidates = people.filter((one) => recent.has(one.personId));
+  const entries = mergeRepeats(readEntries(file, reader), reader);
+  const found = identify(entries, { roster, candidates, holdsSeat: () => false, decide });
+  const elected = found.filter((one) => one.standsFor === null);
+  const ranks = ranksOf(elected, new Set(), decide);
+  const groupOf = groupNamer(assembly, decide);
+  const seats = [...seatsOf(elected, asked.seats, () => false, reader)];
+  const members = seats.map(
+    ([one, number]): PlannedMember => ({
+      kind: 'member',
+      ...plannedPerson(one),
+      number,
+      seating: { group: groupOf(one.group), startsOn: day },
+      commune: communeOf(one, roster, decide),
+      rank: ranks.get(one) ?? null,
+      kept: [],
+    }),
   );
-  const rows = judged.rows.map((row, index): ElectedRow => {
-    const email = row.cells.email.toLowerCase();
-    const name = plainWords(row.cells.name);
-    const [match, namesake] = email
-      ? people.filter((one) => one.email === email)
-      : unlisted.filter((one) => recent.has(one.personId) && plainWords(one.name ?? '') === name);
-    const known = match && !namesake ? match : null;
-    const rank = ranks[index] ?? null;
-    const twin = judged.rows.find((_, other) => other !== index && rank !== null && ranks[other] === rank);
-    return {
-      ...row,
-      faults: twin ? [...row.faults, { code: 'ROLE_TWICE', column: null, otherLine: twin.line }] : row.faults,
-      rank,
-      known,
-      stays: known !== null && sitting.includes(known),
-    };
-  });
+  const titulars = seats.map(([one, seat]) => ({
+    ...one,
+    commune: one.commune || (one.known?.commune ?? ''),
+    seat,
+  }));
+  const substitutes = attachSubstitutes(
+    found.filter((one) => one.standsFor !== null),
+    (row) => {
+      const titular = titularOf(row, titulars);
+      if (!roster.hasSubstitutes) return 'NO_SUBSTITUTES';
+      if (titular === null) return 'SUBSTITUTE_OF_NOBODY';
+      return {
+        kind: 'substitute',
+        ...plannedPerson(row),
+        number: titular.seat,
+        titular: titular.name,
+        startsOn: day,
+      };
+    },
+    reader,
+  );
+  const listed = new Set([...members, ...substitutes].map((one) => one.personId));
+  const seated = new Set(replaced.filter((one) => 'groupId' in one).map((one) => one.personId));
   return {
-    ...judged,
     asked,
-    corrected,
-    rows,
-    faulty: rows.filter((row) => row.faults.length > 0),
-    leaving: sitting.filter((one) => !rows.some((row) => row.known === one)),
+    number: (assembly.renewals.at(-1)?.number ?? 0) + 1,
+    people: [...members, ...substitutes],
+    remarks: reader.remarks,
+    staying: members.flatMap(({ personId }) => (personId !== null && seated.has(personId) ? [personId] : [])),
+    leaving: people.filter(
+      ({ personId }) => !listed.has(personId) && replaced.some((one) => one.personId === personId),
+    ),
   };
 }
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { sql } from 'kysely';
 import { declaredSeals, verifyTable } from '#journal/public.ts';
 import { sha256 } from '#kit/base/ids.ts';
+import { previewWords } from '#kit/imports/messages.ts';
 import { addItem, arrive, convene, draftSitting } from '../../../test/harness/convocation-steps.ts';
 import { accepted, convenedSitting, laterOn, seatAssembly } from '../../../test/harness/own-council.ts';
 import { newCouncil } from '../../../test/harness/real-assembly.ts';
@@ -10,9 +10,8 @@ import { SeenPage, type Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { correctionWords } from '../members/correction.messages.ts';
 import { verifyVotes } from '../recount/verify.command.ts';
-import { membersImportWords } from './import.messages.ts';
+import { rowFaultWords } from './import.messages.ts';
 import { renewalWords as w } from './renewal.messages.ts';
-import { ranksOf } from './renewal-roles.rules.ts';
 
 const path = '/conseil/membres/renouvellement';
 const address = (name: string) => `${name}@exemple.invalid`;
@@ -27,11 +26,17 @@ async function preview(clerk: Visitor, fields: Record<string, string>, rows: str
   return new SeenPage(answer.status, path, await answer.text(), answer.headers);
 }
 
+/** What a program written for the last release reads in the preview, and sends. */
+function releasedForm(fields: Readonly<Record<string, string>>): Record<string, string> {
+  const names = ['text', 'day', 'seats', 'corrects', 'renewals', 'once'];
+  return Object.fromEntries(names.map((name) => [name, fields[name] ?? '']));
+}
+
 async function renew(clerk: Visitor, fields: Record<string, string>, rows: string[]) {
   const page = await preview(clerk, fields, rows);
   assert.equal(page.status, 200, page.text);
-  const form = page.form(w.confirm.fr);
-  await accepted(clerk, form.action, form.fields);
+  const { action, fields: shown } = page.form(w.confirm.fr);
+  await accepted(clerk, action, releasedForm(shown));
   return page;
 }
 
@@ -79,12 +84,6 @@ async function conduct(clerk: Visitor, base: string, present: number[]) {
     desk = await accepted(clerk, action, { ...fields, mode: 'ordinary' });
   }
 }
-
-test('functions give the president and the ranks of vice-presidents', () => {
-  const roles = ['Présidente', 'Vice-président', '1ère Vice-Présidente', 'Troisième vice-président', 'Maire'];
-  assert.deepEqual(ranksOf([...roles, 'Président de groupe', ''], 'common'), [0, 2, 1, 3, null, null, null]);
-  assert.deepEqual(ranksOf(['Maire', '2e adjoint au maire', 'Maire délégué'], 'commune'), [0, 2, null]);
-});
 
 onPeople(
   'a larger council, a smaller one and a corrected name leave a past sitting as it was',
@@ -193,13 +192,19 @@ onPeople('a wrong file, date or number of seats is put right by another file', a
     'Membre 4;;Littoral;',
   ];
   const twice = await preview(clerk, today, [row('ana', 'A', 'Président'), row('bob', 'A', 'Président')]);
-  assert.equal(twice.status, 422);
-  assert.ok(twice.text.includes(membersImportWords.ROLE_TWICE.fr));
-  assert.ok((await preview(clerk, { ...today, seats: '2' }, right)).text.includes(w.SEATS_TOO_FEW.fr));
+  assert.equal(twice.root.querySelectorAll('input[name^=office]').length, 3, 'who presides is asked');
+  assert.ok(!twice.has('button', w.confirm));
+  assert.ok(
+    (await preview(clerk, { ...today, seats: '2' }, right)).text.includes(rowFaultWords.NO_SEAT_FREE.fr),
+  );
   const stale = (await preview(clerk, today, right)).form(w.confirm.fr);
 
   await renew(clerk, { day: '2062-12-01', seats: '9' }, [row('zoe', 'Erreur', 'Président')]);
-  assert.ok((await clerk.post(stale.action, stale.fields)).text.includes(w.PREVIEW_OUTDATED.fr));
+  assert.ok(
+    (await clerk.post(stale.action, releasedForm(stale.fields))).text.includes(w.PREVIEW_OUTDATED.fr),
+  );
+  (await clerk.send(stale)).notice('warning').is(previewWords.changed);
+  assert.equal(await holders(world, 'council_member', '2063-01-01'), 'zoe');
   await renew(clerk, today, right);
   await renew(clerk, today, [row('zoe', 'Erreur', 'Président')]);
   assert.equal(await holders(world, 'council_member', today.day), 'zoe');

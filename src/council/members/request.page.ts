@@ -13,6 +13,7 @@ import type { Departing, NewMember } from './faults.rules.ts';
 import { memberFormWords } from './messages.ts';
 import { findMembers, type MembersFound } from './queries.ts';
 import type { Notice } from './seats.actions.ts';
+import { substituteWords } from './substitutes.messages.ts';
 
 export const membersPath = '/conseil/membres';
 
@@ -69,6 +70,17 @@ export function noticeOf(visit: Visit, assembly: Pick<AssemblyNow, 'name'>): Not
   return (number, startsOn) =>
     translatedMail((lang) => {
       const w = inLang(memberFormWords, lang);
+      const signIn = visit.site.publicUrl + addressIn(lang, '/connexion');
+      const body = w.mailBody(number, assembly.name, formatPartialDate(startsOn, lang), signIn);
+      return { subject: w.mailSubject, body };
+    }, visit.lang);
+}
+
+/** The same for a new substitute. */
+export function substituteNoticeOf(visit: Visit, assembly: Pick<AssemblyNow, 'name'>): Notice {
+  return (number, startsOn) =>
+    translatedMail((lang) => {
+      const w = inLang(substituteWords, lang);
       const signIn = visit.site.publicUrl + addressIn(lang, '/connexion');
       const body = w.mailBody(number, assembly.name, formatPartialDate(startsOn, lang), signIn);
       return { subject: w.mailSubject, body };

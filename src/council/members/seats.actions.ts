@@ -41,14 +41,15 @@ export const noticeDays = 30;
 export async function storeMember(
   tx: Tx,
   assembly: AssemblyNow,
-  given: NewMember,
+  given: NewMember & { readonly personId?: string | undefined },
   how: { readonly begunBy: Beginning; readonly grantedBy: string; readonly notice: Notice },
   at: Date,
 ): Promise<JournalEvent> {
   const rehearsal = assembly.standing === 'rehearsal';
   const email = rehearsal || given.email === '' ? null : given.email.toLowerCase();
   const name = rehearsal ? fictitiousName(assembly, given.number) : given.name;
-  const personId = await enterPerson(tx, { name, email, standing: rehearsal ? 'fictitious' : 'user' }, at);
+  const standing = rehearsal ? 'fictitious' : 'user';
+  const personId = given.personId ?? (await enterPerson(tx, { name, email, standing }, at));
   if (!rehearsal && given.commune) await storeCommune(tx, assembly.id, personId, given.commune);
   const substituted = await endSubstitution(tx, assembly, personId, given.startsOn);
   const held = { ...given, personId, begunBy: how.begunBy, wasSubstituteOf: substituted };

@@ -1,11 +1,10 @@
-import { addressIn, inLang } from '#kit/base/i18n.ts';
-import { translatedMail } from '#kit/base/mail-text.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { inLang } from '#kit/base/i18n.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { fictitiousSubstitute } from '../model/assembly.rules.ts';
 import { substituteEndings } from '../model/substitute.rules.ts';
 import { memberFormWords } from './messages.ts';
+import { substituteNoticeOf } from './request.page.ts';
 import { personQuestions, seatForm } from './seat-forms.page.tsx';
 import { endSubstitute, nameSubstitute } from './substitutes.actions.ts';
 import { substituteEndWords, substituteWords } from './substitutes.messages.ts';
@@ -31,14 +30,7 @@ export const substituteForm: ActScreens = seatForm({
       startsOn: form.text('starts'),
       once,
     };
-    return nameSubstitute(visit.ctx, visit.viewer, given, (seat, startsOn) =>
-      translatedMail((lang) => {
-        const w = inLang(substituteWords, lang);
-        const signIn = visit.site.publicUrl + addressIn(lang, '/connexion');
-        const body = w.mailBody(seat, assembly.name, formatPartialDate(startsOn, lang), signIn);
-        return { subject: w.mailSubject, body };
-      }, visit.lang),
-    );
+    return nameSubstitute(visit.ctx, visit.viewer, given, substituteNoticeOf(visit, assembly));
   },
 });
 

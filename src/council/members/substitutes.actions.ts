@@ -25,14 +25,15 @@ import { changeMembers, type MembersChanged, memberEvent, type Notice, noticeDay
 export async function storeSubstitute(
   tx: Tx,
   assembly: AssemblyNow,
-  given: NewSubstitute,
+  given: NewSubstitute & { readonly personId?: string | undefined },
   how: { readonly grantedBy: string; readonly notice: Notice },
   at: Date,
 ): Promise<JournalEvent> {
   const rehearsal = assembly.standing === 'rehearsal';
   const email = rehearsal || given.email === '' ? null : given.email.toLowerCase();
   const name = rehearsal ? fictitiousSubstitute(assembly, given.number) : given.name;
-  const personId = await enterPerson(tx, { name, email, standing: rehearsal ? 'fictitious' : 'user' }, at);
+  const standing = rehearsal ? 'fictitious' : 'user';
+  const personId = given.personId ?? (await enterPerson(tx, { name, email, standing }, at));
   const { number, startsOn } = given;
   await tx
     .withTables<SubstituteTables>()

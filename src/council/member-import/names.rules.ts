@@ -1,0 +1,73 @@
+// When two names may be one person's. Whoever is not found in a renewal's file loses their access, so this errs towards asking.
+import { plainWords } from '#kit/base/text.ts';
+import { fullName, isFullerName, nameKey } from '#kit/imports/person-names.ts';
+import { errorsAllowed, letterDistance } from '#sirene/public.ts';
+
+const particle = /^(?:m|mme|de|du|des|d|l|le|la|saint|sainte|st|van|von|ben|el|al|da|di)$/;
+
+interface Parts {
+  readonly words: readonly string[];
+  /** Those of the last word, which is the surname unless the name is written the other way. */
+  readonly surname: readonly string[];
+}
+
+function wordsOf(text: string): string[] {
+  return plainWords(text.replace(/œ/gi, 'oe'))
+    .split(' ')
+    .filter((word) => word !== '' && !particle.test(word));
+}
+
+function partsOf(name: string): Parts {
+  const bare = fullName('', name.replace(/\(.*?\)/g, '').trim());
+  return { words: wordsOf(bare), surname: wordsOf(bare.split(' ').at(-1) ?? '') };
+}
+
+function isAlike(one: string, other: string): boolean {
+  const allowed = Math.max(
+    errorsAllowed(Math.min(one.length, other.length)),
+    one.length + other.length > 6 ? 1 : 0,
+  );
+  return one === other || (!/\d/.test(one + other) && letterDistance(one, other, allowed) <= allowed);
+}
+
+export function isSameName(one: string, other: string): boolean {
+  return nameKey(one) === nameKey(other);
+}
+
+/** The same name with more or fewer words, other spaces or a typing error. */
+export function isVariantName(one: string, other: string): boolean {
+  if (isSameName(one, other) || isFullerName(one, other)) return true;
+  const letters = (name: string): string => [...nameKey(name).replaceAll(' ', '')].sort().join('');
+  if (!/\d/.test(one) && letters(one) === letters(other)) return true;
+  const [short = [], long = []] = [partsOf(one).words, partsOf(other).words].sort(
+    (a, b) => a.length - b.length,
+  );
+  const isFound = (word: string): boolean =>
+    long.some(
+      (to) =>
+        isAlike(word, to) ||
+        (/^\D$/.test(word) && to.startsWith(word)) ||
+        (/^\D$/.test(to) && word.startsWith(to)),
+    );
+  const shares = short.some((word) => word.length > 1 && long.some((to) => isAlike(word, to)));
+  return shares && short.every(isFound);
+}
+
+export interface Described {
+  readonly name: string;
+  readonly email: string;
+  readonly commune: string;
+}
+
+/** Also a shared surname, as with a nickname; or a shared first name where the commune or the address agrees, as after a marriage. */
+export function mayBeSamePerson(one: Described, other: Described): boolean {
+  if (isVariantName(one.name, other.name)) return true;
+  const [a, b] = [partsOf(one.name), partsOf(other.name)];
+  const holds = (words: readonly string[], some: readonly string[]): boolean =>
+    some.some((word) => /^\D{2}/.test(word) && words.includes(word));
+  if (holds(a.words, b.surname) || holds(b.words, a.surname)) return true;
+  if (!holds(a.words, b.words)) return false;
+  const mailbox = ({ email }: Described): string[] => wordsOf(email.split('@')[0] ?? '');
+  const isSameCommune = one.commune !== '' && plainWords(one.commune) === plainWords(other.commune);
+  return isSameCommune || holds(mailbox(one), b.surname) || holds(mailbox(other), a.surname);
+}
