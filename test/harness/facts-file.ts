@@ -1,9 +1,10 @@
+import { answeredChoices, reviewChoices } from '#kit/imports/review.ts';
 import { readRows } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
-import { unknownValues, withValues } from '#kit/imports/values.ts';
 import { lookAtSheets } from '#kit/tables/read-sheets.ts';
-import { openQuestions } from '#register/imports/choice-faults.messages.ts';
+import { faultsOf } from '#register/imports/choice-faults.messages.ts';
 import { proposeChoices } from '#register/imports/choices.rules.ts';
+import { askAboutFacts } from '#register/imports/facts-questions.rules.ts';
 import { type FactsTable, factsTable } from '#register/imports/facts-table.rules.ts';
 import { factsTarget } from '#register/imports/facts-target.rules.ts';
 
@@ -15,7 +16,11 @@ export async function readFacts(
   const bytes = typeof file === 'string' ? new TextEncoder().encode(file) : file;
   const { sheet, choices: proposed } = proposeChoices(factsTarget, (await lookAtSheets(bytes)).sheets);
   const rows = await readRows(bytes, factsTarget, sheet, proposed.headerLine);
-  const choices = answer(withValues(factsTarget, proposed, unknownValues(factsTarget, proposed, rows), []));
-  const questions = openQuestions(factsTarget, sheet, choices).map((one) => one.sentence.en);
-  return { table: factsTable(choices, rows), questions };
+  const choices = answer(proposed);
+  const first = await reviewChoices({ target: factsTarget, sheet, choices }, async () => rows, {
+    made: choices,
+  });
+  const review = askAboutFacts(first, 2026, () => ({ actor: null, candidates: [] }));
+  const questions = faultsOf(review).map((one) => one.sentence.en);
+  return { table: factsTable(answeredChoices(review), rows), questions };
 }

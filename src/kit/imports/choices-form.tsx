@@ -14,8 +14,8 @@ import { choiceWords, previewWords } from './messages.ts';
 import { LeftOut } from './preview-rows.tsx';
 import { QuestionField, UnitFields, ValueFields } from './question-fields.tsx';
 import { asksField } from './questions.ts';
-import { openValues, type Review } from './review.ts';
-import { type ColumnChoice, fieldOf, noHeader } from './target.ts';
+import { isSuggested, openValues, type Review } from './review.ts';
+import { type ColumnChoice, noHeader } from './target.ts';
 import type { UnknownValue } from './values.ts';
 
 /** What a field needs to show its fault. */
@@ -114,9 +114,7 @@ function QuestionList({ sent, ...part }: PartProps & { readonly sent: Form | und
   const { asked } = review.questions;
   const open = new Set(openValues(review));
   const isNew = (value: UnknownValue): boolean =>
-    open.has(value) ||
-    (sent?.values[valueField(value)] === undefined &&
-      !fieldOf(review.target, review.choices.columns[value.column] ?? { field: null })?.vocabulary?.read);
+    open.has(value) || (sent?.values[valueField(value)] === undefined && isSuggested(review, value));
   const questions = Map.groupBy(asked, (one) => one.answer === undefined || one.isSuggested);
   const values = Map.groupBy(review.unknown, isNew);
   const units = review.choices.columns.filter(lacksUnit);

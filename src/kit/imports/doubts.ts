@@ -84,7 +84,7 @@ export function askMissingColumns(target: ImportTarget, chosen: Columns, ask: As
       label: questionWords.missingColumn(field.label),
       hint: questionWords.missingColumnHint,
       options: columns
-        .filter((one) => one.field === null)
+        .filter((one) => one.field === null || fieldOf(target, one)?.creates)
         .map((one) => ({ value: String(one.index), label: { fr: columnName(one), en: columnName(one) } })),
     });
     columns = columns.map((one) => (String(one.index) === answer ? { ...one, field: field.name } : one));

@@ -38,11 +38,16 @@ export function sheetOf(
   );
 }
 
-/** The header's line: the one asked for, else the likeliest. A row with an address or a SIREN in it is data. */
+/** The header's line: the one asked for, else the likeliest. A row with an address, a SIREN, a phone or a website in it is data. */
 export function headerOf(target: ImportTarget, { head }: SheetHead, asked?: number): number {
   if (asked === noHeader || head.some((row) => row.line === asked)) return asked ?? noHeader;
   const { line = 1, cells = [] } = findHeader(head, knownBy(target)) ?? {};
-  const isData = cells.some((cell) => mostly('email', [cell]) || mostly('siren', [cell]));
+  const below = head.filter((row) => row.line > line);
+  const isData = cells.some(
+    (cell, index) =>
+      (['email', 'siren', 'phone'] as const).some((kind) => mostly(kind, [cell])) ||
+      (mostly('website', [cell]) && mostly('website', samplesOf(below, index))),
+  );
   return isData && knownCount(cells, knownBy(target)) < 2 ? noHeader : line;
 }
 

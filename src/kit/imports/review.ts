@@ -84,20 +84,28 @@ function settledFields(
   );
 }
 
+/** Whether an unknown value has a suggested option that must be seen. In a field that the file creates, every value is new. */
+export function isSuggested(
+  { target, choices }: Pick<Review, 'target' | 'choices'>,
+  value: UnknownValue,
+): boolean {
+  const field = fieldOf(target, choices.columns[value.column] ?? { field: null });
+  return !field?.vocabulary?.read && !field?.creates;
+}
+
 /** What a sent form left open: half a filter, or unknown values that it did not show and that would get a default. */
 function formFaults(
   form: Form,
   target: ImportTarget,
-  { columns }: Choices,
+  choices: Choices,
   unknown: readonly UnknownValue[],
 ): ChoiceFault[] {
+  const { columns } = choices;
   const faults: ChoiceFault[] = [];
   if ((form.text('filterColumn') || form.text('filterValues')) && !columns.some((one) => one.keep))
     faults.push({ field: 'filterValues', sentence: choiceFaultWords.FILTER_INCOMPLETE });
   const unseen = unknown.find(
-    (one) =>
-      form.values[valueField(one)] === undefined &&
-      !fieldOf(target, columns[one.column] ?? { field: null })?.vocabulary?.read,
+    (one) => form.values[valueField(one)] === undefined && isSuggested({ target, choices }, one),
   );
   if (unseen) faults.push({ field: valueField(unseen), sentence: choiceFaultWords.newValues });
   return faults;

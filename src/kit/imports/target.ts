@@ -102,6 +102,8 @@ export interface ColumnChoice {
   readonly notation?: { readonly order?: DayOrder; readonly mark?: DecimalMark };
   /** The year of its values, where it was asked for. */
   readonly year?: string;
+  /** It had values and was left out, where unknown columns are kept by default. */
+  readonly isDeclined?: boolean;
   /** Set where only some rows are imported: the values to keep, separated by semicolons. */
   readonly keep?: string;
   /** The option chosen for each unknown value, by its `valueKey`. An empty one leaves the value out. */

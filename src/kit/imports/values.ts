@@ -1,5 +1,6 @@
 import { plainWords, tidyValue } from '../base/text.ts';
 import { notCalculated, type SheetRow } from '../tables/sheet.ts';
+import { splitNames } from './rows.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
 
 /** A value of the file that its field does not know. */
@@ -35,7 +36,12 @@ export function unknownValues(
       .map((row) => row.cells[column.index] ?? '')
       .filter((cell) => cell !== notCalculated && cell !== column.heading);
     const parts = Map.groupBy(
-      cells.flatMap((cell) => partsOf(cell, vocabulary.separators)),
+      // Airtable quotes a choice that holds a comma.
+      cells.flatMap((cell) =>
+        vocabulary.weakSeparators && cell.includes('"')
+          ? splitNames(cell)
+          : partsOf(cell, vocabulary.separators),
+      ),
       (part) => part,
     );
     const pieces = new Map([...parts.keys()].map((part) => [part, partsOf(part, vocabulary.weakSeparators)]));

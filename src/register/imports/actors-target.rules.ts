@@ -1,10 +1,23 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { samplesOf } from '#kit/imports/column-values.ts';
-import { holdsYesOrNo } from '#kit/imports/propose.ts';
-import type { Choices, ImportTarget, TargetField } from '#kit/imports/target.ts';
-import type { SheetRow } from '#kit/tables/sheet.ts';
-import type { Field } from '../fields/field.rules.ts';
+import { mostly, samplesOf } from '#kit/imports/column-values.ts';
+import { reducedField } from '#kit/imports/guess.ts';
+import type { Ask } from '#kit/imports/questions.ts';
 import {
+  type Choices,
+  type ColumnChoice,
+  fieldOf,
+  type ImportTarget,
+  type TargetField,
+} from '#kit/imports/target.ts';
+import { isSummaryRow } from '#kit/tables/layout.ts';
+import type { SheetRow } from '#kit/tables/sheet.ts';
+import { websiteKey } from '../actors/domains.rules.ts';
+import { nameKey } from '../actors/name-index.rules.ts';
+import { kinds } from '../core/vocabulary.rules.ts';
+import type { Field } from '../fields/field.rules.ts';
+import type { TypedIndicator } from '../figures/built-in.rules.ts';
+import {
+  fieldHeadings,
   fieldOfHeading,
   gatheredFields,
   headingKey,
@@ -13,45 +26,154 @@ import {
   type MappedColumn,
 } from '../model/import-fields.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
+import { readKind } from '../model/taxonomy.rules.ts';
 import { holdsDates, yearsOfHeading } from './column-values.rules.ts';
-import { contactColumns } from './contact-columns.rules.ts';
+import { contactColumns, holdsPeople, namesColleagues } from './contact-columns.rules.ts';
+import { keptAddress, noYear } from './new-columns.rules.ts';
 import { ownOf, ownTargetFields } from './own-columns.rules.ts';
 import { termVocabulary } from './own-terms.rules.ts';
+import { importStepsWords } from './steps.messages.ts';
+import { withYear } from './years.rules.ts';
 
 /** What a territory's lists may hold beyond the shipped fields. */
 export interface TerritoryTerms {
   readonly names: Readonly<Record<ImportField, Said>>;
-  readonly indicators: readonly Indicator[];
+  readonly indicators: readonly TypedIndicator[];
   readonly fields: readonly Field[];
+  readonly thisYear: number;
 }
 
-/** A contact is not the name, the day a CRM's record was made is not the start of activity, and a field is suggested once. */
-function review(
-  fields: readonly (string | null)[],
-  headings: readonly string[],
-  rows: readonly SheetRow[],
-): (string | null)[] {
-  // In an export, « Nom » is the organisation's name, whatever its values look like.
-  const contacts = fields.includes('version') ? [] : contactColumns(headings, rows);
+type Fields = (string | null)[];
+
+const organisationWords =
+  'startup, start-up, entreprise, société, structure, company, organisation, organization';
+
+/** The column of names under a heading that says nothing: one that speaks of companies, else the first. */
+function nameColumn(fields: Fields, headings: readonly string[], rows: readonly SheetRow[]): number {
+  const candidates = headings.flatMap((heading, index) => {
+    const cells = samplesOf(rows, index);
+    const isShort = cells.filter((cell) => cell.split(' ').length > 6).length * 2 < cells.length;
+    const isFilled = cells.length * 2 > rows.length && new Set(cells).size * 2 > cells.length;
+    const isCode =
+      mostly('website', cells) || cells.every((cell) => /^\p{L}{0,5}[ _-]?\d{2}[\d-]*$/u.test(cell));
+    const isNames = isShort && isFilled && !isCode && mostly('name', cells);
+    return fields[index] === null && isNames && !holdsPeople(heading, rows, index) ? [index] : [];
+  });
+  const namesCompany =
+    /\b(?:start ?ups?|entreprises?|societes?|compan(?:y|ies)|structures?|pousse|boite|venture)\b/;
+  return (
+    candidates.find((index) => namesCompany.test(headingKey(headings[index] ?? ''))) ?? candidates[0] ?? -1
+  );
+}
+
+/** A website is public, so one under an unknown heading must bear the company's name. */
+function holdsOwnWebsites(rows: readonly SheetRow[], index: number, nameAt: number): boolean {
+  const filled = rows.filter(({ cells }) => cells[index]);
+  const own = filled.filter(({ cells }) => {
+    const key = websiteKey(cells[index] ?? '') ?? '/';
+    return !key.includes('/') && key.replaceAll('-', '').includes(nameKey(cells[nameAt] || '/').slice(0, 5));
+  });
+  return own.length * 2 > filled.length;
+}
+
+/** The day on which a CRM made its record is not the start of activity. */
+function isRecordDate(headings: readonly string[], rows: readonly SheetRow[], index: number): boolean {
   const isCrm = headings.some((heading) =>
     /^(?:record id|id de fiche d informations?)$/.test(headingKey(heading)),
   );
-  const isRecordDate = (index: number): boolean => {
-    const cells = samplesOf(rows, index);
-    const isTimed =
-      cells.length > 0 && cells.every((cell) => /[ T](?!00?:00|12:00(?::00)? ?am)\d\d?:\d\d/i.test(cell));
-    return isTimed || (isCrm && headingKey(headings[index] ?? '') === 'date de creation');
-  };
-  const kept = fields.map((field, index) => {
-    if (field === 'name' && fields.lastIndexOf(field) > fields.indexOf(field) && holdsYesOrNo(rows, index))
-      return null;
+  const cells = samplesOf(rows, index);
+  const isTimed =
+    cells.length > 0 && cells.every((cell) => /[ T](?!00?:00|12:00(?::00)? ?am)\d\d?:\d\d/i.test(cell));
+  return isTimed || (isCrm && headingKey(headings[index] ?? '') === 'date de creation');
+}
+
+/** People are contacts and never the name, and a public field is suggested once. */
+function review(
+  target: ImportTarget,
+  guessed: readonly (string | null)[],
+  headings: readonly string[],
+  rows: readonly SheetRow[],
+): Fields {
+  // In an export, « Nom » is the organisation's name, whatever its values look like.
+  const isExport = guessed.includes('version') || headings.includes('kind_fr');
+  const contacts = isExport ? [] : contactColumns(headings, rows);
+  const isHeaded = (index: number): boolean =>
+    [fieldOfHeading(headings[index] ?? ''), reducedField(target, headings[index] ?? '')].includes(
+      guessed[index] ?? '',
+    );
+  const fields = guessed.map((field, index) => {
+    const [heading = '', cells] = [headings[index], samplesOf(rows, index)];
+    if (field === 'active_from' && isRecordDate(headings, rows, index)) return null;
+    if (isExport) return isHeaded(index) || !importFields.some((one) => one === field) ? field : null;
     if (contacts.includes(index)) return 'contact_name';
-    return field === 'active_from' && isRecordDate(index) ? null : field;
+    if (field === 'domains' && mostly('website', cells)) return 'website';
+    if (field === 'name' && !isHeaded(index)) return null;
+    return field?.startsWith('contact_') && !isHeaded(index) && namesColleagues(heading, cells)
+      ? null
+      : field;
   });
-  const isSingle = (field: string | null): boolean =>
-    importFields.some((one) => one === field && !gatheredFields.includes(one));
+  if (!fields.includes('name')) fields[nameColumn(fields, headings, rows)] = 'name';
+  const kept = headings.map((heading, index) => {
+    const [field = null, cells] = [fields[index], samplesOf(rows, index)];
+    if (field === 'website' && isHeaded(index)) return field;
+    if (isExport || (field !== null && field !== 'website')) return field;
+    if (holdsOwnWebsites(rows, index, fields.indexOf('name')))
+      return mostly('website', cells) ? 'website' : null;
+    if (namesColleagues(heading, cells)) return null;
+    if (mostly('email', cells)) return 'contact_email';
+    if (mostly('phone', cells) && !/\b(?:code|id|ref|dossier|fax)\b/.test(headingKey(heading)))
+      return 'contact_phone';
+    return holdsPeople(heading, rows, index) ? 'contact_name' : null;
+  });
+  const isSingle = (field: string | null): boolean => !fieldOf(target, { field })?.repeats;
   return kept.map((field, index) => (isSingle(field) && kept.indexOf(field) < index ? null : field));
 }
+
+/** Asks for the kind of the rows that give none. It suggests the one that the list names most. */
+function askKind(
+  target: ImportTarget,
+  columns: readonly ColumnChoice[],
+  rows: readonly SheetRow[],
+  ask: Ask,
+): void {
+  const [name, kind] = ['name', 'kind'].map((field) => columns.find((one) => one.field === field));
+  const cells = rows
+    .filter((row) => !isSummaryRow(row.cells))
+    .map((row) => row.cells[kind?.index ?? -1] ?? '');
+  const vocabulary = fieldOf(target, { field: 'kind' })?.vocabulary;
+  if ([...new Set(cells)].every((cell) => /\p{L}{3}/u.test(cell) && vocabulary?.knows(cell))) return;
+  const named = kind
+    ? cells.slice(0, 1000)
+    : headingKey(name?.heading ?? '')
+        .split(' ')
+        .filter((word) => /^(?:invest|labo|asso|incub|acceler|pme)/.test(word));
+  const [usual] = [
+    ...Map.groupBy(
+      named.flatMap((cell) => readKind(cell) ?? []),
+      (one) => one,
+    ),
+  ].sort((a, b) => b[1].length - a[1].length);
+  ask({
+    name: 'kind',
+    label: importStepsWords.defaultKind,
+    hint: importStepsWords.defaultKindHint,
+    options: [
+      ...Object.entries(kinds).map(([value, label]) => ({ value, label })),
+      { value: '', label: importStepsWords.noKind },
+    ],
+    suggested: usual?.[0] ?? 'startup',
+    released: '',
+  });
+}
+
+const kindsOfValues: Partial<Record<ImportField, TargetField['holds']>> = {
+  name: 'name',
+  siren: 'siren',
+  website: 'website',
+  contact_name: 'name',
+  contact_email: 'email',
+  contact_phone: 'phone',
+};
 
 export function actorsTarget(terms: TerritoryTerms): ImportTarget {
   const words = new Map(
@@ -65,17 +187,20 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
       name,
       label: terms.names[name],
       type: holdsDates({ field: name }) ? 'date' : undefined,
-      repeats: gatheredFields.includes(name),
+      headings: fieldHeadings[name],
+      holds: kindsOfValues[name],
+      repeats: gatheredFields.includes(name) || name.startsWith('contact_'),
       vocabulary: words.get(name),
     }),
   );
   const figures = terms.indicators.map(
-    ({ code, name, measure, source }): TargetField => ({
+    ({ code, name, measure, source, type }): TargetField => ({
       name: `figure:${code}`,
       label: { fr: `chiffre : ${name.fr}`, en: `figure: ${name.en}` },
       type: measure === 'money' ? 'amount' : 'number',
       repeats: true,
       creates: source === null,
+      isWhole: type === 'headcount',
     }),
   );
   const unit: TargetField = {
@@ -84,19 +209,36 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
     type: 'unit',
     repeats: true,
   };
-  return {
+  const address: TargetField = {
+    name: keptAddress,
+    label: { fr: 'créer une colonne privée : adresse', en: 'create a private column: address' },
+    repeats: true,
+    creates: true,
+  };
+  const target: ImportTarget = {
     name: 'actors',
     label: { fr: 'Une liste d’organisations', en: 'A list of organisations' },
-    fields: [...shipped, ...figures, unit, ...own],
+    fields: [...shipped, ...figures, unit, ...own, address],
+    required: [['name']],
+    fillers: [...organisationWords.split(', '), 'principal', 'main', 'officiel', 'official'],
     fieldOfHeading: (heading) => {
       // The team's own name for a column comes before a synonym of a public field.
-      if (own.some((one) => one.headings?.some((name) => headingKey(name) === headingKey(heading))))
-        return null;
+      const named = own.find((one) => one.headings?.some((name) => headingKey(name) === headingKey(heading)));
+      if (named) return named.name;
       const indicator = indicatorOfHeading(heading, terms.indicators);
       return fieldOfHeading(heading) ?? (indicator ? `figure:${indicator.code}` : null);
     },
-    review,
+    review: (fields, headings, rows) => review(target, fields, headings, rows),
+    settle: (columns, rows, ask) => {
+      askKind(target, columns, rows, ask);
+      return columns.map((column) =>
+        column.field?.startsWith('figure:') && yearsOfHeading(column.heading).length !== 1
+          ? withYear(column, terms.thisYear, ask, true)
+          : column,
+      );
+    },
   };
+  return target;
 }
 
 /** What a heading says once its year, unit and filler are dropped, and what the code of the indicator then holds. */
@@ -119,7 +261,7 @@ function subjectOf(heading: string): string {
 /** Any other word may change what is counted, as in « Effectifs d’étudiants » or « CA export »: nothing is then proposed. */
 function indicatorOfHeading(heading: string, indicators: readonly Indicator[]): Indicator | undefined {
   const subject = subjectOf(heading);
-  if (yearsOfHeading(heading).length !== 1 || subject === '') return undefined;
+  if (yearsOfHeading(heading).length > 1 || subject === '') return undefined;
   const named = indicators.find((one) =>
     [one.name.fr, one.name.en, one.code].some((name) => subjectOf(name) === subject),
   );
@@ -130,34 +272,33 @@ function indicatorOfHeading(heading: string, indicators: readonly Indicator[]): 
 
 /** The chosen columns, as the planner reads them and as an import keeps them. */
 export function mappedColumns({ columns }: Pick<Choices, 'columns'>): MappedColumn[] {
-  return columns.map(({ index, heading, field, power, keep, dateOrder, values }) => {
+  return columns.map(({ index, heading, field, power, keep, dateOrder, values, year: asked }) => {
     const code = /^figure:(.+)/.exec(field ?? '')?.[1];
-    const [year = '', other] = yearsOfHeading(heading);
-    const figure =
-      code === undefined ? undefined : { code, year: other === undefined ? year : '', power: power ?? 0 };
+    const year = asked ?? yearsOfHeading(heading)[0] ?? '';
+    const figure = code === undefined ? undefined : { code, year, power: power ?? 0 };
     return {
       index,
       heading,
-      field: importFields.find((one) => one === field) ?? null,
+      field: field === keptAddress ? 'address' : (importFields.find((one) => one === field) ?? null),
       figure,
       keep,
       dateOrder,
       values,
-      own: ownOf(field),
+      own: ownOf(field === keptAddress ? 'column:text:new' : field),
     };
   });
 }
 
-export type ActorsChoiceFault =
-  | { readonly code: 'NAME_NOT_MAPPED' }
-  | { readonly code: 'FIGURE_WITHOUT_YEAR' | 'FIGURE_UNIT' | 'FIGURE_TWICE'; readonly column: number };
+export interface ActorsChoiceFault {
+  readonly code: 'FIGURE_UNIT' | 'FIGURE_TWICE';
+  readonly column: number;
+}
 
 /** What keeps these columns from being read as actors. */
 export function actorsColumnFaults(choices: Choices): ActorsChoiceFault[] {
   const seen = new Set<string>();
-  const faults = mappedColumns(choices).flatMap(({ figure, index }): ActorsChoiceFault[] => {
-    if (!figure) return [];
-    if (figure.year === '') return [{ code: 'FIGURE_WITHOUT_YEAR', column: index }];
+  return mappedColumns(choices).flatMap(({ figure, index }): ActorsChoiceFault[] => {
+    if (!figure || figure.year === noYear) return [];
     if ((choices.columns[index]?.currency ?? 'EUR') !== 'EUR')
       return [{ code: 'FIGURE_UNIT', column: index }];
     const key = `${figure.code} ${figure.year}`;
@@ -165,7 +306,4 @@ export function actorsColumnFaults(choices: Choices): ActorsChoiceFault[] {
     seen.add(key);
     return [];
   });
-  return choices.columns.some((one) => one.field === 'name')
-    ? faults
-    : [{ code: 'NAME_NOT_MAPPED' }, ...faults];
 }

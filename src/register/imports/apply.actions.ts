@@ -30,7 +30,7 @@ import { writeContacts } from './changes/contacts.actions.ts';
 import { editedCells } from './changes/edits.queries.ts';
 import { createOwn, writeOwn } from './own.actions.ts';
 import { type PlanOrigin, placePlan } from './place-plan.rules.ts';
-import { type ImportPlan, planOfImport } from './plan.queries.ts';
+import { type ImportPlan, planOfImport, type Ticked } from './plan.queries.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
 import { readStoredRows, settleRows, storeJudged } from './preview.actions.ts';
 import { holdImport, type ImportNow } from './queries.ts';
@@ -70,14 +70,10 @@ export type ApplyRefusal = Repeated | 'NOT_A_DRAFT' | 'NOT_JUDGED' | 'REGISTER_M
 // quadratic joins. They are refreshed after each import once the instance has this many actors.
 const analysedFrom = 500;
 
-export interface Confirmation {
+export interface Confirmation extends Ticked {
   readonly id: string;
   /** The fingerprint of the difference that the person read. */
   readonly difference: string;
-  /** Lines set aside that they decided to import even so. */
-  readonly accepted: ReadonlySet<number>;
-  /** Lines that they said are the listed actor that they resemble. */
-  readonly same?: ReadonlySet<number>;
   readonly once: string;
 }
 
@@ -139,8 +135,8 @@ export async function applyImport(
   return done;
 }
 
-function hasTicks({ accepted, same }: Confirmation): boolean {
-  return accepted.size + (same?.size ?? 0) > 0;
+function hasTicks({ accepted, same, replaced, which }: Confirmation): boolean {
+  return [accepted, same, replaced, which].some((lines) => lines?.size);
 }
 
 /** The plan on the register as it is now; refused when it is no longer what was shown. */
@@ -156,12 +152,7 @@ async function judgedAgain(
   const plan = await planOfImport(ctx, held, held.judged, rows);
   if (plan.difference !== given.difference) return refuse('REGISTER_MOVED');
   if (!hasTicks(given)) return ok(plan);
-  return ok(
-    await planOfImport(ctx, held, held.judged, rows, {
-      accepted: given.accepted,
-      same: given.same ?? new Set(),
-    }),
-  );
+  return ok(await planOfImport(ctx, held, held.judged, rows, given));
 }
 
 async function writePlan(

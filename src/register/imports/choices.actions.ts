@@ -3,11 +3,11 @@ import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { type ChosenRow, readRows } from '#kit/imports/rows.ts';
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import { importFieldNames } from '../actors/fields.messages.ts';
-import type { Reader } from '../core/territory.queries.ts';
 import { actorFields } from '../fields/queries.ts';
 import { withBuiltIn } from '../figures/built-in.rules.ts';
 import { readIndicators } from '../figures/indicators.queries.ts';
@@ -29,7 +29,7 @@ export async function rowsOfFile(
   return readRows(await buffer(bytes), target, head, headerLine);
 }
 
-/** Keeps the choices of a draft, which are also suggested for the territory's next files. */
+/** Keeps the choices of a draft, which are suggested for the territory's next files once it is applied. */
 export async function storeChoices(
   tx: Tx,
   draft: ImportNow,
@@ -50,13 +50,18 @@ export async function clearPreview(tx: Tx, importId: string): Promise<void> {
   );
 }
 
+export function thisYear(ctx: Ctx): number {
+  return Number(civilDay(ctx.now()).slice(0, 4));
+}
+
 /** What this territory's lists of actors may hold. */
-export async function actorsTargetOf(ctx: Reader): Promise<ImportTarget> {
+export async function actorsTargetOf(ctx: Ctx): Promise<ImportTarget> {
   return actorsTarget({
     names: importFieldNames,
     indicators: withBuiltIn(await readIndicators(ctx.db, ctx.territory)).filter(
       ({ type }) => type !== 'round',
     ),
     fields: await actorFields(ctx),
+    thisYear: thisYear(ctx),
   });
 }

@@ -23,13 +23,13 @@ export interface EarlierChoices extends Choices {
   readonly isSameSource: boolean;
 }
 
-/** What the territory chose for its other files, latest first. */
+/** What the territory chose for the imports that it applied and did not undo, latest first. */
 export async function earlierChoices(ctx: Reader, { id, source }: ImportNow): Promise<EarlierChoices[]> {
   const words = sourceWords(source);
   const { rows } = await sql<{ choices: Choices; at: Date; title: string; publisher: string }>`
     select c.choices, c.at, i.source_title as title, i.source_publisher as publisher
     from register.import_choice as c join register.import as i on i.id = c.import_id
-    where ${owned(ctx, 'c')} and i.id <> ${id}::uuid and i.state <> 'abandoned'
+    where ${owned(ctx, 'c')} and i.id <> ${id}::uuid and i.state = 'applied'
       and not exists (select from register.import_choice as later where later.import_id = i.id and later.rank > c.rank)
     order by c.rank desc limit 100`.execute(ctx.db);
   // Earlier releases kept only the fields, by source and heading.

@@ -66,11 +66,21 @@ export function proposeChoices<Earlier extends Choices & { readonly isSameSource
   };
 }
 
-/** A file holds facts if it has dated amounts, or figures and nothing that describes an organisation. */
-export function looksLikeFacts(asFacts: Choices, asActors: Choices, actors: ImportTarget): boolean {
+/** A file holds facts if it has dated amounts, or figures and nothing that describes an organisation. `namesListed`: its companies are in the directory. */
+export function looksLikeFacts(
+  asFacts: Choices,
+  asActors: Choices,
+  actors: ImportTarget,
+  namesListed: boolean,
+): boolean {
   if (asActors.columns.some(({ field }) => field === 'version')) return false;
   const has = (...names: readonly string[]): boolean =>
     asFacts.columns.some((one) => names.includes(one.field ?? ''));
+  // A list of companies may also give their stage and the date of their last round.
+  const described = asActors.columns.filter(({ field }) =>
+    /^(?:website|domains|summary|active_from|contact_|column:)/.test(field ?? ''),
+  );
+  if (described.length >= (namesListed ? 3 : 1)) return false;
   if (has('value', 'kind') && has('date', 'year')) return true;
   const figures = asFacts.columns.filter((one) => isFactType(one.field));
   const isOnlyNames = asActors.columns.every(

@@ -1,10 +1,9 @@
-import { decimalMarkOf } from '#kit/base/decimal.ts';
 import { readLink, readWebsite } from '#kit/base/web-address.ts';
-import { dateOrderOf, dependsOnOrder, parseDate } from '#kit/dates/parse-date.ts';
-import type { ChosenRow } from '#kit/imports/rows.ts';
-import type { SheetRow } from '#kit/tables/sheet.ts';
+import { parseDate } from '#kit/dates/parse-date.ts';
+import { type ChosenRow, splitNames } from '#kit/imports/rows.ts';
 import type { ImportField, MappedColumn } from '../model/import-fields.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
+import { unitOf, withoutUnit } from './column-types.rules.ts';
 
 const dateFields: readonly (ImportField | null)[] = [
   'active_from',
@@ -18,25 +17,33 @@ export function holdsDates(column: Pick<MappedColumn, 'field' | 'own'>): boolean
   return column.own?.type === 'date' || dateFields.includes(column.field);
 }
 
-/** Notes on each column what only all its values can tell: the order of day and month, and the decimal mark. */
-export function withConventions(columns: readonly MappedColumn[], rows: readonly SheetRow[]): MappedColumn[] {
+/** Notes the sign that the cells of an own column of numbers carry, unless the column's name has another. */
+export function withUnits(
+  columns: readonly MappedColumn[],
+  rows: readonly ChosenRow[],
+  nameOf: (column: MappedColumn) => string,
+): MappedColumn[] {
   return columns.map((column) => {
-    const { index } = column;
-    const texts = (): string[] =>
-      rows.map((row) => (row.decimals?.includes(index) ? '' : (row.cells[index] ?? '')));
-    if (holdsDates(column)) return { ...column, foundOrder: dateOrderOf(texts()) };
-    return column.figure || column.own?.type === 'number'
-      ? { ...column, decimalMark: decimalMarkOf(texts()) }
-      : column;
+    if (column.own?.type !== 'number') return column;
+    const unit = unitOf(rows.map(({ cells }) => cells[column.index] ?? ''));
+    const [named = unit] = /[€$£%]/.exec(nameOf(column)) ?? [];
+    return unit && named === unit ? { ...column, unit } : column;
   });
 }
 
 /** Only the text of a row is stored, so what a workbook knows beyond it is written into the cells that need it. */
 export function asText(row: ChosenRow, columns: readonly MappedColumn[]): ChosenRow {
   const cells = row.cells.map((cell, index) => {
-    const { field, own } = columns[index] ?? {};
+    const { field, own, unit } = columns[index] ?? {};
     // A workbook's 1.275 is a decimal: a fourth digit keeps it from being taken for thousands.
-    if (own?.type === 'number' && row.decimals?.includes(index)) return cell.replace(/\.\d{3}$/, '$&0');
+    if (own?.type === 'number') {
+      const number = unit ? withoutUnit(cell) : cell;
+      return row.decimals?.includes(index) ? number.replace(/\.\d{3}$/, '$&0') : number;
+    }
+    if (own?.type === 'boolean') return cell.replace(/^x$/i, '✓');
+    // Airtable quotes a choice that holds a comma.
+    if ((own?.type === 'choices' || field === 'domains') && cell.includes('"'))
+      return splitNames(cell).join(' | ');
     // Crunchbase writes "Grenoble, Rhone-Alpes, France".
     if (field === 'commune') return /\bFrance$/.test(cell) ? cell.replace(/,.*/s, '') : cell;
     if (own?.type === 'link') return readLink(cell) === null ? (row.links?.[index] ?? cell) : cell;
@@ -57,13 +64,11 @@ export function yearsOfHeading(heading: string): string[] {
   return text.match(/(?<!\d)(?:19|20)\d\d(?!\d)/g) ?? [];
 }
 
-/** A cell of a date column in ISO form, by the order of its column. Empty, with a remark, when it could be two dates. */
+/** A cell of a date column in ISO form. Empty, with a remark, when it could be two dates. */
 export function dateText(text: string, column: MappedColumn, remarks: RowRemark[]): string {
-  const order = column.dateOrder ?? column.foundOrder ?? null;
-  const read = parseDate(text, order ?? 'day-first');
+  // `cellWriter` has already written in ISO form the dates that the file's order settles.
+  const read = parseDate(text, column.dateOrder ?? 'mixed');
   const about = { field: column.field ?? undefined, text: text.slice(0, 80) };
-  if (read.ok && order === null && dependsOnOrder(text))
-    remarks.push({ code: 'DATE_ORDER_ASSUMED', ...about });
   if (read.ok) return read.value;
   const [code = 'DATE_UNREAD'] = read.refusals;
   // It may still be a number of days, which the field's reader knows.

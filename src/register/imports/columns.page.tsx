@@ -5,22 +5,28 @@ import type { Form } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type ChoiceFault, isAboutHeader, sentColumns } from '#kit/imports/answers.ts';
 import { choicesPage } from '#kit/imports/choices-page.tsx';
-import { choiceWords } from '#kit/imports/messages.ts';
-import { answeredChoices, type Given, openFaults, type Review, reviewChoices } from '#kit/imports/review.ts';
+import { samplesOf } from '#kit/imports/column-values.ts';
+import { choiceFaultWords, choiceWords } from '#kit/imports/messages.ts';
+import { sampleRows } from '#kit/imports/propose.ts';
+import { answeredChoices, type Given, type Review, reviewChoices } from '#kit/imports/review.ts';
+import type { ChosenRow } from '#kit/imports/rows.ts';
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
+import { actorFinder, actorIndex } from '../actors/finder.queries.ts';
 import { inAMoment } from '../core/progress.page.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import { inclusionContent, inclusionReasons } from '../model/inclusion.rules.ts';
 import { importWords } from '../sources/messages.ts';
-import { openQuestions } from './choice-faults.messages.ts';
-import { actorsTargetOf, rowsOfFile } from './choices.actions.ts';
+import { faultsOf } from './choice-faults.messages.ts';
+import { actorsTargetOf, rowsOfFile, thisYear } from './choices.actions.ts';
 import { draftChoices, type EarlierChoices, earlierChoices } from './choices.queries.ts';
 import { type AskedReading, looksLikeFacts, proposeChoices } from './choices.rules.ts';
 import { previewFacts } from './facts.actions.ts';
+import { askAboutFacts } from './facts-questions.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { FileNotes, SameFile } from './file-notes.component.tsx';
 import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
+import { finalColumns, withPrivateColumns } from './new-columns.rules.ts';
 import { judgeImport } from './preview.actions.ts';
 import { type ImportNow, importOfFile } from './queries.ts';
 import { ActorsQuestions, FactsQuestions } from './questions.component.tsx';
@@ -38,7 +44,7 @@ async function ownDraft(visit: Visit): Promise<Draft> {
 }
 
 /** What the file holds: what a file with the same headings held, else what its headings suggest. */
-function likeliestTarget({ one, actors, earlier }: Draft): ImportTarget {
+async function likeliestTarget({ ctx }: Visit, { one, actors, earlier }: Draft): Promise<ImportTarget> {
   const [asFacts, asActors] = [factsTarget, actors].map((target) =>
     proposeChoices(target, one.seen.sheets, {}, earlier),
   );
@@ -46,23 +52,56 @@ function likeliestTarget({ one, actors, earlier }: Draft): ImportTarget {
   const same = earlier.find((last) =>
     [asFacts, asActors].some(({ follows, isSameList }) => isSameList && follows === last),
   );
-  return (same ? same.target === factsTarget.name : looksLikeFacts(asFacts.choices, asActors.choices, actors))
-    ? factsTarget
-    : actors;
+  if (same) return same.target === factsTarget.name ? factsTarget : actors;
+  if (!looksLikeFacts(asFacts.choices, asActors.choices, actors, true)) return actors;
+  const { sheet, choices } = asActors;
+  const nameAt = choices.columns.findIndex(({ field }) => field === 'name');
+  const index = await actorIndex(ctx);
+  const names = samplesOf(sampleRows(sheet, choices.headerLine), nameAt);
+  const namesListed = nameAt < 0 || names.some((name) => index.named(name).length > 0);
+  return looksLikeFacts(asFacts.choices, choices, actors, namesListed) ? factsTarget : actors;
 }
 
-export function reviewOf(
+type ChosenFile = Pick<Review, 'target' | 'sheet' | 'choices'>;
+
+export async function reviewOf(
   { ctx }: Visit,
   one: ImportNow,
-  file: Pick<Review, 'target' | 'sheet' | 'choices'>,
+  file: ChosenFile,
   given: Given,
+  rows?: Promise<ChosenRow[]>,
 ): Promise<Review> {
-  return reviewChoices(file, () => rowsOfFile(ctx, one, file.target, file.choices), given);
+  const review = await reviewChoices(
+    file,
+    () => rows ?? rowsOfFile(ctx, one, file.target, file.choices),
+    given,
+  );
+  return file.target === factsTarget ? askAboutFacts(review, thisYear(ctx), await actorFinder(ctx)) : review;
 }
 
-/** What the team must settle before a preview. */
-export function faultsOf(review: Review): ChoiceFault[] {
-  return [...openQuestions(review.target, review.sheet, review.choices), ...openFaults(review)];
+/** A new list of organisations, with private columns suggested for what no field keeps. */
+async function firstReview(
+  visit: Visit,
+  { one, earlier }: Draft,
+  file: ChosenFile,
+  follows?: Choices,
+): Promise<Review> {
+  const { target } = file;
+  const reading = rowsOfFile(visit.ctx, one, target, file.choices);
+  // The review says why the rows cannot be read.
+  const rows = await reading.catch(() => []);
+  const hasLinks = file.choices.columns.some(({ field }) => field?.startsWith('link_'));
+  const index = hasLinks ? await actorIndex(visit.ctx) : null;
+  const isListed = (name: string): boolean => Boolean(index?.named(name).length);
+  const choices = withPrivateColumns(file.choices, rows, { target, follows, isListed });
+  return reviewOf(visit, one, { ...file, choices }, { made: choices, earlier }, reading);
+}
+
+/** A kind or a year that only became a question with the columns just sent is shown before it counts. */
+function unseenFaults({ questions }: Review): ChoiceFault[] {
+  return questions.asked
+    .filter(({ name, isSuggested }) => isSuggested && /^(?:kind$|year-)/.test(name))
+    .map(({ name, label }) => ({ field: name, sentence: choiceFaultWords.unanswered(label) }));
 }
 
 /** GET /acteurs/imports/:id/colonnes?contenu=&feuille=&entete=: every choice about a file, as made, remembered or suggested. */
@@ -73,7 +112,8 @@ export const showColumns: Screen = async (visit) => {
   const query = visit.url.searchParams;
   const made = await draftChoices(visit.ctx.db, one);
   const named = query.get('contenu') ?? made?.target;
-  const target = [actors, factsTarget].find(({ name }) => name === named) ?? likeliestTarget(draft);
+  const target =
+    [actors, factsTarget].find(({ name }) => name === named) ?? (await likeliestTarget(visit, draft));
   const sheetName = query.get('feuille') ?? made?.sheet;
   // The header's line belongs to the sheet on which it was chosen.
   const line = (query.get('depuis') ?? sheetName) === sheetName ? Number(query.get('entete')) : 0;
@@ -88,7 +128,10 @@ export const showColumns: Screen = async (visit) => {
     query.has('confidentiel') || made?.answers['confidential'] || proposed.answers['confidential'];
   const confidential = isConfidential ? 'yes' : '';
   const choices = isMade ? made : { ...proposed, answers: { ...proposed.answers, confidential } };
-  const review = await reviewOf(visit, one, { target, sheet, choices }, { made: choices, earlier });
+  const file = { target, sheet, choices };
+  const review = await (isMade || target === factsTarget
+    ? reviewOf(visit, one, file, { made: choices, earlier })
+    : firstReview(visit, draft, file, follows));
   return draw(visit, draft, review, { faults: query.has('questions') ? faultsOf(review) : [], follows });
 };
 
@@ -134,11 +177,17 @@ export const postColumns: Screen = async (visit) => {
   // A program that does not send `contenu` knows nothing of values: they are left out and reported, and nothing is created.
   const skipsValues = form.text('contenu') === '';
   const review = await reviewOf(visit, one, { target, sheet, choices }, { form, earlier, skipsValues });
-  const faults = faultsOf(review);
+  const faults = [...faultsOf(review), ...unseenFaults(review)];
   if (faults.length === 0) {
     const preview = target === factsTarget ? previewFacts : judgeImport;
     const done = await inAMoment(
-      preview(visit.ctx, visit.viewer, one.id, answeredChoices(review), review.rows),
+      preview(
+        visit.ctx,
+        visit.viewer,
+        one.id,
+        finalColumns(answeredChoices(review), review.rows),
+        review.rows,
+      ),
     );
     if (done === 'later' || done.ok) return redirect(visit, `${importsPath}/${one.id}`);
     faults.push({ field: null, sentence: importStepsWords.NO_LONGER_A_DRAFT });

@@ -1,6 +1,7 @@
+import { samplesOf } from '#kit/imports/column-values.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { nameAlerts } from '../actors/name-alerts.rules.ts';
-import { fieldOfHeading, headingKey } from '../model/import-fields.rules.ts';
+import { fieldOfHeading, headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
 
 const anybody = /^(?:nom|name|nom usuel|membre|adherent)$/;
 const firstName = /^(?:prenoms?(?: s| usuel)?|first ?name|given name|forename|civilite)$/;
@@ -29,4 +30,49 @@ function mostlyPeople(rows: readonly SheetRow[], index: number): boolean {
   const names = rows.map((row) => row.cells[index] ?? '').filter((name) => name !== '');
   const people = names.filter((name) => nameAlerts(name, null)[0]?.code === 'NAME_IS_PERSON');
   return people.length >= 2 && people.length * 2 > names.length;
+}
+
+const contactRole =
+  /\b(?:contacts?|dirigeante?s?|(?:co)?fondat(?:eur|rice)s?|(?:co)?founders?|ceo|cto|pdg|dg|presidente?|gerante?|direct(?:eur|rice|or)|interlocut(?:eur|rice)|representante?|porteu(?:r|se)|personne|person)\b/;
+const colleague = /\b(?:par|by|owner|assign\w*|chargee?|collaborat\w*|account manager|suivi)\b/;
+
+function looksLikePerson(cell: string): boolean {
+  return /^\p{Lu}[\p{L}'’.-]*(?: (?:de|du|le|la|van|d['’]\p{L}+|\p{Lu}[\p{L}'’.-]*)){1,3}$/u.test(cell);
+}
+
+/** The few names or addresses of the team's own members come back on many rows. */
+export function namesColleagues(heading: string, cells: readonly string[]): boolean {
+  const isRepeated = cells.length >= 8 && new Set(cells).size * 4 <= cells.length;
+  return colleague.test(headingKey(heading)) || isRepeated;
+}
+
+/** Whether a column holds one person's name a row, by its values and any word of its heading. */
+export function holdsPeople(heading: string, rows: readonly SheetRow[], index: number): boolean {
+  const cells = samplesOf(rows, index);
+  const isMostly = cells.filter(looksLikePerson).length * 2 > cells.length;
+  return mostlyPeople(rows, index) || (isMostly && contactRole.test(headingKey(heading)));
+}
+
+const contactWords =
+  /\b(?:pre)?nom\b|\b(?:first|last|full|name|e ?mail|mail|courriel|adresse|address|tel|telephone|phone|portable|mobile|numero|number|fonction|job|title|d[eu]?|l[ae]?|s)\b/g;
+
+/** The columns of each contact that a row gives. « E-mail du dirigeant » goes with « Dirigeant », the others in their order. */
+export function contactGroups(columns: readonly MappedColumn[]): MappedColumn[][] {
+  const subjectOf = ({ heading }: MappedColumn): string =>
+    headingKey(heading).replace(contactWords, '').replaceAll(' ', '');
+  const all = columns.filter(({ field }) => field?.startsWith('contact_'));
+  const groups = all.filter(({ field }) => field === 'contact_name').map((one) => [one]);
+  const others = all.filter(({ field }) => field !== 'contact_name');
+  const isAbout = (group: readonly MappedColumn[], column: MappedColumn): boolean =>
+    group.some((one) => subjectOf(one) === subjectOf(column));
+  const { true: named = [], false: unnamed = [] } = Object.groupBy(others, (column) =>
+    String(groups.some((group) => isAbout(group, column))),
+  );
+  for (const column of [...named, ...unnamed]) {
+    const free = groups.filter((group) => !group.some(({ field }) => field === column.field));
+    const group = free.find((one) => isAbout(one, column)) ?? free[0];
+    if (group) group.push(column);
+    else groups.push([column]);
+  }
+  return groups;
 }

@@ -7,7 +7,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { inAMoment } from '../core/progress.page.ts';
 import { isAcceptable, isAlert } from '../model/import-row.rules.ts';
 import { applyImport } from './apply.actions.ts';
-import { type DoubtfulRow, doubtfulRows } from './changes/same-list.queries.ts';
+import { type DoubtfulRow, doubtfulRows, rowsRemarked } from './changes/same-list.queries.ts';
 import { summaryWords } from './changes/summary.messages.ts';
 import { countRemarks, type RemarkCount } from './changes/summary.queries.ts';
 import { draftChoices } from './choices.queries.ts';
@@ -26,6 +26,8 @@ export interface Preview {
   /** The rows set aside that the team may tick to import them anyway. */
   readonly acceptable: readonly ImportRow[];
   readonly doubtful: readonly DoubtfulRow[];
+  /** The values typed in Totem that the file would replace, and the rows that name several profiles. */
+  readonly asked: readonly DoubtfulRow[];
   /** How many updated rows change nothing that shows. */
   readonly unseen: number;
 }
@@ -36,11 +38,17 @@ export function unseenRows(remarks: readonly RemarkCount[]): number {
 
 export async function previewOf({ ctx }: Visit, draft: ImportNow): Promise<Preview> {
   const alerts = await listImportRows(ctx, draft.id, ['alert'], { limit: alertsMax, offset: 0 });
+  const remarks = await countRemarks(ctx, draft.id);
+  const asked: DoubtfulRow[] = [];
+  for (const { code } of remarks)
+    if (code === 'TYPED_KEPT' || code === 'ACTOR_AMBIGUOUS')
+      asked.push(...(await rowsRemarked(ctx, draft.id, code)));
   return {
     draft,
+    asked,
     acceptable: alerts.filter((row) => isAcceptable(row.remarks)),
     doubtful: await doubtfulRows(ctx, draft.id),
-    unseen: unseenRows(await countRemarks(ctx, draft.id)),
+    unseen: unseenRows(remarks),
   };
 }
 
@@ -52,6 +60,35 @@ function sameQuestions({ lang }: Visit, { draft: { judged }, doubtful }: Preview
     label: w.same(line, nameInRow(cells, judged.columns).slice(0, 120), remark.actors?.[0] ?? ''),
   }));
   return [{ kind: 'ticks', name: 'same', label: w.sameTitle, hint: w.sameHint, choices }];
+}
+
+function whichQuestions({ lang }: Visit, { draft: { judged }, asked }: Preview): Question[] {
+  const w = inLang(summaryWords, lang);
+  return asked.flatMap(({ line, cells, remark: { candidates, actors = [] } }): Question[] => {
+    if (!candidates) return [];
+    const choices = candidates.map((slug, at) => ({
+      value: slug,
+      label: `${actors[at]} (/acteurs/${slug})`,
+    }));
+    const label = w.which(line, nameInRow(cells, judged?.columns ?? []).slice(0, 120));
+    return [{ kind: 'choice', name: `which-${line}`, label, prompt: w.whichNone, choices, optional: true }];
+  });
+}
+
+function replaceQuestions({ lang }: Visit, { draft: { judged }, asked }: Preview): Question[] {
+  const kept = asked.filter(({ remark }) => remark.code === 'TYPED_KEPT');
+  const choices = [...Map.groupBy(kept, ({ line }) => line)].map(([line, same]) => ({
+    value: String(line),
+    label: importStepsWords.accept[lang](
+      formatNumber(line, lang),
+      nameInRow(same[0]?.cells ?? [], judged?.columns ?? []).slice(0, 120),
+    ),
+    hint: same.map(({ remark }) => remark.text).join(' ; '),
+  }));
+  const w = inLang(summaryWords, lang);
+  return kept.length > 0
+    ? [{ kind: 'ticks', name: 'replace', label: w.replaceTitle, hint: w.replaceHint, choices }]
+    : [];
 }
 
 function confirmQuestions({ lang }: Visit, { draft: { judged }, acceptable }: Preview): Question[] {
@@ -84,6 +121,8 @@ export const confirmForm = declareForm({
       hidden: { difference: judged?.difference ?? '' },
       questions: [
         ...sameQuestions(visit, preview),
+        ...whichQuestions(visit, preview),
+        ...replaceQuestions(visit, preview),
         ...confirmQuestions(visit, preview),
         { kind: 'note', name: 'hint', label: w.confirmHint },
       ],
@@ -93,14 +132,16 @@ export const confirmForm = declareForm({
           : w.confirm(created, shown, [formatNumber(created, lang), formatNumber(shown, lang)]),
     };
   },
-  act: async ({ ctx, viewer }, { draft }, { form, once }) => {
+  act: async ({ ctx, viewer }, { draft, asked }, { form, once }) => {
     const { id } = draft;
     const lines = (name: string): Set<number> =>
       new Set(form.all(name).map(Number).filter(Number.isSafeInteger));
     const difference = form.text('difference');
-    const done = await inAMoment(
-      applyImport(ctx, viewer, { id, difference, accepted: lines('accept'), same: lines('same'), once }),
+    const which = new Map(
+      asked.map(({ line }) => [line, form.text(`which-${line}`)] as const).filter(([, slug]) => slug),
     );
+    const ticked = { accepted: lines('accept'), same: lines('same'), replaced: lines('replace'), which };
+    const done = await inAMoment(applyImport(ctx, viewer, { id, difference, ...ticked, once }));
     if (done === 'later' || done.ok) return ok(`${importsPath}/${id}`);
     const choices = await draftChoices(ctx.db, draft);
     if (!done.refusals.includes('REGISTER_MOVED') || choices === null) return done;

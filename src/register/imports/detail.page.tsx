@@ -19,6 +19,7 @@ import { departures } from './changes/same-list.queries.ts';
 import { Changes, Dropped, Left } from './changes/summary.component.tsx';
 import { summaryWords } from './changes/summary.messages.ts';
 import { countRemarks } from './changes/summary.queries.ts';
+import { draftChoices } from './choices.queries.ts';
 import { ChangeCounts, ImportRows, ImportSource, OutcomeLinks, UndoBlockers } from './detail.component.tsx';
 import {
   abandonForm,
@@ -28,7 +29,7 @@ import {
   undoForm,
   unseenRows,
 } from './detail-forms.page.ts';
-import { SameFile } from './file-notes.component.tsx';
+import { FileLeftOut, SameFile } from './file-notes.component.tsx';
 import { factsImportPath, importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import {
   countChanges,
@@ -105,8 +106,12 @@ function Confirmation({ visit, judged, preview }: { visit: Visit; judged: Judged
   const why = isExport(preview.draft, judged.columns) ? summaryWords.unedited[visit.lang] : w.nothing;
   return (
     <>
-      {nothing && <Notice kind="info" role="status" text={unchanged > 0 ? why : w.nothingGood} />}
-      {(!nothing || preview.acceptable.length > 0) && <confirmForm.Form visit={visit} thing={preview} />}
+      {nothing && preview.asked.length === 0 && (
+        <Notice kind="info" role="status" text={unchanged > 0 ? why : w.nothingGood} />
+      )}
+      {(!nothing || preview.acceptable.length + preview.asked.length > 0) && (
+        <confirmForm.Form visit={visit} thing={preview} />
+      )}
     </>
   );
 }
@@ -133,12 +138,11 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged, underWay
   // The other columns of an export repeat or describe those that are read.
   const isDescriptive = (heading: string): boolean =>
     isExport(one, judged.columns) && /_|^(?:mark|profile|source|Fonds levés|Funds raised)$/.test(heading);
-  const unread = judged.columns
-    .filter(
-      ({ field, figure, own, keep, heading }) =>
-        !(field ?? figure ?? own ?? keep) && heading && !isDescriptive(heading),
-    )
-    .map(({ heading }) => heading);
+  const made = await draftChoices(visit.ctx.db, one);
+  const choices = made && {
+    ...made,
+    columns: made.columns.filter(({ field, heading }) => field !== null || !isDescriptive(heading)),
+  };
   return (
     <>
       <section class="stack" aria-labelledby="fate">
@@ -152,7 +156,8 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged, underWay
         />
         <Changes visit={visit} one={one} path={path} judged={judged} rows={updated} />
         <ChangeCounts visit={visit} counts={counts} />
-        <Dropped lang={visit.lang} remarks={remarks} hidden={counts.get('beside') ?? 0} unread={unread} />
+        <Dropped lang={visit.lang} remarks={remarks} hidden={counts.get('beside') ?? 0} />
+        <FileLeftOut lang={visit.lang} one={one} choices={choices} />
         {draft && judged.columns.some(isContactColumn) && <p>{summaryWords.contactsToRemove[visit.lang]}</p>}
         {one.seen.sheets.length === 0 && <p>{summaryWords.contactsRemoved[visit.lang]}</p>}
         {outside > 0 && (

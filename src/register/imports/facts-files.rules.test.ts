@@ -37,7 +37,8 @@ async function read(file: string | Uint8Array, answer?: (choices: Choices) => Ch
   const { table, questions } = await readFacts(file, answer);
   if (questions.length > 0)
     return questions.map(
-      (one) => `? ${/^Choose the (unit|currency|type|column with the \w+)/.exec(one)?.[1] ?? one}`,
+      (one) =>
+        `? ${/^(?:Choose the|Answer:.*?) (unit|currency|type|amounts|year|column \w|dates|numbers)\b/.exec(one)?.[1] ?? one}`,
     );
   const { facts, faults } = planFacts(
     { table, source, confidential: false },
@@ -168,7 +169,7 @@ test('what the file leaves in doubt is asked, or left out and said', async () =>
     ['Nom;CA 2023\nOrvalys;850', '? unit'],
     ['Nom;Année;Poste;Valeur\nOrvalys;2023;Ventes;450000', '? type'],
     ['Subventions 2023\nNom;Date;Montant\nOrvalys;2023;450000', '? type'],
-    ['Nom;Date;Tour;Ticket\nOrvalys;2023;Seed;450000', '? column with the amounts'],
+    ['Nom;Date;Tour;Ticket\nOrvalys;2023;Seed;450000', '? amounts'],
     ['Nom;Pays;Date;Investi\nOrvalys;Allemagne;2023;450000', '? type'],
     ['Nom;Date;Montant de la subvention\nOrvalys;2023;450000', 'grant 2023 450000 EUR'],
     ['Nom;Date;Tour;Montant\nOrvalys;2023;Prêt d’honneur;45000', 'debt 2023 45000 EUR'],

@@ -2,6 +2,7 @@ import { splitCurrency } from '#kit/base/currency.ts';
 import { decimalMarkOf } from '#kit/base/decimal.ts';
 import { parseSiren, parseSiret } from '#kit/base/siren.ts';
 import { dateOrderOf } from '#kit/dates/parse-date.ts';
+import { questionName } from '#kit/imports/questions.ts';
 import type { ActorIndex, ContactOwners, FoundActor, KnownActor } from '../actors/name-index.rules.ts';
 import {
   type Conventions,
@@ -80,6 +81,11 @@ export interface FactsRegister {
   readonly companies: readonly Company[];
 }
 
+/** The form field that asks which company a row is about. */
+export function companyQuestion(cell: Cell): string {
+  return questionName('company', ...['company', 'siren', 'website', 'email'].map(cell));
+}
+
 function candidatesOf({ index, contacts }: FactsRegister, cell: Cell): FoundActor {
   const [slug, name] = [cell('slug'), cell('company')];
   // Another program's identifier may stand in that column.
@@ -88,12 +94,19 @@ function candidatesOf({ index, contacts }: FactsRegister, cell: Cell): FoundActo
   return index.find(isSlug ? { name: `/acteurs/${slug}` } : { name, ...clues }, contacts);
 }
 
-function findCompany(register: FactsRegister, cell: Cell): KnownActor | RowFaultCode {
+function findCompany(
+  register: FactsRegister,
+  { companies }: FactsTable,
+  cell: Cell,
+): KnownActor | RowFaultCode {
   const siren = parseSiren(cell('siren')) ?? parseSiret(cell('siren'))?.slice(0, 9) ?? null;
   if (siren === null && ['slug', 'company', 'website', 'email'].every((name) => cell(name) === ''))
     return 'COMPANY_MISSING';
   const { actor, candidates } = candidatesOf(register, cell);
   if (actor !== null || candidates.length === 0) return actor ?? 'COMPANY_UNKNOWN';
+  const slug = companies?.[companyQuestion(cell)];
+  const chosen = candidates.find((one) => one.slug === slug);
+  if (chosen) return chosen;
   return siren === null || candidates.some((one) => one.sirens.length === 0 || one.sirens.includes(siren))
     ? 'COMPANY_AMBIGUOUS'
     : 'SIREN_DIFFERS';
@@ -213,6 +226,7 @@ class HeldFacts {
   }
 }
 
+/** Only a draft of an earlier release still has dates and numbers that `cellWriter` did not settle. */
 function conventionsOf({ columns, rows, dateOrder }: FactsTable): (at: number) => Conventions {
   const column = (at: number): string[] => rows.map((row) => row.cells[at] ?? '');
   const dates = columns.flatMap((one, at) => (one.name === 'date' || one.name === 'year' ? column(at) : []));
@@ -254,7 +268,7 @@ export function planFacts(
         text: cells[at]?.slice(0, 80) ?? '',
       });
     };
-    const actor = findCompany(register, cell);
+    const actor = findCompany(register, table, cell);
     const type = typeOfRow(cell, table);
     const source = sourceOfCells(list, cell);
     if (typeof actor === 'string') fail(actor);

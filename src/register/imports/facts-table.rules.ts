@@ -3,7 +3,7 @@ import { plainWords, tidyValue } from '#kit/base/text.ts';
 import { parseDate } from '#kit/dates/parse-date.ts';
 import { unguarded } from '#kit/formats/csv.ts';
 import { type ChosenRow, cellWriter, rowFilter, splitNames } from '#kit/imports/rows.ts';
-import type { Choices, ColumnChoice } from '#kit/imports/target.ts';
+import { type Choices, type ColumnChoice, fieldOf } from '#kit/imports/target.ts';
 import { chosenValue } from '#kit/imports/values.ts';
 import { isSummaryRow, trailingNoteCount } from '#kit/tables/layout.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
@@ -38,6 +38,7 @@ export type TableFaultCode =
   | 'NOT_CALCULATED'
   | 'HEADCOUNT_CODES'
   | 'LISTS_DIFFER'
+  | 'NOT_COMPLETED'
   | 'VALUE_LEFT_OUT';
 
 export interface RowFault<Code = TableFaultCode> {
@@ -57,7 +58,8 @@ export interface FactsTable {
     readonly cells: readonly string[];
     readonly separate?: boolean;
   }[];
-  readonly ignored: readonly string[];
+  /** The profile that the team chose for a doubtful company, by `companyQuestion`. */
+  readonly companies?: Readonly<Record<string, string>>;
   /** The lines of totals and notes. */
   readonly setAside: readonly number[];
   readonly otherSheets: readonly string[];
@@ -79,8 +81,8 @@ interface Origin extends FileColumn {
 
 function originsOf(from: ColumnChoice): Origin[] {
   const { heading: title, field, power = 0, currency = null } = from;
-  if (field === null || field === 'unit') return [];
-  const years = isFactType(field) || field === 'value' ? yearsOfHeading(title) : [];
+  if (field === null || field === 'unit' || field === 'status') return [];
+  const years = isFactType(field) || field === 'value' ? yearsOfHeading(from.year ?? title) : [];
   // Euros by default give way to a column of currencies.
   const stated = currency === 'EUR' && splitCurrency(title).currency === null ? null : currency;
   const group = isFactType(field) || field === 'year' ? groupOfHeading(title) : null;
@@ -210,7 +212,16 @@ export function factsTable(
   const isSizeCode = sizeCodeFinder(choices, kept);
   const emptiedKinds = new Set<string>();
   const quarters = new Map<string, string>();
+  const status = choices.columns.find((one) => one.field === 'status');
   const rows = kept.flatMap((row) => {
+    const said = tidyValue(row.cells[status?.index ?? -1] ?? '');
+    if (
+      status &&
+      (fieldOf(factsTarget, status)?.vocabulary?.read?.(said) ?? chosenValue(status, said)) !== 'done'
+    ) {
+      fail(row, 'NOT_COMPLETED', status);
+      return [];
+    }
     const unread = [...new Set(origins.map((one) => one.from))].filter(
       (one) => row.cells[one.index] === notCalculated || isSizeCode(one, row),
     );
@@ -250,8 +261,8 @@ export function factsTable(
   return {
     columns: origins.map(({ from: _from, part: _part, group: _group, ...column }) => column),
     rows,
-    ignored: choices.columns.flatMap((one) =>
-      one.field === null && one.heading !== '' ? [one.heading] : [],
+    companies: Object.fromEntries(
+      Object.entries(choices.answers).filter(([name]) => name.startsWith('company-')),
     ),
     setAside: [...notes].map((row) => row.line),
     otherSheets,
@@ -272,7 +283,7 @@ export function dateOfRow(type: FactType, cell: (name: ColumnName) => string): s
 }
 
 export type FactsChoiceFault =
-  | { readonly code: 'NO_COMPANY_COLUMN' | 'NO_DATE_COLUMN' }
+  | { readonly code: 'NO_DATE_COLUMN' }
   | { readonly code: 'FIGURE_TWICE'; readonly column: number };
 
 /** What keeps these columns from being read as facts. */
@@ -280,8 +291,7 @@ export function factsColumnFaults({ columns }: Choices): FactsChoiceFault[] {
   const origins = columns.flatMap(originsOf);
   const has = (...names: readonly string[]): boolean => origins.some((one) => names.includes(one.name));
   const faults: FactsChoiceFault[] = [];
-  if (!has('company', 'slug', 'siren', 'website', 'email')) faults.push({ code: 'NO_COMPANY_COLUMN' });
-  if (!has('date', 'year', 'month') && origins.every((one) => one.year === null))
+  if (!has('date', 'year', 'month') && origins.every((one) => one.year === null && !('year' in one.from)))
     faults.push({ code: 'NO_DATE_COLUMN' });
   const same = Map.groupBy(
     origins.filter(isFactColumn) as Origin[],

@@ -2,8 +2,14 @@ import { splitCurrency, statedUnit } from '#kit/base/currency.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { samplesOf } from '#kit/imports/column-values.ts';
-import { holdsYesOrNo, sampleRows, unreadColumns } from '#kit/imports/propose.ts';
-import type { Choices, ImportTarget, TargetField, Vocabulary } from '#kit/imports/target.ts';
+import { sampleRows, unreadColumns } from '#kit/imports/propose.ts';
+import {
+  type Choices,
+  closedVocabulary,
+  type ImportTarget,
+  type TargetField,
+  type Vocabulary,
+} from '#kit/imports/target.ts';
 import { textsAround } from '#kit/imports/units.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
 import { headingReader } from '#kit/tables/read-table.ts';
@@ -11,6 +17,7 @@ import type { SheetRow } from '#kit/tables/sheet.ts';
 import { parseFactKind, parseFactType, saysNothing } from '../company-facts/read-fact.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { type FactType, factKinds, factTypes, isAmount, measures } from '../figure-data/fact.rules.ts';
+import { listQuestionWords } from './questions.messages.ts';
 
 /** Each column's name in French and English, then its other headings. */
 const columns = {
@@ -47,6 +54,11 @@ const columns = {
     'année, exercice, millésime, date de clôture, date de clôture exercice, date clôture exercice, date clôture, clôture, year, fiscal year, financial year, FY',
   ],
   month: ['Mois', 'Month', ''],
+  status: [
+    'Statut de l’opération',
+    'Status of the deal',
+    'statut, état, status, state, avancement, deal status, round status',
+  ],
   value: [
     'Montant ou valeur',
     'Amount or value',
@@ -155,7 +167,25 @@ const typesAndKinds: Vocabulary = {
 };
 const roundWords = /\b(?:bridge|venture|vc|equity|series?|seed|round|levee|augmentation de capital)\b/;
 const notRoundWords = /\b(?:non equity|product crowdfunding|coin offering|spinout|spac|support program)\b/;
+/** Only what is certain. « Annoncée » may be a completed round that the press reported, or one to come. */
+function readStatus(cell: string): string | undefined {
+  const words = plainWords(cell);
+  if (/^(?:realise|finalise|boucle|conclu|verse|effectue|encaisse)e?s?$|^(?:completed?|done)$/.test(words))
+    return 'done';
+  const isVoid =
+    /^(?:annule|abandonne|refuse|echoue)e?s?$|^(?:cancell?ed|abandoned|failed|withdrawn|rumeur|rumou?r(?:ed)?)$/;
+  return isVoid.test(words) ? 'void' : undefined;
+}
+
+const statusWords = /\b(?:annonc|announc|en cours|prevu|pending|planned|progress|sign|closing|negoci)/;
 const vocabularies: Readonly<Record<string, Vocabulary>> = {
+  status: closedVocabulary(
+    [
+      { value: 'done', label: listQuestionWords.done },
+      { value: 'void', label: listQuestionWords.notDone },
+    ],
+    readStatus,
+  ),
   type: {
     ...typesAndKinds,
     propose: (text) =>
@@ -164,11 +194,19 @@ const vocabularies: Readonly<Record<string, Vocabulary>> = {
   kind: { ...typesAndKinds, propose: (text) => (notRoundWords.test(plainWords(text)) ? '' : 'round') },
 };
 const types: Readonly<Record<string, TargetField['type']>> = { date: 'date', value: 'amount', unit: 'unit' };
+const kindsOfValues: Readonly<Record<string, TargetField['holds']>> = {
+  company: 'name',
+  siren: 'siren',
+  currency: 'currency',
+  year: 'date',
+  until: 'date',
+  euros: 'number',
+};
 
 /** « Devise » may hold « k€ », and a column of types may have any heading. */
 function review(
   fields: readonly (string | null)[],
-  _: readonly string[],
+  headings: readonly string[],
   rows: readonly SheetRow[],
 ): (string | null)[] {
   const namesTypes = (field: string | null, index: number): boolean => {
@@ -178,8 +216,14 @@ function review(
   const typeAt = fields.includes('value') && !fields.includes('type') ? fields.findIndex(namesTypes) : -1;
   return fields.map((field, index) => {
     if (index === typeAt) return 'type';
-    if (field === 'company' && fields.lastIndexOf(field) > fields.indexOf(field) && holdsYesOrNo(rows, index))
-      return null;
+    // « Statut » may be the company's legal form: it is then asked about like any unread column.
+    const isStatus = (cell: string): boolean =>
+      Boolean(readStatus(cell)) || statusWords.test(plainWords(cell));
+    if (field === 'status' && !samplesOf(rows, index).some(isStatus)) return null;
+    // "Total Funding Currency" belongs to "Total Funding", which is not imported.
+    const isOfOther = (other: string, at: number): boolean =>
+      other !== '' && fields[at] === null && Boolean(headings[index]?.startsWith(`${other} `));
+    if (field === 'currency' && headings.some(isOfOther)) return null;
     return field === 'currency' && samplesOf(rows, index).some((cell) => statedUnit(cell).power)
       ? 'unit'
       : field;
@@ -194,9 +238,12 @@ export const factsTarget: ImportTarget = {
   },
   rowsMax: 50_000,
   fields: [
-    ...Object.entries(columns).map(([name, [fr, en]]) => ({
+    ...Object.entries(columns).map(([name, [fr, en, others]]) => ({
       name,
       label: { fr, en },
+      headings: [fr, en, ...others.split(', ').filter(Boolean)],
+      holds: kindsOfValues[name],
+      decides: ['status', 'type', 'kind', 'currency'].includes(name),
       type: types[name],
       isAmountIn: ({ cells }: SheetRow) =>
         cells.map(parseFactType).every((type) => type === null || isAmount(type)),
@@ -210,10 +257,13 @@ export const factsTarget: ImportTarget = {
           name,
           label: { fr: `valeur : ${factTypes[name].fr}`, en: `value: ${factTypes[name].en}` },
           type: isAmount(name) ? 'amount' : undefined,
+          holds: name === 'held_share' ? 'number' : undefined,
           repeats: true,
         }),
       ),
   ],
+  required: [['company', 'slug', 'siren', 'website', 'email']],
+  fillers: ['startup', 'start-up', 'entreprise', 'société', 'company', 'levée', 'opération', 'deal'],
   fieldOfHeading,
   review,
 };

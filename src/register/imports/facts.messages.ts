@@ -29,13 +29,6 @@ export const factImportWords = {
     fr: 'Cette information ne figure dans aucune des colonnes choisies.',
     en: 'None of the selected columns contains this information.',
   },
-  choose: { fr: 'À choisir', en: 'Choose' },
-  roundsByDefault: { fr: 'Par défaut : levées de fonds', en: 'Default: funding rounds' },
-  amounts: { fr: 'Montants', en: 'Amounts' },
-  amountsInColumn: {
-    fr: 'Ils sont dans une colonne, à choisir ci-dessus',
-    en: 'They are in a column (choose it above)',
-  },
   amountsUndisclosed: { fr: 'Ils ne sont pas communiqués', en: 'They are undisclosed' },
   emptiedKinds: {
     fr: 'Types de levée de fonds non reconnus, laissés vides',
@@ -75,7 +68,6 @@ export const factImportWords = {
   cell: { fr: 'Cellule', en: 'Cell' },
   cause: { fr: 'Cause', en: 'Cause' },
   outcome: { fr: 'Résultat', en: 'Result' },
-  ignored: { fr: 'Colonnes ignorées', en: 'Columns skipped' },
   setAside: { fr: 'Lignes ignorées (totaux ou notes)', en: 'Rows skipped (totals or notes)' },
   otherSheets: { fr: 'Feuilles ignorées', en: 'Sheets skipped' },
 } as const;
@@ -112,6 +104,10 @@ export const rowFaultWords: Readonly<Record<RowFaultCode, Said>> = {
   VALUE_LEFT_OUT: {
     fr: 'Ce type n’est pas reconnu. Choisissez à quoi il correspond dans « Modifier les colonnes ».',
     en: 'This type is not recognised. Choose the matching type under “Edit the columns”.',
+  },
+  NOT_COMPLETED: {
+    fr: 'D’après son statut, cette opération n’a pas eu lieu.',
+    en: 'According to its status, this deal did not take place.',
   },
   COMPANY_MISSING: {
     fr: 'Saisissez le nom de l’entreprise ou un SIREN valide.',

@@ -6,8 +6,10 @@ import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { csvDownload } from '#kit/http/answers.ts';
+import type { Form } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { asksField } from '#kit/imports/questions.ts';
 import { answeredChoices } from '#kit/imports/review.ts';
 import { sheetKindOf, tableExtensions, tableUpload } from '#kit/tables/upload.ts';
 import { Fact } from '#kit/ui/fact.tsx';
@@ -20,16 +22,17 @@ import { fullSource } from '../figures/forms.rules.ts';
 import { markQuestion, sourceGiven, sourceQuestions } from '../figures/source-form.page.ts';
 import { importFaultWords } from '../sources/messages.ts';
 import { listedSources } from '../sources/queries.ts';
-import { earlierChoices } from './choices.queries.ts';
+import { faultsOf } from './choice-faults.messages.ts';
+import { draftChoices, earlierChoices } from './choices.queries.ts';
 import { proposeChoices } from './choices.rules.ts';
-import { faultsOf, reviewOf } from './columns.page.tsx';
+import { reviewOf } from './columns.page.tsx';
 import { abandonForm } from './detail-forms.page.ts';
 import { applyFactsImport, previewFacts, undoFactsImport } from './facts.actions.ts';
 import { factImportWords, outcomeWords, rowFaultWords, templateText } from './facts.messages.ts';
 import { type FactsImport, listFactImports, type PlannedImport, plannedImport } from './facts.queries.ts';
 import type { PlannedFact } from './facts-plan.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
-import { FactsLayouts } from './file-notes.component.tsx';
+import { FactsLayouts, FileLeftOut } from './file-notes.component.tsx';
 import { factsImportPath, importCrumbs, importsPath } from './layout.page.tsx';
 import { findImport } from './queries.ts';
 import { importStepsWords } from './steps.messages.ts';
@@ -61,6 +64,7 @@ export const uploadForm: ActScreens = actScreens({
         sourceQuestions(lang, sources, markQuestion(lang)),
       ],
       values: { mark: 'S', readOn: civilDay(visit.ctx.now()) },
+      hidden: { [asksField]: 'yes' },
       button: w.preview,
     };
   },
@@ -72,9 +76,7 @@ export const uploadForm: ActScreens = actScreens({
     const kept = await keepFile(ctx, viewer, file, sheetKindOf(file.type));
     const source = fullSource(sourceGiven(form), sources);
     const begun = await startImport(ctx, viewer, { fileId: kept.id, source, once, seen: seen.value });
-    return begun.ok
-      ? ok(await firstPreview(visit, begun.value, form.text('confidential') ? 'yes' : ''))
-      : begun;
+    return begun.ok ? ok(await firstPreview(visit, begun.value, form)) : begun;
   },
   refusals: importFaultWords as Readonly<Record<string, Said>>,
   next: (path: string) => path,
@@ -82,12 +84,13 @@ export const uploadForm: ActScreens = actScreens({
 });
 
 /** Previews a new file as its headings suggest. Answers the address of the preview, or of the page that asks what is in doubt. */
-async function firstPreview(visit: Visit, id: string, confidential: string): Promise<string> {
+async function firstPreview(visit: Visit, id: string, form: Form): Promise<string> {
+  const confidential = form.text('confidential') ? 'yes' : '';
   const { ctx, viewer } = visit;
   const draft = found(await findImport(ctx.db, viewer.acting?.organisationId ?? '', id));
   const { sheet, choices: proposed } = proposeChoices(factsTarget, draft.seen.sheets);
   const file = { target: factsTarget, sheet, choices: { ...proposed, answers: { confidential } } };
-  const review = await reviewOf(visit, draft, file, { earlier: await earlierChoices(ctx, draft) });
+  const review = await reviewOf(visit, draft, file, { form, earlier: await earlierChoices(ctx, draft) });
   if (faultsOf(review).length === 0) {
     await previewFacts(ctx, viewer, id, answeredChoices(review), review.rows);
     return `${factsImportPath}/${id}`;
@@ -129,7 +132,6 @@ function Counts({ lang, draft: { plan, table } }: { lang: Lang; draft: PlannedIm
       n > 0 ? formatNumber(n, lang) : '',
     ]),
     [w.emptiedKinds, table.emptiedKinds?.slice(0, 50).join(', ')],
-    [w.ignored, table.ignored.join(', ')],
     [w.setAside, table.setAside.slice(0, 50).join(', ')],
     [w.otherSheets, table.otherSheets.join(', ')],
   ];
@@ -197,7 +199,8 @@ function Preview({ visit, draft }: { visit: Visit; draft: PlannedImport }): VNod
 export const previewForm: ActScreens = actScreens({
   load: async ({ ctx, params, viewer }: Visit) => {
     const draft = found(await plannedImport(ctx, params['id'] ?? '', civilDay(ctx.now())));
-    return { ...draft, upload: await findImport(ctx.db, viewer.acting?.organisationId ?? '', draft.id) };
+    const upload = await findImport(ctx.db, viewer.acting?.organisationId ?? '', draft.id);
+    return { ...draft, upload, choices: upload && (await draftChoices(ctx.db, upload)) };
   },
   page: (visit, draft) => {
     const w = inLang(factImportWords, visit.lang);
@@ -216,7 +219,12 @@ export const previewForm: ActScreens = actScreens({
       ...texts[draft.state],
       kicker: draft.fileName,
       crumbs: importCrumbs(visit),
-      before: <Preview visit={visit} draft={draft} />,
+      before: (
+        <>
+          <FileLeftOut lang={visit.lang} one={draft.upload} choices={draft.choices} />
+          <Preview visit={visit} draft={draft} />
+        </>
+      ),
       questions: [],
       hidden: {
         act: draft.state === 'draft' ? 'apply' : 'undo',

@@ -1,14 +1,17 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { choiceWords } from '#kit/imports/messages.ts';
+import { LeftOut } from '#kit/imports/preview-rows.tsx';
+import type { Choices } from '#kit/imports/target.ts';
+import { unitRow } from '#kit/imports/units.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { importWords } from '../sources/messages.ts';
 import { factImportWords } from './facts.messages.ts';
-import type { EarlierImport } from './queries.ts';
+import type { EarlierImport, ImportNow } from './queries.ts';
 
 /** How a file was understood: encoding, separator, sheets, and the lines that are in another encoding. */
 export function FileNotes({ visit, seen }: { visit: Visit; seen: SheetsSeen }) {
@@ -36,6 +39,30 @@ export function FileNotes({ visit, seen }: { visit: Visit; seen: SheetsSeen }) {
       )}
     </>
   );
+}
+
+interface LeftOutProps {
+  readonly lang: Lang;
+  readonly one: ImportNow | null;
+  readonly choices: Choices | null;
+}
+
+/** The columns, titles and filtered rows that a previewed or applied import does not read. */
+export function FileLeftOut({ lang, one, choices }: LeftOutProps): VNode | null {
+  if (!one?.judged || choices === null) return null;
+  const { headerLine } = choices;
+  // The file of an import with contacts is not kept: its unread columns are still named.
+  const sheet = one.seen.sheets.find(({ name }) => name === choices.sheet) ?? {
+    name: choices.sheet,
+    hidden: false,
+    head: [],
+    rowCount: 1,
+  };
+  const above =
+    sheet.head.filter(({ line }) => line <= headerLine).length + (unitRow(sheet.head, headerLine) ? 1 : 0);
+  const read = Object.values(one.judged.counts).reduce((sum, count) => sum + count, 0);
+  const filteredOut = choices.columns.some(({ keep }) => keep) ? sheet.rowCount - above - read : 0;
+  return <LeftOut lang={lang} sheet={sheet} choices={choices} filteredOut={filteredOut} />;
 }
 
 /** Warns that the same file was imported before. */

@@ -24,6 +24,11 @@ const newColumnTypes: Readonly<Record<string, Said>> = {
   link: { fr: 'lien', en: 'link' },
 };
 
+/** The file's order of dates and its decimal mark then apply to it. */
+function holdsOf(type: string): TargetField['holds'] {
+  return type === 'date' || type === 'number' ? type : undefined;
+}
+
 function vocabularyOf(type: string, field?: Field): Vocabulary | undefined {
   if (type !== 'choice' && type !== 'choices') return undefined;
   const listed = (field?.choices ?? []).map(({ code, label }) => ({ value: code, label }));
@@ -45,6 +50,7 @@ export function ownTargetFields(fields: readonly Field[]): TargetField[] {
         name: `column:${field.type}:${field.key}`,
         label: { fr: `colonne : ${field.label.fr}`, en: `column: ${field.label.en}` },
         headings: [field.label.fr, field.label.en, field.key],
+        holds: holdsOf(field.type),
         vocabulary: vocabularyOf(field.type, field),
       }),
     );
@@ -54,6 +60,7 @@ export function ownTargetFields(fields: readonly Field[]): TargetField[] {
       label: { fr: `créer une colonne privée : ${fr}`, en: `create a private column: ${en}` },
       repeats: true,
       creates: true,
+      holds: holdsOf(type),
       vocabulary: vocabularyOf(type),
     }),
   );
@@ -97,8 +104,9 @@ export function filledColumns(
 }
 
 /** A new column takes its heading as its name, with a number if that name is taken. */
-function freeName({ heading, index }: MappedColumn, taken: readonly { readonly label: Said }[]): Said {
-  const base = headingKey(heading) === '' ? columnLetters(index + 1) : heading.slice(0, 90);
+function freeName({ heading, index, unit }: MappedColumn, taken: readonly { readonly label: Said }[]): Said {
+  const title = headingKey(heading) === '' ? columnLetters(index + 1) : heading.slice(0, 90).toWellFormed();
+  const base = unit && !title.includes(unit) ? `${title} (${unit})` : title;
   for (let turn = 1; ; turn += 1) {
     const name = turn === 1 ? base : `${base} (${turn})`;
     if (nameFault({ fr: name, en: name }, taken) === null) return { fr: name, en: name };
@@ -163,10 +171,7 @@ export function withOwnValues(
       const { from, field } = column;
       const cell = row.cells[from.index] ?? '';
       if (cell === notCalculated) continue;
-      const read = field.parse(
-        textOf(column, cell, remarks),
-        from.decimalMark ? ({ ',': 'fr', '.': 'en' } as const)[from.decimalMark] : undefined,
-      );
+      const read = field.parse(textOf(column, cell, remarks));
       if (read.ok)
         give(from, read.value, stored.get(actor)?.[field.key] ?? null, (value) => field.show(value, 'fr'));
       else remarks.push({ code: 'OWN_VALUE_UNREAD', text: `${from.heading} : ${cell}`.slice(0, 120) });

@@ -1,3 +1,4 @@
+import { decimalEuros } from '#kit/base/money.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
 import type { ActorFigures, Figure } from '../figure-data/figures.rules.ts';
@@ -14,6 +15,7 @@ import {
 import type { MappedColumn } from '../model/import-fields.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
+import { keptRemark } from './changes/typed.rules.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
 
 /** What stands of an actor, an indicator and a year, and who said it. */
@@ -23,6 +25,15 @@ export interface StandingFigure {
   readonly year: string;
   readonly content: FigureContent;
   readonly sourceKey: string;
+}
+
+/** What tells a figure that was typed or accepted since the last import. */
+export interface FigureHistory {
+  /** What applied imports gave, oldest first, even if it was corrected since. */
+  readonly imported: readonly StandingFigure[];
+  readonly isOwnFile: boolean;
+  /** The lines that replace such a figure even so. */
+  readonly replaced?: ReadonlySet<number> | undefined;
 }
 
 /**
@@ -37,13 +48,21 @@ export function withFigures(
   standing: readonly StandingFigure[],
   list: ImportSource,
   current: ReadonlyMap<string, ActorFigures>,
+  history: FigureHistory = { imported: [], isOwnFile: false },
 ): PlannedRow[] {
-  const held = columns.flatMap(({ figure, index, heading, decimalMark }) => {
+  const held = columns.flatMap(({ figure, index, heading }) => {
     const indicator = indicators.find((one) => one.code === figure?.code);
-    return figure && indicator ? [{ figure, index, heading, indicator, decimalMark }] : [];
+    return figure && indicator ? [{ figure, index, heading, indicator }] : [];
   });
   if (held.length === 0) return [...planned];
   const now = Map.groupBy(standing, (one) => keyOf(one.actor, one));
+  const imported = new Map(history.imported.map((one) => [keyOf(one.actor, one), one.content]));
+  const named = new Set(history.imported.map((one) => one.actor));
+  const isTyped = (actor: string, key: string, content: FigureContent, shown?: Figure): boolean => {
+    const last = imported.get(key);
+    if (last === undefined) return history.isOwnFile && named.has(actor) && shown !== undefined;
+    return (history.isOwnFile || sameFigure(last, content)) && !(shown && sameFigure(shown.content, last));
+  };
   return planned.map((row) => {
     const { actor } = row;
     if (actor === null || row.outcome === 'refused' || row.outcome === 'alert') return row;
@@ -51,14 +70,13 @@ export function withFigures(
     const sourceKey = keyOfSource(source);
     const figures: PlannedFigure[] = [];
     const remarks: RowRemark[] = [];
-    for (const { figure, index, heading, indicator, decimalMark } of held) {
+    for (const { figure, index, heading, indicator } of held) {
       if (row.cells[index] === notCalculated) continue;
       const { text } = cleanCell(row.cells[index] ?? '');
       const read = readNumber(
         indicator.unit.fr.includes('%') ? text.replace(/ ?%$/, '') : text,
         indicator.measure,
         figure.power,
-        decimalMark,
       );
       const said = `${heading} : ${text}`.slice(0, 120);
       if (!read.ok) remarks.push({ code: remarkOf(read.refusals), text: said });
@@ -78,6 +96,14 @@ export function withFigures(
         : rival
           ? 'FIGURE_BESIDE'
           : 'FIGURE_ADDED';
+      if (
+        code === 'FIGURE_ADDED' &&
+        !history.replaced?.has(row.line) &&
+        isTyped(actor, key, content, shown)
+      ) {
+        remarks.push(keptRemark(heading, plainFigure(shown?.content), plainFigure(content)));
+        continue;
+      }
       remarks.push({
         code,
         text: said,
@@ -114,6 +140,11 @@ function remarkOf([fault]: readonly NumberFault[]): RowRemark['code'] {
 function storedOf(content: FigureContent): RowRemark['stored'] {
   if (content.is === 'money') return { cents: String(content.cents) };
   return content.is === 'number' ? { number: content.number } : undefined;
+}
+
+function plainFigure(content?: FigureContent): string {
+  if (content?.is === 'money') return decimalEuros(content.cents);
+  return content?.is === 'number' ? content.number : '';
 }
 
 function keyOf(actor: string, { code, year }: Pick<FigureColumn, 'code' | 'year'>): string {

@@ -196,7 +196,17 @@ function settle(
   index: ActorIndex,
   terms: ImportTerms,
 ): Met {
-  if (found.as === 'refused') return { row, remarks, outcome: 'refused', actor: null, creates: 'no' };
+  if (found.as === 'refused') {
+    const among = found.among?.filter(({ id, state }) => state === 'listed' && !id.startsWith('line:')) ?? [];
+    const choice = {
+      candidates: among.map(({ slug }) => slug).slice(0, 20),
+      actors: among.map(({ name }) => name).slice(0, 20),
+    };
+    const said = remarks.map((one) =>
+      one.code === 'ACTOR_AMBIGUOUS' && among.length > 0 ? { ...one, ...choice } : one,
+    );
+    return { row, remarks: said, outcome: 'refused', actor: null, creates: 'no' };
+  }
   if (found.as === 'known' && (found.actor.state === 'left' || found.actor.state === 'archived')) {
     const left: RowRemark = {
       code: found.actor.state === 'left' ? 'LEFT_ON_REQUEST' : 'ARCHIVED',

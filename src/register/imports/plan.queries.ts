@@ -11,6 +11,7 @@ import { knownActors, takenSlugs } from '../actors/lookup.queries.ts';
 import type { KnownActor } from '../actors/name-index.rules.ts';
 import { subdomainWords } from '../actors/subdomains.queries.ts';
 import { standingValues } from '../actors/values.queries.ts';
+import type { Standing } from '../actors/values.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
@@ -20,7 +21,7 @@ import { withBuiltIn } from '../figures/built-in.rules.ts';
 import { readIndicators } from '../figures/indicators.queries.ts';
 import { standingLinks } from '../links/links.queries.ts';
 import { standingSites } from '../links/sites.queries.ts';
-import { sourceKey } from '../model/actor-fields.rules.ts';
+import { type ActorField, sourceKey } from '../model/actor-fields.rules.ts';
 import { type ContentColumns, contentOf } from '../model/figure.rules.ts';
 import { headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
 import { outcomes } from '../model/import-plan.rules.ts';
@@ -38,6 +39,8 @@ import {
   withOwnNews,
 } from './changes/edits.queries.ts';
 import { findRenamed } from './changes/same-list.queries.ts';
+import { importedValues } from './changes/typed.queries.ts';
+import { type Imported, withTypedKept } from './changes/typed.rules.ts';
 import { filledColumns, withOwnValues } from './own-columns.rules.ts';
 import { chosenTerms } from './own-terms.rules.ts';
 import { type StandingFigure, withFigures } from './plan-figures.rules.ts';
@@ -59,12 +62,18 @@ interface Row extends ContentColumns {
   readonly published: PartialDate | null;
 }
 
-/** Every figure that stands of these actors, with who said it. */
-export async function standingFigures(db: ReadDb, actorIds: readonly string[]): Promise<StandingFigure[]> {
+/** Every figure that stands of these actors, with who said it. `imported`: those that applied imports gave, standing or not. */
+export async function standingFigures(
+  db: ReadDb,
+  actorIds: readonly string[],
+  which: 'standing' | 'imported' = 'standing',
+): Promise<StandingFigure[]> {
+  const imported = sql`(select * from register.actor_figure
+    where import_id in (select id from register.import where state = 'applied'))`;
   const { rows } = await sql<Row>`
     select f.actor_id as actor, i.code, left(f.period, 4) as year, f.number::text as number, f.amount_cents, f.words,
       f.unknown_reason, s.title, s.publisher, s.published
-    from register.standing_figure as f join register.indicator as i on i.id = f.indicator_id
+    from ${which === 'imported' ? imported : sql`register.standing_figure`} as f join register.indicator as i on i.id = f.indicator_id
     join register.source as s on s.id = f.source_id
     where f.actor_id = any(${actorIds}::uuid[]) order by f.rank`.execute(db);
   return rows.map((row) => ({
@@ -136,10 +145,14 @@ export interface Ticked {
   /** Set aside, and to be imported even so. */
   readonly accepted: ReadonlySet<number>;
   /** They are the listed actor that they resemble. */
-  readonly same: ReadonlySet<number>;
+  readonly same?: ReadonlySet<number>;
+  /** They replace what was typed in Totem since the last import. */
+  readonly replaced?: ReadonlySet<number>;
+  /** The slug of the one that they are, among namesakes. */
+  readonly which?: ReadonlyMap<number, string>;
 }
 
-const nothingTicked: Ticked = { accepted: new Set(), same: new Set() };
+const nothingTicked: Ticked = { accepted: new Set() };
 
 /** Finds who each row is about, then again with those that were renamed or moved. */
 async function identify(
@@ -148,15 +161,19 @@ async function identify(
   rows: readonly SheetRow[],
   terms: ImportTerms,
   known: readonly KnownActor[],
-  same: Ticked['same'],
+  { same, which }: Ticked,
 ): Promise<MatchedRow[]> {
   const standings = await legalStandings(ctx, sirensOf(rows, terms.columns));
   const match = (sameAs?: ImportTerms['sameAs']): MatchedRow[] =>
     matchRows(rows, { ...terms, sameAs }, known, (siren) => standings.get(siren) ?? null);
   const first = match();
   const found = await findRenamed(ctx, one, terms, first, known);
-  const sure = [...found].filter(([line, { code }]) => code === 'FOUND_AGAIN' || same.has(line));
+  const sure = [...found].filter(([line, { code }]) => code === 'FOUND_AGAIN' || same?.has(line));
   const sameAs = new Map(sure.map(([line, { slug = '' }]) => [line, slug]));
+  for (const { row, remarks } of first) {
+    const slug = which?.get(row.line);
+    if (slug && remarks.some(({ candidates }) => candidates?.includes(slug))) sameAs.set(row.line, slug);
+  }
   return (sameAs.size > 0 ? match(sameAs) : first).map((met) => {
     const remark = found.get(met.row.line);
     if (!remark) return met;
@@ -171,7 +188,7 @@ export async function planOfImport(
   one: ImportNow,
   chosen: ChosenColumns,
   rows: readonly ChosenRow[],
-  { accepted, same }: Ticked = nothingTicked,
+  ticked: Ticked = nothingTicked,
 ): Promise<ImportPlan> {
   const { source } = one;
   const known = await knownActors(ctx);
@@ -184,10 +201,10 @@ export async function planOfImport(
     contacts: chosen.columns.some(({ field }) => field === 'contact_email')
       ? await contactOwners(ctx)
       : undefined,
-    accepted: new Set([...accepted, ...(exported?.keys() ?? [])]),
+    accepted: new Set([...ticked.accepted, ...(exported?.keys() ?? [])]),
   };
   const rest = rows.map((row) => exported?.get(row.line)?.rest ?? row);
-  const matched = await identify(ctx, one, rest, terms, known, same);
+  const matched = await identify(ctx, one, rest, terms, known, ticked);
   const standing = await standingValues(
     ctx.db,
     idsOf(matched, () => true),
@@ -207,13 +224,20 @@ export async function planOfImport(
     (actor) => links.get(actor) ?? [],
     (actor) => sites.get(actor) ?? [],
   );
-  const filled = await ownValuesOf(ctx, await figuresOf(ctx, values, chosen.columns, source), terms, fields);
+  const filled = await ownValuesOf(
+    ctx,
+    await figuresOf(ctx, values, chosen.columns, one, ticked),
+    terms,
+    fields,
+  );
   const edited = (await withContacts(ctx, filled, chosen.columns)).map((row) =>
     withExportEdits(row, exported?.get(row.line)),
   );
+  const proposed = isOwnFile(one) ? await withOwnNews(ctx, edited, standing) : edited;
+  const isGuarded = ({ line }: PlannedRow): boolean => !exported?.has(line) && !ticked.replaced?.has(line);
   const planned = await withFinalOutcomes(
     ctx,
-    isOwnFile(one) ? await withOwnNews(ctx, edited, standing) : edited,
+    await keepTyped(ctx, proposed, isGuarded, chosen.columns, standing),
   );
   return {
     rows: planned,
@@ -223,11 +247,35 @@ export async function planOfImport(
   };
 }
 
+async function keepTyped(
+  ctx: Reader,
+  rows: readonly PlannedRow[],
+  isGuarded: (row: PlannedRow) => boolean,
+  columns: readonly MappedColumn[],
+  standing: ReadonlyMap<string, Standing>,
+): Promise<PlannedRow[]> {
+  const changing = rows.filter(
+    (row) =>
+      isGuarded(row) && !row.actor?.startsWith('line:') && row.remarks.some(({ own, edit }) => own ?? edit),
+  );
+  const values = await importedValues(
+    ctx,
+    changing.flatMap(({ actor }) => actor ?? []),
+  );
+  const imported: Imported = {
+    valuesOf: (actor) => values.get(actor),
+    keyOf: (index) => (columns[index]?.own ? (columns[index].own.key ?? '') : 'kind'),
+    isChosen: (actor, key) => Boolean(standing.get(actor)?.choices.get(key as ActorField)),
+  };
+  return rows.map((row) => (isGuarded(row) ? withTypedKept(row, imported) : row));
+}
+
 async function figuresOf(
   ctx: Reader,
   values: readonly PlannedRow[],
   columns: readonly MappedColumn[],
-  list: ImportNow['source'],
+  one: ImportNow,
+  { replaced }: Ticked,
 ): Promise<readonly PlannedRow[]> {
   if (!columns.some((one) => one.figure)) return values;
   const ids = [...new Set(values.flatMap(({ actor }) => (actor === null ? [] : [actor])))].filter(
@@ -239,8 +287,9 @@ async function figuresOf(
     columns,
     withBuiltIn(await readIndicators(ctx.db, ctx.territory)),
     standing,
-    list,
+    one.source,
     await readFigures(ctx, 'team', ids),
+    { imported: await standingFigures(ctx.db, ids, 'imported'), isOwnFile: isOwnFile(one), replaced },
   );
 }
 

@@ -6,16 +6,19 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
+import { askNotation } from '#kit/imports/doubts.ts';
+import type { Ask } from '#kit/imports/questions.ts';
 import { type ChosenRow, cellWriter, rowFilter } from '#kit/imports/rows.ts';
-import type { Choices } from '#kit/imports/target.ts';
+import { type Choices, fieldOf } from '#kit/imports/target.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { withProgress } from '../core/progress.actions.ts';
 import { codesOf, kinds } from '../core/vocabulary.rules.ts';
+import type { MappedColumn } from '../model/import-fields.rules.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import type { ImportTables } from '../model/tables.ts';
 import { mappedColumns } from './actors-target.rules.ts';
 import { actorsTargetOf, clearPreview, rowsOfFile, storeChoices } from './choices.actions.ts';
-import { asText, withConventions } from './column-values.rules.ts';
+import { asText, withUnits } from './column-values.rules.ts';
 import { planOfImport } from './plan.queries.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
 import { findImport, holdImport, type Judged } from './queries.ts';
@@ -88,7 +91,7 @@ export async function judgeImport(
   ctx: Ctx,
   viewer: Viewer,
   id: string,
-  choices: Choices,
+  made: Choices,
   read?: readonly ChosenRow[],
 ): Promise<Result<null, 'NO_LONGER_A_DRAFT'>> {
   const acting = found(viewer.acting);
@@ -96,8 +99,13 @@ export async function judgeImport(
   if (!mayImport(draft.state, 'judge')) return refuse('NO_LONGER_A_DRAFT');
   return withProgress(ctx, id, async (tell) => {
     const target = await actorsTargetOf(ctx);
-    const all = read ?? (await rowsOfFile(ctx, draft, target, choices));
-    const columns = withConventions(mappedColumns(choices), all);
+    const all = read ?? (await rowsOfFile(ctx, draft, target, made));
+    // A draft of an earlier release does not say how its dates and numbers are written.
+    const answered: Ask = ({ name, released }) => made.answers[name] ?? released;
+    const choices = read ? made : { ...made, columns: askNotation(target, made.columns, all, answered) };
+    const nameOf = ({ index, heading, own }: MappedColumn): string =>
+      own?.key ? (fieldOf(target, made.columns[index] ?? { field: null })?.label.fr ?? '') : heading;
+    const columns = withUnits(mappedColumns(choices), all, nameOf);
     const rows = all
       .filter(rowFilter(choices.columns))
       .map(cellWriter(target, choices))

@@ -4,12 +4,8 @@ import { SelectField, TextField } from '#kit/forms/fields.tsx';
 import type { FieldState } from '#kit/imports/choices-form.tsx';
 import type { Review } from '#kit/imports/review.ts';
 import { inclusionWords } from '../core/profile.messages.ts';
-import { kinds } from '../core/vocabulary.rules.ts';
-import { factTypes } from '../figure-data/fact.rules.ts';
 import { inclusionReasons, readContent } from '../model/inclusion.rules.ts';
 import { factImportWords } from './facts.messages.ts';
-import { factsQuestions } from './facts-target.rules.ts';
-import { importStepsWords } from './steps.messages.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -28,22 +24,13 @@ function choicesFrom(
   ];
 }
 
-/** What is said of a whole list of actors: their kind, and why they are in the directory. */
+/** Why the actors of a list are in the directory. */
 export function ActorsQuestions({ lang, view, field }: Props): VNode {
-  const w = inLang(importStepsWords, lang);
   const i = inLang(inclusionWords, lang);
-  const { kind, inclusion } = view.choices.answers;
+  const { inclusion } = view.choices.answers;
   const read = inclusion ? readContent(inclusion) : null;
   return (
     <div class="form">
-      <SelectField
-        {...field}
-        name="kind"
-        label={w.defaultKind}
-        hint={w.defaultKindHint}
-        value={kind}
-        choices={choicesFrom(w.noKind, kinds, lang)}
-      />
       <SelectField
         {...field}
         name="reason"
@@ -65,45 +52,19 @@ export function ActorsQuestions({ lang, view, field }: Props): VNode {
   );
 }
 
-/** What a file of facts does not say by itself. */
-export function FactsQuestions({ lang, view: { sheet, choices }, field }: Props): VNode {
+/** Whether a file of facts is confidential. */
+export function FactsQuestions({ lang, view: { choices }, field }: Props): VNode {
   const w = inLang(factImportWords, lang);
-  const { factType, undisclosed, confidential } = choices.answers;
-  const asked = factsQuestions(sheet, choices);
-  const hasType = choices.columns.some((one) => one.field === 'type' || one.field === 'kind');
-  const hasValue = choices.columns.some((one) => one.field === 'value');
-  const yesOrNo = (no: string, yes: string): { value: string; label: string }[] => [
-    { value: '', label: no },
-    { value: 'yes', label: yes },
-  ];
   return (
-    <div class="form">
-      {(asked.type || (hasValue && !hasType)) && (
-        <SelectField
-          {...field}
-          name="factType"
-          label={w.factType}
-          hint={w.factTypeHint}
-          value={factType}
-          choices={choicesFrom(asked.type ? w.choose : w.roundsByDefault, factTypes, lang)}
-        />
-      )}
-      {asked.undisclosed && (
-        <SelectField
-          {...field}
-          name="undisclosed"
-          label={w.amounts}
-          value={undisclosed}
-          choices={yesOrNo(w.amountsInColumn, w.amountsUndisclosed)}
-        />
-      )}
-      <SelectField
-        {...field}
-        name="confidential"
-        label={w.visibility}
-        value={confidential}
-        choices={yesOrNo(w.visibilityPublic, w.allConfidential)}
-      />
-    </div>
+    <SelectField
+      {...field}
+      name="confidential"
+      label={w.visibility}
+      value={choices.answers['confidential']}
+      choices={[
+        { value: '', label: w.visibilityPublic },
+        { value: 'yes', label: w.allConfidential },
+      ]}
+    />
   );
 }

@@ -181,7 +181,7 @@ export function readRow(
     siren: identifier.siren,
     communeCode: place.commune?.code ?? null,
     website: readWebsite(cell('website')),
-    email: cell('contact_email'),
+    email: cell('contact_email').split(' ')[0] ?? '',
     address: [cell('address'), cell('postcode')].filter((one) => one !== '').join(' '),
     values,
     links: readLinks(cell, remarks),

@@ -126,6 +126,10 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     en: 'same profile ID as another row: clear this cell to add a new organisation',
   },
   CELL_EDITED: { fr: 'cellule modifiée', en: 'cell edited' },
+  TYPED_KEPT: {
+    fr: 'valeur modifiée dans Totem depuis le dernier import, elle est conservée',
+    en: 'value changed in Totem since the last import, so it is kept',
+  },
   CELL_KEPT: {
     fr: 'cellule modifiée dans Totem depuis l’export, la valeur de Totem est conservée',
     en: 'cell changed in Totem since the export, so the value in Totem is kept',

@@ -57,6 +57,7 @@ const fileForm = declareForm<null, keyof typeof importFaultWords, ReadFile>({
           ],
         },
       ],
+      values: { origin: 'own' },
       button: w.readFile,
       data: { turbo: 'false' },
     };

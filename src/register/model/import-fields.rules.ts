@@ -1,4 +1,3 @@
-import type { DecimalMark } from '#kit/base/decimal.ts';
 import type { DateOrder } from '#kit/dates/parse-date.ts';
 import type { ColumnChoice } from '#kit/imports/target.ts';
 import { plainText } from '../core/plain-text.rules.ts';
@@ -117,7 +116,7 @@ export const gatheredFields: readonly ImportField[] = [
 ];
 
 /** How each column may be headed, once accents, case and signs are dropped; the first are the plainest. */
-const headings: Readonly<Record<ImportField, readonly string[]>> = {
+export const fieldHeadings: Readonly<Record<ImportField, readonly string[]>> = {
   name: [
     'nom',
     'name',
@@ -357,7 +356,7 @@ export function headingKey(heading: string): string {
 /** The field that a heading names, as far as it says so. */
 export function fieldOfHeading(heading: string): ImportField | null {
   const key = headingKey(heading);
-  return importFields.find((field) => headings[field].includes(key)) ?? null;
+  return importFields.find((field) => fieldHeadings[field].includes(key)) ?? null;
 }
 
 /** A column of the file, as chosen: the field it fills, or none. */
@@ -370,11 +369,11 @@ export interface MappedColumn {
   readonly figure?: FigureColumn;
   /** Set where only some rows are imported: the values to keep in this column, separated by semicolons. */
   readonly keep?: string;
-  /** The order of day and month that the team chose, and the one that the column's values show. */
+  /** The order of day and month that a program gave for this column. */
   readonly dateOrder?: DateOrder;
-  readonly foundOrder?: DateOrder | null;
-  readonly decimalMark?: DecimalMark | null;
   readonly values?: ColumnChoice['values'];
   /** Set where it fills one of the territory's own columns. The key is null until the import creates it. */
   readonly own?: { readonly type: FieldType; readonly key: string | null };
+  /** The currency sign or percent sign of an own column of numbers. A new column has it in its name. */
+  readonly unit?: string;
 }

@@ -72,6 +72,7 @@ export type RowNoteCode =
   | 'LISTED_AGAIN'
   | 'CELL_EDITED'
   | 'CELL_KEPT'
+  | 'TYPED_KEPT'
   | 'CELL_CONFLICT'
   | 'CELL_UNREAD'
   | 'CELL_READ_ONLY'
@@ -117,6 +118,8 @@ export interface RowRemark<Code extends RowCode = RowCode> {
   readonly contact?: Readonly<Record<'name' | 'jobTitle' | 'email' | 'phone', string | null>>;
   /** The listed actor that the row is, or may be. */
   readonly slug?: string;
+  /** The listed actors among which the team must choose, by slug. */
+  readonly candidates?: readonly string[];
   /** Other lines of the file. */
   readonly lines?: readonly number[];
   /** Names of actors of the register. */

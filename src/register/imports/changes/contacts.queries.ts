@@ -4,21 +4,23 @@ import type { Reader } from '../../core/territory.queries.ts';
 import type { ImportField, MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import { addressFaults } from '../../updates/claims.rules.ts';
+import { contactGroups } from '../contact-columns.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 
-/** Adds to each row its contact, unless the organisation has it already. */
+/** Adds to each row its contacts, unless the organisation has them already. */
 export async function withContacts(
   ctx: Reader,
   rows: readonly PlannedRow[],
   columns: readonly MappedColumn[],
 ): Promise<readonly PlannedRow[]> {
-  if (!columns.some(({ field }) => field?.startsWith('contact_'))) return rows;
+  const groups = contactGroups(columns);
+  if (groups.length === 0) return rows;
   const held = Map.groupBy(await readContacts(ctx, 'all'), (one) => one.actorId);
-  return rows.map((row) => {
-    if (row.actor === null) return row;
+  const remarksOf = (row: PlannedRow, group: readonly MappedColumn[]): RowRemark[] => {
+    if (row.actor === null) return [];
     const cell = (...fields: ImportField[]): string | null =>
       fields
-        .flatMap((field) => columns.filter((one) => one.field === field))
+        .flatMap((field) => group.filter((one) => one.field === field))
         .map(({ index }) => cleanCell(row.cells[index] ?? '').text)
         .join(' ')
         .trim()
@@ -38,6 +40,10 @@ export async function withContacts(
     const remarks: RowRemark[] = isWrong ? [{ code: 'EMAIL_UNREAD', text: address }] : [];
     if (!isHeld && (contact.name ?? contact.email ?? contact.phone) !== null)
       remarks.push({ code: 'CONTACT', text: Object.values(contact).filter(Boolean).join(', '), contact });
-    return { ...row, remarks: [...row.remarks, ...remarks] };
-  });
+    return remarks;
+  };
+  return rows.map((row) => ({
+    ...row,
+    remarks: [...row.remarks, ...groups.flatMap((group) => remarksOf(row, group))],
+  }));
 }

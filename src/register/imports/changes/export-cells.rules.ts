@@ -2,6 +2,7 @@
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { type CellValue, valueList } from '#kit/fields/field.ts';
+import { isRewritten } from '#kit/tables/rewritten.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
 import type { Field, StoredActor } from '../../fields/field.rules.ts';
 import { communeContent } from '../../fields/parse.rules.ts';
@@ -36,7 +37,11 @@ export function exportedFields(
   const yearless = (heading: string): string => headingKey(heading.replace(/\d{4}/, ''));
   const groupsOf = ({ key, editable, label }: Field): MappedColumn[][] => {
     if (!editable)
-      return [columns.filter((one) => [label.fr, label.en].map(yearless).includes(yearless(one.heading)))];
+      return [
+        columns.filter(
+          (one) => !one.own && [label.fr, label.en].map(yearless).includes(yearless(one.heading)),
+        ),
+      ];
     if (!isShippedKey(key)) return [];
     const [more, french] = otherColumns[key] ?? [];
     const codes = key === 'commune' ? columns.filter((one) => one.field === 'commune_code') : [];
@@ -65,16 +70,16 @@ function readCell(
   const written = [field.show(now, 'fr'), field.show(now, 'en'), valueList(now).join(' | ')];
   // A value left as it was is not checked, so an odd stored one is no edit. A number is always read: « 1,234 » has two meanings.
   if (field.type !== 'number' && written.some((one) => comparable(one) === text)) return ok(now);
+  // A date with its whole year may have been edited from 03/04 to 04/03.
+  const mayBeRewritten = field.type === 'date' ? !/\d{4}/.test(text) : field.type !== 'number';
+  if (mayBeRewritten && written.some((one) => isRewritten(comparable(one), text))) return ok(now);
   if (!field.editable) {
-    const amount = readNumber(cell, 'money', 0, from.decimalMark);
+    const amount = readNumber(cell, 'money', 0);
     return ok(amount.ok && amount.value.is === 'money' ? String(amount.value.cents) : cell || null);
   }
   const given = from.field === 'commune_code' && text !== '' ? `(${text.padStart(5, '0')})` : cell;
   const chosen = textOf({ from, field }, given, []);
-  const read = field.parse(
-    chosen,
-    from.decimalMark ? ({ ',': 'fr', '.': 'en' } as const)[from.decimalMark] : undefined,
-  );
+  const read = field.parse(chosen);
   if (!read.ok) return refuse('UNREAD');
   // Only an empty cell clears: not « ? », a formula's error, or a word that was left out.
   return read.value === null && text !== '' && (now !== null || cleanCell(cell).text !== '')

@@ -81,10 +81,19 @@ export interface DoubtfulRow {
 }
 
 /** The new rows that may be an organisation already listed. */
-export async function doubtfulRows(ctx: Pick<Reader, 'db'>, importId: string): Promise<DoubtfulRow[]> {
+export function doubtfulRows(ctx: Pick<Reader, 'db'>, importId: string): Promise<DoubtfulRow[]> {
+  return rowsRemarked(ctx, importId, 'MAY_BE_KNOWN');
+}
+
+/** The first remarks with this code, each with its row. */
+export async function rowsRemarked(
+  ctx: Pick<Reader, 'db'>,
+  importId: string,
+  code: RowRemark['code'],
+): Promise<DoubtfulRow[]> {
   const { rows } = await sql<DoubtfulRow>`select line, cells, remark
     from register.import_row, jsonb_array_elements(remarks) as remark
-    where import_id = ${importId}::uuid and remark ->> 'code' = 'MAY_BE_KNOWN' order by line limit 200`.execute(
+    where import_id = ${importId}::uuid and remark ->> 'code' = ${code} order by line limit 200`.execute(
     ctx.db,
   );
   return rows;

@@ -83,7 +83,7 @@ export function Changes({ visit, one, path, judged, rows }: ChangesProps): VNode
 }
 
 const droppedCodes =
-  /_(?:UNREAD|UNKNOWN|UNRESOLVED|AMBIGUOUS|WRONG|TOO_LONG|TOO_FINE|REVERSED|UNPLACED)$|^(?:CELL_KEPT|FIGURE_BESIDE|CELL_READ_ONLY|PROFILE_MERGED|NOT_CALCULATED|TWO_IDENTIFIERS|DATE_SHORT_YEAR|SUMMARY_HAS_CONTACT|COMMUNE_CODE_DIFFERS|LINK_TO_ITSELF|SIREN_(?:LENGTH|NOT_A_NUMBER|ROUNDED|IS_RNA|DIFFERS_FROM_SIRET))$/;
+  /_(?:UNREAD|UNKNOWN|UNRESOLVED|AMBIGUOUS|WRONG|TOO_LONG|TOO_FINE|REVERSED|UNPLACED)$|^(?:CELL_KEPT|TYPED_KEPT|FIGURE_BESIDE|CELL_READ_ONLY|PROFILE_MERGED|NOT_CALCULATED|TWO_IDENTIFIERS|DATE_SHORT_YEAR|SUMMARY_HAS_CONTACT|COMMUNE_CODE_DIFFERS|LINK_TO_ITSELF|SIREN_(?:LENGTH|NOT_A_NUMBER|ROUNDED|IS_RNA|DIFFERS_FROM_SIRET))$/;
 const warningCodes: readonly RowCode[] = ['CELL_CONFLICT', 'VERSION_MISSING'];
 
 interface DroppedProps {
@@ -91,10 +91,9 @@ interface DroppedProps {
   readonly remarks: readonly RemarkCount[];
   /** How many values are stored without being shown. */
   readonly hidden: number;
-  readonly unread: readonly string[];
 }
 
-export function Dropped({ lang, remarks, hidden, unread }: DroppedProps): VNode {
+export function Dropped({ lang, remarks, hidden }: DroppedProps): VNode {
   const w = inLang(summaryWords, lang);
   const said = ({ code, rows, line, text }: RemarkCount): string =>
     `${w.rows(rows)}${remarkText({ code, text: text ?? undefined, lines: [line] }, lang)}${rows > 1 ? '…' : ''}`;
@@ -103,7 +102,6 @@ export function Dropped({ lang, remarks, hidden, unread }: DroppedProps): VNode 
       .filter(({ code }) => isFault({ code }) || isAlert({ code }) || droppedCodes.test(code))
       .map(said),
     ...(hidden > 0 ? [w.notShown(hidden)] : []),
-    ...(unread.length > 0 ? [w.unread(unread.join(', '))] : []),
   ];
   const warnings = remarks.filter(({ code }) => warningCodes.includes(code)).map(said);
   const list = (title: string, lines: readonly string[]): VNode | false =>

@@ -38,10 +38,16 @@ export const summaryWords = {
     en: (count: number) =>
       `${counted(count, 'en', 'value')} saved but not displayed: the current value takes priority. To replace it, edit it in the table.`,
   },
-  unread: {
-    fr: (names: string) => `Colonnes non importées : ${names}`,
-    en: (names: string) => `Columns not imported: ${names}`,
+  replaceTitle: { fr: 'Valeurs modifiées dans Totem', en: 'Values changed in Totem' },
+  replaceHint: {
+    fr: 'Elles ont changé depuis le dernier import et sont conservées. Cochez les lignes où le fichier doit les remplacer. La valeur de Totem est donnée en premier.',
+    en: 'They have changed since the last import and are kept. Select the rows where the file should replace them. The value in Totem is given first.',
   },
+  which: {
+    fr: (line: number, name: string) => `Ligne ${line} : quelle fiche est « ${name} » ?`,
+    en: (line: number, name: string) => `Row ${line}: which profile is “${name}”?`,
+  },
+  whichNone: { fr: 'Ne pas importer cette ligne', en: 'Do not import this row' },
   unseen: {
     fr: (count: number) => `dont ${count} sans changement visible`,
     en: (count: number) => `${count} of them with no visible change`,

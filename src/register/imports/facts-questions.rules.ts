@@ -1,0 +1,91 @@
+// What a file of facts is asked beyond its columns: its type, its year, its amounts, and which company a name means.
+import { tidyValue } from '#kit/base/text.ts';
+import { unguarded } from '#kit/formats/csv.ts';
+import type { Review } from '#kit/imports/review.ts';
+import type { ActorClues, FoundActor } from '../actors/name-index.rules.ts';
+import { type FactType, factTypes, isYearly } from '../figure-data/fact.rules.ts';
+import { yearsOfHeading } from './column-values.rules.ts';
+import { factImportWords } from './facts.messages.ts';
+import { companyQuestion } from './facts-plan.rules.ts';
+import { factsQuestions, isFactType } from './facts-target.rules.ts';
+import { listQuestionWords } from './questions.messages.ts';
+import { withYear } from './years.rules.ts';
+
+function askType({ sheet, choices, questions }: Review): string {
+  const has = (field: string): boolean => choices.columns.some((one) => one.field === field);
+  const isDoubtful = factsQuestions(sheet, choices).type;
+  if (!isDoubtful && (!has('value') || has('type') || has('kind'))) return '';
+  const answer = questions.ask({
+    name: 'factType',
+    label: factImportWords.factType,
+    hint: factImportWords.factTypeHint,
+    options: Object.entries(factTypes).map(([value, label]) => ({ value, label })),
+    suggested: isDoubtful ? undefined : 'round',
+  });
+  return answer ?? '';
+}
+
+/** The rest of a longer list are left out, and named in the preview. */
+const companiesAskedMax = 50;
+
+function askCompanies({ choices, rows, questions }: Review, find: (clues: ActorClues) => FoundActor): void {
+  const places = new Map(choices.columns.map(({ field, index }) => [field, index]));
+  const met = new Set<string>();
+  let count = 0;
+  for (const { cells } of rows) {
+    const cell = (field: string): string => unguarded(tidyValue(cells[places.get(field) ?? -1] ?? ''));
+    const clues = {
+      name: cell('company'),
+      siren: cell('siren'),
+      website: cell('website'),
+      email: cell('email'),
+    };
+    const key = Object.values(clues).join('\n');
+    if (met.has(key) || cell('slug') !== '') continue;
+    met.add(key);
+    const { actor, candidates } = find(clues);
+    // A wrong SIREN is a fault of the row.
+    if (actor !== null || candidates.every((one) => clues.siren !== '' && one.sirens.length > 0)) continue;
+    const options = candidates.slice(0, 20).map(({ slug, name, sirens, websites = [] }) => {
+      const text = `${name} (${[`/acteurs/${slug}`, ...sirens, ...websites].join(', ')})`;
+      return { value: slug, label: { fr: text, en: text } };
+    });
+    questions.ask({
+      name: companyQuestion(cell),
+      label: listQuestionWords.company(
+        Object.values(clues).filter(Boolean).join(', ').slice(0, 150).toWellFormed(),
+      ),
+      options: [...options, { value: '-', label: listQuestionWords.noCompany }],
+      released: '-',
+    });
+    count += 1;
+    if (count === companiesAskedMax) return;
+  }
+}
+
+export function askAboutFacts(
+  review: Review,
+  thisYear: number,
+  find: (clues: ActorClues) => FoundActor,
+): Review {
+  const { sheet, choices, questions } = review;
+  const answers = { ...choices.answers, factType: askType(review) };
+  if (factsQuestions(sheet, { ...choices, answers }).undisclosed)
+    questions.ask({
+      name: 'undisclosed',
+      label: listQuestionWords.amounts,
+      hint: listQuestionWords.amountsHint,
+      options: [{ value: 'yes', label: factImportWords.amountsUndisclosed }],
+    });
+  const hasDates = choices.columns.some(
+    ({ field }) => field === 'date' || field === 'year' || field === 'month',
+  );
+  const columns = choices.columns.map((column) => {
+    const { field, heading } = column;
+    const isFigure = isFactType(field) || (field === 'value' && isYearly(answers.factType as FactType));
+    const isUndated = isFigure && !hasDates && yearsOfHeading(heading).length === 0;
+    return isUndated ? withYear(column, thisYear, questions.ask, false) : column;
+  });
+  askCompanies(review, find);
+  return { ...review, choices: { ...choices, columns, answers } };
+}

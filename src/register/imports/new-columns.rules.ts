@@ -1,0 +1,139 @@
+// The columns of a list of organisations that no field would keep whole become private columns.
+import { parseSiret } from '#kit/base/siren.ts';
+import { readWebsite } from '#kit/base/web-address.ts';
+import { cleanCell } from '#kit/fields/cells.ts';
+import { mostly } from '#kit/imports/column-values.ts';
+import { type ChosenRow, splitNames } from '#kit/imports/rows.ts';
+import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
+import { isSummaryRow } from '#kit/tables/layout.ts';
+import { notCalculated } from '#kit/tables/sheet.ts';
+import { nameKey } from '../actors/name-index.rules.ts';
+import { headingKey, linkTypes } from '../model/import-fields.rules.ts';
+import { readLayer } from '../model/taxonomy.rules.ts';
+import { columnType, holdsNumbers, unitOf } from './column-types.rules.ts';
+import { yearsOfHeading } from './column-values.rules.ts';
+import { isHeaderAgain } from './plan-import.rules.ts';
+
+/** The year of a figure's column that is kept as a private column instead. */
+export const noYear = 'none';
+/** An address is checked, but stored nowhere: this field also keeps it in a private column. */
+export const keptAddress = 'address:kept';
+
+export function cellsOf(rows: readonly ChosenRow[], index: number): string[] {
+  const cells = rows
+    .map(({ cells: all }) => all[index] ?? '')
+    .filter((cell) => cell !== '' && cell !== notCalculated);
+  const clean = new Map([...new Set(cells)].map((cell) => [cell, cleanCell(cell).text]));
+  return cells.flatMap((cell) => clean.get(cell) || []);
+}
+
+function dataRows({ columns }: Choices, rows: readonly ChosenRow[]): ChosenRow[] {
+  return rows.filter((row) => !row.ragged && !isSummaryRow(row.cells) && !isHeaderAgain(row, columns));
+}
+
+function asPrivate({ index, heading, keep }: ColumnChoice, cells: readonly string[]): ColumnChoice {
+  return { index, heading, keep, field: `column:${columnType(heading, cells)}:new` };
+}
+
+export interface ListContext {
+  readonly target: ImportTarget;
+  /** The applied import whose choices are suggested. */
+  readonly follows?: Choices | undefined;
+  isListed(name: string): boolean;
+}
+
+/** Whether the field that a heading suggests would read most of the column's values. */
+function isRead(column: ColumnChoice, cells: readonly string[], { target, isListed }: ListContext): boolean {
+  const { field, heading } = column;
+  const most = (test: (cell: string) => boolean): boolean => cells.filter(test).length * 2 >= cells.length;
+  if (field === 'kind') return cells.some((cell) => fieldOf(target, column)?.vocabulary?.knows(cell));
+  if (field === 'layer') return most((cell) => readLayer(cell) !== null);
+  if (field === 'source_url') return most((cell) => readWebsite(cell) !== null);
+  if (field === 'active_from' || field === 'active_until') return most((cell) => /\d/.test(cell));
+  if (field === 'domains') return !mostly('number', cells);
+  if (linkTypes.some((one) => one.field === field)) {
+    const names = cells.flatMap(splitNames).map((name) => name.replace(/ \([^()]*\d{4}\)$/, ''));
+    return [...new Set([...names, ...cells])].some(isListed);
+  }
+  if (!field?.startsWith('figure:')) return true;
+  const isUndated = yearsOfHeading(heading).length === 0;
+  const isClear = column.power !== null && (column.currency ?? 'EUR') === 'EUR' && holdsNumbers(cells);
+  return !/[$£]/.test(unitOf(cells) ?? '') && (isClear || !isUndated);
+}
+
+/** The columns that Totem itself adds to a file: those of an export, and the reason in the file of refused rows. */
+function isTotems({ index, heading }: ColumnChoice, { columns }: Choices): boolean {
+  const version = columns.find(({ field }) => field === 'version');
+  if (version) return index < version.index;
+  if (columns.some((one) => one.heading === 'kind_fr')) return true;
+  const lastTwo = columns.slice(-2).map((one) => one.heading);
+  if (/^(?:Ligne,Motif|Line,Reason)$/.test(lastTwo.join()) && index >= columns.length - 2) return true;
+  return columns.some((one) => one.field !== null && heading === `${one.heading} Precision`);
+}
+
+/** A column that an earlier file created may have been given a number, or a shorter name. */
+function createdFor(
+  { heading }: ColumnChoice,
+  target: ImportTarget,
+  taken: ReadonlySet<string | null>,
+): string | undefined {
+  const key = headingKey(heading.slice(0, 90));
+  return target.fields.find(
+    ({ name, headings: [label = ''] = [] }) =>
+      name.startsWith('column:') &&
+      !taken.has(name) &&
+      key !== '' &&
+      headingKey(label.replace(/ \(\d+\)$/, '')) === key,
+  )?.name;
+}
+
+/** Completes the suggested columns from every row of the file. What the team chose for an earlier import stays. */
+export function withPrivateColumns(
+  choices: Choices,
+  all: readonly ChosenRow[],
+  context: ListContext,
+): Choices {
+  const { target, follows } = context;
+  const rows = dataRows(choices, all);
+  const nameAt = choices.columns.findIndex(({ field }) => field === 'name');
+  let names: Set<string> | undefined;
+  const isListed = (name: string): boolean => {
+    names ??= new Set(cellsOf(rows, nameAt).map(nameKey));
+    return names.has(nameKey(name)) || context.isListed(name);
+  };
+  const taken = new Set(choices.columns.map(({ field }) => field));
+  const columns = choices.columns.map((column): ColumnChoice => {
+    const { index, heading, field } = column;
+    if (isTotems(column, choices) || (field?.startsWith('column:') && !field.endsWith(':new'))) return column;
+    const cells = cellsOf(rows, index);
+    const last = follows?.columns.find((one) => headingKey(one.heading) === headingKey(heading));
+    const isNew = field === null || field === keptAddress || field.startsWith('column:');
+    const isChosen = field === null ? last?.isDeclined : !isNew && last?.field === field;
+    if (cells.length === 0 || isChosen) return column;
+    if (field === null && !taken.has('siret') && !taken.has('siren') && cells.every(parseSiret)) {
+      taken.add('siret');
+      return { ...column, field: 'siret' };
+    }
+    if (!isNew && field !== 'address' && isRead(column, cells, { ...context, isListed })) return column;
+    const created = createdFor(column, target, taken);
+    taken.add(created ?? null);
+    if (created) return { index, heading, keep: column.keep, field: created };
+    if (field === 'address') return { ...column, field: keptAddress };
+    return isNew && field !== null ? column : asPrivate(column, cells);
+  });
+  return { ...choices, columns };
+}
+
+/** The choices to import with. They also note the filled columns that the team left out, so that the next file does too. */
+export function finalColumns(choices: Choices, all: readonly ChosenRow[]): Choices {
+  const columns = choices.columns.map((column) => {
+    if (column.year === noYear)
+      return {
+        ...asPrivate(column, cellsOf(dataRows(choices, all), column.index)),
+        notation: column.notation,
+      };
+    const isDeclined = column.field === null && all.some(({ cells }) => cells[column.index]);
+    return isDeclined ? { ...column, isDeclined } : column;
+  });
+  return { ...choices, columns };
+}
