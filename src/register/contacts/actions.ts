@@ -48,12 +48,12 @@ function change<Other = never>(
   });
 }
 
-async function writeContact(tx: Tx, row: Row, isNew: boolean): Promise<void> {
+async function writeContact(tx: Tx, row: Row, isNew: boolean, edited = true): Promise<void> {
   const { id, actorId } = row;
   if (row.main)
     await sql`update register.contact set main = false where main and deleted_at is null and actor_id in (
       select id from register.actor where id = ${actorId} or survivor_id = ${actorId})`.execute(tx);
-  const columns = columnsOf(contactFields, row);
+  const columns = { ...columnsOf(contactFields, row), edited };
   await (isNew
     ? insertRow(tx, 'register.contact', { id, actor_id: actorId, ...columns })
     : updateRow(tx, 'register.contact', id, columns));
@@ -153,6 +153,7 @@ export interface ContactChange {
 export async function upsertContacts(
   writer: Reader & { readonly db: Tx; readonly at: Date },
   given: readonly Omit<Row, 'id' | 'main'>[],
+  origin: 'person' | 'import' = 'person',
 ): Promise<ContactChange[]> {
   const stored: Row[] = await readContacts(writer, [...new Set(given.map((one) => one.actorId))]);
   const byActor = Map.groupBy(stored, (one) => one.actorId);
@@ -175,7 +176,7 @@ export async function upsertContacts(
     const fields = ['name', 'jobTitle', 'email', 'phone'] as const;
     if ((row.name ?? row.email ?? row.phone) === null || fields.every((key) => row[key] === before?.[key]))
       continue;
-    await writeContact(writer.db, row, before === undefined);
+    await writeContact(writer.db, row, before === undefined, origin === 'person');
     byActor.set(one.actorId, [...held.filter((other) => other !== before), row]);
     if (!changes.has(row.id)) changes.set(row.id, { id: row.id, before: before ?? null });
   }

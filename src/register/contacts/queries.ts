@@ -50,6 +50,13 @@ export async function readContacts(ctx: Reader, actorIds: Actors): Promise<Conta
   return rows;
 }
 
+/** The ids of the contacts that a person last wrote, rather than an import. */
+export async function editedContacts(ctx: Reader): Promise<Set<string>> {
+  const { rows } = await sql<{ id: string }>`
+    select r.id from register.contact as r ${onProfiles(ctx, 'all')} and r.edited`.execute(ctx.db);
+  return new Set(rows.map((row) => row.id));
+}
+
 /** By organisation, latest first. */
 export async function readNotes(ctx: Reader, actorIds: Actors): Promise<Note[]> {
   const { rows } = await sql<Note>`

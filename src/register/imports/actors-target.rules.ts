@@ -105,7 +105,7 @@ function review(
     const [heading = '', cells] = [headings[index], samplesOf(rows, index)];
     if (field === 'active_from' && isRecordDate(headings, rows, index)) return null;
     if (isExport) return isHeaded(index) || !importFields.some((one) => one === field) ? field : null;
-    if (contacts.includes(index)) return 'contact_name';
+    if (contacts.includes(index) && !mostly('yes-no', cells)) return 'contact_name';
     if (field === 'domains' && mostly('website', cells)) return 'website';
     if (field === 'name' && !isHeaded(index)) return null;
     return field?.startsWith('contact_') && !isHeaded(index) && namesColleagues(heading, cells)

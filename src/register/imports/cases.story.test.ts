@@ -110,8 +110,9 @@ onPeople(
   async (world) => {
     const lead = await leadOf(world);
     const columns = await beginImport(lead, 'Nom;Création\nVélorix;03/04/2012');
-    assert.match(columns.text, /Format des dates de la colonne B Création/);
-    assert.match((await checkColumns(lead, columns, { kind: 'sme' })).text, /3 avril 2012.*à confirmer/);
+    assert.equal((await checkColumns(lead, columns)).status, 422);
+    assert.deepEqual(datesIn(await checkColumns(lead, columns, { dates: 'day-first' })), ['3 avril 2012']);
+    assert.deepEqual(datesIn(await checkColumns(lead, columns, { asks: '' })), ['3 avril 2012']);
     const chosen = await checkColumns(lead, columns, { kind: 'sme', d1: 'month-first' });
     assert.deepEqual(datesIn(chosen), ['4 mars 2012']);
     await confirmImport(lead, chosen);
@@ -135,10 +136,9 @@ onPeople('an amount takes the unit of its heading, and the preview shows it as s
     '2 500 000',
   ]);
   assert.deepEqual(amounts(await judgeList(lead, 'Nom;CA 2013\n;k€\nAlpha;850')), ['850 000']);
-  assert.match(
-    (await judgeList(lead, 'Nom;CA 2013 (k€)\nAlpha;1,275')).text,
-    /séparateur ambigu, valeur ignorée/,
-  );
+  const ambiguous = await judgeList(lead, 'Nom;CA 2013 (k€)\nAlpha;1,275');
+  assert.deepEqual(amounts(await checkColumns(lead, ambiguous, { decimals: ',' })), ['1 275']);
+  assert.match((await checkColumns(lead, ambiguous, { asks: '' })).text, /séparateur ambigu, valeur ignorée/);
   assert.match((await judgeList(lead, 'Nom;CA 2013 ($)\nAlpha;12')).text, /une autre devise/);
   const decimals = await preview(lead, 'three-decimals.xlsx');
   assert.deepEqual(amounts(decimals), ['1 275 000', '300 000', '2 500 000']);
@@ -152,13 +152,13 @@ onPeople(
     const lead = await leadOf(world);
     await defineIndicator(lead, 'Emplois salariés', 'number');
     const students = caseBytes('actors/students-column.csv');
-    assert.equal(proposals(await beginImport(lead, students))['c2'], '');
+    assert.equal(proposals(await beginImport(lead, students))['c2'], 'column:number:new');
     await defineIndicator(lead, 'Étudiants', 'number');
     assert.equal(proposals(await beginImport(lead, students))['c2'], 'figure:etudiants');
     for (const [list, expected] of [
       [
         'Nom;Effectif moyen 2013;Emplois créés 2013;Effectif 2014 (femmes)\nAlpha;1;2;3',
-        ['name', 'figure:emplois-salaries', '', ''],
+        ['name', 'figure:emplois-salaries', 'column:number:new', 'column:number:new'],
       ],
       [
         'Nom;Prénom;Ville;Courriel\nTarvel;Inès;Gap;',
@@ -174,7 +174,7 @@ onPeople(
       ],
       [
         'Membre;Structure;Ville;X\nPaul Quinsol;Alpha;Gap;\nLéa Morvaz;Bravo;Gap;1',
-        ['contact_name', 'name', 'commune', ''],
+        ['contact_name', 'name', 'commune', 'column:number:new'],
       ],
     ] as const) {
       const fields = proposals(await beginImport(lead, list));

@@ -264,6 +264,8 @@ export const factsTarget: ImportTarget = {
   ],
   required: [['company', 'slug', 'siren', 'website', 'email']],
   fillers: ['startup', 'start-up', 'entreprise', 'société', 'company', 'levée', 'opération', 'deal'],
+  // Crunchbase's conversions and totals, and the form of the accounts in INPI's files.
+  ignores: (heading) => /\(in [A-Z]{3}\)$|^total .* currency$|^type.bilan$/i.test(heading),
   fieldOfHeading,
   review,
 };

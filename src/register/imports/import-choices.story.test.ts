@@ -82,10 +82,7 @@ onPeople(
     const file = (year: number) =>
       `Boîte;Millésime;Poste;Valeur\nOrvalys;${year};Ventes nettes;850\nTalvenor;${year};Ventes nettes;12`;
     const asked = await sendFacts(lead, file(2023), { confidential: 'yes' });
-    assert.match(
-      asked.text,
-      /nom de l’entreprise ou son SIREN.*le type des données.*l’unité de la colonne D/,
-    );
+    assert.match(asked.text, /l’unité de la colonne D.*Type des données/);
     assert.equal(fields(asked)['confidential'], 'yes');
     const values = await checkColumns(lead, asked, { c0: 'company', c2: 'type', u3: '3', confidential: '' });
     assert.equal(values.status, 422);
@@ -135,13 +132,12 @@ onPeople(
       lead,
       `${header}Alpha;Mécanique, travail des métaux;Scale-up;Or;1 200\nBravo;Medtech, Énergie;PME;Argent;gratuit`,
     );
-    const asked = await checkColumns(lead, columns, {
+    const shown = await checkColumns(lead, columns, {
       c3: 'column:choice:new',
       c4: 'column:number:new',
       [valueField(columns, 'Scale-up')]: 'new:startup',
       [valueField(columns, 'Medtech')]: 'health',
     });
-    const shown = await checkColumns(lead, asked);
     assert.match(shown.text, /Collège : Or.*illisible.*Cotisation : gratuit/);
     const table = async () => {
       const all = (await actorFields(world.ctx)).filter(
@@ -184,7 +180,7 @@ onPeople(
     ].join('\n');
     const columns = await sendOwnFile(lead, list, 'liste.csv');
     const { c0, c1, c2, c3 } = fields(columns);
-    assert.deepEqual([c0, c2, c3], ['name', '', 'contact_email']);
+    assert.deepEqual([c0, c2, c3], ['name', 'column:boolean:new', 'contact_email']);
     assert.match(c1 ?? '', /^figure:/);
     const asFacts = fields(await lead.get(`${columns.path}?contenu=facts`));
     assert.deepEqual([asFacts['c0'], asFacts['c2']], ['company', '']);

@@ -230,7 +230,7 @@ export async function planOfImport(
     terms,
     fields,
   );
-  const edited = (await withContacts(ctx, filled, chosen.columns)).map((row) =>
+  const edited = (await withContacts(ctx, filled, chosen.columns, ticked.replaced)).map((row) =>
     withExportEdits(row, exported?.get(row.line)),
   );
   const proposed = isOwnFile(one) ? await withOwnNews(ctx, edited, standing) : edited;

@@ -1,5 +1,6 @@
 import { cleanCell } from '#kit/fields/cells.ts';
-import { readContacts } from '../../contacts/queries.ts';
+import { editedContacts, readContacts } from '../../contacts/queries.ts';
+import { plainText } from '../../core/plain-text.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import type { ImportField, MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
@@ -12,10 +13,12 @@ export async function withContacts(
   ctx: Reader,
   rows: readonly PlannedRow[],
   columns: readonly MappedColumn[],
+  replaced?: ReadonlySet<number>,
 ): Promise<readonly PlannedRow[]> {
   const groups = contactGroups(columns);
   if (groups.length === 0) return rows;
   const held = Map.groupBy(await readContacts(ctx, 'all'), (one) => one.actorId);
+  const edited = await editedContacts(ctx);
   const remarksOf = (row: PlannedRow, group: readonly MappedColumn[]): RowRemark[] => {
     if (row.actor === null) return [];
     const cell = (...fields: ImportField[]): string | null =>
@@ -38,7 +41,21 @@ export async function withContacts(
       .get(row.actor)
       ?.some((one) => keys.every((key) => [null, one[key]].includes(contact[key])));
     const remarks: RowRemark[] = isWrong ? [{ code: 'EMAIL_UNREAD', text: address }] : [];
-    if (!isHeld && (contact.name ?? contact.email ?? contact.phone) !== null)
+    const same = held
+      .get(row.actor)
+      ?.find((one) =>
+        one.email && contact.email
+          ? one.email === contact.email
+          : plainText(one.name ?? '') === plainText(contact.name ?? ''),
+      );
+    const replaces =
+      same &&
+      edited.has(same.id) &&
+      keys.some((key) => same[key] && contact[key] && same[key] !== contact[key]);
+    // The remark is stored, so it names the columns and no person.
+    if (!isHeld && replaces && !replaced?.has(row.line))
+      remarks.push({ code: 'TYPED_KEPT', text: group.map(({ heading }) => heading).join(', ') });
+    else if (!isHeld && (contact.name ?? contact.email ?? contact.phone) !== null)
       remarks.push({ code: 'CONTACT', text: Object.values(contact).filter(Boolean).join(', '), contact });
     return remarks;
   };
