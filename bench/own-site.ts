@@ -129,7 +129,10 @@ async function sendFile(
   title: string,
   choices: Record<string, Answer> = {},
 ): Promise<void> {
-  await team.submit('Envoyer le fichier', { Fichier: { name: 'liste.csv', type: 'text/csv', bytes } });
+  await team.submit('Envoyer le fichier', {
+    Fichier: { name: 'liste.csv', type: 'text/csv', bytes },
+    'Je veux citer une autre source': true,
+  });
   await team.submit('Choisir les colonnes', { 'Titre de la liste': title, Éditeur: siteName });
   await team.submit('Aperçu', choices);
   await untilDone(team);

@@ -61,6 +61,7 @@ async function imports(name: string): Promise<void> {
   const walker = await street.as(lead);
   await walker.opens('/acteurs/imports/nouveau');
   await walker.page.getByLabel('Fichier').setInputFiles(listOf(name));
+  await walker.page.getByLabel('Je veux citer une autre source').check();
   await walker.presses('Envoyer le fichier');
   for (const [label, text] of Object.entries(source)) await walker.writes(label, text);
   await walker.presses('Choisir les colonnes');

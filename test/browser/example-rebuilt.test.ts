@@ -34,6 +34,7 @@ interface Source {
 async function sends(walker: Walker, file: string, source: Source): Promise<void> {
   await walker.opens('/acteurs/imports/nouveau');
   await walker.page.getByLabel('Fichier').setInputFiles(file);
+  await walker.page.getByLabel('Je veux citer une autre source').check();
   await walker.presses('Envoyer le fichier');
   await walker.heading('Nouvel import : la source');
   await walker.writes('Titre de la liste', source.title);
@@ -117,6 +118,7 @@ async function correctsOutside(walker: Walker, text: string): Promise<void> {
   await walker.opens('/acteurs/imports/nouveau');
   const buffer = Buffer.from(corrected);
   await walker.page.getByLabel('Fichier').setInputFiles({ name: 'refus.csv', mimeType: 'text/csv', buffer });
+  await walker.page.getByLabel('Je veux citer une autre source').check();
   await walker.presses('Envoyer le fichier');
   await walker.heading('Nouvel import : la source');
   await walker.page.getByLabel('Source déjà importée').selectOption({ index: 1 });
@@ -210,6 +212,7 @@ async function correctsYear(walker: Walker): Promise<void> {
   await walker.opens('/acteurs/imports/nouveau');
   const buffer = Buffer.from('Adhérent;Date de création\r\nXenocs;2000\r\n');
   await walker.page.getByLabel('Fichier').setInputFiles({ name: 'xenocs.csv', mimeType: 'text/csv', buffer });
+  await walker.page.getByLabel('Je veux citer une autre source').check();
   await walker.presses('Envoyer le fichier');
   await walker.heading('Nouvel import : la source');
   await walker.writes(

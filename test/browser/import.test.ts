@@ -64,6 +64,7 @@ test('without scripts, a list is sent, checked, written, and undone', async () =
   await walker.reads('Aucune liste importée');
   await walker.follows('Nouvel import');
   await page.getByLabel('Fichier').setInputFiles(listOf('Corolle'));
+  await walker.page.getByLabel('Je veux citer une autre source').check();
   await walker.presses('Envoyer le fichier');
   await walker.reads(/membres\.csv.+a bien été lu/, /WINDOWS-1252/);
   for (const [label, text] of Object.entries(source)) await walker.writes(label, text);
@@ -103,6 +104,8 @@ test('with the keyboard alone, a list is sent, its columns chosen, and written; 
   const chooser = page.waitForEvent('filechooser');
   await page.keyboard.press('Enter');
   await (await chooser).setFiles(listOf('Dahlia'));
+  await keys.tabTo(page.getByRole('radio').first());
+  await page.keyboard.press('ArrowDown');
   await keys.enters('button', 'Envoyer le fichier');
   await walker.heading('Nouvel import : la source');
   for (const [label, text] of Object.entries(source)) await keys.types(label, text);

@@ -15,6 +15,7 @@ export async function publishCohort(journey: Cast): Promise<void> {
   const anna = await journey.user('Anna');
   await anna.follow('Mon espace', 'Importer un tableur');
   await anna.submit('Envoyer le fichier', {
+    'Je veux citer une autre source': true,
     Fichier: csv('adherents.csv', [
       'Nom;Type;Commune',
       'Aberia (fictive);Start-up;Brest',
@@ -35,6 +36,7 @@ export async function publishCohort(journey: Cast): Promise<void> {
   await anna.goTo('Annuaire', 'Levées et comptes');
   await anna.follow('Importer des levées de fonds et chiffres');
   await anna.submit('Envoyer le fichier', {
+    'Je veux citer une autre source': true,
     Fichier: csv('levees.csv', [
       'Entreprise;Date;Montant levé',
       'Aberia (fictive);12/03/2024;6 M€',

@@ -22,7 +22,10 @@ export async function importActors(journey: Journey): Promise<void> {
   const bytes = isReal ? readFileSync(laureates) : Buffer.from(fixture);
   const anna = await journey.user('Anna');
   await anna.follow('Mon espace', 'Importer un tableur');
-  await anna.submit('Envoyer le fichier', { Fichier: { name: 'laureats.csv', type: 'text/csv', bytes } });
+  await anna.submit('Envoyer le fichier', {
+    Fichier: { name: 'laureats.csv', type: 'text/csv', bytes },
+    'Je veux citer une autre source': true,
+  });
   await anna.submit('Choisir les colonnes', {
     'Titre de la liste': isReal ? 'Lauréats du concours i-LAB' : 'Lauréats fictifs',
     Éditeur: isReal ? 'Ministère de l’Enseignement supérieur et de la Recherche' : 'Armor Numérique',

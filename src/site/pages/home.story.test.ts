@@ -45,7 +45,10 @@ onEmpty('an unedited home page grows with the register, and shows no confidentia
   assert.equal(empty.root.querySelector('.hero-ridge, [data-example]'), null);
   await anna.follow('Importer un tableur');
   const bytes = Buffer.from('Nom;Type\nAberia;Start-up\nKerlum;Start-up\n');
-  await anna.submit('Envoyer le fichier', { Fichier: { name: 'a.csv', type: 'text/csv', bytes } });
+  await anna.submit('Envoyer le fichier', {
+    'Je veux citer une autre source': true,
+    Fichier: { name: 'a.csv', type: 'text/csv', bytes },
+  });
   await anna.submit('Choisir les colonnes', { 'Titre de la liste': 'Liste', Éditeur: 'Armor' });
   for (const button of ['Aperçu', 'Importer']) {
     await anna.submit(button);
@@ -57,6 +60,7 @@ onEmpty('an unedited home page grows with the register, and shows no confidentia
   await anna.follow('Importer des levées de fonds et chiffres');
   const rounds = 'Entreprise;Date;Montant levé;Confidentiel\nAberia;2025;9 M€;oui\nKerlum;2025;2 M€;non\n';
   await anna.submit('Envoyer le fichier', {
+    'Je veux citer une autre source': true,
     Fichier: { name: 'b.csv', type: 'text/csv', bytes: Buffer.from(rounds) },
   });
   await anna.submit('Choisir les colonnes', { 'Titre de la liste': 'Levées', Éditeur: 'Armor' });
