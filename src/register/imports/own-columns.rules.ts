@@ -93,9 +93,10 @@ export function filledColumns(
     const stored =
       existing.find((one) => one.key === own?.key && one.type === own.type && !one.removed) ?? null;
     if (!own || (own.key !== null && stored === null)) return [];
-    const newChoices = Object.values(from.values ?? {}).flatMap(({ text, option }) =>
-      option === 'new' ? [text] : [],
-    );
+    // Sorted, since the database reorders the keys of `values` and a choice's code is its rank.
+    const newChoices = Object.values(from.values ?? {})
+      .flatMap(({ text, option }) => (option === 'new' ? [text] : []))
+      .sort((a, b) => a.localeCompare(b, 'fr', { numeric: true }));
     const choices = withChoices(stored?.choices ?? [], newChoices);
     const column = stored ?? { key: '', label: freeName(from, taken), type: own.type, public: false };
     taken.push(column);
