@@ -57,7 +57,7 @@ export async function checkColumns(
   return settled(visitor, await visitor.post(form.action, { ...form.fields, ...fields }));
 }
 
-/** The page of the difference of a list, its columns taken as they are proposed; those of no known kind are companies. */
+/** The page of the difference of a list, its columns taken as they are proposed; those of no known kind are companies, and days come first. */
 export async function judgeList(
   visitor: Visitor,
   content: string | Uint8Array<ArrayBuffer>,
@@ -68,7 +68,7 @@ export async function judgeList(
   } = {},
 ): Promise<SeenPage> {
   const columns = await beginImport(visitor, content, given);
-  return checkColumns(visitor, columns, { kind: given.kind ?? 'sme' });
+  return checkColumns(visitor, columns, { kind: given.kind ?? 'sme', dates: 'day-first' });
 }
 
 /** Presses the button that writes, whatever its numbers, with these lines ticked. */

@@ -299,8 +299,8 @@ test('an import can make a fact confidential, and never makes one public', async
 
 test('a file that cannot be understood is asked about', async () => {
   for (const [text, question] of [
-    ['Date;Montant\n2024;5000', /company’s name or its SIREN/],
-    ['Nom;Date\nA;2024', /type of data/],
+    ['Date;Montant\n2024;5000', /Which column contains “Company”/],
+    ['Nom;Date\nA;2024', /Entry type/],
     ['Nom;CA 2024;Chiffre d’affaires 2024\nA;1000;2000', /same figure for the same year/],
     ['Nom;Date;Montant en centimes\nA;2024;100000', /unit of column C/],
   ] as const) {

@@ -117,8 +117,8 @@ function review(
     const [field = null, cells] = [fields[index], samplesOf(rows, index)];
     if (field === 'website' && isHeaded(index)) return field;
     if (isExport || (field !== null && field !== 'website')) return field;
-    if (holdsOwnWebsites(rows, index, fields.indexOf('name')))
-      return mostly('website', cells) ? 'website' : null;
+    if (mostly('website', cells))
+      return holdsOwnWebsites(rows, index, fields.indexOf('name')) ? 'website' : null;
     if (namesColleagues(heading, cells)) return null;
     if (mostly('email', cells)) return 'contact_email';
     if (mostly('phone', cells) && !/\b(?:code|id|ref|dossier|fax)\b/.test(headingKey(heading)))

@@ -49,6 +49,7 @@ function areChoices(values: readonly string[], most: number): boolean {
   const distinct = [...new Set(values.map(plainText))];
   const keys = new Set(distinct.map(plainWords));
   return (
+    values.length > 3 &&
     distinct.length <= most &&
     distinct.length * 2 <= values.length &&
     keys.size === distinct.length &&

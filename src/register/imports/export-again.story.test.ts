@@ -62,7 +62,7 @@ const columns: readonly (readonly [string, string, fc.Arbitrary<string>])[] = [
   ['Ville', 'commune', fc.constantFrom('Sète', 'Bourg-en-Bresse', 'Ajaccio')],
 ];
 
-/** Opens the files in one run of LibreOffice, and saves each as CSV. */
+/** Opens the files in LibreOffice, which takes all that it can for numbers and dates, and saves each as CSV. */
 async function savedByLibreOffice(
   files: ReadonlyMap<string, Uint8Array>,
 ): Promise<[string, Uint8Array<ArrayBuffer>][]> {
@@ -72,8 +72,21 @@ async function savedByLibreOffice(
     for (const [name, bytes] of files) writeFileSync(join(folder, name), bytes);
     const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile'))}`;
     const format = 'csv:Text - txt - csv (StarCalc):44,34,76';
-    const options = [profile, '--headless', '--convert-to', format, '--outdir', 'saved', ...files.keys()];
-    await promisify(execFile)('soffice', options, { cwd: folder });
+    // The options for reading text files cannot be given with workbooks.
+    for (const [extension, ...reading] of [['csv', '--infilter=CSV:44,34,76,1,,1033,false,true'], ['xlsx']]) {
+      const names = [...files.keys()].filter((name) => name.endsWith(`.${extension}`));
+      const options = [
+        profile,
+        '--headless',
+        ...reading,
+        '--convert-to',
+        format,
+        '--outdir',
+        'saved',
+        ...names,
+      ];
+      await promisify(execFile)('soffice', options, { cwd: folder });
+    }
     return [...files.keys()]
       .map((name) => name.replace(/\w+$/, 'csv'))
       .map((name) => [`saved-${name}`, new Uint8Array(readFileSync(join(folder, 'saved', name)))]);

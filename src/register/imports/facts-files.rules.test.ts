@@ -157,7 +157,7 @@ test('a unit or a currency is read wherever the file states it', async () => {
     ['Name,Revenue 2023,Total Funding,Total Funding Currency\nOrvalys,850000,9000,USD', '850000 EUR'],
     ['Nom;CA 2023\nOrvalys;CA$1.2M', '1200000 CAD'],
     ['Nom;Exercice;CA\nOrvalys;2022/2023;850000', '850000 EUR'],
-    ['Nom;Date;Exercice;CA\nOrvalys;12/06/2024;2023;850000', '850000 EUR'],
+    ['Nom;Date;Exercice;CA\nOrvalys;22/06/2024;2023;850000', '850000 EUR'],
   ] as const)
     assert.deepEqual(await read(file), [`turnover 2023 ${expected}`], file);
 });

@@ -264,8 +264,11 @@ export const factsTarget: ImportTarget = {
   ],
   required: [['company', 'slug', 'siren', 'website', 'email']],
   fillers: ['startup', 'start-up', 'entreprise', 'société', 'company', 'levée', 'opération', 'deal'],
-  // Crunchbase's conversions and totals, and the form of the accounts in INPI's files.
-  ignores: (heading) => /\(in [A-Z]{3}\)$|^total .* currency$|^type.bilan$/i.test(heading),
+  // Crunchbase's conversions and totals, the form of the accounts in INPI's files, and what Totem's export adds.
+  ignores: (heading) =>
+    /\(in [A-Z]{3}\)$|^total .* currency$|^(?:type.bilan|party_actors|counted|disputed|source_\w+|read_on|licence)$/i.test(
+      heading,
+    ),
   fieldOfHeading,
   review,
 };

@@ -38,7 +38,10 @@ async function placesWith(world: World, markers: RegExp): Promise<string[]> {
 onPeople('an imported contact that is erased or expires stays in no table and no file', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const other = await territoryLead(world, 'Armor', 'lead@armor.invalid');
-  const preview = await checkColumns(lead, await sendOwnFile(lead, list('01 99 00 00 11')), { kind: 'sme' });
+  const preview = await checkColumns(lead, await sendOwnFile(lead, list('01 99 00 00 11')), {
+    kind: 'sme',
+    c5: '',
+  });
   assert.match(preview.text, anne);
   for (const path of [preview.path, `${preview.path}/colonnes`, `${preview.path}/refus.csv`]) {
     assert.equal((await other.raw(path)).status, 404, path);

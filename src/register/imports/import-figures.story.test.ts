@@ -58,7 +58,7 @@ story(
     const corolle = await world.visitor().get('/acteurs/corolle/chiffres');
     assert.match(corolle.text, /12 emplois/);
     assert.match(corolle.text, /3 000 000 €/);
-    assert.doesNotMatch(corolle.text, /1,234|1 234 emplois/);
+    assert.match(corolle.text, /1 234 emplois/, 'people are whole, so « 1,234 » has thousands');
 
     const again = await settled(
       lead,

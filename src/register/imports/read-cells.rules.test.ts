@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { readLink, readWebsite } from '#kit/base/web-address.ts';
 import { cleanCell, readDate } from '#kit/fields/cells.ts';
 import { choiceFaults } from '#kit/imports/answers.ts';
+import { askMissingColumns } from '#kit/imports/doubts.ts';
 import { importFieldNames } from '../actors/fields.messages.ts';
 import { nameAlerts } from '../actors/name-alerts.rules.ts';
 import { isGarbled } from '../core/cells.rules.ts';
@@ -154,7 +155,9 @@ test('the header is found under titles, and its repeated and empty headings kept
   );
   assert.deepEqual([actorsColumnFaults(choices), choiceFaults(target, choices)], [[], []]);
   const wrong = withFields(Array(6).fill('siren'));
-  assert.deepEqual(actorsColumnFaults(wrong), [{ code: 'NAME_NOT_MAPPED' }]);
+  const asked: string[] = [];
+  askMissingColumns(target, wrong.columns, ({ name }) => void asked.push(name));
+  assert.deepEqual(asked, ['column-of-name']);
   assert.deepEqual(
     choiceFaults(target, wrong).map((one) => one.field),
     ['c1'],

@@ -71,7 +71,8 @@ function readCell(
   // A value left as it was is not checked, so an odd stored one is no edit. A number is always read: « 1,234 » has two meanings.
   if (field.type !== 'number' && written.some((one) => comparable(one) === text)) return ok(now);
   // A date with its whole year may have been edited from 03/04 to 04/03.
-  const mayBeRewritten = field.type === 'date' ? !/\d{4}/.test(text) : field.type !== 'number';
+  const mayBeRewritten =
+    field.type === 'date' ? !/\d{4}/.test(text) : field.type !== 'number' || /\de/i.test(text);
   if (mayBeRewritten && written.some((one) => isRewritten(comparable(one), text))) return ok(now);
   if (!field.editable) {
     const amount = readNumber(cell, 'money', 0);
