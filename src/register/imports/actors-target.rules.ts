@@ -29,11 +29,10 @@ import type { Indicator } from '../model/indicator.rules.ts';
 import { readKind } from '../model/taxonomy.rules.ts';
 import { holdsDates, yearsOfHeading } from './column-values.rules.ts';
 import { contactColumns, holdsPeople, namesColleagues } from './contact-columns.rules.ts';
-import { keptAddress, noYear } from './new-columns.rules.ts';
+import { keptAddress, noYear, withYear } from './new-columns.rules.ts';
 import { ownOf, ownTargetFields } from './own-columns.rules.ts';
 import { termVocabulary } from './own-terms.rules.ts';
 import { importStepsWords } from './steps.messages.ts';
-import { withYear } from './years.rules.ts';
 
 /** What a territory's lists may hold beyond the shipped fields. */
 export interface TerritoryTerms {

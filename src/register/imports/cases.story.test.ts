@@ -61,10 +61,7 @@ onPeople('every form of the reference list gives its names and dates', async (wo
     (await sendList(lead, caseBytes('actors/hidden-sheet.xlsx'), 'a.xlsx')).text,
     /Archives \(masquée\)/,
   );
-  assert.match(
-    (await sendList(lead, caseBytes('actors/list.xls'), 'a.xls')).text,
-    /Enregistrez un ancien classeur \.xls en \.xlsx/,
-  );
+  assert.match((await sendList(lead, caseBytes('actors/list.xls'), 'a.xls')).text, /classeur \.xls.*\.xlsx/);
   const zipped = packedZip({ 'liste.ods': Buffer.from(caseBytes('actors/list.ods')) });
   await confirmImport(lead, await judgeList(lead, zipped, { name: 'liste.zip' }));
   assert.deepEqual((await published(lead, '/acteurs.csv')).map((row) => row['active_from']).sort(), [

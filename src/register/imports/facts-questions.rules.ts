@@ -8,8 +8,8 @@ import { yearsOfHeading } from './column-values.rules.ts';
 import { factImportWords } from './facts.messages.ts';
 import { companyQuestion } from './facts-plan.rules.ts';
 import { factsQuestions, isFactType } from './facts-target.rules.ts';
-import { listQuestionWords } from './questions.messages.ts';
-import { withYear } from './years.rules.ts';
+import { withYear } from './new-columns.rules.ts';
+import { listQuestionWords } from './steps.messages.ts';
 
 function askType({ sheet, choices, questions }: Review): string {
   const has = (field: string): boolean => choices.columns.some((one) => one.field === field);

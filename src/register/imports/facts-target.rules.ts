@@ -17,7 +17,7 @@ import type { SheetRow } from '#kit/tables/sheet.ts';
 import { parseFactKind, parseFactType, saysNothing } from '../company-facts/read-fact.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { type FactType, factKinds, factTypes, isAmount, measures } from '../figure-data/fact.rules.ts';
-import { listQuestionWords } from './questions.messages.ts';
+import { listQuestionWords } from './steps.messages.ts';
 
 /** Each column's name in French and English, then its other headings. */
 const columns = {
@@ -264,9 +264,9 @@ export const factsTarget: ImportTarget = {
   ],
   required: [['company', 'slug', 'siren', 'website', 'email']],
   fillers: ['startup', 'start-up', 'entreprise', 'société', 'company', 'levée', 'opération', 'deal'],
-  // Crunchbase's conversions and totals, the form of the accounts in INPI's files, and what Totem's export adds.
+  // Crunchbase's conversions and totals, the profit and the form of the accounts in INPI's files, and what Totem's export adds.
   ignores: (heading) =>
-    /\(in [A-Z]{3}\)$|^total .* currency$|^(?:type.bilan|party_actors|counted|disputed|source_\w+|read_on|licence)$/i.test(
+    /\(in [A-Z]{3}\)$|^total .* currency$|^(?:type.bilan|r[ée]sultat.*(?:net|exploitation).*|party_actors|counted|disputed|source_\w+|read_on|licence)$/i.test(
       heading,
     ),
   fieldOfHeading,

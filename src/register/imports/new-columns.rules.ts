@@ -2,7 +2,9 @@
 import { parseSiret } from '#kit/base/siren.ts';
 import { readWebsite } from '#kit/base/web-address.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
+import { columnName } from '#kit/imports/answers.ts';
 import { mostly } from '#kit/imports/column-values.ts';
+import { type Ask, questionName } from '#kit/imports/questions.ts';
 import { type ChosenRow, splitNames } from '#kit/imports/rows.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
@@ -13,6 +15,7 @@ import { readLayer } from '../model/taxonomy.rules.ts';
 import { columnType, holdsNumbers, unitOf } from './column-types.rules.ts';
 import { yearsOfHeading } from './column-values.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
+import { listQuestionWords } from './steps.messages.ts';
 
 /** The year of a figure's column that is kept as a private column instead. */
 export const noYear = 'none';
@@ -136,4 +139,27 @@ export function finalColumns(choices: Choices, all: readonly ChosenRow[]): Choic
     return isDeclined ? { ...column, isDeclined } : column;
   });
   return { ...choices, columns };
+}
+
+const yearsOffered = 15;
+
+/** Asks for the year of a column of figures. Where it may stay private instead, that is suggested. */
+export function withYear(
+  column: ColumnChoice,
+  thisYear: number,
+  ask: Ask,
+  mayBePrivate: boolean,
+): ColumnChoice {
+  const years = Array.from({ length: yearsOffered }, (_, back) => String(thisYear - back));
+  const year = ask({
+    name: questionName('year', column.index, column.heading),
+    label: listQuestionWords.year(columnName(column)),
+    hint: mayBePrivate ? listQuestionWords.yearHint : undefined,
+    options: [
+      ...(mayBePrivate ? [{ value: noYear, label: listQuestionWords.noYear }] : []),
+      ...years.map((value) => ({ value, label: { fr: value, en: value } })),
+    ],
+    suggested: mayBePrivate ? noYear : undefined,
+  });
+  return { ...column, year };
 }

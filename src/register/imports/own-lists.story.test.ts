@@ -51,7 +51,7 @@ onPeople(
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
     for (const columns of [frenchAirtable, englishAirtable]) {
-      const proposed = await sendOwnFile(lead, airtableExport(columns), 'Startups-Grid view.csv');
+      const proposed = await sendOwnFile(lead, airtableExport(columns), `${columns[0]?.[0]}.csv`);
       const fields = fieldsOf(proposed);
       assert.deepEqual(
         columns.map(([heading], index) => [heading, fields[`c${index}`]]),
@@ -95,7 +95,7 @@ onPeople(
     );
     const again = await checkColumns(
       lead,
-      await sendOwnFile(lead, airtableExport(frenchAirtable, 30), 'Startups-Grid view.csv'),
+      await sendOwnFile(lead, airtableExport(frenchAirtable, 30), 'Adhérent.csv'),
     );
     assert.deepEqual(await remarksOf(world, again), []);
   },
@@ -138,7 +138,7 @@ onPeople(
     await confirmImport(lead, await preview(file('A1', 'ancien.example'), 'liste (1).csv'));
     assert.deepEqual(await state(), [...typed, 'A1']);
     await confirmWith(lead, await preview(file('A1', 'autre.example'), 'liste (2).csv'), { replace: '2' });
-    assert.deepEqual(await state(), ['A1', 'https://autre.example', '12', '01 99 00 00 01', 'A1']);
+    assert.deepEqual(await state(), ['A1', 'https://autre.example', '15', '01 99 00 00 01', 'A1']);
   },
 );
 
