@@ -4,7 +4,7 @@ import type { InKind } from '../in-kind/rules.ts';
 import type { Award } from '../model/application.rules.ts';
 import { legalUnitOf, sirenOf } from '../model/beneficiary.rules.ts';
 import { type Entry, type EntryKind, linesOf, signedCents } from '../model/entry.rules.ts';
-import type { Envelope, Standing } from '../model/envelope.rules.ts';
+import { type Envelope, rehearsalMark, type Standing } from '../model/envelope.rules.ts';
 import { fundingPath } from '../model/paths.rules.ts';
 
 export const exportsPath = `${fundingPath}/exports`;
@@ -62,8 +62,6 @@ export function hasFile(format: ExportFormat, books: ExportBooks): boolean {
   if (format === '360giving') return grantsOf(books).length > 0;
   return format !== 'iati' || awardsOf(books).length > 0;
 }
-
-export const rehearsalMark = '[Répétition, fictif] ';
 
 /** Each record of a rehearsal says so: a row outlives the name of its file. */
 export function marked({ standing }: Scope, text: string): string {

@@ -48,3 +48,6 @@ export function booksShown(asked: string | null, envelopes: readonly Envelope[])
   const onlyRehearsed = envelopes.length > 0 && envelopes.every((one) => one.standing === 'rehearsal');
   return asked !== 'reels' && onlyRehearsed ? 'rehearsal' : 'real';
 }
+
+/** Starts the purpose of a rehearsal's award in every export. */
+export const rehearsalMark = '[Répétition, fictif] ';

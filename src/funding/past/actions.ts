@@ -28,7 +28,7 @@ import type { FundingTables } from '../model/tables.ts';
 import { nextRank, recordAmendment, tranchesWithout } from './amend.actions.ts';
 import { type NewTranche, newTranches, postingsOf } from './entries.rules.ts';
 import { openSince } from './likeness.rules.ts';
-import { pastWords, storedWords } from './messages.ts';
+import { pastWords } from './messages.ts';
 import {
   earliestDay,
   entryKeyPrefix,
@@ -38,6 +38,7 @@ import {
   lastCommitmentDay,
   movementOf,
   type PlannedAward,
+  storedWords,
   sumOf,
 } from './rules.ts';
 import type { ImportedTables } from './tables.ts';

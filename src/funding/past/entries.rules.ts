@@ -2,8 +2,7 @@
 import type { Cents } from '#kit/base/money.ts';
 import { assert } from '#kit/base/result.ts';
 import type { Posting } from '../model/entry.rules.ts';
-import { storedWords } from './messages.ts';
-import type { Move } from './rules.ts';
+import { type Move, storedWords } from './rules.ts';
 
 /** What a tranche has still to pay, and since when. */
 export interface OpenTranche {

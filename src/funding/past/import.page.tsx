@@ -18,7 +18,7 @@ import type { Envelope } from '../model/envelope.rules.ts';
 import { envelopePath } from '../model/paths.rules.ts';
 import { keepsBooks, manages } from '../model/rights.rules.ts';
 import { applyImport, type ImportEvent, undoImport, writeImport } from './actions.ts';
-import { awardsTarget } from './columns.rules.ts';
+import { awardsTarget } from './columns.messages.ts';
 import { pastWords, undoRefusals } from './messages.ts';
 import { planAwards } from './plan.actions.ts';
 import { type ImportSource, type Move, type PlannedAward, sumOf } from './rules.ts';

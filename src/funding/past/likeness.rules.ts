@@ -1,19 +1,20 @@
 // Whether a row of a file is an award that is already known, resembles one, or is another.
+
 import type { Cents } from '#kit/base/money.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { type Award, isImported } from '../model/application.rules.ts';
 import { tranchesNow } from '../model/application-state.rules.ts';
 import { type Identity, sirenOf } from '../model/beneficiary.rules.ts';
 import { type Entry, linesOf, signedCents } from '../model/entry.rules.ts';
-import { storedWords } from './messages.ts';
-import type { AwardRow } from './rows.rules.ts';
 import {
   type AwardRoom,
+  type AwardRow,
   addMovement,
   lastCommitmentDay,
   lastingEntries,
   type Move,
   type PastAward,
+  storedWords,
 } from './rules.ts';
 import { barePurpose, beneficiaryKey } from './values.rules.ts';
 

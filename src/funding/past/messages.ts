@@ -78,19 +78,6 @@ export const moveWords = {
   repayment: { fr: '{amount} remboursés le {day}.', en: '{amount} repaid on {day}.' },
 } as const;
 
-/** Stored with each award. */
-export const storedWords = {
-  act: 'Aide antérieure',
-  territory: 'Non renseigné',
-  noBankReference: 'Non renseignée (import)',
-  paid: 'Versé avant l’import',
-  balance: 'Solde restant dû',
-  amended: 'Modification importée / Imported change',
-  undone: 'Import annulé / Import undone',
-  source: (file: string, line: number, hash: string): string =>
-    `Importée du fichier « ${file} », ligne ${line}.\nImported from the file “${file}”, row ${line}.\nSHA-256 ${hash}`,
-} as const;
-
 export const rowFaults = {
   REFUSED: {
     fr: 'La demande a été refusée, retirée ou annulée.',

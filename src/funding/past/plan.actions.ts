@@ -4,9 +4,9 @@ import { applicationsOfUnits, readAwards } from '../applications/queries.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { isInterested } from '../model/rights.rules.ts';
-import { planRows } from './plan.rules.ts';
+import { planRows } from './planner.actions.ts';
 import { earlierImports, readRoom } from './queries.ts';
-import { readRows } from './rows.rules.ts';
+import { readRows } from './rows.actions.ts';
 import type { PlannedAward } from './rules.ts';
 
 /** Reads the books that a file is compared with, and plans its rows. */

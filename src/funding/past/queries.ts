@@ -1,7 +1,6 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { EarlierImport } from './plan.rules.ts';
-import type { Room } from './rules.ts';
+import type { EarlierImport, Room } from './rules.ts';
 
 type Db = Pick<Ctx, 'db'>;
 

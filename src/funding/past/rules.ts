@@ -1,11 +1,11 @@
 import type { Cents } from '#kit/base/money.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import type { ImportRow } from '#kit/imports/cells.ts';
 import type { Account } from '../model/accounts.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import type { Identity } from '../model/beneficiary.rules.ts';
 import type { Instrument } from '../model/call.rules.ts';
 import { moves as accountsMoved, type Entry } from '../model/entry.rules.ts';
-import { type rowFaults, storedWords, type undoRefusals } from './messages.ts';
 
 export interface ImportSource {
   readonly envelopeId: string;
@@ -40,7 +40,73 @@ export interface PlannedAward extends PastAward {
   readonly organisationId: string | null;
 }
 
-export type RowFault = keyof typeof rowFaults;
+/** Stored with each award. */
+export const storedWords = {
+  act: 'Aide antérieure',
+  territory: 'Non renseigné',
+  noBankReference: 'Non renseignée (import)',
+  paid: 'Versé avant l’import',
+  balance: 'Solde restant dû',
+  amended: 'Modification importée / Imported change',
+  undone: 'Import annulé / Import undone',
+  source: (file: string, line: number, hash: string): string =>
+    `Importée du fichier « ${file} », ligne ${line}.\nImported from the file “${file}”, row ${line}.\nSHA-256 ${hash}`,
+} as const;
+
+/** A payment as a row states it. Totem's own list gives no day. */
+export interface StatedPayment {
+  readonly cents: Cents;
+  readonly day: string | null;
+}
+
+export interface AwardRow extends Omit<PastAward, 'instrument'> {
+  readonly cells: ImportRow;
+  /** Null if the file does not say. */
+  readonly instrument: Instrument | null;
+  /** Below zero for a row that takes something back. */
+  readonly cents: Cents;
+  readonly payments: readonly StatedPayment[];
+}
+
+export interface EarlierImport {
+  readonly key: string;
+  readonly version: number;
+  readonly awardId: string;
+}
+
+export type RowFault =
+  | 'REFUSED'
+  | 'PENDING'
+  | 'IN_KIND'
+  | 'NOT_EUROS'
+  | 'LEFT_OUT'
+  | 'REHEARSAL'
+  | 'RESEMBLES'
+  | 'DIFFERS'
+  | 'AMENDED_TWICE'
+  | 'BELOW_PAID'
+  | 'NOTHING_TO_REDUCE'
+  | 'KNOWN_OTHER_AMOUNT'
+  | 'NO_BENEFICIARY'
+  | 'NO_PURPOSE'
+  | 'TOO_LONG'
+  | 'SIRET_INVALID'
+  | 'AMOUNT_INVALID'
+  | 'PAID_INVALID'
+  | 'PAID_ABOVE'
+  | 'DAY_INVALID'
+  | 'PAID_DAY_INVALID'
+  | 'PAID_BEFORE'
+  | 'DAY_TO_COME'
+  | 'DE_MINIMIS_INVALID'
+  | 'PERIOD_CLOSED'
+  | 'OVER_ENVELOPE'
+  | 'OVER_CREDITS'
+  | 'OWN_ORGANISATION'
+  | 'KNOWN'
+  | 'REPEATED';
+
+export type Movement = 'HAS_LATER_IMPORT' | 'HAS_AMENDMENT' | 'HAS_RECOVERY' | 'HAS_ENTRY' | 'HAS_REPORT';
 
 export const earliestDay = '1990-01-01';
 
@@ -135,7 +201,7 @@ export function lastCommitmentDay({ entries }: Pick<Application, 'entries'>): st
 }
 
 /** What happened to an award since this import, that an undo would lose. Reversals of the import's own entries do not count. */
-export function movementOf(award: Application, importId: string): keyof typeof undoRefusals | null {
+export function movementOf(award: Application, importId: string): Movement | null {
   const entries = importedEntries(award, importId);
   const own = new Set<string | null>(entries.map((one) => one.id));
   const [first] = entries;

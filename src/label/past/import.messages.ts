@@ -1,5 +1,4 @@
 import { counted } from '#kit/base/grammar.ts';
-import type { ImportQuestion } from '#kit/imports/questions.ts';
 
 export const importWords = {
   title: { fr: 'Importer des labels antérieurs', en: 'Import earlier labels' },
@@ -20,27 +19,6 @@ export const importWords = {
     en: 'Undoing the import withdraws all its labels, including any corrected since.',
   },
 } as const;
-
-/** What an unknown status may stand for. */
-export const statusNames = {
-  granted: { fr: 'Label attribué', en: 'Label awarded' },
-  ended: { fr: 'Label attribué, et terminé depuis', en: 'Label awarded, and ended since' },
-  refused: { fr: 'Refusé ou retiré : ne pas importer', en: 'Refused or withdrawn: do not import' },
-  pending: { fr: 'Pas encore décidé : ne pas importer', en: 'Not decided yet: do not import' },
-} as const;
-
-export const blankStatusQuestion: ImportQuestion = {
-  name: 'blank-status',
-  label: {
-    fr: 'Les lignes sans statut sont-elles des labels attribués ?',
-    en: 'Are the rows without a status labels that were awarded?',
-  },
-  options: [
-    { value: 'granted', label: { fr: 'Oui, ils sont attribués', en: 'Yes, they were awarded' } },
-    { value: 'skip', label: { fr: 'Ne pas importer ces lignes', en: 'Do not import these rows' } },
-  ],
-  released: 'granted',
-};
 
 export const likeWords = {
   until: { fr: (day: string) => `fin : ${day}`, en: (day: string) => `ends: ${day}` },

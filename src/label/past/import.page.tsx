@@ -14,7 +14,7 @@ import { applyImport, undoImport, writeImport } from './import.actions.ts';
 import { importWords } from './import.messages.ts';
 import { importContext, standingLabels } from './import.queries.ts';
 import { labelsTarget, type PlannedLabel } from './import.rules.ts';
-import { planImport } from './import-plan.rules.ts';
+import { planImport } from './import-plan.actions.ts';
 import { importsPath, pastPath } from './paths.rules.ts';
 import { markQuestion } from './record.page.tsx';
 

@@ -6,6 +6,7 @@ import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
 import { decisionOf, statusWords } from '#kit/imports/decision-words.ts';
+import type { ImportQuestion } from '#kit/imports/questions.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
 import {
   closedVocabulary,
@@ -15,7 +16,6 @@ import {
 } from '#kit/imports/target.ts';
 import type { SourceRef } from '../model/call-content.rules.ts';
 import { departmentsIn } from '../model/past-step.rules.ts';
-import { blankStatusQuestion, type rowFaults, statusNames } from './import.messages.ts';
 import { freeSlug } from './paths.rules.ts';
 
 /** What a file is compared with. The values of calls and territories are their ids. */
@@ -49,7 +49,44 @@ export interface PlannedLabel extends LabelFacts {
   readonly source: SourceRef;
 }
 
-export type RowFault = keyof typeof rowFaults;
+export type RowFault =
+  | 'REFUSED'
+  | 'PENDING'
+  | 'LEFT_OUT'
+  | 'END_MISSING'
+  | 'DIFFERS'
+  | 'REPLACED'
+  | 'NO_TITLE'
+  | 'TOO_LONG'
+  | 'DATE_INVALID'
+  | 'DAY_TO_COME'
+  | 'ENDS_BEFORE'
+  | 'DEPARTMENT_INVALID'
+  | 'URL_INVALID'
+  | 'OWN_TERRITORY'
+  | 'KNOWN'
+  | 'REPEATED';
+
+/** What an unknown status may stand for. */
+const statusNames = {
+  granted: { fr: 'Label attribué', en: 'Label awarded' },
+  ended: { fr: 'Label attribué, et terminé depuis', en: 'Label awarded, and ended since' },
+  refused: { fr: 'Refusé ou retiré : ne pas importer', en: 'Refused or withdrawn: do not import' },
+  pending: { fr: 'Pas encore décidé : ne pas importer', en: 'Not decided yet: do not import' },
+} as const;
+
+const blankStatusQuestion: ImportQuestion = {
+  name: 'blank-status',
+  label: {
+    fr: 'Les lignes sans statut sont-elles des labels attribués ?',
+    en: 'Are the rows without a status labels that were awarded?',
+  },
+  options: [
+    { value: 'granted', label: { fr: 'Oui, ils sont attribués', en: 'Yes, they were awarded' } },
+    { value: 'skip', label: { fr: 'Ne pas importer ces lignes', en: 'Do not import these rows' } },
+  ],
+  released: 'granted',
+};
 
 /** A blank, or a word that is said of requests and of labels alike. The plan asks about it. */
 const unclear = 'unclear';

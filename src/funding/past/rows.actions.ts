@@ -1,35 +1,26 @@
 // Reads each row of a list of awards, and asks what its cells leave open.
+
 import { parseBoolean } from '#kit/base/boolean.ts';
 import { sha256 } from '#kit/base/ids.ts';
-import { type Cents, sumCents } from '#kit/base/money.ts';
+import { sumCents } from '#kit/base/money.ts';
 import { parseSiren, parseSiret } from '#kit/base/siren.ts';
 import { plainWords } from '#kit/base/text.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import { decisionOf } from '#kit/imports/decision-words.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
-import { rehearsalMark } from '../exports/files.rules.ts';
 import { type Identity, identityByName, identityBySiren, legalUnitOf } from '../model/beneficiary.rules.ts';
 import { type Instrument, instruments } from '../model/call.rules.ts';
-import type { Standing } from '../model/envelope.rules.ts';
-import { storedWords } from './messages.ts';
+import { rehearsalMark, type Standing } from '../model/envelope.rules.ts';
 import { rowQuestions } from './questions.messages.ts';
-import { earliestDay, type Move, type PastAward, type RowFault } from './rules.ts';
+import {
+  type AwardRow,
+  earliestDay,
+  type Move,
+  type RowFault,
+  type StatedPayment,
+  storedWords,
+} from './rules.ts';
 import { statesNoSiret, suggestsOtherKind, unclear, wholeShare } from './values.rules.ts';
-
-/** A payment as a row states it. Totem's own list gives no day. */
-export interface StatedPayment {
-  readonly cents: Cents;
-  readonly day: string | null;
-}
-
-export interface AwardRow extends Omit<PastAward, 'instrument'> {
-  readonly cells: ImportRow;
-  /** Null if the file does not say. */
-  readonly instrument: Instrument | null;
-  /** Below zero for a row that takes something back. */
-  readonly cents: Cents;
-  readonly payments: readonly StatedPayment[];
-}
 
 /** The ledger needs a day: a month or a year is not enough. */
 function dayOf(date: string | null | false | undefined): string | null {

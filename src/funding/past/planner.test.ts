@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { listFixture, tryFile } from '../../../test/harness/import-file.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
-import { awardsTarget } from './columns.rules.ts';
-import { planRows } from './plan.rules.ts';
-import { readRows } from './rows.rules.ts';
+import { awardsTarget } from './columns.messages.ts';
+import { planRows } from './planner.actions.ts';
+import { readRows } from './rows.actions.ts';
 
 type Answers = Readonly<Record<string, string>>;
 

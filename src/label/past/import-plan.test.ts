@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { tryFile } from '../../../test/harness/import-file.ts';
 import { type ImportContext, labelsTarget } from './import.rules.ts';
-import { planImport } from './import-plan.rules.ts';
+import { planImport } from './import-plan.actions.ts';
 
 type Answers = Readonly<Record<string, string>>;
 

@@ -1,4 +1,5 @@
 // What each row of a list does to the ledger. The envelope's money goes to the rows in the file's order.
+
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
@@ -26,15 +27,10 @@ import {
 } from './likeness.rules.ts';
 import { moveWords, rowFaults } from './messages.ts';
 import { awardQuestions, type LikeAnswer } from './questions.messages.ts';
+import { confirmedInstrument, paymentMoves, type ReadRows, statedPayments } from './rows.actions.ts';
 import {
   type AwardRow,
-  confirmedInstrument,
-  paymentMoves,
-  type ReadRows,
-  type StatedPayment,
-  statedPayments,
-} from './rows.rules.ts';
-import {
+  type EarlierImport,
   isByImport,
   lastCommitmentDay,
   lastingEntries,
@@ -43,15 +39,10 @@ import {
   type Room,
   type RowFault,
   roomOn,
+  type StatedPayment,
   sumOf,
   takeRoom,
 } from './rules.ts';
-
-export interface EarlierImport {
-  readonly key: string;
-  readonly version: number;
-  readonly awardId: string;
-}
 
 /** What a file is compared with. */
 export interface Books {
