@@ -81,13 +81,13 @@ const [yes, no] = [
 ];
 
 const promiseWord =
-  /\b(?:serez|participerez|viendrez|assisterez|comptez|souhaitez|prevue?|confirm\w*|will|attending|going|rsvp|reponse|response)\b/;
+  /\b(?:serez|serai|sera|participerez|viendrez|assisterez|comptez|souhaitez|prevue?|confirm\w*|will|attending|going|rsvp|reponse|response)\b/;
 const attendanceWord =
   /\b(?:presences?|presente?s?|emarge\w*|signature|pointage|pointee?|scan\w*|compost\w*|arrivee?|venue|attended|check(?:ed)? ?in|join(?:ed)? (?:time|at)|first join|heure de (?:connexion|participation)|premiere participation|duration|duree|time in session)\b|^attendance\b/;
 const statusHeading =
   /^(?:(?:attendee|approval|registration|order|ticket|guest|rsvp) status|(?:statut|etat) (?:de l |de la |du )?(?:inscription|participant|billet|commande))$/;
 const harmless =
-  /\b(?:total|billet|ticket|tarif|product|produit|price|prix|montant|amount|currency|devise|categorie|quantity|quantite|guests?|host|leave|check(?:ed)? ?out|depart|sortie|waiting room|salle d attente|moyen de paiement|mode de paiement|payment (?:method|type)|by|par)\b|^(?:order|commande|date d inscription|registered on|registration time|rsvp\w* (?:time|on|date)|order date|date de (?:la )?commande|horodateur|timestamp)$/;
+  /\b(?:total|tarif|product|produit|price|prix|montant|amount|currency|devise|categorie|quantity|quantite|guests?|host|leave|check(?:ed)? ?out|depart|sortie|waiting room|salle d attente|moyen de paiement|mode de paiement|payment (?:method|type))\b|\b(?:by|par)$|^(?:(?:(?:type|nom|categorie) d[eu] )?billet|ticket(?: (?:type|name|class|tier))?|order|commande|date d inscription|registered on|registration time|rsvp\w* (?:time|on|date)|order date|date de (?:la )?commande|horodateur|timestamp)$/;
 
 /** The field that a column's heading and values show together, given the first guess. */
 function shownField(guessed: string | null, heading: string, cells: readonly string[]): string | null {

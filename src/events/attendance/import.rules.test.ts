@@ -25,6 +25,11 @@ function written({ items }: TriedFile<ImportedRegistration>): string {
 
 /** A file, every question that it raises with its answer, and what is then written. */
 const cases: readonly (readonly [string, Answers, string])[] = [
+  [
+    'Ticket name,Attendee name,Ticket used\nEarly bird,Ada Thorne,yes\nLate bird,Ben Usk,no',
+    { column: 'attended' },
+    'Ada Thorne present; Ben Usk registered',
+  ],
   ['first-name-doubled.csv', {}, 'Lise Orvanne registered; Malo Brécourt registered'],
   ['declined-and-waiting.csv', {}, 'Lise Orvanne registered; Inès Tessandier waiting'],
   ['own-export.csv', {}, 'Lise Orvanne registered; Malo Brécourt waiting'],

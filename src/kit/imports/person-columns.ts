@@ -102,6 +102,9 @@ const payerHeading = /\b(?:payeur|acheteur|commande|facturation|buyer|payer|purc
 const otherPerson =
   /\b(?:parrain|referent|responsable|parent|invite par|referr\w+|invited by|organi[sz](?:er|ateur)|host)\b/;
 
+const thingHeading =
+  /^(?:ticket name|nom du billet)$|\b(?:event|evenement|meeting|reunion|formule|tarif|product|produit|campagne|ville|city|town|commune|adresse|address|commentaires?|comments?|notes?|remarques?)\b/;
+
 function payerField(words: string, cells: readonly string[]): string | null {
   if (mostly('email', cells)) return 'payerEmail';
   if (/\b(?:prenom|first ?name)\b/.test(words)) return 'payerFirstName';
@@ -125,6 +128,7 @@ export function reviewPersonColumns(
     if (/\b(?:prenom|first ?name|given name)\b/.test(heading) && !/\b(?:nom|last|surname)\b/.test(heading))
       return 'firstName';
     if (field !== 'name') return field ?? (mostly('email', cells) ? 'email' : null);
+    if (thingHeading.test(heading)) return null;
     // Under an unknown heading, single words may be towns or first names.
     const isNamed =
       /\b(?:nom|name|lastname|surname)\b/.test(heading) ||

@@ -123,6 +123,9 @@ export function saveMembership(
         ...columnsOf(memberFields, actorId ? { ...values, organisation: null } : values),
         ...(!isSameProfile && { actor_id: actorId, holder: known[0]?.holder ?? corrected }),
       };
+      // A file that still gives the values from before this correction must not bring them back.
+      await sql`update register.membership set imported = jsonb_build_object('category', category, 'duesCents', dues_cents::text, 'paid', paid)
+        where id = ${savedId} and imported is null`.execute(tx);
       await (before
         ? updateRow(tx, 'register.membership', savedId, { ...columns, change_id: null, earlier: null })
         : insertRow(tx, 'register.membership', { id: savedId, territory_id: territoryOf(ctx), ...columns }));

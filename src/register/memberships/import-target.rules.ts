@@ -238,6 +238,10 @@ export const membersTarget: ImportTarget = {
       const isSeason = cells.length > 0 && cells.every((cell) => /^20\d\d ?[-/] ?(?:20)?[2-9]\d$/.test(cell));
       return shown ?? (isSeason && !guessed.includes('year') ? 'year' : believedField(field, heading, cells));
     });
-    return reviewPersonColumns(fields, headings, rows);
+    const category = fields.indexOf('category');
+    const withOneCategory = fields.map((field, index) =>
+      field === 'category' && index > category ? null : field,
+    );
+    return reviewPersonColumns(withOneCategory, headings, rows);
   },
 };

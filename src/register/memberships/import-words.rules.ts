@@ -73,6 +73,10 @@ export const questions = {
     fr: `La colonne ${column} a des dates hors de ${year}. Pour quelle année sont ces adhésions ?`,
     en: `Column ${column} has dates outside ${year}. Which year are these memberships for?`,
   }),
+  yearOfColumn: (column: string): Said => ({
+    fr: `La colonne ${column} porte sur une autre année. Pour quelle année sont ces adhésions ?`,
+    en: `Column ${column} is about another year. Which year are these memberships for?`,
+  }),
   ownYear: { fr: 'Chacune pour l’année de sa date', en: 'Each for the year of its date' },
   oneYear: (year: number): Said => ({ fr: `Toutes pour ${year}`, en: `All for ${year}` }),
   noInYear: {

@@ -104,6 +104,28 @@ function isMemberIn(cells: readonly ImportCell[], ask: Ask): boolean {
   return ask({ name: 'no-in-year', label: questions.noInYear, options, remembered: true }) === 'unpaid';
 }
 
+/** « Adhérent 2025 » beside « Payé » may give the list's year, or only recall last year. */
+function isAboutAnotherYear(
+  { choices, ask }: ImportFile,
+  headed: ReadonlyMap<number, number>,
+  chosen: () => number,
+): boolean {
+  const [year = 0] = headed.values();
+  const yearly = choices.columns.filter(({ field }) => yearlyFields.includes(field ?? ''));
+  const own = yearly.filter(({ index }) => headed.has(index));
+  const [first] = own;
+  const hasOnlyDues =
+    own.some(({ field }) => field === 'dues') &&
+    yearly.every((one) => one.field !== 'dues' || own.includes(one));
+  if (!first || own.length === yearly.length || hasOnlyDues || year === chosen()) return false;
+  const options = [
+    { value: 'column', label: questions.oneYear(year) },
+    { value: 'chosen', label: questions.oneYear(chosen()) },
+  ];
+  const label = questions.yearOfColumn(columnName(first));
+  return ask({ name: 'year-of-column', label, options, released: 'chosen' }) === 'chosen';
+}
+
 /** Gives a row's years: several, or none, in a file with a column for each year. `chosen` asks for the default year. */
 export function yearReader(file: ImportFile, chosen: () => number): (row: ImportRow) => RowYear[] {
   const { ask } = file;
@@ -114,6 +136,7 @@ export function yearReader(file: ImportFile, chosen: () => number): (row: Import
     }),
   );
   const years = [...new Set(headed.values())].sort();
+  const isAside = years.length === 1 && isAboutAnotherYear(file, headed, chosen);
   let isDated: boolean | undefined;
   return (row) => {
     if (years.length > 1)
@@ -128,11 +151,13 @@ export function yearReader(file: ImportFile, chosen: () => number): (row: Import
           ? [{ year, isStated: true, cells }]
           : [];
       });
+    const cells = (field: string): readonly ImportCell[] =>
+      row.all(field).filter(({ column }) => !isAside || !headed.has(column.index));
     const own = row.cell('year');
-    if (own !== '') return [{ year: yearIn(own, ask) ?? yearOfDate(own), isStated: true, cells: row.all }];
-    if (years[0] !== undefined) return [{ year: years[0], isStated: true, cells: row.all }];
+    if (own !== '') return [{ year: yearIn(own, ask) ?? yearOfDate(own), isStated: true, cells }];
+    if (years[0] !== undefined && !isAside) return [{ year: years[0], isStated: true, cells }];
     isDated ??= usesDates(file, chosen());
     const year = isDated ? yearOfDate(dateCell(row)?.text ?? '') : null;
-    return [{ year: year ?? chosen(), isStated: year !== null, cells: row.all }];
+    return [{ year: year ?? chosen(), isStated: year !== null, cells }];
   };
 }

@@ -14,7 +14,6 @@ type Answers = Record<string, string>;
 const nothing: Recorded = {
   all: [],
   imported: new Map(),
-  typed: new Set(),
   deleted: [],
   findActor: () => ({ actor: null, candidates: [] }),
   year: { suggested: 2026, choices: yearChoices(2026, 2026) },
@@ -149,6 +148,16 @@ const cases: readonly (readonly [string, Answers, string])[] = [
     'Kerlum 2025 - paid; Algomer 2025 - paid; Algomer 2026 - paid',
   ],
   ['Nom;Payé 2025;Payé 2026\nKERLUM Marine;oui;non', { 'no-in-year': 'none' }, 'KERLUM Marine 2025 - paid'],
+  [
+    'Nom;Prénom;Adhérent 2025;Payé\nAubrac;Léa;x;x\nBelmas;Tom;;x',
+    { 'year-of-column': 'chosen' },
+    'Léa Aubrac 2026 - paid; Tom Belmas 2026 - paid',
+  ],
+  [
+    'Ville;Patronyme;Prénom;Tarif;Collège;Payé\nBrest;Aubrac;Léa;Plein;A;x',
+    { 'column-of-name': '1' },
+    'Léa Aubrac 2026 - paid',
+  ],
   ['Nom;Prénom;Cotisation 2025;Payé\nAubrac;Léa;30;x', {}, 'Léa Aubrac 2025 30 paid'],
   [
     'Nom;Montant;Statut\nAubrac, Léa;90;Payé\nMme Léa AUBRAC;-30;Remboursé',
@@ -209,7 +218,14 @@ test('a file updates a membership, but not what was typed since the same file', 
   const imported = { imported: new Map([['a', terms]]) };
   assert.equal(await outcome('AUBRAC Léa;;50;Payé', { paid: false }, {}), 'Léa Aubrac 2026 50 paid');
   assert.equal(await outcome('AUBRAC Léa;;50;Payé', { paid: false, duesCents: 7000n }, imported), '');
-  assert.equal(await outcome('AUBRAC Léa;;50;Payé', { paid: false }, { typed: new Set(['a']) }), 'differs');
+  assert.equal(
+    await outcome(
+      'AUBRAC Léa;;50;Payé',
+      { paid: false, duesCents: 7000n },
+      { imported: new Map([['a', { ...terms, duesCents: 1n, paid: false }]]) },
+    ),
+    'differs',
+  );
   assert.equal(await outcome('Léa Aubrac;;30;Payé', {}, imported), 'amount-differs');
   assert.equal(
     await outcome('Léa Aubrac;;30;Payé', {}, imported, { 'amount-differs': 'add' }),
@@ -251,7 +267,7 @@ test('importing the list’s own export changes nothing, in either language and 
       const all = members.map((one, at) => ({ ...lea, ...one, year: 2025, id: `${at}`, holder: `h${at}` }));
       const visit = { lang, url: new URL('http://localhost/'), ctx: { now: () => new Date(0) } } as never;
       const bytes = new Uint8Array(await (await exportList(visit, listOf(visit, all), format)).arrayBuffer());
-      const { open, items } = await tried(bytes, {}, { all, typed: new Set(all.map((one) => one.id)) });
+      const { open, items } = await tried(bytes, {}, { all });
       assert.deepEqual([open, items], [[], []]);
     },
   );

@@ -166,8 +166,7 @@ function updatedTerms(group: Group, entry: Entry, plan: Planning): [terms: Terms
     (name) => said[name] !== null && said[name] !== held[name] && said[name] !== last?.[name],
   );
   const terms: Terms = { ...held, ...Object.fromEntries(news.map((name) => [name, said[name]])) };
-  const isTyped = (name: keyof Terms): boolean =>
-    last ? held[name] !== last[name] : plan.typed.has(held.id);
+  const isTyped = (name: keyof Terms): boolean => last !== undefined && held[name] !== last[name];
   const isPaidSince = !held.paid && terms.paid;
   if (!news.some((name) => held[name] !== null && (isTyped(name) || !isPaidSince))) return [terms, said];
   const sum =
@@ -190,7 +189,7 @@ function updatedTerms(group: Group, entry: Entry, plan: Planning): [terms: Terms
 }
 
 function describe(row: Membership, lang: Lang): string {
-  const isUnlisted = row.organisation !== null && row.actorId === null;
+  const isUnlisted = row.id.startsWith(newPrefix) && row.organisation !== null && row.actorId === null;
   return [row.year, termsText(row, lang), isUnlisted && remarks.unlisted[lang]].filter(Boolean).join(', ');
 }
 

@@ -36,13 +36,13 @@ async function membershipsWhere(
 
 /** What files said of the memberships, and what the team did to them since. */
 export async function readImportHistory(ctx: Reader): Promise<ImportHistory> {
-  const { rows } = await sql<Terms & { id: string; isImported: boolean; isTyped: boolean }>`
-    select id, imported is not null as "isImported", change_id is null as "isTyped", imported ->> 'category' as category,
-      (imported ->> 'duesCents')::bigint as "duesCents", (imported ->> 'paid')::boolean as paid
-    from register.membership where ${owned(ctx)} and deleted_at is null`.execute(ctx.db);
+  const { rows } = await sql<Terms & { id: string }>`
+    select id, imported ->> 'category' as category, (imported ->> 'duesCents')::bigint as "duesCents", (imported ->> 'paid')::boolean as paid
+    from register.membership where ${owned(ctx)} and deleted_at is null and imported is not null`.execute(
+    ctx.db,
+  );
   return {
-    imported: new Map(rows.filter((row) => row.isImported).map((row) => [row.id, row])),
-    typed: new Set(rows.filter((row) => row.isTyped).map((row) => row.id)),
+    imported: new Map(rows.map((row) => [row.id, row])),
     deleted: await membershipsWhere(ctx, sql`m.imported is not null`, true),
   };
 }

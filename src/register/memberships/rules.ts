@@ -30,10 +30,8 @@ export interface Membership extends MembershipValues {
 }
 
 export interface ImportHistory {
-  /** What the last file said of a membership, by id. */
+  /** What the last file said of a membership, else its terms before its first correction, by id. */
   readonly imported: ReadonlyMap<string, Terms>;
-  /** The ids of those last saved from their own form. */
-  readonly typed: ReadonlySet<string>;
   /** Imported, then deleted. */
   readonly deleted: readonly Membership[];
 }
