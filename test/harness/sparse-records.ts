@@ -46,6 +46,11 @@ async function addToRegister(world: World): Promise<void> {
     assert.deepEqual((await importStockText(world.ctx, file)).refused, []);
   const api = await apiAs(world, 'territory-lead');
   for (const [name, bodyOf] of Object.entries(sparseBodies)) await api.done('POST', `/${name}`, bodyOf(0));
+  await api.done('POST', '/facts', {
+    ...sparseBodies['facts']?.(-1),
+    amountCents: 200_000_000,
+    yearTotal: true,
+  });
   await api.done('POST', '/actors', { name: 'Borée', kind: 'sme', siren });
   const lead = await world.enter('mandate/territory-lead');
   await accepted(lead, '/territoire/colonnes/nouvelle', { nameFr: 'Suivi', type: 'text' });

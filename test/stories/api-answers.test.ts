@@ -251,6 +251,8 @@ onEmpty(
     await reconcile(check, ['Acme', sparseSiren]);
     for (const address of [`${sitting}/ordre-du-jour.json`, '/donnees/registre/1/datapackage.json'])
       assert.equal((await check.get(address)).status, 200, address);
+    const [total] = (await check.get('/api/v1/facts?year=2019')).body.items;
+    assert.deepEqual([total.kind, total.yearTotal], [null, true]);
     assert.equal((await check.get(`/repertoire.json?q=${sparseSiren}`)).body.total, 1);
     assert.deepEqual((await check.get('/acteurs.json')).body.actors[0].summary, { fr: null, en: null });
     assert.deepEqual(check.faults, []);

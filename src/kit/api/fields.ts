@@ -22,6 +22,8 @@ import {
 
 type Shapes = Readonly<Record<string, z.ZodType>>;
 
+export type Texts<Values> = { readonly [Key in keyof Values]?: readonly string[] };
+
 export interface ApiFields<Values> {
   /** The properties of the record, of a new one and of a patch, to put in a zod object beside the resource's own. */
   readonly record: Shapes;
@@ -33,6 +35,8 @@ export interface ApiFields<Values> {
   valuesOf(record: Values, showsPrivate?: boolean): Readonly<Record<string, unknown>>;
   /** `input` has passed the shapes. */
   changesOf(input: object): Changes<Values>;
+  /** What was given, by key and not parsed, for an action that reads a form's texts with its own rules. A null gives no text. */
+  textsOf(input: object): Texts<Values>;
 }
 
 /** Where `everybody` reads the resource, a private field is in the record only for those who may see it. */
@@ -42,14 +46,25 @@ export function apiFields<F extends Fields>(
 ): ApiFields<ValuesOf<F>> {
   const offered = Object.values(fields).filter((field) => field.names?.api !== false);
   const nameOf = (field: Field): string => field.names?.api || field.key;
-  const shapes = (isAlwaysThere: (field: Field) => boolean): Shapes =>
+  const shapes = (
+    shape: (field: RecordField) => z.ZodType,
+    isAlwaysThere: (field: Field) => boolean,
+  ): Shapes =>
     Object.fromEntries(
-      offered.map((one) => [nameOf(one), isAlwaysThere(one) ? shapeOf(one) : shapeOf(one).optional()]),
+      offered.map((one) => [nameOf(one), isAlwaysThere(one) ? shape(one) : shape(one).optional()]),
     );
+  const textsOf = (input: object): Readonly<Record<string, readonly string[]>> => {
+    const given = new Map<string, unknown>(Object.entries(input));
+    return Object.fromEntries(
+      offered
+        .filter((field) => given.get(nameOf(field)) !== undefined)
+        .map((field) => [field.key, jsonTexts(field, given.get(nameOf(field)))]),
+    );
+  };
   return {
-    record: shapes((field) => field.public || readers === 'team'),
-    created: shapes((field) => field.required),
-    patch: shapes(() => false),
+    record: shapes(shapeOf, (field) => field.public || readers === 'team'),
+    created: shapes(inputShapeOf, (field) => field.required),
+    patch: shapes(inputShapeOf, () => false),
     names: Object.fromEntries(offered.map((field) => [field.key, nameOf(field)])),
     valuesOf: (record, showsPrivate = readers === 'team') =>
       Object.fromEntries(
@@ -58,12 +73,13 @@ export function apiFields<F extends Fields>(
           .map((field) => [nameOf(field), jsonValue(field, cellOf(field, record))]),
       ),
     changesOf: (input) => {
-      const given = new Map<string, unknown>(Object.entries(input));
+      const texts = textsOf(input);
       return readChanges(fields, (field) => {
-        const value = offered.includes(field) ? given.get(nameOf(field)) : undefined;
-        return value === undefined ? undefined : readJsonValue(field, value);
+        const given = texts[field.key];
+        return given && readTexts(field, given);
       });
     },
+    textsOf: (input) => textsOf(input) as Texts<ValuesOf<F>>,
   };
 }
 
@@ -73,6 +89,14 @@ function shapeOf(field: RecordField): z.ZodType {
   const isNullable = !field.required && field.blank !== false;
   const shape = field.many ? z.array(one) : isNullable ? one.nullable() : one;
   return field.apiNote ? shape.describe(field.apiNote) : shape;
+}
+
+/** A list is never null in a record, but null clears it. */
+function inputShapeOf(field: RecordField): z.ZodType {
+  const shape = shapeOf(field);
+  if (!(shape instanceof z.ZodArray)) return shape;
+  const list = field.apiItemsMax === undefined ? shape : shape.max(field.apiItemsMax);
+  return field.required ? list : list.nullable();
 }
 
 function typeShape({ type, choices }: Field): z.ZodType {
@@ -108,10 +132,15 @@ function jsonValue(field: Field, cell: CellValue): unknown {
   return field.many ? values : (values[0] ?? null);
 }
 
-function readJsonValue(field: Field, value: unknown): Result<CellValue, FieldFault> {
-  const texts = [value ?? []].flat().map(String);
+function jsonTexts(field: Field, value: unknown): string[] {
+  return [value ?? []].flat().map((one) => {
+    if (typeof one === 'boolean') return one ? 'yes' : 'no';
+    return field.type === 'amount' ? decimalEuros(BigInt(String(one))) : String(one);
+  });
+}
+
+function readTexts(field: Field, texts: readonly string[]): Result<CellValue, FieldFault> {
   if (isChoice(field)) return readCodes(field, texts);
-  const text = texts.join('\n').replaceAll('\r\n', '\n');
   // JSON writes a number with a decimal point, as English does.
-  return field.parseAnswer(field.type === 'amount' && text !== '' ? decimalEuros(BigInt(text)) : text, 'en');
+  return field.parseAnswer(texts.join('\n').replaceAll('\r\n', '\n'), 'en');
 }

@@ -92,6 +92,8 @@ export interface FieldOptions {
   >;
   /** Its description in the OpenAPI document. */
   readonly apiNote?: string;
+  /** The most items that the API takes for a list. */
+  readonly apiItemsMax?: number;
   /** By the usual code: the fault to report in its place, where another was released. */
   readonly faults?: Readonly<Record<string, FieldFault>>;
   /** Replace the type's way to read, show and compare one value. */

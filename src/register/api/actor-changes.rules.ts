@@ -1,23 +1,23 @@
 // An API request as the changes that `saveActor` checks and saves.
 import { isDeepStrictEqual } from 'node:util';
+import type { Texts } from '#kit/api/fields.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { isPlaceholder } from '#kit/fields/cells.ts';
 import { type CellValue, valueList } from '#kit/fields/field.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { ShownFacts } from '../actors/values.rules.ts';
-import { plainFields } from '../core/plain-fields.rules.ts';
-import { type ActorChanges, shippedKind, type TypedField } from '../editing/rules.ts';
+import { type ActorChanges, shippedKind } from '../editing/rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
+import { isShippedKey, shippedFields } from '../model/shipped-fields.rules.ts';
 import { readField } from '../model/subdomain.rules.ts';
 import { frenchCommunes } from '../places/communes.rules.ts';
+import { type ActorValues, actorApi } from './actor-fields.rules.ts';
 import { type ActorInput, type ColumnValue, sourceFieldNames } from './shapes.rules.ts';
 
 /** The API's name for each field that has another. */
 export const actorFieldNames: Readonly<Record<string, string>> = {
   ...sourceFieldNames,
-  ...Object.fromEntries(plainFields.map(({ key, property }) => [key, property])),
-  other_names: 'otherNames',
-  inclusion: 'inclusionReasons',
+  ...actorApi.names,
   summary_fr: 'summary.fr',
   summary_en: 'summary.en',
 };
@@ -41,6 +41,7 @@ interface Edited {
 }
 
 type Input = Partial<ActorInput>;
+type Given = Texts<ActorValues>;
 type Fault = Objection<'UNKNOWN_FIELD' | 'FIELD_INVALID' | 'CODE_UNKNOWN' | 'COMMUNE_UNKNOWN' | 'NO_VALUE'>;
 
 /** `faults` are those of codes and keys, which only the API takes. */
@@ -50,27 +51,22 @@ export function actorChanges(
   lang: Lang,
 ): { readonly changes: ActorChanges; readonly faults: readonly Fault[] } {
   const faults: Fault[] = [];
-  const kind = readKind(actor, input, faults);
-  const { commune, postcode } = readCommune(actor, input, faults);
-  const domains = readSectors(actor, input, faults);
+  const { domains: sectors, ...given } = actorApi.textsOf(input);
+  const kind = readKind(actor, given, input, faults);
+  const { commune, postcode } = readCommune(actor, given, input, faults);
+  const domains = readSectors(actor, sectors, faults);
   const values = readColumns(actor, input, lang, faults);
   if (kind) values.set('kind', kind);
-  const given: Partial<Record<TypedField, string | readonly string[] | null>> = {
-    name: input.name,
+  const typed: Readonly<Record<string, CellValue | undefined>> = {
+    ...given,
     kind: kind && shippedKind(kind),
-    siren: input.siren,
     commune,
-    position: input.position,
-    layer: input.layer,
-    other_names: input.otherNames && lines(input.otherNames),
-    inclusion: input.inclusionReasons && lines(input.inclusionReasons),
     summary_fr: input.summary === null ? null : input.summary?.fr,
     summary_en: input.summary === null ? null : input.summary?.en,
-    ...Object.fromEntries(plainFields.map(({ key, property }) => [key, input[property]])),
   };
-  const texts = Object.entries(given)
-    .filter(([, value]) => value !== undefined)
-    .map(([key, value]) => [key, valueList(value).map((text) => text.trim())]);
+  const texts = Object.entries(typed).flatMap(([key, value]) =>
+    value === undefined ? [] : [[key, formTexts(key, value)]],
+  );
   const changes = {
     texts: Object.fromEntries(texts),
     domains,
@@ -82,12 +78,22 @@ export function actorChanges(
   return { changes, faults };
 }
 
-function lines(texts: readonly string[]): string[] {
-  return texts.flatMap((text) => text.split('\n'));
+/** As in the form, each line of a list is one value. */
+function formTexts(key: string, value: CellValue): string[] {
+  const isList = isShippedKey(key) && shippedFields[key].many;
+  return valueList(value)
+    .flatMap((text) => (isList ? text.split('\n') : text))
+    .map((text) => text.trim());
 }
 
 /** The code of the shipped or own kind, if it changes. */
-function readKind({ fields, shown }: Edited, { kind, ownKind }: Input, faults: Fault[]): string | undefined {
+function readKind(
+  { fields, shown }: Edited,
+  given: Given,
+  { ownKind }: Input,
+  faults: Fault[],
+): string | undefined {
+  const [kind] = given.kind ?? [];
   const choices = fields.find(({ key }) => key === 'kind')?.choices ?? [];
   const own = choices.find((one) => one.code === ownKind && one.parent !== null);
   if (ownKind && (!own || (kind !== undefined && own.parent !== kind)))
@@ -97,9 +103,10 @@ function readKind({ fields, shown }: Edited, { kind, ownKind }: Input, faults: F
 
 function readCommune(
   { shown }: Edited,
-  { commune, communeCode, postcode }: Input,
+  { commune }: Given,
+  { communeCode, postcode }: Input,
   faults: Fault[],
-): { readonly commune: string | null | undefined; readonly postcode: string } {
+): { readonly commune: CellValue | undefined; readonly postcode: string } {
   const town = communeCode ? frenchCommunes().byCode.get(communeCode) : undefined;
   if (town) return { commune: town.name, postcode: town.postcodes[0] ?? town.department };
   if (communeCode) faults.push({ field: 'communeCode', code: 'COMMUNE_UNKNOWN' });
@@ -110,10 +117,10 @@ function readCommune(
   return { commune: typeof held === 'object' ? held.name : held, postcode: typed };
 }
 
-function readSectors({ domains }: Edited, { sectors }: Input, faults: Fault[]): string[] | undefined {
+function readSectors({ domains }: Edited, sectors: Given['domains'], faults: Fault[]): string[] | undefined {
   if (sectors === undefined) return undefined;
   const offered = new Map(domains.map((one) => [readField(one).own?.code ?? one, one]));
-  if (sectors?.some((code) => !offered.has(code))) faults.push({ field: 'sectors', code: 'CODE_UNKNOWN' });
+  if (sectors.some((code) => !offered.has(code))) faults.push({ field: 'sectors', code: 'CODE_UNKNOWN' });
   const wanted = new Set(sectors);
   return [...offered].flatMap(([code, domain]) => (wanted.has(code) ? [domain] : []));
 }

@@ -12,7 +12,6 @@ import { readSource } from '../actors/actor.queries.ts';
 import { nameKey } from '../actors/name-index.rules.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { byProperty } from '../core/plain-fields.rules.ts';
 import { saveActor, setArchived } from '../editing/actions.ts';
 import { editRefusals } from '../editing/messages.ts';
 import { ownField } from '../fields/describe.rules.ts';
@@ -20,6 +19,7 @@ import type { Field } from '../fields/field.rules.ts';
 import { ownColumns } from '../fields/queries.ts';
 import { queryLengthMax, readFilters } from '../search/read-filters.rules.ts';
 import { actorChanges, actorFieldNames, columnValue } from './actor-changes.rules.ts';
+import { actorApi } from './actor-fields.rules.ts';
 import { isTeamOf } from './actor-reference.page.ts';
 import {
   type ActorRow,
@@ -66,19 +66,10 @@ function recordOf(row: ActorRow, fields: readonly Field[], publicUrl: string): A
     id: row.id,
     slug: row.slug,
     territory: row.territory,
-    name: row.name,
-    otherNames: [...row.other_names],
-    kind: row.kind,
+    ...actorApi.valuesOf({ ...row, domains: [...row.domains, ...ownSectors] }),
     ownKind: ownKind?.code ?? null,
-    siren: row.siren,
-    commune: row.commune,
     communeCode: row.commune_code,
-    position: row.position,
-    layer: row.layer,
-    sectors: [...row.domains, ...ownSectors],
-    ...byProperty(({ key }) => row[key]),
     summary: { fr: row.summary_fr, en: row.summary_en },
-    inclusionReasons: [...(row.inclusion ?? [])],
     columns: Object.fromEntries(own.map((field) => [field.key, columnValue(field, field.read(stored))])),
     archived: row.archived,
     source: readSource(row.source),
@@ -156,10 +147,11 @@ async function save(
     once: null,
   });
   const refusals = saved.ok ? [] : saved.refusals.filter(({ code }) => code !== 'NOTHING_CHANGED');
+  const { name, siren } = actorApi.textsOf(input);
   const isOtherName = refusals.some(
-    (one) => one.field === 'distinct' && nameKey(one.text ?? '') !== nameKey(input.name ?? ''),
+    (one) => one.field === 'distinct' && nameKey(one.text ?? '') !== nameKey(name?.[0] ?? ''),
   );
-  const names = { ...actorFieldNames, distinct: isOtherName && input.siren ? 'siren' : 'name' };
+  const names = { ...actorFieldNames, distinct: isOtherName && siren?.[0] ? 'siren' : 'name' };
   faults.push(...faultsFrom(refusals, sentences, lang, names));
   return faults.length > 0 ? refuse(...faults) : ok(saved.ok ? saved.value.id : found(current).id);
 }

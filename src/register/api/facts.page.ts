@@ -14,7 +14,7 @@ import { companiesWithConfidentialFacts, companiesWithPublicFacts } from '../com
 import { factFaultWords } from '../company-facts/messages.ts';
 import { readFact } from '../company-facts/read-fact.rules.ts';
 import { figurePermissions } from '../core/permissions.ts';
-import { type Company, type FactReport, type FactType, isAmount } from '../figure-data/fact.rules.ts';
+import type { Company, FactReport, FactType } from '../figure-data/fact.rules.ts';
 import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
 import type { GivenFigureSource } from '../figures/forms.rules.ts';
 import { sourceFaultWords } from '../sources/messages.ts';
@@ -23,11 +23,13 @@ import {
   changedFact,
   type FactInput,
   type FactRecord,
+  factFieldNames,
   factPatch,
   factRecord,
   factRecordOf,
   factRows,
   factTypeShape,
+  newFact,
   unusedFields,
 } from './facts.rules.ts';
 import { factRefusals, factWords } from './messages.ts';
@@ -88,7 +90,7 @@ async function save(
           replaces: current?.id ?? '',
           once: crypto.randomUUID(),
         });
-  const names = { ...sourceFieldNames, value: isAmount(type) ? 'amountCents' : 'number', euros: 'euroCents' };
+  const names = { ...sourceFieldNames, ...factFieldNames(type) };
   if (!done.ok) return refuse(...faults, ...faultsFrom(done.refusals, sentences, lang, names));
   return typeof done.value === 'string' && faults.length === 0 ? ok(done.value) : refuse(...faults);
 }
@@ -125,20 +127,21 @@ export const factResource: Resource = declareResource<FactRecord, Filters, FactI
         passes(type, report.type) &&
         passes(year, Number(report.date.slice(0, 4))),
     );
-    return pageOf(rows, page, (row) => factRecordOf(row, territory.slug));
+    return pageOf(rows, page, (row) => factRecordOf(row, territory.slug, isTeam));
   },
   find: async (request, id) => {
     const { db } = request.ctx;
     const actor = await actorOfRow({ db }, id);
     if (!actor?.isListed) return null;
-    const facts = await readFacts({ db }, audienceOf(request, actor.territory.id), [actor.id]);
+    const audience = audienceOf(request, actor.territory.id);
+    const facts = await readFacts({ db }, audience, [actor.id]);
     const ids = await withCorrections({ db }, id);
     const row = factRows(actor.id, facts.get(actor.id)).find((one) => ids.includes(one.id));
-    return row ? factRecordOf(row, actor.territory.slug) : null;
+    return row ? factRecordOf(row, actor.territory.slug, audience === 'team') : null;
   },
   writes: {
     writers: those(figurePermissions, 'figure.enter'),
-    created: factPatch.extend({ actorId: actorReference, type: factTypeShape, date: factRecord.shape.date }),
+    created: newFact.extend({ actorId: actorReference, type: factTypeShape }),
     patch: factPatch,
     removal: factWords.removal,
     lock: holdValues,

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { saidShape } from '#kit/api/shapes.ts';
-import { byProperty } from '../core/plain-fields.rules.ts';
-import { codesOf, domains, kinds, layers } from '../core/vocabulary.rules.ts';
+import { codesOf, kinds, layers } from '../core/vocabulary.rules.ts';
 import { fieldTypes } from '../model/shipped-fields.rules.ts';
 import { sourceShape } from '../open-data/api-schemas.rules.ts';
 import type { GivenSource } from '../sources/rules.ts';
+import { actorApi } from './actor-fields.rules.ts';
 
-export const text = z.string().nullable();
+const text = z.string().nullable();
 export const markShape = z.enum(['S', 'P', 'I', '?']);
 export const kindShape = z.enum(codesOf(kinds));
 export const layerShape = z.enum(codesOf(layers));
@@ -46,22 +46,10 @@ export const sourceFieldNames: Readonly<Record<string, string>> = {
 const columnValue = z.union([z.string(), z.number(), z.boolean(), z.array(z.string()), z.null()]);
 export type ColumnValue = z.output<typeof columnValue>;
 
-/** The fields that are written as they are read. */
+/** What an actor has beside its shipped fields, and is written as it is read. */
 const editable = {
-  name: z.string(),
-  otherNames: z.array(z.string()),
-  kind: kindShape,
   ownKind: text.describe('The code of one of the territory’s own kinds'),
-  siren: text,
-  commune: text,
   communeCode: text.describe('INSEE code'),
-  position: text.describe('Latitude and longitude: "45.1885, 5.7245"'),
-  layer: layerShape.nullable(),
-  sectors: z.array(z.string()).describe(`Codes: ${codesOf(domains).join(', ')}, or the territory’s own`),
-  ...byProperty(() => text),
-  inclusionReasons: z
-    .array(z.string())
-    .describe('The stated reasons for being listed: "member_of: " and the name of a network'),
   columns: z
     .record(z.string(), columnValue)
     .describe('The territory’s own columns, by key: see /api/v1/columns'),
@@ -71,6 +59,7 @@ export const actorRecord = z.object({
   id: z.uuid(),
   slug: z.string(),
   territory: z.string(),
+  ...actorApi.record,
   ...editable,
   summary: z.object({ fr: text, en: text }),
   archived: z.boolean(),
@@ -83,10 +72,8 @@ export type ActorRecord = z.output<typeof actorRecord>;
 
 const actorFields = z
   .strictObject({
+    ...actorApi.patch,
     ...editable,
-    otherNames: editable.otherNames.max(100).nullable(),
-    sectors: editable.sectors.nullable(),
-    inclusionReasons: editable.inclusionReasons.max(100).nullable(),
     summary: z.strictObject({ fr: text, en: text }).partial().nullable(),
     postcode: text.describe('Tells apart towns of the same name; not stored'),
     source: sourceInput.describe('By default, the team’s own entry of the day'),
@@ -95,8 +82,7 @@ const actorFields = z
 
 export const actorPatch = actorFields.extend({ archived: z.boolean().optional() });
 export const actorInput = actorFields.extend({
-  name: editable.name,
-  kind: kindShape,
+  ...actorApi.created,
   distinct: z.boolean().optional().describe('True to add it although another has the same name or SIREN'),
 });
 export type ActorInput = z.output<typeof actorPatch> & { distinct: boolean };

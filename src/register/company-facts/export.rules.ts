@@ -4,9 +4,11 @@ import { csvChunks, inBatches } from '#kit/formats/csv-stream.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import {
   type Company,
+  dealKindOf,
+  dealKinds,
   type FactReport,
-  factKinds,
   factTypes,
+  isYearTotal,
   measures,
   reportsOf,
 } from '../figure-data/fact.rules.ts';
@@ -55,8 +57,8 @@ const columns: readonly Column[] = [
     constraints: { required: true, pattern: datePattern },
   }),
   column('until', 'Fermeture d’un bureau', 'When an office closed', (r) => r.fact.until),
-  column('kind', 'Type de tour ou de sortie', 'Kind of round or exit', (r) => r.fact.kind, {
-    constraints: { enum: codesOf(factKinds) },
+  column('kind', 'Type de tour ou de sortie', 'Kind of round or exit', (r) => dealKindOf(r.fact), {
+    constraints: { enum: codesOf(dealKinds) },
   }),
   column(
     'value',
@@ -138,6 +140,13 @@ const columns: readonly Column[] = [
     ...required,
   }),
   column('source_licence', 'Licence et attribution', 'Licence and attribution', (r) => r.fact.source.licence),
+  column(
+    'year_total',
+    'true : tout ce que l’entreprise a levé dans l’année, y compris les levées des autres lignes',
+    'true: all that the company raised in the year, including the rounds on other lines',
+    (r) => String(isYearTotal(r.fact)),
+    flag,
+  ),
 ];
 
 const factHeads: readonly string[] = columns.map((one) => one.name);

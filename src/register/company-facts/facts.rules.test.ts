@@ -236,6 +236,35 @@ test('both templates import whole, and their export imports as already stored', 
   }
 });
 
+test('a year’s total is exported without a kind, and is imported back from its own column', async () => {
+  const stored = [
+    company('exemple', [
+      report('round', '2024', '2 M€', { kind: 'year_total' }),
+      report('round', '2024-03', '1 M€', { kind: 'seed' }),
+    ]),
+  ];
+  const file = (await Array.fromAsync(factsCsv(stored))).join('');
+  const [heads, ...rows] = file
+    .trim()
+    .split(/\r?\n/)
+    .map((line) => line.split(/[,;]/));
+  assert.deepEqual([heads?.[6], heads?.at(-1)], ['kind', 'year_total']);
+  assert.deepEqual(rows.map((cells) => `${cells[6]}|${cells.at(-1)}`).sort(), ['seed|false', '|true']);
+  const kindsIn = async (text: string, companies: readonly Company[] = []): Promise<string[]> => {
+    const { facts, faults } = await plan(text, companies);
+    return [
+      ...facts.map((one) => `${one.content.kind} ${one.outcome}`),
+      ...faults.map((one) => one.code),
+    ].sort();
+  };
+  assert.deepEqual(await kindsIn(file, stored), ['seed known', 'year_total known']);
+  assert.deepEqual(await kindsIn(file), ['seed new', 'year_total new']);
+  const short = 'Company;Date;Amount (€);Round;Year total\nExemple;2024;2000000;';
+  assert.deepEqual(await kindsIn(`${short};true`), ['year_total new']);
+  assert.deepEqual(await kindsIn(`${short}Seed;true`), ['KIND_OF_TOTAL']);
+  assert.deepEqual(await kindsIn(`${short}Seed;3000000`), ['seed new']);
+});
+
 test('a file may have a column a year, with its unit in the heading', async () => {
   assert.deepEqual(
     lines(

@@ -115,11 +115,6 @@ export const factFormWords = {
   year: { fr: 'Année', en: 'Year' },
   yearHint: { fr: 'L’année de clôture de l’exercice.', en: 'The year in which the financial year ends.' },
   since: { fr: 'Depuis', en: 'Since' },
-  dateHint: {
-    fr: 'Un jour, un mois ou une année : 14/03/2025, 03/2025 ou 2025.',
-    en: 'A day, a month or a year: 14/03/2025, 03/2025 or 2025.',
-  },
-  amount: { fr: 'Montant', en: 'Amount' },
   amountHint: { fr: 'Par exemple 2 500 000 ou 2,5 M€.', en: 'For example 2,500,000 or €2.5M.' },
   dealHint: {
     fr: 'Par exemple 2 500 000 ou 2,5 M€. Laissez vide s’il n’est pas communiqué.',
@@ -130,39 +125,15 @@ export const factFormWords = {
     fr: 'Les devises ne sont pas converties. Sans équivalent en euros, le montant est exclu des totaux.',
     en: 'Currencies are not converted. Without an equivalent in euros, the amount is left out of totals.',
   },
-  currency: { fr: 'Devise', en: 'Currency' },
-  currencyHint: { fr: 'Code de la devise : USD, GBP, CHF…', en: 'Currency code: USD, GBP, CHF…' },
-  euros: { fr: 'Équivalent en euros selon la source', en: 'Equivalent in euros according to the source' },
   people: { fr: 'Nombre de personnes', en: 'Number of people' },
   share: { fr: 'Part du capital, en %', en: 'Share of the capital, in %' },
   yes: { fr: 'Oui', en: 'Yes' },
   no: { fr: 'Non', en: 'No' },
-  kind: { fr: 'Type d’opération', en: 'Type of deal' },
   otherKind: { fr: 'Autre ou non connu', en: 'Other or not known' },
   yearTotalHint: {
     fr: 'Choisissez « Total de l’année » si le montant regroupe toutes les levées de l’année : elles ne s’y ajouteront pas.',
     en: 'Choose “Total for the year” if the amount covers all the year’s rounds. They will not be added to it.',
   },
-  partiesHint: {
-    fr: 'Saisissez les organisations, séparées par des points-virgules. Celles de l’annuaire sont liées à leur fiche.',
-    en: 'Enter the organisations, separated by semicolons. Those in the directory are linked to their profiles.',
-  },
-  country: { fr: 'Pays', en: 'Country' },
-  city: { fr: 'Ville', en: 'City' },
-  until: { fr: 'Fermeture', en: 'Closing date' },
-  separate: {
-    fr: 'Cette opération est distincte d’une autre à la même date',
-    en: 'This deal is separate from another on the same date',
-  },
-  separateHint: {
-    fr: 'Sinon, deux opérations qui se ressemblent ne comptent qu’une fois.',
-    en: 'Otherwise, two similar deals are counted as one.',
-  },
-  confidentialHint: {
-    fr: 'Cette donnée sert à la sélection des champions, mais n’apparaît dans aucune page ni aucun fichier public.',
-    en: 'This entry is used to select champions, but does not appear on any public page or in any public file.',
-  },
-  note: { fr: 'Remarque', en: 'Note' },
   save: { fr: 'Enregistrer', en: 'Save' },
 } as const;
 
@@ -298,6 +269,10 @@ export const factFaultWords: Readonly<Record<FactFaultCode | 'CHANGED_SINCE', Sa
     en: 'Enter a percentage from 0 to 100, with no more than two decimal places.',
   },
   YES_OR_NO: { fr: 'Répondez par oui ou non.', en: 'Answer yes or no.' },
+  KIND_OF_TOTAL: {
+    fr: 'Le total d’une année n’a pas de type de tour. Retirez l’un des deux.',
+    en: 'A total for the year has no round type. Remove one of the two.',
+  },
   KIND_UNKNOWN: {
     fr: 'Pour une levée : amorçage, série A à D, obligations convertibles, financement participatif, total de l’année ou autre. Pour une sortie : rachat, introduction en bourse, LBO ou cession de titres.',
     en: 'For a round: seed, series A to D, convertible notes, crowdfunding, total for the year or other. For an exit: acquisition, IPO, buyout or secondary sale.',

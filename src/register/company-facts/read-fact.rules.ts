@@ -9,6 +9,8 @@ import { plainWords, tidyValue } from '#kit/base/text.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { type DateOrder, parseDate, parseDayNumber } from '#kit/dates/parse-date.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
+import { lengthMax } from '#kit/fields/describe.ts';
+import { formName } from '#kit/fields/form.ts';
 import { splitNames } from '#kit/imports/rows.ts';
 import {
   type FactContent,
@@ -24,28 +26,15 @@ import {
   type Party,
 } from '../figure-data/fact.rules.ts';
 import { readNumber } from '../figures/read-number.rules.ts';
+import { type FactField, type FactKey, factFields } from './fields.rules.ts';
 
-export const factFields = [
-  'date',
-  'value',
-  'currency',
-  'euros',
-  'kind',
-  'parties',
-  'country',
-  'city',
-  'until',
-  'separate',
-  'confidential',
-  'note',
-] as const;
-export type FactField = (typeof factFields)[number];
+const givenNames = [...new Set(Object.values(factFields).map(formName))] as FactField[];
 
 /** A fact as typed in a form or a file. */
 export type GivenFact = Readonly<Record<FactField, string>>;
 
 export function givenFact(text: (field: FactField) => string): GivenFact {
-  return Object.fromEntries(factFields.map((field) => [field, tidyValue(text(field))])) as GivenFact;
+  return Object.fromEntries(givenNames.map((field) => [field, tidyValue(text(field))])) as GivenFact;
 }
 
 export type FactFaultCode =
@@ -71,6 +60,7 @@ export type FactFaultCode =
   | 'PERCENT_INVALID'
   | 'YES_OR_NO'
   | 'KIND_UNKNOWN'
+  | 'KIND_OF_TOTAL'
   | 'COUNTRY_UNKNOWN'
   | 'COUNTRY_IS_FRANCE'
   | 'TOO_MANY_PARTIES'
@@ -244,8 +234,10 @@ export function readFact(
     faults.push({ field, code });
     return null;
   };
-  const text = (field: FactField, max: number): string | null =>
-    given[field].length > max ? fail(field, 'FACT_TEXT_TOO_LONG') : given[field] || null;
+  const text = (field: FactField & FactKey): string | null =>
+    given[field].length > lengthMax(factFields[field])
+      ? fail(field, 'FACT_TEXT_TOO_LONG')
+      : given[field] || null;
   const flag = (field: FactField): boolean =>
     given[field] !== '' &&
     (/^x$/i.test(given[field]) || (parseBoolean(given[field]) ?? fail(field, 'YES_OR_NO') ?? false));
@@ -262,7 +254,9 @@ export function readFact(
       ? readDate('until', given.until, conventions.order, today, fail)
       : null;
   if (until !== null && lastDay(until) < date) fail('until', 'CLOSED_BEFORE_OPENING');
-  const kind = readKind(type, given.kind, fail);
+  const named = readKind(type, given.kind, fail);
+  const kind = type === 'round' && flag('yearTotal') ? 'year_total' : named;
+  if (named !== null && named !== kind) fail('kind', 'KIND_OF_TOTAL');
   const content: FactContent = {
     type,
     date: isYearly(type) || isYearTotal({ kind }) ? date.slice(0, 4) : date,
@@ -271,11 +265,11 @@ export function readFact(
     ...amount,
     number,
     country,
-    city: isOffice ? text('city', 120) : null,
+    city: isOffice ? text('city') : null,
     parties: hasParties(type) ? readParties(given.parties, fail) : [],
     separate: measure === 'deal' && flag('separate'),
     confidential: flag('confidential'),
-    note: text('note', 500),
+    note: text('note'),
   };
   return faults.length > 0 ? refuse(...faults) : ok(content);
 }
@@ -299,6 +293,7 @@ export function factAsGiven(fact: FactContent): GivenFact {
     currency: fact.currency === 'EUR' ? '' : (fact.currency ?? ''),
     euros: fact.currency === 'EUR' ? '' : plainAmount(fact.euroCents),
     kind: fact.kind ?? '',
+    yearTotal: '',
     // A final semicolon keeps a name with a comma in one piece.
     parties: fact.parties
       .map((one) => one.name)

@@ -19,8 +19,9 @@ import { reasonMax } from '../updates/corrections.rules.ts';
 import { factText } from './display.rules.ts';
 import { FactTables, hasFacts } from './facts.component.tsx';
 import { publicFacts, teamFacts } from './facts.queries.ts';
+import { factFields } from './fields.rules.ts';
 import { askedType, factQuestions, formParameter, TypeLinks } from './form.component.tsx';
-import { factDefinitions, factFaultWords, factFormWords, factWords, overviewWords } from './messages.ts';
+import { factDefinitions, factFaultWords, factWords, overviewWords } from './messages.ts';
 import { factAsGiven, givenFact } from './read-fact.rules.ts';
 import { answerFactRequest, sendFactRequest } from './requests.actions.ts';
 import { requestFaultWords, requestWords } from './requests.messages.ts';
@@ -157,9 +158,9 @@ function RequestDetails(props: {
         <Fact term={proposed ? w.proposedFact : w.request}>
           {proposed ? factText(proposed, lang) : w.removal}
           {proposed?.confidential && ` (${factWords.confidential[lang]})`}
-          {proposed?.separate && ` (${factFormWords.separate[lang]})`}
+          {proposed?.separate && ` (${factFields.separate.label[lang]})`}
         </Fact>
-        {proposed?.note && <Fact term={factFormWords.note[lang]}>{proposed.note}</Fact>}
+        {proposed?.note && <Fact term={factFields.note.label[lang]}>{proposed.note}</Fact>}
         {request.reason && <Fact term={w.reason}>{request.reason}</Fact>}
         {request.email && <Fact term={w.sender}>{request.email}</Fact>}
         <Fact term={w.sentOn}>{formatDay(request.at, lang)}</Fact>

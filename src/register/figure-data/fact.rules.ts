@@ -41,6 +41,11 @@ export const exitKinds = {
 export type FactKind = keyof typeof roundKinds | keyof typeof exitKinds;
 export const factKinds: Readonly<Record<FactKind, Said>> = { ...roundKinds, ...exitKinds };
 
+const { year_total: _yearTotal, ...singleRoundKinds } = roundKinds;
+
+/** The kinds in the API and in files. Their released list has no year's total, which a flag marks instead. */
+export const dealKinds = { ...singleRoundKinds, ...exitKinds } as const;
+
 /** `deal`: an amount that may be undisclosed. `amount`: one that must be given. */
 export type FactMeasure = 'deal' | 'amount' | 'people' | 'share' | 'yes_no' | 'place';
 
@@ -111,6 +116,10 @@ export interface FactContent {
 /** All that a company says it raised in a year. It includes that year's rounds. */
 export function isYearTotal({ kind }: Pick<FactContent, 'kind'>): boolean {
   return kind === 'year_total';
+}
+
+export function dealKindOf({ kind }: Pick<FactContent, 'kind'>): keyof typeof dealKinds | null {
+  return kind === 'year_total' ? null : kind;
 }
 
 /** What one source says. */

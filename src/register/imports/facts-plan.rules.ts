@@ -157,7 +157,8 @@ function entriesOf(
   const valueAt = columns.findIndex((one) => one.name === 'value');
   const general = type === 'none' ? [] : [entry(type, valueAt, { kind })];
   // Beside a general fact, the investors, kind and note of the row are that fact's.
-  const more = type === 'none' ? { euros: '' } : { euros: '', kind: '', parties: '', note: '' };
+  const more =
+    type === 'none' ? { euros: '' } : { euros: '', kind: '', yearTotal: '', parties: '', note: '' };
   const own = columns.flatMap((column, at) =>
     isFactColumn(column) && !saysNothing(cells[at] ?? '') ? [entry(column.name, at, more)] : [],
   );

@@ -2,7 +2,7 @@ import { splitCurrency, statedUnit } from '#kit/base/currency.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { samplesOf } from '#kit/imports/column-values.ts';
-import { sampleRows, unreadColumns } from '#kit/imports/propose.ts';
+import { holdsYesOrNo, sampleRows, unreadColumns } from '#kit/imports/propose.ts';
 import {
   type Choices,
   closedVocabulary,
@@ -85,6 +85,7 @@ const columns = {
   city: ['Ville du bureau', 'City of the office', 'ville, city'],
   until: ['Fermeture du bureau', 'Closing of the office', 'fermeture, until, closed'],
   separate: ['Opération distincte', 'Separate deal', 'distinct, separate'],
+  yearTotal: ['Total de l’année (oui ou non)', 'Total for the year (yes or no)', 'year_total'],
   confidential: ['Confidentiel', 'Confidential', 'secret, private, privé, non public, ne pas publier'],
   note: ['Remarque', 'Note', 'notes, commentaire, comment'],
   source_title: ['Titre de la source', 'Source title', 'source'],
@@ -224,6 +225,7 @@ function review(
     const isOfOther = (other: string, at: number): boolean =>
       other !== '' && fields[at] === null && Boolean(headings[index]?.startsWith(`${other} `));
     if (field === 'currency' && headings.some(isOfOther)) return null;
+    if (field === 'yearTotal' && !holdsYesOrNo(rows, index)) return null;
     return field === 'currency' && samplesOf(rows, index).some((cell) => statedUnit(cell).power)
       ? 'unit'
       : field;

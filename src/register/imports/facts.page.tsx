@@ -16,7 +16,8 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { typeText } from '../company-facts/display.rules.ts';
 import { FactDetails, FactValue } from '../company-facts/facts.component.tsx';
-import { factFaultWords, factFormWords, factWords } from '../company-facts/messages.ts';
+import { factFields } from '../company-facts/fields.rules.ts';
+import { factFaultWords, factWords } from '../company-facts/messages.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { fullSource } from '../figures/forms.rules.ts';
 import { markQuestion, sourceGiven, sourceQuestions } from '../figures/source-form.page.ts';
@@ -59,7 +60,7 @@ export const uploadForm: ActScreens = actScreens({
           kind: 'tick',
           name: 'confidential',
           label: w.allConfidential,
-          hint: factFormWords.confidentialHint[lang],
+          hint: factFields.confidential.hint?.[lang] ?? '',
         },
         sourceQuestions(lang, sources, markQuestion(lang)),
       ],

@@ -1,6 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { declaredPlainFields } from '../core/plain-fields.rules.ts';
-import { domains, kinds, layers } from '../core/vocabulary.rules.ts';
+import { codesOf, domains, kinds, layers } from '../core/vocabulary.rules.ts';
 
 export const fieldTypes = ['text', 'number', 'date', 'boolean', 'choice', 'choices', 'link'] as const;
 export type FieldType = (typeof fieldTypes)[number];
@@ -16,6 +16,10 @@ export interface ShippedField {
   /** A text of several lines. */
   readonly long?: true;
   readonly vocabulary?: Readonly<Record<string, Said>>;
+  /** Its name in `/api/v1`, where that is not its key. False for one that the resource gives in its own way. */
+  readonly property?: string | false;
+  /** Its description in the OpenAPI document. */
+  readonly apiNote?: string;
 }
 
 const declared = {
@@ -25,6 +29,7 @@ const declared = {
     type: 'text',
     column: 'text[]',
     many: true,
+    property: 'otherNames',
   },
   kind: {
     label: { fr: 'Type d’acteur', en: 'Type of organisation' },
@@ -38,6 +43,7 @@ const declared = {
   position: {
     label: { fr: 'Position (latitude, longitude)', en: 'Position (latitude, longitude)' },
     type: 'text',
+    apiNote: 'Latitude and longitude: "45.1885, 5.7245"',
   },
   layer: { label: { fr: 'Couche', en: 'Layer' }, type: 'choice', column: 'text', vocabulary: layers },
   domains: {
@@ -46,6 +52,8 @@ const declared = {
     column: 'text[]',
     many: true,
     vocabulary: domains,
+    property: 'sectors',
+    apiNote: `Codes: ${codesOf(domains).join(', ')}, or the territory’s own`,
   },
   ...declaredPlainFields,
   summary_fr: {
@@ -53,14 +61,22 @@ const declared = {
     type: 'text',
     column: 'text',
     long: true,
+    property: false,
   },
   summary_en: {
     label: { fr: 'Résumé en anglais', en: 'Summary in English' },
     type: 'text',
     column: 'text',
     long: true,
+    property: false,
   },
-  inclusion: { label: { fr: 'Motif d’inclusion', en: 'Reason for inclusion' }, type: 'text', many: true },
+  inclusion: {
+    label: { fr: 'Motif d’inclusion', en: 'Reason for inclusion' },
+    type: 'text',
+    many: true,
+    property: 'inclusionReasons',
+    apiNote: 'The stated reasons for being listed: "member_of: " and the name of a network',
+  },
 } as const satisfies Record<string, ShippedField>;
 
 export type ShippedKey = keyof typeof declared;

@@ -70,6 +70,24 @@ onPeople('a fact is entered with its source, corrected under a new id, and withd
   await api.done('DELETE', `/facts/${fact.id}`);
   assert.deepEqual(await api.all('/facts'), []);
 
+  const total = { actorId, type: 'round', date: '2024', amountCents: 200_000_000, yearTotal: true };
+  const { id } = await api.done('POST', '/facts', total);
+  for (const [change, kind, yearTotal] of [
+    [{ note: 'Bilan', parties: null }, null, true],
+    [{ kind: 'seed' }, 'seed', false],
+    [{ yearTotal: true }, null, true],
+    [{ yearTotal: false }, null, false],
+  ] as const) {
+    const changed = await api.done('PATCH', `/facts/${id}`, change);
+    assert.deepEqual([changed.kind, changed.yearTotal, changed.euroCents], [kind, yearTotal, 200_000_000]);
+  }
+  for (const [wrong, field] of [
+    [{ kind: 'seed' }, 'kind'],
+    [{ kind: 'year_total', yearTotal: false }, 'kind'],
+    [{ type: 'grant' }, 'yearTotal'],
+  ] as const)
+    assert.deepEqual(faultyFields(await api.send('POST', '/facts', { ...total, ...wrong })), [field]);
+
   for (const [type, number] of [
     ['headcount', 0],
     ['held_share', 12.5],
