@@ -24,8 +24,9 @@ export async function sendFacts(lead: Visitor, text: string, fields: Fields = {}
     : new SeenPage(answer.status, form.action, await answer.text(), answer.headers);
 }
 
+/** As a program would, so that nothing is asked that has a released default. */
 export async function importFacts(lead: Visitor, text: string, fields: Fields = {}): Promise<SeenPage> {
-  const preview = await sendFacts(lead, text, fields);
+  const preview = await sendFacts(lead, text, { asks: '', ...fields });
   const stored = await settled(lead, await lead.submit(preview, 'Importer ces données'));
   assert.match(stored.text, /Import enregistré/);
   return stored;

@@ -85,7 +85,7 @@ onPeople(
     const lead = await leadWithCompanies(world);
     assert.match(
       (await sendFacts(lead, 'Date;Montant\n2024;5000\n')).text,
-      /Choisissez la colonne qui contient le nom de l’entreprise/,
+      /Dans quelle colonne se trouve « Entreprise »/,
     );
     const file = `Entreprise;Date;Montant (M€);Tour;Effectif;Couleur
 Alpha;2023-03-14;60;Série B;40;bleu
@@ -94,8 +94,11 @@ Alpha;2022;;Série A;;
 Alpha;2023;1;Subvention;;
 Inconnue;2023;1;;;
 `;
-    const preview = await sendFacts(lead, file);
-    assert.match(preview.text, /Nouveau 5 Erreurs 1 Colonnes ignorées Couleur.*6 Inconnue Aucune fiche/);
+    const preview = await sendFacts(lead, file, { asks: '' });
+    assert.match(
+      preview.text,
+      /Colonnes non importées : F Couleur.*Nouveau 5 Erreurs 1.*6 Inconnue Aucune fiche/,
+    );
     assert.match(preview.text, /2 Alpha Levée de fonds \(Série B\) 14 mars 2023 60 000 000 €/);
     assert.match(await publicText(world), /Aucune donnée/);
     const stored = await lead.submit(preview, 'Importer ces données');

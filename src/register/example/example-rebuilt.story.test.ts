@@ -43,7 +43,7 @@ const countsOf = (page: SeenPage) =>
   ].map((one) => Number(one[1]));
 const proposed = (page: SeenPage) =>
   page.root
-    .querySelectorAll('tbody tr')
+    .querySelectorAll('.import-mapping select')
     .map((row) => (row.querySelector('option[selected]')?.text ?? 'rien').replace(/\s/g, ' '));
 
 async function registerFile(visitor: Visitor): Promise<RegisterFile> {

@@ -260,7 +260,7 @@ story(
     const columns = await beginImport(lead, list);
     const twice = await checkColumns(lead, columns, { c0: 'siren', c3: 'commune', c4: 'commune' });
     assert.equal(twice.status, 422);
-    assert.match(twice.text, /Choisissez la colonne qui contient le nom de l’organisation/);
+    assert.match(twice.text, /Dans quelle colonne se trouve « Nom »/);
     assert.match(twice.text, /Deux colonnes sont associées au même champ : SIREN\./);
     assert.match(twice.text, /Deux colonnes sont associées au même champ : Commune\./);
   },

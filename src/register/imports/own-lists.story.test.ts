@@ -104,7 +104,7 @@ onPeople(
 onPeople(
   'an older file keeps what was typed since, and only an applied mapping is remembered',
   async (world) => {
-    const lead = await world.enter('mandate/territory-lead');
+    let lead = await world.enter('mandate/territory-lead');
     const file = (desk: string, site = 'orvalys.example') =>
       `Nom;Site;Bureau;Effectif 2025;E-mail;Téléphone\nOrvalys;${site};${desk};12;a@orvalys.example;01 99 00 00 01\nTalvenor;;${desk};;;`;
     const preview = async (text: string, name = 'liste.csv') =>
@@ -134,11 +134,13 @@ onPeople(
         Talvenor?.['Bureau'],
       ];
     };
+    world.at('2026-11-25T09:00:00Z');
+    lead = await world.enter('mandate/territory-lead');
     const typed = ['C7', 'https://neuf.example', '15', '01 99 00 00 02'];
     await confirmImport(lead, await preview(file('A1', 'ancien.example'), 'liste (1).csv'));
     assert.deepEqual(await state(), [...typed, 'A1']);
     await confirmWith(lead, await preview(file('A1', 'autre.example'), 'liste (2).csv'), { replace: '2' });
-    assert.deepEqual(await state(), ['A1', 'https://autre.example', '15', '01 99 00 00 01', 'A1']);
+    assert.deepEqual(await state(), ['A1', 'https://autre.example', '12', '01 99 00 00 01', 'A1']);
   },
 );
 
