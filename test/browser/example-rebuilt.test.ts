@@ -43,6 +43,11 @@ async function sends(walker: Walker, file: string, source: Source): Promise<void
   await walker.page.getByLabel('Date de la liste').fill(source.published);
   await walker.presses('Choisir les colonnes');
   await walker.heading('Les colonnes');
+  // Rows without a kind stay outside, and these lists write the day first.
+  for (const kind of await walker.page.locator('select[name=kind]:visible').all())
+    await kind.selectOption('');
+  for (const order of await walker.page.locator('[name=dates][value=day-first]:visible').all())
+    await order.check();
 }
 
 async function checks(walker: Walker): Promise<void> {

@@ -12,6 +12,7 @@ import { exampleId } from '#kit/base/ids.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { columnWords, typeNames } from '#register/columns/messages.ts';
 import { settingsWords } from '#register/core/settings.messages.ts';
+import { kindWords } from '#register/imports/actors-target.rules.ts';
 import { summaryWords } from '#register/imports/changes/summary.messages.ts';
 import { importStepsWords } from '#register/imports/steps.messages.ts';
 import { importWords } from '#register/sources/messages.ts';
@@ -97,7 +98,7 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
   await send('laureats.csv', file, {
     // This free text may name researchers.
     'Contenu de C Résumé': 'non importée',
-    [importStepsWords.defaultKind.fr]: /^Start/,
+    [kindWords.defaultKind.fr]: /^Start/,
     'Colonne à filtrer': 'Région',
     'Valeurs à garder': 'Occitanie',
   });

@@ -96,7 +96,7 @@ async function importsTeamList(lead: Visitor): Promise<void> {
   assert.match(columns.text, /3 : Nom, Autres noms, Type/, 'the header is found under the title');
   assert.equal(proposed(columns)[24], 'Source de la ligne : adresse');
   // « Fin » says too little to be proposed: somebody chooses.
-  const page = await checkColumns(lead, columns, { c12: 'active_until' });
+  const page = await checkColumns(lead, columns, { c12: 'active_until', kind: '', dates: 'day-first' });
   assert.deepEqual(countsOf(page), [132, 80, 2, 2, 1]);
   assert.match(page.text, /lien laissé de côté, aucune fiche ne porte ce nom : « Digital Grenobles »/);
   assert.match(page.text, /Membre de : Digital Grenoble, depuis le 10 décembre 2014 \(nouveau lien\)/);
@@ -127,7 +127,7 @@ async function importsDirectory(lead: Visitor): Promise<void> {
   assert.match(columns.text, /Feuille ?Lisez-moi ?Adhérents ?Feuil3/);
   assert.match(columns.text, /5 : Adhérent, Autres noms, Catégorie/);
   assert.equal(proposed(columns)[9], 'Lien : depuis');
-  const page = await checkColumns(lead, columns);
+  const page = await checkColumns(lead, columns, { kind: '', dates: 'day-first' });
   assert.deepEqual(countsOf(page), [18, 27, 1, 2, 0], 'a title among the rows and a total are refused');
   await confirmImport(lead, page);
 }

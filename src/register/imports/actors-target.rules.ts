@@ -32,7 +32,6 @@ import { contactColumns, holdsPeople, namesColleagues } from './contact-columns.
 import { keptAddress, noYear, withYear } from './new-columns.rules.ts';
 import { ownOf, ownTargetFields } from './own-columns.rules.ts';
 import { termVocabulary } from './own-terms.rules.ts';
-import { importStepsWords } from './steps.messages.ts';
 
 /** What a territory's lists may hold beyond the shipped fields. */
 export interface TerritoryTerms {
@@ -128,6 +127,18 @@ function review(
   return kept.map((field, index) => (isSingle(field) && kept.indexOf(field) < index ? null : field));
 }
 
+export const kindWords = {
+  defaultKind: {
+    fr: 'Type d’acteur par défaut',
+    en: 'Default organisation type',
+  },
+  defaultKindHint: {
+    fr: 'Utilisé pour les nouvelles fiches sans type reconnu. Sans type par défaut, ces lignes sont refusées.',
+    en: 'Used for new profiles with no recognised type. Without a default, these rows are rejected.',
+  },
+  noKind: { fr: 'Aucun : refuser ces lignes', en: 'None: reject these rows' },
+} as const;
+
 /** Asks for the kind of the rows that give none. It suggests the one that the list names most. */
 function askKind(
   target: ImportTarget,
@@ -154,11 +165,11 @@ function askKind(
   ].sort((a, b) => b[1].length - a[1].length);
   ask({
     name: 'kind',
-    label: importStepsWords.defaultKind,
-    hint: importStepsWords.defaultKindHint,
+    label: kindWords.defaultKind,
+    hint: kindWords.defaultKindHint,
     options: [
       ...Object.entries(kinds).map(([value, label]) => ({ value, label })),
-      { value: '', label: importStepsWords.noKind },
+      { value: '', label: kindWords.noKind },
     ],
     suggested: usual?.[0] ?? 'startup',
     released: '',

@@ -1,15 +1,33 @@
 // What a file of facts is asked beyond its columns: its type, its year, its amounts, and which company a name means.
+import type { Said } from '#kit/base/i18n.ts';
 import { tidyValue } from '#kit/base/text.ts';
 import { unguarded } from '#kit/formats/csv.ts';
 import type { Review } from '#kit/imports/review.ts';
 import type { ActorClues, FoundActor } from '../actors/name-index.rules.ts';
 import { type FactType, factTypes, isYearly } from '../figure-data/fact.rules.ts';
 import { yearsOfHeading } from './column-values.rules.ts';
-import { factImportWords } from './facts.messages.ts';
 import { companyQuestion } from './facts-plan.rules.ts';
 import { factsQuestions, isFactType } from './facts-target.rules.ts';
 import { withYear } from './new-columns.rules.ts';
-import { listQuestionWords } from './steps.messages.ts';
+
+const words = {
+  company: (name: string): Said => ({
+    fr: `Quelle entreprise est « ${name} » ?`,
+    en: `Which company is “${name}”?`,
+  }),
+  noCompany: { fr: 'Aucune : ne pas importer ses lignes', en: 'None: do not import its rows' },
+  amounts: { fr: 'Où sont les montants ?', en: 'Where are the amounts?' },
+  amountsHint: {
+    fr: 'S’ils sont dans une colonne, choisissez-la ci-dessous.',
+    en: 'If they are in a column, choose it below.',
+  },
+  factType: { fr: 'Type des données', en: 'Entry type' },
+  factTypeHint: {
+    fr: 'Cette information ne figure dans aucune des colonnes choisies.',
+    en: 'None of the selected columns contains this information.',
+  },
+  amountsUndisclosed: { fr: 'Ils ne sont pas communiqués', en: 'They are undisclosed' },
+} as const;
 
 function askType({ sheet, choices, questions }: Review): string {
   const has = (field: string): boolean => choices.columns.some((one) => one.field === field);
@@ -17,8 +35,8 @@ function askType({ sheet, choices, questions }: Review): string {
   if (!isDoubtful && (!has('value') || has('type') || has('kind'))) return '';
   const answer = questions.ask({
     name: 'factType',
-    label: factImportWords.factType,
-    hint: factImportWords.factTypeHint,
+    label: words.factType,
+    hint: words.factTypeHint,
     options: Object.entries(factTypes).map(([value, label]) => ({ value, label })),
     suggested: isDoubtful ? undefined : 'round',
   });
@@ -52,10 +70,8 @@ function askCompanies({ choices, rows, questions }: Review, find: (clues: ActorC
     });
     questions.ask({
       name: companyQuestion(cell),
-      label: listQuestionWords.company(
-        Object.values(clues).filter(Boolean).join(', ').slice(0, 150).toWellFormed(),
-      ),
-      options: [...options, { value: '-', label: listQuestionWords.noCompany }],
+      label: words.company(Object.values(clues).filter(Boolean).join(', ').slice(0, 150).toWellFormed()),
+      options: [...options, { value: '-', label: words.noCompany }],
       released: '-',
     });
     count += 1;
@@ -73,9 +89,9 @@ export function askAboutFacts(
   if (factsQuestions(sheet, { ...choices, answers }).undisclosed)
     questions.ask({
       name: 'undisclosed',
-      label: listQuestionWords.amounts,
-      hint: listQuestionWords.amountsHint,
-      options: [{ value: 'yes', label: factImportWords.amountsUndisclosed }],
+      label: words.amounts,
+      hint: words.amountsHint,
+      options: [{ value: 'yes', label: words.amountsUndisclosed }],
     });
   const hasDates = choices.columns.some(
     ({ field }) => field === 'date' || field === 'year' || field === 'month',

@@ -17,7 +17,6 @@ import type { SheetRow } from '#kit/tables/sheet.ts';
 import { parseFactKind, parseFactType, saysNothing } from '../company-facts/read-fact.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { type FactType, factKinds, factTypes, isAmount, measures } from '../figure-data/fact.rules.ts';
-import { listQuestionWords } from './steps.messages.ts';
 
 /** Each column's name in French and English, then its other headings. */
 const columns = {
@@ -168,6 +167,14 @@ const typesAndKinds: Vocabulary = {
 };
 const roundWords = /\b(?:bridge|venture|vc|equity|series?|seed|round|levee|augmentation de capital)\b/;
 const notRoundWords = /\b(?:non equity|product crowdfunding|coin offering|spinout|spac|support program)\b/;
+const statusNames = {
+  done: { fr: 'Opération réalisée : l’importer', en: 'Completed: import it' },
+  notDone: {
+    fr: 'Annulée ou pas encore réalisée : ne pas l’importer',
+    en: 'Cancelled or not yet completed: do not import it',
+  },
+} as const;
+
 /** Only what is certain. « Annoncée » may be a completed round that the press reported, or one to come. */
 function readStatus(cell: string): string | undefined {
   const words = plainWords(cell);
@@ -182,8 +189,8 @@ const statusWords = /\b(?:annonc|announc|en cours|prevu|pending|planned|progress
 const vocabularies: Readonly<Record<string, Vocabulary>> = {
   status: closedVocabulary(
     [
-      { value: 'done', label: listQuestionWords.done },
-      { value: 'void', label: listQuestionWords.notDone },
+      { value: 'done', label: statusNames.done },
+      { value: 'void', label: statusNames.notDone },
     ],
     readStatus,
   ),

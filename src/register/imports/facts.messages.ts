@@ -24,12 +24,6 @@ export const factImportWords = {
     fr: 'Données publiques, sauf les lignes marquées confidentielles',
     en: 'Public, except rows marked as confidential',
   },
-  factType: { fr: 'Type des données', en: 'Entry type' },
-  factTypeHint: {
-    fr: 'Cette information ne figure dans aucune des colonnes choisies.',
-    en: 'None of the selected columns contains this information.',
-  },
-  amountsUndisclosed: { fr: 'Ils ne sont pas communiqués', en: 'They are undisclosed' },
   emptiedKinds: {
     fr: 'Types de levée de fonds non reconnus, laissés vides',
     en: 'Unrecognised round types, left empty',

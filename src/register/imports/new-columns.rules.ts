@@ -1,4 +1,5 @@
 // The columns of a list of organisations that no field would keep whole become private columns.
+import type { Said } from '#kit/base/i18n.ts';
 import { parseSiret } from '#kit/base/siren.ts';
 import { readWebsite } from '#kit/base/web-address.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
@@ -15,7 +16,6 @@ import { readLayer } from '../model/taxonomy.rules.ts';
 import { columnType, holdsNumbers, unitOf } from './column-types.rules.ts';
 import { yearsOfHeading } from './column-values.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
-import { listQuestionWords } from './steps.messages.ts';
 
 /** The year of a figure's column that is kept as a private column instead. */
 export const noYear = 'none';
@@ -141,6 +141,21 @@ export function finalColumns(choices: Choices, all: readonly ChosenRow[]): Choic
   return { ...choices, columns };
 }
 
+const yearWords = {
+  year: (column: string): Said => ({
+    fr: `De quelle année sont les chiffres de la colonne ${column} ?`,
+    en: `Which year do the figures in column ${column} refer to?`,
+  }),
+  yearHint: {
+    fr: 'Un chiffre daté apparaît sur la fiche publique et compte dans les totaux.',
+    en: 'A figure with a year appears on the public profile and counts in the totals.',
+  },
+  noYear: {
+    fr: 'Année inconnue : les garder dans une colonne privée',
+    en: 'Year unknown: keep them in a private column',
+  },
+} as const;
+
 const yearsOffered = 15;
 
 /** Asks for the year of a column of figures. Where it may stay private instead, that is suggested. */
@@ -153,10 +168,10 @@ export function withYear(
   const years = Array.from({ length: yearsOffered }, (_, back) => String(thisYear - back));
   const year = ask({
     name: questionName('year', column.index, column.heading),
-    label: listQuestionWords.year(columnName(column)),
-    hint: mayBePrivate ? listQuestionWords.yearHint : undefined,
+    label: yearWords.year(columnName(column)),
+    hint: mayBePrivate ? yearWords.yearHint : undefined,
     options: [
-      ...(mayBePrivate ? [{ value: noYear, label: listQuestionWords.noYear }] : []),
+      ...(mayBePrivate ? [{ value: noYear, label: yearWords.noYear }] : []),
       ...years.map((value) => ({ value, label: { fr: value, en: value } })),
     ],
     suggested: mayBePrivate ? noYear : undefined,

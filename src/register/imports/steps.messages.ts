@@ -1,5 +1,3 @@
-import type { Said } from '#kit/base/i18n.ts';
-
 /** What is said where columns are chosen, where the difference is read, and after it was written. */
 export const importStepsWords = {
   storedAs: { fr: (value: string) => `, soit ${value}`, en: (value: string) => `, stored as ${value}` },
@@ -12,15 +10,6 @@ export const importStepsWords = {
       `Le choix des colonnes est repris d’un fichier qui avait les mêmes en-têtes (${day}).`,
     en: (day: string) => `Column choices reused from a file with the same headings (${day}).`,
   },
-  defaultKind: {
-    fr: 'Type d’acteur par défaut',
-    en: 'Default organisation type',
-  },
-  defaultKindHint: {
-    fr: 'Utilisé pour les nouvelles fiches sans type reconnu. Sans type par défaut, ces lignes sont refusées.',
-    en: 'Used for new profiles with no recognised type. Without a default, these rows are rejected.',
-  },
-  noKind: { fr: 'Aucun : refuser ces lignes', en: 'None: reject these rows' },
   filtered: { fr: 'Lignes retenues', en: 'Rows kept' },
   NO_LONGER_A_DRAFT: { fr: 'Cet import n’est plus un brouillon.', en: 'This import is no longer a draft.' },
 
@@ -153,35 +142,5 @@ export const importRefusals = {
   DECISIONS_REST_ON_IT: {
     fr: 'Cet import ne peut pas être annulé : des modifications plus récentes en dépendent. Annulez-les d’abord.',
     en: 'This import cannot be undone because later changes depend on it. Undo them first.',
-  },
-} as const;
-
-export const listQuestionWords = {
-  year: (column: string): Said => ({
-    fr: `De quelle année sont les chiffres de la colonne ${column} ?`,
-    en: `Which year do the figures in column ${column} refer to?`,
-  }),
-  yearHint: {
-    fr: 'Un chiffre daté apparaît sur la fiche publique et compte dans les totaux.',
-    en: 'A figure with a year appears on the public profile and counts in the totals.',
-  },
-  noYear: {
-    fr: 'Année inconnue : les garder dans une colonne privée',
-    en: 'Year unknown: keep them in a private column',
-  },
-  company: (name: string): Said => ({
-    fr: `Quelle entreprise est « ${name} » ?`,
-    en: `Which company is “${name}”?`,
-  }),
-  noCompany: { fr: 'Aucune : ne pas importer ses lignes', en: 'None: do not import its rows' },
-  amounts: { fr: 'Où sont les montants ?', en: 'Where are the amounts?' },
-  amountsHint: {
-    fr: 'S’ils sont dans une colonne, choisissez-la ci-dessous.',
-    en: 'If they are in a column, choose it below.',
-  },
-  done: { fr: 'Opération réalisée : l’importer', en: 'Completed: import it' },
-  notDone: {
-    fr: 'Annulée ou pas encore réalisée : ne pas l’importer',
-    en: 'Cancelled or not yet completed: do not import it',
   },
 } as const;
