@@ -2,7 +2,7 @@
 import { plainWords } from '#kit/base/text.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
-import { fullName } from '#kit/imports/person-names.ts';
+import { fullName, namesIn } from '#kit/imports/person-names.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
 import { nameFaults } from '../members/faults.rules.ts';
 import { type MemberColumn, roleTextOf } from './columns.rules.ts';
@@ -22,6 +22,7 @@ export type RowFault =
   | 'NO_SEAT_FREE'
   | 'NAME_REQUIRED'
   | 'NAME_TOO_LONG'
+  | 'SEVERAL_NAMES'
   | 'ADDRESS_TWICE'
   | 'GROUP_TOO_LONG'
   | 'COMMUNE_TOO_LONG'
@@ -97,10 +98,16 @@ function personIn(row: ImportRow, columns: readonly [MemberColumn, MemberColumn,
   };
 }
 
+/** « Lise Orvanne / Léa Fauvarque ». A comma may only separate first names. */
+function holdsSeveral(name: string): boolean {
+  return /^\S+ \S.*(?:[/;]| et | & ).*\S \S/.test(name) && namesIn(name).length > 1;
+}
+
 function faultsOf(person: Named, row: ImportRow): RowFault[] {
   const [commune, group] = [row.cell('commune'), row.cell('group')];
   return [
     ...(garbled.test(person.name + group + commune) ? (['GARBLED'] as const) : []),
+    ...(holdsSeveral(person.name) ? (['SEVERAL_NAMES'] as const) : []),
     ...nameFaults({ ...person, commune }).map(({ code }) => code as RowFault),
     ...(group.length > 120 ? (['GROUP_TOO_LONG'] as const) : []),
   ];
@@ -176,7 +183,7 @@ function entriesOf(one: Stated, hasPresident: boolean, reader: Reader): Entry[] 
   const hasLeft = typeof ends === 'string' && ends.padEnd(10, '9') <= reader.day;
   const role = hasLeft ? 'none' : settledRole(one, hasPresident, reader);
   const substitute = personIn(row, ['substituteFirstName', 'substitute', 'substituteEmail']);
-  const seat = withoutFiller(row.cell('number'));
+  const seat = withoutFiller(row.cell('number').normalize('NFKC'));
   const number = Number(/^\D*(\d{1,4})(?:[.,]0+)?$/.exec(seat)?.[1] ?? Number.NaN);
   const starts = row.date('starts');
   const startsOn = starts && isPlainDate(starts) ? starts : null;

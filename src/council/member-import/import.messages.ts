@@ -136,6 +136,7 @@ export const rowFaultWords: Readonly<Record<RowFault, Said>> = {
     fr: 'une formule n’a pas de résultat : ouvrez le fichier et enregistrez-le de nouveau',
     en: 'a formula has no result: open the file and save it again',
   },
+  SEVERAL_NAMES: { fr: 'plusieurs personnes dans une même cellule', en: 'several people in one cell' },
   NUMBER_INVALID: { fr: 'numéro de siège illisible', en: 'seat number unreadable' },
   NO_SEAT_FREE: { fr: 'il ne reste aucun siège libre', en: 'no free seat is left' },
   ADDRESS_TWICE: {

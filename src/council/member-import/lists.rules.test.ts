@@ -189,6 +189,7 @@ test('what may leave somebody without a seat, or with another’s, waits for an 
     'Nom;Fonction\nHugo Dorlanne;\nDORLANNE Hugo;': 'repeat?',
     'Nom;Fonction;Situation\nLise Orvanne;1re VP;Partie': 'role?',
     'Nom;Nom de baptême\nOrvanne;Lise\nBrécourt;Malo': 'column-of-firstName?',
+    'Nom\nLise Orvanne (suppléante : Léa Fauvarque)': 'role?',
     'Nom;Groupe\nLise Orvanne;Litoral': 'group?',
     'Nom;Remplace\nLéa Fauvarque;Malo Brécourt\nLise Orvanne;': 'role?',
     'Nom;Suppléant\nLise Orvanne;Léa Fauvarque\nLéa Fauvarque;': 'repeat?',
@@ -264,11 +265,13 @@ test('every fault of every row is told at once', async () => {
     '8;Ren\u00c3\u00a9;Littoral;2026-04-12;',
     '9;Membre Sept;Littoral;2026-04-12;;en trop',
     '10;;Littoral;2026-04-12;dix@exemple.invalid',
+    '１１;Paul Garneaux / Anne Halvry;Ｌｉｔｔｏｒａｌ;2026-04-12;',
   ];
   const faults = (await imported(rows.join('\n'), { starts: today }, seated)).match(/row \d+ \w+/g);
   assert.deepEqual(faults?.sort(), [
     ...[
       'row 10 NAME_REQUIRED',
+      'row 11 SEVERAL_NAMES',
       'row 2 SEAT_TWICE',
       'row 3 SEAT_TWICE',
       'row 4 ADDRESS_TWICE',

@@ -210,7 +210,7 @@ export const unknownGroup = 'Groupe non renseigné';
 
 /** Gives the recorded name of a listed group, or the way in which the file first writes a new one. */
 export function groupNamer({ groups }: AssemblyNow, decide: Decide): (listed: string) => string {
-  const keyOf = (name: string): string => plainWords(name).replaceAll(' ', '');
+  const keyOf = (name: string): string => plainWords(name.normalize('NFKC')).replaceAll(' ', '');
   const names = new Map(groups.map(({ name }) => [keyOf(name), name]));
   const isNear = (one: string, other: string): boolean => {
     const [a = '', b = ''] = [one, other].map((name) => keyOf(name).replace(/^groupe?/, ''));

@@ -181,7 +181,8 @@ export function readRole(text: string, context: RoleContext): Role {
   const rank = own?.rank ?? clauses.find((one) => one.rank && (!own || one.kind === 'rank'))?.rank ?? null;
   const hasOffice = has('president', 'vice', 'unclear-president', 'unclear-vice');
   if (has('warning')) return { kind: 'warning', rank };
-  if (has('substitute')) return { kind: hasOffice || has('titular') ? 'warning' : 'substitute', rank };
+  if (has('substitute'))
+    return { kind: hasOffice || has('titular', 'unknown', 'body') ? 'warning' : 'substitute', rank };
   if (has('president') && !own) return { kind: has('body', 'unknown') ? 'unclear-president' : 'president' };
   if (own) return { kind: has('body') && rank === null ? 'unclear-vice' : 'vice', rank };
   if (hasOffice) return { kind: has('unclear-vice') ? 'unclear-vice' : 'unclear-president', rank };
@@ -194,7 +195,8 @@ export function readRole(text: string, context: RoleContext): Role {
 export function isRoleText(text: string, context: RoleContext): boolean {
   const { kind } = readRole(text, context);
   // « René » ends like a past participle.
-  const isCertain = kind === 'warning' ? warningWord.test(plainWords(text)) : kind !== 'unknown';
+  const isCertain =
+    kind === 'warning' ? warningWord.test(plainWords(text)) || speaksOfSubstitutes(text) : kind !== 'unknown';
   return /\p{L}{3}/u.test(text) && isCertain;
 }
 
