@@ -228,8 +228,11 @@ function readableRows({ rows, unreadRows }: ImportFile, { decide, remarks }: Rea
 }
 
 /** A sentence or a dated note, alone on its row. */
-function isNote(text: string): boolean {
-  return text.split(' ').length > 6 || /[:=]|\b(?:19|20)\d\d\b|^\d+ \p{L}+s\b/u.test(text);
+function isNote(cell: string): boolean {
+  const text = cell.replace(/\(.*\)/, '');
+  const isSentence =
+    /^\p{Lu}/u.test(text) && (text.match(/ \p{Ll}{4}/gu)?.length ?? 0) > 1 && text.split(' ').length > 3;
+  return isSentence || /[:=]|\b(?:19|20)\d\d\b|^\d+ \p{L}+s\b/u.test(text);
 }
 
 /** The members and substitutes that the rows name. A subheading such as « Suppléants » applies to the rows below it. */

@@ -5,6 +5,7 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
+import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
 import { correctPerson, enterPerson, openMandate } from '#people/writes.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
 import { memberPermissions } from '../core/permissions.ts';
@@ -16,6 +17,8 @@ import type { AssemblyNow } from '../model/assembly.rules.ts';
 import type { PrecedenceTables } from '../model/member.tables.ts';
 import { newGroupsOf, type Planned, type PlannedMember } from './import.rules.ts';
 import { councilRoles } from './roster.queries.ts';
+
+export type JournalledSpec<Place, Item> = UnstoredImportSpec<Place, Item, JournalEvent>;
 
 /** Who stores a list, into which locked assembly. */
 export interface Importing {

@@ -1,6 +1,5 @@
 // What the import and the renewal share: their upload, and what a file is compared with.
 import type { VNode } from 'preact';
-import type { JournalEvent } from '#journal/record.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -11,7 +10,6 @@ import type { Form } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Review } from '#kit/imports/review.ts';
 import type { ImportFile, ImportResult, UploadPage } from '#kit/imports/spec.ts';
-import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
 import { MailNotice } from '#people/parts.tsx';
 import { memberWords } from '../members/messages.ts';
 import type { MembersFound } from '../members/queries.ts';
@@ -22,7 +20,7 @@ import {
   ownMembersOf,
   substituteNoticeOf,
 } from '../members/request.page.ts';
-import type { Importing } from './import.actions.ts';
+import type { Importing, JournalledSpec } from './import.actions.ts';
 import { membersImportWords } from './import.messages.ts';
 import { newGroupsOf, type Planned } from './import.rules.ts';
 import type { ListedAssembly } from './import-rne.rules.ts';
@@ -38,7 +36,7 @@ export interface ListPlace {
   among: readonly ListedAssembly[];
 }
 
-export type ListSpec<Place extends ListPlace, Item> = UnstoredImportSpec<Place, Item, JournalEvent>;
+export type ListSpec<Place extends ListPlace, Item> = JournalledSpec<Place, Item>;
 
 export const listNames = { file: 'file', post: 'confirmation' } as const;
 
