@@ -221,7 +221,7 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
   };
   const address: TargetField = {
     name: keptAddress,
-    label: { fr: 'créer une colonne privée : adresse', en: 'create a private column: address' },
+    label: { fr: 'privée : adresse (à créer)', en: 'private: address (new)' },
     repeats: true,
     creates: true,
   };

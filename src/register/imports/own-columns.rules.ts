@@ -57,7 +57,7 @@ export function ownTargetFields(fields: readonly Field[]): TargetField[] {
   const created = Object.entries(newColumnTypes).map(
     ([type, { fr, en }]): TargetField => ({
       name: `column:${type}:new`,
-      label: { fr: `créer une colonne privée : ${fr}`, en: `create a private column: ${en}` },
+      label: { fr: `privée : ${fr} (à créer)`, en: `private: ${en} (new)` },
       repeats: true,
       creates: true,
       holds: holdsOf(type),

@@ -37,7 +37,7 @@ export function remarkText(remark: RowRemark, lang: Lang): string {
 export function RemarkList({ visit, remarks }: { visit: Visit; remarks: readonly RowRemark[] }) {
   if (remarks.length === 0) return null;
   return (
-    <ul>
+    <ul class="import-cells">
       {remarks.map((remark, rank) => (
         <li key={`${remark.code} ${rank}`}>
           <bdi>{remarkText(remark, visit.lang)}</bdi>
@@ -59,7 +59,7 @@ export function ChangeList({ visit, changes }: { visit: Visit; changes: readonly
     return text.length > shownLength ? `${text.slice(0, shownLength)}…` : text;
   };
   return (
-    <ul>
+    <ul class="import-cells">
       {changes.map(({ field, kind, before, after }, rank) => (
         <li key={`${field} ${rank}`}>
           {actorFieldNames[field][lang]}

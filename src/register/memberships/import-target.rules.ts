@@ -1,5 +1,6 @@
 // The columns of a list of members, and how they are recognised.
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
+import { targetField } from '#kit/imports/field-target.ts';
 import {
   isDescriptive,
   personFields,
@@ -8,6 +9,7 @@ import {
 } from '#kit/imports/person-columns.ts';
 import { cancellationHeading, cellWords, headingWords, isBlank, tickOf } from '#kit/imports/status-words.ts';
 import { headingField, type ImportTarget } from '#kit/imports/target.ts';
+import { memberFields } from './fields.rules.ts';
 import {
   isMethod,
   itemOf,
@@ -125,47 +127,11 @@ export const membersTarget: ImportTarget = {
       label: { fr: 'Site web', en: 'Website' },
       headings: ['site', 'site web', 'site internet', 'website'],
     },
-    {
-      name: 'year',
-      label: { fr: 'Année', en: 'Year' },
-      headings: [
-        'année',
-        'exercice',
-        'saison',
-        'période',
-        'millésime',
-        'année de cotisation',
-        'year',
-        'season',
-        'period',
-      ],
-      decides: true,
-    },
+    { ...targetField(memberFields.year), holds: undefined, decides: true },
     { name: 'startsOn', label: { fr: 'Date d’adhésion', en: 'Start date' }, repeats: true },
     { name: 'endsOn', label: { fr: 'Fin de l’adhésion', en: 'End date' }, ...deciding },
-    {
-      name: 'category',
-      label: { fr: 'Catégorie', en: 'Category' },
-      headings: [
-        'catégorie',
-        'tarif',
-        'formule',
-        'collège',
-        'type d’adhésion',
-        'type de membre',
-        'type de cotisation',
-        'category',
-        'membership level',
-        'membership type',
-        'plan',
-      ],
-    },
-    {
-      name: 'dues',
-      label: { fr: 'Cotisation', en: 'Dues' },
-      headings: ['cotisation', 'montant', 'montant tarif', 'montant cotisation', 'dues', 'amount'],
-      ...amount,
-    },
+    targetField(memberFields.category),
+    { ...targetField(memberFields.duesCents), name: 'dues', ...amount },
     {
       name: 'currency',
       label: { fr: 'Devise', en: 'Currency' },

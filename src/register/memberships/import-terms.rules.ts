@@ -1,12 +1,13 @@
 // What a row of a list of members says about its dues and their payment.
 import type { Said } from '#kit/base/i18n.ts';
 import type { Cents } from '#kit/base/money.ts';
+import { cellChanges } from '#kit/fields/record.ts';
 import { columnName } from '#kit/imports/answers.ts';
 import type { ImportCell, ImportRow } from '#kit/imports/cells.ts';
-import { personWords } from '#kit/imports/messages.ts';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
 import { cellWords, isBlank } from '#kit/imports/status-words.ts';
+import { memberFields } from './fields.rules.ts';
 import { questions, remarks } from './import-words.rules.ts';
 import { type RowYear, yearOfDate } from './import-years.rules.ts';
 import { isMethod, itemOptions, otherItem, paidVocabulary, paymentOptions } from './payment-words.rules.ts';
@@ -121,7 +122,8 @@ export function termsReader({
       cells('endsOn').find(({ text }) => !isStated && (yearOfDate(text) ?? Infinity) < (year ?? 0));
     if (excluded) return leftOut(excluded);
     const [category] = row.all('category');
-    if (category && category.text.length > 256) return personWords.tooLong;
+    const { values, faults } = cellChanges(memberFields, { category: category?.text }, {});
+    if (faults[0]) return faults[0].message;
     if (category && cells('item').length === 0 && isOtherItem(category.text, ask)) return leftOut(category);
     const said = statuses.map((cell) => cell.option());
     const [stated, received] = [duesOf(cells('dues'), ask), sumOf(cells('amountPaid'))];
@@ -132,7 +134,7 @@ export function termsReader({
     const dues = duesCents === false ? null : duesCents;
     return {
       order,
-      category: category?.text || null,
+      category: values.category ?? null,
       duesCents: dues,
       paid: order === 'valid' && paymentOf(rowYear, dues, who),
       askPaid: () => {
