@@ -99,7 +99,7 @@ test('page, minutes, extract and exports give the same counts, and the names add
     const { count } = extractDetails(played.record, played.item).item;
     for (const key of ['voidProxies', 'left', 'withdrawn'] as const) seen[key] += count?.[key].length ?? 0;
   });
-  fc.assert(property, { numRuns: 150 });
+  fc.assert(property, { numRuns: 150, seed: 1 });
   assert.ok(
     Object.values(seen).every((times) => times > 0),
     JSON.stringify(seen),

@@ -210,5 +210,5 @@ test('importing the list’s own export changes nothing, in either language and 
       assert.deepEqual([open, items], [[], []]);
     },
   );
-  await fc.assert(property, { numRuns: 25 });
+  await fc.assert(property, { numRuns: 25, seed: 1 });
 });

@@ -71,6 +71,8 @@ function duesField(words: string, cells: readonly string[]): string | null {
   if (isAmounts(cells) || (cells.length === 0 && words !== ''))
     return duesWord.test(words) || !/^(?:adherent|membre|member)/.test(words) ? 'dues' : null;
   if (isDates(cells)) return null;
+  // Under a year, any word says whether that year was paid.
+  if (words === '' && !cells.every((cell) => tickOf(cell) !== null)) return 'paid';
   const most = (test: (cell: string) => boolean): boolean => cells.filter(test).length * 2 > cells.length;
   if (memberWord.test(words) && most((cell) => tickOf(cell) !== null)) return 'member';
   return most((cell) => paidVocabulary.knows(cell) && statusOf(cell) !== 'silent') ? 'paid' : null;
@@ -81,7 +83,8 @@ function shownField(heading: string, cells: readonly string[]): string | null {
   const words = withoutYear(heading);
   if (cancellationHeading.test(words)) return 'refunded';
   if (owingWord.test(words) && !isDates(cells)) return 'owing';
-  if (/\ba (?:payer|regler)\b|\bto pay\b/.test(words)) return isAmounts(cells) ? 'dues' : 'owing';
+  if (/\ba (?:payer|regler)\b|\bto pay\b|^(?:du|due)$/.test(words) && !isDates(cells))
+    return isAmounts(cells) ? 'dues' : 'owing';
   if (otherAmount.test(words)) return null;
   if (paymentWord.test(words)) return paymentField(words, cells);
   if (isDates(cells) && endWord.test(words)) return 'endsOn';
@@ -131,7 +134,7 @@ export const membersTarget: ImportTarget = {
     { name: 'startsOn', label: { fr: 'Date d’adhésion', en: 'Start date' }, repeats: true },
     { name: 'endsOn', label: { fr: 'Fin de l’adhésion', en: 'End date' }, ...deciding },
     targetField(memberFields.category),
-    { ...targetField(memberFields.duesCents), name: 'dues', ...amount },
+    { ...targetField(memberFields.duesCents), name: 'dues', ...amount, decides: true },
     {
       name: 'currency',
       label: { fr: 'Devise', en: 'Currency' },
@@ -191,6 +194,13 @@ export const membersTarget: ImportTarget = {
   ignores: (heading) =>
     (isDescriptive(heading) && !statusWord.test(headingWords(heading))) ||
     /^(?:adherent|member|member since|membre depuis|carte d adherent)$/.test(headingWords(heading)),
+  // Beside an amount that was paid, another one may be what was due.
+  suspects: (heading, cells) =>
+    isAmounts(cells) &&
+    cells.every((cell) => /^[1-9]\d{0,3}(?:[.,]\d\d?)? ?€?$|^0$/.test(cell)) &&
+    !otherAmount.test(headingWords(heading)) &&
+    !/^(?:n|no|num|id|cp|code)\b|\b(?:id|age|effectif|quantite|quantity)\b|^$/.test(headingWords(heading)) &&
+    !mostly('year', cells),
   review: (guessed, headings, rows) => {
     const fields = guessed.map((field, index) => {
       const [heading = '', cells] = [
@@ -198,6 +208,15 @@ export const membersTarget: ImportTarget = {
         samplesOf(rows, index).filter((cell) => !isBlank(cell)),
       ];
       if (field === 'year' || field === 'currency') return field;
+      // The list's own export starts with a column that repeats the organisation or the person.
+      if (
+        index === 0 &&
+        Object.values(memberFields.name.label).includes(headings[3] ?? '') &&
+        /^(?:Adhérent|Member)$/.test(heading)
+      )
+        return null;
+      // Where another column says who paid, dues of 0 or 1 € are no ticks.
+      if (field === 'dues' && guessed.includes('paid') && mostly('number', cells)) return field;
       const isPersonal =
         personFields.some(({ name }) => name === field) && headingField(membersTarget, heading) !== null;
       const shown = isPersonal || field === 'category' ? null : shownField(heading, cells);

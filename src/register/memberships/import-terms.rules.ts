@@ -4,6 +4,7 @@ import type { Cents } from '#kit/base/money.ts';
 import { cellChanges } from '#kit/fields/record.ts';
 import { columnName } from '#kit/imports/answers.ts';
 import type { ImportCell, ImportRow } from '#kit/imports/cells.ts';
+import { personWords } from '#kit/imports/messages.ts';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
 import { cellWords, isBlank } from '#kit/imports/status-words.ts';

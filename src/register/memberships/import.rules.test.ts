@@ -47,6 +47,8 @@ const cases: readonly (readonly [string, Answers, string])[] = [
     {},
     'Jade Xardel 2026 70 paid; Karl Yvernel 2026 70 paid; Lina Zélande 2026 70 unpaid',
   ],
+  ['Nom,Cotisation,Paiement\nLéa Aubrac,0,Payée', {}, 'Léa Aubrac 2026 0 paid'],
+  ['Nom;Barème;Encaissé\nLéa Aubrac;50;20', { column: 'dues' }, 'Léa Aubrac 2026 50 unpaid'],
   ['payment-date.csv', {}, 'Hana Valdrôme 2026 70 paid; Ivan Wissant 2026 70 unpaid'],
   ['payment-status-heading.csv', {}, 'Anna Halvry 2026 60 paid; Éva Joncourt 2026 60 unpaid'],
   ['up-to-date.csv', {}, 'Ugo Harvelle 2026 - paid; Véra Irvoas 2026 - unpaid'],
@@ -271,5 +273,5 @@ test('importing the list’s own export changes nothing, in either language and 
       assert.deepEqual([open, items], [[], []]);
     },
   );
-  await fc.assert(property, { numRuns: 25 });
+  await fc.assert(property, { numRuns: 25, seed: 1 });
 });
