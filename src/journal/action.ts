@@ -1,7 +1,7 @@
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Tx } from '#kit/db/database.ts';
+import { shareConnection, type Tx } from '#kit/db/database.ts';
 import { admits, type Gate } from '#kit/http/route.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { claimEachOnce, claimOnce, keysOf, onceConstraint, servedAnotherForm } from './once.ts';
@@ -18,6 +18,8 @@ export interface Action<Done, Refusal, Locked> {
   readonly allowed: Gate;
   /** The idempotency key: a second submission with it is refused. Null where repeating the action does no harm. */
   readonly once: string | null;
+  /** It may take seconds: other requests can read meanwhile, on the embedded database too. See `shareConnection`. */
+  readonly isLong?: boolean;
   /** Takes the row locks that must be held before the key is claimed. `work` gets its result. */
   readonly lock?: (tx: Tx) => Promise<Locked>;
   readonly work: (tx: Tx, locked: Locked) => Promise<Result<Done, Refusal>>;
@@ -73,6 +75,7 @@ export async function runAction<Done, Refusal, Locked>(
   if (ctx.requester && !admits(allowed, ctx.requester))
     throw new Stop((allowed.kind === 'permission' && allowed.others) || 'FORBIDDEN');
   const work = async (tx: Tx): Promise<Result<Done, Refusal | Repeated<string>>> => {
+    if (action.isLong) await shareConnection(tx);
     const locked = (await action.lock?.(tx)) as Locked;
     if (once !== null && content !== undefined) {
       const code = await claimWithContent(tx, once, content, ctx.now());

@@ -9,6 +9,8 @@ export interface Connection {
   copy(target: string, text: string): Promise<void>;
   /** Only where `query` may be called before the last answer came: what is sent until the program next waits leaves in one write. */
   gather?(): void;
+  /** Only on the embedded database: see `pglite-snapshot.ts`. */
+  querySnapshot?: Connection['query'];
 }
 
 export interface ConnectionSource {

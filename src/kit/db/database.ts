@@ -14,6 +14,7 @@ import {
 } from 'kysely';
 import { assert } from '../base/result.ts';
 import { type Connection, type ConnectionSource, CopiedRows } from './connection.ts';
+import { SharedConnection, sharedSource } from './shared-connection.ts';
 
 /** No tables at all: each module adds its own with `withTables<ModuleTables>()`. */
 export type NoTables = Record<never, never>;
@@ -78,9 +79,21 @@ export async function sendAhead<T>(tx: Tx, work: (tx: Tx) => Promise<T>): Promis
   return () => result;
 }
 
+/**
+ * Called first in a long transaction: on the embedded database, other requests may then read between its statements, and do not see
+ * its writes. Each of its statements should be short.
+ */
+export async function shareConnection(tx: Tx): Promise<void> {
+  const connection = await tx.getExecutor().provideConnection(async (one) => one);
+  if (connection instanceof Borrowed && connection.raw instanceof SharedConnection)
+    await connection.raw.startSharing();
+}
+
 /** The query builder on either home. With `sandbox`, every transaction becomes a savepoint of one that is never committed. */
 export function openDatabase(source: ConnectionSource, options: { sandbox?: boolean } = {}): Database {
-  return builderOn(new SourceDriver(source, options.sandbox === true));
+  return builderOn(
+    new SourceDriver(source.kind === 'pglite' ? sharedSource(source) : source, options.sandbox === true),
+  );
 }
 
 function builderOn(driver: Driver): Database {
@@ -168,9 +181,11 @@ class SourceDriver implements Driver {
   }
   async commitTransaction(connection: Borrowed): Promise<void> {
     await connection.ahead;
+    if (connection.raw instanceof SharedConnection) await connection.raw.stopSharing('commit');
     await connection.raw.exec(this.#sandbox ? 'release savepoint act' : 'commit');
   }
   async rollbackTransaction(connection: Borrowed): Promise<void> {
+    if (connection.raw instanceof SharedConnection) await connection.raw.stopSharing('rollback');
     await connection.raw.exec(
       this.#sandbox ? 'rollback to savepoint act; release savepoint act' : 'rollback',
     );

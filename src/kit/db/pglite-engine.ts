@@ -5,6 +5,7 @@ import { pg_trgm } from '@electric-sql/pglite/contrib/pg_trgm';
 import { unaccent } from '@electric-sql/pglite/contrib/unaccent';
 import { SyncedFolder } from './pglite-disk.ts';
 import type { WorkerAnswer, WorkerOptions, WorkerRequest } from './pglite-messages.ts';
+import { querySnapshot } from './pglite-snapshot.ts';
 import { PreparedStatements } from './pglite-statements.ts';
 import { boundedTimers } from './pglite-timers.ts';
 
@@ -75,6 +76,8 @@ async function answer(
   try {
     if (request.verb === 'query')
       return { id: request.id, ...(await statements.query(request.sql, request.parameters)) };
+    if (request.verb === 'snapshot')
+      return { id: request.id, ...(await querySnapshot(statements, request.sql, request.parameters)) };
     if (request.verb === 'exec') await statements.exec(request.sql);
     if (request.verb === 'copy')
       await database.query(`copy ${request.target} from '/dev/blob'`, [], {

@@ -14,7 +14,7 @@ export interface WorkerOptions {
 export const sharedSlots = { fileOperations: 0, lastSpaceAllowed: 1 } as const;
 
 export type WorkerRequest =
-  | { id: number; verb: 'query'; sql: string; parameters: readonly unknown[] }
+  | { id: number; verb: 'query' | 'snapshot'; sql: string; parameters: readonly unknown[] }
   | { id: number; verb: 'exec'; sql: string }
   | { id: number; verb: 'copy'; target: string; rows: Uint8Array<ArrayBuffer> }
   | { id: number; verb: 'dump' | 'close' };

@@ -107,6 +107,7 @@ export function pgliteSource(
   };
   const connection: Connection = {
     query: (sql, parameters) => ask({ verb: 'query', sql, parameters } as WorkerRequest),
+    querySnapshot: (sql, parameters) => ask({ verb: 'snapshot', sql, parameters } as WorkerRequest),
     exec: async (sql) => {
       await ask({ verb: 'exec', sql } as WorkerRequest);
     },

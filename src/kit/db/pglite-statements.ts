@@ -32,6 +32,7 @@ const errorResponse = 'E'.charCodeAt(0);
 export class PreparedStatements {
   readonly #database: PGlite;
   readonly #kept = new Map<string, Statement>();
+  readonly #typeNames = new Map<number, string>();
   readonly #statementsKept: number;
   #count = 0;
 
@@ -67,8 +68,34 @@ export class PreparedStatements {
     }
   }
 
-  async #prepare(text: string): Promise<Statement> {
-    const name = `s${this.#count++}`;
+  /** A statement whose columns differ from one run to the next, such as a `fetch`. */
+  async queryOnce(sql: string): Promise<Answer> {
+    const statement = await this.#prepare(sql, '');
+    return this.#read(await this.#send(bind('', []), serialize.execute({})), statement);
+  }
+
+  /** Each parameter as PostgreSQL would receive it, with the name of the type that the statement gives it. */
+  async typedValues(
+    sql: string,
+    parameters: readonly unknown[],
+  ): Promise<{ text: string | null; type: string }[]> {
+    const { parameterTypes } = this.#kept.get(sql) ?? (await this.#prepare(sql, ''));
+    const values = [];
+    for (const [index, type] of parameterTypes.entries())
+      values.push({ text: this.#text(parameters[index], type), type: await this.#typeName(type) });
+    return values;
+  }
+
+  async #typeName(type: number): Promise<string> {
+    const known = this.#typeNames.get(type);
+    if (known) return known;
+    const { rows } = await this.query('select format_type($1, -1) as name', [type]);
+    const { name } = rows[0] as { name: string };
+    this.#typeNames.set(type, name);
+    return name;
+  }
+
+  async #prepare(text: string, name = `s${this.#count++}`): Promise<Statement> {
     const answers = decode(
       await this.#send(serialize.parse({ name, text }), serialize.describe({ type: 'S', name })),
     );
