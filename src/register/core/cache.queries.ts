@@ -130,8 +130,12 @@ export interface Those {
 /** Those with these ids, or every actor. */
 export function thoseActors(ids?: Iterable<string>): Those {
   const list = ids && [...ids];
-  const condition = (column: string): RawBuilder<boolean> =>
-    list ? sql`${preparedIfFew(list)} ${among(column, list)}` : sql`true`;
+  const condition = (column: string): RawBuilder<boolean> => {
+    if (!list) return sql`true`;
+    // PostgreSQL hashes an array that it knows when it plans. It would search that of `among` from end to end for each row.
+    if (list.length > 200) return sql`${sql.ref(column)} = any(${list}::uuid[])`;
+    return sql`${preparedIfFew(list)} ${among(column, list)}`;
+  };
   return Object.assign(condition, { ids: list ?? ('all' as const) });
 }
 
