@@ -6,6 +6,7 @@ import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { Changes, FaultAt } from '#kit/fields/record.ts';
 import { columnsOf, insertRow, updateRow } from '#kit/fields/sql.ts';
 import type { Objection } from '#kit/http/objection.ts';
@@ -158,6 +159,9 @@ export async function upsertContacts(
   const stored: Row[] = await readContacts(writer, [...new Set(given.map((one) => one.actorId))]);
   const byActor = Map.groupBy(stored, (one) => one.actorId);
   const changes = new Map<string, ContactChange>();
+  const hadContacts = new Set(byActor.keys());
+  // An organisation's first contacts can conflict with none, so they are written together.
+  const firsts = new Map<string, Row>();
   for (const one of given) {
     const held = byActor.get(one.actorId) ?? [];
     const email = one.email?.toLowerCase() ?? null;
@@ -176,11 +180,28 @@ export async function upsertContacts(
     const fields = ['name', 'jobTitle', 'email', 'phone'] as const;
     if ((row.name ?? row.email ?? row.phone) === null || fields.every((key) => row[key] === before?.[key]))
       continue;
-    await writeContact(writer.db, row, before === undefined, origin === 'person');
+    if (hadContacts.has(one.actorId))
+      await writeContact(writer.db, row, before === undefined, origin === 'person');
+    else firsts.set(row.id, row);
     byActor.set(one.actorId, [...held.filter((other) => other !== before), row]);
     if (!changes.has(row.id)) changes.set(row.id, { id: row.id, before: before ?? null });
   }
+  await insertContacts(writer.db, [...firsts.values()], origin === 'person');
   return [...changes.values()];
+}
+
+async function insertContacts(tx: Tx, rows: readonly Row[], edited: boolean): Promise<void> {
+  const atOnce = 2_000;
+  for (let from = 0; from < rows.length; from += atOnce) {
+    const some = rows
+      .slice(from, from + atOnce)
+      .map((row) => ({ id: row.id, actor_id: row.actorId, ...columnsOf(contactFields, row), edited }));
+    const names = sql.join(Object.keys(some[0] ?? {}).map((name) => sql.id(name)));
+    await sql`insert into register.contact (${names})
+      select ${names} from jsonb_populate_recordset(null::register.contact, ${rowsAsJson(some)}::jsonb)`.execute(
+      tx,
+    );
+  }
 }
 
 /** Undoes `upsertContacts`. A contact that was deleted or erased since does not come back. */
