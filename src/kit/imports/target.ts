@@ -1,5 +1,6 @@
 import type { DecimalMark } from '../base/decimal.ts';
 import type { Said } from '../base/i18n.ts';
+import { memoize } from '../base/memoize.ts';
 import { plainWords } from '../base/text.ts';
 import type { DateOrder } from '../dates/parse-date.ts';
 import type { DayOrder } from '../tables/notation.ts';
@@ -127,9 +128,18 @@ export function fieldOf(target: ImportTarget, column: Pick<ColumnChoice, 'field'
   return target.fields.find((one) => one.name === column.field);
 }
 
+/** Reversed, so that of two fields with one heading the first is kept. */
+const fieldsByHeading = memoize(
+  (fields: readonly TargetField[]) =>
+    new Map(
+      fields
+        .flatMap(({ name, headings = [] }) => headings.map((one) => [plainWords(one), name] as const))
+        .reverse(),
+    ),
+);
+
 export function headingField(target: ImportTarget, heading: string): string | null {
   const key = plainWords(heading);
   if (key === '') return null;
-  const listed = target.fields.find((one) => one.headings?.some((name) => plainWords(name) === key));
-  return target.fieldOfHeading?.(heading) ?? listed?.name ?? null;
+  return target.fieldOfHeading?.(heading) ?? fieldsByHeading(target.fields).get(key) ?? null;
 }

@@ -1,13 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
-import {
-  codesOf,
-  type Domain,
-  domains,
-  type Kind,
-  kinds,
-  type Layer,
-  layers,
-} from '../core/vocabulary.rules.ts';
+import { memoize } from '#kit/base/memoize.ts';
+import { type Domain, domains, type Kind, kinds, type Layer, layers } from '../core/vocabulary.rules.ts';
 import { headingKey } from './import-fields.rules.ts';
 
 /** Other ways of writing the kinds, in lists of real territories; « entreprise » alone tells no kind. */
@@ -107,14 +100,18 @@ function codeOf<T extends Readonly<Record<string, { fr: string; en: string }>>>(
   text: string,
   vocabulary: T,
 ): (keyof T & string) | null {
-  const key = headingKey(text);
-  return (
-    codesOf(vocabulary).find((code) => {
-      const said = vocabulary[code];
-      return [code, said?.fr ?? '', said?.en ?? ''].some((name) => headingKey(name) === key);
-    }) ?? null
-  );
+  return codesByName(vocabulary).get(headingKey(text)) ?? null;
 }
+
+/** Reversed, so that of two codes with one name the first is kept. */
+const codesByName = memoize(
+  (vocabulary: Readonly<Record<string, Said>>) =>
+    new Map(
+      Object.entries(vocabulary)
+        .flatMap(([code, { fr, en }]) => [code, fr, en].map((name) => [headingKey(name), code] as const))
+        .reverse(),
+    ),
+);
 
 /** What each layer holds: from the matter to the use (F0.9, the « ville complète »). */
 export const layerDefinitions: Readonly<Record<Layer, Said>> = {
