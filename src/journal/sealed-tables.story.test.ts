@@ -36,7 +36,7 @@ const unsealed: Readonly<Record<string, string>> = {
   'a job’s progress, and its copy of public registers; what the team accepts is sealed':
     'register.discovery_step register.finding',
   'a copy of an imported file, whose hash is sealed':
-    'funding.past_import.file label.past_import.file register.import_row register.contour',
+    'funding.past_import.file label.past_import.file register.import_row register.import_count register.contour',
 };
 
 interface Column {

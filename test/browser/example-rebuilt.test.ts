@@ -60,15 +60,9 @@ async function writes(walker: Walker): Promise<void> {
   await settles(walker, /^Importé le/);
 }
 
-/** A busy machine takes more than the moment that a page waits: then it says how far it has come, until it is read again. */
+/** On a busy machine the page of progress comes first, and loads itself again until the work is done. */
 async function settles({ page }: Walker, done: string | RegExp): Promise<void> {
-  const working = page.getByText('En cours :');
-  await page.getByText(done).or(working).first().waitFor({ timeout: 60_000 });
-  while (await working.isVisible()) {
-    await page.waitForTimeout(500);
-    await page.reload();
-  }
-  await page.getByText(done).first().waitFor();
+  await page.getByText(done).first().waitFor({ timeout: 120_000 });
 }
 
 /** Imports the three lists, and answers how the register differs from the example then. */

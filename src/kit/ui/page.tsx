@@ -65,6 +65,8 @@ export interface PageOptions {
   /** What the main column looks like: a page, the home's full width, or the narrow desk of a member's phone. */
   readonly layout?: 'page' | 'home' | 'desk page';
   readonly feed?: string;
+  /** The browser loads the page again after so many seconds, without scripts too. The page must offer a way to stop that. */
+  readonly reloadSeconds?: number | undefined;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -85,6 +87,7 @@ export function page(visit: Visit, options: PageOptions): Response {
     headers: {
       'content-type': 'text/html; charset=utf-8',
       'content-language': visit.lang,
+      ...(options.reloadSeconds && { refresh: String(options.reloadSeconds) }),
       ...options.headers,
     },
   });
@@ -114,6 +117,8 @@ function Document({ visit, options }: { visit: Visit; options: PageOptions }) {
         <meta name="color-scheme" content="light dark" />
         <meta name="turbo-refresh-method" content="morph" />
         <meta name="turbo-refresh-scroll" content="preserve" />
+        {/* A visit by Turbo would ignore the `Refresh` header. */}
+        {options.reloadSeconds && <meta name="turbo-visit-control" content="reload" />}
         {site.fontHref && (
           <link rel="preload" as="font" type="font/woff2" href={site.fontHref} crossorigin="anonymous" />
         )}

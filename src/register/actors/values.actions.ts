@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import { sendAhead, type Tx } from '#kit/db/database.ts';
-import { idList, preparedIfFew } from '#kit/db/parameters.ts';
+import { among, idList, preparedIfFew } from '#kit/db/parameters.ts';
 import type { Mark } from '../core/actor.rules.ts';
 import {
   type ActorColumns,
@@ -234,7 +234,7 @@ export async function listAgain(tx: Tx, actorIds: readonly string[]): Promise<vo
     .withTables<RegisterTables>()
     .updateTable('register.actor')
     .set({ state: 'listed', withdrawn_at: null, archive_reason: null })
-    .where('id', 'in', actorIds)
+    .where(among('id', actorIds))
     .execute();
 }
 
@@ -245,6 +245,6 @@ export async function withdrawActors(tx: Tx, actorIds: readonly string[], at: Da
     .withTables<RegisterTables>()
     .updateTable('register.actor')
     .set({ state: 'withdrawn', withdrawn_at: at, archive_reason: null })
-    .where('id', 'in', actorIds)
+    .where(among('id', actorIds))
     .execute();
 }

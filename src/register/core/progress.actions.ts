@@ -3,7 +3,8 @@ import { Stop } from '#kit/http/stop.ts';
 
 /** How far a long reading or writing has come: told while it lasts, in this process. */
 export interface ImportProgress {
-  readonly phase: 'reading' | 'judging' | 'writing' | 'failed';
+  /** `outdated`: it was refused after its form had been answered, and its preview was made again. */
+  readonly phase: 'judging' | 'writing' | 'failed' | 'outdated';
   readonly done: number;
   /** Null while the file's end is not known. */
   readonly total: number | null;
@@ -43,5 +44,19 @@ export async function withProgress<T>(
   } catch (error) {
     tellProgress(ctx, importId, error instanceof Stop ? null : { phase: 'failed', done: 0, total: null });
     throw error;
+  }
+}
+
+/** Writes a long list a part at a time: a page read meanwhile waits for one part. `advance` is told how many more were written. */
+export async function inBatches<Item>(
+  items: readonly Item[],
+  size: number,
+  advance: (count: number) => void,
+  write: (some: readonly Item[]) => Promise<unknown>,
+): Promise<void> {
+  for (let from = 0; from < items.length; from += size) {
+    const some = items.slice(from, from + size);
+    await write(some);
+    advance(some.length);
   }
 }

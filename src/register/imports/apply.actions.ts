@@ -10,30 +10,33 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { removeDiscardedUploads } from '#people/writes.ts';
 import { listAgain, showValues, storeActors, storeValues } from '../actors/values.actions.ts';
 import { importPermissions } from '../core/permissions.ts';
-import { withProgress } from '../core/progress.actions.ts';
+import { inBatches, withProgress } from '../core/progress.actions.ts';
 import { storeChange } from '../fields/history.actions.ts';
-import { writeChanges } from '../fields/values.actions.ts';
+import { type FieldAuthor, writeChanges, writeOwnValues } from '../fields/values.actions.ts';
 import { withBuiltIn } from '../figures/built-in.rules.ts';
 import { type NewFigure, storeFigures } from '../figures/figures.actions.ts';
 import { storeBuiltIn } from '../figures/indicators.actions.ts';
 import { readIndicators } from '../figures/indicators.queries.ts';
 import { storeLinks, storeSites } from '../links/store.actions.ts';
 import { sourceKey } from '../model/actor-fields.rules.ts';
+import type { MappedColumn } from '../model/import-fields.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import type { ImportTables, OutcomeCounts } from '../model/tables.ts';
 import { storeSource } from '../sources/actions.ts';
 import { openWriter, writeCells } from '../table/change.actions.ts';
-import type { TableReader } from '../table/rows.queries.ts';
 import { writeContacts } from './changes/contacts.actions.ts';
+import { isContactColumn, withoutContact } from './changes/contacts.rules.ts';
 import { editedCells } from './changes/edits.queries.ts';
-import { createOwn, writeOwn } from './own.actions.ts';
+import { takePlan } from './kept-plan.actions.ts';
+import { createOwn, ownEdits } from './own.actions.ts';
 import { type PlanOrigin, placePlan } from './place-plan.rules.ts';
 import { type ImportPlan, planOfImport, type Ticked } from './plan.queries.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
-import { readStoredRows, settleRows, storeJudged } from './preview.actions.ts';
+import { storeJudged } from './preview.actions.ts';
 import { holdImport, type ImportNow } from './queries.ts';
+import { nameCreatedActors, readStoredRows, storeRows } from './stored-rows.actions.ts';
 import { discardFile } from './upload.actions.ts';
 
 /** Keeps the source of the list and those that its rows cite; answers which is the source of a row. */
@@ -70,6 +73,9 @@ export type ApplyRefusal = Repeated | 'NOT_A_DRAFT' | 'NOT_JUDGED' | 'REGISTER_M
 // quadratic joins. They are refreshed after each import once the instance has this many actors.
 const analysedFrom = 500;
 
+const actorsAtOnce = 500;
+const valuesAtOnce = 2_000;
+
 export interface Confirmation extends Ticked {
   readonly id: string;
   /** The fingerprint of the difference that the person read. */
@@ -93,6 +99,7 @@ export async function applyImport(
     runAction<OutcomeCounts, ApplyRefusal>(ctx, {
       allowed: those(importPermissions, 'import.keep'),
       once: given.once,
+      isLong: true,
       events: (counts) => ({
         event: 'import.applied',
         subject: `register/import/${given.id}`,
@@ -101,22 +108,19 @@ export async function applyImport(
       work: async (tx) => {
         const held = found(await holdImport(tx, acting.organisationId, given.id));
         if (!mayImport(held.state, 'apply')) return refuse('NOT_A_DRAFT');
-        const judged = await judgedAgain({ ...ctx, db: tx }, held, given, () => tell('judging', 0, null));
+        tell('judging', 0, null);
+        const judged = await judgedAgain({ ...ctx, db: tx }, held, given, acting.id);
         if (!judged.ok) return judged;
         const plan = judged.value;
         if (plan.counts.created + plan.counts.updated === 0) return refuse('NOTHING_TO_IMPORT');
-        tell('writing', 0, plan.rows.length);
         const chosen = present(held.judged, 'a plan comes from chosen columns');
         const columns = await createOwn(tx, ctx, chosen.columns, plan.rows, { acting, at });
-        const { sourceId, rows } = await writePlan(
-          tx,
-          ctx,
-          held,
-          plan,
-          { mandateId: acting.id, at },
-          hasTicks(given),
-        );
-        await writeOwn(tx, columns, rows, { acting, at });
+        const { sourceId, rows } = await writePlan(tx, ctx, held, plan, {
+          author: { acting, at },
+          columns,
+          isTicked: hasTicks(given),
+          tell: (done, total) => tell('writing', done, total),
+        });
         const writer = await openWriter(tx, { ctx, viewer });
         await writeContacts(writer, held.id, columns, rows);
         const cells = editedCells(rows).map(({ remark: _, ...cell }) => cell);
@@ -141,38 +145,79 @@ function hasTicks({ accepted, same, replaced, which }: Confirmation): boolean {
 
 /** The plan on the register as it is now; refused when it is no longer what was shown. */
 async function judgedAgain(
-  ctx: TableReader,
+  ctx: Ctx,
   held: ImportNow,
   given: Confirmation,
-  tell: () => void,
+  mandateId: string,
 ): Promise<Result<ImportPlan, ApplyRefusal>> {
   if (held.judged === null || held.holdsFacts) return refuse('NOT_JUDGED');
-  tell();
-  const rows = await readStoredRows(ctx.db, held.id);
-  const plan = await planOfImport(ctx, held, held.judged, rows);
+  const kept = await takePlan(ctx, held.id, mandateId);
+  const rows = kept && !hasTicks(given) ? [] : await readStoredRows(ctx.db, held.id);
+  const plan = kept ?? (await planOfImport(ctx, held, held.judged, rows));
   if (plan.difference !== given.difference) return refuse('REGISTER_MOVED');
   if (!hasTicks(given)) return ok(plan);
   return ok(await planOfImport(ctx, held, held.judged, rows, given));
 }
 
+interface Writing {
+  readonly author: FieldAuthor;
+  readonly columns: readonly MappedColumn[];
+  /** The plan is not the one that the preview stored. */
+  readonly isTicked: boolean;
+  tell(done: number, total: number): void;
+}
+
 async function writePlan(
   tx: Tx,
-  { territory }: Ctx,
+  ctx: Ctx,
   held: ImportNow,
   plan: ImportPlan,
-  by: { readonly mandateId: string; readonly at: Date },
-  isTicked: boolean,
+  { author, columns, isTicked, tell }: Writing,
 ): Promise<{ readonly sourceId: string; readonly rows: readonly PlannedRow[] }> {
+  const by = { mandateId: author.acting.id, at: author.at };
   const { mark, readOn } = held.source;
   const { listId, originOf } = await storeRowSources(tx, held.source, plan.rows, by.at);
   const placed = placePlan(plan.rows, plan.slugs, originOf, () => newId(by.at));
-  await storeActors(tx, held.territoryId, placed.created);
+  const { created, values, links, sites, touched, rows } = placed;
+  const own = ownEdits(columns, rows);
+  const hasContacts = columns.some(isContactColumn);
+  const storesAgain = isTicked || hasContacts;
+  const changedRows = storesAgain ? rows : rows.filter((row, at) => row.actor !== plan.rows[at]?.actor);
+  const total = [created, values, links, sites, touched, own, changedRows].reduce(
+    (sum, list) => sum + list.length,
+    0,
+  );
+  let done = 0;
+  const advance = (count: number): void => {
+    done += count;
+    tell(done, total);
+  };
+  const origin = { importId: held.id, ...by };
+  await inBatches(created, actorsAtOnce, advance, (some) => storeActors(tx, held.territoryId, some));
   await listAgain(tx, placed.listedAgain);
-  await storeValues(tx, placed.values, { sourceId: listId, mark, readOn, importId: held.id, ...by });
-  await storeLinks(tx, placed.links, { importId: held.id, ...by });
-  await storeSites(tx, placed.sites, { importId: held.id, ...by });
-  await showValues(tx, placed.touched);
-  const used = new Set(placed.rows.flatMap(figuresOfRow).map(({ indicator }) => indicator.id));
+  await inBatches(values, valuesAtOnce, advance, (some) =>
+    storeValues(tx, some, { sourceId: listId, mark, readOn, ...origin }),
+  );
+  await inBatches(links, valuesAtOnce, advance, (some) => storeLinks(tx, some, origin));
+  await inBatches(sites, valuesAtOnce, advance, (some) => storeSites(tx, some, origin));
+  await inBatches(touched, actorsAtOnce, advance, (some) => showValues(tx, some));
+  await writeFigures(tx, ctx, held, rows, { listId, originOf, ...by });
+  await inBatches(own, valuesAtOnce, advance, (some) => writeOwnValues(tx, some, author));
+  const keptRows = hasContacts ? rows.map((row) => withoutContact(row, columns)) : changedRows;
+  await (storesAgain ? storeRows : nameCreatedActors)(tx, held.id, keptRows, advance);
+  return { sourceId: listId, rows };
+}
+
+type RowSources = Awaited<ReturnType<typeof storeRowSources>>;
+
+async function writeFigures(
+  tx: Tx,
+  { territory }: Ctx,
+  held: ImportNow,
+  placed: readonly PlannedRow[],
+  { listId, originOf, ...by }: RowSources & { readonly mandateId: string; readonly at: Date },
+): Promise<void> {
+  const used = new Set(placed.flatMap(figuresOfRow).map(({ indicator }) => indicator.id));
   const indicators = new Map<string, Indicator>();
   for (const one of withBuiltIn(await readIndicators(tx, territory)))
     if (one.source === null && used.has(one.id))
@@ -180,7 +225,7 @@ async function writePlan(
         one.id,
         await storeBuiltIn(tx, one, { ...by, sourceId: listId, territoryId: held.territoryId }),
       );
-  for (const [source, rows] of Map.groupBy(placed.rows, (row) => originOf(row).sourceId)) {
+  for (const [source, rows] of Map.groupBy(placed, (row) => originOf(row).sourceId)) {
     const [first] = rows;
     if (first === undefined) continue;
     const { mark: told, readOn: day } = originOf(first);
@@ -190,11 +235,6 @@ async function writePlan(
       .map((one) => ({ ...one, indicator: indicators.get(one.indicator.id) ?? one.indicator }));
     await storeFigures(tx, figures, origin);
   }
-  // Judged rows stand as they are; those it creates learn their id, and what was let in changes those after it too.
-  const judged = new Map(plan.rows.map((row) => [row.line, row.actor]));
-  const settled = isTicked ? placed.rows : placed.rows.filter((row) => row.actor !== judged.get(row.line));
-  await settleRows(tx, held.id, settled);
-  return { sourceId: listId, rows: placed.rows };
 }
 
 function figuresOfRow({ actor, line, figures = [] }: PlannedRow): NewFigure[] {

@@ -45,6 +45,7 @@ export async function storeChoices(
 /** Removes a draft's previous preview, of actors or of facts. */
 export async function clearPreview(tx: Tx, importId: string): Promise<void> {
   await sql`delete from register.import_row where import_id = ${importId}::uuid`.execute(tx);
+  await sql`delete from register.import_count where import_id = ${importId}::uuid`.execute(tx);
   await sql`delete from register.company_fact_import where id = ${importId}::uuid and state = 'draft'`.execute(
     tx,
   );

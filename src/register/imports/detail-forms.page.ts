@@ -4,6 +4,7 @@ import { ok } from '#kit/base/result.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { tellProgress, withProgress } from '../core/progress.actions.ts';
 import { inAMoment } from '../core/progress.page.ts';
 import { isAcceptable, isAlert } from '../model/import-row.rules.ts';
 import { applyImport } from './apply.actions.ts';
@@ -107,6 +108,25 @@ function confirmQuestions({ lang }: Visit, { draft: { judged }, acceptable }: Pr
   return [{ kind: 'ticks', name: 'accept', label: w.acceptTitle, hint, choices }];
 }
 
+/** Makes a new preview if the import is refused after its form was answered. A failure is shown by its progress. */
+function previewAgainIfOutdated(
+  { ctx, viewer }: Visit,
+  draft: ImportNow,
+  applying: ReturnType<typeof applyImport>,
+): void {
+  const follow = async (): Promise<void> => {
+    const done = await applying;
+    if (done.ok || !done.refusals.includes('REGISTER_MOVED')) return;
+    await withProgress(ctx, draft.id, async (tell) => {
+      tell('judging', 0, null);
+      const choices = await draftChoices(ctx.db, draft);
+      if (choices !== null) await judgeImport(ctx, viewer, draft.id, choices);
+    });
+    tellProgress(ctx, draft.id, { phase: 'outdated', done: 0, total: null });
+  };
+  follow().catch(() => {});
+}
+
 /** Imports everything or nothing. If the register changed since the preview, the preview is made again. */
 export const confirmForm = declareForm({
   load: async (visit) => previewOf(visit, await ownImport(visit)),
@@ -132,7 +152,8 @@ export const confirmForm = declareForm({
           : w.confirm(created, shown, [formatNumber(created, lang), formatNumber(shown, lang)]),
     };
   },
-  act: async ({ ctx, viewer }, { draft, asked }, { form, once }) => {
+  act: async (visit, { draft, asked }, { form, once }) => {
+    const { ctx, viewer } = visit;
     const { id } = draft;
     const lines = (name: string): Set<number> =>
       new Set(form.all(name).map(Number).filter(Number.isSafeInteger));
@@ -141,7 +162,9 @@ export const confirmForm = declareForm({
       asked.map(({ line }) => [line, form.text(`which-${line}`)] as const).filter(([, slug]) => slug),
     );
     const ticked = { accepted: lines('accept'), same: lines('same'), replaced: lines('replace'), which };
-    const done = await inAMoment(applyImport(ctx, viewer, { id, difference, ...ticked, once }));
+    const applying = applyImport(ctx, viewer, { id, difference, ...ticked, once });
+    const done = await inAMoment(applying);
+    if (done === 'later') previewAgainIfOutdated(visit, draft, applying);
     if (done === 'later' || done.ok) return ok(`${importsPath}/${id}`);
     const choices = await draftChoices(ctx.db, draft);
     if (!done.refusals.includes('REGISTER_MOVED') || choices === null) return done;

@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { csvDownload, redirect } from '#kit/http/answers.ts';
@@ -31,6 +30,7 @@ import {
 } from './detail-forms.page.ts';
 import { FileLeftOut, SameFile } from './file-notes.component.tsx';
 import { factsImportPath, importCrumbs, importsPath, ownImport } from './layout.page.tsx';
+import { progressPage } from './progress.page.tsx';
 import {
   countChanges,
   type ImportNow,
@@ -62,6 +62,8 @@ async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
   const { ctx, lang, viewer } = visit;
   const w = inLang(importStepsWords, lang);
   const progress = importProgress(ctx, one.id);
+  if (progress?.phase === 'judging' || progress?.phase === 'writing')
+    return progressPage(visit, one, progress);
   const { judged } = one;
   const isDraft = one.state === 'draft';
   const before = isDraft
@@ -75,7 +77,7 @@ async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
     body: (
       <>
         <SameFile visit={visit} before={before} />
-        {judged !== null && !one.holdsFacts && (await drawJudged(visit, one, judged, isUnderWay(progress)))}
+        {judged !== null && !one.holdsFacts && (await drawJudged(visit, one, judged))}
         <ImportSource visit={visit} one={one} />
         {one.state === 'applied' && (await undoSection(visit, one))}
       </>
@@ -116,12 +118,7 @@ function Confirmation({ visit, judged, preview }: { visit: Visit; judged: Judged
   );
 }
 
-/** While it is read or written there is nothing to press: a second writing would only be refused. */
-function isUnderWay(progress: ImportProgress | null): boolean {
-  return progress !== null && progress.phase !== 'failed';
-}
-
-async function drawJudged(visit: Visit, one: ImportNow, judged: Judged, underWay: boolean) {
+async function drawJudged(visit: Visit, one: ImportNow, judged: Judged) {
   const w = inLang(importStepsWords, visit.lang);
   const path = `${importsPath}/${one.id}`;
   const chosen = chosenOutcome(visit, judged);
@@ -168,7 +165,7 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged, underWay
           </p>
         )}
       </section>
-      {draft && !underWay && (
+      {draft && (
         <>
           <Confirmation visit={visit} judged={judged} preview={await previewOf(visit, one)} />
           <div class="row">
@@ -202,27 +199,18 @@ function chosenOutcome(visit: Visit, judged: Judged): Outcome {
   );
 }
 
-/** Whether the import is running, done or undone, or was previewed again because the register changed. */
+/** Whether the import failed, is done or undone, or was previewed again because the register changed. */
 function stateNotice(visit: Visit, one: ImportNow, progress: ImportProgress | null): NoticeProps | null {
   const { lang } = visit;
   const w = inLang(importStepsWords, lang);
   if (progress?.phase === 'failed') return { kind: 'error', role: 'status', text: w.failed() };
-  if (progress !== null) {
-    const text = `${w.working} ${w[progress.phase](formatNumber(progress.done, lang))}`;
-    const children = (
-      <p>
-        <a href={visit.href(`${importsPath}/${one.id}`)}>{w.refresh}</a>
-      </p>
-    );
-    return { kind: 'info', role: 'status', text, children };
-  }
   if (one.undoneAt !== null)
     return { kind: 'warning', role: 'status', text: w.undoneNotice(formatDay(one.undoneAt, lang)) };
   if (one.appliedAt !== null) {
     const link = <a href={visit.href('/acteurs')}>{w.seeActors}</a>;
     return { kind: 'success', text: [w.appliedNotice(formatDay(one.appliedAt, lang)), ' ', link] };
   }
-  if (visit.url.searchParams.get('registre') !== 'change') return null;
+  if (visit.url.searchParams.get('registre') !== 'change' && progress?.phase !== 'outdated') return null;
   return { kind: 'warning', role: 'status', text: importRefusals.REGISTER_MOVED[lang] };
 }
 

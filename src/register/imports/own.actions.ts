@@ -69,7 +69,7 @@ export async function createOwn(
 type OwnRow = Pick<PlannedRow, 'actor' | 'remarks'>;
 
 /** Each cell that the rows change, with its first value before and its last after. */
-function ownEdits(
+export function ownEdits(
   columns: readonly MappedColumn[],
   rows: readonly OwnRow[],
 ): (FieldEdit & { readonly before: FieldEdit['value'] })[] {
@@ -82,15 +82,6 @@ function ownEdits(
       edits.set(`${actorId} ${key}`, { actorId, key, value: own.value, before });
     }
   return [...edits.values()];
-}
-
-export function writeOwn(
-  tx: Tx,
-  columns: readonly MappedColumn[],
-  rows: readonly OwnRow[],
-  author: FieldAuthor,
-): Promise<void> {
-  return writeOwnValues(tx, ownEdits(columns, rows), author);
 }
 
 /** Puts back the own values that an import replaced, except where somebody has changed them since. */

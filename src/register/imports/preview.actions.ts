@@ -1,9 +1,9 @@
-import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
+import { journalPosition } from '#journal/public.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import type { ReadDb, Tx } from '#kit/db/database.ts';
+import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { askNotation } from '#kit/imports/doubts.ts';
@@ -17,71 +17,12 @@ import type { MappedColumn } from '../model/import-fields.rules.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import type { ImportTables } from '../model/tables.ts';
 import { mappedColumns } from './actors-target.rules.ts';
-import { actorsTargetOf, clearPreview, rowsOfFile, storeChoices } from './choices.actions.ts';
+import { actorsTargetOf, rowsOfFile, storeChoices } from './choices.actions.ts';
 import { asText, withUnits } from './column-values.rules.ts';
+import { keepPlan } from './kept-plan.actions.ts';
 import { planOfImport } from './plan.queries.ts';
-import type { PlannedRow } from './plan-import.rules.ts';
 import { findImport, holdImport, type Judged } from './queries.ts';
-
-const atOnce = 1_000;
-
-/** Keeps what every row of a draft would become, instead of what was kept before. */
-export async function storeRows(
-  tx: Tx,
-  importId: string,
-  rows: readonly PlannedRow[],
-  tell: (done: number) => void,
-): Promise<void> {
-  await clearPreview(tx, importId);
-  for (let from = 0; from < rows.length; from += atOnce) {
-    const some = rows.slice(from, from + atOnce).map((row) => ({ ...rowJson(row), cells: row.cells }));
-    await sql`insert into register.import_row (import_id, line, cells, outcome, remarks, changes, links, site, source, actor_id)
-      select ${importId}::uuid, one.line, one.cells, one.outcome, one.remarks, one.changes, one.links,
-        nullif(one.site, 'null'::jsonb), nullif(one.source, 'null'::jsonb), one.actor_id
-      from ${recordsOf(JSON.stringify(some))}`.execute(tx);
-    tell(Math.min(from + atOnce, rows.length));
-  }
-}
-
-/** Gives rows of a draft what they became at last: who was created, and what was let in after a look. */
-export async function settleRows(tx: Tx, importId: string, rows: readonly PlannedRow[]): Promise<void> {
-  for (let from = 0; from < rows.length; from += atOnce) {
-    const some = rows.slice(from, from + atOnce).map(rowJson);
-    await sql`update register.import_row as r
-      set outcome = one.outcome, remarks = one.remarks, changes = one.changes, links = one.links,
-        site = nullif(one.site, 'null'::jsonb), source = nullif(one.source, 'null'::jsonb), actor_id = one.actor_id
-      from ${recordsOf(JSON.stringify(some))} where r.import_id = ${importId}::uuid and r.line = one.line`.execute(
-      tx,
-    );
-  }
-}
-
-/** The rows of a draft as they were read, in the order of the file. */
-export async function readStoredRows(db: ReadDb, importId: string): Promise<ChosenRow[]> {
-  const { rows } = await sql<ChosenRow>`select line, cells, remarks @> '[{"code": "ROW_HIDDEN"}]' as hidden,
-      remarks @> '[{"code": "CELLS_BEYOND"}]' as ragged from register.import_row
-    where import_id = ${importId}::uuid order by line`.execute(db);
-  return rows;
-}
-
-function rowJson({ line, outcome, remarks, changes, links, site, source, actor }: PlannedRow) {
-  return {
-    line,
-    outcome,
-    remarks,
-    changes,
-    links: links.map(({ toId: _, ...told }) => told),
-    site,
-    source,
-    actor_id: actor === null || actor.startsWith('line:') ? null : actor,
-  };
-}
-
-function recordsOf(rows: string) {
-  return sql`jsonb_to_recordset(${rows}::jsonb)
-    as one (line integer, cells jsonb, outcome text, remarks jsonb, changes jsonb, links jsonb, site jsonb, source jsonb,
-      actor_id uuid)`;
-}
+import { storeRows } from './stored-rows.actions.ts';
 
 /**
  * Reads a list of actors with these choices, and keeps what each row would become: nothing enters the register. A new preview
@@ -98,6 +39,8 @@ export async function judgeImport(
   const draft = found(await findImport(ctx.db, acting.organisationId, id));
   if (!mayImport(draft.state, 'judge')) return refuse('NO_LONGER_A_DRAFT');
   return withProgress(ctx, id, async (tell) => {
+    tell('judging', 0, null);
+    const { seq: since } = await journalPosition(ctx);
     const target = await actorsTargetOf(ctx);
     const all = read ?? (await rowsOfFile(ctx, draft, target, made));
     // A draft of an earlier release does not say how its dates and numbers are written.
@@ -110,19 +53,23 @@ export async function judgeImport(
       .filter(rowFilter(choices.columns))
       .map(cellWriter(target, choices))
       .map((row) => asText(row, columns));
-    tell('judging', 0, rows.length);
     const defaultKind = codesOf(kinds).find((kind) => kind === choices.answers['kind']) ?? null;
     const chosen = { columns, defaultKind, defaultInclusion: choices.answers['inclusion'] || null };
     const plan = await planOfImport(ctx, draft, chosen, rows);
     const event = { event: 'import.judged', subject: `register/import/${id}`, data: { ...plan.counts } };
-    return runAction<null, 'NO_LONGER_A_DRAFT'>(ctx, {
+    let stored = 0;
+    const done = await runAction<null, 'NO_LONGER_A_DRAFT'>(ctx, {
       allowed: those(importPermissions, 'import.keep'),
       once: null,
+      isLong: true,
       events: event,
       work: async (tx) => {
         const held = await holdImport(tx, acting.organisationId, id);
         if (held === null || !mayImport(held.state, 'judge')) return refuse('NO_LONGER_A_DRAFT');
-        await storeRows(tx, id, plan.rows, (done) => tell('writing', done, rows.length));
+        await storeRows(tx, id, plan.rows, (count) => {
+          stored += count;
+          tell('judging', stored, rows.length);
+        });
         const { sheet, headerLine } = choices;
         await storeJudged(tx, id, {
           ...chosen,
@@ -135,6 +82,8 @@ export async function judgeImport(
         return ok(null);
       },
     });
+    if (done.ok) keepPlan(ctx, { importId: id, mandateId: acting.id, since, plan });
+    return done;
   });
 }
 

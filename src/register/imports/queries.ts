@@ -262,9 +262,8 @@ export async function countChanges(
   importId: string,
 ): Promise<ReadonlyMap<DifferenceKind, number>> {
   const { rows } = await sql<{ kind: DifferenceKind; count: number }>`
-    select change ->> 'kind' as kind, count(*)::int as count
-    from register.import_row as r, jsonb_array_elements(r.changes) as change
-    where r.import_id = ${importId}::uuid group by 1`.execute(ctx.db);
+    select code as kind, count from register.import_count
+    where import_id = ${importId}::uuid and subject = 'change'`.execute(ctx.db);
   return new Map(rows.map((row) => [row.kind, row.count]));
 }
 

@@ -111,15 +111,16 @@ export const importStepsWords = {
   },
   seeActors: { fr: 'Voir les acteurs', en: 'Open the directory' },
   working: { fr: 'En cours :', en: 'In progress:' },
-  reading: {
-    fr: (done: string) => `lecture du fichier, ligne ${done}.`,
-    en: (done: string) => `reading the file, row ${done}.`,
-  },
-  judging: { fr: () => 'comparaison avec l’annuaire.', en: () => 'comparing with the directory.' },
+  judging: { fr: 'comparaison avec l’annuaire.', en: 'comparing with the directory.' },
   writing: {
-    fr: (done: string) => `enregistrement, ligne ${done}. Les données seront visibles à la fin.`,
-    en: (done: string) => `saving, row ${done}. The data will be visible when this is finished.`,
+    fr: (percent: number) => `enregistrement, ${percent} %. Les données seront visibles à la fin.`,
+    en: (percent: number) => `saving, ${percent}%. The data will be visible when this is finished.`,
   },
+  goesOn: {
+    fr: 'Vous pouvez quitter cette page : le traitement continue.',
+    en: 'You can leave this page: the work will continue.',
+  },
+  stopRefreshing: { fr: 'Arrêter l’actualisation automatique', en: 'Stop refreshing automatically' },
   failed: {
     fr: () => 'La dernière tentative a échoué : rien n’a été importé. Vous pouvez recommencer.',
     en: () => 'The last attempt failed and nothing was imported. You can try again.',

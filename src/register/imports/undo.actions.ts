@@ -15,6 +15,7 @@ import { mayImport } from '../model/import-row.rules.ts';
 import { openWriter } from '../table/change.actions.ts';
 import { revertChange } from '../table/undo.actions.ts';
 import { undoImportedContacts } from './changes/contacts.actions.ts';
+import { forgetPlan } from './kept-plan.actions.ts';
 import { undoOwn } from './own.actions.ts';
 import { holdImport, linksOfImport, undoBlockers } from './queries.ts';
 import { discardFile } from './upload.actions.ts';
@@ -42,6 +43,7 @@ export async function undoImport(
   return runAction<Undone, UndoRefusal>(ctx, {
     allowed: those(importPermissions, 'import.keep'),
     once: given.once,
+    isLong: true,
     events: (undone) => ({
       event: 'import.undone',
       subject: `register/import/${given.id}`,
@@ -121,6 +123,7 @@ export async function abandonImport(
       if (!mayImport(held.state, 'abandon')) return refuse('NOT_A_DRAFT');
       await sql`select register.abandon_import(${id})`.execute(tx);
       await discardFile(tx, held, at);
+      forgetPlan(ctx, id);
       return ok(null);
     },
   });

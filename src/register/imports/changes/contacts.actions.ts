@@ -5,10 +5,9 @@ import { type ContactChange, undoContacts, upsertContacts } from '../../contacts
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { Writer } from '../../table/change.actions.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
-import { storeRows } from '../preview.actions.ts';
-import { isContactColumn, withoutContact } from './contacts.rules.ts';
+import { isContactColumn } from './contacts.rules.ts';
 
-/** Writes the rows' contacts and removes them from the draft, so that deleting a contact leaves no copy. */
+/** Writes the rows' contacts. The import's first rows go, so that deleting a contact leaves no copy: see also `withoutContact`. */
 export async function writeContacts(
   writer: Writer,
   importId: string,
@@ -25,8 +24,6 @@ export async function writeContacts(
     select ${importId}::uuid, id, before from jsonb_to_recordset(${undoData}::jsonb) as one (id uuid, before jsonb)`.execute(
     writer.db,
   );
-  const kept = rows.map((row) => withoutContact(row, columns));
-  await storeRows(writer.db, importId, kept, () => {});
   await sql`update register.import set seen = jsonb_set(seen, '{sheets}', '[]') where id = ${importId}::uuid`.execute(
     writer.db,
   );

@@ -93,9 +93,9 @@ export async function rowsRemarked(
 ): Promise<DoubtfulRow[]> {
   const { rows } = await sql<DoubtfulRow>`select line, cells, remark
     from register.import_row, jsonb_array_elements(remarks) as remark
-    where import_id = ${importId}::uuid and remark ->> 'code' = ${code} order by line limit 200`.execute(
-    ctx.db,
-  );
+    where import_id = ${importId}::uuid and remark ->> 'code' = ${code}
+      and exists (select from register.import_count where import_id = ${importId}::uuid and code = ${code})
+    order by line limit 200`.execute(ctx.db);
   return rows;
 }
 

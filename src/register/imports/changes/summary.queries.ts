@@ -12,9 +12,10 @@ export interface RemarkCount {
 /** On how many rows each remark stands, the most frequent first, with its first line and text. */
 export async function countRemarks(ctx: Reader, importId: string): Promise<RemarkCount[]> {
   const { rows } = await sql<RemarkCount>`
-    select remark ->> 'code' as code, count(distinct line)::int as rows, min(line) as line,
-      (array_agg(remark ->> 'text' order by line))[1] as text
-    from register.import_row, jsonb_array_elements(remarks) as remark
-    where import_id = ${importId}::uuid group by 1 order by 2 desc, 1`.execute(ctx.db);
+    select c.code, c.count as rows, c.first_line as line, (
+      select remark ->> 'text' from register.import_row as r, jsonb_array_elements(r.remarks) as remark
+      where r.import_id = c.import_id and r.line = c.first_line and remark ->> 'code' = c.code limit 1) as text
+    from register.import_count as c where c.import_id = ${importId}::uuid and c.subject = 'remark'
+    order by 2 desc, 1`.execute(ctx.db);
   return rows;
 }

@@ -1,0 +1,45 @@
+// The plan of the last long preview stays in memory, so that confirming it does not compute it again.
+import { journalPosition } from '#journal/public.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { ImportPlan } from './plan.queries.ts';
+
+/** A shorter list is planned again in less time than a page takes. */
+export const keptFromRows = 500;
+const keptMs = 10 * 60_000;
+
+export interface KeptPlan {
+  readonly importId: string;
+  /** What a plan reads depends on who asks. */
+  readonly mandateId: string;
+  /** The journal's last row before anything was read for the plan. */
+  readonly since: bigint;
+  readonly plan: ImportPlan;
+}
+
+// One program is one `live`: tests run several in a process.
+const kept = new WeakMap<Ctx['live'], KeptPlan & { readonly timer: NodeJS.Timeout }>();
+
+export function keepPlan({ live }: Pick<Ctx, 'live'>, one: KeptPlan): void {
+  if (one.plan.rows.length < keptFromRows) return;
+  clearTimeout(kept.get(live)?.timer);
+  kept.set(live, { ...one, timer: setTimeout(() => kept.delete(live), keptMs).unref() });
+}
+
+export function forgetPlan({ live }: Pick<Ctx, 'live'>, importId: string): void {
+  const one = kept.get(live);
+  if (one?.importId !== importId) return;
+  clearTimeout(one.timer);
+  kept.delete(live);
+}
+
+/** The plan of this preview, if the journal has had no row since but the preview's own. It is given once. */
+export async function takePlan(
+  ctx: Pick<Ctx, 'live' | 'db'>,
+  importId: string,
+  mandateId: string,
+): Promise<ImportPlan | null> {
+  const one = kept.get(ctx.live);
+  forgetPlan(ctx, importId);
+  if (one?.importId !== importId || one.mandateId !== mandateId) return null;
+  return (await journalPosition(ctx)).seq === one.since + 1n ? one.plan : null;
+}
