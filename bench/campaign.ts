@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { sha256 } from '#kit/base/ids.ts';
 import { invitationWords } from '#register/survey/messages.ts';
 import { startApp } from '../test/browser/start-app.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../test/harness/import-steps.ts';
 import { createSurvey } from '../test/harness/survey-steps.ts';
+import { nameOf } from './import-file.ts';
 import { signIn } from './pages-readers.ts';
 import { ordinary, slowdown } from './pages-timing.ts';
 
@@ -41,12 +41,4 @@ export async function benchCampaign(say: (line: string) => void): Promise<void> 
   } finally {
     await app.stop();
   }
-}
-
-/** Fictitious, and far enough from the others for the import to see no duplicate. */
-function nameOf(rank: number): string {
-  const letters = [...sha256(String(rank)).slice(0, 12)].map(
-    (digit) => 'abcdefgilmnoprsu'[Number.parseInt(digit, 16)],
-  );
-  return `Z${letters.join('')}`;
 }

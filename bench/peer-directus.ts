@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import pg from 'pg';
 import type { Received } from './http-line.ts';
-import { type Company, type Edit, type Listing, launch, type Side, timed } from './peer-side.ts';
+import { type Company, type Edit, type Listing, launch, type Side, type Timed, timed } from './peer-side.ts';
 
 export const directusVersion = '11.17.4';
 
@@ -67,11 +67,17 @@ const table = `create table companies (slug varchar(255) primary key, name varch
   layer varchar(255), sector varchar(255), commune varchar(255), commune_code varchar(255), active_from varchar(255),
   website varchar(255), summary_fr text, summary_en text)`;
 
+export interface DirectusSide extends Side {
+  /** Sends a CSV file to its import. Answers the milliseconds taken, and how many rows the table then has. */
+  importCsv(collection: string, file: string): Promise<Timed<number>>;
+}
+
 /** Sets Directus up on an empty database with these rows, and answers how to start it. */
 export async function prepareDirectus(
   { node, home, databaseUrl }: { node: string; home: string; databaseUrl: string },
   companies: readonly Company[],
-): Promise<() => Promise<Side>> {
+  otherTables = '',
+): Promise<() => Promise<DirectusSide>> {
   const account = { email: 'bench@example.org', password: randomUUID() };
   const env = {
     NODE_ENV: 'production',
@@ -92,7 +98,7 @@ export async function prepareDirectus(
   run(node, [entry, 'bootstrap'], home, env);
   const client = new pg.Client(databaseUrl);
   await client.connect();
-  await client.query(table);
+  await client.query(`${table}; ${otherTables}`);
   await client.query('insert into companies select * from jsonb_populate_recordset(null::companies, $1)', [
     JSON.stringify(companies),
   ]);
@@ -124,7 +130,7 @@ function kindCounts(body: Buffer): Record<string, number> {
   return Object.fromEntries(groups.map((one) => [one.kind, Number(one.count)]));
 }
 
-function sideOf(program: Side['program'], headers: Record<string, string>): Side {
+function sideOf(program: Side['program'], headers: Record<string, string>): DirectusSide {
   const get = (rest: string): Promise<Received> => program.line.get(`/items/companies${rest}`, headers);
   const page = (limit: number, filter = ''): Promise<Received> =>
     get(`?limit=${limit}&sort=name&meta=filter_count${filter}`);
@@ -137,6 +143,21 @@ function sideOf(program: Side['program'], headers: Record<string, string>): Side
     );
   return {
     program,
+    importCsv: async (collection, file) => {
+      const body = new FormData();
+      body.append('file', new Blob([file], { type: 'text/csv' }), 'companies.csv');
+      const began = performance.now();
+      const answer = await fetch(`${program.url}/utils/import/${collection}`, {
+        method: 'POST',
+        headers,
+        body,
+      });
+      const text = await answer.text();
+      const ms = performance.now() - began;
+      if (!answer.ok) throw new Error(`the import answered ${answer.status}: ${text.slice(0, 500)}`);
+      const counted = await program.line.get(`/items/${collection}?aggregate[count]=*`, headers);
+      return { ms, answer: Number(data<{ count: string }[]>(counted.body)[0]?.count) };
+    },
     search: (word) => timed(() => [page(24, `&search=${word}`)], listing),
     list: (layer) => {
       const filter = `&filter[layer][_eq]=${layer}`;

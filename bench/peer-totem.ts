@@ -52,7 +52,7 @@ export async function prepareTotem(
 }
 
 /** Answers the cookie of the lead's session. */
-async function setUp(program: Program): Promise<string> {
+export async function setUp(program: Program): Promise<string> {
   const link = (): string | undefined => /http:\/\/localhost:\d+(\/\S+)\s/.exec(program.output())?.[1];
   for (let tries = 0; link() === undefined && tries < 1000; tries += 1) await program.line.get('/readyz');
   const visitor = visitorAt(program.url);

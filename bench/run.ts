@@ -14,6 +14,8 @@ import { benchFailover } from './failover.ts';
 import { benchHall } from './hall.ts';
 import { benchHouse } from './house.ts';
 import { benchIdleMemory } from './idle-memory.ts';
+import { benchImport } from './import.ts';
+import { benchImportPeer } from './import-peer.ts';
 import { benchInstructionList } from './instruction-list.ts';
 import { benchLedger } from './ledger.ts';
 import { benchLedgerBalances, benchLedgerCrash, benchLedgerHistories } from './ledger-at-length.ts';
@@ -34,6 +36,8 @@ const benches = {
   pages: benchPages,
   'pages-baseline': benchPagesBaseline,
   peer: benchPeer,
+  import: benchImport,
+  'import-peer': benchImportPeer,
   site: benchSite,
   campaign: benchCampaign,
   hall: benchHall,
