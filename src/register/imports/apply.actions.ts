@@ -26,17 +26,17 @@ import type { Indicator } from '../model/indicator.rules.ts';
 import type { ImportTables, OutcomeCounts } from '../model/tables.ts';
 import { storeSource } from '../sources/actions.ts';
 import { openWriter, writeCells } from '../table/change.actions.ts';
+import { takePlan } from './batches/kept-plan.actions.ts';
+import { nameCreatedActors, readStoredRows, storeRows } from './batches/stored-rows.actions.ts';
 import { writeContacts } from './changes/contacts.actions.ts';
 import { isContactColumn, withoutContact } from './changes/contacts.rules.ts';
 import { editedCells } from './changes/edits.queries.ts';
-import { takePlan } from './kept-plan.actions.ts';
 import { createOwn, ownEdits } from './own.actions.ts';
 import { type PlanOrigin, placePlan } from './place-plan.rules.ts';
 import { type ImportPlan, planOfImport, type Ticked } from './plan.queries.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
 import { storeJudged } from './preview.actions.ts';
 import { holdImport, type ImportNow } from './queries.ts';
-import { nameCreatedActors, readStoredRows, storeRows } from './stored-rows.actions.ts';
 import { discardFile } from './upload.actions.ts';
 
 /** Keeps the source of the list and those that its rows cite; answers which is the source of a row. */

@@ -12,6 +12,7 @@ import { type ImportProgress, importProgress } from '../core/progress.actions.ts
 import { type Outcome, outcomes } from '../model/import-plan.rules.ts';
 import { isAlert, isFault } from '../model/import-row.rules.ts';
 import { importWords } from '../sources/messages.ts';
+import { progressPage } from './batches/progress.page.tsx';
 import { isContactColumn } from './changes/contacts.rules.ts';
 import { isExport } from './changes/edits.queries.ts';
 import { departures } from './changes/same-list.queries.ts';
@@ -30,7 +31,6 @@ import {
 } from './detail-forms.page.ts';
 import { FileLeftOut, SameFile } from './file-notes.component.tsx';
 import { factsImportPath, importCrumbs, importsPath, ownImport } from './layout.page.tsx';
-import { progressPage } from './progress.page.tsx';
 import {
   countChanges,
   type ImportNow,

@@ -6,7 +6,7 @@ import { storedRows } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { tellProgress } from '../core/progress.actions.ts';
-import { keptFromRows } from './kept-plan.actions.ts';
+import { keptFromRows } from './batches/kept-plan.actions.ts';
 import { importRefusals, importStepsWords } from './steps.messages.ts';
 
 const names = Array.from(

@@ -17,12 +17,12 @@ import type { MappedColumn } from '../model/import-fields.rules.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import type { ImportTables } from '../model/tables.ts';
 import { mappedColumns } from './actors-target.rules.ts';
+import { keepPlan } from './batches/kept-plan.actions.ts';
+import { storeRows } from './batches/stored-rows.actions.ts';
 import { actorsTargetOf, rowsOfFile, storeChoices } from './choices.actions.ts';
 import { asText, withUnits } from './column-values.rules.ts';
-import { keepPlan } from './kept-plan.actions.ts';
 import { planOfImport } from './plan.queries.ts';
 import { findImport, holdImport, type Judged } from './queries.ts';
-import { storeRows } from './stored-rows.actions.ts';
 
 /**
  * Reads a list of actors with these choices, and keeps what each row would become: nothing enters the register. A new preview

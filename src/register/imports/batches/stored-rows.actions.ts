@@ -3,9 +3,9 @@ import { sql } from 'kysely';
 import { copyInto, copyLine } from '#kit/db/bulk-copy.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
-import { inBatches } from '../core/progress.actions.ts';
-import { clearPreview } from './choices.actions.ts';
-import type { PlannedRow } from './plan-import.rules.ts';
+import { inBatches } from '../../core/progress.actions.ts';
+import { clearPreview } from '../choices.actions.ts';
+import type { PlannedRow } from '../plan-import.rules.ts';
 
 const atOnce = 500;
 const columns = 'import_id, line, cells, outcome, remarks, changes, links, site, source, actor_id';

@@ -1,11 +1,11 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import type { ImportProgress } from '../core/progress.actions.ts';
-import { importWords } from '../sources/messages.ts';
-import { importCrumbs, importsPath } from './layout.page.tsx';
-import type { ImportNow } from './queries.ts';
-import { importStepsWords } from './steps.messages.ts';
+import type { ImportProgress } from '../../core/progress.actions.ts';
+import { importWords } from '../../sources/messages.ts';
+import { importCrumbs, importsPath } from '../layout.page.tsx';
+import type { ImportNow } from '../queries.ts';
+import { importStepsWords } from '../steps.messages.ts';
 
 /** An import that is being previewed or saved. The page loads itself again, without scripts too, unless its reader stops that. */
 export function progressPage(visit: Visit, one: ImportNow, { phase, done, total }: ImportProgress): Response {

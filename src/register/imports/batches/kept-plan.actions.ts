@@ -1,7 +1,7 @@
 // The plan of the last long preview stays in memory, so that confirming it does not compute it again.
 import { journalPosition } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { ImportPlan } from './plan.queries.ts';
+import type { ImportPlan } from '../plan.queries.ts';
 
 /** A shorter list is planned again in less time than a page takes. */
 export const keptFromRows = 500;
