@@ -29,6 +29,8 @@ export interface ImportCell {
 export interface ImportRow {
   readonly line: number;
   readonly unread: UnreadRow | null;
+  /** Every cell by column, read or not. */
+  readonly texts: readonly string[];
   /** One for each column that holds the field. */
   all(field: string): readonly ImportCell[];
   cell(field: string): string;
@@ -109,6 +111,7 @@ export function importRows(rows: readonly ChosenRow[], target: ImportTarget, cho
     return {
       line: row.line,
       unread: whyUnread(row, choices.columns),
+      texts: row.cells,
       all,
       cell: (field) => all(field)[0]?.text ?? '',
       date: (field) => all(field)[0]?.date() ?? null,

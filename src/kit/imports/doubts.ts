@@ -1,12 +1,13 @@
 // Asks about the columns themselves: one that is missing, one that is not read but may matter, and how dates and numbers are written.
 import { plainWords } from '../base/text.ts';
+import { parseDayNumber } from '../dates/parse-date.ts';
 import { dateOrderIn, decimalMarkIn, isAmbiguousDate, isAmbiguousNumber } from '../tables/notation.ts';
 import type { SheetRow } from '../tables/sheet.ts';
 import { columnName } from './answers.ts';
 import { holdsFewWords, mostly, samplesOf } from './column-values.ts';
 import { questionWords } from './messages.ts';
 import { type Ask, questionName, type ValueOption } from './questions.ts';
-import { type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
+import { type ColumnChoice, fieldOf, type ImportTarget, type TargetField } from './target.ts';
 
 type Columns = readonly ColumnChoice[];
 
@@ -73,8 +74,22 @@ export function askUnreadColumns(
   });
 }
 
+/** Dates are no amounts, and numbers are no dates, unless they may be years or a workbook's day numbers. */
+function mayHold({ type }: TargetField, heading: string, cells: readonly string[]): boolean {
+  if (type === 'amount') return !mostly('date', cells);
+  if (type !== 'date' || !mostly('number', cells) || mostly('date', cells)) return true;
+  const isDay = (cell: string): boolean =>
+    parseDayNumber(cell) !== null || /^(?:19|20)\d\d(?:\d{4})?$/.test(cell);
+  return !/montant|amount|\p{Sc}/iu.test(heading) && cells.filter(isDay).length * 2 > cells.length;
+}
+
 /** Asks which column holds each required field that has none. */
-export function askMissingColumns(target: ImportTarget, chosen: Columns, ask: Ask): Columns {
+export function askMissingColumns(
+  target: ImportTarget,
+  chosen: Columns,
+  ask: Ask,
+  rows: readonly SheetRow[] = [],
+): Columns {
   let columns = chosen;
   for (const names of target.required ?? []) {
     const field = fieldOf(target, { field: names[0] ?? null });
@@ -85,6 +100,7 @@ export function askMissingColumns(target: ImportTarget, chosen: Columns, ask: As
       hint: questionWords.missingColumnHint,
       options: columns
         .filter((one) => one.field === null || fieldOf(target, one)?.creates)
+        .filter((one) => mayHold(field, one.heading, samplesOf(rows, one.index)))
         .map((one) => ({ value: String(one.index), label: { fr: columnName(one), en: columnName(one) } })),
     });
     columns = columns.map((one) => (String(one.index) === answer ? { ...one, field: field.name } : one));

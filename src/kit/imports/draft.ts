@@ -19,6 +19,7 @@ import { hasColumns, openFaults, type Review, reviewChoices } from './review.ts'
 import { type ChosenRow, readRows } from './rows.ts';
 import type { ImportFile, ImportPlan, ImportResult, ImportSpec } from './spec.ts';
 import type { Choices } from './target.ts';
+import { textsAround } from './units.ts';
 
 export interface Draft<Open> {
   /** The id that the import has, or will have. */
@@ -99,7 +100,7 @@ export function planDraft<Place, Open extends { readonly place: Place }, Item, E
 
 /** Gives the readable rows to `planFile`, and accounts for the others. */
 export async function planRows<Item>(
-  { target, choices, rows, questions }: Review,
+  { target, sheet, choices, rows, questions }: Review,
   lang: Lang,
   planFile: (file: ImportFile) => ImportPlan<Item> | Promise<ImportPlan<Item>>,
 ): Promise<ImportPlan<Item>> {
@@ -110,6 +111,7 @@ export async function planRows<Item>(
     rows: importRows(readable, target, choices),
     unreadRows: importRows(unread, target, choices),
     choices,
+    titles: textsAround(sheet, choices.headerLine),
     lang,
     ask: questions.ask,
     has: (field) => choices.columns.some((one) => one.field === field),

@@ -76,7 +76,7 @@ function settledFields(
     return isAdded ? { ...column, field: field.name } : column;
   });
   const removed = ({ index }: ColumnChoice): boolean => Boolean(guessed[index]);
-  return askUnreadColumns(target, askMissingColumns(target, sent, ask), rows, { ask, removed }).map(
+  return askUnreadColumns(target, askMissingColumns(target, sent, ask, rows), rows, { ask, removed }).map(
     (column) =>
       column.field === choices.columns[column.index]?.field
         ? column

@@ -29,6 +29,8 @@ export interface ImportFile {
   /** Those that are hidden or cannot be read, for a list in which a missing row has an effect. */
   readonly unreadRows: readonly ImportRow[];
   readonly choices: Choices;
+  /** The titles above the header, the sheet's name and the notes below the table. */
+  readonly titles: readonly string[];
   readonly lang: Lang;
   readonly ask: Ask;
   /** Whether a column holds this field. */
