@@ -26,7 +26,7 @@ import { applicationSubject } from '../model/paths.rules.ts';
 import { fundingPermissions, stopIfInterested } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { nextRank, recordAmendment, tranchesWithout } from './amend.actions.ts';
-import { type NewTranche, newTranches, postingsOf } from './entries.rules.ts';
+import { type NewTranche, newTranches, postingsOf, withAct } from './entries.rules.ts';
 import { openSince } from './likeness.rules.ts';
 import { pastWords } from './messages.ts';
 import {
@@ -183,9 +183,8 @@ async function changeAwards(
     }));
     const common = { envelopeId: place.id, awardId: award.id };
     const postings = postingsOf(moves, open, added ? [added] : []).map((one) => ({
-      ...one,
+      ...withAct(one, one.kind === 'past_payment' ? award.decision.act : storedWords.amended),
       ...common,
-      act: one.kind === 'past_payment' ? award.decision.act : storedWords.amended,
     }));
     written.push({ id: award.id, postings });
   }
@@ -291,10 +290,9 @@ async function addAwards(
   return awards.map(({ id, act, moves, tranches: own }) => ({
     id,
     postings: postingsOf(moves, [], own).map((one) => ({
-      ...one,
+      ...withAct(one, act),
       envelopeId: envelope.id,
       awardId: id,
-      act,
     })),
   }));
 }

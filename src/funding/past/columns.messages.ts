@@ -11,7 +11,15 @@ import {
 } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { columnNames, pastWords, valueNames } from './messages.ts';
-import { currencyOf, kindOf, paymentStateOf, shareOf, statusOf, wholeShare } from './values.rules.ts';
+import {
+  currencyOf,
+  kindOf,
+  paymentStateOf,
+  shareOf,
+  stageOf,
+  statusOf,
+  wholeShare,
+} from './values.rules.ts';
 
 type FieldName = keyof typeof columnNames;
 
@@ -27,11 +35,14 @@ const headings: Readonly<Record<FieldName, string>> = {
   amount: `montant, montant accordé, montant voté, montant octroyé, montant alloué, montant engagé, montant notifié, engagé, accordé,
     accordée, attribué, attribuée, voté, votée, octroyée, amount, amount granted, amount approved, awarded, committed`,
   day: `date, attribuée le, accordée le, votée le, décision le, date de décision, date de convention, date de délibération,
-    date du vote, date d’octroi, date de notification, awarded on, date awarded, decided on, decision date`,
+    date du vote, date du comité, date de la commission, date du jury, date d’accord, committee date, approval date,
+    date approved, approved on, date d’octroi, date de notification, awarded on, date awarded, decided on, decision date`,
   paid: `versé, déjà versé, montant déjà versé, total versé, payé, montant payé, mandaté, montant mandaté, montant décaissé, paid,
-    amount disbursed, disbursed`,
-  paidOn: 'versé le, payé le, mandaté le, date de paiement, date de mandatement, paid on, date paid',
-  isPaid: 'statut du paiement, état du paiement, statut du versement, état du versement, payment status',
+    montant du versement, montant du paiement, montant du virement, versé à ce jour, payé à ce jour, total payé, cumul versé,
+    amount disbursed, disbursed, paid to date, amount paid to date, disbursed to date, paid so far, total paid, payment amount`,
+  paidOn:
+    'versé le, payé le, mandaté le, date de paiement, date de mandatement, date du virement, paid on, date paid, disbursement date',
+  isPaid: `versée ou non, paid or not, statut du paiement, état du paiement, statut du versement, état du versement, payment status`,
   status: `statut, état, statut du dossier, état du dossier, statut de la demande, avis, suite donnée, résultat, status, outcome`,
   instrument:
     'type, nature, forme, type de financement, nature du financement, kind, funding type, type of aid',
@@ -79,8 +90,9 @@ const traits: Partial<Record<FieldName, Partial<TargetField>>> = {
 };
 
 const vagueHeading =
-  /^(?:nom|name|montant|amount|date|description|titre|title|libelle|action|porteur(?: d[eu] projet)?|tiers|dossier|identifier|siren|ville|commune|date de (?:la )?(?:convention|notification))(?: k| eur| en euros)?$/;
-const otherSubject = /\b(?:rapport|bilan|report|paiement|versement|payment|entreprise|structure|company)\b/;
+  /^(?:nom|name|montant|amount|date|description|titre|title|libelle|action|porteur(?: d[eu] projet)?|tiers|dossier|identifier|siren|ville|commune|date de (?:la )?(?:convention|notification)|date (?:d[eu] )?(?:la )?(?:comite|commission|jury)|committee date)(?: k| eur| en euros)?$/;
+const otherSubject = /\b(?:rapport|bilan|report|entreprise|structure|company)\b/;
+const paymentSubject = /\b(?:paiement|versement|virement|reglement|mandat|payment|transfer|disbursement)s?\b/;
 
 /** What a column holds where its heading alone misleads. */
 function byValues(field: string | null, heading: string, cells: readonly string[]): string | null {
@@ -95,13 +107,51 @@ function byValues(field: string | null, heading: string, cells: readonly string[
   if (field === 'beneficiary' && isTicks) return null;
   if (field === null && isTicks && /^(?:paye|verse|paid)e?$/.test(heading)) return 'isPaid';
   if (field === 'siret' && /attribuant|financeur|fund/.test(heading)) return null;
-  if (field === 'isPaid' && !/paiement|versement|payment|paye|verse|paid/.test(heading)) return null;
+  const isOfPayment = paymentSubject.test(heading);
+  if (isOfPayment && /\b(?:etat|statut|situation|status|state)\b/.test(heading)) return 'isPaid';
+  if (field === 'isPaid' && !isOfPayment && !/paye|verse|paid/.test(heading)) return null;
   // « En attente » may be said of a report or a payment, and a « Type » may be the company's.
   if (field === 'status' && !/^(?:statut|etat|status)$/.test(heading))
-    return otherSubject.test(heading) || !cells.some(decisionOf) ? null : field;
+    return isOfPayment || otherSubject.test(heading) || !cells.some(decisionOf) ? null : field;
   if (field === 'instrument' && /^(?:type|nature|forme|kind)$/.test(heading))
     return cells.some(kindOf) ? field : null;
   return field;
+}
+
+const unitWords = '(?: (?:en|in|k|m|eur|euros|keur|ht|ttc))*';
+const aidHeading = new RegExp(
+  `^(?:aide|subvention|financement|dotation|pret|grant|award|funding|loan)s?${unitWords}$`,
+);
+const stageHeading = new RegExp(
+  `^(?:(?:montant|date)(?: de| du| d)?(?: l)? )?(?:\\d\\w* )?(?:acompte|solde)(?: \\d)?(?: (?:verse|paye)(?: le)?)?${unitWords}$`,
+);
+
+/** Finds by their values the columns whose heading says little: « Aide (k€) », or « Acompte » and « Solde » with their dates. */
+function withShortHeadings(
+  fields: readonly (string | null)[],
+  plain: readonly string[],
+  rows: readonly SheetRow[],
+): (string | null)[] {
+  const free = (pattern: RegExp, kind: 'number' | 'date'): number[] =>
+    plain.flatMap((heading, index) => {
+      const cells = samplesOf(rows, index);
+      const fits = cells.length > 0 ? mostly(kind, cells) : /^date | le$/.test(heading) === (kind === 'date');
+      return fields[index] === null && pattern.test(heading) && fits ? [index] : [];
+    });
+  const stage = (index: number): string => stageOf(plain[index] ?? '');
+  const amounts = fields.includes('amount') ? [] : free(aidHeading, 'number');
+  // Beside a total paid, its parts would count twice.
+  const stages = fields.includes('paid') ? [] : free(stageHeading, 'number');
+  const dates = free(stageHeading, 'date');
+  const advances = stages.filter((index) => stage(index).includes('acompte'));
+  // Without a date of its own, « Solde » may be what is still due: the page asks.
+  const isDated = (index: number): boolean => dates.some((at) => stage(at) === stage(index));
+  const paid = stages.filter((index) => advances.includes(index) || (advances.length > 0 && isDated(index)));
+  return fields.map((field, index) => {
+    if (amounts.includes(index)) return 'amount';
+    if (paid.includes(index)) return 'paid';
+    return dates.includes(index) && paid.some((at) => stage(at) === stage(index)) ? 'paidOn' : field;
+  });
 }
 
 function review(
@@ -113,7 +163,7 @@ function review(
   const fields = guessed.map((field, index) => byValues(field, plain[index] ?? '', samplesOf(rows, index)));
   const isVague = (index: number): boolean => vagueHeading.test(plain[index] ?? '');
   // « Montant » gives way to « Montant accordé ». Of two amounts or dates that are as precise, the person chooses.
-  return fields.map((field, index) => {
+  const chosen = fields.map((field, index) => {
     const rivals = fields.flatMap((other, at) => (other === field ? [at] : []));
     if (field === 'status' || rivals.length === 1) return field;
     const precise = rivals.filter((at) => !isVague(at));
@@ -121,6 +171,7 @@ function review(
     if (field === 'amount' || field === 'day') return best.includes(index) ? field : null;
     return best[0] === index ? field : null;
   });
+  return withShortHeadings(chosen, plain, rows);
 }
 
 /** Columns of SCDL, 360Giving and Totem's own list that change nothing. */

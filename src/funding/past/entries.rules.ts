@@ -16,7 +16,16 @@ export interface NewTranche extends OpenTranche {
   readonly condition: string;
 }
 
-export type AwardPosting = Pick<Posting, 'kind' | 'cents' | 'day' | 'trancheId' | 'bankReference'>;
+export type AwardPosting = Pick<Posting, 'kind' | 'cents' | 'day' | 'trancheId' | 'bankReference'> &
+  Pick<Move, 'isUndated'>;
+
+/** The posting under this act, which says so if the file did not date the payment. */
+export function withAct(
+  { isUndated, ...posting }: AwardPosting,
+  act: string,
+): Omit<Posting, 'key' | 'envelopeId'> {
+  return { ...posting, act: isUndated ? `${act} (${storedWords.undated})` : act };
+}
 
 function byDay(moves: readonly Move[], ...kinds: readonly Move['kind'][]): Move[] {
   return moves.filter((one) => kinds.includes(one.kind)).sort((a, b) => a.day.localeCompare(b.day));

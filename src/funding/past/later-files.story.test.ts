@@ -10,6 +10,7 @@ import { verifyBooks } from '../audit/verification.queries.ts';
 import { rehearsalIbans, rehearsalSirets } from '../example/example.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
 import { pastWords } from './messages.ts';
+import { storedWords } from './rules.ts';
 
 const path = '/financements/enveloppes/fonds/imports';
 const heading = 'Bénéficiaire;Objet;Montant;Date;Montant versé;Date du versement';
@@ -126,6 +127,13 @@ onEmpty(
     assert.deepEqual(await totals('Rivolet'), [40000, 40000, 0]);
     assert.deepEqual(await totals('Kervadec'), [30000, 0, 0]);
     assert.equal((await awardsTo(world.ctx, '000009076')).length, 1);
+
+    const undated = `${heading}\nSorbel;Essai;5000;14/03/2024;2000;`;
+    await imports(undated, 'award');
+    await changesNothing(undated);
+    const sorbel = (await readAwards(world.ctx)).find((one) => one.beneficiary === 'Sorbel');
+    const payment = sorbel?.entries.find((one) => one.kind === 'past_payment');
+    assert.deepEqual([payment?.day, payment?.act.includes(storedWords.undated)], ['2024-03-14', true]);
 
     // A program sends the released fields. It leaves out the payments here, and cannot name the status.
     const columns = await upload(

@@ -5,8 +5,8 @@ import { envelopePageWords } from '../ledger/position.messages.ts';
 export const pastWords = {
   title: envelopePageWords.imports,
   lead: {
-    fr: 'Une ligne par aide ou par versement, avec le bénéficiaire, l’objet, le montant attribué et sa date. Un fichier SCDL ou 360Giving convient. Sans colonne d’instrument, les aides sont des subventions. Les aides et le nom du fichier seront publics. Vous verrez un aperçu avant l’import.',
-    en: 'One row per award or per payment, with the beneficiary, the purpose, the amount awarded and its date. An SCDL or 360Giving file will do. Without an instrument column, the awards are grants. The awards and the file’s name will be public. You will see a preview before importing.',
+    fr: 'Une ligne par aide ou par versement, avec le bénéficiaire, l’objet, le montant attribué et sa date. Un fichier SCDL ou 360Giving convient. Sans colonne d’instrument, les aides sont des subventions, sauf si le fichier laisse penser le contraire : la question est alors posée. Les aides et le nom du fichier seront publics. Vous verrez un aperçu avant l’import.',
+    en: 'One row per award or per payment, with the beneficiary, the purpose, the amount awarded and its date. An SCDL or 360Giving file will do. Without an instrument column, the awards are grants; you are asked if the file suggests otherwise. The awards and the file’s name will be public. You will see a preview before importing.',
   },
   target: { fr: 'Des aides antérieures', en: 'Earlier awards' },
   awards: { fr: 'Aides antérieures', en: 'Earlier awards' },
@@ -41,11 +41,16 @@ export const columnNames = {
   reference: { fr: 'Référence', en: 'Reference' },
   territory: { fr: 'Territoire', en: 'Territory' },
   status: { fr: 'Statut ou décision', en: 'Status or decision' },
-  isPaid: { fr: 'Versée ou non', en: 'Paid or not' },
+  isPaid: { fr: 'Versée ou non, état du versement', en: 'Paid or not, status of the payment' },
   currency: { fr: 'Devise', en: 'Currency' },
   share: { fr: 'Part du bénéficiaire', en: 'Beneficiary’s share' },
   funder: { fr: 'Financeur', en: 'Funder' },
   books: { fr: 'Comptes réels ou d’essai', en: 'Real or practice accounts' },
+} as const;
+
+const notMade = {
+  fr: 'Versement non effectué (rejeté, bloqué) : importer l’aide sans lui',
+  en: 'Payment not made (bounced, frozen): import the award without it',
 } as const;
 
 /** What an unknown value may stand for. */
@@ -53,11 +58,16 @@ export const valueNames = {
   status: {
     granted: { fr: 'Attribuée', en: 'Granted' },
     paid: { fr: 'Attribuée et versée', en: 'Granted and paid' },
+    not_made: notMade,
     refused: { fr: 'Refusée ou annulée : ne pas importer', en: 'Refused or cancelled: do not import' },
     pending: { fr: 'Pas encore décidée : ne pas importer', en: 'Not decided yet: do not import' },
   },
   isPaid: {
-    paid: { fr: 'Versée en totalité', en: 'Paid in full' },
+    paid: {
+      fr: 'Versement effectué (le montant versé, sinon la totalité)',
+      en: 'Payment made (the amount paid, or else in full)',
+    },
+    not_made: notMade,
     unpaid: { fr: 'Non versée, ou selon le montant versé', en: 'Not paid, or as the amount paid says' },
   },
   instrument: {
@@ -75,7 +85,27 @@ export const moveWords = {
   commitment: { fr: '{amount} engagés le {day}.', en: '{amount} committed on {day}.' },
   decommitment: { fr: '{amount} dégagés le {day}.', en: '{amount} released on {day}.' },
   past_payment: { fr: '{amount} versés le {day}.', en: '{amount} paid on {day}.' },
+  undated: {
+    fr: '{amount} versés à une date inconnue, datés du {day}.',
+    en: '{amount} paid on an unknown date, dated {day}.',
+  },
   repayment: { fr: '{amount} remboursés le {day}.', en: '{amount} repaid on {day}.' },
+} as const;
+
+/** Why a payment is left out while its award stands. */
+export const paymentNotes = {
+  undated: {
+    fr: 'Le versement de {amount} n’a pas de date : il n’est pas importé, et reste dû.',
+    en: 'The payment of {amount} has no date: it is not imported, and stays due.',
+  },
+  notMade: {
+    fr: 'Le versement de {amount} n’a pas été effectué : il n’est pas importé. L’aide est conservée.',
+    en: 'The payment of {amount} was not made: it is not imported. The award stands.',
+  },
+  notMadeButRecorded: {
+    fr: 'Le versement de {amount} n’a pas été effectué, mais il est déjà enregistré. Demandez à l’opérateur de le contre-passer.',
+    en: 'The payment of {amount} was not made, but it is already recorded. Ask the operator to reverse it.',
+  },
 } as const;
 
 export const rowFaults = {
@@ -89,8 +119,8 @@ export const rowFaults = {
     en: 'The aid is wholly or partly in kind. Record it under contributions in kind, and import only its cash part.',
   },
   NOT_EUROS: {
-    fr: 'Le montant n’est pas en euros. Convertissez-le dans le fichier.',
-    en: 'The amount is not in euros. Convert it in the file.',
+    fr: 'Le montant est en {text}. Convertissez-le en euros dans le fichier.',
+    en: 'The amount is in {text}. Convert it to euros in the file.',
   },
   LEFT_OUT: {
     fr: 'Vous avez choisi de ne pas importer cette ligne.',

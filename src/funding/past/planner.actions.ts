@@ -1,5 +1,6 @@
 // What each row of a list does to the ledger. The envelope's money goes to the rows in the file's order.
 
+import { isCurrency } from '#kit/base/currency.ts';
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
@@ -25,9 +26,10 @@ import {
   resemblance,
   wasDecidedHere,
 } from './likeness.rules.ts';
-import { moveWords, rowFaults } from './messages.ts';
+import { moveWords, paymentNotes, rowFaults } from './messages.ts';
+import { datedPayments, statedPayments } from './payments.actions.ts';
 import { awardQuestions, type LikeAnswer } from './questions.messages.ts';
-import { confirmedInstrument, paymentMoves, type ReadRows, statedPayments } from './rows.actions.ts';
+import { confirmedInstrument, otherCurrencyOf, type ReadRows } from './rows.actions.ts';
 import {
   type AwardRow,
   type EarlierImport,
@@ -66,6 +68,18 @@ function isSamePayment(one: StatedPayment, other: StatedPayment): boolean {
   return one.cents === other.cents && one.day === other.day;
 }
 
+/** The same for the rows that give one award again, each with one of its payments. */
+function statementOf(row: AwardRow): string {
+  const texts = [row.purpose, row.reference, row.territory].map(plainWords);
+  return [legalUnitOf(row), row.siret, row.day, row.cents, row.instrument, ...texts].join('\n');
+}
+
+/** A row that was asked about, and the award that it resembles. */
+interface Asked {
+  readonly row: AwardRow;
+  readonly like: KnownAward;
+}
+
 class Planner {
   readonly #file: ImportFile;
   readonly #books: Books;
@@ -74,6 +88,10 @@ class Planner {
   readonly #earlier: Map<string, EarlierImport[]>;
   readonly #added: KnownAward[] = [];
   readonly #outcomes = new Map<number, PreviewRow>();
+  readonly #asked = new Map<string, Asked>();
+  /** By line: why a payment is left out. */
+  readonly #notes = new Map<number, string[]>();
+  readonly #repeats = new Set<number>();
   readonly #hasSeveralFunders: boolean;
 
   constructor(file: ImportFile, books: Books) {
@@ -93,7 +111,9 @@ class Planner {
   }
 
   plan(read: ReadRows): ImportPlan<PlannedAward> {
-    for (const [cells, row] of read) if (typeof row === 'string') this.#skip(cells, row);
+    for (const [cells, row] of read)
+      if (typeof row === 'string')
+        this.#skip(cells, row === 'NOT_EUROS' ? { code: row, text: this.#currency(cells) } : row);
     const rows = this.#identified([...read.values()].filter((row) => typeof row !== 'string'));
     // Recorded awards go first to the rows that state them exactly, wherever those are in the file.
     const others = rows.filter((row) => row.cents > 0n && !this.#recognise(row));
@@ -102,7 +122,43 @@ class Planner {
     for (const known of recorded) if (known.rows.length > 0) this.#addPaymentsSince(known);
     for (const row of rows) if (row.cents < 0n) this.#takeBack(row);
     const changed = recorded.filter((one) => one.moves.length > 0);
-    return { items: this.#items([...this.#added, ...changed]), rows: [...this.#outcomes.values()] };
+    for (const row of rows) this.#noteNotMade(row);
+    return { items: this.#items([...this.#added, ...changed]), rows: this.#previewRows() };
+  }
+
+  #currency(cells: ImportRow): string {
+    const currency = otherCurrencyOf(cells) ?? '';
+    if (!isCurrency(currency)) return currency;
+    return `${currency} (${new Intl.DisplayNames(this.#file.lang, { type: 'currency' }).of(currency)})`;
+  }
+
+  #note({ line }: AwardRow, note: keyof typeof paymentNotes, { cents }: StatedPayment): void {
+    const said = worded(paymentNotes[note], { amount: cents }, this.#file.lang);
+    this.#notes.set(line, [...new Set([...(this.#notes.get(line) ?? []), said])]);
+  }
+
+  #noteNotMade(row: AwardRow): void {
+    for (const payment of row.notMade ?? []) {
+      const known = this.#candidates(row).find((one) => one.rows.includes(row));
+      const isRecorded = byAct(known?.recorded?.entries.filter(isStandingPayment) ?? []).some((same) =>
+        isSamePayment(payment, { cents: totalOf(same), day: same[0]?.day ?? null }),
+      );
+      const isMadeAgain = known?.rows.some((one) =>
+        one.payments.some((other) => isSamePayment(payment, other)),
+      );
+      this.#note(row, isRecorded && !isMadeAgain ? 'notMadeButRecorded' : 'notMade', payment);
+    }
+  }
+
+  /** A payment that is left out is listed with the rows that are, besides the outcome of its award. */
+  #previewRows(): PreviewRow[] {
+    return [...this.#outcomes.values()].flatMap((row) => {
+      const notes = this.#notes.get(row.line);
+      if (!notes) return [row];
+      const leftOut: PreviewRow = { ...row, outcome: 'skipped', detail: notes.join(' ') };
+      if (this.#repeats.has(row.line)) return [leftOut];
+      return row.outcome === 'skipped' ? [row] : [row, leftOut];
+    });
   }
 
   /** A row without a SIREN gets that of the only beneficiary of its name, in the books or in the file. */
@@ -172,7 +228,9 @@ class Planner {
       if (kind === 'commitment' || kind === 'decommitment')
         addStep(known.steps, day, kind === 'commitment' ? cents : -cents);
     const title = `${known.purpose} (${instrumentNames[known.instrument][lang]}${known.isDeMinimis ? ', de minimis' : ''}).`;
-    const said = moves.map(({ kind, cents, day }) => worded(moveWords[kind], { amount: cents, day }, lang));
+    const said = moves.map(({ kind, cents, day, isUndated }) =>
+      worded(moveWords[isUndated ? 'undated' : kind], { amount: cents, day }, lang),
+    );
     const inFile = known.line === row.line ? 'added' : 'merged';
     const isFirst = this.#outcomes.get(row.line)?.outcome !== 'updated';
     this.#say(
@@ -209,9 +267,15 @@ class Planner {
     }
     const same = candidates.find((one) => !one.recorded && isSame(row, one));
     if (same && this.#joinSame(row, same)) return;
+    const asked = same ? undefined : this.#asked.get(statementOf(row));
+    if (asked) {
+      this.#follow(row, asked);
+      return;
+    }
     const ranked = candidates.map((known) => ({ known, score: resemblance(row, known) }));
     const like = same ?? ranked.filter((one) => one.score > 0).sort((a, b) => b.score - a.score)[0]?.known;
     const answer = like ? this.#askLike(row, like) : 'another';
+    if (like && answer !== 'another') this.#asked.set(statementOf(row), { row, like });
     if (!like || answer === 'another') this.#add(row);
     else if (answer === 'amendment') this.#change(row, like, row.cents - amountOf(like));
     else if (answer === 'instalment') this.#change(row, like, row.cents);
@@ -220,13 +284,24 @@ class Planner {
     else if (!this.#joinSame(row, like)) this.#skip(row.cells, 'PAID_ABOVE');
   }
 
+  /** The answer about an award's first row holds for its other rows, which only add their payments. */
+  #follow(row: AwardRow, { row: first, like }: Asked): void {
+    const before = this.#outcomes.get(first.line);
+    if (before && !like.rows.includes(first) && !this.#repeats.has(first.line))
+      this.#say(row.cells, before.outcome, before.detail);
+    else if (like.recorded) this.#keep(row, like);
+    else if (!this.#joinSame(row, like)) this.#skip(row.cells, 'PAID_ABOVE');
+  }
+
   #askLike(row: AwardRow, like: KnownAward): string | undefined {
     const { isSamePurpose, isSameDay, isSameAmount, reference } = compare(row, like);
     const isUnlisted = like.recorded !== null && like.rows.length === 0;
     const isChanged = row.cents !== amountOf(like);
+    // The row gives the recorded award anew: adding its amount would count the award twice.
+    const isRestated = isUnlisted && isSameDay && isSamePurpose && reference === 'same';
     const answers: LikeAnswer[] = [
       ...(isChanged ? ['amendment' as const] : []),
-      'instalment',
+      ...(isRestated ? [] : ['instalment' as const]),
       'another',
       'same',
       'skip',
@@ -240,7 +315,19 @@ class Planner {
 
   #payments(row: AwardRow, awardedOn: string): Move[] | RowFault {
     const stated = statedPayments(row, this.#file, this.#books.today);
-    return typeof stated === 'string' ? stated : paymentMoves(stated, awardedOn);
+    return typeof stated === 'string' ? stated : this.#dated(row, stated, awardedOn);
+  }
+
+  #dated(row: AwardRow, payments: readonly StatedPayment[], awardedOn: string): Move[] | RowFault {
+    const dated = datedPayments(payments, { beneficiary: row.beneficiary, day: awardedOn }, this.#file);
+    if (typeof dated === 'string') return dated;
+    for (const payment of dated.leftOut) this.#note(row, 'undated', payment);
+    return dated.moves;
+  }
+
+  #addPayment(row: AwardRow, known: KnownAward, payment: StatedPayment): void {
+    const moves = this.#dated(row, [payment], known.day);
+    if (moves.length > 0) this.#book(row, known, moves);
   }
 
   /** A second row of an award that the file adds: one more payment, or a repeat. False if its payment does not fit. */
@@ -252,8 +339,10 @@ class Planner {
         ? stated
         : stated.filter((one) => !paid.some((other) => isSamePayment(one, other)));
     if (typeof moves !== 'string' && totalOf([...paid, ...moves]) > amountOf(known)) return false;
-    if (moves.length === 0) this.#skip(row.cells, 'REPEATED');
-    else if (this.#book(row, known, moves)) known.rows.push(row);
+    if (moves.length === 0) {
+      this.#repeats.add(row.line);
+      this.#skip(row.cells, 'REPEATED');
+    } else if (this.#book(row, known, moves)) known.rows.push(row);
     return true;
   }
 
@@ -263,7 +352,7 @@ class Planner {
       this.#skip(row.cells, 'LEFT_OUT');
       return;
     }
-    const { cells: _, payments: __, cents, ...award } = row;
+    const { cells: _, payments: __, notMade: ___, cents, ...award } = row;
     const room = { committed: new Map(), outstanding: new Map() };
     const known: KnownAward = {
       ...award,
@@ -322,8 +411,9 @@ class Planner {
       })
       .filter((one, index, all) => all.findIndex((other) => isSamePayment(one, other)) === index);
     const isRecorded = ({ cents, day }: StatedPayment): boolean => {
-      const through = recorded.filter((one) => day === null || one.day <= day);
-      if (day === null) return cents <= paid;
+      if (day === null)
+        return cents <= paid - totalOf(stated.filter((one) => one.day !== null && isRecorded(one)));
+      const through = recorded.filter((one) => one.day <= day);
       const isListed =
         entries.some((one) => isSamePayment(one, { cents, day })) ||
         recorded.some((one) => isSamePayment(one, { cents, day }));
@@ -340,10 +430,8 @@ class Planner {
     const asked = (): string | undefined =>
       this.#file.ask(awardQuestions.paidSince(last.row, paid, total, totalOf(fresh)));
     const answer = isFurther ? 'further' : isTotal ? 'total' : asked();
-    if (answer === 'total')
-      this.#book(last.row, known, paymentMoves([{ ...last, cents: total - paid }], known.day));
-    else if (answer === 'further')
-      for (const one of fresh) this.#book(one.row, known, paymentMoves([one], known.day));
+    if (answer === 'total') this.#addPayment(last.row, known, { ...last, cents: total - paid });
+    else if (answer === 'further') for (const one of fresh) this.#addPayment(one.row, known, one);
     else this.#skip(last.row.cells, 'DIFFERS');
   }
 

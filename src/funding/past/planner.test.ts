@@ -1,10 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { listFixture, tryFile } from '../../../test/harness/import-file.ts';
+import { listFixture, type TriedFile, tryFile } from '../../../test/harness/import-file.ts';
+import type { Award } from '../model/application.rules.ts';
+import { identityByName } from '../model/beneficiary.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { awardsTarget } from './columns.messages.ts';
-import { planRows } from './planner.actions.ts';
+import { withAct } from './entries.rules.ts';
+import { type Books, planRows } from './planner.actions.ts';
 import { readRows } from './rows.actions.ts';
+import { type PlannedAward, storedWords } from './rules.ts';
 
 type Answers = Readonly<Record<string, string>>;
 
@@ -12,10 +16,9 @@ const envelope = { id: 'fund', standing: 'real', closedThrough: null } as Envelo
 const today = '2026-11-23';
 const signs = { commitment: '+', decommitment: '-', past_payment: 'paid ', repayment: 'repaid ' };
 
-/** The open questions, else each award with its moves in euros. Every row must be accounted for. */
-async function resultOf(file: string, answers?: Answers): Promise<readonly string[]> {
+function tried(file: string, answers?: Answers, books?: Partial<Books>): Promise<TriedFile<PlannedAward>> {
   const funds = (): Map<string, bigint> => new Map([['2020-01-01', 100_000_000n]]);
-  const { open, items, rows, review } = await tryFile(
+  return tryFile(
     awardsTarget,
     file.endsWith('.csv') ? listFixture(`awards/${file}`) : file,
     (read) =>
@@ -26,16 +29,25 @@ async function resultOf(file: string, answers?: Answers): Promise<readonly strin
         awards: [],
         earlier: [],
         ownUnits: new Set(),
+        ...books,
       }),
     answers,
   );
+}
+
+/** The open questions, else each award with its moves in euros. Every row must be accounted for. */
+async function resultOf(file: string, answers?: Answers, books?: Partial<Books>): Promise<readonly string[]> {
+  const { open, items, rows, review } = await tried(file, answers, books);
   if (open.length > 0) return open.map((name) => `? ${name}`);
-  assert.equal(rows.length, review.rows.length);
+  assert.equal(new Set(rows.map((row) => row.line)).size, review.rows.length);
   return items.map(({ beneficiary, instrument, moves }) =>
     [
       beneficiary.split(' ')[0],
       ...(instrument === 'grant' ? [] : [instrument]),
-      ...moves.map(({ kind, cents, day }) => `${signs[kind]}${Number(cents) / 100} ${day}`),
+      ...moves.map(
+        ({ kind, cents, day, isUndated }) =>
+          `${signs[kind]}${Number(cents) / 100} ${day}${isUndated ? '?' : ''}`,
+      ),
     ].join(' '),
   );
 }
@@ -44,6 +56,16 @@ const list = (heading: string, ...rows: string[]): string =>
   [`Bénéficiaire;Objet;Montant;Date${heading}`, ...rows].join('\n');
 const alpha = 'Alpha;Essai;5000;14/03/2024';
 const granted = 'Alpha +5000 2024-03-14';
+const payment = ';Montant du versement;Date du versement';
+const stages = list(';Acompte;Date acompte;Solde;Date solde', `${alpha};2000;20/04/2024;3000;`);
+const bounced = list(
+  `${payment};État du virement`,
+  `${alpha};5000;15/04/2024;revenu (IBAN faux)`,
+  `${alpha};5000;25/04/2024;passé`,
+  'Bêta;Four;9000;14/03/2024;4500;15/04/2024;passé',
+  'Bêta;Four;9000;14/03/2024;4500;15/06/2024;gelé',
+);
+const beta = 'Bêta;Essai;7000;14/03/2024';
 
 const cases: readonly (readonly [file: string, result: readonly string[], answers?: Answers])[] = [
   ['rejected-requests.csv', ['Fauvarque +12000 2024-04-19']],
@@ -88,7 +110,10 @@ const cases: readonly (readonly [file: string, result: readonly string[], answer
     ['Ambrelle +15000 2024-03-14'],
     { column: 'status', 'value:Feu vert': 'granted', 'value:Retoqué': 'refused' },
   ],
-  ['unseen-two-payments.csv', ['? column', '? column', '? column', '? column']],
+  [
+    'unseen-two-payments.csv',
+    ['Dunoyer +12000.5 2024-03-14 paid 6000.25 2024-04-15 paid 6000.25 2024-12-16'],
+  ],
   ['unseen-odd-cent-shared.csv', ['Escault +5000.01 2024-03-14', 'Fresnel +5000 2024-03-14']],
   ['unseen-kinds.csv', ['? instrument', '? value:Convertible note', '? value:Kronor']],
   [
@@ -126,6 +151,52 @@ const cases: readonly (readonly [file: string, result: readonly string[], answer
   ],
   [list('', alpha, 'Alpha;Essai;2000;14/09/2024'), [granted, 'Alpha +2000 2024-09-14'], { asks: '' }],
   [list(';Instrument', `${alpha};`), [granted], { asks: '' }],
+
+  [list(';Versé', `${alpha};2000`, `${beta};7000`), ['? undated']],
+  [list(';Paid to date', `${alpha};2000`), [`${granted} paid 2000 2024-03-14?`], { undated: 'award' }],
+  [list(';Versé', `${alpha};2000`), [granted], { undated: 'without' }],
+  [list(';Versé', `${alpha};2000`, `${beta};`), ['Bêta +7000 2024-03-14'], { undated: 'skip' }],
+  [list(';Versé', `${alpha};2000`), [], { asks: '' }],
+  [list(payment, `${alpha};2000;2024`), ['? undated']],
+  [list(';Statut', `${alpha};Versée`), [`${granted} paid 5000 2024-03-14?`], { 'paid-without-day': 'paid' }],
+  [stages, [`${granted} paid 2000 2024-04-20`], { undated: 'without' }],
+  [
+    list(';Acompte;Solde;Date du solde', `${alpha};2000;3000;20/04/2024`),
+    [`${granted} paid 2000 2024-03-14? paid 3000 2024-04-20`],
+    { undated: 'award' },
+  ],
+  [list(';Acompte;Solde', `${alpha};2000;3000`), ['? column']],
+  [list(';Total versé;Acompte', `${alpha};5000;2000`), ['? column']],
+
+  [list(';Taux;Durée (mois)', `${alpha};2%;60`), ['? instrument'], { column: 'ignored' }],
+  [list(';Durée', `${alpha};60`), ['Alpha loan +5000 2024-03-14'], { instrument: 'loan' }],
+  [list(';Durée', `${alpha};60`, `${beta};`), ['? instrument', '? instrument']],
+  [list(';Durée', `${alpha};60`), [granted], { asks: '' }],
+  [list(';Durée du projet', `${alpha};12`), [granted]],
+  [
+    list(';Statut', `${alpha};à rembourser sur 5 ans`),
+    ['? instrument'],
+    { 'value:à rembourser sur 5 ans': 'granted' },
+  ],
+  [list(';Notes', `${alpha};To be repaid from 2027`), ['? instrument']],
+  [list(';Notes', `${alpha};Non remboursable`), [granted]],
+  [`Prêts d’honneur 2024;;;\n${list('', alpha)}`, ['? instrument']],
+  [list('', 'Alpha Garantie;Essai;5000;14/03/2024'), [granted]],
+
+  [bounced, ['? value:revenu (IBAN faux)']],
+  [
+    bounced,
+    [`${granted} paid 5000 2024-04-25`, 'Bêta +9000 2024-03-14 paid 4500 2024-04-15'],
+    { 'value:revenu (IBAN faux)': 'not_made' },
+  ],
+  [list(`${payment};Statut`, `${alpha};5000;15/04/2024;Virement rejeté`), [granted]],
+  [list(`${payment};Statut`, `${alpha};5000;15/04/2024;Rejeté`), [granted], { payment: 'not_made' }],
+  [list(`${payment};Statut`, `${alpha};5000;15/04/2024;Rejeté`), [], { asks: '' }],
+  [list(`${payment};Statut du paiement`, `${alpha};5000;15/04/2024;En attente`), ['? payment']],
+  [list(';Payé le;Transfer status', `${alpha};15/04/2024;Bounced`), [granted]],
+
+  ['Structure;Objet;Aide (k€);Date comité\nAlpha;Essai;5;14/03/2024', [granted]],
+  [list('', alpha, 'Alpha;Essai;4000;14/09/2024', 'Alpha;Essai;4000;14/09/2024'), ['? like']],
 ];
 
 test('a list of awards gives its right result, or a question', async () => {
@@ -135,4 +206,119 @@ test('a list of awards gives its right result, or a question', async () => {
     results,
     cases.map(([file, result]) => [file, result]),
   );
+});
+
+async function leftOut(
+  file: string,
+  answers?: Answers,
+  books?: Partial<Books>,
+): Promise<Map<number, string>> {
+  const { rows } = await tried(file, answers, books);
+  return new Map(rows.filter((row) => row.outcome === 'skipped').map((row) => [row.line, row.detail]));
+}
+
+test('the preview names each payment that is left out, and each other currency', async () => {
+  const payments = await leftOut(bounced, { 'value:revenu (IBAN faux)': 'not_made' });
+  assert.deepEqual([...payments.keys()], [2, 5]);
+  assert.match(payments.get(5) ?? '', /4\s500/);
+  assert.match((await leftOut(stages, { undated: 'without' })).get(2) ?? '', /3\s000/);
+  const amounts = ['$7000', '4000 CHF', '4000 francs', '£3000'].map(
+    (amount) => `Bêta;Essai;${amount};14/03/2024`,
+  );
+  const details = [
+    ...(await leftOut(list('', alpha, ...amounts))).values(),
+    ...(await leftOut('currency-column.csv')).values(),
+  ];
+  assert.deepEqual(
+    details.map((one) => /[A-Z]{3}|francs/.exec(one)?.[0]),
+    ['USD', 'CHF', 'francs', 'GBP', 'CHF'],
+  );
+});
+
+test('the entry of a payment that the file does not date says so', () => {
+  const posting = { kind: 'past_payment', cents: 100n, day: '2024-03-14' } as const;
+  assert.deepEqual(withAct({ ...posting, isUndated: true }, 'D-1'), {
+    ...posting,
+    act: `D-1 (${storedWords.undated})`,
+  });
+  assert.equal(withAct(posting, 'D-1').act, 'D-1');
+});
+
+test('a column of amounts is not offered as the date, nor a column of dates as the amount', async () => {
+  const { review } = await tried(
+    'Bénéficiaire;Objet;Montant demandé;Date de dépôt\nAlpha;Essai;30000;14/03/2024',
+  );
+  assert.deepEqual(
+    review.questions.asked.map(({ name, options }) => [name, ...options.map((one) => one.value)]),
+    [
+      ['column-of-amount', '2'],
+      ['column-of-day', '3'],
+    ],
+  );
+});
+
+/** An imported award of 5,000 € of 14 March 2024, of which 2,000 € were paid on 15 April. */
+function recordedAward(beneficiary: string, act: string): Award {
+  const entry = { envelopeId: envelope.id, trancheId: 'tranche', reverses: null, reversedBy: null };
+  return {
+    id: 'award',
+    beneficiary,
+    ...identityByName(beneficiary),
+    title: 'Essai',
+    territory: storedWords.territory,
+    instrument: 'grant',
+    deMinimisCents: null,
+    call: { envelope, rules: { imported: true } },
+    decision: { act, day: '2024-03-14' },
+    proposal: { tranches: [{ id: 'tranche', rank: 1, cents: 500_000n }] },
+    amendments: [],
+    reports: [],
+    entries: [
+      { ...entry, id: 'a', key: 'import/1/add/0', kind: 'commitment', cents: 500_000n, day: '2024-03-14' },
+      { ...entry, id: 'b', key: 'import/1/add/1', kind: 'past_payment', cents: 200_000n, day: '2024-04-15' },
+    ],
+  } as unknown as Award;
+}
+
+test('a later file is asked once about an award that it amends on several rows', async () => {
+  const books = { awards: [recordedAward('Alpha', 'D-1')] };
+  const rows = ['2000;15/04/2024', '1500;15/05/2024', '3500;15/06/2024'].map(
+    (paid) => `Alpha;Essai;7000;14/03/2024;${paid};D-1`,
+  );
+  const file = list(`${payment};N° dossier`, ...rows);
+  const { review } = await tried(file, { like: 'amendment' }, books);
+  assert.deepEqual(
+    review.questions.asked.map(({ options }) => options.map((one) => one.value)),
+    [['amendment', 'another', 'same', 'skip']],
+  );
+  assert.deepEqual(await resultOf(file, {}, books), ['? like']);
+  assert.deepEqual(await resultOf(file, { like: 'amendment' }, books), [
+    'Alpha +2000 2024-03-14 paid 1500 2024-05-15 paid 3500 2024-06-15',
+  ]);
+  assert.deepEqual(await resultOf(file, { like: 'skip' }, books), []);
+  assert.deepEqual(await resultOf(file, { asks: '' }, books), []);
+});
+
+test('a later file adds a payment without a date only once it is answered', async () => {
+  const books = { awards: [recordedAward('Alpha', storedWords.act)] };
+  const total = list(';Versé', `${alpha};4500`);
+  assert.deepEqual(await resultOf(list(';Versé', `${alpha};2000`), {}, books), []);
+  assert.deepEqual(await resultOf(total, {}, books), ['? undated']);
+  assert.deepEqual(await resultOf(total, { undated: 'award' }, books), ['Alpha paid 2500 2024-03-14?']);
+  assert.deepEqual(await resultOf(total, { undated: 'without' }, books), []);
+  const balance = list(';Acompte;Date acompte;Solde;Date solde', `${alpha};2000;15/04/2024;1000;`);
+  assert.deepEqual(await resultOf(balance, {}, books), ['? undated']);
+});
+
+test('an award that an earlier release imported is recognised by its stored key', async () => {
+  // What the released formula gives for `alpha` and for amended-first.csv. Never change them.
+  const byName = 'd7ba39ef392f3549b0cfa20cc8b48e77f6db0a6552cf457b39ae842e1a6b5c05';
+  const bySiret = '74dbf194029f68fd18ae1d15e3e6223602f870d04ccd87c9857507c30aefd850';
+  assert.equal((await tried('amended-first.csv')).items[0]?.key, bySiret);
+  // Its holder has changed since, so only the key finds it.
+  const awards = [recordedAward('Oméga', storedWords.act)];
+  const earlier = [{ key: byName, version: 1, awardId: 'award' }];
+  assert.deepEqual(await resultOf(list('', alpha), {}, { awards }), [granted]);
+  const { rows, items } = await tried(list('', alpha), {}, { awards, earlier });
+  assert.deepEqual([items, rows.map((row) => row.outcome)], [[], ['unchanged']]);
 });

@@ -74,13 +74,60 @@ export const rowQuestions = {
   instrument: (text: string | undefined): ImportQuestion => ({
     name: questionName('instrument', plainWords(text ?? '')),
     label: text
-      ? { fr: `De quel instrument s’agit-il pour « ${text} » ?`, en: `Which instrument is “${text}”?` }
+      ? {
+          fr: `De quel instrument s’agit-il pour « ${text.slice(0, 150).toWellFormed()} » ?`,
+          en: `Which instrument is “${text.slice(0, 150).toWellFormed()}”?`,
+        }
       : {
           fr: 'De quel instrument s’agit-il quand la cellule est vide ?',
           en: 'Which instrument is it where the cell is blank?',
         },
     options: optionsOf({ ...instrumentNames, skip: skipRows }),
     released: 'grant',
+  }),
+  instrumentByColumns: (headings: readonly string[], isFilled: boolean): ImportQuestion => ({
+    name: questionName('instrument', ...headings.map(plainWords), String(isFilled)),
+    label: {
+      fr: `De quel instrument s’agit-il pour les lignes ${isFilled ? 'qui renseignent' : 'qui ne renseignent pas'} « ${headings.join(' » ou « ')} » ?`,
+      en: `Which instrument is it in the rows ${isFilled ? 'with' : 'without'} a value under “${headings.join('” or “')}”?`,
+    },
+    options: optionsOf({ ...instrumentNames, skip: skipRows }),
+    released: 'grant',
+  }),
+  undated: {
+    name: 'undated',
+    label: {
+      fr: 'Des montants versés n’ont pas de date lisible. Que faut-il enregistrer ?',
+      en: 'Some amounts paid have no date that can be read. What should be recorded?',
+    },
+    options: optionsOf({
+      award: {
+        fr: 'Dater ces versements du jour de l’attribution ; l’écriture le précisera',
+        en: 'Date these payments as their award; the entry will say so',
+      },
+      without: {
+        fr: 'Importer les aides sans ces versements, qui restent dus',
+        en: 'Import the awards without these payments, which stay due',
+      },
+      skip: skipRows,
+    }),
+    released: 'skip',
+  } as ImportQuestion,
+  paymentMade: (text: string, isOfRequest: boolean): ImportQuestion => ({
+    name: questionName('payment', plainWords(text), String(isOfRequest)),
+    label: {
+      fr: `Des lignes marquées « ${text} » donnent un montant versé. Que faut-il enregistrer ?`,
+      en: `Some rows marked “${text}” give an amount paid. What should be recorded?`,
+    },
+    options: optionsOf({
+      ...(!isOfRequest && { made: { fr: 'L’aide et ce versement', en: 'The award and this payment' } }),
+      not_made: {
+        fr: 'L’aide, sans ce versement qui n’a pas été effectué',
+        en: 'The award, without this payment, which was not made',
+      },
+      skip: skipRows,
+    }),
+    released: isOfRequest ? 'skip' : 'made',
   }),
   paid: (hasDay: boolean): ImportQuestion => ({
     name: hasDay ? 'paid-on-day' : 'paid-without-day',

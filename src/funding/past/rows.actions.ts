@@ -7,25 +7,22 @@ import { parseSiren, parseSiret } from '#kit/base/siren.ts';
 import { plainWords } from '#kit/base/text.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import { decisionOf } from '#kit/imports/decision-words.ts';
+import type { ImportQuestion } from '#kit/imports/questions.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
 import { type Identity, identityByName, identityBySiren, legalUnitOf } from '../model/beneficiary.rules.ts';
 import { type Instrument, instruments } from '../model/call.rules.ts';
 import { rehearsalMark, type Standing } from '../model/envelope.rules.ts';
+import { paymentState, paymentsOf } from './payments.actions.ts';
 import { rowQuestions } from './questions.messages.ts';
+import { type AwardRow, dayOf, type RowFault, storedWords } from './rules.ts';
 import {
-  type AwardRow,
-  earliestDay,
-  type Move,
-  type RowFault,
-  type StatedPayment,
-  storedWords,
-} from './rules.ts';
-import { statesNoSiret, suggestsOtherKind, unclear, wholeShare } from './values.rules.ts';
-
-/** The ledger needs a day: a month or a year is not enough. */
-function dayOf(date: string | null | false | undefined): string | null {
-  return date && date.length === 10 && date >= earliestDay ? date : null;
-}
+  namesLoanTerm,
+  otherCurrencyIn,
+  statesNoSiret,
+  suggestsOtherKind,
+  unclear,
+  wholeShare,
+} from './values.rules.ts';
 
 function identityOf(text: string, beneficiary: string): Identity | null {
   if (statesNoSiret(text)) return identityByName(beneficiary);
@@ -34,16 +31,34 @@ function identityOf(text: string, beneficiary: string): Identity | null {
   return siren ? identityBySiren(siren) : null;
 }
 
-/** Why the row is no award in cash of these books, if it is not. */
-function whyNoAward(row: ImportRow, file: ImportFile, standing: Standing): RowFault | null {
+/** The currency of a row that is not in euros: an ISO code, or the file's own word. */
+export function otherCurrencyOf(row: ImportRow): string | null {
+  if (row.chosen('currency') === 'other')
+    return otherCurrencyIn(row.cell('currency')) ?? row.cell('currency');
+  const unread = [...row.all('amount'), ...row.all('paid')].filter(
+    (cell) => /\d/.test(cell.text) && cell.amount() === false,
+  );
+  return unread.map(({ text, column }) => otherCurrencyIn(text, column.currency)).find(Boolean) ?? null;
+}
+
+/** Why the row is no award in cash of these books, if it is not. The status in `paymentColumn` is not the request's. */
+function whyNoAward(
+  row: ImportRow,
+  file: ImportFile,
+  standing: Standing,
+  paymentColumn?: number,
+): RowFault | null {
   const statuses = [
-    ...row.all('status').map((cell) => cell.option()),
+    ...row
+      .all('status')
+      .filter((cell) => cell.column.index !== paymentColumn)
+      .map((cell) => cell.option()),
     decisionOf(row.cell('reference')) ?? '',
   ];
   if (statuses.includes('refused')) return 'REFUSED';
   if (statuses.includes('pending')) return 'PENDING';
   if (row.chosen('instrument') === 'in_kind') return 'IN_KIND';
-  if (row.chosen('currency') === 'other') return 'NOT_EUROS';
+  if (otherCurrencyOf(row) !== null) return 'NOT_EUROS';
   const worded = ['status', 'instrument', 'currency', 'share', 'isPaid'].flatMap((field) => row.all(field));
   if (worded.some((cell) => cell.option() === undefined)) return 'LEFT_OUT';
   const isRehearsal =
@@ -61,38 +76,29 @@ function whyNoAward(row: ImportRow, file: ImportFile, standing: Standing): RowFa
     : null;
 }
 
-/** The first column of amounts paid goes with the first column of payment dates, and so on. */
-function paymentsOf(row: ImportRow): StatedPayment[] | 'PAID_INVALID' {
-  const days = row.all('paidOn').map((cell) => dayOf(cell.date()));
-  const amounts = row.all('paid').map((cell) => (/^[-–—]$/.test(cell.text) ? null : cell.amount()));
-  // A date of payment without its amount is not taken to mean that nothing was paid.
-  if (amounts.some((cents, index) => cents === false || (cents === null && days[index])))
-    return 'PAID_INVALID';
-  return amounts.flatMap((cents, index) => (cents ? [{ cents, day: days[index] ?? null }] : []));
-}
-
 function readRow(row: ImportRow, file: ImportFile, standing: Standing, today: string): AwardRow | RowFault {
   const { cell, line } = row;
   const beneficiary = cell('beneficiary');
   const purpose = cell('purpose').replace(rehearsalMark, '');
   const reference = cell('reference') === storedWords.act ? '' : cell('reference');
   const territory = cell('territory');
-  const notAward = whyNoAward(row, file, standing);
-  if (notAward) return notAward;
+  const state = paymentState(row, file);
+  const notAward = whyNoAward(row, file, standing, state?.column);
+  if (notAward || !state) return notAward ?? 'LEFT_OUT';
   if (plainWords(beneficiary) === '') return 'NO_BENEFICIARY';
   if (purpose === '') return 'NO_PURPOSE';
   if ([beneficiary, reference, territory].some((one) => one.length > 140) || purpose.length > 256)
     return 'TOO_LONG';
   const identity = identityOf(cell('siret'), beneficiary);
   if (identity === null) return 'SIRET_INVALID';
-  const payments = paymentsOf(row);
-  const back = typeof payments === 'string' ? undefined : payments.find((one) => one.cents < 0n);
+  const paid = paymentsOf(row, state.isNotMade);
+  const back = typeof paid === 'string' ? undefined : paid.payments.find((one) => one.cents < 0n);
   const cents = back?.cents ?? row.all('amount')[0]?.amount();
   if (!cents) return 'AMOUNT_INVALID';
-  if (typeof payments === 'string') return payments;
+  if (typeof paid === 'string') return paid;
   const day = back?.day ?? dayOf(row.date('day'));
   if (day === null) return 'DAY_INVALID';
-  if ([day, ...payments.map((one) => one.day ?? day)].some((one) => one > today)) return 'DAY_TO_COME';
+  if ([day, ...paid.payments.map((one) => one.day ?? day)].some((one) => one > today)) return 'DAY_TO_COME';
   const isDeMinimis = cell('deMinimis') === '' ? false : parseBoolean(cell('deMinimis'));
   if (isDeMinimis === null) return 'DE_MINIMIS_INVALID';
   // Every release has stored this hash, so it finds an award whose holder was changed since.
@@ -101,7 +107,7 @@ function readRow(row: ImportRow, file: ImportFile, standing: Standing, today: st
   );
   const instrument = instruments.find((one) => one === row.chosen('instrument')) ?? null;
   const texts = { beneficiary, purpose, reference, territory };
-  return { ...identity, ...texts, cells: row, line, key, instrument, isDeMinimis, cents, day, payments };
+  return { ...identity, ...texts, ...paid, cells: row, line, key, instrument, isDeMinimis, cents, day };
 }
 
 export type ReadRows = Map<ImportRow, AwardRow | RowFault>;
@@ -138,6 +144,33 @@ export function readRows(file: ImportFile, standing: Standing, today: string): R
   return read;
 }
 
+const namingFields: readonly (string | null)[] = ['beneficiary', 'funder', 'territory'];
+
+/** The question to ask about a row without an instrument. Null if nothing in the file suggests anything but a grant. */
+function instrumentQuestion({ cells, purpose }: AwardRow, file: ImportFile): ImportQuestion | null {
+  const { columns } = file.choices;
+  const textOf = (row: ImportRow, index: number): string => row.texts[index] ?? '';
+  const own = columns
+    .filter(({ field }) => !namingFields.includes(field))
+    .map(({ index }) => textOf(cells, index));
+  const amountHeading = cells.all('amount')[0]?.column.heading ?? '';
+  const doubtful = [purpose, amountHeading, ...own].find(suggestsOtherKind);
+  if (doubtful !== undefined || file.has('instrument')) return rowQuestions.instrument(doubtful);
+  if (/subvention|grant(?!ed)/i.test(amountHeading)) return null;
+  const terms = columns.filter(
+    ({ field, heading, index }) =>
+      (suggestsOtherKind(heading) || (field === null && namesLoanTerm(heading))) &&
+      file.rows.some((row) => textOf(row, index) !== ''),
+  );
+  if (terms.length > 0)
+    return rowQuestions.instrumentByColumns(
+      terms.map((one) => one.heading),
+      terms.some(({ index }) => textOf(cells, index) !== ''),
+    );
+  const title = file.titles.find(suggestsOtherKind);
+  return title === undefined ? null : rowQuestions.instrument(title);
+}
+
 /** The instrument of a row that adds an award, once what is unclear in it is answered. Null: the row is left out. */
 export function confirmedInstrument(
   row: AwardRow,
@@ -156,38 +189,7 @@ export function confirmedInstrument(
   ];
   const answers = questions.map((question) => file.ask(question, beneficiary));
   if (answers.includes('skip')) return null;
-  const texts = [row.purpose, cells.all('amount')[0]?.column.heading ?? ''];
-  const doubtful = texts.find(suggestsOtherKind);
-  const isAsked = row.instrument === null && (file.has('instrument') || doubtful !== undefined);
-  const kind = isAsked
-    ? file.ask(rowQuestions.instrument(doubtful), beneficiary)
-    : (row.instrument ?? 'grant');
+  const question = row.instrument === null ? instrumentQuestion(row, file) : null;
+  const kind = question ? file.ask(question, beneficiary) : (row.instrument ?? 'grant');
   return answers.includes(undefined) ? null : (instruments.find((one) => one === kind) ?? null);
-}
-
-/** The row's payments. If it says that the award was paid, or when, but not how much, the person says what to record. */
-export function statedPayments(
-  row: AwardRow,
-  { ask, has }: ImportFile,
-  today: string,
-): readonly StatedPayment[] | RowFault {
-  const { cells, cents, payments } = row;
-  const day = dayOf(cells.date('paidOn'));
-  const isPaid = [...cells.all('status'), ...cells.all('isPaid')].some((cell) => cell.option() === 'paid');
-  const isSettled = !has('paid') && cells.all('status').some((cell) => /^sold|^completed/i.test(cell.text));
-  if (payments.length > 0 || !(isPaid || isSettled || (day && !has('paid')))) return payments;
-  if (day && day > today) return 'DAY_TO_COME';
-  if (isPaid && day) return [{ cents, day }];
-  const answer = ask(rowQuestions.paid(day !== null), row.beneficiary);
-  if (answer === 'paid') return [{ cents, day: day ?? row.day }];
-  return answer === 'unpaid' ? [] : 'PAID_INVALID';
-}
-
-/** The ledger's moves for these payments of an award of that day. */
-export function paymentMoves(payments: readonly StatedPayment[], awardedOn: string): Move[] | RowFault {
-  const moves = payments.flatMap(({ cents, day }): Move[] =>
-    day ? [{ kind: 'past_payment', cents, day }] : [],
-  );
-  if (moves.length < payments.length) return 'PAID_DAY_INVALID';
-  return moves.some((one) => one.day < awardedOn) ? 'PAID_BEFORE' : moves;
 }

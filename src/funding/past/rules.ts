@@ -29,6 +29,8 @@ export interface Move {
   readonly kind: 'commitment' | 'decommitment' | 'past_payment' | 'repayment';
   readonly cents: Cents;
   readonly day: string;
+  /** A payment that the file does not date, and that takes the day of its award. */
+  readonly isUndated?: boolean;
 }
 
 /** An award that an import adds, or what it adds to a recorded one. */
@@ -46,6 +48,8 @@ export const storedWords = {
   territory: 'Non renseigné',
   noBankReference: 'Non renseignée (import)',
   paid: 'Versé avant l’import',
+  undated:
+    'date du versement inconnue, daté du jour de l’attribution / payment date unknown, award date used',
   balance: 'Solde restant dû',
   amended: 'Modification importée / Imported change',
   undone: 'Import annulé / Import undone',
@@ -57,6 +61,7 @@ export const storedWords = {
 export interface StatedPayment {
   readonly cents: Cents;
   readonly day: string | null;
+  readonly isUndated?: boolean;
 }
 
 export interface AwardRow extends Omit<PastAward, 'instrument'> {
@@ -66,6 +71,8 @@ export interface AwardRow extends Omit<PastAward, 'instrument'> {
   /** Below zero for a row that takes something back. */
   readonly cents: Cents;
   readonly payments: readonly StatedPayment[];
+  /** Null unless the row says that its payment was not made. Then the payments that it names, which are not in `payments`. */
+  readonly notMade: readonly StatedPayment[] | null;
 }
 
 export interface EarlierImport {
@@ -109,6 +116,11 @@ export type RowFault =
 export type Movement = 'HAS_LATER_IMPORT' | 'HAS_AMENDMENT' | 'HAS_RECOVERY' | 'HAS_ENTRY' | 'HAS_REPORT';
 
 export const earliestDay = '1990-01-01';
+
+/** The ledger needs a day: a month or a year is not enough. */
+export function dayOf(date: string | null | false | undefined): string | null {
+  return date && date.length === 10 && date >= earliestDay ? date : null;
+}
 
 export function sumOf(moves: readonly Move[], kind: Move['kind']): Cents {
   return moves.reduce((sum, one) => (one.kind === kind ? sum + one.cents : sum), 0n);

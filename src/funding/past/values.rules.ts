@@ -12,18 +12,26 @@ export const unclear = 'unclear';
 const paidWords =
   /^(?:(?:vers|pay|regl|mandat)ee?s?(?: en totalite| integralement)?|paid(?: in full)?|fully paid|disbursed)$/;
 
-export function statusOf(text: string): Decision | 'paid' | typeof unclear | undefined {
+const transfer = /^(?:virement|versement|paiement|mandat|payment|transfer) /;
+const madeWords = /^(?:(?:pass|effectu|execut|vir|realis)ee?s?|made|cleared|executed)$/;
+const notMadeWords =
+  /^(?:(?:rejet|refus|retourn|bloqu|gel|annul|echou|non (?:effectu|execut))ee?s?|rejet|echec|revenue?s?|suspendue?s?|bounced|returned|rejected|failed|frozen|blocked|cancell?ed|suspended|on hold|not made)$/;
+
+export function statusOf(text: string): Decision | 'paid' | 'not_made' | typeof unclear | undefined {
   const words = statusWords(text);
   if (paidWords.test(words)) return 'paid';
+  if (transfer.test(words) && notMadeWords.test(words.replace(transfer, ''))) return 'not_made';
   // An award may be settled for less than its amount, and « En cours » is said of requests too.
   if (text === '' || /^(?:en cours|in progress|soldee?s?|completed)$/.test(words)) return unclear;
   if (/^(?:en attente|pending)$/.test(words)) return 'pending';
   return decisionOf(text);
 }
 
-export function paymentStateOf(text: string): 'paid' | 'unpaid' | undefined {
-  const words = statusWords(text);
-  if (paidWords.test(words) || parseBoolean(text) === true || words === 'x') return 'paid';
+export function paymentStateOf(text: string): 'paid' | 'unpaid' | 'not_made' | undefined {
+  const words = statusWords(text).replace(transfer, '');
+  if (notMadeWords.test(words)) return 'not_made';
+  if (paidWords.test(words) || madeWords.test(words) || parseBoolean(text) === true || words === 'x')
+    return 'paid';
   const isUnpaid = /^(?:non (?:verse|paye)e?s?|a (?:verser|payer)|en attente|unpaid|not paid|pending|due)$/;
   return text === '' || isUnpaid.test(words) || parseBoolean(text) === false ? 'unpaid' : undefined;
 }
@@ -45,11 +53,35 @@ export function kindOf(text: string): Instrument | 'in_kind' | typeof unclear | 
   return instruments.find((one) => instrumentWords[one].test(words));
 }
 
-/** Whether a purpose or a heading speaks of aid that is not a grant. */
+const otherKindWords =
+  /\b(?:prets?|loans?|emprunt\w*|ptz|avances? (?:remb|recup)\w*|(?<!non |not )(?:rembours\w*|recuperables?|repa(?:y\w*|id))|pa(?:y|id) back|interets|(?:sans|taux d) interet|taux (?:zero|0)|interest (?:free|rate)|garanties?|guarantees?|equity|convertibles?|bsa|fonds propres|(?:au|en) capital|compte courant|en nature|in kind|mise a disposition|prise de participation)\b/;
+
+/** Whether a cell, a heading or a title speaks of aid that is not a grant. */
 export function suggestsOtherKind(text: string): boolean {
-  return /\b(?:prets?|loans?|avances? (?:remb|recup)\w*|garantie|guarantee|equity|en nature|in kind|mise a disposition|prise de participation)\b/.test(
-    plainWords(text),
-  );
+  return otherKindWords.test(plainWords(text));
+}
+
+/** Whether a heading names a term of a loan or an investment, such as its rate or its duration. */
+export function namesLoanTerm(heading: string): boolean {
+  const words = plainWords(heading);
+  const term =
+    /\b(?:taux|rate|taeg|teg|interet|interest|duree|duration|term|maturit[ey]|differe|echeances?|echeancier|mensualites?|annuites?|amortissement|encours|capital restant|crd|valorisation|valuation)\b/;
+  const ofGrant =
+    /\b(?:aide|subvention|grant|(?:co ?)?financement|funding|intervention|projet|project|planned|actual|tva|vat|change|exchange)\b/;
+  return term.test(words) && !ofGrant.test(words);
+}
+
+/** The currency of an amount, if it is not the euro: its ISO code, else the word that the cell uses. */
+export function otherCurrencyIn(text: string, ofColumn?: string | null): string | null {
+  const word = text.replace(/[\d\s.,'’()−–-]+/g, ' ').trim();
+  const { currency = /^(?:ff?|frs?)$/i.test(word) ? null : ofColumn } = statedUnit(text);
+  if (currency === null) return word.slice(0, 40) || null;
+  return currency === undefined || currency === 'EUR' ? null : currency;
+}
+
+/** What tells one payment's columns from another's: « Date du solde » goes with « Solde », « Date 2 » with « Versement 2 ». */
+export function stageOf(heading: string): string {
+  return (plainWords(heading).match(/acompte|avance|solde|deposit|balance|\d+/g) ?? []).sort().join(' ');
 }
 
 export function currencyOf(text: string): 'euro' | 'other' | typeof unclear | undefined {
