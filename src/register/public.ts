@@ -34,6 +34,7 @@ export {
 export { websiteStanding } from './core/website.rules.ts';
 export { figureTotals, latestTotals } from './dashboards/numbers.queries.ts';
 export { type RegisterTotal, type RegisterYear, registerYear } from './dashboards/year.queries.ts';
+export { confidentialColumns } from './fields/confidential-answers.queries.ts';
 export { shippedField } from './fields/describe.rules.ts';
 export type { Field, StoredActor } from './fields/field.rules.ts';
 export { actorFields } from './fields/queries.ts';
@@ -102,7 +103,7 @@ export {
 } from './search/list.queries.ts';
 export { stemOf } from './search-index/french-stem.rules.ts';
 export { searchWords, wordsOf } from './search-index/words.rules.ts';
-export { confidentialColumns, type SurveyResults, surveyResults } from './survey/results.queries.ts';
+export { type SurveyResults, surveyResults } from './survey/results.queries.ts';
 export { columnValues } from './table/rows.queries.ts';
 export { isClaimConfirmed } from './updates/claimants.queries.ts';
 export { addressFaults } from './updates/claims.rules.ts';

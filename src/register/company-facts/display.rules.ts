@@ -47,7 +47,10 @@ export function factText(fact: FactContent, lang: Lang): string {
 }
 
 /** « au moins 3 000 000 € » when some amounts are not known in euros; « non connu » when none is. */
-export function totalText({ euroCents, isComplete }: FactTotal, lang: Lang): string {
+export function totalText(
+  { euroCents, isComplete }: Pick<FactTotal, 'euroCents' | 'isComplete'>,
+  lang: Lang,
+): string {
   const sum = formatAmount(euroCents, lang);
   return isComplete || euroCents === null ? sum : `${words.atLeast[lang]} ${sum}`;
 }

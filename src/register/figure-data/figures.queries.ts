@@ -30,17 +30,28 @@ export function indicatorType(territoryColumn: string): RawBuilder<YearlyType | 
         and id not in (select indicator_id from register.indicator_withdrawal)) then 'headcount' end`;
 }
 
+const countsPeople = sql`i.code ~ 'effectif|emploi|salari|(^|-)etp($|-)'`;
+
 /**
- * Whether the figure `f` (of the actor `a` and the indicator `i`) gives away a confidential turnover or headcount of the same company
- * and year. Withdrawn facts count: withdrawing a fact does not publish it.
+ * Whether the figure `f` (of the actor `a` and the indicator `i`) gives away a confidential turnover, headcount or total raised of the
+ * same company and year. Withdrawn facts count: withdrawing a fact does not publish it.
  */
 export function repeatsConfidentialFact(actors: Actors): RawBuilder<boolean> {
-  return sql`case when f.amount_cents is not null or (f.number is not null and i.code ~ 'effectif|emploi|salari|(^|-)etp($|-)')
+  return sql`case when f.amount_cents is not null or (f.number is not null and ${countsPeople})
     then (coalesce(a.survivor_id, a.id), left(f.period, 4), f.measure = 'money', coalesce(f.amount_cents, round(f.number)::bigint)) in (
       select coalesce(a.survivor_id, a.id), c.date, c.type <> 'headcount', coalesce(c.euro_cents, c.cents, c.number)
       from register.actor as a join register.company_fact as c on c.actor_id = a.id
-      where ${actors} and c.confidential and c.type in ('turnover', 'net_turnover', 'headcount'))
+      where ${actors} and c.confidential
+        and (c.type in ('turnover', 'net_turnover', 'headcount') or (c.kind = 'year_total' and c.cents is not null)))
     else false end`;
+}
+
+/** Whether the company has had a confidential fact of the same year and measure (people or money) as the figure `f`, whatever its value. */
+export function sharesConfidentialYear(actors: Actors): RawBuilder<boolean> {
+  return sql`((f.measure = 'money' or ${countsPeople}) and (coalesce(a.survivor_id, a.id), left(f.period, 4), f.measure = 'money') in (
+    select coalesce(a.survivor_id, a.id), left(c.date, 4), c.type <> 'headcount'
+    from register.actor as a join register.company_fact as c on c.actor_id = a.id
+    where ${actors} and c.confidential and c.type in ('turnover', 'net_turnover', 'headcount', 'round')))`;
 }
 
 /** A party that left the register is no longer named, unless the import that listed it was merely undone. */

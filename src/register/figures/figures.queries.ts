@@ -11,7 +11,12 @@ import { actorOwner, type Reader } from '../core/territory.queries.ts';
 import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
-import { type Audience, readFigures, repeatsConfidentialFact } from '../figure-data/figures.queries.ts';
+import {
+  type Audience,
+  readFigures,
+  repeatsConfidentialFact,
+  sharesConfidentialYear,
+} from '../figure-data/figures.queries.ts';
 import type { Figure, YearFigures } from '../figure-data/figures.rules.ts';
 import { type FigureBecause, whyShown } from '../figure-data/shown.rules.ts';
 import { type ActorFigure, type ContentColumns, contentOf } from '../model/figure.rules.ts';
@@ -70,9 +75,11 @@ interface HistoryRow extends ContentColumns, FigureEntry {
   readonly withdrawnAt: Date | null;
 }
 
-/** Every figure ever entered for an actor, the last first. */
+/** Every figure ever entered for an actor, the last first. The public does not see those that a confidential one may have replaced. */
 async function readHistory(ctx: Pick<Ctx, 'db'>, id: string, audience: Audience): Promise<HistoryRow[]> {
   const actors = sql<boolean>`(a.id = ${id}::uuid or a.survivor_id = ${id}::uuid)`;
+  const isPublic = sql`not ${repeatsConfidentialFact(actors)} and (not ${sharesConfidentialYear(actors)}
+    or exists (select from register.standing_figure as standing where standing.id = f.id))`;
   const { rows } = await sql<HistoryRow>`
     select f.id, i.code, f.period, f.number::text as number, f.amount_cents, f.words, f.unknown_reason, f.note, to_jsonb(s) as source,
       f.mark, f.read_on as "readOn", f.rank::int, m.number::text as "importNumber", f.entered_at as "enteredAt",
@@ -82,7 +89,7 @@ async function readHistory(ctx: Pick<Ctx, 'db'>, id: string, audience: Audience)
     join register.source as s on s.id = f.source_id
     left join register.import as m on m.id = f.import_id
     left join register.figure_withdrawal as w on w.figure_id = f.id
-    where ${actors} ${audience === 'public' ? sql`and not ${repeatsConfidentialFact(actors)}` : sql``}
+    where ${actors} ${audience === 'public' ? sql`and ${isPublic}` : sql``}
     order by f.rank desc`.execute(ctx.db);
   return rows;
 }

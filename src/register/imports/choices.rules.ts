@@ -1,8 +1,8 @@
 import { present } from '#kit/base/result.ts';
-import { headerOf, headingsOf, likeness, proposeColumns, sheetOf } from '#kit/imports/propose.ts';
+import { headerOf, headingsOf, likeness, proposeColumns, sampleRows, sheetOf } from '#kit/imports/propose.ts';
 import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
-import { fieldOfHeading } from '../model/import-fields.rules.ts';
+import { fieldOfHeading, headingKey } from '../model/import-fields.rules.ts';
 import { factsTarget, groupOfHeading, isFactType } from './facts-target.rules.ts';
 
 /** What the address asks for; anything else is suggested. */
@@ -64,6 +64,20 @@ export function proposeChoices<Earlier extends Choices & { readonly isSameSource
     follows,
     isSameList,
   };
+}
+
+/** Whether a tenth of the first rows name a company again, with another date and another amount. */
+export function repeatsCompanies(sheet: SheetHead, { columns, headerLine }: Choices): boolean {
+  const at = (name: string): number => columns.findIndex(({ field }) => field === name);
+  const [company, value, date] = [at('company'), at('value'), at('date') < 0 ? at('year') : at('date')];
+  const rows = sampleRows(sheet, headerLine)
+    .map(({ cells }) => cells)
+    .filter((cells) => cells[company] && cells[value] && cells[date]);
+  const repeats = [...Map.groupBy(rows, (cells) => headingKey(cells[company] ?? '')).values()].flatMap(
+    ([first, ...others]) =>
+      others.filter((cells) => cells[date] !== first?.[date] && cells[value] !== first?.[value]),
+  );
+  return repeats.length > 0 && repeats.length * 10 >= rows.length;
 }
 
 /** A file holds facts if it has dated amounts, or figures and nothing that describes an organisation. `namesListed`: its companies are in the directory. */

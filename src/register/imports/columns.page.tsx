@@ -20,7 +20,7 @@ import { importWords } from '../sources/messages.ts';
 import { faultsOf } from './choice-faults.messages.ts';
 import { actorsTargetOf, rowsOfFile, thisYear } from './choices.actions.ts';
 import { draftChoices, type EarlierChoices, earlierChoices } from './choices.queries.ts';
-import { type AskedReading, looksLikeFacts, proposeChoices } from './choices.rules.ts';
+import { type AskedReading, looksLikeFacts, proposeChoices, repeatsCompanies } from './choices.rules.ts';
 import { previewFacts } from './facts.actions.ts';
 import { askAboutFacts } from './facts-questions.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
@@ -53,6 +53,7 @@ async function likeliestTarget({ ctx }: Visit, { one, actors, earlier }: Draft):
     [asFacts, asActors].some(({ follows, isSameList }) => isSameList && follows === last),
   );
   if (same) return same.target === factsTarget.name ? factsTarget : actors;
+  if (repeatsCompanies(asFacts.sheet, asFacts.choices)) return factsTarget;
   if (!looksLikeFacts(asFacts.choices, asActors.choices, actors, true)) return actors;
   const { sheet, choices } = asActors;
   const nameAt = choices.columns.findIndex(({ field }) => field === 'name');

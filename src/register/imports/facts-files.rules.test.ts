@@ -256,3 +256,16 @@ test('the limit of 50,000 rows does not count the header', async () => {
   assert.equal((await readFacts(file(50_000))).table.rows.length, 50_000);
   await assert.rejects(readFacts(file(50_001)), { code: 'SHEET_TOO_MANY_ROWS' });
 });
+
+test('a list of rounds is dated by its one column of dates, and its renamed types are named', async () => {
+  const file = (heading: string): string =>
+    `Boîte;Tour;Montant;${heading}\nOrvalys;Pré-seed;300 k€;15/03/2023\nOrvalys;Série A;2 M€;22/06/2025`;
+  for (const heading of ['Date closing', 'Signé le', 'Quand'])
+    assert.deepEqual(
+      await read(file(heading)),
+      ['seed 2023-03-15 300000 EUR', 'series_a 2025-06-22 2000000 EUR'],
+      heading,
+    );
+  assert.match((await read(file('Date de création'))).join(), /^\? /);
+  assert.deepEqual((await readFacts(file('Date'))).table.renamedKinds, [['Pré-seed', 'seed']]);
+});

@@ -22,10 +22,13 @@ import {
   type FactContent,
   type FactReport,
   type FactType,
+  isYearTotal,
 } from '../figure-data/fact.rules.ts';
 import { SameThingIndex } from '../figure-data/same-thing.rules.ts';
+import { yearKey } from '../model/figure.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { readOrigin, sourceOfRow } from '../sources/rules.ts';
+import type { RemovedFact } from './changes/removed.rules.ts';
 import {
   dateOfRow,
   type FactsTable,
@@ -47,9 +50,10 @@ export type RowFaultCode =
 
 /**
  * `repeat`: another report of something already there, stored and counted once. `known`: identical to a stored fact, and skipped.
- * `hidden`: identical to a public fact, which it makes confidential.
+ * `hidden`: identical to a public fact, which it makes confidential. `removed`: identical to a fact that the team corrected or withdrew,
+ * and skipped. `withheld`: it would publish a figure that the company answered in confidence, and is skipped.
  */
-export type Outcome = 'new' | 'repeat' | 'known' | 'hidden';
+export type Outcome = 'new' | 'repeat' | 'known' | 'hidden' | 'removed' | 'withheld';
 
 export interface PlannedFact {
   readonly line: number;
@@ -79,6 +83,9 @@ export interface FactsRegister {
   readonly index: ActorIndex;
   readonly contacts?: ContactOwners;
   readonly companies: readonly Company[];
+  readonly removed?: readonly RemovedFact[];
+  /** The `yearKey` of the figures that companies answered in confidence. */
+  readonly confidential?: ReadonlySet<string>;
 }
 
 /** The form field that asks which company a row is about. */
@@ -195,8 +202,10 @@ interface Copies {
 class HeldFacts {
   readonly #copies = new Map<string, Copies>();
   readonly #things = new SameThingIndex<FactContent>();
+  readonly #removed: ReadonlyMap<string, readonly RemovedFact[]>;
 
-  constructor(stored: readonly FactReport[]) {
+  constructor(stored: readonly FactReport[], removed: readonly RemovedFact[]) {
+    this.#removed = Map.groupBy(removed, identity);
     for (const fact of stored) {
       const copies = this.#add(fact, identity(fact));
       if (!fact.fromFigures) (fact.confidential ? copies.confidentialIds : copies.publicIds).push(fact.id);
@@ -212,7 +221,7 @@ class HeldFacts {
   }
 
   /** Decides on the file's next fact, and holds it. */
-  plan(content: FactContent): Pick<PlannedFact, 'outcome' | 'replaces'> {
+  plan(content: FactContent, isWithheld: boolean): Pick<PlannedFact, 'outcome' | 'replaces'> {
     const key = identity(content);
     const copies = this.#copies.get(key);
     if (copies && content.confidential && (copies.publicIds.length > 0 || copies.inPublicFigure)) {
@@ -221,7 +230,12 @@ class HeldFacts {
     }
     if (copies && (!content.separate || copies.publicIds.length + copies.confidentialIds.length > 0))
       return { outcome: 'known', replaces: [] };
+    if (isWithheld) return { outcome: 'withheld', replaces: [] };
     const outcome = this.#things.find(content) ? 'repeat' : 'new';
+    // A file may bring a fact that was typed and taken back, and may enter a withdrawn public fact as confidential.
+    const isRepeated = (one: RemovedFact): boolean =>
+      (one.wasImported || outcome === 'repeat') && (one.confidential || !content.confidential);
+    if (this.#removed.get(key)?.some(isRepeated)) return { outcome: 'removed', replaces: [] };
     this.#add(content, key);
     return { outcome, replaces: [] };
   }
@@ -298,13 +312,19 @@ export function planFacts(
   }
   const named = new Set(read.map((one) => one.actor.id));
   const stored = new Map(companies.filter((one) => named.has(one.id)).map((one) => [one.id, one.facts]));
+  const removed = Map.groupBy(register.removed ?? [], (one) => one.actor);
   const held = new Map<string, HeldFacts>();
   // Confidential rows first: a public copy of one, anywhere in the file, is then skipped.
   const ordered = read.toSorted((a, b) => Number(b.content.confidential) - Number(a.content.confidential));
   const facts = ordered.map((one): PlannedFact => {
-    const own = held.get(one.actor.id) ?? new HeldFacts(allReports(stored.get(one.actor.id)));
+    const own =
+      held.get(one.actor.id) ??
+      new HeldFacts(allReports(stored.get(one.actor.id)), removed.get(one.actor.id) ?? []);
     held.set(one.actor.id, own);
-    return { ...one, ...own.plan(one.content) };
+    const { content } = one;
+    const subject = yearKey(one.actor.id, isYearTotal(content) ? 'raised' : content.type, content.date);
+    const isWithheld = !content.confidential && Boolean(register.confidential?.has(subject));
+    return { ...one, ...own.plan(content, isWithheld) };
   });
   return { facts: facts.sort((a, b) => a.line - b.line), faults: faults.sort((a, b) => a.line - b.line) };
 }

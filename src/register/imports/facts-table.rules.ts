@@ -7,7 +7,7 @@ import { type Choices, type ColumnChoice, fieldOf } from '#kit/imports/target.ts
 import { chosenValue } from '#kit/imports/values.ts';
 import { isSummaryRow, trailingNoteCount } from '#kit/tables/layout.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
-import { type FactType, isYearly } from '../figure-data/fact.rules.ts';
+import { type FactKind, type FactType, factKinds, factTypes, isYearly } from '../figure-data/fact.rules.ts';
 import { yearsOfHeading } from './column-values.rules.ts';
 import {
   type ColumnName,
@@ -66,6 +66,8 @@ export interface FactsTable {
   readonly faults?: readonly RowFault[];
   /** The round types that are left empty. */
   readonly emptiedKinds?: readonly string[];
+  /** The types that are stored under another name, such as « Pré-seed » as a seed round. */
+  readonly renamedKinds?: readonly (readonly [text: string, code: FactKind | FactType])[];
   /** The type of the rows, when no column gives it. */
   readonly type?: FactType;
   readonly dateOrder?: ColumnChoice['dateOrder'];
@@ -185,6 +187,19 @@ function sizeCodeFinder(
   return (column, row) => coded.includes(column) && countsPeople(column, row);
 }
 
+/** The type or the kind that a cell is read as, unless the cell is simply its name. */
+function renaming(cell: string): NonNullable<FactsTable['renamedKinds']> {
+  const code = readTypeOrKind(cell) as FactKind | FactType | null;
+  if (code === null) return [];
+  const { fr, en } = isFactType(code) ? factTypes[code] : factKinds[code];
+  return [code, fr, en].map(plainWords).includes(plainWords(cell)) ? [] : [[cell, code]];
+}
+
+function isCompleted(status: ColumnChoice, { cells }: ChosenRow): boolean {
+  const said = tidyValue(cells[status.index] ?? '');
+  return (fieldOf(factsTarget, status)?.vocabulary?.read?.(said) ?? chosenValue(status, said)) === 'done';
+}
+
 /** Reads the rows of a file of facts with the team's choices. */
 export function factsTable(
   choices: Choices,
@@ -211,14 +226,11 @@ export function factsTable(
     .map(cellWriter(factsTarget, choices));
   const isSizeCode = sizeCodeFinder(choices, kept);
   const emptiedKinds = new Set<string>();
+  const readKinds = new Set<string>();
   const quarters = new Map<string, string>();
   const status = choices.columns.find((one) => one.field === 'status');
   const rows = kept.flatMap((row) => {
-    const said = tidyValue(row.cells[status?.index ?? -1] ?? '');
-    if (
-      status &&
-      (fieldOf(factsTarget, status)?.vocabulary?.read?.(said) ?? chosenValue(status, said)) !== 'done'
-    ) {
+    if (status && !isCompleted(status, row)) {
       fail(row, 'NOT_COMPLETED', status);
       return [];
     }
@@ -248,6 +260,7 @@ export function factsTable(
           return [];
         }
         if (chosen === 'round') emptiedKinds.add(cell);
+        if (chosen === undefined) readKinds.add(cell);
         cells[at] = chosen ?? readTypeOrKind(cell) ?? cell;
       }
       // Two deals of one year are not the same if their quarters differ.
@@ -268,6 +281,7 @@ export function factsTable(
     otherSheets,
     faults,
     emptiedKinds: [...emptiedKinds],
+    renamedKinds: [...readKinds].flatMap(renaming),
     type: isFactType(type) ? type : undefined,
     dateOrder: choices.columns.find((one) => one.field === 'date')?.dateOrder,
   };

@@ -1,7 +1,7 @@
 import { splitCurrency, statedUnit } from '#kit/base/currency.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { plainWords } from '#kit/base/text.ts';
-import { samplesOf } from '#kit/imports/column-values.ts';
+import { mostly, samplesOf } from '#kit/imports/column-values.ts';
 import { holdsYesOrNo, sampleRows, unreadColumns } from '#kit/imports/propose.ts';
 import {
   type Choices,
@@ -23,7 +23,7 @@ const columns = {
   company: [
     'Entreprise',
     'Company',
-    'nom, nom de l’entreprise, société, raison sociale, dénomination, dénomination sociale, startup, acteur, adhérent, structure, bénéficiaire, company name, name, organisation, organization, organization name, organisation name, associated company, actor_name',
+    'nom, nom de l’entreprise, société, raison sociale, dénomination, dénomination sociale, startup, boîte, acteur, adhérent, structure, bénéficiaire, company name, name, organisation, organization, organization name, organisation name, associated company, actor_name',
   ],
   slug: ['Identifiant de la fiche', 'Profile identifier', 'identifiant, slug, actor'],
   siren: ['SIREN', 'SIREN', 'n° siren, numéro siren, siret, n° siret'],
@@ -45,7 +45,7 @@ const columns = {
   date: [
     'Date',
     'Date',
-    'date de la levée, date de levée, date du tour, date de l’opération, date d’annonce, ouverture, depuis, since, announced date, announced on, round date, funding date, deal date, last funding date, each round date, trimestre, quarter, période, period',
+    'date de la levée, date de levée, date du tour, date de l’opération, date d’annonce, date de closing, closing, ouverture, depuis, since, announced date, announced on, round date, funding date, deal date, last funding date, each round date, trimestre, quarter, période, period',
   ],
   year: [
     'Année ou clôture de l’exercice',
@@ -211,6 +211,26 @@ const kindsOfValues: Readonly<Record<string, TargetField['holds']>> = {
   euros: 'number',
 };
 
+const dealDateWords =
+  /\b(?:closing|closed?|boucl|sign|annonc|announc|levee|tour|round|deal|invest|financement|funding|versement|realis|operation)/;
+const otherDateWords =
+  /\b(?:crea|cree|found|fond|modif|updat|maj|mise a jour|contact|rdv|relance|adhesion|saisi|ajout|added|source)/;
+
+/** The only column of dates that may date the amounts, when no heading names one; else -1. */
+function dealDateColumn(
+  fields: readonly (string | null)[],
+  headings: readonly string[],
+  rows: readonly SheetRow[],
+): number {
+  if (!fields.includes('value') || fields.includes('date') || fields.includes('year')) return -1;
+  const [only = -1, other] = headings.flatMap((heading, index) => {
+    const words = plainWords(heading);
+    const mayBe = !otherDateWords.test(words) && (fields.includes('kind') || dealDateWords.test(words));
+    return fields[index] === null && mayBe && mostly('date', samplesOf(rows, index)) ? index : [];
+  });
+  return other === undefined ? only : -1;
+}
+
 /** « Devise » may hold « k€ », and a column of types may have any heading. */
 function review(
   fields: readonly (string | null)[],
@@ -222,8 +242,10 @@ function review(
     return cells.filter((cell) => parseFactType(cell) !== null).length * 2 > cells.length;
   };
   const typeAt = fields.includes('value') && !fields.includes('type') ? fields.findIndex(namesTypes) : -1;
+  const dateAt = dealDateColumn(fields, headings, rows);
   return fields.map((field, index) => {
     if (index === typeAt) return 'type';
+    if (index === dateAt) return 'date';
     // « Statut » may be the company's legal form: it is then asked about like any unread column.
     const isStatus = (cell: string): boolean =>
       Boolean(readStatus(cell)) || statusWords.test(plainWords(cell));

@@ -28,6 +28,12 @@ export const factImportWords = {
     fr: 'Types de levée de fonds non reconnus, laissés vides',
     en: 'Unrecognised round types, left empty',
   },
+  renamedKinds: { fr: 'Types enregistrés sous un autre nom', en: 'Types saved under a different name' },
+  notCompleted: { fr: 'Opérations annulées ou non réalisées', en: 'Cancelled or uncompleted deals' },
+  notCompletedNote: {
+    fr: 'Elles ne sont pas importées. Il n’y a rien à corriger dans le fichier.',
+    en: 'They are not imported. There is nothing to correct in the file.',
+  },
   preview: { fr: 'Voir l’aperçu', en: 'Show the preview' },
   previewTitle: { fr: 'Aperçu de l’import', en: 'Import preview' },
   previewLead: {
@@ -71,6 +77,14 @@ export const outcomeWords: Readonly<Record<Outcome, Said>> = {
   repeat: { fr: 'Doublon, compté une fois', en: 'Duplicate, counted once' },
   known: { fr: 'Déjà enregistré', en: 'Already saved' },
   hidden: { fr: 'Devient confidentiel', en: 'Becomes confidential' },
+  removed: {
+    fr: 'Non importé : corrigé ou retiré dans Totem',
+    en: 'Not imported: corrected or withdrawn in Totem',
+  },
+  withheld: {
+    fr: 'Non importé : confidentiel pour cette entreprise',
+    en: 'Not imported: confidential for this company',
+  },
 };
 
 export const rowFaultWords: Readonly<Record<RowFaultCode, Said>> = {

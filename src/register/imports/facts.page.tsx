@@ -19,6 +19,7 @@ import { FactDetails, FactValue } from '../company-facts/facts.component.tsx';
 import { factFields } from '../company-facts/fields.rules.ts';
 import { factFaultWords, factWords } from '../company-facts/messages.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
+import { factKinds, factTypes } from '../figure-data/fact.rules.ts';
 import { fullSource } from '../figures/forms.rules.ts';
 import { markQuestion, sourceGiven, sourceQuestions } from '../figures/source-form.page.ts';
 import { importFaultWords } from '../sources/messages.ts';
@@ -31,7 +32,7 @@ import { abandonForm } from './detail-forms.page.ts';
 import { applyFactsImport, previewFacts, undoFactsImport } from './facts.actions.ts';
 import { factImportWords, outcomeWords, rowFaultWords, templateText } from './facts.messages.ts';
 import { type FactsImport, listFactImports, type PlannedImport, plannedImport } from './facts.queries.ts';
-import type { PlannedFact } from './facts-plan.rules.ts';
+import type { PlannedFact, RowFaultCode } from './facts-plan.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { FactsLayouts, FileLeftOut } from './file-notes.component.tsx';
 import { factsImportPath, importCrumbs, importsPath } from './layout.page.tsx';
@@ -121,17 +122,26 @@ export async function earlierImports(visit: Visit): Promise<VNode> {
   );
 }
 
+function isNotCompleted({ code }: { readonly code: RowFaultCode }): boolean {
+  return code === 'NOT_COMPLETED';
+}
+
 function Counts({ lang, draft: { plan, table } }: { lang: Lang; draft: PlannedImport }): VNode {
   const w = inLang(factImportWords, lang);
   const counts = codesOf(outcomeWords).map(
     (outcome) =>
       [outcomeWords[outcome][lang], plan.facts.filter((one) => one.outcome === outcome).length] as const,
   );
+  const notCompleted = plan.faults.filter(isNotCompleted).length;
+  const leftOut = [
+    [w.notCompleted, notCompleted],
+    [w.faults, plan.faults.length - notCompleted],
+  ] as const;
+  const names = { ...factTypes, ...factKinds };
+  const renamed = table.renamedKinds?.map(([text, code]) => `${text} → ${names[code][lang]}`);
   const lines = [
-    ...[...counts, [w.faults, plan.faults.length] as const].map(([term, n]) => [
-      term,
-      n > 0 ? formatNumber(n, lang) : '',
-    ]),
+    ...[...counts, ...leftOut].map(([term, n]) => [term, n > 0 ? formatNumber(n, lang) : '']),
+    [w.renamedKinds, renamed?.slice(0, 50).join(', ')],
     [w.emptiedKinds, table.emptiedKinds?.slice(0, 50).join(', ')],
     [w.setAside, table.setAside.slice(0, 50).join(', ')],
     [w.otherSheets, table.otherSheets.join(', ')],
@@ -168,12 +178,24 @@ function Preview({ visit, draft }: { visit: Visit; draft: PlannedImport }): VNod
         id="erreurs"
         caption={w.faults}
         note={w.faultsNote}
-        rows={draft.plan.faults}
+        rows={draft.plan.faults.filter((one) => !isNotCompleted(one))}
         columns={[
           { head: w.line, cell: (one) => one.line },
           { head: f.company, cell: (one) => one.company },
           { head: w.cell, cell: (one) => [one.column, one.text].filter(Boolean).join(' — '), text: true },
           { head: w.cause, cell: (one) => rowFaultWords[one.code][lang], text: true },
+        ]}
+      />
+      <PagedTable
+        visit={visit}
+        id="non-realisees"
+        caption={w.notCompleted}
+        note={w.notCompletedNote}
+        rows={draft.plan.faults.filter(isNotCompleted)}
+        columns={[
+          { head: w.line, cell: (one) => one.line },
+          { head: f.company, cell: (one) => one.company },
+          { head: w.cell, cell: (one) => [one.column, one.text].filter(Boolean).join(' — '), text: true },
         ]}
       />
       <PagedTable
@@ -205,7 +227,9 @@ export const previewForm: ActScreens = actScreens({
   },
   page: (visit, draft) => {
     const w = inLang(factImportWords, visit.lang);
-    const isEmpty = draft.plan.facts.every((one) => one.outcome === 'known');
+    const isEmpty = draft.plan.facts.every(({ outcome }) =>
+      ['known', 'removed', 'withheld'].includes(outcome),
+    );
     const texts = {
       draft: {
         title: w.previewTitle,

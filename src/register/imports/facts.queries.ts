@@ -4,6 +4,8 @@ import { actorIndex, contactOwners } from '../actors/finder.queries.ts';
 import { companiesWithConfidentialFacts } from '../company-facts/facts.queries.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { confidentialYears } from '../fields/confidential-answers.queries.ts';
+import { removedFacts } from './changes/removed.queries.ts';
 import { type FactsDraft, type FactsPlan, planFacts } from './facts-plan.rules.ts';
 
 export interface FactsImport {
@@ -43,6 +45,8 @@ export const plannedImport: (ctx: Reader, id: string, today: string) => Promise<
       index: await actorIndex(ctx),
       contacts: await contactOwners(ctx),
       companies: await companiesWithConfidentialFacts(ctx),
+      removed: await removedFacts(ctx),
+      confidential: await confidentialYears(ctx),
     };
     return { ...draft, plan: planFacts(draft, register, today) };
   });

@@ -143,6 +143,21 @@ onPeople(
     assert.deepEqual(await state(), [...typed, 'A1']);
     await confirmWith(lead, await preview(file('A1', 'autre.example'), 'liste (2).csv'), { replace: '2' });
     assert.deepEqual(await state(), ['A1', 'https://autre.example', '12', '01 99 00 00 01', 'A1']);
+
+    const effective = async (): Promise<unknown> => (await state())[2];
+    const [now]: GridRow[] = JSON.parse((await lead.get('/territoire/acteurs/lignes.json')).body).rows;
+    const corrected = [{ id: now?.id, cells: [{ column: headcount, text: '99', seen: '12' }] }];
+    await lead.post('/territoire/acteurs/cellules.json', { rows: JSON.stringify(corrected) });
+    const repeated = await preview('Nom;Site;Effectif 2025\nOrvalys;autre.example;12', 'liste (2).csv');
+    assert.deepEqual(await remarksOf(world, repeated), ['NOTHING_SHOWN', 'TYPED_KEPT']);
+    await confirmWith(lead, repeated, { replace: '2' });
+    assert.equal(await effective(), '12');
+
+    const twice = await preview('Nom;Étage;Secteur\nTalvenor;B;Santé\nTalvenor;C;Santé');
+    assert.equal((await remarksOf(world, twice)).includes('TYPED_KEPT'), false);
+    await confirmImport(lead, twice);
+    const added = await preview('Nom;Secteur\nTalvenor;Énergie');
+    assert.match(added.text, /Santé.* \+ .*nergie/);
   },
 );
 

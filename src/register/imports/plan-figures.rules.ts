@@ -11,10 +11,14 @@ import {
   type FigureContent,
   type PlannedFigure,
   sameFigure,
+  yearKey,
 } from '../model/figure.rules.ts';
 import type { MappedColumn } from '../model/import-fields.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
+import { headcountField } from '../table/columns.rules.ts';
+import { editRemark } from './changes/export-cells.rules.ts';
+import type { RemovedFigure } from './changes/removed.rules.ts';
 import { keptRemark } from './changes/typed.rules.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
 
@@ -34,6 +38,9 @@ export interface FigureHistory {
   readonly isOwnFile: boolean;
   /** The lines that replace such a figure even so. */
   readonly replaced?: ReadonlySet<number> | undefined;
+  readonly removed?: readonly RemovedFigure[];
+  /** The `yearKey` of the figures that companies answered in confidence. */
+  readonly confidential?: ReadonlySet<string>;
 }
 
 /**
@@ -58,6 +65,7 @@ export function withFigures(
   const now = Map.groupBy(standing, (one) => keyOf(one.actor, one));
   const imported = new Map(history.imported.map((one) => [keyOf(one.actor, one), one.content]));
   const named = new Set(history.imported.map((one) => one.actor));
+  const removed = Map.groupBy(history.removed ?? [], (one) => yearKey(one.actor, one.subject, one.year));
   const isTyped = (actor: string, key: string, content: FigureContent, shown?: Figure): boolean => {
     const last = imported.get(key);
     if (last === undefined) return history.isOwnFile && named.has(actor) && shown !== undefined;
@@ -96,11 +104,21 @@ export function withFigures(
         : rival
           ? 'FIGURE_BESIDE'
           : 'FIGURE_ADDED';
-      if (
-        code === 'FIGURE_ADDED' &&
-        !history.replaced?.has(row.line) &&
-        isTyped(actor, key, content, shown)
-      ) {
+      const subject = yearKey(actor, indicator.type ?? indicator.code, figure.year);
+      const wasRemoved =
+        code !== 'FIGURE_CONFIRMS' &&
+        !before.some((one) => sameFigure(one.content, content)) &&
+        removed.get(subject)?.some((one) => sameFigure(one.content, content));
+      if (history.confidential?.has(subject) || (wasRemoved && shown?.confidential)) {
+        remarks.push({ code: 'CONFIDENTIAL_KEPT', text: heading });
+        continue;
+      }
+      const isTicked = history.replaced?.has(row.line) ?? false;
+      if (wasRemoved && code === 'FIGURE_BESIDE') {
+        remarks.push(removedRemark({ figure, heading, indicator }, shown, content, isTicked));
+        continue;
+      }
+      if (code === 'FIGURE_ADDED' && !isTicked && (wasRemoved || isTyped(actor, key, content, shown))) {
         remarks.push(keptRemark(heading, plainFigure(shown?.content), plainFigure(content)));
         continue;
       }
@@ -117,6 +135,26 @@ export function withFigures(
     const outcome = row.outcome === 'unchanged' && figures.length > 0 ? 'updated' : row.outcome;
     return { ...row, outcome, remarks: [...row.remarks, ...remarks], figures };
   });
+}
+
+interface FigureCell {
+  readonly figure: FigureColumn;
+  readonly heading: string;
+  readonly indicator: TypedIndicator;
+}
+
+/** For a removed figure that would not be shown if it were stored again. A tick can only restore a headcount, as an edit of the table. */
+function removedRemark(
+  { figure, heading, indicator }: FigureCell,
+  shown: Figure | undefined,
+  content: FigureContent,
+  isTicked: boolean,
+): RowRemark {
+  const [before, after] = [plainFigure(shown?.content), plainFigure(content)];
+  const kept = keptRemark(heading, before, after);
+  if (indicator.type !== 'headcount' || !/^\d+ \d+$/.test(`${before} ${after}`))
+    return { ...kept, code: 'FIGURE_REMOVED' };
+  return isTicked ? editRemark(headcountField(Number(figure.year)), before, after) : kept;
 }
 
 /** Whether a new figure will be shown instead of the current one. */
@@ -144,6 +182,7 @@ function storedOf(content: FigureContent): RowRemark['stored'] {
 
 function plainFigure(content?: FigureContent): string {
   if (content?.is === 'money') return decimalEuros(content.cents);
+  if (content?.is === 'words') return content.words;
   return content?.is === 'number' ? content.number : '';
 }
 

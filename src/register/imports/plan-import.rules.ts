@@ -9,9 +9,9 @@ import {
   nameKey,
   type Recognised,
 } from '../actors/name-index.rules.ts';
-import { type Choices, differenceOf, type Standing } from '../actors/values.rules.ts';
+import { type Choices, deniedValues, differenceOf, type Standing } from '../actors/values.rules.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
-import { type ActorField, type FieldValue, sourceKey } from '../model/actor-fields.rules.ts';
+import { type ActorField, type FieldValue, isDenial, sourceKey } from '../model/actor-fields.rules.ts';
 import type { PlannedFigure } from '../model/figure.rules.ts';
 import { headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
 import type {
@@ -303,9 +303,18 @@ function changesOf(
     const value = { ...one, id: `line:${line}:${rank}`, sourceId: '', rank, ...origin };
     const change = differenceOf(standing.values, standing.choices, value);
     if (change === null) return [];
+    const held = change.kind === 'added' ? heldContents(standing.values, one.field) : [];
     standing.values.push(value);
-    return [change];
+    return [held.length > 0 ? { ...change, held } : change];
   });
+}
+
+/** What a field of several values shows before the import. */
+function heldContents(values: readonly FieldValue[], field: ActorField): FieldValue['content'][] {
+  const stored = values.filter((one) => one.field === field && !one.id.startsWith('line:'));
+  if (stored.length === 0) return [];
+  const denied = deniedValues(stored);
+  return stored.filter((one) => !denied.has(one) && !isDenial(one.content)).map((one) => one.content);
 }
 
 /** What a source lends to each value of a row. */

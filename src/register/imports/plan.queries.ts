@@ -14,6 +14,7 @@ import { standingValues } from '../actors/values.queries.ts';
 import type { Standing } from '../actors/values.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
+import { confidentialColumns, confidentialYears } from '../fields/confidential-answers.queries.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { actorFields, ownColumns, storedActors } from '../fields/queries.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
@@ -38,9 +39,11 @@ import {
   withFinalOutcomes,
   withOwnNews,
 } from './changes/edits.queries.ts';
+import { removedFigures } from './changes/removed.queries.ts';
+import { withConfidentialKept } from './changes/removed.rules.ts';
 import { findRenamed } from './changes/same-list.queries.ts';
 import { importedValues } from './changes/typed.queries.ts';
-import { type Imported, withTypedKept } from './changes/typed.rules.ts';
+import { type Imported, type MetCells, withTypedKept } from './changes/typed.rules.ts';
 import { filledColumns, withOwnValues } from './own-columns.rules.ts';
 import { chosenTerms } from './own-terms.rules.ts';
 import { type StandingFigure, withFigures } from './plan-figures.rules.ts';
@@ -237,7 +240,13 @@ export async function planOfImport(
   const isGuarded = ({ line }: PlannedRow): boolean => !exported?.has(line) && !ticked.replaced?.has(line);
   const planned = await withFinalOutcomes(
     ctx,
-    await keepTyped(ctx, proposed, isGuarded, chosen.columns, standing),
+    await keepTyped(
+      ctx,
+      await keepConfidential(ctx, proposed, chosen.columns),
+      isGuarded,
+      chosen.columns,
+      standing,
+    ),
   );
   return {
     rows: planned,
@@ -245,6 +254,21 @@ export async function planOfImport(
     difference: fingerprint(planned),
     slugs: await takenSlugs(ctx.db),
   };
+}
+
+async function keepConfidential(
+  ctx: Reader,
+  rows: readonly PlannedRow[],
+  columns: readonly MappedColumn[],
+): Promise<readonly PlannedRow[]> {
+  const answered = await confidentialColumns(ctx);
+  const ids = rows.flatMap(({ actor }) => (actor !== null && answered.has(actor) ? actor : []));
+  if (ids.length === 0) return rows;
+  const empty = (await storedActors(ctx, { ids })).map(
+    ({ id, values }) =>
+      [id, answered.get(id)?.filter((key) => (values[key] ?? null) === null) ?? []] as const,
+  );
+  return withConfidentialKept(rows, columns, new Map(empty));
 }
 
 async function keepTyped(
@@ -267,7 +291,8 @@ async function keepTyped(
     keyOf: (index) => (columns[index]?.own ? (columns[index].own.key ?? '') : 'kind'),
     isChosen: (actor, key) => Boolean(standing.get(actor)?.choices.get(key as ActorField)),
   };
-  return rows.map((row) => (isGuarded(row) ? withTypedKept(row, imported) : row));
+  const met: MetCells = new Map();
+  return rows.map((row) => (isGuarded(row) ? withTypedKept(row, imported, met) : row));
 }
 
 async function figuresOf(
@@ -289,7 +314,13 @@ async function figuresOf(
     standing,
     one.source,
     await readFigures(ctx, 'team', ids),
-    { imported: await standingFigures(ctx.db, ids, 'imported'), isOwnFile: isOwnFile(one), replaced },
+    {
+      imported: await standingFigures(ctx.db, ids, 'imported'),
+      isOwnFile: isOwnFile(one),
+      replaced,
+      removed: await removedFigures(ctx),
+      confidential: await confidentialYears(ctx),
+    },
   );
 }
 

@@ -130,6 +130,10 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     fr: 'valeur modifiée dans Totem depuis le dernier import, elle est conservée',
     en: 'value changed in Totem since the last import, so it is kept',
   },
+  CONFIDENTIAL_KEPT: {
+    fr: 'donnée confidentielle pour cette entreprise, la valeur du fichier n’est pas importée',
+    en: 'confidential for this company, so the value in the file is not imported',
+  },
   CELL_KEPT: {
     fr: 'cellule modifiée dans Totem depuis l’export, la valeur de Totem est conservée',
     en: 'cell changed in Totem since the export, so the value in Totem is kept',
@@ -276,10 +280,14 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     fr: 'chiffre conservé sans être affiché, le chiffre actuel est prioritaire',
     en: 'figure saved but not displayed: the current figure takes priority',
   },
+  FIGURE_REMOVED: {
+    fr: 'chiffre corrigé ou retiré dans Totem, la valeur de Totem est conservée',
+    en: 'figure corrected or withdrawn in Totem, so the value in Totem is kept',
+  },
   FIGURE_CONFIRMS: { fr: 'confirme le chiffre actuel', en: 'confirms the current figure' },
   FIGURE_IN_WORDS: {
-    fr: 'ce n’est pas un nombre précis : conservé comme texte, hors des totaux',
-    en: 'not an exact number: saved as text, not counted in totals',
+    fr: 'ce n’est pas un nombre précis : conservé comme texte, hors des totaux ; il est visible sur la fiche publique, mais pas dans le tableau ni dans son export',
+    en: 'not an exact number: saved as text, not counted in totals; it is shown on the public profile, but not in the table or its export',
   },
   FIGURE_AMBIGUOUS: {
     fr: 'séparateur ambigu, valeur ignorée : écrivez 1234 ou 1,2340',

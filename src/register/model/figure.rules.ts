@@ -90,3 +90,8 @@ export interface PlannedFigure {
   readonly period: string;
   readonly content: FigureContent;
 }
+
+/** Names what one actor has of one subject, such as `headcount`, in one year. */
+export function yearKey(actorId: string, subject: string, year: string): string {
+  return `${actorId} ${subject} ${year}`;
+}

@@ -44,6 +44,8 @@ export interface Difference {
   /** What is shown now, or the denial that keeps it from being known; null where nobody says anything. */
   readonly before: ValueContent | null;
   readonly after: FieldContent;
+  /** For a value that is added to others: those that the field showed. */
+  readonly held?: readonly ValueContent[];
 }
 
 export interface ImportSource {

@@ -5,6 +5,7 @@ import { formatDay } from '#kit/dates/instant.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { valueText as factValueText, totalText } from '../company-facts/display.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { Logo } from '../logos/logo.component.tsx';
 import { actorLogos, logoBytes } from '../logos/queries.ts';
@@ -58,6 +59,18 @@ function roundNotes(
   ];
 }
 
+/** The year's funds when some rounds have no amount in euros; null when all have one. */
+function partialFunds({ rounds, statedTotal }: Held, lang: Lang): string | null {
+  if (rounds === null || rounds.uncounted.length === 0) return null;
+  const uncounted = answerWords.uncountedRounds[lang](
+    rounds.uncounted.map((one) => factValueText(one, lang)).join(' ; '),
+  );
+  const stated = BigInt(statedTotal ?? 0);
+  const isComplete = stated > rounds.cents;
+  const euroCents = isComplete ? stated : rounds.cents;
+  return euroCents === 0n ? uncounted : `${totalText({ euroCents, isComplete }, lang)} (${uncounted})`;
+}
+
 function linesOf(
   { lang }: Visit,
   fields: readonly Field[],
@@ -73,9 +86,13 @@ function linesOf(
     .filter((field) => field.key in values || originals.has(field))
     .map((field) => {
       const { key } = field;
-      const text = (value: CellValue | undefined, notes: readonly (string | false | undefined)[]): string =>
+      const text = (
+        value: CellValue | undefined,
+        notes: readonly (string | false | undefined)[],
+        instead?: string | null,
+      ): string =>
         [
-          valueText(field, value ?? null, lang) || w.blank,
+          instead ?? (valueText(field, value ?? null, lang) || w.blank),
           ...notes.flatMap((note) => (note ? `(${note})` : [])),
         ].join(' ');
       const isSecret = held?.confidential.includes(key);
@@ -99,10 +116,14 @@ function linesOf(
       ]);
       return {
         label: field.label[lang],
-        current: text(source?.confidential[key] ?? source?.answers[key] ?? held?.values[key], [
-          (isSecret || (source && key in source.confidential)) && w.confidential,
-          before !== null && w.lastYear(year - 1, valueText(field, before, lang)),
-        ]),
+        current: text(
+          source?.confidential[key] ?? source?.answers[key] ?? held?.values[key],
+          [
+            (isSecret || (source && key in source.confidential)) && w.confidential,
+            before !== null && w.lastYear(year - 1, valueText(field, before, lang)),
+          ],
+          key === 'raised' && held ? partialFunds(held, lang) : null,
+        ),
         answer: isJump ? <strong>{given}</strong> : given,
         isJump,
       };

@@ -25,7 +25,12 @@ export interface Held {
   /** The year's total of funds raised, as it was stated. */
   readonly statedTotal: string | null;
   /** What the year's known rounds add up to; null without any. */
-  readonly rounds: { readonly cents: bigint; readonly hasPublic: boolean } | null;
+  readonly rounds: {
+    readonly cents: bigint;
+    readonly hasPublic: boolean;
+    /** Those that the sum leaves out: undisclosed, or in another currency. */
+    readonly uncounted: readonly FactReport[];
+  } | null;
   /** The headcount and turnover of the year before the survey's. */
   readonly lastYear: Values;
 }
@@ -130,6 +135,7 @@ function roundsOf(facts: readonly CompanyFact[]): Held['rounds'] {
   if (rounds.length === 0) return null;
   return {
     cents: sumCents(rounds.map((one) => one.euroCents ?? 0n)),
+    uncounted: rounds.filter((one) => one.euroCents === null),
     hasPublic: withRepeats(rounds).some((one) => !isYearTotal(one) && !one.confidential),
   };
 }

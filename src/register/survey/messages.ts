@@ -291,6 +291,10 @@ export const answerWords = {
       `inférieur aux ${amount} de levées déjà enregistrées, qui seront comptées à la place`,
     en: (amount: string) => `less than the ${amount} of rounds already recorded, which will count instead`,
   },
+  uncountedRounds: {
+    fr: (rounds: string) => `levées enregistrées sans montant en euros : ${rounds}`,
+    en: (rounds: string) => `rounds recorded without an amount in euros: ${rounds}`,
+  },
   roundsStayPublic: { fr: 'les levées publiques restent publiées', en: 'public rounds stay published' },
   clearsColumn: {
     fr: (name: string) => `sera retiré de la colonne « ${name} »`,

@@ -1,4 +1,3 @@
-import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import type { FieldChoice } from '#kit/fields/field.ts';
 import type { Reader } from '../core/territory.queries.ts';
@@ -54,18 +53,4 @@ export async function surveyResults(ctx: Reader, year: number): Promise<SurveyRe
       }),
     })),
   };
-}
-
-/** By actor, in any territory and merged profiles included, the keys of the own columns whose question it answered in confidence. */
-export async function confidentialColumns({ db }: Pick<Reader, 'db'>): Promise<Map<string, string[]>> {
-  const { rows } = await sql<{ id: string; keys: string[] }>`with hidden as (
-      select distinct register.survivor(i.actor_id) as id, question ->> 'column' as key
-      from register.survey_answer as r join register.survey_invitation as i on i.id = r.invitation_id
-      join register.campaign as c on c.id = i.campaign_id cross join jsonb_array_elements(c.questions) as question
-      where r.state = 'accepted' and question ->> 'column' is not null and r.confidential -> (question ->> 'key') is not null
-    )
-    select id, jsonb_agg(key) as keys from (
-      table hidden union all select a.id, key from hidden join register.actor as a on a.survivor_id = hidden.id
-    ) as one group by id`.execute(db);
-  return new Map(rows.map((row) => [row.id, row.keys]));
 }

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { sql } from 'kysely';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
-import { importFacts } from '../../../test/harness/fact-steps.ts';
-import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { importFacts, sendFacts } from '../../../test/harness/fact-steps.ts';
+import { checkColumns, confirmImport, judgeList, sendOwnFile } from '../../../test/harness/import-steps.ts';
 import { mailedTo } from '../../../test/harness/list-steps.ts';
 import { draftReport, reportCard } from '../../../test/harness/report-steps.ts';
 import { lastEntry, storedRow } from '../../../test/harness/stored.ts';
@@ -12,10 +12,13 @@ import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { factWords } from '../company-facts/messages.ts';
+import { confidentialColumns } from '../fields/confidential-answers.queries.ts';
 import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
 import { totalOf } from '../figure-data/summary.rules.ts';
+import { summaryWords } from '../imports/changes/summary.messages.ts';
+import { countRemarks } from '../imports/changes/summary.queries.ts';
+import { factImportWords, outcomeWords } from '../imports/facts.messages.ts';
 import { answerWords, invitationWords } from './messages.ts';
-import { confidentialColumns } from './results.queries.ts';
 
 async function start(world: World): Promise<{ lead: Visitor; survey: string; link: string }> {
   world.at('2027-01-15T10:00:00Z');
@@ -143,3 +146,53 @@ onPeople(
     );
   },
 );
+
+onPeople('an old file brings back neither a corrected figure nor a confidential one', async (world) => {
+  const { lead, survey, link } = await start(world);
+  const company = world.visitor();
+  const preview = async (file: string): Promise<SeenPage> =>
+    checkColumns(lead, await sendOwnFile(lead, file));
+  const remarksOf = async ({ path }: SeenPage): Promise<string[]> =>
+    (await countRemarks(world.ctx, path.split('/').at(-1) ?? '')).map(({ code }) => code).sort();
+  const figures = 'Nom;Site;Effectif 2026;CA 2026 (€);Effectif 2025\nAlgolab;algolab.example;7319;654321;~5';
+  const first = await preview(figures);
+  assert.match(first.text, new RegExp(`${summaryWords.toCheck.fr} 1 ligne.*~5`));
+  await confirmImport(lead, first);
+  const rounds =
+    'Nom;Tour;Montant;Date closing\nAlgolab;Seed;600 k€;15/02/2026\nAlgolab;Série A;3 M$;22/06/2026';
+  assert.equal((await sendOwnFile(lead, rounds)).form('Aperçu').fields['contenu'], 'facts');
+  await importFacts(lead, rounds);
+
+  await answerSurvey(company, link, {
+    headcount: '7325',
+    turnover: '700000',
+    raised: '4 M€',
+    question_1: 'zqprojet',
+  });
+  assert.match(
+    (await lead.get(`${survey}/reponses/decision?selection=tout`)).text,
+    /600 000 €.*3 000 000 USD/,
+  );
+  await accept(lead, survey);
+  const again = await preview(figures);
+  assert.deepEqual(await remarksOf(again), ['FIGURE_REMOVED', 'TYPED_KEPT']);
+  const asFacts = 'Nom;Effectif 2026;CA 2026 (€)\nAlgolab;7319;654321';
+  const repeated = await sendFacts(lead, asFacts);
+  repeated.shows(outcomeWords.removed);
+  repeated.shows(factImportWords.nothing);
+  const old = /7\s?319|654\s?321/;
+  assert.match((await company.get('/acteurs/algolab/chiffres')).text, old);
+
+  const reissue = await lead.follow(await lead.get(`${survey}/invitations`), invitationWords.reissue);
+  const [second = ''] = (await downloadLinks(lead, reissue.path)).values();
+  await answerSurvey(company, second, { confidential: ['headcount', 'turnover', 'question_1'] });
+  await accept(lead, survey);
+  const older = await preview(
+    'Nom;Site;Effectif 2026;Projet;Thématiques\nAlgolab;algolab.example;7301;zqancien;',
+  );
+  assert.deepEqual(await remarksOf(older), ['CONFIDENTIAL_KEPT']);
+  (await sendFacts(lead, asFacts.replace('7319', '7301'))).shows(outcomeWords.withheld);
+  assert.doesNotMatch((await company.get('/acteurs/algolab/chiffres')).text, old);
+  assert.match((await lead.get('/acteurs/algolab/chiffres')).text, old);
+  assert.deepEqual(await pathsShowing(world, /\b(?:7\s319|654\s?321|7\s325)\b|zqprojet/), []);
+});

@@ -20,9 +20,9 @@ import type { RemarkCount } from './summary.queries.ts';
 function visibleChanges({ changes, remarks }: ImportRow, lang: Lang): (readonly string[])[] {
   const values = changes
     .filter(({ kind }) => kind !== 'beside' && kind !== 'confirms')
-    .map(({ field, kind, before, after }) => [
+    .map(({ field, kind, before, after, held = before === null ? [] : [before] }) => [
       actorFieldNames[field][lang],
-      before === null ? '' : contentText(field, before, lang).slice(0, 300),
+      [...new Set(held.map((content) => contentText(field, content, lang)))].join(' ; ').slice(0, 300),
       `${kind === 'added' ? '+ ' : ''}${contentText(field, after, lang).slice(0, 300)}`,
     ]);
   const others = remarks.flatMap(({ code, edit, stored, replaced, text = '' }) => {
@@ -83,8 +83,8 @@ export function Changes({ visit, one, path, judged, rows }: ChangesProps): VNode
 }
 
 const droppedCodes =
-  /_(?:UNREAD|UNKNOWN|UNRESOLVED|AMBIGUOUS|WRONG|TOO_LONG|TOO_FINE|REVERSED|UNPLACED)$|^(?:CELL_KEPT|TYPED_KEPT|FIGURE_BESIDE|CELL_READ_ONLY|PROFILE_MERGED|NOT_CALCULATED|TWO_IDENTIFIERS|DATE_SHORT_YEAR|SUMMARY_HAS_CONTACT|COMMUNE_CODE_DIFFERS|LINK_TO_ITSELF|SIREN_(?:LENGTH|NOT_A_NUMBER|ROUNDED|IS_RNA|DIFFERS_FROM_SIRET))$/;
-const warningCodes: readonly RowCode[] = ['CELL_CONFLICT', 'VERSION_MISSING'];
+  /_(?:UNREAD|UNKNOWN|UNRESOLVED|AMBIGUOUS|WRONG|TOO_LONG|TOO_FINE|REVERSED|UNPLACED)$|^(?:CELL_KEPT|TYPED_KEPT|CONFIDENTIAL_KEPT|FIGURE_BESIDE|FIGURE_REMOVED|CELL_READ_ONLY|PROFILE_MERGED|NOT_CALCULATED|TWO_IDENTIFIERS|DATE_SHORT_YEAR|SUMMARY_HAS_CONTACT|COMMUNE_CODE_DIFFERS|LINK_TO_ITSELF|SIREN_(?:LENGTH|NOT_A_NUMBER|ROUNDED|IS_RNA|DIFFERS_FROM_SIRET))$/;
+const warningCodes: readonly RowCode[] = ['CELL_CONFLICT', 'VERSION_MISSING', 'FIGURE_IN_WORDS'];
 
 interface DroppedProps {
   readonly lang: Lang;

@@ -16,15 +16,22 @@ export function keptRemark(column: string, kept: string, given: string): RowRema
   return { code: 'TYPED_KEPT', text: `${column} : ${kept || '–'} ≠ ${given}`.slice(0, 300).toWellFormed() };
 }
 
-export function withTypedKept(row: PlannedRow, imported: Imported): PlannedRow {
+/** The own cells that rows above already gave: the typed value as text, or null if nobody typed one. */
+export type MetCells = Map<string, string | null>;
+
+export function withTypedKept(row: PlannedRow, imported: Imported, met: MetCells): PlannedRow {
   const { actor } = row;
   const last = actor === null ? undefined : imported.valuesOf(actor);
   if (actor === null || last === undefined) return row;
   const remarks = row.remarks.map((remark) => {
     const { own, edit, text = '' } = remark;
-    if (own && !sameValue(own.before, last.get(imported.keyOf(own.column)) ?? null)) {
+    if (own) {
       const [, column = '', before = '', after = ''] = /^(.*?) : (?:(.*?) → )?(.*)$/s.exec(text) ?? [];
-      return keptRemark(column, before, after);
+      const cell = `${actor} ${own.column}`;
+      if (!met.has(cell))
+        met.set(cell, sameValue(own.before, last.get(imported.keyOf(own.column)) ?? null) ? null : before);
+      const typed = met.get(cell) ?? null;
+      return typed === null ? remark : keptRemark(column, typed, after);
     }
     const isTyped =
       edit && imported.isChosen(actor, edit.key) && !sameValue(edit.before, last.get(edit.key) ?? ['']);

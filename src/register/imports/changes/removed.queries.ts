@@ -1,0 +1,54 @@
+// What the team corrected or withdrew, which a file that repeats it must not bring back. Undoing an import is no correction.
+import { sql } from 'kysely';
+import { owned, type Reader } from '../../core/territory.queries.ts';
+import { indicatorType } from '../../figure-data/figures.queries.ts';
+import { type ContentColumns, contentOf } from '../../model/figure.rules.ts';
+import type { RemovedFact, RemovedFigure } from './removed.rules.ts';
+
+const removedFigure = sql`f.id in (select figure_id from register.figure_withdrawal where import_id is null
+    union select replaces from register.actor_figure where replaces is not null)
+  and (f.import_id is null or f.import_id in (select id from register.import where state = 'applied'))`;
+
+const removedFact = sql`f.id in (select fact_id from register.company_fact_withdrawal)
+  and (f.import_id is null or f.import_id in (select id from register.company_fact_import where state = 'applied'))`;
+
+/** The territory's removed figures, with the headcounts and turnovers that were entered as facts. Some may stand again. */
+export async function removedFigures(ctx: Reader): Promise<RemovedFigure[]> {
+  const { rows } = await sql<ContentColumns & Omit<RemovedFigure, 'content'>>`
+    select coalesce(a.survivor_id, a.id) as actor, coalesce(${indicatorType('a.territory_id')}, i.code) as subject,
+      left(f.period, 4) as year, f.number::text as number, f.amount_cents, f.words, f.unknown_reason
+    from register.actor_figure as f join register.actor as a on a.id = f.actor_id
+    join register.indicator as i on i.id = f.indicator_id
+    where ${owned(ctx, 'a')} and ${removedFigure}
+    union all
+    select coalesce(a.survivor_id, a.id), f.type, f.date, f.number::text, f.euro_cents, null, null
+    from register.company_fact as f join register.actor as a on a.id = f.actor_id
+    where ${owned(ctx, 'a')} and ${removedFact} and f.type in ('headcount', 'turnover')
+      and coalesce(f.euro_cents, f.number) is not null`.execute(ctx.db);
+  return rows.map((row) => ({
+    actor: row.actor,
+    subject: row.subject,
+    year: row.year,
+    content: contentOf(row),
+  }));
+}
+
+/** The territory's removed facts, with the headcounts and turnovers that were entered as figures. Some may stand again. */
+export async function removedFacts(ctx: Reader): Promise<RemovedFact[]> {
+  const type = indicatorType('a.territory_id');
+  const { rows } = await sql<RemovedFact>`
+    select coalesce(a.survivor_id, a.id) as actor, f.import_id is not null as "wasImported", f.type, f.date, f.until, f.kind, f.cents,
+      f.currency, f.euro_cents as "euroCents", f.number, f.country, f.city, f.separate, f.confidential, f.note,
+      (select coalesce(jsonb_agg(jsonb_build_object('name', p.name, 'slug', null) order by p.position), '[]')
+        from register.company_fact_party as p where p.fact_id = f.id) as parties
+    from register.company_fact as f join register.actor as a on a.id = f.actor_id
+    where ${owned(ctx, 'a')} and ${removedFact}
+    union all
+    select coalesce(a.survivor_id, a.id), f.import_id is not null, ${type}, left(f.period, 4), null, null, f.amount_cents,
+      case when f.amount_cents is not null then 'EUR' end, f.amount_cents, round(f.number)::int, null, null, false, false, null, '[]'
+    from register.actor_figure as f join register.actor as a on a.id = f.actor_id
+    join register.indicator as i on i.id = f.indicator_id
+    where ${owned(ctx, 'a')} and ${removedFigure} and ${type} is not null
+      and (f.amount_cents is not null or f.number between 0 and 1e9)`.execute(ctx.db);
+  return rows;
+}
