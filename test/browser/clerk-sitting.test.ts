@@ -263,7 +263,7 @@ test('a council of 40 goes from a file to numbered extracts', { skip: withoutPdf
       `${memberName(30)} (pouvoir à ${memberName(3)}) Contre`,
       `${newcomer} Abstention`,
     ],
-    [`Présidence ${memberName(2)}`, `${memberName(7)} est élu au premier tour`, 'un vote nul'],
+    [`Présidence ${memberName(2)}`, `lection de ${memberName(7)} au premier tour`, 'un vote nul'],
   ];
   assert.equal(extracts.length, items.length);
   for (const [index, text] of extracts.entries()) {

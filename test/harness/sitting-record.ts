@@ -199,6 +199,8 @@ export function recordOf(items: readonly ItemNow[], given: Partial<FullRecord> =
     noteTexts: new Map(),
     communes: new Map(),
     excused: new Set(),
+    areExcusesFinal: false,
+    annexes: new Map(),
     names: new Map(),
     numbers: new Map([['x-point-1', '2026.1']]),
     ...given,

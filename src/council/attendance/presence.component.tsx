@@ -14,14 +14,21 @@ import { deskWords } from '../sittings/desk.messages.ts';
 import { NameSearch } from '../sittings/name-search.component.tsx';
 import type { SittingProps } from '../sittings/props.component.ts';
 
+interface TableProps extends SittingProps {
+  readonly group: number | null;
+  /** Ids of seats. */
+  readonly excused: ReadonlySet<string>;
+}
+
 /** Every member with a box to tick, their presence and one button: arrival or departure. `group` is the rank of the group shown, or null. */
-export function PresenceTable({ visit, sitting, group }: SittingProps & { group: number | null }) {
+export function PresenceTable({ visit, sitting, group, excused }: TableProps) {
   const w = inLang(deskWords, visit.lang);
   const shown = sitting.groups.filter((one) => group === null || one.rank === group);
   const seats = sitting.seats.filter((seat) => shown.some((one) => one.id === seat.groupId));
   const present = presentSeats({ seats }).length;
   const closed = sittingIsOver(sitting.state);
   const holders = new Map(proxiesInForce(sitting).map((one) => [one.grantorId, one.holderId]));
+  const isExcused = ({ id, since }: SeatNow): boolean => since === null && excused.has(id);
   const holderOf = ({ id }: SeatNow): string | null =>
     holders.has(id) ? nameOfSeat(sitting, holders.get(id) ?? null, visit.lang) : null;
   return (
@@ -40,6 +47,10 @@ export function PresenceTable({ visit, sitting, group }: SittingProps & { group:
           <Bulk kind="arrived" of="ticked" label={w.tickedArrive} />
           {group === null && <Bulk kind="arrived" of="others" label={w.othersArrive} />}
           {present > 0 && <Bulk kind="left" of="ticked" label={w.tickedLeave} />}
+          {seats.some((seat) => seat.since === null) && (
+            <Bulk kind="excused" of="yes" label={w.tickedExcused} />
+          )}
+          {seats.some(isExcused) && <Bulk kind="excused" of="no" label={w.tickedUnexcused} />}
         </div>
       )}
       <NameSearch lang={visit.lang} id="presence-search" rows=".presence tbody tr" />
@@ -62,6 +73,7 @@ export function PresenceTable({ visit, sitting, group }: SittingProps & { group:
                 group={shown.find((one) => one.id === seat.groupId)?.name ?? ''}
                 closed={closed}
                 holder={holderOf(seat)}
+                isExcused={isExcused(seat)}
               />
             ))}
           </tbody>
@@ -77,6 +89,7 @@ function SeatRow({
   group,
   closed,
   holder,
+  isExcused,
 }: {
   visit: Visit;
   seat: SeatNow;
@@ -84,11 +97,12 @@ function SeatRow({
   closed: boolean;
   /** Who holds this member's proxy. */
   holder: string | null;
+  isExcused: boolean;
 }) {
   const w = inLang(deskWords, visit.lang);
   const here = seat.presence === 'present';
   const state = here ? 'present' : seat.since ? 'left' : 'absent';
-  const said = { present: w.present, left: w.gone, absent: w.absent }[state];
+  const said = { present: w.present, left: w.gone, absent: isExcused ? w.excused : w.absent }[state];
   const s = inLang(substituteWords, visit.lang);
   const sitter = sitterOf(seat);
   return (
@@ -236,7 +250,7 @@ export function GroupPresence({ visit, sitting }: SittingProps): VNode {
   );
 }
 
-function Bulk({ kind, of, label }: { kind: 'arrived' | 'left'; of: string; label: string }) {
+function Bulk({ kind, of, label }: { kind: 'arrived' | 'left' | 'excused'; of: string; label: string }) {
   return (
     <button
       class="button"

@@ -37,7 +37,10 @@ story('on a subsidy, eight designated representatives of 124 vote, and the quoru
   await runSql(world, "update council.item set matter_code = '7.5', matter_name = 'Subventions'");
   const minutes = await minutesAfter(world, 'designated_by_law', seatsFrom(1, 70));
   assert.match(minutes, /Atteint : 70 présents à l’ouverture du point, \D* 63 requis/);
-  assert.match(minutes, /représentants désignés et non rémunérés .* n’ont pas à se retirer \(L1111-6 I CGCT/);
+  assert.match(
+    minutes,
+    /représentant la collectivité sans rémunération .* n’ont pas à se retirer \(L1111-6 I CGCT/,
+  );
 });
 
 story('on a public contract they withdraw, and the quorum is 59', async (world) => {
@@ -72,7 +75,7 @@ story(
         );
     });
     assert.match(minutes, /Atteint : 62 présents \D* 59 requis \(8 non comptés/);
-    assert.match(minutes, /désignés par la loi dans l’organisme concerné, ne prennent part/);
+    assert.match(minutes, /siégeant dans l’organisme concerné en application de la loi, ne prennent part/);
     assert.doesNotMatch(minutes, /à revoir/);
   },
 );

@@ -1,4 +1,5 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { ok } from '#kit/base/result.ts';
 import { momentOf } from '#kit/dates/calendar.ts';
 import { civilDay, formatHour } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
@@ -6,6 +7,7 @@ import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { momentsOf } from '../minutes/build.rules.ts';
+import { readExcused } from '../minutes/full-record.queries.ts';
 import { seatChoices, seatName } from '../model/seat-names.rules.ts';
 import type { SeatNow, SittingNow } from '../model/sitting.rules.ts';
 import type { HeldSitting } from '../sittings/history.rules.ts';
@@ -13,6 +15,7 @@ import { rollCallWords } from '../votes/roll-call.messages.ts';
 import { positions } from '../votes/roll-call.rules.ts';
 import type { Reader } from './actions.ts';
 import { correctAttendance } from './attendance.rules.ts';
+import { withExcuse } from './excuse.actions.ts';
 import { correctionRefusals, correctionWords } from './messages.ts';
 import { type Attendance, attendanceOf, attendanceWords, type Period, statusOf } from './periods.rules.ts';
 import { clerkSitting, correct, correctionPage, savedPath } from './request.page.tsx';
@@ -23,12 +26,25 @@ function seatIn(visit: Visit, sitting: SittingNow): SeatNow {
   return found(sitting.seats.find((seat) => String(seat.number) === visit.params['number']));
 }
 
+function excuseQuestion({ lang }: Visit): Question {
+  const w = inLang(correctionWords, lang);
+  const choices = choicesOf({ yes: w.isExcused, no: w.isNotExcused });
+  return {
+    kind: 'radio',
+    name: 'excused',
+    label: w.excuse,
+    choices,
+    when: { name: 'status', is: ['absent'] },
+  };
+}
+
 export const attendanceForm: ActScreens = actScreens({
   load: async (visit) => {
     const held = await clerkSitting(visit);
-    return { ...held, seat: seatIn(visit, held.sitting) };
+    const seat = seatIn(visit, held.sitting);
+    return { ...held, seat, isExcused: (await readExcused(visit.ctx.db, held.sitting.id)).has(seat.id) };
   },
-  page: (visit, { seat, start, ...held }) => {
+  page: (visit, { seat, start, isExcused, ...held }) => {
     const { lang } = visit;
     const { sitting } = held;
     const w = inLang(correctionWords, lang);
@@ -48,6 +64,7 @@ export const attendanceForm: ActScreens = actScreens({
         label: w.attendance,
         choices: statuses.map((value) => ({ value, label: w[value] })),
       },
+      excuseQuestion(visit),
       {
         ...holder,
         label: w.holder,
@@ -82,6 +99,7 @@ export const attendanceForm: ActScreens = actScreens({
       lead: w.recorded(attendanceWords(now)[lang]),
       saved: Object.fromEntries([
         ['status', statusOf(now)],
+        ['excused', isExcused ? 'yes' : 'no'],
         ['holder', numberOf(now.holderId)],
         ...now.periods.flatMap(({ from, to, holderId }, index) => [
           [`period-${index + 1}-from`, from && formatHour(from, 'fr')],
@@ -92,14 +110,18 @@ export const attendanceForm: ActScreens = actScreens({
     };
   },
   act: (visit, { sitting, start }, sent) =>
-    correct(visit, { slug: sitting.slug, kind: 'attendance' }, sent, (held, read) => {
+    correct(visit, { slug: sitting.slug, kind: 'attendance' }, sent, async (held, read, tx) => {
       const seat = seatIn(visit, held.sitting);
       const now = visit.ctx.now();
+      const isAbsent = sent.form.text('status') === 'absent';
+      const excused = isAbsent && read.has('excused') ? read.choice('excused', ['yes', 'no']) : null;
       const given = read.result({
         ...readAttendance(read, held, seat, start, momentsOf(held.sitting).closedAt ?? now),
         position: read.has('position') ? read.choice('position', positions) : null,
       });
-      return given.ok ? correctAttendance(held, seat, given.value, { start, now }) : given;
+      const body = given.ok ? correctAttendance(held, seat, given.value, { start, now }) : given;
+      if (!body.ok || excused === null) return body;
+      return ok(await withExcuse(tx, { sitting: held.sitting, seat }, excused === 'yes', body.value));
     }),
   refusals: correctionRefusals,
   next: (_done, _visit, { sitting }) => savedPath(sitting),

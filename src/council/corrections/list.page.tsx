@@ -48,9 +48,9 @@ const sentForm = declareForm({
     questions: [{ kind: 'day', name: 'sentOn', label: correctionWords.sentOn[lang] }],
     button: { label: correctionWords.recordSent[lang], kind: 'secondary' },
   }),
-  act: async ({ ctx, viewer }, { sitting, correction }, sent) => {
-    await issueCorrectedExtracts(ctx, viewer, sitting.slug);
-    return recordCorrectionSent(ctx, correction, sent);
+  act: async (visit, { sitting, correction }, sent) => {
+    await issueCorrectedExtracts(visit, sitting.slug);
+    return recordCorrectionSent(visit.ctx, correction, sent);
   },
   refusals: correctionRefusals,
   back: (_visit, { sitting }) => correctionsPath(sitting.slug),

@@ -62,6 +62,9 @@ export const correctionWords = {
     fr: (entry: string) => `Saisie actuelle : ${entry}.`,
     en: (entry: string) => `Current entry: ${entry}.`,
   },
+  excuse: { fr: 'Absence', en: 'Absence' },
+  isExcused: { fr: 'Excusée', en: 'With apologies' },
+  isNotExcused: { fr: 'Non excusée', en: 'Without apologies' },
   holderHint: {
     fr: 'Pour toute la séance, ou jusqu’à l’arrivée du membre.',
     en: 'For the whole meeting, or until the member arrived.',

@@ -1,7 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { ActPage } from '#kit/forms/act-screens.tsx';
+import type { ActPage, Sent } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -65,8 +65,13 @@ export function savedPath(sitting: SittingNow): string {
 }
 
 /** Records a correction, then issues the corrected extracts that it calls for. */
-export const correct: typeof recordCorrection = async (visit, target, sent, work) => {
+export async function correct(
+  visit: Visit,
+  target: Parameters<typeof recordCorrection>[1],
+  sent: Sent,
+  work: Parameters<typeof recordCorrection>[3],
+): ReturnType<typeof recordCorrection> {
   const done = await recordCorrection(visit, target, sent, work);
-  if (done.ok) await issueCorrectedExtracts(visit.ctx, visit.viewer, target.slug);
+  if (done.ok) await issueCorrectedExtracts(visit, target.slug);
   return done;
-};
+}

@@ -105,24 +105,35 @@ export function DeliberationAct({ visit, deliberation }: Props) {
 export function DeliberationDebate({ visit, deliberation }: Props) {
   const w = inLang(deliberationWords, visit.lang);
   const { rapporteur, minutes } = deliberation;
-  const duration = (value: number | null) =>
-    value === null ? (
-      <span class="unknown">{w.unknown}</span>
-    ) : (
-      <>
-        {minutes.precision === 'about' ? w.about(value) : w.exactly(value)} <Mark visit={visit} mark="S" />
-      </>
-    );
+  // A past resolution says what its sources leave out. For a sitting held here, what was not timed has no line.
+  const isPast = deliberation.standing === 'historical';
+  const durations = [
+    { term: w.presentation, value: minutes.presentation },
+    { term: w.total, value: minutes.total },
+  ].filter(({ value }) => isPast || (value ?? 0) > 0);
+  if (rapporteur === null && durations.length === 0) return null;
   return (
     <section aria-labelledby="debate">
       <h2 id="debate">{w.debate}</h2>
       <dl class="facts">
-        <Fact term={w.rapporteur}>
-          {rapporteur === null ? <span class="unknown">{w.unknown}</span> : rapporteur.name}
-          {rapporteur?.capacity && `, ${rapporteur.capacity[visit.lang]}`}
-        </Fact>
-        <Fact term={w.presentation}>{duration(minutes.presentation)}</Fact>
-        <Fact term={w.total}>{duration(minutes.total)}</Fact>
+        {(isPast || rapporteur !== null) && (
+          <Fact term={w.rapporteur}>
+            {rapporteur === null ? <span class="unknown">{w.unknown}</span> : rapporteur.name}
+            {rapporteur?.capacity && `, ${rapporteur.capacity[visit.lang]}`}
+          </Fact>
+        )}
+        {durations.map(({ term, value }) => (
+          <Fact key={term} term={term}>
+            {value === null ? (
+              <span class="unknown">{w.unknown}</span>
+            ) : (
+              <>
+                {minutes.precision === 'about' ? w.about(value) : w.exactly(value)}{' '}
+                <Mark visit={visit} mark="S" />
+              </>
+            )}
+          </Fact>
+        ))}
       </dl>
     </section>
   );
@@ -222,6 +233,7 @@ export function DeliberationThread({ visit, deliberation, promises }: Deliberati
   const { subject, slug, wording, outcome } = deliberation;
   const cash = promises.find((one) => one.kind === 'cash') ?? null;
   const cents = cash?.now.amountCents ?? null;
+  if (subject === null && cash === null && deliberation.standing !== 'historical') return null;
   return (
     <section aria-labelledby="thread">
       <h2 id="thread">{w.thread}</h2>
@@ -242,18 +254,20 @@ export function DeliberationThread({ visit, deliberation, promises }: Deliberati
             <a href={visit.href(`/conseil/deliberations/${slug}`)}>{capitalised(wording[visit.lang])}</a>
           </p>
         </li>
-        <li class="thread-step" data-kind="euro" data-state={cents === null ? 'missing' : undefined}>
-          <p class="thread-kind">{w.threadEuro}</p>
-          <p class="thread-name">
-            <a href={visit.href(cash === null ? '/engagements' : `/engagements/${cash.id}`)}>
-              {cents === null ? (
-                <span class="unknown">{w.threadEuroUnknown}</span>
-              ) : (
-                formatAmount(cents, visit.lang)
-              )}
-            </a>
-          </p>
-        </li>
+        {(cash !== null || deliberation.standing === 'historical') && (
+          <li class="thread-step" data-kind="euro" data-state={cents === null ? 'missing' : undefined}>
+            <p class="thread-kind">{w.threadEuro}</p>
+            <p class="thread-name">
+              <a href={visit.href(cash === null ? '/engagements' : `/engagements/${cash.id}`)}>
+                {cents === null ? (
+                  <span class="unknown">{w.threadEuroUnknown}</span>
+                ) : (
+                  formatAmount(cents, visit.lang)
+                )}
+              </a>
+            </p>
+          </li>
+        )}
       </ol>
     </section>
   );

@@ -132,17 +132,22 @@ function deduced(value: number | null): MarkedCount {
  * was not proclaimed here and its counts cannot be told again.
  */
 export function deliberationSentence(
-  deliberation: Pick<Deliberation, 'standing' | 'wording' | 'outcome'>,
+  deliberation: Pick<Deliberation, 'standing' | 'wording' | 'outcome' | 'mode'>,
 ): Said {
-  const { standing, wording, outcome } = deliberation;
+  const { standing, wording, outcome, mode } = deliberation;
   if (standing === 'historical')
     return {
       fr: `Le conseil, après en avoir délibéré : « ${wording.fr} », selon le récit cité en source.`,
       en: `After deliberation, the council decided: “${wording.en}”, according to the source cited.`,
     };
+  if (outcome === 'appointed' && mode !== 'no_ballot')
+    return {
+      fr: `Le conseil ayant voté, la présidence de séance proclame le résultat. ${capitalised(wording.fr)}.`,
+      en: `The council having voted, the chair declares the result. ${capitalised(wording.en)}.`,
+    };
   if (outcome === 'appointed')
     return {
-      fr: `Le conseil procède à la nomination. ${wording.fr}.`,
+      fr: `Le conseil procède à la nomination. ${capitalised(wording.fr)}.`,
       en: `The council makes the appointment. ${wording.en}.`,
     };
   // The wording has the council for its subject, and no vote to introduce.

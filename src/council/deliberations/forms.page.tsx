@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import type { Lang } from '#kit/base/i18n.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import { may } from '#kit/context/viewer.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
@@ -33,7 +32,7 @@ const numberSchema = z
   .check(sourceTogether);
 
 /** Stores the corrected extracts of a sitting, which the publication feature draws. */
-export type IssueExtracts = (ctx: Ctx, viewer: Viewer, sittingSlug: string) => Promise<void>;
+export type IssueExtracts = (visit: Visit, sittingSlug: string) => Promise<void>;
 
 /** /conseil/deliberations/:slug/numero: the form of the secretariat of that assembly, « introuvable » for others. */
 export const numberForm = (issue: IssueExtracts): ActScreens =>
@@ -94,8 +93,7 @@ export const numberForm = (issue: IssueExtracts): ActScreens =>
         source: sourceOf(read.value),
       };
       const done = await numberDeliberation(visit.ctx, visit.viewer, given);
-      for (const sitting of done.ok ? done.value.corrected : [])
-        await issue(visit.ctx, visit.viewer, sitting);
+      for (const sitting of done.ok ? done.value.corrected : []) await issue(visit, sitting);
       return done;
     },
     refusals,

@@ -167,7 +167,7 @@ onPeople(
     assert.match(
       minutes,
       new RegExp(
-        `Affaire 1.*?Président de séance ${memberName(4).replace(/[()]/g, '.')}.*?Ont voté contre ${memberName(9).slice(0, 9)}`,
+        `Affaire 1.*?Présidence de séance ${memberName(4).replace(/[()]/g, '.')}.*?voté contre ${memberName(9).slice(0, 9)}`,
       ),
     );
     assert.equal((await world.visitor().get(`${base}/rejeu?etape=12`)).status, 200);

@@ -22,6 +22,7 @@ import {
 } from '../debate/speakers.actions.ts';
 import { proclaimVote, type Recount, settleItem } from '../deliberations/proclaim.actions.ts';
 import type { BallotMode } from '../law/ballot-mode.rules.ts';
+import { noteExcuses } from '../minutes/excuses.actions.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import type { SpeechEventName } from '../model/speech-state.rules.ts';
 import { simulateBallots } from '../rehearsal/simulate.actions.ts';
@@ -125,7 +126,7 @@ function act(
 /**
  * POST /conseil/seances/:slug/presences: `arrived` or `left` says whose (a seat, « all », « range », a group's id,
  * « ticked » for those in `seats`, « others » for all but those);
- * `substitute` the seat in which its substitute sits.
+ * `substitute` the seat in which its substitute sits; `excused`, yes or no, whether those in `seats` are excused.
  */
 export const postPresences: Screen = async (visit) => {
   const form = await visit.form();
@@ -135,6 +136,13 @@ export const postPresences: Screen = async (visit) => {
     const once = `${key} substitute ${substituted}`;
     const given = { slug, number: numberIn(substituted), once };
     return answerAct(visit, await seatSubstitute(visit.ctx, visit.viewer, given));
+  }
+  const excused = form.text('excused');
+  if (excused === 'yes' || excused === 'no') {
+    const numbers = new Set(form.all('seats').map(numberIn));
+    const once = `${key} excused ${excused} ${sha256([...numbers].join())}`;
+    const given = { slug, numbers, excused: excused === 'yes', once };
+    return answerAct(visit, await noteExcuses(visit.ctx, visit.viewer, given));
   }
   const kind: PresenceKind = form.text('arrived') === '' ? 'left' : 'arrived';
   const whose = whoseOf(form, form.text(kind));

@@ -8,9 +8,12 @@ import { page } from '#kit/ui/page.tsx';
 import { PresenceCodeDesk } from '../attendance/own-presence.component.tsx';
 import { BulkPresence, filterOf, GroupPresence, PresenceTable } from '../attendance/presence.component.tsx';
 import { findPresenceCode } from '../attendance/queries.ts';
+import { readExcused } from '../minutes/full-record.queries.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { sittingIsOver } from '../model/sitting-state.rules.ts';
+import { RolesToRecord } from '../nominations/roles.component.tsx';
+import { findRolesToRecord } from '../nominations/roles.queries.ts';
 import { keepsBothDesks, RefusalNotice } from '../sittings/act-button.component.tsx';
 import { isActingChair } from '../sittings/conduct.rules.ts';
 import { deskWords } from '../sittings/desk.messages.ts';
@@ -92,9 +95,11 @@ export async function drawSecretariat(
   status: number,
 ): Promise<Response> {
   const visit = { ...from, path: addressOf(stored, '/secretariat') };
-  const [sitting, code] = await Promise.all([
+  const [sitting, code, excused, roles] = await Promise.all([
     withNames(from, stored),
     findPresenceCode(visit.ctx, stored.id),
+    readExcused(visit.ctx.db, stored.id),
+    findRolesToRecord(visit.ctx, stored),
   ]);
   const choice = await chairChoiceOf(visit, sitting, true);
   const toEnter = itemToEnter(visit, sitting);
@@ -115,6 +120,7 @@ export async function drawSecretariat(
         <div class="clerk-desk">
           <div class="stack">
             <LastResult visit={visit} sitting={sitting} />
+            <RolesToRecord visit={visit} roles={roles} />
             {toEnter ? (
               <VoteEntry visit={visit} sitting={sitting} item={toEnter} />
             ) : (
@@ -131,7 +137,12 @@ export async function drawSecretariat(
                 <BulkPresence visit={visit} sitting={sitting} />
               )}
               <GroupFilter visit={visit} sitting={sitting} />
-              <PresenceTable visit={visit} sitting={sitting} group={groupShown(visit, sitting)} />
+              <PresenceTable
+                visit={visit}
+                sitting={sitting}
+                group={groupShown(visit, sitting)}
+                excused={excused}
+              />
             </section>
             <PresenceCodeDesk visit={visit} sitting={sitting} code={code} />
           </div>

@@ -117,9 +117,9 @@ onPeople(
     );
     const [m2, m3, m4, m5, m6, m7, m8] = [2, 3, 4, 5, 6, 7, 8].map(memberName);
     assert.deepEqual([...new Set(wordings)].sort(), [
-      `Délégué : ${m5}, ${m6} et ${m7} sont nommés sans scrutin, avec effet immédiat, une seule candidature ayant été déposée par poste et le président en ayant donné lecture`,
-      `Référent : ${m8} est élu ; un poste reste à pourvoir`,
-      `Vice-président : ${m2}, ${m4} et ${m3} sont élus, dans cet ordre`,
+      `Délégué (3 postes) : nomination de ${m5}, ${m6} et ${m7} sans scrutin, avec effet immédiat, une seule candidature ayant été déposée par poste et la présidence de séance en ayant donné lecture`,
+      `Référent (2 postes) : élection de ${m8} ; un poste reste à pourvoir`,
+      `Vice-président (3 postes) : élection de ${m2}, ${m4} et ${m3}, dans cet ordre`,
     ]);
     assert.equal((await storedRows(world, 'council.deliberation')).length, 3);
     const slug = base.split('/').at(-1);

@@ -13,20 +13,14 @@ import { itemVoices } from '../model/item-voices.rules.ts';
 import { isUncontested, nextRound } from '../model/nomination-round.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import { nameOfSeat, seatName } from '../model/seat-names.rules.ts';
-import {
-  type ItemNow,
-  itemAt,
-  lastVote,
-  type SittingNow,
-  type VoteNow,
-  withAmendments,
-} from '../model/sitting.rules.ts';
+import { type ItemNow, itemAt, lastVote, type SittingNow, type VoteNow } from '../model/sitting.rules.ts';
 import { BallotLaw, NominationCandidates, RoundRule } from '../nominations/candidates.component.tsx';
 import { candidaciesOpen } from '../nominations/candidates.rules.ts';
 import { nominationWords } from '../nominations/messages.ts';
 import { ActButton, fromDesk } from '../sittings/act-button.component.tsx';
 import { itemChecks } from '../sittings/checks.rules.ts';
 import { askingOf } from '../sittings/conduct.rules.ts';
+import { deskWords } from '../sittings/desk.messages.ts';
 import { actLabel, itemHeading } from '../sittings/item.component.tsx';
 import { NameSearch } from '../sittings/name-search.component.tsx';
 import { namedSittingOf } from '../sittings/names.page.ts';
@@ -289,13 +283,15 @@ function CandidatesLink({ visit, sitting }: { visit: Visit; sitting: SittingNow 
   );
 }
 
-/** The next item when it has no count to enter: information, an uncontested appointment, an election without candidates. */
+/** The next item when it has no count to enter: information, an uncontested appointment, an election without candidates, a text with amendments. */
 export function NextWithoutCount({ visit, sitting }: { visit: Visit; sitting: SittingNow }): VNode | null {
   const { lang } = visit;
   const item = nextToVote(sitting);
   if (!item || sitting.state !== 'opened' || item.state === 'voting') return null;
   const isWaiting = item.state === 'scheduled';
   const event = decidesNothing(item.kind) ? 'take_note' : isUncontested(item) ? 'appoint' : null;
+  if (isWaiting && !event && item.amendments.some((one) => one.state === 'scheduled'))
+    return <NextAmended visit={visit} sitting={sitting} item={item} />;
   // Once the item is open, its own panel has the button.
   if (!item.nomination && !(event && isWaiting)) return null;
   const checks = itemChecks(sitting, item);
@@ -326,21 +322,62 @@ export function NextWithoutCount({ visit, sitting }: { visit: Visit; sitting: Si
   );
 }
 
-/** One line on the result that was proclaimed last. */
+function NextAmended({ visit, sitting, item }: Place & { readonly visit: Visit }): VNode {
+  const w = inLang(deskWords, visit.lang);
+  const asking = askingOf(sitting, visit.viewer, item);
+  const opened = takeStep(itemStates, item.state, 'open', itemChecks(sitting, item), asking);
+  return (
+    <section class="panel stack" data-gap="small" aria-labelledby="next-title">
+      <h2 class="panel-title" id="next-title">
+        {itemHeading(item, visit.lang)}
+      </h2>
+      <p>{w.amendmentsFirst}</p>
+      <ActButton
+        visit={fromDesk(visit)}
+        action={addressOf(sitting, `/points/${item.rank}/ouverture`)}
+        label={w.toAmendments(item.rank)}
+        refusals={opened.ok ? [] : opened.refusals}
+      />
+    </section>
+  );
+}
+
+interface Ending {
+  readonly item: ItemNow;
+  readonly at: Date;
+  readonly text: string;
+  readonly slug: string | null;
+}
+
+/** An item's last result, with or without a vote. */
+function endingOf(item: ItemNow, lang: Lang): Ending[] {
+  const w = inLang(resultWords, lang);
+  const { withoutVote, state, changedAt: at } = item;
+  if (at && withoutVote)
+    return [{ item, at, text: w.verdict(withoutVote.wording[lang]), slug: withoutVote.slug }];
+  if (at && state === 'noted' && decidesNothing(item.kind))
+    return [{ item, at, text: w.noDecision, slug: null }];
+  if (at && !item.amends && (state === 'withdrawn' || state === 'postponed'))
+    return [{ item, at, text: w[state], slug: null }];
+  const vote = lastVote(item);
+  if (!vote?.proclamation) return [];
+  const result = vote.proclamation;
+  return [{ item, at: result.at, text: w.verdict(result.prose[lang]), slug: vote.deliberationSlug }];
+}
+
+/** One line on the last result. */
 export function LastResult({ visit, sitting }: { visit: Visit; sitting: SittingNow }): VNode | null {
   const { lang } = visit;
-  const last = withAmendments(sitting.items)
-    .flatMap((item) => {
-      const vote = lastVote(item);
-      return vote?.proclamation ? [{ item, slug: vote.deliberationSlug, result: vote.proclamation }] : [];
-    })
-    .toSorted((a, b) => a.result.at.getTime() - b.result.at.getTime())
+  const last = sitting.items
+    .flatMap((item) => [...item.amendments, item])
+    .flatMap((item) => endingOf(item, lang))
+    .toSorted((a, b) => a.at.getTime() - b.at.getTime())
     .at(-1);
   if (!last) return null;
   return (
     <p class="notice" data-kind="info" role="status">
       <span>
-        {itemHeading(last.item, lang)} – <strong>{resultWords.verdict[lang](last.result.prose[lang])}</strong>{' '}
+        {itemHeading(last.item, lang)} – <strong>{last.text}</strong>{' '}
         {last.slug && (
           <a href={visit.href(`/conseil/deliberations/${last.slug}`)}>{resultWords.deliberation[lang]}</a>
         )}

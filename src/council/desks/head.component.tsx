@@ -10,7 +10,7 @@ import { mentionWords } from '../minutes/correction-phrases.rules.ts';
 import { recordWords } from '../minutes/messages.ts';
 import { councilWords } from '../model/messages.ts';
 import { type SittingNow, seatOf } from '../model/sitting.rules.ts';
-import { sittingStates } from '../model/sitting-state.rules.ts';
+import { sittingIsOver, sittingStates } from '../model/sitting-state.rules.ts';
 import { isSubstituteOf } from '../model/substitute.rules.ts';
 import { nominationWords } from '../nominations/messages.ts';
 import { isActingChair } from '../sittings/conduct.rules.ts';
@@ -45,7 +45,7 @@ export function SittingHead({ visit, sitting, title }: { visit: Visit; sitting: 
             <a href={visit.href(visit.path + visit.url.search)} class="no-print">
               {w.refresh}
             </a>{' '}
-            <small class="muted">{w.readAt(visit.ctx.now())}</small>
+            {!sittingIsOver(sitting.state) && <small class="muted">{w.readAt(visit.ctx.now())}</small>}
           </p>
           <p class="no-print">
             <a href={visit.href(`/conseil/regles?assemblee=${sitting.assembly.slug}`)}>

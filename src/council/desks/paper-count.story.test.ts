@@ -57,7 +57,7 @@ onPeople('the clerk enters a paper secret ballot and the rounds of a nomination'
   assert.match((await accepted(clerk, `${base}/points/2/tour`)).text, /personne n'est élu au premier tour/i);
   await round('3', '5');
   const elected = await accepted(clerk, `${base}/points/2/proclamation`);
-  assert.match(elected.text, /Membre 05 \(fictif\) est élu au deuxième tour.*un vote blanc ; un vote nul/);
+  assert.match(elected.text, /lection de Membre 05 \(fictif\) au deuxième tour.*un vote blanc ; un vote nul/);
 
   // Paper and electronic ballots are never mixed in one vote.
   await accepted(clerk, `${base}/points/3/ouverture`);

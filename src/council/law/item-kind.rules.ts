@@ -16,7 +16,7 @@ export const itemKinds = [
 ] as const;
 export type ItemKind = (typeof itemKinds)[number];
 
-export type ItemCategory = 'deliberation' | 'election' | 'appointment' | 'information' | 'other_business';
+type ItemCategory = 'deliberation' | 'election' | 'appointment' | 'information' | 'other_business';
 
 const categories: Readonly<Record<ItemKind, ItemCategory>> = {
   deliberation: 'deliberation',
@@ -66,7 +66,7 @@ export function needsVote(kind: ItemKind): boolean {
   return kind !== 'deliberation' && kind !== 'nomination' && !decidesNothing(kind);
 }
 
-function isCommune(profile: ProfileName): boolean {
+export function isCommune(profile: ProfileName): boolean {
   return profile === 'commune' || profile === 'commune_under_3500';
 }
 

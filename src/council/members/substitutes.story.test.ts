@@ -213,7 +213,7 @@ story('the minutes name the substitute, and the published votes count again', as
   const minutes = await play.secretariat.get(`${play.base}/proces-verbal`);
   assert.match(minutes.text, /Présents \(64\) : suppléant\(e\) du siège 12 et sièges 13 à 75/);
   assert.match(minutes.text, /18:15 \D+ Départ : suppléant\(e\) du siège 12 18:15 \D+ Arrivée : siège 12/);
-  assert.match(minutes.text, /Ont voté contre suppléant\(e\) du siège 12/);
+  assert.match(minutes.text, /A voté contre suppléant\(e\) du siège 12/);
   const file = await world.visitor().get(`${play.base}.votes.json`);
   const { votes } = JSON.parse(file.body) as { votes: { facts: { closing: { substituted?: number[] } } }[] };
   assert.deepEqual(votes[0]?.facts.closing.substituted, [12]);

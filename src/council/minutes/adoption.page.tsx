@@ -95,7 +95,10 @@ export const adoptionCorrection: ActScreens = correctionScreens({
       (one): Question => ({
         kind: 'day',
         name: signatureField(one),
-        label: w.signedOn(memberName(member(one.seatId), lang), w[one.capacity]),
+        label: w.signedOn(
+          memberName(member(one.seatId), lang),
+          one.capacity === 'president' ? w.chairing : w.secretary,
+        ),
       }),
     );
     return {

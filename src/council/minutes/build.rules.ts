@@ -1,4 +1,3 @@
-import { categoryOf } from '../law/item-kind.rules.ts';
 import { quorumOf } from '../law/quorum.rules.ts';
 import { declarationsOn } from '../model/declarations.rules.ts';
 import { electionRecord, roundCounts } from '../model/election.rules.ts';
@@ -36,7 +35,7 @@ export function minutesItem(record: FullRecord, item: ItemNow, member: Named): M
   const isOver = item.state !== 'under_discussion' && item.state !== 'voting';
   return {
     rank: item.rank,
-    category: categoryOf(item.kind),
+    kind: item.kind,
     decision: decisionOf(item),
     title: item.title,
     object: item.object,
@@ -51,6 +50,7 @@ export function minutesItem(record: FullRecord, item: ItemNow, member: Named): M
     quorum: itemQuorum(record.sitting, item),
     text: record.texts.get(item.id) ?? null,
     note: filled(record.noteTexts.get(item.id)),
+    annexes: record.annexes.get(item.id) ?? [],
     amendments: item.amendments.flatMap((one) => amendmentOf(record, one, member)),
     count: decisionCount(record, item, member),
     speeches: speechesOf(record, item),
@@ -160,13 +160,15 @@ function votesOf(record: FullRecord, item: ItemNow, member: Named): MinutesVote[
 /** An item that fills several posts makes one deliberation, which names all those elected. */
 function decisionOf(item: ItemNow): MinutesItem['decision'] {
   const { withoutVote, nomination, state } = item;
-  if (withoutVote)
-    return { outcome: state === 'appointed' ? 'appointed' : 'noted', wording: withoutVote.wording };
-  const result = decidingVote(item)?.proclamation;
+  if (withoutVote && state === 'appointed')
+    return { outcome: state, mode: 'no_ballot', wording: withoutVote.wording };
+  if (withoutVote) return { outcome: 'noted', mode: 'noted', wording: withoutVote.wording };
+  const vote = decidingVote(item);
+  const result = vote?.proclamation;
   if (!result || result.outcome === 'not_appointed') return null;
   const names = electionRecord(item)?.filled.map((one) => one.candidacy.name) ?? [];
   const wording = nomination && nomination.posts > 1 ? electedProse(nomination, names) : result.prose;
-  return { outcome: result.outcome, wording };
+  return { outcome: result.outcome, mode: vote.mode, wording };
 }
 
 function decidingVote({ state, votes }: ItemNow): VoteNow | undefined {

@@ -133,6 +133,8 @@ export interface MinutesVersion {
   readonly version: number;
   readonly sha256: string;
   readonly frozenAt: Date;
+  /** Printed with the checkpoint. Null for versions settled before it was kept. */
+  readonly siteUrl?: string | null;
 }
 
 export interface MinutesAdoption {
@@ -211,6 +213,7 @@ export type RecordRefusalCode =
   | 'WRITTEN_MEANWHILE'
   | 'SETTLED_MEANWHILE'
   | 'MINUTES_ADOPTED'
+  | 'EXCUSES_FINAL'
   | 'MINUTES_NOT_SETTLED'
   | 'VERSION_NOT_LAST'
   | 'NAMED_SINCE_SETTLED'
@@ -256,6 +259,7 @@ export const recordArticles: Readonly<Record<RecordRefusalCode, string | null>> 
   NAMED_MEANWHILE: null,
   MINUTES_INCOMPLETE: 'L2121-15 CGCT',
   WRITTEN_MEANWHILE: null,
+  EXCUSES_FINAL: null,
   SETTLED_MEANWHILE: null,
   MINUTES_ADOPTED: 'L2121-15 CGCT',
   MINUTES_NOT_SETTLED: 'L2121-15 CGCT',

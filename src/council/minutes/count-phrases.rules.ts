@@ -7,6 +7,7 @@ export const attendancePhrases = {
   late: { fr: 'Arrivés en cours de séance', en: 'Arrived after the opening' },
   excused: { fr: 'Absents excusés', en: 'Apologies for absence' },
   absent: { fr: 'Absents', en: 'Absent' },
+  departed: { fr: 'Ayant quitté la séance', en: 'Left earlier' },
   voidProxies: { fr: 'Pouvoirs sans effet sur ce point', en: 'Proxies void for this item' },
   withdrawnList: { fr: 'En déport', en: 'Withdrawn' },
   nobody: { fr: 'aucun', en: 'none' },
@@ -30,7 +31,7 @@ export const attendancePhrases = {
     en: (count: number) => `${count} withdrawn`,
   },
   leftCount: {
-    fr: (count: number) => `${counted(count, 'fr', 'parti')} pendant le point`,
+    fr: (count: number) => `${counted(count, 'fr', 'départ')} pendant le point`,
     en: (count: number) => `${count} who left during the item`,
   },
   voidCount: { fr: (count: number) => `${count} sans effet`, en: (count: number) => `${count} void` },
@@ -49,11 +50,23 @@ export const attendancePhrases = {
     fr: (count: number) => `${counted(count, 'fr', 'membre')} dont le nom n’a pas été relevé`,
     en: (count: number) => `${counted(count, 'en', 'member')} whose name was not recorded`,
   },
-  for: { fr: 'Ont voté pour', en: 'Voted for' },
-  against: { fr: 'Ont voté contre', en: 'Voted against' },
-  abstaining: { fr: 'Se sont abstenus', en: 'Abstained' },
-  notTakingPart: { fr: 'N’ont pas pris part', en: 'Took no part' },
-  votesOf: { fr: 'Ont obtenu', en: 'Votes received' },
+  for: {
+    fr: (count: number) => (count > 1 ? 'Ont voté pour' : 'A voté pour'),
+    en: (_count: number) => 'Voted for',
+  },
+  against: {
+    fr: (count: number) => (count > 1 ? 'Ont voté contre' : 'A voté contre'),
+    en: (_count: number) => 'Voted against',
+  },
+  abstaining: {
+    fr: (count: number) => (count > 1 ? 'Abstentions' : 'Abstention'),
+    en: (_count: number) => 'Abstained',
+  },
+  notTakingPart: {
+    fr: (count: number) => (count > 1 ? 'N’ont pas pris part' : 'N’a pas pris part'),
+    en: (_count: number) => 'Took no part',
+  },
+  votesOf: { fr: 'Voix obtenues', en: 'Votes received' },
   quorum: { fr: 'Quorum', en: 'Quorum' },
   quorumOf: {
     fr: (present: number, required: number) =>

@@ -96,10 +96,17 @@ function nameFacts(count: Count, lang: Lang, hidesVotes: boolean): PdfFact[] {
   const w = inLang(attendancePhrases, lang);
   const name = (member: Member): string => memberName(member, lang);
   const { figures, against, abstaining, left, withdrawn, voidProxies, notVoting } = count;
-  const row = (label: string, total: number | null, named: number, names: readonly string[]): PdfFact[] => {
+  const row = (
+    label: (count: number) => string,
+    total: number | null,
+    named: number,
+    names: readonly string[],
+  ): PdfFact[] => {
     const unnamed = (total ?? 0) - named;
     const all = unnamed > 0 && count.mode === 'ordinary' ? [...names, w.unnamed(unnamed)] : names;
-    return all.length === 0 ? [] : [{ label, value: all.join(semicolon(lang)) }];
+    return all.length === 0
+      ? []
+      : [{ label: label(Math.max(total ?? 0, named)), value: all.join(semicolon(lang)) }];
   };
   const noPart = row(
     w.notTakingPart,
@@ -127,7 +134,7 @@ function supporterFacts({ voices }: Count, lang: Lang): PdfFact[] {
   const supporters = (voices ?? []).filter((one) => one.choice === 'for' || one.choice === 'candidate');
   const label = attendancePhrases.for[lang];
   return [...Map.groupBy(supporters, (one) => one.candidate)].map(([candidate, voters]) => ({
-    label: candidate === null ? label : `${label} ${candidate}`,
+    label: [label(voters.length), candidate].filter(Boolean).join(' '),
     value: voterNames(voters, lang).join(semicolon(lang)),
   }));
 }
@@ -193,13 +200,16 @@ export function attendanceBlocks(
     return line(label, all.length, said.join(semicolon(lang)));
   };
   const neverCame = (one: Member): boolean => !late.some((each) => each.seat === one.seat);
+  // An empty list may only mean that nobody recorded the excuses, so it has no line.
+  const excused = count.excused.filter(neverCame);
   return [
     members(w.present, count.present),
     ...(count.mode === null && count.withdrawn.length > 0 ? [members(w.withdrawnList, count.withdrawn)] : []),
     proxies(w.represented, count.represented),
     ...(count.voidProxies.length > 0 ? [proxies(w.voidProxies, count.voidProxies)] : []),
     ...(late.length > 0 ? [members(w.late, late)] : []),
-    members(w.excused, count.excused.filter(neverCame)),
+    ...(count.departed.length > 0 ? [members(w.departed, count.departed)] : []),
+    ...(excused.length > 0 ? [members(w.excused, excused)] : []),
     members(w.absent, count.absent.filter(neverCame)),
   ];
 }

@@ -58,9 +58,9 @@ export function countOf(
     return member(id, arrival?.substituteId ? 'substitute' : 'titular');
   };
   const seats = sitting.seats.map((seat) => seat.id);
-  const away = seats.filter(
-    (id) => !room.present.has(id) && !holders.has(id) && !room.withdrawn.includes(id),
-  );
+  const out = seats.filter((id) => !room.present.has(id) && !holders.has(id) && !room.withdrawn.includes(id));
+  const came = new Set(record.presences.filter((one) => item && one.at <= at).map((one) => one.seatId));
+  const away = out.filter((id) => !came.has(id));
   const gaveProxy = new Set(hall.proxies.map((one) => one.grantorSeatId));
   const isExcused = (id: string): boolean => record.excused.has(id) || gaveProxy.has(id);
   const voided = new Set(room.voidProxies.map((one) => one.grantor));
@@ -72,6 +72,7 @@ export function countOf(
     represented: voters(room.proxies.map((one) => one.grantor).filter((id) => !voided.has(id))),
     excused: away.filter(isExcused).map((id) => member(id)),
     absent: away.filter((id) => !isExcused(id)).map((id) => member(id)),
+    departed: out.filter((id) => came.has(id)).map(sitter),
     withdrawn: room.withdrawn.map(sitter),
     voidProxies: voters(voided),
     against: voters(sides?.against ?? []),

@@ -2,15 +2,13 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
-import { formatDay, formatInstant } from '#kit/dates/instant.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { formatInstant } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { recordPermissions } from '../core/permissions.ts';
 import { citation } from '../core/wording.rules.ts';
-import { memberName } from '../model/member-list.rules.ts';
-import { memberBy } from './build.rules.ts';
+import { adoptionLine, signatureLines } from './adoption-text.component.ts';
 import {
   fieldArticles,
   type MinutesFault,
@@ -22,27 +20,22 @@ import { DocumentBlocks } from './document-blocks.component.tsx';
 import { settlingForm, signatureForm } from './forms.page.ts';
 import { fieldWords, recordWords } from './messages.ts';
 import type { MinutesFound } from './queries.ts';
-import { minutesContent, minutesText } from './text.rules.ts';
+import { type MinutesText, minutesContent, minutesText } from './text.rules.ts';
 import { type MinutesDraft, writeUpForm } from './write-up.page.ts';
 
 /** Who adopted the minutes, how, with which corrections, and who signed them. Nothing before the adoption. */
-export function MinutesAdopted({ visit, found }: { visit: Visit; found: MinutesFound }) {
+export function MinutesAdopted({ visit, found, text }: Props & { readonly text: MinutesText }) {
   const { lang } = visit;
   const w = inLang(recordWords, lang);
   const { adoption, versions, signatures } = found.life;
   if (adoption === null) return null;
   const version = versions.find((one) => one.version === adoption.version);
-  const member = memberBy(found.record);
-  const { votes } = adoption;
   return (
     <section class="panel" aria-labelledby="adoption">
       <h2 class="panel-title" id="adoption">
         {w.adoptTitle}
       </h2>
-      <p>
-        {w.adoptedBy(adoption.by.title[lang], formatDay(adoption.by.openedAt, lang))}{' '}
-        {votes === null ? w.withoutVote : w.withVote(votes.for, votes.against, votes.abstain)}
-      </p>
+      <p>{adoptionLine(adoption, text, lang)}</p>
       {adoption.corrections === null ? (
         <p>{w.noCorrection}</p>
       ) : (
@@ -55,14 +48,8 @@ export function MinutesAdopted({ visit, found }: { visit: Visit; found: MinutesF
         <>
           <h3>{w.signatures}</h3>
           <ul>
-            {signatures.map((one) => (
-              <li key={one.seatId + one.capacity}>
-                {w.signed(
-                  memberName(member(one.seatId), lang),
-                  w[one.capacity],
-                  formatPartialDate(one.signedOn, lang),
-                )}
-              </li>
+            {signatureLines(found, text, lang).map((line) => (
+              <li key={line}>{line}</li>
             ))}
           </ul>
         </>

@@ -1,8 +1,6 @@
 import { documentCheckpoint, withCheckpoint } from '#journal/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { formatDay } from '#kit/dates/instant.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { download } from '#kit/http/answers.ts';
 import { found as orNotFound, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -10,9 +8,9 @@ import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PageHead, PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { renderRtf } from '#kit/pdf/rtf.ts';
 import { formerNames, letterheadOf } from '#people/public.ts';
-import { memberName } from '../model/member-list.rules.ts';
 import { sittingOf } from '../sittings/request.page.ts';
-import { memberBy, minutesOf } from './build.rules.ts';
+import { adoptionLine, signatureLines } from './adoption-text.component.ts';
+import { minutesOf } from './build.rules.ts';
 import { readFullRecord } from './full-record.queries.ts';
 import { recordWords } from './messages.ts';
 import { findMinutes, findSettled, type MinutesFound } from './queries.ts';
@@ -37,7 +35,7 @@ export function minutesDocument(
     ...text,
     blocks: [
       ...text.blocks.filter((block) => block.kind !== 'signatures'),
-      ...(adopted ? adoptionBlocks(lang, found) : []),
+      ...(adopted ? adoptionBlocks(lang, text, found) : []),
       ...text.blocks.filter((block) => block.kind === 'signatures'),
       ...(print === null ? [] : [{ kind: 'hash', label: w.print, value: print } as const]),
     ],
@@ -46,22 +44,15 @@ export function minutesDocument(
   };
 }
 
-function adoptionBlocks(lang: Lang, { life, record }: MinutesFound): PdfBlock[] {
-  const { adoption, signatures } = life;
+function adoptionBlocks(lang: Lang, text: MinutesText, found: MinutesFound): PdfBlock[] {
+  const { adoption } = found.life;
   if (adoption === null) return [];
   const w = inLang(recordWords, lang);
-  const member = memberBy(record);
-  const { votes, corrections } = adoption;
-  const result = votes === null ? w.withoutVote : w.withVote(votes.for, votes.against, votes.abstain);
-  const who = signatures.map((one) =>
-    w.signed(memberName(member(one.seatId), lang), w[one.capacity], formatPartialDate(one.signedOn, lang)),
-  );
+  const { corrections } = adoption;
+  const who = signatureLines(found, text, lang);
   return [
     { kind: 'heading', level: 1, text: w.adoptTitle },
-    {
-      kind: 'paragraph',
-      text: `${w.adoptedBy(adoption.by.title[lang], formatDay(adoption.by.openedAt, lang))} ${result}`,
-    },
+    { kind: 'paragraph', text: adoptionLine(adoption, text, lang) },
     ...(corrections === null
       ? [{ kind: 'paragraph', text: w.noCorrection } as const]
       : [
@@ -136,5 +127,5 @@ export async function settledFile(
   const issued = { ...found, record: { ...record, names: new Map([...record.names, ...former]) } };
   const document = minutesDocument(lang, kept[lang], issued, footer, at, settled.sha256, adopted);
   const letterhead = await letterheadOf(ctx, sitting.assembly.organisationId, at);
-  return { document: withCheckpoint(document, checkpoint), letterhead };
+  return { document: withCheckpoint(document, checkpoint, settled.siteUrl ?? ''), letterhead };
 }

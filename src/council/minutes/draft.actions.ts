@@ -191,7 +191,7 @@ function saysTheSame(before: ItemWritten | null, input: ItemRecordInput): boolea
 export function settleMinutes(
   ctx: Ctx,
   viewer: Viewer,
-  given: { readonly slug: string; readonly version: number; readonly once: string },
+  given: { readonly slug: string; readonly version: number; readonly siteUrl: string; readonly once: string },
 ): Promise<RecordActed> {
   return inRecord(ctx, viewer, 'minutes.write', given, async (tx, kept, at) => {
     const { sitting } = kept;
@@ -217,6 +217,7 @@ export function settleMinutes(
         sha256: print,
         frozen_by: present(viewer.personId, 'a secretariat is a person'),
         frozen_at: at,
+        site_url: given.siteUrl,
       })
       .execute();
     return ok([sittingEvent(sitting, 'minutes.settled', { version, sha256: print })]);

@@ -22,10 +22,10 @@ export const settlingForm: DeclaredForm<MinutesFound> = declareForm({
     intro: recordWords.settleHint[lang],
     button: recordWords.settle[lang],
   }),
-  act: ({ ctx, viewer }, { record }, { form, once }) => {
+  act: ({ ctx, viewer, site }, { record }, { form, once }) => {
     const typed = Number(form.text('version'));
     const version = Number.isInteger(typed) ? typed : -1;
-    return settleMinutes(ctx, viewer, { slug: record.sitting.slug, version, once });
+    return settleMinutes(ctx, viewer, { slug: record.sitting.slug, version, siteUrl: site.publicUrl, once });
   },
   refusals: recordRefusals,
   back: (_visit, found) => minutesPath(found),
@@ -57,7 +57,7 @@ export const signatureForm: DeclaredForm<MinutesFound> = declareForm({
       questions: signersOf(found).map(({ who, member, capacity }) => ({
         kind: 'day',
         name: `signedOn-${who}`,
-        label: w.signedOn(memberName(member, lang), w[capacity]),
+        label: w.signedOn(memberName(member, lang), capacity === 'president' ? w.chairing : w.secretary),
         optional: true,
       })),
       button: w.recordSignatures,

@@ -16,6 +16,9 @@ export async function readFullRecord(db: ReadDb, record: SittingRecord): Promise
   const notes = (isPublic ? (draft?.items ?? []) : []).map(
     (item) => [item.id, noteOf(item)?.text ?? ''] as const,
   );
+  const annexes = (isPublic ? (draft?.items ?? []) : []).map(
+    (item) => [item.id, item.pieces.map((piece) => piece.filename)] as const,
+  );
   return {
     ...record,
     place: draft?.place || null,
@@ -23,6 +26,8 @@ export async function readFullRecord(db: ReadDb, record: SittingRecord): Promise
     texts: await readTexts(db, isPublic ? sitting.items.map((item) => item.id) : []),
     communes: await readCommunes(db, sitting.assembly.id),
     excused: await readExcused(db, sitting.id),
+    areExcusesFinal: await areExcusesFinal(db, sitting.id),
+    annexes: new Map(annexes),
   };
 }
 
@@ -67,4 +72,19 @@ export async function readExcused(db: ReadDb, sittingId: string): Promise<Readon
     ...said.map((row) => [row.seat_id, row.excused] as const),
   ]);
   return new Set([...last].filter(([, excused]) => excused).map(([seatId]) => seatId));
+}
+
+/** Once an extract is published or the minutes are adopted, only a correction changes who is excused. */
+export async function areExcusesFinal(given: ReadDb, sittingId: string): Promise<boolean> {
+  const db = given.withTables<RecordTables>();
+  const row = await db
+    .selectFrom('council.deliberation as d')
+    .innerJoin('council.act_publication as p', 'p.deliberation_id', 'd.id')
+    .select('d.sitting_id')
+    .where('d.sitting_id', '=', sittingId)
+    .unionAll(
+      db.selectFrom('council.minutes_adoption').select('sitting_id').where('sitting_id', '=', sittingId),
+    )
+    .executeTakeFirst();
+  return row !== undefined;
 }

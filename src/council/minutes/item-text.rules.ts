@@ -46,6 +46,21 @@ function facts(rows: readonly PdfFact[]): PdfBlock[] {
   return rows.length === 0 ? [] : [{ kind: 'facts', rows }];
 }
 
+/** A count stays on one page, unless its names would fill much of it. */
+function countBlock(rows: readonly PdfFact[]): PdfBlock {
+  const length = rows.reduce((sum, row) => sum + row.value.length, 0);
+  return { kind: 'facts', rows, ...(length < 1500 && { together: true }) };
+}
+
+/** The sentence of a decision, on the same page as the count that follows it. */
+export function decisionParagraph(text: string): PdfBlock {
+  return { kind: 'paragraph', text, keepWithNext: true };
+}
+
+export function annexFacts({ annexes }: MinutesItem, lang: Lang): PdfFact[] {
+  return knownFacts([[minutesPhrases.annexes[lang](annexes.length), annexes.join(semicolon(lang))]]);
+}
+
 /** How an item ended when nothing was decided: « retiré », « reporté », « non examiné ». */
 export function stateWords({ state }: Pick<MinutesItem, 'state'>, lang: Lang): string {
   return state === 'scheduled' ? minutesPhrases.notReachedItem[lang] : itemStates.states[state][lang];
@@ -66,6 +81,7 @@ export function itemBlocks(item: MinutesItem, lang: Lang): PdfBlock[] {
         [w.president, item.chair && memberName(item.chair, lang)],
         [w.report, item.decision && item.report],
       ]),
+      ...annexFacts(item, lang),
       ...quorumFacts(item.quorum, lang),
     ]),
     ...interestBlocks(item, lang),
@@ -88,9 +104,9 @@ function decisionBlocks(item: MinutesItem, lang: Lang): PdfBlock[] {
   return [
     { kind: 'heading', level: 3, text: w.decision },
     ...markdownBlocks(text && groundsOf(text), 2),
-    paragraph(deliberationSentence({ standing: 'real', ...decision })[lang]),
-    ...articleBlocks(item, lang),
+    decisionParagraph(deliberationSentence({ standing: 'real', ...decision })[lang]),
     ...resultBlocks(item, lang, 'all'),
+    ...articleBlocks(item, lang),
   ];
 }
 
@@ -140,7 +156,7 @@ export function amendmentBlocks({ amendments }: MinutesItem, lang: Lang, shown: 
       { kind: 'heading', level: 3, text: w.amendment(one.number, author) },
       { kind: 'quote', text: one.text },
       ...earlierVoteBlocks(one, lang, shown),
-      paragraph(
+      decisionParagraph(
         sentence(w.amendmentResult(one.number, vote?.result?.wording[lang] ?? stateWords(one, lang))),
       ),
       ...voteBlocks(vote, lang, shown),
@@ -178,9 +194,13 @@ export function resultBlocks(item: MinutesItem, lang: Lang, shown: NamesShown): 
   const vote = standingVote(item);
   if (vote) return vote.round ? [] : voteBlocks(vote, lang, shown);
   const w = inLang(minutesPhrases, lang);
-  return item.count ? facts([attendanceFact(item.count, lang), { label: w.vote, value: w.noVote }]) : [];
+  const how =
+    item.decision?.mode === 'no_ballot'
+      ? { label: w.mode, value: `${w.noBallot} (L2121-21 CGCT)` }
+      : { label: w.vote, value: w.noVote };
+  return item.count ? [countBlock([attendanceFact(item.count, lang), how])] : [];
 }
 
 function voteBlocks(vote: MinutesVote | null, lang: Lang, shown: NamesShown): PdfBlock[] {
-  return vote?.count ? facts(voteFacts(vote, vote.count, lang, shown)) : [];
+  return vote?.count ? [countBlock(voteFacts(vote, vote.count, lang, shown))] : [];
 }

@@ -1,5 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { citation } from '../core/wording.rules.ts';
+import { excusesFinal } from '../model/messages.ts';
 import {
   type MinutesField,
   type MinutesState,
@@ -76,8 +77,12 @@ export const recordWords = {
   },
   excused: { fr: 'Absents excusés', en: 'Apologies for absence' },
   excusedHint: {
-    fr: 'Les membres qui ont annoncé leur absence en réponse à la convocation sont déjà cochés.',
-    en: 'Members who replied to the meeting notice that they would be absent are already ticked.',
+    fr: 'Les membres qui ont annoncé leur absence en réponse à la convocation sont déjà cochés. Vérifiez cette liste avant de publier les extraits.',
+    en: 'Members who replied to the meeting notice that they would be absent are already ticked. Check this list before you publish the extracts.',
+  },
+  excusesFinal: {
+    fr: (who: string) => `${who && `Absents excusés : ${who}. `}${excusesFinal.fr}`,
+    en: (who: string) => `${who && `Apologies for absence: ${who}. `}${excusesFinal.en}`,
   },
   saveAll: { fr: 'Enregistrer le brouillon', en: 'Save the draft' },
   unwritten: {
@@ -158,6 +163,10 @@ export const recordWords = {
     fr: (sitting: string, day: string) => `Adopté lors d’une séance ultérieure : ${sitting}, ${day}.`,
     en: (sitting: string, day: string) => `Adopted at a later meeting: ${sitting}, ${day}.`,
   },
+  adoptedAt: {
+    fr: (sitting: string) => `Adopté lors d’une séance ultérieure : ${sitting}.`,
+    en: (sitting: string) => `Adopted at a later meeting: ${sitting}.`,
+  },
   withoutVote: { fr: 'Sans vote.', en: 'Without a vote.' },
   withVote: {
     fr: (inFavour: number, against: number, abstain: number) =>
@@ -172,9 +181,14 @@ export const recordWords = {
     en: 'The chair and the secretaries sign the adopted minutes. The minutes become public once everyone has signed (L2121-15 CGCT).',
   },
   president: { fr: 'président', en: 'president' },
+  chairing: { fr: 'présidence de séance', en: 'chair' },
   secretary: { fr: 'secrétaire', en: 'secretary' },
   signed: {
     fr: (who: string, capacity: string, day: string) => `${who}, ${capacity}, signé le ${day}`,
+    en: (who: string, capacity: string, day: string) => `${who}, ${capacity}, signed on ${day}`,
+  },
+  signature: {
+    fr: (who: string, capacity: string, day: string) => `${who}, ${capacity} : signature le ${day}`,
     en: (who: string, capacity: string, day: string) => `${who}, ${capacity}, signed on ${day}`,
   },
   signedOn: {
@@ -324,6 +338,7 @@ const sentences: Readonly<Record<RecordRefusalCode, Said>> = {
     fr: 'Le procès-verbal est adopté : il n’est plus modifiable.',
     en: 'The minutes are adopted and can no longer be edited.',
   },
+  EXCUSES_FINAL: excusesFinal,
   MINUTES_NOT_SETTLED: {
     fr: 'Aucune version du projet n’est arrêtée : il n’y a rien à adopter.',
     en: 'Finalise a version of the draft before recording its adoption.',

@@ -48,7 +48,7 @@ test('a secret ballot gives its counts, blanks and nulls apart, and no name with
   assert.match(text, /Suffrages exprimés : 10 /);
   assert.match(text, /Bulletins blancs : 1 /);
   assert.match(text, /Bulletins nuls : 2 /);
-  assert.doesNotMatch(text, /Ont voté|Se sont abstenus/);
+  assert.doesNotMatch(text, /(Ont|A) voté|"Abstentions?"/);
   const ordinary = minutesOf(recordOf([itemOf({ votes: [voteOf('ordinary')] })])).items[0]?.votes[0];
   assert.equal(ordinary?.count?.voices, null, 'a show of hands names nobody either');
 });
@@ -69,12 +69,12 @@ test('interests are worded, by kind, and take no part in the debate nor in the v
   const text = textOf(recordOf([itemOf({ recusals })]));
   assert.match(
     text,
-    /Sièges 12 et 14, intéressés à l’affaire, ne prennent part ni au débat ni au vote \(L2131-11 CGCT\)\./,
+    /Sièges 12 et 14, ayant un intérêt à l’affaire, ne prennent part ni au débat ni au vote \(L2131-11 CGCT\)\./,
   );
-  assert.match(text, /Siège 15, désigné par la loi dans l’organisme concerné, ne prend part/);
+  assert.match(text, /Siège 15, siégeant dans l’organisme concerné en application de la loi, ne prend part/);
   const accounts = textOf(recordOf([itemOf({ kind: 'accounts', chairSeatId: seatId(4) })]));
-  assert.match(accounts, /Siège 1, président, se retire au moment du vote de ses comptes/);
-  assert.match(accounts, /"Président de séance","value":"siège 4"/);
+  assert.match(accounts, /Siège 1, qui exerce la présidence, se retire au moment du vote de ses comptes/);
+  assert.match(accounts, /"Présidence de séance","value":"siège 4"/);
 });
 
 test('requests are counted on members present when the vote opened: who, how many of how many, granted or not', () => {

@@ -42,7 +42,7 @@ export async function showMinutes(from: Visit): Promise<Response> {
       <>
         <CorrectionsNotice visit={visit} sittingSlug={sitting.slug} corrections={later} says="notIncluded" />
         {settled === null ? null : <Files visit={visit} slug={sitting.slug} />}
-        <MinutesAdopted visit={visit} found={found} />
+        {settled && <MinutesAdopted visit={visit} found={found} text={settled[visit.lang]} />}
         <Corrections visit={visit} corrections={corrections} mayEdit={keeps} />
         {keeps && <MinutesSignatures visit={visit} found={found} />}
         {keeps && (

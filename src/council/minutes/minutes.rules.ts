@@ -2,7 +2,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { BlockLine } from '../deliberations/figures.rules.ts';
 import type { BallotMode } from '../law/ballot-mode.rules.ts';
 import type { Recusal } from '../law/headcount.rules.ts';
-import type { ItemCategory } from '../law/item-kind.rules.ts';
+import type { ItemKind } from '../law/item-kind.rules.ts';
 import type { Choice, OutcomeName } from '../law/outcome.rules.ts';
 import type { Declaration } from '../model/declarations.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
@@ -81,6 +81,8 @@ export interface Count {
   readonly represented: readonly Voter[];
   readonly excused: readonly Member[];
   readonly absent: readonly Member[];
+  /** Came to the sitting and left before this item, without a proxy. */
+  readonly departed: readonly Member[];
   /** In the room, and kept out by an interest. */
   readonly withdrawn: readonly Member[];
   /** Given to or by a member whom an interest keeps out. */
@@ -110,9 +112,9 @@ export interface MinutesVote {
 
 export interface MinutesItem {
   readonly rank: number;
-  readonly category: ItemCategory;
+  readonly kind: ItemKind;
   /** What its deliberation says; null when it made none. */
-  readonly decision: Pick<Deliberation, 'outcome' | 'wording'> | null;
+  readonly decision: Pick<Deliberation, 'outcome' | 'wording' | 'mode'> | null;
   readonly title: Said;
   readonly object: string;
   readonly state: ItemState;
@@ -131,6 +133,8 @@ export interface MinutesItem {
   readonly text: SavedText | null;
   /** The explanatory note sent with the convocation, in Markdown. */
   readonly note: string | null;
+  /** The file names of its attachments. */
+  readonly annexes: readonly string[];
   readonly amendments: readonly MinutesAmendment[];
   /** Of the decision, voted or not; null when there was none. */
   readonly count: Count | null;
@@ -242,4 +246,7 @@ export interface FullRecord extends SittingRecord {
   readonly communes: ReadonlyMap<string, string>;
   /** Ids of seats. */
   readonly excused: ReadonlySet<string>;
+  readonly areExcusesFinal: boolean;
+  /** The file names of the attachments, by id of item. */
+  readonly annexes: ReadonlyMap<string, readonly string[]>;
 }

@@ -153,11 +153,11 @@ story(
     assert.match(text, /Secrétaires de séance sièges 12 et 57/);
     assert.match(text, /Atteint : 70 présents à l’ouverture du point, .* pour 63 requis/);
     assert.match(text, /Aucune demande de scrutin particulier/);
-    assert.match(text, /exercice : 124 · Présents : 70 \(dont 1 parti pendant le point\) · Pouvoirs : 0/);
+    assert.match(text, /exercice : 124 · Présents : 70 \(dont 1 départ pendant le point\) · Pouvoirs : 0/);
     assert.match(text, /Votants : 64 · Suffrages exprimés : 62 · Pour : 60 · Contre : 2 · Abstentions : 2/);
     assert.match(
       text,
-      /pour sièges 1 à 60 Ont voté contre sièges 61 et 62 Se sont abstenus siège 63 ; siège 70 \(départ/,
+      /pour sièges 1 à 60 Ont voté contre sièges 61 et 62 Abstentions siège 63 ; siège 70 \(départ/,
     );
     assert.match(text, /N’ont pas pris part sièges 64 à 69/);
     assert.match(text, /Rapporteur 1 \(fictif\) \(présentation du rapport\) ; Orateur 1/);
@@ -308,7 +308,7 @@ story(
     assert.equal(published.status, 200);
     assert.match(published.text, /Procès-verbal de la séance du 23 novembre 2026/);
     assert.match(published.text, /Page 2 : lire « vingt minutes »\./);
-    assert.match(published.text, /siège 57, secrétaire, signé le 14 décembre 2026/);
+    assert.match(published.text, /siège 57, secrétaire : signature le 14 décembre 2026/);
     assert.doesNotMatch(published.text, /Arrêter le projet/);
     const pdf = await visitor.raw(`${address}.pdf`);
     assert.deepEqual(
@@ -389,7 +389,10 @@ story(
 
     const visitor = world.visitor();
     const published = await visitor.get(address);
-    assert.match(published.text, /14 décembre 2026\. 62 pour.*président, signé le 15 décembre 2026/);
+    assert.match(
+      published.text,
+      /14 décembre 2026\. 62 pour.*présidence de séance : signature le 15 décembre 2026/,
+    );
     assert.match(published.text, /21 décembre 2026 Correction Date mal lue/);
     assert.match(
       await (await visitor.raw(`/en${address}.rtf`)).text(),

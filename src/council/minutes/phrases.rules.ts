@@ -27,7 +27,7 @@ export const minutesPhrases = {
   opened: { fr: 'Ouverture', en: 'Opened' },
   closed: { fr: 'Levée', en: 'Closed' },
   lackOfQuorum: { fr: 'Défaut de quorum', en: 'Lack of quorum' },
-  president: { fr: 'Président de séance', en: 'Chair of the sitting' },
+  president: { fr: 'Présidence de séance', en: 'Chair of the sitting' },
   secretaries: {
     fr: (count: number) => `Secrétaire${count > 1 ? 's' : ''} de séance`,
     en: (count: number) => (count > 1 ? 'Secretaries' : 'Secretary'),
@@ -84,6 +84,10 @@ export const minutesPhrases = {
   },
   rapporteur: { fr: 'Rapporteur', en: 'Rapporteur' },
   report: { fr: 'Au vu du rapport', en: 'Based on the report' },
+  annexes: {
+    fr: (count: number) => (count > 1 ? 'Annexes' : 'Annexe'),
+    en: (count: number) => (count > 1 ? 'Annexes' : 'Annex'),
+  },
   discussion: { fr: 'Teneur des discussions', en: 'Summary of the discussion' },
   noSpeech: { fr: 'Aucune prise de parole n’a été relevée.', en: 'No speech was recorded.' },
   closedSession: {
@@ -130,6 +134,8 @@ export const minutesPhrases = {
     en: 'This item has no vote and no resolution.',
   },
   noVote: { fr: 'Sans vote', en: 'Without a vote' },
+  noBallot: { fr: 'Nomination sans scrutin', en: 'Appointed without a ballot' },
+  mode: { fr: 'Mode de scrutin', en: 'Voting method' },
   annulled: {
     fr: (mode: string, hour: string) => `Le ${mode} a été annulé à ${hour} avant sa proclamation.`,
     en: (mode: string, hour: string) =>
@@ -138,6 +144,10 @@ export const minutesPhrases = {
   closedAt: {
     fr: (hour: string) => `La séance a été levée à ${hour}.`,
     en: (hour: string) => `The sitting was closed at ${hour}.`,
+  },
+  signers: {
+    fr: 'Pour la présidence et le secrétariat de séance (L2121-15 CGCT) :',
+    en: 'For the chair and the secretaries (L2121-15 CGCT):',
   },
   notClosed: { fr: 'La séance n’est pas encore levée.', en: 'The sitting is not closed yet.' },
 } as const;
@@ -181,14 +191,14 @@ export const speechKinds: Readonly<Record<MinutesSpeech['kind'], Said>> = {
   point_of_order: { fr: 'rappel au règlement', en: 'point of order' },
 };
 
-/** « Sièges 12 et 14, intéressés à l’affaire, ne prennent part ni au débat ni au vote. » */
+/** A member's gender is not known, so nothing agrees with it. */
 export const recusalPhrases: Readonly<
   Record<Recusal | Declaration, Said<(who: string, count: number) => string>>
 > = {
   personal_interest: {
     fr: (who, count) =>
       count > 1
-        ? `${who}, intéressés à l’affaire, ne prennent part ni au débat ni au vote (L2131-11 CGCT).`
+        ? `${who}, ayant un intérêt à l’affaire, ne prennent part ni au débat ni au vote (L2131-11 CGCT).`
         : `${who}, ayant un intérêt à l’affaire, ne prend part ni au débat ni au vote (L2131-11 CGCT).`,
     en: (who, count) =>
       count > 1
@@ -198,8 +208,8 @@ export const recusalPhrases: Readonly<
   designated_by_law: {
     fr: (who, count) =>
       count > 1
-        ? `${who}, désignés par la loi dans l’organisme concerné, ne prennent part ni au débat ni au vote (L1111-6 II CGCT).`
-        : `${who}, désigné par la loi dans l’organisme concerné, ne prend part ni au débat ni au vote (L1111-6 II CGCT).`,
+        ? `${who}, siégeant dans l’organisme concerné en application de la loi, ne prennent part ni au débat ni au vote (L1111-6 II CGCT).`
+        : `${who}, siégeant dans l’organisme concerné en application de la loi, ne prend part ni au débat ni au vote (L1111-6 II CGCT).`,
     en: (who, count) =>
       count > 1
         ? `${who}, designated by law in the body concerned, take part neither in the debate nor in the vote (L1111-6 II CGCT).`
@@ -208,37 +218,38 @@ export const recusalPhrases: Readonly<
   procurement: {
     fr: (who, count) =>
       count > 1
-        ? `${who}, représentants désignés dans l’organisme candidat à un contrat de la commande publique, ne prennent part ni au débat ni au vote (L1111-6 II CGCT).`
-        : `${who}, représentant désigné dans l’organisme candidat à un contrat de la commande publique, ne prend part ni au débat ni au vote (L1111-6 II CGCT).`,
+        ? `${who}, représentant la collectivité dans l’organisme candidat à un contrat de la commande publique, ne prennent part ni au débat ni au vote (L1111-6 II CGCT).`
+        : `${who}, représentant la collectivité dans l’organisme candidat à un contrat de la commande publique, ne prend part ni au débat ni au vote (L1111-6 II CGCT).`,
     en: (who, count) =>
       `${who}, appointed to the body bidding for a public contract, ${count > 1 ? 'take' : 'takes'} no part in the debate or the vote (L1111-6 II CGCT).`,
   },
   representative: {
     fr: (who, count) =>
       count > 1
-        ? `${who}, représentants désignés et non rémunérés dans l’organisme concerné, n’ont pas à se retirer (L1111-6 I CGCT, loi 2025-1249).`
-        : `${who}, représentant désigné et non rémunéré dans l’organisme concerné, n’a pas à se retirer (L1111-6 I CGCT, loi 2025-1249).`,
+        ? `${who}, représentant la collectivité sans rémunération dans l’organisme concerné, n’ont pas à se retirer (L1111-6 I CGCT, loi 2025-1249).`
+        : `${who}, représentant la collectivité sans rémunération dans l’organisme concerné, n’a pas à se retirer (L1111-6 I CGCT, loi 2025-1249).`,
     en: (who) =>
       `${who}, appointed to the body concerned in an unpaid role, need not withdraw (L1111-6 I CGCT, loi 2025-1249).`,
   },
   several_mandates: {
     fr: (who, count) =>
       count > 1
-        ? `${who}, élus aussi dans la collectivité ou le groupement concerné, n’ont pas à se retirer (L1111-6 I al. 2 CGCT).`
-        : `${who}, élu aussi dans la collectivité ou le groupement concerné, n’a pas à se retirer (L1111-6 I al. 2 CGCT).`,
+        ? `${who}, ayant aussi un mandat dans la collectivité ou le groupement concerné, n’ont pas à se retirer (L1111-6 I al. 2 CGCT).`
+        : `${who}, ayant aussi un mandat dans la collectivité ou le groupement concerné, n’a pas à se retirer (L1111-6 I al. 2 CGCT).`,
     en: (who) =>
       `${who}, also elected to the local authority or grouping concerned, need not withdraw (L1111-6 I al. 2 CGCT).`,
   },
   exempt_body: {
     fr: (who, count) =>
       count > 1
-        ? `${who}, représentants dans le groupement ou l’établissement concerné, n’ont pas à se retirer (L1111-6 III CGCT).`
-        : `${who}, représentant dans le groupement ou l’établissement concerné, n’a pas à se retirer (L1111-6 III CGCT).`,
+        ? `${who}, représentant la collectivité dans le groupement ou l’établissement concerné, n’ont pas à se retirer (L1111-6 III CGCT).`
+        : `${who}, représentant la collectivité dans le groupement ou l’établissement concerné, n’a pas à se retirer (L1111-6 III CGCT).`,
     en: (who) =>
       `${who}, appointed to the grouping or public body concerned, need not withdraw (L1111-6 III CGCT).`,
   },
   accounts_withdrawal: {
-    fr: (who) => `${who}, président, se retire au moment du vote de ses comptes (L2121-14 CGCT).`,
+    fr: (who) =>
+      `${who}, qui exerce la présidence, se retire au moment du vote de ses comptes (L2121-14 CGCT).`,
     en: (who) => `${who}, president, withdraws during the vote on the accounts (L2121-14 CGCT).`,
   },
 };

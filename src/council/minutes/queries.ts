@@ -32,7 +32,7 @@ export async function readMinutesLife(given: ReadDb, sittingId: string): Promise
   const db = given.withTables<RecordTables>();
   const versions = await db
     .selectFrom('council.minutes_version')
-    .select(['version', 'sha256', 'frozen_at as frozenAt'])
+    .select(['version', 'sha256', 'frozen_at as frozenAt', 'site_url as siteUrl'])
     .where('sitting_id', '=', sittingId)
     .orderBy('version')
     .execute();

@@ -74,7 +74,9 @@ function checkNames({ record, item }: RandomSitting): void {
   const { figures, present, represented, voidProxies, excused, absent, withdrawn, left } = count;
   const grantors = [...represented, ...voidProxies].map((one) => one.member);
   assert.deepEqual(
-    [...present, ...grantors, ...excused, ...absent].map((one) => one.seat).sort((a, b) => a - b),
+    [...present, ...grantors, ...excused, ...absent, ...count.departed]
+      .map((one) => one.seat)
+      .sort((a, b) => a - b),
     record.sitting.seats.map((one) => one.number),
     'each member is in one list',
   );

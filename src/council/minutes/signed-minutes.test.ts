@@ -1,5 +1,6 @@
 // Signed minutes are drawn again from their stored text at each download. The text in the fixture and the checksums
 // below were made with the first layout of the minutes, and must never be updated.
+
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -8,6 +9,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import { renderRtf } from '#kit/pdf/rtf.ts';
 import { at, itemOf, recordOf, seatId } from '../../../test/harness/sitting-record.ts';
+import { adoptionLine } from './adoption-text.component.ts';
 import { minutesDocument } from './download.page.ts';
 import { recordWords } from './messages.ts';
 import type { MinutesFound } from './queries.ts';
@@ -63,4 +65,21 @@ test('minutes signed under the first layout keep their bytes', async () => {
     '68d790fdec68c5935a0184dee9bd675ce2044b0ed543b16c7358f08beba8662c',
     'c337cfecf29fa49c9e46a6b699d22e74d212902162ddf1d6e00f61315d5ba0ff',
   ]);
+});
+
+test('later minutes do not repeat a date that the adopting sitting’s title gives', () => {
+  const { adoption } = found.life;
+  assert.ok(adoption);
+  const line = (fr: string): string => {
+    const by = { slug: 'y', title: { fr, en: fr }, openedAt: new Date('2027-02-01T18:00:00Z') };
+    return adoptionLine({ ...adoption, by }, { ...stored.fr, wording: 2 }, 'fr');
+  };
+  for (const title of [
+    'Conseil du 1er février 2027',
+    'CONSEIL DU 1 FÉVRIER 2027',
+    'Conseil (01/02/2027)',
+    'Conseil',
+  ])
+    assert.equal(line(title).match(/2027/g)?.length, 1, title);
+  assert.equal(line('Conseil du 11 février 2027').match(/2027/g)?.length, 2);
 });

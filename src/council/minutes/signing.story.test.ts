@@ -8,6 +8,8 @@ import type { Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { correctionWords } from '../members/correction.messages.ts';
+import { precedenceWords } from '../members/precedence.messages.ts';
+import { deskWords } from '../sittings/desk.messages.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 import { rollCallWords } from '../votes/roll-call.messages.ts';
 import { recordRefusals, recordWords } from './messages.ts';
@@ -51,7 +53,7 @@ async function hold({ world, clerk, base }: Night): Promise<void> {
   const replaced = await clerk.send(voices.form(voiceWords.replaceRapporteur), { rapporteur: '8' });
   replaced.lacks(voiceWords.replaceRapporteur);
   await post('points/1/amendements', { seat: '5', text: 'Verser en deux fois.' });
-  await post('points/1/ouverture');
+  await clerk.send((await clerk.get(`${base}/secretariat`)).form(filled(deskWords.toAmendments, 1)), {});
   const hands = { mode: 'ordinary', proclaim: 'yes' };
   await post('points/1001/vote', { ...hands, 'seat-2': 'against' });
   await post('points/1/vote', { ...hands, 'seat-4': 'against', 'seat-6': 'abstain', 'seat-7': 'none' });
@@ -63,6 +65,9 @@ async function hold({ world, clerk, base }: Night): Promise<void> {
   await clerk.send(round, { envelopes: '10', blank: '2', [round.named(memberName(2))]: '8' });
   await post('candidatures', { rank: '4', seats: '5-7' });
   await post('points/4/effet');
+  const desk = await clerk.get(`${base}/secretariat`);
+  assert.match(desk.root.querySelector('p.notice[role=status]')?.text ?? '', /sans scrutin/);
+  assert.match(desk.link(precedenceWords.title), /\/conseil\/vice-presidents$/);
   await post('points/5/prise-acte');
   await post('levee');
 }
@@ -90,10 +95,10 @@ async function checkDocuments({ clerk, base }: Night): Promise<void> {
       `Absents excusés (1) : ${m11}`,
       'Attribue 12 500 € au club',
       filled(minutesPhrases.amendment, 1, `${m5} (Plouaret)`),
-      `Pour : 6 · Contre : 1 · Abstentions : 0 · Ne prennent pas part : 2 Ont voté contre ${m2}`,
+      `Pour : 6 · Contre : 1 · Abstentions : 0 · Ne prennent pas part : 2 A voté contre ${m2}`,
       'Présents : 8 (dont 1 en déport) · Pouvoirs : 1 (dont 1 sans effet)',
       '7 présents à l’ouverture du point',
-      `Ne prennent pas part : 3 Ont voté contre ${m4} Se sont abstenus ${m6} N’ont pas pris part ${m3} (déport) ; ${m10}`,
+      `Ne prennent pas part : 3 A voté contre ${m4} Abstention ${m6} N’ont pas pris part ${m3} (déport) ; ${m10}`,
       `déport) ; ${m7}`,
     );
   extract.shows(`Représentés : aucun. Pouvoirs sans effet sur ce point (1) : ${m10}`);
@@ -102,7 +107,8 @@ async function checkDocuments({ clerk, base }: Night): Promise<void> {
     `Absents (1) : ${m12}`,
     'Une aide de 800 € est proposée',
     'Votants : 10 · Bulletins blancs : 2 · Bulletins nuls : 0 · Suffrages exprimés : 8 · Majorité absolue : 5',
-    `${m5}, ${m6} et ${m7} sont nommés`,
+    `nomination de ${m5}, ${m6} et ${m7} sans scrutin`,
+    minutesPhrases.noBallot,
     minutesPhrases.noDecision,
   );
 }

@@ -4,6 +4,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { capitalised } from '../core/wording.rules.ts';
+import { categoryOf } from '../law/item-kind.rules.ts';
 import { type Member, memberList, memberName } from '../model/member-list.rules.ts';
 import { correctionBlocks } from './corrections.rules.ts';
 import { attendancePhrases } from './count-phrases.rules.ts';
@@ -15,6 +16,8 @@ import { minutesPhrases, outcomePhrases } from './phrases.rules.ts';
 /** The text of minutes in one language: what is settled, hashed, then laid out as a page, a PDF, or a text to edit. */
 export type MinutesText = Pick<PdfDocument, 'title' | 'meta' | 'blocks' | 'centered'> & {
   readonly subtitle: string;
+  /** Absent from texts settled earlier, whose adoption and signatures keep their first wording. */
+  readonly wording?: 2;
 };
 
 /** Words the minutes, with the twelve fields of L2121-15 CGCT: the same minutes give the same text. */
@@ -27,6 +30,7 @@ export function minutesText(minutes: Minutes, lang: Lang): MinutesText {
     title: day === null ? w.untitled : w.title(formatDay(day, lang)),
     subtitle: `${minutes.assembly}, ${minutes.title[lang]}`,
     centered: true,
+    wording: 2,
     meta: [],
     blocks: [
       ...(notes.length === 0 ? [] : [{ kind: 'note', text: notes.join(' ') } as const]),
@@ -40,6 +44,7 @@ export function minutesText(minutes: Minutes, lang: Lang): MinutesText {
       { kind: 'paragraph', muted: true, text: attendancePhrases.definitions[lang] },
       paragraph(hasRequest ? w.someRequests : w.noRequest),
       ...minutes.items.flatMap((item) => itemBlocks(item, lang)),
+      paragraph(minutes.closedAt === null ? w.notClosed : w.closedAt(formatHour(minutes.closedAt, lang))),
       ...correctionBlocks(minutes.corrected?.corrections ?? [], lang, minutes.corrected?.members),
       signatureBlock(minutes, lang),
     ],
@@ -172,8 +177,9 @@ function decisionTable({ items }: Minutes, lang: Lang): PdfBlock {
   const outcome = (item: MinutesItem): string => {
     if (item.decision === null)
       return item.state === 'noted' ? w.noVote : capitalised(stateWords(item, lang));
+    if (item.decision.mode === 'no_ballot') return w.noBallot;
     return capitalised(
-      outcomePhrases[item.category === 'election' ? 'elected' : item.decision.outcome][lang],
+      outcomePhrases[categoryOf(item.kind) === 'election' ? 'elected' : item.decision.outcome][lang],
     );
   };
   return {
@@ -190,11 +196,11 @@ function decisionTable({ items }: Minutes, lang: Lang): PdfBlock {
 }
 
 /** The president and the secretaries sign (L2121-15 CGCT). */
-function signatureBlock({ closedAt, president, secretaries }: Minutes, lang: Lang): PdfBlock {
+function signatureBlock({ president, secretaries }: Minutes, lang: Lang): PdfBlock {
   const w = inLang(minutesPhrases, lang);
   return {
     kind: 'signatures',
-    text: closedAt === null ? w.notClosed : w.closedAt(formatHour(closedAt, lang)),
+    text: w.signers,
     signers: [
       { capacity: w.president, name: president ? memberName(president, lang) : '' },
       ...(secretaries ?? []).map((one) => ({ capacity: w.secretaries(1), name: memberName(one, lang) })),

@@ -70,14 +70,14 @@ story(
     assert.match(text, /siège 100, pouvoir du 20 novembre 2026 à siège 7/);
     assert.match(
       text,
-      /Sièges 12 et 14, intéressés à l’affaire, ne prennent part ni au débat ni au vote \(L2131-11 CGCT\)/,
+      /Sièges 12 et 14, ayant un intérêt à l’affaire, ne prennent part ni au débat ni au vote \(L2131-11 CGCT\)/,
     );
     assert.match(text, /Atteint : 64 présents à l’ouverture du point, .* pour 63 requis/);
     assert.match(
       text,
       /Présents : 66 \(dont 2 en déport\) · Pouvoirs : 1 .* Votants : 9 · Suffrages exprimés : 8 · Pour : 7 · Contre : 1/,
     );
-    assert.match(text, /pour sièges 1 à 6 ; siège 100 \(pouvoir à siège 7\) Ont voté contre siège 7 /);
+    assert.match(text, /pour sièges 1 à 6 ; siège 100 \(pouvoir à siège 7\) A voté contre siège 7 /);
     assert.match(text, /Ne prennent pas part : 58/);
   },
 );
@@ -104,6 +104,6 @@ story(
       text,
       /Scrutin secret Votants : 9 · .* Pour : 7 · Contre : 1 · Abstentions : 0 · Bulletins blancs : 1 · Bulletins nuls : 0/,
     );
-    assert.doesNotMatch(text, /Ont voté|Se sont abstenus|sièges 1 à 6\b|\(pouvoir à/);
+    assert.doesNotMatch(text, /(Ont|A) voté|Abstentions? siège|sièges 1 à 6\b|\(pouvoir à/);
   },
 );

@@ -7,11 +7,10 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
-import type { SeatNow } from '../model/sitting.rules.ts';
 import { sittingEvent } from '../sittings/transaction.actions.ts';
 import type { RecordRefused } from './checks.rules.ts';
 import { inRecord } from './draft.actions.ts';
-import { readExcused } from './full-record.queries.ts';
+import { changeExcuses, type Excuses } from './excuses.actions.ts';
 import type { SittingRecord } from './minutes.rules.ts';
 import { readMinutesLife } from './queries.ts';
 
@@ -27,7 +26,7 @@ interface Typed {
 export async function saveWriteUp(
   ctx: Ctx,
   viewer: Viewer,
-  { record, away }: { readonly record: SittingRecord; readonly away: readonly SeatNow[] },
+  { record, excuses }: { readonly record: SittingRecord; readonly excuses: Excuses },
   { form, once }: Sent,
 ): Promise<Result<unknown, RecordRefused | Objection<FieldRefusal>>> {
   const read = new FormReader(form);
@@ -46,14 +45,17 @@ export async function saveWriteUp(
     ),
   );
   if (!typed.ok) return typed;
-  const ticked = new Map(away.map((seat) => [seat, form.text(`excused-${seat.number}`) !== '']));
   return inRecord(ctx, viewer, 'minutes.write', { slug: record.sitting.slug, once }, async (tx, kept, at) => {
     const { adoption } = await readMinutesLife(tx, kept.sitting.id);
     if (adoption !== null) return refuse<RecordRefused>({ field: null, code: 'MINUTES_ADOPTED' });
     const editedBy = present(viewer.personId, 'a secretariat is a person');
     const items = await storeWritten(tx, kept, typed.value, { edited_by: editedBy, edited_at: at });
-    const seats = await storeExcuses(tx, kept, ticked);
-    const event: JournalEvent = sittingEvent(kept.sitting, 'minutes.written', { items, excuses: seats });
+    const seats = await changeExcuses(tx, kept.sitting, excuses);
+    if (!seats.ok) return seats;
+    const event: JournalEvent = sittingEvent(kept.sitting, 'minutes.written', {
+      items,
+      excuses: seats.value,
+    });
     return ok([event]);
   });
 }
@@ -75,28 +77,4 @@ async function storeWritten(
   const rows = changed.map((one) => one.row);
   await tx.withTables<RecordTables>().insertInto('council.item_record').values(rows).execute();
   return changed.map((one) => one.rank);
-}
-
-/** Answers how many members changed. */
-async function storeExcuses(
-  tx: Tx,
-  { sitting }: SittingRecord,
-  ticked: ReadonlyMap<SeatNow, boolean>,
-): Promise<number> {
-  const before = await readExcused(tx, sitting.id);
-  const rows = [...ticked]
-    .filter(([seat, excused]) => excused !== before.has(seat.id))
-    .map(([seat, excused]) => ({ sitting_id: sitting.id, seat_id: seat.id, excused }));
-  if (rows.length === 0) return 0;
-  await tx
-    .withTables<RecordTables>()
-    .insertInto('council.sitting_excuse')
-    .values(rows)
-    .onConflict((conflict) =>
-      conflict
-        .columns(['sitting_id', 'seat_id'])
-        .doUpdateSet((row) => ({ excused: row.ref('excluded.excused') })),
-    )
-    .execute();
-  return rows.length;
 }

@@ -1,13 +1,10 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
-import { capitalised } from '../core/wording.rules.ts';
-import { memberName } from '../model/member-list.rules.ts';
-import type { SeatNow } from '../model/sitting.rules.ts';
 import { addressOf } from '../sittings/request.page.ts';
-import { memberBy, minutesOf } from './build.rules.ts';
+import { minutesOf } from './build.rules.ts';
 import { minutesFaults } from './checks.rules.ts';
-import { withCommune } from './count-text.rules.ts';
+import { changedExcuses, excuseFields } from './excuses.component.ts';
 import { readFullRecord } from './full-record.queries.ts';
 import { recordRefusals, recordWords } from './messages.ts';
 import type { FullRecord, Minutes } from './minutes.rules.ts';
@@ -19,30 +16,6 @@ import { saveWriteUp } from './write-up.actions.ts';
 export interface MinutesDraft {
   readonly record: FullRecord;
   readonly minutes: Minutes;
-}
-
-/** Members who neither came nor gave a proxy: the clerk says which of them are excused. */
-function awaySeats({ sitting, presences }: FullRecord): SeatNow[] {
-  const came = new Set(presences.map((one) => one.seatId));
-  const proxies = new Set(
-    sitting.proxies.filter((one) => one.endedAt === null).map((one) => one.grantorSeatId),
-  );
-  return sitting.seats.filter((seat) => !came.has(seat.id) && !proxies.has(seat.id));
-}
-
-function excuseQuestions({ record }: MinutesDraft, lang: Lang): Question[] {
-  const w = inLang(recordWords, lang);
-  const member = memberBy(record);
-  const questions = awaySeats(record).map(
-    (seat): Question => ({
-      kind: 'tick',
-      name: `excused-${seat.number}`,
-      label: capitalised(memberName(withCommune(member(seat.id)), lang)),
-      optional: true,
-    }),
-  );
-  if (questions.length === 0) return [];
-  return [{ kind: 'group', name: 'excused', label: w.excused, hint: w.excusedHint, folded: true, questions }];
 }
 
 /** An item that lacks nothing is folded. */
@@ -78,24 +51,22 @@ export const writeUpForm: DeclaredForm<MinutesDraft> = declareForm({
     return { record, minutes: minutesOf(record) };
   },
   form: ({ lang }, draft) => {
-    const { sitting, written, excused } = draft.record;
+    const { sitting, written } = draft.record;
     const texts = sitting.items.flatMap(({ id, rank }) => [
       [`summary-${rank}`, written.get(id)?.summary ?? ''],
       [`report-${rank}`, written.get(id)?.report ?? ''],
     ]);
-    const ticks = awaySeats(draft.record).map(({ id, number }) => [
-      `excused-${number}`,
-      excused.has(id) ? 'yes' : '',
-    ]);
+    const excuses = excuseFields(draft.record, lang);
     return {
       path: addressOf(sitting, '/proces-verbal'),
-      saved: Object.fromEntries([...texts, ...ticks]),
-      questions: [...excuseQuestions(draft, lang), ...itemQuestions(draft, lang)],
+      hidden: excuses.hidden,
+      saved: { ...Object.fromEntries(texts), ...excuses.saved },
+      questions: [...excuses.questions, ...itemQuestions(draft, lang)],
       button: { label: recordWords.saveAll[lang], kind: 'secondary' },
     };
   },
   act: ({ ctx, viewer }, { record }, sent) =>
-    saveWriteUp(ctx, viewer, { record, away: awaySeats(record) }, sent),
+    saveWriteUp(ctx, viewer, { record, excuses: changedExcuses(record, sent.form) }, sent),
   refusals: recordRefusals,
   back: (_visit, { record }) => addressOf(record.sitting, '/proces-verbal'),
 });

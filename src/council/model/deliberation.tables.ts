@@ -123,6 +123,7 @@ export type RecordTables = DeliberationTables & {
     sha256: string;
     frozen_by: string;
     frozen_at: Date;
+    site_url: string | null;
   };
   'council.minutes_adoption': {
     sitting_id: string;
@@ -170,6 +171,7 @@ export type RecordTables = DeliberationTables & {
     /** Ids of the item's attachments. */
     annexes: Jsonb<readonly string[] | null>;
   };
+  'council.extract_content': { deliberation_id: string; corrections: number; content: string };
   'council.act_publication': {
     deliberation_id: string;
     published_at: Date;

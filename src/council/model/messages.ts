@@ -109,3 +109,8 @@ export const councilWords = {
     en: 'This page updates automatically. If JavaScript is turned off, refresh it.',
   },
 } as const;
+
+export const excusesFinal = {
+  fr: 'Un extrait est publié ou le procès-verbal est adopté. Pour modifier les excusés, ouvrez « Rectificatifs », puis « Rectifier une présence ».',
+  en: 'An extract is published or the minutes are adopted. To change the apologies, open “Corrections”, then “Correct attendance”.',
+} as const;

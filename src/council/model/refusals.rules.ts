@@ -397,6 +397,8 @@ export type RefusalCode =
   | 'NO_SEAT'
   | 'CHOICE_MISSING'
   | 'PRESENCE_NOT_NOW'
+  | 'EXCUSES_FINAL'
+  | 'EXCUSE_NEEDS_ABSENCE'
   | 'PRESENCE_ALREADY_NOTED'
   | 'REHEARSAL_ONLY'
   | 'GROUP_UNKNOWN'
@@ -517,6 +519,8 @@ const own: Readonly<Record<Exclude<RefusalCode, CouncilRefusal>, Article | null>
   SEAT_UNKNOWN: null,
   CHOICE_MISSING: null,
   PRESENCE_NOT_NOW: null,
+  EXCUSES_FINAL: null,
+  EXCUSE_NEEDS_ABSENCE: null,
   PRESENCE_ALREADY_NOTED: null,
   REHEARSAL_ONLY: null,
   GROUP_UNKNOWN: null,

@@ -1,5 +1,5 @@
 import { counted } from '#kit/base/grammar.ts';
-import { isFeminine } from './proclamation.rules.ts';
+import { hasCivility, isFeminine } from './proclamation.rules.ts';
 
 /** What is said of nominations: the post, who stands, rounds, secrecy set aside. */
 export const nominationWords = {
@@ -45,17 +45,17 @@ export const nominationWords = {
   candidate: { fr: 'Candidat', en: 'Candidate' },
   noCandidate: { fr: 'Aucune candidature pour l’instant.', en: 'No candidates yet.' },
   oneCandidate: {
-    fr: 'Une seule candidature : pas de scrutin. La nomination prend effet quand le président en donne lecture (L2121-21 CGCT).',
+    fr: 'Une seule candidature : pas de scrutin. La nomination prend effet quand la présidence de séance en donne lecture (L2121-21 CGCT).',
     en: 'There is only one candidate, so no ballot is needed. The appointment takes effect when the chair reads it out (L2121-21 CGCT).',
   },
   oneCandidateEach: {
-    fr: 'Une seule candidature par poste : les nominations prennent effet sans scrutin quand le président en donne lecture (L2121-21 CGCT).',
+    fr: 'Une seule candidature par poste : les nominations prennent effet sans scrutin quand la présidence de séance en donne lecture (L2121-21 CGCT).',
     en: 'There is only one candidate for each post, so the appointments take effect without a ballot when the chair reads them out (L2121-21 CGCT).',
   },
   name: { fr: 'Nom du candidat', en: 'Candidate’s name' },
   nameHint: {
-    fr: 'Le nom sera lu en séance. Pour une femme, commencez par « Mme » : le texte sera accordé au féminin. Pour un membre, vous pouvez laisser vide.',
-    en: 'As it will be read out. For a woman, start with “Mme” so that the French wording is feminine. For a member, you can leave it blank.',
+    fr: 'Le nom sera lu en séance. Avec « M. » ou « Mme », le résultat est accordé ; sinon, il est écrit sans genre. Pour un membre, vous pouvez laisser vide.',
+    en: 'As it will be read out. With “M.” or “Mme”, the French result agrees with it; otherwise it names no gender. For a member, you can leave it blank.',
   },
   seatNumber: {
     fr: 'Membre de l’assemblée, le cas échéant',
@@ -121,7 +121,7 @@ export const nominationWords = {
   nulls: { fr: 'Nuls', en: 'Spoilt' },
   abstentions: { fr: 'Abstentions', en: 'Abstentions' },
   elected: {
-    fr: (name: string) => (isFeminine(name) ? 'Élue' : 'Élu'),
+    fr: (name: string) => (isFeminine(name) ? 'Élue' : hasCivility(name) ? 'Élu' : 'Élu(e)'),
     en: (_name: string) => 'Elected',
   },
   roundResult: {
@@ -186,6 +186,14 @@ export const nominationWords = {
   simulateHint: {
     fr: 'Les membres fictifs qui n’ont pas voté votent pour ces candidats. Les autres votent blanc ou s’abstiennent. Cette fonction n’existe pas en séance réelle.',
     en: 'Fictitious members who have not voted will vote for these candidates. The rest cast a blank vote or abstain. This is not available in a real meeting.',
+  },
+  rolesTitle: {
+    fr: 'Une élection ne change pas d’elle-même les fonctions des membres. Il reste à enregistrer :',
+    en: 'An election does not change members’ roles by itself. Still to record:',
+  },
+  endFormerRole: {
+    fr: 'Mettez d’abord fin à la présidence actuelle dans « Utilisateurs et rôles ».',
+    en: 'First end the current president’s role under “Users and roles”.',
   },
   readDeliberation: { fr: 'Lire la délibération', en: 'Read the resolution' },
 } as const;

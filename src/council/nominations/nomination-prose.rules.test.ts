@@ -1,6 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { effectProse, type NominationResult, nominationProse } from './proclamation.rules.ts';
+import {
+  electedProse,
+  type NominationResult,
+  nominationProse,
+  uncontestedProse,
+} from './proclamation.rules.ts';
 
 const post = 'Délégué au syndicat (fictif)';
 const people = (...votes: readonly number[]) =>
@@ -31,7 +36,7 @@ test('elected at the second round: counts in words, the others after, papers las
   } as const;
   assert.equal(
     french(given),
-    'Délégué au syndicat (fictif) : Siège 13 (fictif) est élu au deuxième tour, à la majorité absolue, par quarante et une voix ; ' +
+    'Délégué au syndicat (fictif) : élection de Siège 13 (fictif) au deuxième tour, à la majorité absolue, par quarante et une voix ; ' +
       'Siège 12 (fictif), vingt et une voix ; Siège 14 (fictif), aucune voix ; deux votes blancs ; une abstention ; ' +
       'un membre ne prenant pas part au vote',
   );
@@ -59,7 +64,7 @@ test('third round: relative majority, or the eldest of those tied', () => {
   const elected = 'Siège 13 (fictif)';
   assert.match(
     french({ round: 3, reason: 'eldest', elected, candidates: people(39, 39, 15) }),
-    /est élu au troisième tour, à égalité de voix, au bénéfice de l'âge, par trente-neuf voix ; Siège 12/,
+    /élection de Siège 13 \(fictif\) au troisième tour, à égalité de voix, au bénéfice de l'âge, par trente-neuf voix ; Siège 12/,
   );
   assert.match(
     french({ round: 3, reason: 'relative_majority', elected, candidates: people(1, 39) }),
@@ -67,17 +72,23 @@ test('third round: relative majority, or the eldest of those tied', () => {
   );
 });
 
-test('« Mme » takes the feminine; any other name the masculine; no post, no head', () => {
-  const name = 'Mme Candidate 2 (fictive)';
-  const given = { elected: name, reason: 'absolute_majority', candidates: [{ name, votes: 2 }] } as const;
-  assert.equal(
-    french({ ...given, post: null }),
-    `${name} est élue au premier tour, à la majorité absolue, par deux voix`,
+test('a result agrees with « M. » or « Mme », and needs no gender for any other name', () => {
+  const won = (name: string) =>
+    result({ post: null, elected: name, reason: 'absolute_majority', candidates: [{ name, votes: 2 }] });
+  const end = 'au premier tour, à la majorité absolue, par deux voix';
+  assert.equal(nominationProse(won('Mme Estève')).fr, `Mme Estève est élue ${end}`);
+  assert.equal(nominationProse(won('M. Fabre')).fr, `M. Fabre est élu ${end}`);
+  assert.equal(nominationProse(won('Inès Estève')).fr, `élection d’Inès Estève ${end}`);
+  assert.equal(nominationProse(won('Inès Estève'), 'masculine').fr, `Inès Estève est élu ${end}`);
+  const [posts, names] = [{ post: 'Délégué', posts: 2 }, ['Inès', 'Claire']];
+  assert.match(electedProse(posts, names).fr, /^Délégué \(2 postes\)\s: élection d’Inès et Claire, dans/);
+  assert.match(
+    uncontestedProse(posts, names).fr,
+    /: nomination d’Inès et Claire sans scrutin.* la présidence/,
   );
-  assert.equal(
-    effectProse(post, name).fr,
-    `${post} : ${name}, seule candidature, est nommée sans scrutin, avec effet immédiat, le président en ayant donné lecture`,
+  assert.match(uncontestedProse(posts, names, 'masculine').fr, /^Délégué\s: Inès et Claire sont nommés sans/);
+  assert.match(
+    uncontestedProse({ post, posts: 1 }, ['Inès']).en,
+    /appointed without a ballot, with immediate/,
   );
-  assert.match(effectProse(null, 'Siège 3').fr, /^Siège 3, seule candidature, est nommé sans/);
-  assert.match(effectProse(post, name).en, /appointed without a ballot, with immediate effect/);
 });

@@ -72,7 +72,7 @@ story(
     const result = await world.visitor().get(play.base);
     assert.match(
       result.text,
-      /Siège 34 \(fictif\) est élu au troisième tour, à égalité de voix, au bénéfice de l'âge, par trente-neuf voix ; Siège 12 \(fictif\), trente-neuf voix ; Mme Candidate 3 \(fictive\), quinze voix ; six votes blancs/,
+      /élection de Siège 34 \(fictif\) au troisième tour, à égalité de voix, au bénéfice de l'âge, par trente-neuf voix ; Siège 12 \(fictif\), trente-neuf voix ; Mme Candidate 3 \(fictive\), quinze voix ; six votes blancs/,
     );
     assert.match(result.text, /Tours précédents/);
     // A year, and not four digits of an identifier or of a fingerprint.
@@ -80,14 +80,14 @@ story(
     assert.doesNotMatch(result.body, year, 'no date of birth is published');
     const slug = /deliberations\/([a-z0-9-]+)/.exec(result.body)?.[1] ?? '';
     const deliberation = await world.visitor().get(`/conseil/deliberations/${slug}`);
-    assert.match(deliberation.text, /Siège 34 \(fictif\) est élu au troisième tour/);
+    assert.match(deliberation.text, /élection de Siège 34 \(fictif\) au troisième tour/);
     assert.match(deliberation.text, /Pour une nomination, les voix sont comptées par candidat/);
     assert.doesNotMatch(
       deliberation.text,
       /nombre de voix (« )?pour/,
       'no count is said unknown that does not exist',
     );
-    assert.match((await play.hall()).text, /Siège 34 \(fictif\) ✓ Élu 39/);
+    assert.match((await play.hall()).text, /Siège 34 \(fictif\) ✓ Élu\(e\) 39/);
     const journal = await world.visitor().get('/journal');
     assert.doesNotMatch(journal.text, /Siège 34|Candidate 3|Délégué/, 'ids and numbers only');
     assert.doesNotMatch(journal.text, year, 'ids and numbers only');
@@ -146,7 +146,7 @@ story(
     await play.press('Proclamer le résultat du point 1');
     assert.match(
       (await world.visitor().get(play.base)).text,
-      /est élu au premier tour, à la majorité absolue, par une voix ; Siège 34 \(fictif\), aucune voix ; un vote blanc ; soixante-trois membres ne prenant/,
+      /élection de .* au premier tour, à la majorité absolue, par une voix ; Siège 34 \(fictif\), aucune voix ; un vote blanc ; soixante-trois membres ne prenant/,
     );
   },
 );
@@ -186,7 +186,7 @@ story(
     await play.press('Donner lecture de la nomination du point 1');
     const text = (await world.visitor().get(play.base)).text;
     const said =
-      /Mme Candidate 3 \(fictive\), seule candidature, est nommée sans scrutin, avec effet immédiat, le président en ayant donné lecture/;
+      /nomination de Mme Candidate 3 \(fictive\) sans scrutin, avec effet immédiat, une seule candidature/;
     assert.match(text, said);
     assert.match((await play.hall()).text, said);
     const page = await world.visitor().get('/conseil/deliberations/repetition-point-1');
@@ -263,7 +263,7 @@ story(
     await play.press('Proclamer le résultat du point 1');
     assert.match(
       (await world.visitor().get(play.base)).text,
-      /Siège 12 \(fictif\) est élu au deuxième tour, à la majorité absolue, par cinquante voix/,
+      /élection de Siège 12 \(fictif\) au deuxième tour, à la majorité absolue, par cinquante voix/,
     );
   },
 );

@@ -1,3 +1,4 @@
+import { de } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { assert } from '#kit/base/result.ts';
 import { numberWords } from '../core/number-words.rules.ts';
@@ -24,43 +25,63 @@ export interface NominationResult {
 }
 
 /**
- * Words a round as it is proclaimed and printed: no text fixes a wording, this is the house style of the results of votes
- * (plain letters, counts in words). The masculine agrees with « candidat »; a name noted « Mme … » takes the feminine.
+ * `masculine` is the French of earlier proclamations, which took the masculine for a name without « Mme ». Only the recount
+ * asks for it, to check those.
  */
-export function nominationProse(result: NominationResult): Said {
-  return { fr: frenchRound(result), en: englishRound(result) };
-}
+export type ProseStyle = 'neutral' | 'masculine';
 
-/** A single candidacy: no ballot, the nomination takes effect when the president reads it out (L2121-21 CGCT). */
-export function effectProse(post: string | null, name: string): Said {
-  const e = feminine(name);
-  return {
-    fr: `${head(post, 'fr')}${name}, seule candidature, est nommé${e} sans scrutin, avec effet immédiat, le président en ayant donné lecture`,
-    en: `${head(post, 'en')}${name}, the only candidacy, is appointed without a ballot, with immediate effect, the president having read it out`,
-  };
+/**
+ * Words a round as it is proclaimed and printed: no text fixes a wording, this is the house style of the results of votes
+ * (plain letters, counts in words). It agrees with a name typed with « M. » or « Mme »; for any other, it needs no gender.
+ */
+export function nominationProse(result: NominationResult, style: ProseStyle = 'neutral'): Said {
+  return { fr: frenchRound(result, style), en: englishRound(result) };
 }
 
 type Posts = Pick<NominationNow, 'post' | 'posts'>;
 
-/** The same for any number of posts. `names` are in the order of the posts. */
-export function uncontestedProse(posts: Posts, names: readonly string[]): Said {
+/**
+ * One candidate for each post: no ballot, the appointments take effect when the chair reads them out (L2121-21 CGCT).
+ * `names` are in the order of the posts.
+ */
+export function uncontestedProse(
+  posts: Posts,
+  names: readonly string[],
+  style: ProseStyle = 'neutral',
+): Said {
+  const [isSingle, left] = [posts.posts === 1, vacancies(posts, names)];
+  const en = isSingle
+    ? `${listed(names, 'en')}, the only candidacy, is appointed without a ballot, with immediate effect, the president having read it out`
+    : `${listed(names, 'en')} ${names.length > 1 ? 'are' : 'is'} appointed without a ballot, with immediate effect, there being one candidate for each post and the president having read out the names`;
+  const fr = style === 'masculine' ? masculineUncontested(posts, names) : frenchUncontested(posts, names);
+  return { fr: fr + left.fr, en: head(posts.post, 'en') + en + left.en };
+}
+
+function frenchUncontested(posts: Posts, names: readonly string[]): string {
+  const each = posts.posts === 1 ? '' : ' par poste';
+  return `${frenchHead(posts)}nomination ${de(listed(names, 'fr'))} sans scrutin, avec effet immédiat, une seule candidature ayant été déposée${each} et la présidence de séance en ayant donné lecture`;
+}
+
+function masculineUncontested({ post, posts }: Posts, names: readonly string[]): string {
   const [first = ''] = names;
-  if (posts.posts === 1) return effectProse(posts.post, first);
+  if (posts === 1)
+    return `${head(post, 'fr')}${first}, seule candidature, est nommé${feminine(first)} sans scrutin, avec effet immédiat, le président en ayant donné lecture`;
   const [is, agreed] = frenchAgreement(names);
-  return {
-    fr: `${head(posts.post, 'fr')}${listed(names, 'fr')} ${is} nommé${agreed} sans scrutin, avec effet immédiat, une seule candidature ayant été déposée par poste et le président en ayant donné lecture${vacancies(posts, names).fr}`,
-    en: `${head(posts.post, 'en')}${listed(names, 'en')} ${names.length > 1 ? 'are' : 'is'} appointed without a ballot, with immediate effect, there being one candidate for each post and the president having read out the names${vacancies(posts, names).en}`,
-  };
+  return `${head(post, 'fr')}${listed(names, 'fr')} ${is} nommé${agreed} sans scrutin, avec effet immédiat, une seule candidature ayant été déposée par poste et le président en ayant donné lecture`;
 }
 
 /** The result of an item that fills several posts by ballot. The counts are those of its rounds. */
 export function electedProse(posts: Posts, names: readonly string[]): Said {
-  const [is, agreed] = frenchAgreement(names);
   const isSeveral = names.length > 1;
   return {
-    fr: `${head(posts.post, 'fr')}${listed(names, 'fr')} ${is} élu${agreed}${isSeveral ? ', dans cet ordre' : ''}${vacancies(posts, names).fr}`,
+    fr: `${frenchHead(posts)}élection ${de(listed(names, 'fr'))}${isSeveral ? ', dans cet ordre' : ''}${vacancies(posts, names).fr}`,
     en: `${head(posts.post, 'en')}${listed(names, 'en')} ${isSeveral ? 'are elected, in that order' : 'is elected'}${vacancies(posts, names).en}`,
   };
+}
+
+/** « Délégué (3 postes) : », since the post is typed in the singular. */
+function frenchHead({ post, posts }: Posts): string {
+  return head(post !== null && posts > 1 ? `${post} (${posts} postes)` : post, 'fr');
 }
 
 function frenchAgreement(names: readonly string[]): readonly [verb: string, ending: string] {
@@ -82,13 +103,15 @@ function vacancies({ posts }: Posts, names: readonly string[]): Said {
   };
 }
 
-function frenchRound(result: NominationResult): string {
+function frenchRound(result: NominationResult, style: ProseStyle): string {
   const { elected, candidates } = result;
   const first = candidates.find((one) => one.name === elected);
   const others = sorted(candidates.filter((one) => one.name !== elected));
   const votes = (count: number) => (count === 0 ? 'aucune' : numberWords(count, 'feminine'));
+  const chosen = (name: string): string =>
+    style === 'masculine' || hasCivility(name) ? `${name} est élu${feminine(name)}` : `élection ${de(name)}`;
   const verdict = first
-    ? `${first.name} est élu${feminine(first.name)} au ${ordinal(result.round)} tour, ${frenchReason(result.reason)}, par ${votes(first.votes)} voix`
+    ? `${chosen(first.name)} au ${ordinal(result.round)} tour, ${frenchReason(result.reason)}, par ${votes(first.votes)} voix`
     : `personne n'est élu au ${ordinal(result.round)} tour, ${frenchNobody(result)}`;
   return [
     head(result.post, 'fr') + verdict,
@@ -130,7 +153,11 @@ function ordinal(round: number): string {
   return ordinals[round] ?? `${round}e`;
 }
 
-/** « Mme … » as it was typed; anything else agrees in the masculine, which French also uses when it does not know. */
+/** Whether the name, as it was typed, tells a gender. « M. » alone is taken for Monsieur. */
+export function hasCivility(name: string): boolean {
+  return isFeminine(name) || /^(m\.|monsieur)\s/i.test(name);
+}
+
 export function isFeminine(name: string): boolean {
   return /^(mme|madame|mlle|mademoiselle)\b/i.test(name);
 }

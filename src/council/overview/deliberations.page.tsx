@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { CommitmentCard, Corrections, MarksKey } from '#evidence/parts.tsx';
 import { correctionsOn, type Piece } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
@@ -8,6 +9,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
 import { insideReader } from '../assemblies/closed-doors.rules.ts';
+import { findConvocation } from '../convocations/queries.ts';
 import { deliberationPermissions, recordPermissions } from '../core/permissions.ts';
 import { DeliberationCard, DeliberationDate } from '../deliberations/card.component.tsx';
 import {
@@ -29,6 +31,7 @@ import { DeliberationData, ScdlRefusals } from '../exports/files.component.tsx';
 import { exportWords } from '../exports/messages.ts';
 import { mentionWords } from '../minutes/correction-phrases.rules.ts';
 import { CorrectionsNotice } from '../minutes/corrections.component.tsx';
+import { minutesPhrases } from '../minutes/phrases.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { type ItemNow, itemAt, type SittingNow } from '../model/sitting.rules.ts';
 import { SourceTitle } from '../model/source.component.tsx';
@@ -47,14 +50,40 @@ import { ElectionRounds } from '../votes/round-result.component.tsx';
 /** Whether this reader may open the dossier that a deliberation is about. */
 export type MayOpenSubject = (visit: Visit, subject: string) => Promise<boolean>;
 
-/** The sitting and item of an election or appointment made by ballot in a public assembly. */
-async function electionOf(
-  visit: Visit,
-  { outcome, sitting: held, assembly }: Deliberation,
-): Promise<{ sitting: SittingNow; item: ItemNow } | null> {
-  if (outcome !== 'appointed' || !held || assembly.openTo !== 'everybody') return null;
+interface HeldItem {
+  readonly sitting: SittingNow;
+  readonly item: ItemNow;
+  readonly annexes: readonly { readonly id: string; readonly filename: string }[];
+}
+
+/** The item of a public sitting that made this deliberation, with its names and attachments. */
+async function heldItemOf(visit: Visit, { sitting: held, assembly }: Deliberation): Promise<HeldItem | null> {
+  if (!held || assembly.openTo !== 'everybody') return null;
   const sitting = await withPublicNames(visit, found(await findSitting(visit.ctx, held.slug)));
-  return { sitting, item: found(itemAt(sitting, held.rank)) };
+  const item = found(itemAt(sitting, held.rank));
+  const convocation = await findConvocation(visit.ctx, sitting.id);
+  return { sitting, item, annexes: convocation?.items.get(item.id)?.pieces ?? [] };
+}
+
+function Annexes({ visit, sitting, item, annexes }: HeldItem & { readonly visit: Visit }): VNode | null {
+  if (annexes.length === 0) return null;
+  return (
+    <section aria-labelledby="annexes">
+      <h2 id="annexes">{minutesPhrases.annexes[visit.lang](annexes.length)}</h2>
+      <ul>
+        {annexes.map(({ id, filename }) => (
+          <li key={id}>
+            <a
+              data-turbo="false"
+              href={visit.href(`/conseil/seances/${sitting.slug}/points/${item.rank}/pieces/${id}`)}
+            >
+              {filename}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
 }
 
 /** GET /conseil/deliberations/:slug: what was decided, who said what, and everything that is not known. */
@@ -66,9 +95,12 @@ export const showDeliberation =
     const deliberation = found(
       await findDeliberation(visit.ctx, visit.params['slug'] ?? '', insideReader(visit.viewer)),
     );
-    const amendments = await amendmentsOf(visit.ctx, deliberation.id);
+    const held = await heldItemOf(visit, deliberation);
+    const amendments = (await amendmentsOf(visit.ctx, deliberation.id)).map((one) => ({
+      ...one,
+      title: held?.item.amendments.find(({ amends }) => amends?.number === one.number)?.title ?? one.title,
+    }));
     const promises = await promisesOf(visit.ctx, deliberation);
-    const election = await electionOf(visit, deliberation);
     const publicity = await findPublicity(visit.ctx, deliberation.id);
     const file = await readPublishedExtract(visit.ctx, deliberation.id, visit.lang);
     const withdrawals =
@@ -94,9 +126,12 @@ export const showDeliberation =
             corrections={deliberation.corrections}
           />
           <DeliberationResult {...shared} />
-          {election && <ElectionRounds visit={visit} {...election} />}
+          {held && deliberation.outcome === 'appointed' && (
+            <ElectionRounds visit={visit} sitting={held.sitting} item={held.item} />
+          )}
           <DeliberationAmendments visit={visit} amendments={amendments} />
           <DeliberationAct {...shared} />
+          {held && <Annexes visit={visit} {...held} />}
           <Publicity {...shared} publicity={publicity} file={file} />
           <DeliberationDebate {...shared} />
           <GroupPositions {...shared} />
@@ -203,6 +238,7 @@ function Unknowns({ visit, deliberation }: Props) {
   const w = inLang(deliberationWords, visit.lang);
   const unknown = unknownOf(deliberation);
   const note = deliberation.note?.[visit.lang].split('\n') ?? [];
+  if (unknown.length === 0 && note.length === 0) return null;
   return (
     <section aria-labelledby="unknown">
       <h2 id="unknown">{w.unknownTitle}</h2>

@@ -7,6 +7,8 @@ test('executory once published and transmitted, since the later of the two; else
   assert.deepEqual(since('2026-11-24', '2026-11-26'), { state: 'executory', since: '2026-11-26' });
   assert.deepEqual(since('2026-11-26', '2026-11-24'), { state: 'executory', since: '2026-11-26' });
   assert.deepEqual(since('2026-11-24', '2026-11-24'), { state: 'executory', since: '2026-11-24' });
+  const received = { sentOn: '2027-01-06', receivedOn: '2027-01-07', publishedOn: '2027-01-06' };
+  assert.deepEqual(executoryOf(received), { state: 'executory', since: '2027-01-07' });
   assert.deepEqual(since(null, '2026-11-24'), { state: 'not_yet', missing: ['transmission'] });
   assert.deepEqual(since('2026-11-24', null), { state: 'not_yet', missing: ['publication'] });
   assert.deepEqual(since(null, null), { state: 'not_yet', missing: ['publication', 'transmission'] });

@@ -10,6 +10,12 @@ export const actesWords = {
   saveAll: { fr: 'Tout enregistrer', en: 'Save all' },
   settings: { fr: 'Réglages @CTES', en: '@CTES settings' },
   settingsHint: { fr: 'Ils servent aussi aux séances suivantes.', en: 'Later meetings use them too.' },
+  siret: { fr: 'SIRET de la collectivité', en: 'SIRET of the authority' },
+  siretHint: {
+    fr: 'Quatorze chiffres. Les neuf premiers figurent dans l’identifiant de chaque acte.',
+    en: '14 digits. The first nine are part of each resolution’s ID.',
+  },
+  siretSource: { fr: 'Réglages @CTES du secrétariat', en: 'The secretariat’s @CTES settings' },
   department: { fr: 'Département', en: 'Département code' },
   departmentHint: {
     fr: 'Par exemple 038 ou 02A. Il figure dans le nom des fichiers.',
@@ -27,8 +33,8 @@ export const actesWords = {
   },
   object: { fr: 'Objet transmis', en: 'Subject sent' },
   objectHint: {
-    fr: 'Pour le message @CTES seulement, 500 caractères au plus. Videz le champ pour reprendre l’objet de la délibération.',
-    en: 'For the @CTES message only, up to 500 characters. Clear the field to use the resolution’s own subject.',
+    fr: 'Pour le message @CTES seulement, 500 caractères au plus. Videz le champ pour reprendre le titre du point.',
+    en: 'For the @CTES message only, up to 500 characters. Clear the field to use the item’s title.',
   },
   annexes: { fr: 'Annexes', en: 'Annexes' },
   annexesHint: {
@@ -88,6 +94,10 @@ export const actesWords = {
     en: 'Built as @CTES builds them, and saved with the date received. Correct any that differ from the receipt.',
   },
   record: { fr: 'Enregistrer pour la sélection', en: 'Record for the selection' },
+  recorded: {
+    fr: 'Les dates d’envoi et de réception sont enregistrées : vérifiez-les dans le tableau.',
+    en: 'The dates sent and received are saved. Check them in the table.',
+  },
   cancelReceipt: { fr: 'Effacer la réception', en: 'Clear the receipt' },
   cancelSending: { fr: 'Effacer l’envoi et la réception', en: 'Clear the sending and the receipt' },
 } as const;

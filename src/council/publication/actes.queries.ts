@@ -43,6 +43,8 @@ export async function suggestedDepartment(
 export interface ActesContent extends ActesAct {
   /** The subject without the mention of a rehearsal, as the clerk edits it. */
   readonly typedObject: string;
+  /** The subject when the clerk types none: the item's title. */
+  readonly defaultObject: string;
   /** Every attachment of its item. */
   readonly attachments: readonly Piece[];
   /** Those that the message declares. */
@@ -59,7 +61,8 @@ export async function readActesContent(db: ReadDb, act: Deliberation): Promise<A
     .executeTakeFirstOrThrow();
   const pieces = row.item_id === null ? [] : await piecesOf({ db }, pieceSubject(row.item_id));
   const attachments = pieces.filter((piece) => piece.withdrawal === null);
-  const typedObject = row.object ?? act.object;
+  const defaultObject = row.item_id === null ? act.object : act.title.fr;
+  const typedObject = row.object ?? defaultObject;
   return {
     number: act.number?.text ?? null,
     date: act.date,
@@ -68,6 +71,7 @@ export async function readActesContent(db: ReadDb, act: Deliberation): Promise<A
     body: act.assembly,
     object: exportedObject({ standing: act.standing, object: typedObject }),
     typedObject,
+    defaultObject,
     attachments,
     annexes: attachments.filter((piece) => row.annexes?.includes(piece.id) ?? isUsualAnnex(piece)),
   };

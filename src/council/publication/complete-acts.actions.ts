@@ -1,5 +1,6 @@
 import { keyWithContent, runAction, runForEach } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { identifierDigits } from '#kit/base/siren.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
@@ -12,9 +13,13 @@ import { Stop } from '#kit/http/stop.ts';
 import { recordPermissions } from '../core/permissions.ts';
 import { type NumberingRefusal, numberDeliberation } from '../deliberations/complete.actions.ts';
 import { objectMax } from '../deliberations/identifiers.rules.ts';
+import { enterSiret, type SiretRefusal } from '../deliberations/siret.actions.ts';
+import type { RecordRefused } from '../minutes/checks.rules.ts';
+import { type Excuses, saveExcuses } from '../minutes/excuses.actions.ts';
 import { textParts } from '../minutes/resolution-text.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
+import { actesWords } from './actes.messages.ts';
 import type { ActesContent } from './actes.queries.ts';
 import { actField, type Transmission, typedDepartment } from './actes.rules.ts';
 import type { ExtractDetails } from './extract.rules.ts';
@@ -26,14 +31,26 @@ interface Act {
 }
 
 interface SittingActs {
-  readonly sitting: { readonly assembly: { readonly id: string; readonly organisationId: string } };
+  readonly sitting: {
+    readonly slug: string;
+    readonly assembly: { readonly id: string; readonly organisationId: string };
+  };
   readonly all: readonly Act[];
   readonly outgoing: readonly (Act & { readonly content: ActesContent })[];
   readonly settings: Transmission;
+  readonly siret: string | null;
+  /** Only those that change. */
+  readonly excuses: Excuses;
 }
 
 type Refusal = Objection<
-  NumberingRefusal['code'] | FieldRefusal | 'TEXT_PUBLISHED' | 'DEPARTMENT_UNKNOWN' | 'OBJECT_TOO_LONG'
+  | NumberingRefusal['code']
+  | SiretRefusal['code']
+  | RecordRefused['code']
+  | FieldRefusal
+  | 'TEXT_PUBLISHED'
+  | 'DEPARTMENT_UNKNOWN'
+  | 'OBJECT_TOO_LONG'
 >;
 type Saved = Result<unknown, Refusal>;
 type Change = (ctx: Ctx, once: string) => Promise<Saved>;
@@ -41,7 +58,7 @@ type Change = (ctx: Ctx, once: string) => Promise<Saved>;
 const allowed = those(recordPermissions, 'act.transmit');
 
 /**
- * Saves the texts, matters and @CTES details of a sitting's deliberations, all or none. A field that was not sent, or that
+ * Saves the excuses, texts, matters and @CTES details of a sitting's deliberations, all or none. A field that was not sent, or that
  * did not change, writes nothing.
  */
 export async function completeActs(ctx: Ctx, viewer: Viewer, acts: SittingActs, sent: Sent): Promise<Saved> {
@@ -49,6 +66,8 @@ export async function completeActs(ctx: Ctx, viewer: Viewer, acts: SittingActs, 
     throw new Stop('NOT_FOUND');
   const { form } = sent;
   const changes = [
+    excusesChange(viewer, acts),
+    siretChange(viewer, acts, form),
     settingsChange(acts, form),
     ...acts.all.flatMap((one) => [matterChange(viewer, one, form), textChange(one, form)]),
     ...acts.outgoing.map((one) => messageChange(one, form)),
@@ -58,6 +77,19 @@ export async function completeActs(ctx: Ctx, viewer: Viewer, acts: SittingActs, 
     change(joined, `${once.slice(-100)}/${index}`),
   );
   return done.ok ? done : refuse(...done.refusals.map(({ refusal }) => refusal));
+}
+
+function excusesChange(viewer: Viewer, { sitting, excuses }: SittingActs): Change | null {
+  return excuses.size === 0
+    ? null
+    : (ctx, once) => saveExcuses(ctx, viewer, { slug: sitting.slug, excuses, once });
+}
+
+function siretChange(viewer: Viewer, acts: SittingActs, form: Form): Change | null {
+  const siret = form.text('siret').slice(0, 40);
+  if (siret === '' || identifierDigits(siret) === acts.siret) return null;
+  const source = { title: actesWords.siretSource.fr, url: '' };
+  return (ctx, once) => enterSiret(ctx, viewer, { siret, source, once });
 }
 
 function settingsChange({ sitting, settings }: SittingActs, form: Form): Change | null {
@@ -121,12 +153,12 @@ function messageChange({ act, content }: SittingActs['outgoing'][number], form: 
   const field = actField('object', act);
   // Unticked boxes send nothing: the subject tells that this part of the form was sent.
   if (!(field in form.values)) return null;
-  const object = oneLine(form.text(field)) || oneLine(act.object);
+  const object = oneLine(form.text(field)) || oneLine(content.defaultObject);
   const ticked = new Set(form.all(actField('annexes', act)));
   const annexes = content.attachments.map((piece) => piece.id).filter((id) => ticked.has(id));
   const hasSameAnnexes = annexes.join() === content.annexes.map((piece) => piece.id).join();
   if (hasSameAnnexes && object === oneLine(content.typedObject)) return null;
-  const isOwnObject = object === oneLine(act.object);
+  const isOwnObject = object === oneLine(content.defaultObject);
   const values = { object: isOwnObject ? null : object, annexes: JSON.stringify(annexes) };
   return async (ctx, once) => {
     if (!isOwnObject && object.length > objectMax) return refuse({ field, code: 'OBJECT_TOO_LONG' });

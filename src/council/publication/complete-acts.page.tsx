@@ -6,6 +6,8 @@ import type { Visit } from '#kit/http/visit.ts';
 import { refusalsIn } from '../core/form.rules.ts';
 import { deliberationFormWords } from '../deliberations/messages.ts';
 import { actsMatters } from '../law/acts-matter.rules.ts';
+import { changedExcuses, excuseFields } from '../minutes/excuses.component.ts';
+import { recordRefusals } from '../minutes/messages.ts';
 import { textParts } from '../minutes/resolution-text.rules.ts';
 import { actesRefusals, actesWords } from './actes.messages.ts';
 import { actField, isUsualAnnex, suggestedMatter } from './actes.rules.ts';
@@ -27,13 +29,15 @@ export const completeActsForm = declareForm({
   form: (visit, acts) => {
     const w = inLang(actesWords, visit.lang);
     const matters = acts.all.map(({ act, item }) => [actField('matter', act), suggestedMatter(item.kind)]);
+    const excuses = excuseFields(acts.held.record, visit.lang);
     return {
       path: extractsPath(acts.sitting.slug),
-      hidden: { act: 'complete' },
+      hidden: { act: 'complete', ...excuses.hidden },
       intro: w.completeLead,
       values: { ...Object.fromEntries(matters), department: acts.department },
-      saved: savedValues(acts),
+      saved: { ...savedValues(acts), ...excuses.saved },
       questions: [
+        ...excuses.questions,
         ...(acts.outgoing.length > 0 ? [settingsQuestion(visit, acts)] : []),
         mattersQuestion(visit, acts),
         ...acts.all.flatMap((made) => actQuestions(visit, made, acts)),
@@ -41,13 +45,20 @@ export const completeActsForm = declareForm({
       button: { label: w.saveAll, kind: 'secondary' },
     };
   },
-  act: ({ ctx, viewer }, acts, sent) => completeActs(ctx, viewer, acts, sent),
-  refusals: { ...refusalsIn(deliberationFormWords), ...preparingRefusals, ...actesRefusals },
+  act: ({ ctx, viewer }, acts, sent) =>
+    completeActs(ctx, viewer, { ...acts, excuses: changedExcuses(acts.held.record, sent.form) }, sent),
+  refusals: {
+    ...recordRefusals,
+    ...refusalsIn(deliberationFormWords),
+    ...preparingRefusals,
+    ...actesRefusals,
+  },
   back: (_visit, { sitting }) => extractsPath(sitting.slug),
 });
 
-function savedValues({ all, unpublished, outgoing, settings }: SittingExtracts): FormValues {
+function savedValues({ all, unpublished, outgoing, settings, siret }: SittingExtracts): FormValues {
   return Object.fromEntries([
+    ['siret', siret],
     ['department', settings.department || null],
     ['classification', settings.classificationDate],
     ...all.map(({ act }) => [actField('matter', act), act.matter?.code]),
@@ -61,15 +72,16 @@ function savedValues({ all, unpublished, outgoing, settings }: SittingExtracts):
   ]);
 }
 
-function settingsQuestion({ lang }: Visit, { settings }: SittingExtracts): Question {
+function settingsQuestion({ lang }: Visit, { settings, siret }: SittingExtracts): Question {
   const w = inLang(actesWords, lang);
   return {
     kind: 'group',
     name: 'settings',
     label: w.settings,
     hint: w.settingsHint,
-    folded: settings.department !== '' && settings.classificationDate !== '' && 'always',
+    folded: siret !== null && settings.department !== '' && settings.classificationDate !== '' && 'always',
     questions: [
+      { kind: 'text', name: 'siret', label: w.siret, hint: w.siretHint, width: 'medium', optional: true },
       {
         kind: 'text',
         name: 'department',

@@ -1,24 +1,17 @@
 import { piecesOf } from '#evidence/public.ts';
 import { runAction } from '#journal/action.ts';
-import { currentCheckpoint, withCheckpoint } from '#journal/public.ts';
-import type { Lang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { those } from '#kit/http/route-line.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
-import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
-import { letterheadOf } from '#people/public.ts';
 import { recordPermissions } from '../core/permissions.ts';
 import { lockRegister } from '../deliberations/numbering.queries.ts';
 import { readDeliberation } from '../deliberations/queries.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { deliberationSlugOf } from '../model/sitting.rules.ts';
-import { extractCheckpoint } from './checkpoint.queries.ts';
-import { readExtractDetails, readHeldRecord } from './extract.queries.ts';
-import type { ExtractDetails } from './extract.rules.ts';
-import { type ActPublicity, extractSlot, extractSubject } from './publicity.rules.ts';
-import { addFile, keepFiles } from './publish.actions.ts';
+import { type HeldRecord, readHeldRecord } from './extract.queries.ts';
+import { extractSlot, extractSubject } from './publicity.rules.ts';
+import { addFile, keepFiles, type PreparedExtract, storeContent } from './publish.actions.ts';
 import { findPublicity, readPublishedExtract } from './queries.ts';
 
 /**
@@ -29,12 +22,7 @@ export async function storeCorrectedExtracts(
   ctx: Ctx,
   viewer: Viewer,
   sittingSlug: string,
-  describe: (
-    lang: Lang,
-    act: Deliberation,
-    publicity: ActPublicity,
-    details: ExtractDetails | null,
-  ) => PdfDocument,
+  prepare: (act: Deliberation, held: HeldRecord) => Promise<PreparedExtract>,
 ): Promise<void> {
   const held = await readHeldRecord(ctx, sittingSlug);
   for (const slug of held?.record.sitting.items.flatMap((item) => deliberationSlugOf(item) ?? []) ?? []) {
@@ -42,14 +30,10 @@ export async function storeCorrectedExtracts(
     const last = act?.corrections?.at(-1);
     if (!held || !act || !last?.published?.includes(slug)) continue;
     if (await readPublishedExtract(ctx, act.id, 'fr', last.number)) continue;
-    const details = await readExtractDetails(ctx, act, held);
+    const { details, content, draw } = await prepare(act, held);
     // A correction that came meanwhile issues its own extracts.
     if (details?.corrections !== act.corrections?.length) continue;
-    const checkpoint = (await extractCheckpoint(ctx, act.id)) ?? (await currentCheckpoint(ctx));
-    const letterhead = await letterheadOf(ctx, act.assembly.organisationId);
-    const files = await keepFiles(ctx, await findPublicity(ctx, act.id), (lang, publicity) =>
-      renderPdf(withCheckpoint(describe(lang, act, publicity, details), checkpoint), letterhead),
-    );
+    const files = await keepFiles(ctx, await findPublicity(ctx, act.id), draw);
     const subject = extractSubject(act.id);
     await runAction<null, 'ISSUED'>(ctx, {
       allowed: those(recordPermissions, 'act.transmit'),
@@ -59,6 +43,7 @@ export async function storeCorrectedExtracts(
         const pieces = await piecesOf({ db: tx }, subject);
         if (pieces.some((one) => one.slot === extractSlot('fr', last.number))) return refuse('ISSUED');
         const signed = { at: ctx.now(), addedBy: `person/${viewer.personId}` };
+        await storeContent(tx, act, content);
         for (const file of files) await addFile(tx, act, file, signed, last.number);
         return ok(null);
       },

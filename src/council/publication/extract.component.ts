@@ -28,7 +28,7 @@ export function stampOf(lang: Lang, act: Deliberation, publicity: ActPublicity):
   const { sentOn, receivedOn, receipt, publishedAt, author } = publicity;
   const on = (day: string | null): string | null => day && w.on(formatPartialDate(day, lang));
   const publishedOn = publishedAt === null ? null : civilDay(publishedAt);
-  const executory = executoryOf({ sentOn, publishedOn });
+  const executory = executoryOf({ sentOn, receivedOn, publishedOn });
   return [
     { label: w.sent, value: on(sentOn) },
     { label: w.received, value: on(receivedOn) },

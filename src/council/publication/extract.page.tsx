@@ -20,15 +20,18 @@ import { DocumentBlocks } from '../minutes/document-blocks.component.tsx';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { extractCheckpoint } from './checkpoint.queries.ts';
 import { reportedExtract } from './extract.component.ts';
-import { type HeldRecord, readExtractDetails } from './extract.queries.ts';
+import { type HeldRecord, readExtractDetails, readIssuedContent } from './extract.queries.ts';
 import { extractWords } from './messages.ts';
 import { extractFilename } from './publicity.rules.ts';
 import { findPublicity, readPublishedExtract } from './queries.ts';
 import { registerExtract } from './register.component.ts';
-import { preparingWords } from './register.messages.ts';
+import { preparingWords, registerWords } from './register.messages.ts';
 import { FilePrint } from './stamp.component.tsx';
 
-/** The extract with what is known today. Until publication, its names and its text are for the clerk and the president. */
+/**
+ * The extract with today's stamp. Once published, the rest is what its last file says. Until then, its names and its text are
+ * for the clerk and the president.
+ */
 async function extractToday(
   { ctx, viewer, lang }: Visit,
   act: Deliberation,
@@ -37,6 +40,8 @@ async function extractToday(
   if (act.standing === 'historical') return reportedExtract(lang, act);
   const publicity = await findPublicity(ctx, act.id);
   const { organisationId, openTo } = act.assembly;
+  const issued = openTo === 'everybody' ? await readIssuedContent(ctx.db, act) : null;
+  if (issued) return registerExtract(lang, act, publicity, null, issued[lang]);
   const prepares = mayWithAny(viewer, convocationPermissions, 'sitting.prepare', organisationId);
   const isShown = openTo === 'everybody' && (prepares || publicity.publishedAt !== null);
   return registerExtract(lang, act, publicity, isShown ? await readExtractDetails(ctx, act, held) : null);
@@ -44,7 +49,11 @@ async function extractToday(
 
 async function drawToday(visit: Visit, act: Deliberation, held?: HeldRecord): Promise<Uint8Array> {
   const { ctx } = visit;
-  const document = withCheckpoint(await extractToday(visit, act, held), await extractCheckpoint(ctx, act.id));
+  const document = withCheckpoint(
+    await extractToday(visit, act, held),
+    await extractCheckpoint(ctx, act.id),
+    visit.site.publicUrl,
+  );
   return renderPdf(document, await letterheadOf(ctx, act.assembly.organisationId));
 }
 
@@ -65,6 +74,7 @@ export const showExtract: Screen = async (visit) => {
   const deliberation = await deliberationHere(visit);
   const published = await readPublishedExtract(visit.ctx, deliberation.id, visit.lang);
   const { title, subtitle = '', meta, blocks } = await extractToday(visit, deliberation);
+  const isRebuilt = published !== null && (await readIssuedContent(visit.ctx.db, deliberation)) === null;
   return page(visit, {
     title: extractWords.extract[visit.lang],
     crumbs: [{ path: `/conseil/deliberations/${deliberation.slug}`, label: deliberation.title[visit.lang] }],
@@ -76,6 +86,7 @@ export const showExtract: Screen = async (visit) => {
           corrections={deliberation.corrections}
         />
         <Files visit={visit} deliberation={deliberation} published={published} />
+        {isRebuilt && <p>{registerWords.rebuilt[visit.lang]}</p>}
         <article class="extract">
           <header class="extract-head">
             <h1>{title}</h1>

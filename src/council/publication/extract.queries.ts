@@ -1,3 +1,4 @@
+import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ReadDb } from '#kit/db/database.ts';
@@ -8,7 +9,7 @@ import type { SavedText } from '../minutes/resolution-text.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import { findSitting } from '../sittings/sitting.queries.ts';
-import { type ExtractDetails, extractDetails } from './extract.rules.ts';
+import { type ExtractContent, type ExtractDetails, extractDetails } from './extract.rules.ts';
 
 export async function readText(db: ReadDb, itemId: string): Promise<SavedText | null> {
   return (await readTexts(db, [itemId])).get(itemId) ?? null;
@@ -48,4 +49,16 @@ export async function readExtractDetails(
   if (!held || !item) return null;
   // The text is read again: it may have been saved since `known` was.
   return extractDetails({ ...held.record, texts: await readTexts(ctx.db, [item.id]) }, item);
+}
+
+/** What the last file issued says. Null before publication, until a corrected file is issued, and for older publications. */
+export async function readIssuedContent(db: ReadDb, act: Deliberation): Promise<Said<ExtractContent> | null> {
+  const row = await db
+    .withTables<RecordTables>()
+    .selectFrom('council.extract_content')
+    .select('content')
+    .where('deliberation_id', '=', act.id)
+    .where('corrections', '=', act.corrections?.length ?? 0)
+    .executeTakeFirst();
+  return row ? (JSON.parse(row.content) as Said<ExtractContent>) : null;
 }

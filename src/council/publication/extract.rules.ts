@@ -1,3 +1,4 @@
+import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { memberBy, minutesItem, momentsOf } from '../minutes/build.rules.ts';
 import { type FullRecord, isTextOutdated, type MinutesItem } from '../minutes/minutes.rules.ts';
 import type { SavedText } from '../minutes/resolution-text.rules.ts';
@@ -38,6 +39,13 @@ export function extractDetails(record: FullRecord, item: ItemNow): ExtractDetail
     members: sitting.seats.map((seat) => member(seat.id)),
     corrections: sitting.corrections?.filter((one) => one.ranks.includes(item.rank)).length ?? 0,
   };
+}
+
+/** What an extract says apart from its stamp. It is stored at publication, and never built again. */
+export interface ExtractContent extends Pick<PdfDocument, 'meta' | 'blocks'> {
+  readonly subtitle: string;
+  /** How it can be challenged; null where that is not known. */
+  readonly appeal: string | null;
 }
 
 export type Lack = 'number' | 'visas' | 'articles' | 'amended' | 'chair' | 'secretary' | 'matter';

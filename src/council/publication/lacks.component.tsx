@@ -3,9 +3,10 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { deliberationPermissions } from '../core/permissions.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
+import { suggestedMatter } from './actes.rules.ts';
 import { type ExtractDetails, type Lack, lacksOf } from './extract.rules.ts';
 import { preparingWords } from './register.messages.ts';
-import { textPath } from './text.rules.ts';
+import { extractsPath, textPath } from './text.rules.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -22,9 +23,14 @@ export function Lacks({ visit, act, details }: Props): VNode {
   const { organisationId } = act.assembly;
   const mayNumber = mayWithAny(visit.viewer, deliberationPermissions, 'deliberation.number', organisationId);
   const number = mayNumber ? `/conseil/deliberations/${act.slug}/numero` : null;
+  const isSuggested = mayNumber && act.number !== null && suggestedMatter(details.item.kind) !== null;
+  const labels = {
+    ...preparingWords.lacks[visit.lang],
+    ...(isSuggested && { matter: preparingWords.confirmMatter[visit.lang] }),
+  };
   const paths: Readonly<Record<Lack, string | null>> = {
     number,
-    matter: number,
+    matter: isSuggested ? `${extractsPath(sitting)}#completer` : number,
     visas: text,
     articles: text,
     amended: text,
@@ -34,7 +40,7 @@ export function Lacks({ visit, act, details }: Props): VNode {
   return (
     <ul>
       {lacks.map((lack) => {
-        const [path, label] = [paths[lack], preparingWords.lacks[visit.lang][lack]];
+        const [path, label] = [paths[lack], labels[lack]];
         return <li key={lack}>{path === null ? label : <a href={visit.href(path)}>{label}</a>}</li>;
       })}
     </ul>

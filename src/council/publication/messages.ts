@@ -104,7 +104,7 @@ export const deadlineWords = {
   },
   author: { fr: 'Prénom et nom de l’auteur', en: 'Author’s full name' },
   capacity: { fr: 'Qualité', en: 'Position' },
-  capacityHint: { fr: 'Par exemple : président.', en: 'For example: president.' },
+  capacityHint: { fr: 'Par exemple : présidente, président, maire.', en: 'For example: president.' },
   publish: { fr: 'Publier', en: 'Publish' },
   deliberations: { fr: 'Délibérations', en: 'Resolutions' },
   minutesLink: { fr: 'Procès-verbal', en: 'Minutes' },

@@ -31,16 +31,18 @@ export type Executory =
 
 /**
  * Decides whether a deliberation is executory: published and transmitted (L2131-1, L2131-2 CGCT), since the later of the
- * two days. The receipt of the préfecture proves the transmission; it is not itself a condition.
+ * two days. The transmission dates from the préfecture's receipt (CE, 30 September 1988, n° 85099). The receipt is not itself
+ * a condition, so the day of sending stands in until one is recorded.
  */
 export function executoryOf(given: {
   readonly sentOn: PlainDate | null;
+  readonly receivedOn?: PlainDate | null;
   readonly publishedOn: PlainDate | null;
 }): Executory {
-  const { sentOn, publishedOn } = given;
+  const { sentOn, receivedOn, publishedOn } = given;
   if (sentOn !== null && publishedOn !== null) {
     // Days written year first sort as they follow each other.
-    const [since = sentOn] = [sentOn, publishedOn].toSorted().toReversed();
+    const [since = sentOn] = [receivedOn ?? sentOn, publishedOn].toSorted().toReversed();
     return { state: 'executory', since };
   }
   return {

@@ -1,7 +1,7 @@
 import { addPiece } from '#evidence/writes.ts';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import { type Lang, languages } from '#kit/base/i18n.ts';
+import { type Lang, languages, type Said } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -19,7 +19,7 @@ import { type RecordRefused, recordConstraints } from '../minutes/checks.rules.t
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import { readText } from './extract.queries.ts';
-import type { ExtractDetails } from './extract.rules.ts';
+import type { ExtractContent, ExtractDetails } from './extract.rules.ts';
 import {
   type ActPublicity,
   extractFilename,
@@ -32,8 +32,9 @@ import { readPublicity } from './queries.ts';
 /** Reads what the extract of an act shows, and draws it, as it is published, into the bytes of a file. */
 export type PrepareExtract = (act: Deliberation) => Promise<PreparedExtract>;
 
-interface PreparedExtract {
+export interface PreparedExtract {
   readonly details: ExtractDetails | null;
+  readonly content: Said<ExtractContent>;
   draw(lang: Lang, publicity: ActPublicity): Promise<Uint8Array>;
 }
 
@@ -65,7 +66,7 @@ export async function publishAct(
   if (given.capacity === '') refusals.push({ field: 'capacity', code: 'CAPACITY_REQUIRED' });
   if (refusals.length > 0) return refuse(...refusals);
   const act = asked.number ? asked : await withNextNumber(ctx, asked);
-  const { details, draw } = await prepare(act);
+  const { details, content, draw } = await prepare(act);
   const known = (await readPublicity(ctx.db, [act.id]))(act.id);
   const at = ctx.now();
   const author = { name: given.author, capacity: given.capacity };
@@ -91,6 +92,7 @@ export async function publishAct(
           capacity: given.capacity,
         })
         .execute();
+      await storeContent(tx, act, content);
       for (const file of files) await addFile(tx, act, file, { at, addedBy: `person/${viewer.personId}` });
       return ok(null);
     },
@@ -128,6 +130,15 @@ export async function keepFiles(
     kept.push(file);
   }
   return kept;
+}
+
+export async function storeContent(tx: Tx, act: Deliberation, content: Said<ExtractContent>): Promise<void> {
+  const corrections = act.corrections?.length ?? 0;
+  await tx
+    .withTables<RecordTables>()
+    .insertInto('council.extract_content')
+    .values({ deliberation_id: act.id, corrections, content: JSON.stringify(content) })
+    .execute();
 }
 
 export function addFile(

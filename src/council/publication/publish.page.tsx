@@ -1,8 +1,7 @@
 import { currentCheckpoint, withCheckpoint } from '#journal/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
-import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import { may } from '#kit/context/viewer.ts';
 import { declareForm, type Sent } from '#kit/forms/declare-form.tsx';
 import type { FormContent } from '#kit/forms/form-spec.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -21,9 +20,9 @@ import { type HeldRecord, readExtractDetails } from './extract.queries.ts';
 import { type ExtractDetails, lacksOf } from './extract.rules.ts';
 import { Lacks } from './lacks.component.tsx';
 import { deadlineWords } from './messages.ts';
-import { type PublicationRefusal, publishAct } from './publish.actions.ts';
+import { type PreparedExtract, type PublicationRefusal, publishAct } from './publish.actions.ts';
 import { findPublicity, readPublishedExtract } from './queries.ts';
-import { registerExtract } from './register.component.ts';
+import { extractContent, registerExtract } from './register.component.ts';
 import { preparingRefusals, preparingWords } from './register.messages.ts';
 import { PublicityStamp, PublishedFile } from './stamp.component.tsx';
 import { extractsPath } from './text.rules.ts';
@@ -76,27 +75,39 @@ export function authorFields(lang: Lang, details: ExtractDetails | null): FormCo
   };
 }
 
+async function prepareExtract(
+  { ctx, site }: Visit,
+  act: Deliberation,
+  held?: HeldRecord,
+): Promise<PreparedExtract> {
+  const checkpoint = (await extractCheckpoint(ctx, act.id)) ?? (await currentCheckpoint(ctx));
+  const letterhead = await letterheadOf(ctx, act.assembly.organisationId);
+  const details = await readExtractDetails(ctx, act, held);
+  const content = { fr: extractContent('fr', act, details), en: extractContent('en', act, details) };
+  return {
+    details,
+    content,
+    draw: (lang, publicity) => {
+      const document = registerExtract(lang, act, publicity, details, content[lang]);
+      return renderPdf(withCheckpoint(document, checkpoint, site.publicUrl), letterhead);
+    },
+  };
+}
+
 export function publishExtract(
-  { ctx, viewer }: Visit,
+  visit: Visit,
   { slug }: Deliberation,
   { form, once }: Sent,
   held?: HeldRecord,
 ): Promise<Result<null, PublicationRefusal>> {
   const given = { slug, author: form.text('author'), capacity: form.text('capacity'), once };
-  return publishAct(ctx, viewer, given, async (act) => {
-    const checkpoint = (await extractCheckpoint(ctx, act.id)) ?? (await currentCheckpoint(ctx));
-    const letterhead = await letterheadOf(ctx, act.assembly.organisationId);
-    const details = await readExtractDetails(ctx, act, held);
-    return {
-      details,
-      draw: (lang, publicity) =>
-        renderPdf(withCheckpoint(registerExtract(lang, act, publicity, details), checkpoint), letterhead),
-    };
-  });
+  return publishAct(visit.ctx, visit.viewer, given, (act) => prepareExtract(visit, act, held));
 }
 
-export function issueCorrectedExtracts(ctx: Ctx, viewer: Viewer, sittingSlug: string): Promise<void> {
-  return storeCorrectedExtracts(ctx, viewer, sittingSlug, registerExtract);
+export function issueCorrectedExtracts(visit: Visit, sittingSlug: string): Promise<void> {
+  return storeCorrectedExtracts(visit.ctx, visit.viewer, sittingSlug, (act, held) =>
+    prepareExtract(visit, act, held),
+  );
 }
 
 const publicationForm = declareForm({

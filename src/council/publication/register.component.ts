@@ -5,6 +5,7 @@ import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { deliberationSentence } from '../deliberations/figures.rules.ts';
+import { isCommune, requiresBallot } from '../law/item-kind.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
 import { mentionWords } from '../minutes/correction-phrases.rules.ts';
 import { correctionBlocks, correctionTitle } from '../minutes/corrections.rules.ts';
@@ -20,7 +21,9 @@ import {
 } from '../minutes/count-text.rules.ts';
 import {
   amendmentBlocks,
+  annexFacts,
   articleBlocks,
+  decisionParagraph,
   earlierVoteBlocks,
   interestBlocks,
   knownFacts,
@@ -36,17 +39,46 @@ import {
 import { type Deliberation, hasSides } from '../model/deliberation.rules.ts';
 import { memberList, memberName } from '../model/member-list.rules.ts';
 import { modeOf, stampOf } from './extract.component.ts';
-import type { ExtractDetails } from './extract.rules.ts';
+import type { ExtractContent, ExtractDetails } from './extract.rules.ts';
 import { extractNotes, extractTitles, extractWords } from './messages.ts';
 import type { ActPublicity } from './publicity.rules.ts';
 import { registerWords } from './register.messages.ts';
 
 /** `details` is null for a reader who may not see the names and the text yet. */
+export function extractContent(
+  lang: Lang,
+  act: Deliberation,
+  details: ExtractDetails | null,
+): ExtractContent {
+  const w = inLang(registerWords, lang);
+  const meeting = act.date && w.meetingOf(formatPartialDate(act.date, lang));
+  const numbered = act.number && w.numbered(act.number.text);
+  return {
+    subtitle: [act.assembly.name, meeting].filter(Boolean).join('\n'),
+    meta: sittingFacts(lang, act, details),
+    blocks: [
+      ...(details?.item.count ? attendanceBlocks(details.item.count, lang) : []),
+      { kind: 'heading', level: 1, text: [numbered, act.title[lang]].filter(Boolean).join(' – ') },
+      {
+        kind: 'facts',
+        rows: [...subjectFacts(lang, act), ...(details ? annexFacts(details.item, lang) : [])],
+      },
+      ...decision(lang, act, details),
+      ...vote(lang, act, details),
+      ...correctionBlocks(act.corrections ?? [], lang, details?.members, act.sitting?.rank),
+      ...(details ? [signatures(lang, details)] : []),
+    ],
+    appeal: appealNotice(lang, act, details),
+  };
+}
+
+/** `content` is the stored one, for a published extract. */
 export function registerExtract(
   lang: Lang,
   act: Deliberation,
   publicity: ActPublicity,
   details: ExtractDetails | null,
+  content: ExtractContent = extractContent(lang, act, details),
 ): PdfDocument {
   const w = inLang(registerWords, lang);
   const e = inLang(extractWords, lang);
@@ -59,33 +91,40 @@ export function registerExtract(
     last && `${mentionWords.correctedExtract[lang]}. ${correctionTitle(last, lang)}.`,
     e.courtesy,
   ].filter(Boolean);
-  const meeting = act.date && w.meetingOf(formatPartialDate(act.date, lang));
   const numbered = act.number && w.numbered(act.number.text);
   const moments = [act.versions.at(-1)?.at, publicity.notedAt, details?.text?.at, last?.at];
   return {
     standard: 'a-2a',
     lang,
     title: extractTitles[act.standing][lang],
-    subtitle: [act.assembly.name, meeting].filter(Boolean).join('\n'),
+    subtitle: content.subtitle,
     centered: true,
-    meta: sittingFacts(lang, act, details),
+    meta: content.meta,
     blocks: [
       ...(notes.length > 0 ? [{ kind: 'note', text: notes.join(' ') } as const] : []),
-      ...(details?.item.count ? attendanceBlocks(details.item.count, lang) : []),
-      { kind: 'heading', level: 1, text: [numbered, act.title[lang]].filter(Boolean).join(' – ') },
-      { kind: 'facts', rows: subjectFacts(lang, act) },
-      ...decision(lang, act, details),
-      ...vote(lang, act, details),
-      ...correctionBlocks(act.corrections ?? [], lang, details?.members, act.sitting?.rank),
-      ...(details ? [signatures(lang, details)] : []),
+      ...content.blocks,
       ...(stamp?.length ? [{ kind: 'facts', rows: stamp } as const] : []),
-      ...(stamp ? [{ kind: 'note', text: w.appeal } as const] : []),
+      ...(stamp && content.appeal ? [{ kind: 'note', text: content.appeal } as const] : []),
     ],
     footer: [numbered, isDraft && e.draftFooter, act.standing === 'rehearsal' && extractNotes.rehearsal[lang]]
       .filter(Boolean)
       .join(' · '),
     at: new Date(Math.max(...moments.map((one) => one?.getTime() ?? 0))),
   };
+}
+
+/**
+ * The election of the president or the executive committee is challenged within five days (L2122-13, D2122-2, L5211-2 CGCT).
+ * The period for an election of delegates was not confirmed, so none is printed.
+ */
+function appealNotice(lang: Lang, act: Deliberation, details: ExtractDetails | null): string | null {
+  const w = inLang(registerWords, lang);
+  if (act.outcome !== 'appointed') return w.appeal;
+  if (!details || details.item.kind === 'election_delegates') return null;
+  if (!requiresBallot(details.item.kind)) return w.appeal;
+  return w.electionAppeal(
+    isCommune(act.assembly.profile) ? 'L2122-13, D2122-2' : 'L2122-13, D2122-2, L5211-2',
+  );
 }
 
 /** An item's text before any vote. */
@@ -151,8 +190,8 @@ function decision(lang: Lang, act: Deliberation, details: ExtractDetails | null)
     ...(before.length > 0 ? [{ kind: 'heading', level: 2, text: w.decision } as const] : []),
     ...(isUnderCode && !text?.visas ? [paragraph(usualVisa(lang, act))] : []),
     ...markdownBlocks(text && groundsOf(text)),
-    paragraph(deliberationSentence(act)[lang]),
-    ...(item ? articleBlocks(item, lang) : []),
+    decisionParagraph(deliberationSentence(act)[lang]),
+    ...(item ? [...resultBlocks(item, lang, namesShown(item)), ...articleBlocks(item, lang)] : []),
   ];
 }
 
@@ -188,7 +227,6 @@ function vote(lang: Lang, act: Deliberation, details: ExtractDetails | null): Pd
     candidate ?? choices[choice] ?? '',
   ]);
   return [
-    ...resultBlocks(item, lang, namesShown(item)),
     ...(item.state === 'voted' ? [definitions] : []),
     ...(rows.length > 0
       ? [{ kind: 'table', caption: w.rollCall, head: [w.member, w.vote], rows } as const]

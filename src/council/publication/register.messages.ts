@@ -29,11 +29,21 @@ export const registerWords = {
     fr: 'Fait et délibéré les jour, mois et an ci-dessus. Pour extrait conforme.',
     en: 'Resolved on the date above. Certified true extract.',
   },
-  chairSigns: { fr: 'Le président de séance', en: 'The chair of the meeting' },
-  secretarySigns: { fr: 'Le secrétaire de séance', en: 'The secretary of the meeting' },
+  chairSigns: { fr: 'Présidence de séance', en: 'The chair of the meeting' },
+  secretarySigns: { fr: 'Secrétaire de séance', en: 'The secretary of the meeting' },
   appeal: {
     fr: 'La présente délibération peut faire l’objet d’un recours devant le tribunal administratif dans un délai de deux mois à compter de sa publication ou de sa notification (R421-1 du code de justice administrative). Le tribunal peut être saisi sur www.telerecours.fr.',
     en: 'This resolution may be challenged before the administrative court within two months of its publication or notification (R421-1 of the code of administrative justice). Claims can be made at www.telerecours.fr.',
+  },
+  electionAppeal: {
+    fr: (articles: string) =>
+      `Cette élection peut être contestée devant le tribunal administratif dans un délai de cinq jours, qui court à partir de vingt-quatre heures après l’élection (${articles} CGCT ; R119 du code électoral).`,
+    en: (articles: string) =>
+      `This election may be challenged before the administrative court within five days, starting twenty-four hours after the election (${articles} CGCT; R119 of the electoral code).`,
+  },
+  rebuilt: {
+    fr: 'Cette page est établie d’après les données actuelles. Si elle diffère du PDF publié, le PDF fait foi.',
+    en: 'This page is built from the current records. If it differs from the published PDF, the PDF prevails.',
   },
   untilPublished: {
     fr: 'Le texte et les noms seront affichés après la publication.',
@@ -80,6 +90,8 @@ export const preparingWords = {
   item: { fr: 'Point', en: 'Item' },
   state: { fr: 'État', en: 'Status' },
   writeText: { fr: 'Rédiger le texte', en: 'Write the text' },
+  editText: { fr: 'Modifier le texte', en: 'Edit the text' },
+  confirmMatter: { fr: 'Enregistrer la matière proposée', en: 'Save the suggested category' },
   noDeliberation: { fr: 'Pas de délibération', en: 'No resolution' },
   published: { fr: 'Publiée', en: 'Published' },
   ready: { fr: 'Rien ne manque.', en: 'Nothing is missing.' },

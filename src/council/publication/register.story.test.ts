@@ -85,7 +85,7 @@ onPeople(
       /Conseil du Trégor Séance du 31 décembre 2026/,
       /Lieu Salle 1 \(fictive\) Date de convocation 20 décembre 2026 Présidence Secrétariat 2 \(fictif\) Secrétaire de séance Membre 2/,
       /Membres en exercice : 4 · Présents : 3 .* Votants : 3/,
-      /Présents \(3\) : Secrétariat 2 \(fictif\), Membre 2 et Membre 3\. Représentés : aucun\. .* Absents \(1\) : Membre 4\./,
+      /Présents \(3\) : Secrétariat 2 \(fictif\), Membre 2 et Membre 3\. Représentés : aucun\. Absents \(1\) : Membre 4\./,
       /Délibération n° D2026-02 – Soutien/,
       /<b>fictif<\/b>.* Vu le code .* Vu l’avis du bureau ; Considérant que le projet/,
       /après en avoir délibéré.* Article 1\. Soutient la candidature\. Article 2\. Autorise/,
@@ -98,6 +98,12 @@ onPeople(
     const correction = (await clerk.get('/conseil/membres/2/correction')).form(correctionWords.save.fr);
     await accepted(clerk, correction.action, { ...correction.fields, name: 'Nom corrigé' });
     assert.deepEqual(files[0], await bytes(world.visitor(), `${act}/extrait.pdf`));
+    await accepted(clerk, `${base}/secretaires`, { seats: '3', namings: '1' });
+    assert.equal(
+      (await world.visitor().get(`${act}/extrait`)).text,
+      sheet,
+      'the page says what the file says',
+    );
 
     assert.ok(
       (await clerk.post(textPath, { articles: 'Autre.' })).text.includes(preparingRefusals.TEXT_PUBLISHED.fr),
@@ -130,7 +136,7 @@ story(
     const open = await clerk.get('/conseil/deliberations/repetition-point-1/extrait');
     assert.match(
       open.text,
-      /Représentés \(1\) : siège 80, pouvoir à siège 3\. .* Absents \(53\) : sièges 71 à 79 et 81 à 124\..* siège 5 \(déport\)/,
+      /Représentés \(1\) : siège 80, pouvoir à siège 3\. Absents \(53\) : sièges 71 à 79 et 81 à 124\..* siège 5 \(déport\)/,
     );
     assert.match(open.text, /siège 1 Pour siège 2 Contre siège 80 \(pouvoir à siège 3\) Pour/);
     const secret = await clerk.get('/conseil/deliberations/repetition-point-2/extrait');
@@ -145,6 +151,6 @@ story(
     await play.vote(3, 'public', [{ seats: [1, 2], choice: 'for' }]);
     const closed = await clerk.get('/conseil/deliberations/repetition-point-3/extrait');
     assert.match(closed.text, /examiné à huis clos.* Article 1\. Soutient/);
-    assert.doesNotMatch(closed.text, /un programme|siège 1 Pour|Ont voté/);
+    assert.doesNotMatch(closed.text, /un programme|siège 1 Pour|(Ont|A) voté/);
   },
 );

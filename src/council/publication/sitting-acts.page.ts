@@ -40,6 +40,7 @@ export interface SittingExtracts {
   readonly settings: Transmission;
   /** The stored département, or else a suggestion. */
   readonly department: string;
+  readonly siret: string | null;
 }
 
 export async function loadExtracts(visit: Visit): Promise<SittingExtracts> {
@@ -57,7 +58,8 @@ export async function loadExtracts(visit: Visit): Promise<SittingExtracts> {
   const settings = await readActesSettings(ctx.db, sitting.assembly.id);
   const department = settings.department || (await suggestedDepartment(ctx, sitting.assembly));
   const unpublished = all.filter((one) => !one.isPublished);
-  return { sitting, held, rows, all, unpublished, outgoing, settings, department };
+  const siret = all[0]?.act.assembly.siret ?? null;
+  return { sitting, held, rows, all, unpublished, outgoing, settings, department, siret };
 }
 
 async function loadMade({ ctx }: Visit, item: ItemNow, held: HeldRecord): Promise<Made | null> {

@@ -6,10 +6,13 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import { type ZipEntry, zipStream } from '#kit/files/zip-stream.ts';
 import { byField, declareForm } from '#kit/forms/declare-form.tsx';
 import { download } from '#kit/http/answers.ts';
+import { followsSave } from '#kit/http/just-saved.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { recordPermissions } from '../core/permissions.ts';
+import { RolesToRecord } from '../nominations/roles.component.tsx';
+import { findRolesToRecord } from '../nominations/roles.queries.ts';
 import { sittingCrumbs } from '../sittings/request.page.ts';
 import { actesWords } from './actes.messages.ts';
 import { downloadActesArchive } from './actes-archive.page.ts';
@@ -22,7 +25,7 @@ import { authorFields, publicationRefusals, publishExtract } from './publish.pag
 import { readPublishedExtract } from './queries.ts';
 import { preparingWords } from './register.messages.ts';
 import { loadExtracts, type Made } from './sitting-acts.page.ts';
-import { SittingTransmission, transmitAllForm } from './sitting-transmission.page.tsx';
+import { followsTransmission, SittingTransmission, transmitAllForm } from './sitting-transmission.page.tsx';
 import { extractsPath, textPath } from './text.rules.ts';
 
 const publishAllForm = declareForm({
@@ -56,29 +59,41 @@ export async function showSittingExtracts(visit: Visit): Promise<Response> {
   const { lang, viewer } = visit;
   const w = inLang(preparingWords, lang);
   const extracts = await loadExtracts(visit);
-  const { sitting, rows, all, unpublished } = extracts;
+  const { sitting, held, rows, all, unpublished } = extracts;
   const publishes = mayWithAny(viewer, recordPermissions, 'act.transmit', sitting.assembly.organisationId);
+  const roles = publishes ? await findRolesToRecord(visit.ctx, sitting) : [];
+  // A refusal or another form's confirmation is shown alone.
+  const isQuiet = visit.request.method === 'GET' && !followsSave(visit) && !followsTransmission(visit);
   return page(visit, {
     title: w.extracts,
     crumbs: sittingCrumbs(visit, sitting),
     heading: { kicker: sitting.title[lang], lead: w.extractsLead },
     actions: [all.length > 0 && { path: `${extractsPath(sitting.slug)}.zip`, label: w.zip }],
-    notice: all.length > 0 && unpublished.length === 0 && { kind: 'success', text: w.allPublished },
+    notice: isQuiet &&
+      all.length > 0 &&
+      unpublished.length === 0 && { kind: 'success', text: w.allPublished },
     body: (
       <>
+        <RolesToRecord visit={visit} roles={roles} />
         <DataTable
           caption={w.extracts}
-          scroll
           rows={rows}
           columns={[
             { head: w.item, rowHeader: true, cell: ({ item }) => `${item.rank}. ${item.title[lang]}` },
-            { head: extractWords.number[lang], cell: ({ made }) => made?.act.number?.text ?? '' },
+            {
+              head: extractWords.number[lang],
+              cell: ({ made }) => made?.act.number && <span class="nowrap">{made.act.number.text}</span>,
+            },
             {
               head: w.text,
               cell: ({ item, made }) =>
-                !made?.isPublished && <a href={visit.href(textPath(sitting.slug, item.id))}>{w.writeText}</a>,
+                !made?.isPublished && (
+                  <a href={visit.href(textPath(sitting.slug, item.id))}>
+                    {held.record.texts.has(item.id) ? w.editText : w.writeText}
+                  </a>
+                ),
             },
-            { head: w.state, cell: ({ made }) => <Status visit={visit} made={made} /> },
+            { head: w.state, text: true, cell: ({ made }) => <Status visit={visit} made={made} /> },
           ]}
         />
         {publishes && all.length > 0 && (

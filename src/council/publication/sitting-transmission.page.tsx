@@ -11,7 +11,6 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { recordRefusals } from '../minutes/messages.ts';
 import { actesRefusals, actesWords } from './actes.messages.ts';
 import {
-  type ActesRefusal,
   actesArchivePath,
   actesId,
   actesRefusalWords,
@@ -67,8 +66,13 @@ export const transmitAllForm = declareForm({
     ),
   refusals: { ...recordRefusals, ...actesRefusals },
   reloads: true,
-  back: (_visit, { sitting }) => `${extractsPath(sitting.slug)}#prefecture`,
+  back: (_visit, { sitting }) => `${extractsPath(sitting.slug)}?transmission=notee#prefecture`,
 });
+
+/** Whether this page follows the form above. */
+export function followsTransmission({ url }: Visit): boolean {
+  return url.searchParams.get('transmission') === 'notee';
+}
 
 /** The recorded receipt, or else the identifier that @CTES gives the message. */
 function receiptOf({ publicity, content }: Outgoing, { settings }: SittingExtracts): string {
@@ -115,12 +119,12 @@ export function SittingTransmission({ visit, acts }: Props): VNode {
       <h2 class="panel-title" id="prefecture">
         {d.transmitTitle}
       </h2>
+      {followsTransmission(visit) && <Notice kind="success" role="status" text={w.recorded} />}
       <p>{w.filesLead}</p>
       {outgoing[0]?.act.standing === 'rehearsal' && <Notice kind="info" text={d.rehearsal} />}
       <Downloads visit={visit} acts={acts} />
       <DataTable
         caption={w.table}
-        scroll
         rows={outgoing}
         columns={[
           { head: w.deliberation, rowHeader: true, cell: (one) => actLabel(one, visit) },
@@ -143,8 +147,6 @@ function Downloads({ visit, acts: { sitting, outgoing, settings } }: Props): VNo
   });
   const ready = outgoing.filter(({ act }) => !refused.some((one) => one.act === act));
   const unsent = ready.filter(({ publicity }) => publicity.sentOn === null).map(({ act }) => act.slug);
-  const remedy = (code: ActesRefusal): string =>
-    code === 'SIREN_MISSING' ? visit.href('/conseil/siret') : '#completer';
   return (
     <>
       {refused.length > 0 && (
@@ -153,7 +155,7 @@ function Downloads({ visit, acts: { sitting, outgoing, settings } }: Props): VNo
           <ul>
             {[...Map.groupBy(refused, (one) => one.code)].map(([code, all]) => (
               <li key={code}>
-                <a href={remedy(code)}>{actesRefusalWords[code][visit.lang]}</a>
+                <a href="#completer">{actesRefusalWords[code][visit.lang]}</a>
                 {all.length < outgoing.length && ` (${all.map(({ act }) => act.number?.text).join(', ')})`}
               </li>
             ))}

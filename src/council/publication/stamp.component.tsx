@@ -13,7 +13,7 @@ export function PublicityStamp({ visit, publicity }: { visit: Visit; publicity: 
   const w = inLang(deadlineWords, lang);
   const { sentOn, receivedOn, receipt, publishedAt, author } = publicity;
   const publishedOn = publishedAt === null ? null : civilDay(publishedAt);
-  const executory = executoryOf({ sentOn, publishedOn });
+  const executory = executoryOf({ sentOn, receivedOn, publishedOn });
   return (
     <>
       <ul>

@@ -8,8 +8,10 @@ import { storedRows } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { xsdFaults } from '../../../test/harness/xml-validator.ts';
+import { correctionWords } from '../corrections/messages.ts';
 import { findDeliberation } from '../deliberations/queries.ts';
 import { recordRefusals } from '../minutes/messages.ts';
+import { deskWords } from '../sittings/desk.messages.ts';
 import { actesRefusals, actesWords as w } from './actes.messages.ts';
 import { findPublicity } from './queries.ts';
 import { preparingWords } from './register.messages.ts';
@@ -48,6 +50,11 @@ async function closedSitting(world: World): Promise<{ clerk: Visitor; base: stri
     `Proclamer le résultat du point ${rank}`,
   ]);
   let desk = await clerk.get(`${base}/secretariat`);
+  assert.equal((await clerk.send(desk.form(deskWords.tickedExcused), { seats: ['3'] })).status, 422);
+  desk = await clerk.send(desk.form(deskWords.tickedExcused), { seats: ['4'] });
+  desk.shows(deskWords.excused);
+  desk = await clerk.send(desk.form(deskWords.tickedUnexcused), { seats: ['4'] });
+  desk.lacks(deskWords.excused);
   for (const button of ['Ouvrir la séance', ...votes, 'Lever la séance']) {
     const { action, fields } = desk.form(button);
     desk = await accepted(clerk, action, { ...fields, mode: 'ordinary' });
@@ -62,6 +69,15 @@ async function unzipped(clerk: Visitor, path: string): Promise<Record<string, Ui
   return unzipSync(new Uint8Array(await answer.arrayBuffer()));
 }
 
+/** The published extract names the excused member and the annexes, and the minutes' form cannot change the first. */
+async function checkExcuses(clerk: Visitor, base: string, slug: string): Promise<void> {
+  const act = `/conseil/deliberations/${slug}`;
+  (await clerk.get(`${act}/extrait`)).shows('Absents excusés (1) : Membre 4', 'plan.pdf ; budget.csv');
+  assert.equal((await clerk.raw((await clerk.get(act)).link('plan.pdf'))).status, 200);
+  const late = await clerk.post(`${base}/proces-verbal`, { excuses: 'listed' });
+  assert.deepEqual(late.refusals(refusals), { _form: 'EXCUSES_FINAL' });
+}
+
 onPeople('a clerk completes, publishes and transmits a sitting’s acts together', async (world) => {
   const { clerk, base } = await closedSitting(world);
   const slugs = ranks.map((rank) => `${base.split('/').at(-1)}-point-${rank}`);
@@ -69,7 +85,6 @@ onPeople('a clerk completes, publishes and transmits a sitting’s acts together
   const page = () => clerk.get(`${base}/extraits`);
   const idOf = (rank: number): string => `022-999901242-20261229-2026_00${rank}-DE`;
   assert.equal((await page()).has('link', w.download), false);
-  await accepted(clerk, '/conseil/siret', { siret: '99990124200019', sourceTitle: 'Avis fictif' });
 
   const answers = Object.fromEntries(
     slugs.flatMap((slug) => [
@@ -82,12 +97,16 @@ onPeople('a clerk completes, publishes and transmits a sitting’s acts together
   assert.deepEqual(await storedRows(world, 'council.item_text'), []);
   const completed = await clerk.send(mistyped.form(w.saveAll), {
     department: '22',
+    siret: '999 901 242 00019',
+    'excused-4': true,
     classification: '01/09/2026',
     [`object-${second}`]: 'Aide au festival',
   });
   assert.equal((await storedRows(world, 'council.item_text')).length, ranks.length);
   assert.equal((await storedRows(world, 'council.actes_message')).length, 1);
   const published = await clerk.send(completed.form(preparingWords.publishAll), { capacity: 'président' });
+
+  await checkExcuses(clerk, base, first);
 
   const archive = published.link(w.download);
   const files = await unzipped(clerk, archive);
@@ -102,6 +121,7 @@ onPeople('a clerk completes, publishes and transmits a sitting’s acts together
   const extract = await (await clerk.raw(`/conseil/deliberations/${first}/extrait.pdf`)).text();
   assert.deepEqual(declared(files), [extract, convention, plan]);
   assert.ok(files[`a-convertir/${idOf(1)}/3-budget.csv`]);
+  assert.match(messageOf(files, 1), /<actes:Objet>Subvention 1</);
   assert.match(messageOf(files, 2), /<actes:Objet>Aide au festival</);
   const alone = await clerk.raw(`/conseil/deliberations/${first}.actes.xml`);
   assert.equal(Buffer.from(await alone.arrayBuffer()).toString('latin1'), messageOf(files, 1));
@@ -126,7 +146,9 @@ onPeople('a clerk completes, publishes and transmits a sitting’s acts together
   assert.deepEqual(late.refusals(refusals), { _form: 'TRANSMITTED_MEANWHILE' });
   const early = await clerk.send(sent.form(w.record), { receivedOn: '29/12/2026' });
   assert.deepEqual(early.refusals(refusals), { receivedOn: 'RECEIVED_BEFORE_SENT' });
+  early.lacks(preparingWords.allPublished);
   const received = await clerk.send(early.form(w.record), { receivedOn: '31/12/2026' });
+  received.shows(w.recorded);
   assert.deepEqual(
     await stored(),
     ranks.map((rank) => ['2026-12-30', '2026-12-31', idOf(rank)]),
@@ -142,4 +164,9 @@ onPeople('a clerk completes, publishes and transmits a sitting’s acts together
   ]);
   const rest = Object.keys(await unzipped(clerk, cleared.link(w.downloadUnsent)));
   assert.deepEqual([...new Set(rest.map((path) => path.split('/')[0]))], [idOf(3), 'sommaire.csv']);
+
+  const correction = (await clerk.get(`${base}/rectificatifs/presences/4`)).form(correctionWords.save);
+  assert.equal((await clerk.send(correction, { excused: 'no', reason: 'Cochée par erreur' })).status, 200);
+  (await clerk.get(`/conseil/deliberations/${first}/extrait`)).shows('Absents (1) : Membre 4');
+  assert.equal((await storedRows(world, 'council.extract_content', { corrections: 1 })).length, ranks.length);
 });

@@ -4,7 +4,7 @@ import { postName, roundAnswer } from '../model/nomination-round.rules.ts';
 import type { Counted, VoteCount } from '../model/sitting.rules.ts';
 import { countVote } from '../model/vote-count.rules.ts';
 import { candidateRoll, tiedInFront } from '../nominations/candidates.rules.ts';
-import { nominationProse, uncontestedProse } from '../nominations/proclamation.rules.ts';
+import { nominationProse, type ProseStyle, uncontestedProse } from '../nominations/proclamation.rules.ts';
 import type { NominationInFile, RoundInFile } from './nomination-file.rules.ts';
 import { type Bench, ballotOf, itemOf, roomOf } from './room.rules.ts';
 import {
@@ -66,7 +66,9 @@ export function checkSingle(bench: Bench, nomination: NominationInFile): readonl
       { candidate: single.candidate, prose: single.prose },
       {
         candidate: first?.candidate ?? null,
-        prose: first ? uncontestedProse({ post, posts }, names).fr : null,
+        prose: first
+          ? expectedProse(single.prose, (style) => uncontestedProse({ post, posts }, names, style).fr)
+          : null,
       },
     ),
   ];
@@ -202,7 +204,7 @@ function* resultDifferences(
     { elected, outcome: elected === null ? 'not_appointed' : 'appointed', reason: answer.reason },
   );
   if (answer.reason === 'birth_unknown') return;
-  const prose = nominationProse({
+  const result = {
     post: postName({ post: nomination.post, posts: nomination.posts ?? 1 }, round.postNumber ?? 1),
     round: round.round,
     reason: answer.reason,
@@ -213,8 +215,14 @@ function* resultDifferences(
     spoilt: counted.null,
     abstain: counted.abstain,
     notTakingPart: counted.notTakingPart,
-  });
-  yield* differing('', { prose: published.prose }, { prose: prose.fr });
+  };
+  const prose = expectedProse(published.prose, (style) => nominationProse(result, style).fr);
+  yield* differing('', { prose: published.prose }, { prose });
+}
+
+/** A result proclaimed in the earlier style is checked against that style. */
+function expectedProse(published: string | null, worded: (style: ProseStyle) => string): string {
+  return published === worded('masculine') ? published : worded('neutral');
 }
 
 /** The rule itself, on the only age that a file tells: who is the eldest of those tied. */

@@ -127,6 +127,17 @@ export const deskWords = {
     en: 'Mark all present except those ticked',
   },
   tickedLeave: { fr: 'Noter le départ des membres cochés', en: 'Mark ticked members as having left' },
+  tickedExcused: { fr: 'Excuser les membres cochés', en: 'Record apologies for ticked members' },
+  tickedUnexcused: { fr: 'Ne plus excuser les membres cochés', en: 'Remove apologies for ticked members' },
+  excused: { fr: 'Absence excusée', en: 'Apologies' },
+  amendmentsFirst: {
+    fr: 'Ce point a des amendements. Ils sont votés avant le texte, une fois le point ouvert.',
+    en: 'This item has amendments. They are voted on before the text, once the item is open.',
+  },
+  toAmendments: {
+    fr: (rank: number) => `Passer aux amendements du point ${rank}`,
+    en: (rank: number) => `Go on to the amendments to item ${rank}`,
+  },
   byGroup: { fr: 'Noter la présence d’un groupe entier', en: 'Record attendance for a whole group' },
   proxyTo: { fr: (name: string) => `Pouvoir : ${name}`, en: (name: string) => `Proxy: ${name}` },
   everybodyArrives: { fr: 'Noter l’arrivée de tous les membres', en: 'Mark everyone present' },

@@ -5,6 +5,7 @@ import { capitalised } from '../core/wording.rules.ts';
 import { postsRefusalWords } from '../law/item-kind.messages.ts';
 import { substituteRefusalWords } from '../members/substitutes.messages.ts';
 import type { AmendmentGuard, NominationGuard } from '../model/item-state.rules.ts';
+import { excusesFinal } from '../model/messages.ts';
 import type { DebateRefusal, NominationRefusal, RefusalCode, Refused } from '../model/refusals.rules.ts';
 import { quorumSentence } from './quorum-alarm.rules.ts';
 
@@ -396,6 +397,11 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'You do not have a seat in this assembly.',
   },
   CHOICE_MISSING: { fr: 'Choisissez pour, contre ou abstention.', en: 'Choose for, against or abstention.' },
+  EXCUSES_FINAL: excusesFinal,
+  EXCUSE_NEEDS_ABSENCE: {
+    fr: 'Cochez un ou plusieurs membres qui ne sont pas venus à la séance.',
+    en: 'Tick one or more members who have not come to the meeting.',
+  },
   PRESENCE_NOT_NOW: {
     fr: 'Les présences ne peuvent pas être enregistrées : la séance n’est pas convoquée, ou elle est levée.',
     en: 'Attendance cannot be recorded because the meeting has not been convened or is closed.',

@@ -50,7 +50,7 @@ story(
     const result = (await world.visitor().get(play.base)).text;
     assert.match(
       result,
-      /Siège 34 \(fictif\) est élu .* par trente-quatre voix ; Siège 12 \(fictif\), vingt voix ; dix abstentions/,
+      /élection de Siège 34 \(fictif\) .* par trente-quatre voix ; Siège 12 \(fictif\), vingt voix ; dix abstentions/,
     );
     assert.match(result, /Votes par membre \(scrutin public\).*Siège 34 \(fictif\) Sièges 7, 2/s);
   },

@@ -32,17 +32,22 @@ export function checkpointLine(checkpoint: Checkpoint): string {
   return `${signedText(checkpoint)} ${checkpoint.signature.slice(0, 64)} ${checkpoint.signature.slice(64)}`;
 }
 
-const printedLabel: Said = {
-  fr: 'Point de contrôle du journal, à vérifier sur le site à l’adresse /journal/point-de-controle',
-  en: 'Journal checkpoint, to be checked on the site at /en/journal/point-de-controle',
+const printedLabel: Said<(site: string) => string> = {
+  fr: (site) =>
+    `Point de contrôle du journal, à vérifier sur le site à l’adresse ${site}/journal/point-de-controle`,
+  en: (site) => `Journal checkpoint, to be checked on the site at ${site}/en/journal/point-de-controle`,
 };
 
-/** Ends a document with its checkpoint, if it has one. */
-export function withCheckpoint(document: PdfDocument, checkpoint: Checkpoint | null): PdfDocument {
+/** Ends a document with its checkpoint, if it has one. A document that is drawn again must be given the same `siteUrl`. */
+export function withCheckpoint(
+  document: PdfDocument,
+  checkpoint: Checkpoint | null,
+  siteUrl = '',
+): PdfDocument {
   if (!checkpoint) return document;
   const block = {
     kind: 'hash',
-    label: printedLabel[document.lang],
+    label: printedLabel[document.lang](siteUrl),
     value: checkpointLine(checkpoint),
   } as const;
   return { ...document, blocks: [...document.blocks, block] };

@@ -26,6 +26,8 @@ export type PdfBlock =
       readonly kind: 'paragraph';
       readonly text: string;
       readonly muted?: true;
+      /** In a PDF, stays on the page where the next block starts. */
+      readonly keepWithNext?: true;
       readonly lang?: Lang | undefined;
     }
   /** A text that somebody wrote in Totem's Markdown. Its headings come below the first level, or below `under`. */
@@ -48,7 +50,8 @@ export type PdfBlock =
       /** One cell per head; a column of numbers is aligned right. */
       readonly rows: readonly (readonly string[])[];
     }
-  | { readonly kind: 'facts'; readonly rows: readonly PdfFact[] }
+  /** `together`: a PDF does not split them between two pages, so they must fit on one. */
+  | { readonly kind: 'facts'; readonly rows: readonly PdfFact[]; readonly together?: true }
   | { readonly kind: 'quote'; readonly text: string; readonly by?: string }
   /** `qr`: a PDF also draws the value as a QR code. */
   | { readonly kind: 'hash'; readonly label: string; readonly value: string; readonly qr?: true }

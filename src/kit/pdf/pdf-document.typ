@@ -110,7 +110,7 @@
 
 #let draw(it) = {
   if it.kind == "heading" { heading(level: it.level, it.text) }
-  if it.kind == "paragraph" { paragraphs(it.text) }
+  if it.kind == "paragraph" { if "sticky" in it { block(sticky: true, paragraphs(it.text)) } else { paragraphs(it.text) } }
   if it.kind == "muted" { set text(size: 9.5pt, fill: soft); paragraphs(it.text) }
   if it.kind == "figures" {
     let size = if it.items.len() > 2 and it.items.any(item => item.value.clusters().len() > 16) { 13pt } else { 18pt }
@@ -168,7 +168,7 @@
       )
     })
   }
-  if it.kind == "facts" { block(above: 1.2em, below: 1.4em, facts(it.rows)) }
+  if it.kind == "facts" { block(breakable: "together" not in it, above: 1.2em, below: 1.4em, facts(it.rows)) }
   if it.kind == "quote" {
     block(
       inset: (left: 12pt, y: 2pt), stroke: (left: 2pt + stratum), above: 1.3em, below: 1.3em,

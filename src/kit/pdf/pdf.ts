@@ -92,7 +92,12 @@ function blocksData(blocks: readonly PdfBlock[], set: SetText): object[] {
           .flatMap((node) => markdown(node, block.under ?? 1))
           .map((part) => ({ ...part, lang: block.lang }));
       case 'paragraph':
-        return { kind: block.muted ? 'muted' : block.kind, text: set(block.text), lang: block.lang };
+        return {
+          kind: block.muted ? 'muted' : block.kind,
+          text: set(block.text),
+          lang: block.lang,
+          sticky: block.keepWithNext,
+        };
       case 'figures':
       case 'chart':
         return numbersData(block, set);
@@ -103,7 +108,7 @@ function blocksData(blocks: readonly PdfBlock[], set: SetText): object[] {
       case 'list':
         return { kind: block.kind, items: block.items.map((item) => set(item)) };
       case 'facts':
-        return { kind: block.kind, rows: factsData(block.rows, set) };
+        return { kind: block.kind, rows: factsData(block.rows, set), together: block.together };
       case 'table':
         return tableOf(block, set);
       case 'quote':

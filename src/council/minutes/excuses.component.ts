@@ -1,0 +1,66 @@
+// The part of a form that says which absent members are excused: `excused-<seat>`.
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Question } from '#kit/forms/questions.tsx';
+import type { Form } from '#kit/http/form.ts';
+import { capitalised } from '../core/wording.rules.ts';
+import { memberList, memberName } from '../model/member-list.rules.ts';
+import type { SeatNow } from '../model/sitting.rules.ts';
+import { memberBy } from './build.rules.ts';
+import { withCommune } from './count-text.rules.ts';
+import { recordWords } from './messages.ts';
+import type { FullRecord } from './minutes.rules.ts';
+
+/** Members who neither came nor gave a proxy. */
+function awaySeats({ sitting, presences }: FullRecord): SeatNow[] {
+  const came = new Set(presences.map((one) => one.seatId));
+  const proxies = new Set(
+    sitting.proxies.filter((one) => one.endedAt === null).map((one) => one.grantorSeatId),
+  );
+  return sitting.seats.filter((seat) => !came.has(seat.id) && !proxies.has(seat.id));
+}
+
+interface ExcuseFields {
+  readonly questions: readonly Question[];
+  readonly saved: Readonly<Record<string, string>>;
+  readonly hidden: Readonly<Record<string, string>>;
+}
+
+export function excuseFields(record: FullRecord, lang: Lang): ExcuseFields {
+  const w = inLang(recordWords, lang);
+  const member = memberBy(record);
+  const away = awaySeats(record);
+  const none = { questions: [], saved: {}, hidden: {} };
+  if (away.length === 0) return none;
+  if (record.areExcusesFinal) {
+    const excused = away.filter(({ id }) => record.excused.has(id)).map(({ id }) => member(id));
+    const label = w.excusesFinal(memberList(excused, lang));
+    return { ...none, questions: [{ kind: 'note', name: 'excused', label }] };
+  }
+  const questions = away.map(
+    (seat): Question => ({
+      kind: 'tick',
+      name: `excused-${seat.number}`,
+      label: capitalised(memberName(withCommune(member(seat.id)), lang)),
+      optional: true,
+    }),
+  );
+  return {
+    questions: [{ kind: 'group', name: 'excused', label: w.excused, hint: w.excusedHint, questions }],
+    saved: Object.fromEntries(
+      away.map(({ id, number }) => [`excused-${number}`, record.excused.has(id) ? 'yes' : '']),
+    ),
+    // Unticked boxes send nothing: this tells that the form had them.
+    hidden: { excuses: 'listed' },
+  };
+}
+
+/** The answers that differ from the record, by id of seat. */
+export function changedExcuses(record: FullRecord, form: Form): Map<string, boolean> {
+  const isListed = form.text('excuses') === 'listed';
+  return new Map(
+    awaySeats(record)
+      .filter(({ number }) => isListed || `excused-${number}` in form.values)
+      .map(({ id, number }) => [id, form.text(`excused-${number}`) !== ''] as const)
+      .filter(([id, excused]) => excused !== record.excused.has(id)),
+  );
+}
