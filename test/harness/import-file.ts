@@ -24,6 +24,7 @@ export interface TriedFile<Item> {
   /** Empty while something is open. */
   readonly items: readonly Item[];
   readonly rows: readonly PreviewRow[];
+  readonly notes: readonly string[];
   readonly review: Review;
 }
 
@@ -59,6 +60,7 @@ export async function tryFile<Item>(
       open: waiting.map(({ key }) => key),
       items: shown?.items ?? [],
       rows: shown?.rows ?? [],
+      notes: shown?.notes ?? [],
       review,
     };
   }

@@ -7,6 +7,8 @@ import { type Person, personOf } from '#kit/imports/person-columns.ts';
 import { namesIn } from '#kit/imports/person-names.ts';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
+import { whyNoAttendee } from './import-roles.rules.ts';
+import { isWaitingTicket } from './import-target.rules.ts';
 
 /** What a row says about a registration. */
 export interface Statement {
@@ -64,6 +66,8 @@ export function statementReader({ rows, ask }: ImportFile): (row: ImportRow) => 
       row.all('status').some((cell) => cell.option() === 'present'),
   );
   return (row) => {
+    const other = whyNoAttendee(row, ask);
+    if (other) return other;
     const flags = ['cancelled', 'waiting', 'absent'].flatMap(row.all);
     const cells = [...row.all('status'), ...row.all('attended'), ...flags];
     const meaning = (cell: ImportCell): string | null | undefined =>
@@ -78,7 +82,8 @@ export function statementReader({ rows, ask }: ImportFile): (row: ImportRow) => 
     const isAbsent = saying('absent', [...row.all('status'), ...flags]) !== undefined;
     if (saying('present') && !isAbsent) return { state: 'registered', attended: true };
     if (invited) return leftOut(invited);
-    if (saying('waiting')) return { state: 'waiting', attended: false };
+    if (saying('waiting') || isWaitingTicket(row.cell('ticket')))
+      return { state: 'waiting', attended: false };
     const attended =
       !saysAttendance &&
       !isAbsent &&

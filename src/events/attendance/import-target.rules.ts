@@ -13,10 +13,12 @@ import {
   flagVocabulary,
   headingWords,
   isBlank,
+  isCross,
   isMoment,
   tickOf,
 } from '#kit/imports/status-words.ts';
 import { closedVocabulary, headingField, type ImportTarget } from '#kit/imports/target.ts';
+import { isStaffRole } from './import-roles.rules.ts';
 
 export const standingWords = {
   registered: { fr: 'Inscrit', en: 'Registered' },
@@ -56,6 +58,10 @@ function standingOf(text: string): Standing | undefined {
   return cancellationOf(text) ? 'cancelled' : known.find(([, pattern]) => pattern.test(words))?.[0];
 }
 
+export function isWaitingTicket(text: string): boolean {
+  return standingOf(text) === 'waiting';
+}
+
 function statusOf(text: string): Standing | undefined {
   const tick = tickOf(text);
   return tick === null ? standingOf(text) : tick ? 'registered' : 'cancelled';
@@ -65,7 +71,7 @@ const duration = /^(?:\d+(?:[.,]\d+)? ?(?:h|hr|m|mn|min|mins|minutes?|s|sec)? ?)
 
 function attendanceOf(text: string): Standing | undefined {
   const tick = tickOf(text);
-  if (isBlank(text) || tick === false) return 'unticked';
+  if (isBlank(text) || isCross(text) || tick === false) return 'unticked';
   if (tick || /^p$/i.test(text) || isMoment(text)) return 'present';
   if (text.length < 20 && duration.test(text)) return /[1-9]/.test(text) ? 'present' : 'unticked';
   const standing = standingOf(text);
@@ -86,6 +92,8 @@ const attendanceWord =
   /\b(?:presences?|presente?s?|emarge\w*|signature|pointage|pointee?|scan\w*|compost\w*|arrivee?|venue|attended|check(?:ed)? ?in|join(?:ed)? (?:time|at)|first join|heure de (?:connexion|participation)|premiere participation|duration|duree|time in session)\b|^attendance\b/;
 const statusHeading =
   /^(?:(?:attendee|approval|registration|order|ticket|guest|rsvp) status|(?:statut|etat) (?:de l |de la |du )?(?:inscription|participant|billet|commande))$/;
+const ticketHeading =
+  /^(?:(?:type|nom|categorie) d[eu] billet|ticket (?:type|name|class|tier)|tarif|formule)$/;
 const harmless =
   /\b(?:total|tarif|product|produit|price|prix|montant|amount|currency|devise|categorie|quantity|quantite|guests?|host|leave|check(?:ed)? ?out|depart|sortie|waiting room|salle d attente|moyen de paiement|mode de paiement|payment (?:method|type))\b|\b(?:by|par)$|^(?:(?:(?:type|nom|categorie) d[eu] )?billet|ticket(?: (?:type|name|class|tier))?|order|commande|date d inscription|registered on|registration time|rsvp\w* (?:time|on|date)|order date|date de (?:la )?commande|horodateur|timestamp)$/;
 
@@ -94,6 +102,15 @@ function shownField(guessed: string | null, heading: string, cells: readonly str
   const words = headingWords(heading);
   if (guessed !== null && headingField(attendeesTarget, heading) === guessed) return guessed;
   if (/\b(?:by|par|code|url|id)\b/.test(words) && guessed === null) return null;
+  if (
+    /\b(?:role|type|qualite|profil|categorie|category)\b/.test(words) &&
+    cells.some(isStaffRole) &&
+    !ticketHeading.test(words)
+  )
+    return 'role';
+  // A ticket's name says nothing of its holder, unless it is that of the waiting list.
+  if (ticketHeading.test(words) && !cells.some(cancellationOf))
+    return cells.some(isWaitingTicket) ? 'ticket' : null;
   if (cancellationHeading.test(words)) return 'cancelled';
   if (/\b(?:liste d attente|wait ?list\w*|waiting list)\b/.test(words)) return 'waiting';
   if (/^(?:absente?s?|absence|excusee?s?|no show)$/.test(words)) return 'absent';
@@ -158,6 +175,8 @@ export const attendeesTarget: ImportTarget = {
       vocabulary: flagVocabulary(yes, no, (text) => standingOf(text) === 'cancelled'),
       ...deciding,
     },
+    { name: 'role', label: { fr: 'Rôle dans la réunion', en: 'Role in the meeting' }, holds: 'name' },
+    { name: 'ticket', label: { fr: 'Type de billet', en: 'Ticket type' }, holds: 'name' },
   ],
   ignores: (heading) => {
     const words = headingWords(heading);
@@ -166,6 +185,7 @@ export const attendeesTarget: ImportTarget = {
       (isDescriptive(heading) || harmless.test(words))
     );
   },
+  suspects: (heading, cells) => heading === '' && mostly('name', cells),
   review: (guessed, headings, rows) => {
     const fields = guessed.map((field, index) => {
       const cells = samplesOf(rows, index);

@@ -105,6 +105,18 @@ const cases: readonly (readonly [string, Answers, string])[] = [
     { namesakes: 'other' },
     'Léa Aubrac registered; Aubrac Léa registered',
   ],
+  [
+    'Attendee Report\nHost Details\nAttended,User Name (Original Name),Email\nYes,Ada Thorne,ada@thorne.example\n' +
+      'Attendee Details\nAttended,User Name (Original Name),Email\nYes,Ben Usk,ben@usk.example\nYes,Fireflies.ai Notetaker,fred@notes.example',
+    { role: 'no' },
+    'Ben Usk present',
+  ],
+  [
+    'Nom;Présence;Rôle\nLéa Aubrac;✓;Organisatrice\nTom Belmas;✗;Participant\nOtter.ai (Tom);✓;Participant',
+    { role: 'yes' },
+    'Léa Aubrac present; Tom Belmas registered',
+  ],
+  ['Name,Ticket Type\nAda Thorne,Standard\nBen Usk,Waitlist', {}, 'Ada Thorne registered; Ben Usk waiting'],
 ];
 
 test('each list gives its right result, after the questions that it needs and no other', async () => {

@@ -6,6 +6,7 @@ import type { SheetHead } from '../tables/read-sheets.ts';
 import { columnLetters } from '../tables/sheet.ts';
 import { choiceFaultWords } from './messages.ts';
 import { headingsOf, withUnit } from './propose.ts';
+import { isFromProgram } from './questions.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
 import { unitPowers } from './units.ts';
 import type { UnknownValue } from './values.ts';
@@ -14,6 +15,23 @@ import type { UnknownValue } from './values.ts';
 export interface ChoiceFault {
   readonly field: string | null;
   readonly sentence: Said;
+  /** It only waits for an answer, so it is no mistake until a form has shown it. */
+  readonly isQuestion?: boolean;
+}
+
+export function questionFault(field: string, sentence: Said = choiceFaultWords.unanswered): ChoiceFault {
+  return { field, sentence, isQuestion: true };
+}
+
+/** Sent by the form: the fields of the open questions that it showed. */
+export const shownField = 'shown';
+
+/** The faults to report. A question that the sent form did not show is none, except for a program. */
+export function reportedFaults(faults: readonly ChoiceFault[], sent: Form | undefined): ChoiceFault[] {
+  const shown = new Set(sent?.text(shownField).split(' '));
+  return faults.filter(
+    ({ field, isQuestion }) => !isQuestion || isFromProgram(sent) || shown.has(field ?? ''),
+  );
 }
 
 export function columnName({ index, heading }: Pick<ColumnChoice, 'index' | 'heading'>): string {
@@ -59,9 +77,8 @@ export function choiceFaults(target: ImportTarget, { columns }: Choices): Choice
     const faults: ChoiceFault[] = [];
     if (field && !field.repeats && columns.filter((one) => one.field === field.name)[1] === column)
       faults.push({ field: `c${index}`, sentence: w.twice(field.label) });
-    if (column.power === null) faults.push({ field: `u${index}`, sentence: w.unit(columnName(column)) });
-    if (column.currency === null)
-      faults.push({ field: `m${index}`, sentence: w.currency(columnName(column)) });
+    if (column.power === null) faults.push(questionFault(`u${index}`, w.unit(columnName(column))));
+    if (column.currency === null) faults.push(questionFault(`m${index}`, w.currency(columnName(column))));
     return faults;
   });
 }

@@ -31,6 +31,8 @@ export interface ImportRow {
   readonly unread: UnreadRow | null;
   /** Every cell by column, read or not. */
   readonly texts: readonly string[];
+  /** The title of its section, in a file that has several. */
+  readonly section?: string | undefined;
   /** One for each column that holds the field. */
   all(field: string): readonly ImportCell[];
   cell(field: string): string;
@@ -63,7 +65,7 @@ function centsOf(cell: string, column: ColumnChoice): Cents | false {
 }
 
 /** Accountants write a negative amount as -90, (90) or 90-. */
-function signedCentsOf(cell: string, column: ColumnChoice): Cents | false {
+export function signedCentsOf(cell: string, column: ColumnChoice): Cents | false {
   const unsigned = cell.replace(/^(€ ?)?[-−–] ?|(?<=[\d€]) ?[-−–]$/, '$1').replace(/^\((.*)\)$/, '$1');
   const cents = centsOf(unsigned, column);
   return cents !== false && unsigned !== cell ? -cents : cents;
@@ -110,6 +112,7 @@ export function importRows(rows: readonly ChosenRow[], target: ImportTarget, cho
       (columns.get(field) ?? []).map((column) => cellOf(row, column, target));
     return {
       line: row.line,
+      section: row.section,
       unread: whyUnread(row, choices.columns),
       texts: row.cells,
       all,

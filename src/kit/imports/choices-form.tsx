@@ -8,13 +8,13 @@ import { type Form, type FormState, untouched } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
 import type { SheetHead } from '../tables/read-sheets.ts';
 import { columnLetters } from '../tables/sheet.ts';
-import { type ChoiceFault, valueField } from './answers.ts';
+import { type ChoiceFault, shownField, valueField } from './answers.ts';
 import { MappingTable } from './mapping-table.tsx';
 import { choiceWords, previewWords } from './messages.ts';
 import { LeftOut } from './preview-rows.tsx';
 import { QuestionField, UnitFields, ValueFields } from './question-fields.tsx';
 import { asksField } from './questions.ts';
-import { isSuggested, openValues, type Review } from './review.ts';
+import { isSuggested, openFaults, openValues, type Review } from './review.ts';
 import { type ColumnChoice, noHeader } from './target.ts';
 import type { UnknownValue } from './values.ts';
 
@@ -55,12 +55,21 @@ export function ChoicesForm(props: ChoicesFormProps & { readonly visit: Visit })
     sent?.values[name] === undefined ? [] : [[name, sent.text(name)]],
   );
   const faults = props.faults.map(({ field, sentence }) => ({ field, code: sentence[lang] }));
+  // Unanswered questions take one line of the summary, which leads to the first.
+  const open = props.faults.filter((one) => one.isQuestion);
+  const summary = [
+    ...faults.filter((_, at) => !props.faults[at]?.isQuestion),
+    ...open.slice(0, 1).map(({ field }) => ({ field, code: w.unanswered(open.length) })),
+  ];
   const state = { values: Object.fromEntries(typed), faults };
   const part = { lang, review, state };
   const { target, sheet, choices } = review;
   const hidden = {
     ...props.form.hidden,
     [asksField]: 'yes',
+    [shownField]: openFaults(review)
+      .flatMap(({ field, isQuestion }) => (isQuestion ? [field] : []))
+      .join(' '),
     contenu: target.name,
     depuis: sheet.name,
     headerShown: String(choices.headerLine),
@@ -71,7 +80,7 @@ export function ChoicesForm(props: ChoicesFormProps & { readonly visit: Visit })
   );
   return (
     <form class="stack import-form" method="post" action={visit.href(props.form.path)} data-turbo="false">
-      <ErrorSummary lang={lang} state={state} sentences={{}} />
+      <ErrorSummary lang={lang} state={{ ...state, faults: summary }} sentences={{}} />
       <IdempotencyKey visit={visit} />
       {Object.entries(hidden).map(([name, value]) => (
         <input key={name} type="hidden" name={name} value={value} />

@@ -1,8 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import type { Visit } from '../http/visit.ts';
+import { Notice } from '../ui/notice.tsx';
 import { type Crumb, type PageOptions, page } from '../ui/page.tsx';
+import { reportedFaults } from './answers.ts';
 import { ChoicesForm, type ChoicesFormProps } from './choices-form.tsx';
 import { choiceWords } from './messages.ts';
+import { hasColumns } from './review.ts';
 
 interface ChoicesPage extends ChoicesFormProps, Pick<PageOptions, 'actions'> {
   readonly title?: string | undefined;
@@ -15,17 +18,20 @@ interface ChoicesPage extends ChoicesFormProps, Pick<PageOptions, 'actions'> {
 
 /** The page on which a file's questions are answered and its columns are chosen. */
 export function choicesPage(visit: Visit, shown: ChoicesPage): Response {
+  const faults = reportedFaults(shown.faults, shown.sent);
+  const hasNewQuestions = hasColumns(shown.sent) && faults.length < shown.faults.length;
   return page(visit, {
     title: shown.title ?? choiceWords.title[visit.lang],
     heading: { kicker: shown.kicker },
-    status: visit.request.method === 'POST' && shown.faults.length > 0 ? 422 : 200,
+    status: visit.request.method === 'POST' && faults.length > 0 ? 422 : 200,
     crumbs: shown.crumbs,
     actions: shown.actions,
     headers: { 'cache-control': 'private, no-store' },
     body: (
       <>
         {shown.notes}
-        <ChoicesForm {...shown} visit={visit} />
+        {hasNewQuestions && <Notice kind="info" role="status" text={choiceWords.newQuestions[visit.lang]} />}
+        <ChoicesForm {...shown} faults={faults} visit={visit} />
         {shown.after}
       </>
     ),

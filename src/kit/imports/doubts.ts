@@ -48,11 +48,15 @@ export function askUnreadColumns(
   rows: readonly SheetRow[],
   { ask, removed }: { readonly ask: Ask; readonly removed: (column: ColumnChoice) => boolean },
 ): Columns {
-  const open = target.fields.filter(
-    ({ name, decides, repeats }) => decides && (repeats || !columns.some((one) => one.field === name)),
+  const free = target.fields.filter(
+    ({ name, repeats }) => repeats || !columns.some((one) => one.field === name),
   );
+  const open = free.filter((field) => field.decides);
   const options: ValueOption[] = [
-    ...open.map(({ name, label }) => ({ value: name, label })),
+    ...[...open, ...free.filter((field) => !field.decides)].map(({ name, label }) => ({
+      value: name,
+      label,
+    })),
     { value: ignored, label: questionWords.ignoreColumn },
   ];
   return columns.map((column) => {
@@ -94,12 +98,15 @@ export function askMissingColumns(
   for (const names of target.required ?? []) {
     const field = fieldOf(target, { field: names[0] ?? null });
     if (!field || columns.some((one) => names.includes(one.field ?? ''))) continue;
+    const isFree = (one: ColumnChoice): boolean =>
+      one.field === null || Boolean(fieldOf(target, one)?.creates);
+    // A column of first names may be all that a list has for a name.
+    const taken = columns.filter((one) => !isFree(one) && !target.required?.flat().includes(one.field ?? ''));
     const answer = ask({
       name: `column-of-${field.name}`,
       label: questionWords.missingColumn(field.label),
       hint: questionWords.missingColumnHint,
-      options: columns
-        .filter((one) => one.field === null || fieldOf(target, one)?.creates)
+      options: [...columns.filter(isFree), ...(field.holds === 'name' ? taken : [])]
         .filter((one) => mayHold(field, one.heading, samplesOf(rows, one.index)))
         .map((one) => ({ value: String(one.index), label: { fr: columnName(one), en: columnName(one) } })),
     });

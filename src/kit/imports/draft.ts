@@ -85,6 +85,7 @@ function whySetAside(row: ChosenRow, { columns }: Choices): keyof typeof unreadR
     ({ index, heading }) => plainWords(row.cells[index] ?? '') === plainWords(heading),
   );
   if (isHeader) return 'HEADER';
+  if (row.isTitle) return 'TITLE';
   return isSummaryRow(row.cells) ? 'SUMMARY' : null;
 }
 

@@ -6,6 +6,15 @@ export const choiceWords = {
   title: { fr: 'Les colonnes', en: 'Columns' },
   moreOptions: { fr: 'Unités, filtre et autres options', en: 'Units, filter and other options' },
   questions: { fr: 'À préciser', en: 'Questions' },
+  newQuestions: {
+    fr: 'Il reste des points à préciser avant l’aperçu. Rien n’est encore importé.',
+    en: 'There are more questions before the preview. Nothing has been imported yet.',
+  },
+  unanswered: {
+    fr: (count: number) =>
+      `${counted(count, 'fr', 'question est restée', 'questions sont restées')} sans réponse.`,
+    en: (count: number) => `${counted(count, 'en', 'question was', 'questions were')} not answered.`,
+  },
   answers: {
     fr: (count: number) => `Vos réponses (${count})`,
     en: (count: number) => `Your answers (${count})`,
@@ -141,11 +150,7 @@ export const questionWords = {
 } as const;
 
 export const choiceFaultWords = {
-  unanswered: (question: Said): Said => ({ fr: `Répondez : ${question.fr}`, en: `Answer: ${question.en}` }),
-  unknownValue: (text: string, column: string): Said => ({
-    fr: `Indiquez ce que signifie ${text === '' ? 'une cellule vide' : `« ${text} »`} dans la colonne ${column}.`,
-    en: `Choose what ${text === '' ? 'an empty cell' : `“${text}”`} means in column ${column}.`,
-  }),
+  unanswered: { fr: 'Choisissez une réponse.', en: 'Choose an answer.' },
   twice: (field: Said): Said => ({
     fr: `Deux colonnes sont associées au même champ : ${field.fr}.`,
     en: `Two columns are mapped to the same field: ${field.en}.`,
@@ -216,6 +221,7 @@ export const unreadRowWords = {
   HIDDEN: { fr: 'La ligne est masquée dans le tableur.', en: 'The row is hidden in the spreadsheet.' },
   RAGGED: { fr: 'La ligne a plus de cellules que l’en-tête.', en: 'The row has more cells than the header.' },
   HEADER: { fr: 'La ligne répète l’en-tête.', en: 'The row repeats the header.' },
+  TITLE: { fr: 'La ligne est le titre d’une section.', en: 'The row is the title of a section.' },
   SUMMARY: { fr: 'La ligne est un total ou une note.', en: 'The row is a total or a note.' },
   NOTHING: { fr: 'La ligne ne contient rien à importer.', en: 'The row has nothing to import.' },
   NOT_CALCULATED: {

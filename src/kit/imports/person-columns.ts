@@ -156,9 +156,14 @@ export function reviewPersonColumns(
 const descriptiveHeading =
   /\b(?:newsletter|rgpd|gdpr|consent\w*|opt ?in|droit a l image|promo|coupon|discount|reference|ref|numero|number|fonction|title|titre|role|source|utm|regime|diet\w*|allergi\w*|repas|taille|size|creat\w*|crea|modif\w*|updated|login|url|site|web|linkedin|qr|fuseau|timezone|tva|vat|tax|frais|fee)\b/;
 
+/** « N° facture », "Invoice #". */
+const numberHeading =
+  /^(?:n|num) |^no (?:de |d )?(?:facture|recu|cheque|adherent)$|^(?:facture|invoice|receipt) (?:n|no|num|id)$/;
+
 /** Whether a heading is about something that changes neither a payment nor a seat. This list only spares questions. */
 export function isDescriptive(heading: string): boolean {
-  return descriptiveHeading.test(headingWords(heading));
+  const words = headingWords(heading);
+  return descriptiveHeading.test(words) || numberHeading.test(words);
 }
 
 export interface Person {

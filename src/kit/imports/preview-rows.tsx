@@ -4,6 +4,7 @@ import { inLang, type Lang } from '../base/i18n.ts';
 import type { SheetHead } from '../tables/read-sheets.ts';
 import type { SheetRow } from '../tables/sheet.ts';
 import { DataTable } from '../ui/data-table.tsx';
+import { Notice } from '../ui/notice.tsx';
 import { columnName } from './answers.ts';
 import { choiceWords, previewWords } from './messages.ts';
 import { unreadColumns } from './propose.ts';
@@ -50,7 +51,7 @@ export function PreviewRows({ lang, rows: all }: { lang: Lang; rows: readonly Pr
       </details>
     );
   };
-  return <>{outcomes.map(table)}</>;
+  return <div class="stack even-columns import-rows">{outcomes.map(table)}</div>;
 }
 
 interface LeftOutProps {
@@ -89,14 +90,18 @@ interface PreviewProps {
   readonly lang: Lang;
   readonly review: Review;
   readonly rows: readonly PreviewRow[];
+  readonly notes?: readonly string[] | undefined;
   /** The target's own totals. */
   readonly children?: ComponentChildren;
 }
 
-export function ImportPreview({ lang, review, rows, children }: PreviewProps): VNode {
+export function ImportPreview({ lang, review, rows, notes = [], children }: PreviewProps): VNode {
   return (
     <section class="stack" aria-labelledby="rows-read">
       <h2 id="rows-read">{previewWords.rowCount[lang](review.rows.length)}</h2>
+      {notes.map((note) => (
+        <Notice key={note} kind="warning" text={note} />
+      ))}
       <PreviewRows lang={lang} rows={rows} />
       {children}
     </section>

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { tryFile } from '../../../test/harness/import-file.ts';
+import { formOf } from '../http/form.ts';
+import { questionFault, reportedFaults } from './answers.ts';
 import { closedVocabulary } from './target.ts';
 
 const said = (text) => ({ fr: text, en: text });
@@ -88,6 +90,15 @@ test('every row is accounted for, with or without a word from the plan', async (
     rows.map(({ line, outcome }) => `${line} ${outcome}`),
     ['2 added', '3 skipped', '4 skipped', '5 skipped', '6 skipped'],
   );
+});
+
+test('an open question is a fault only if the form showed it, or for a program', () => {
+  const faults = [questionFault('dates'), questionFault('paid'), { field: 'c0', sentence: said('twice') }];
+  const reported = (sent) =>
+    reportedFaults(faults, formOf(new URLSearchParams(sent))).map(({ field }) => field);
+  assert.deepEqual(reported({ asks: 'yes', shown: '' }), ['c0']);
+  assert.deepEqual(reported({ asks: 'yes', shown: 'year dates' }), ['dates', 'c0']);
+  assert.deepEqual(reported({}), ['dates', 'paid', 'c0']);
 });
 
 test('a program gets the order of dates of earlier releases, and no new question', async () => {

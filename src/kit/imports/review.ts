@@ -4,7 +4,7 @@ import { isSummaryRow } from '../tables/layout.ts';
 import { sheetFaultSentence } from '../tables/messages.ts';
 import type { SheetHead } from '../tables/read-sheets.ts';
 import { SheetFault } from '../tables/sheet.ts';
-import { type ChoiceFault, choiceFaults, columnName, valueField } from './answers.ts';
+import { type ChoiceFault, choiceFaults, questionFault, valueField } from './answers.ts';
 import { samplesOf } from './column-values.ts';
 import { askMissingColumns, askNotation, askUnreadColumns } from './doubts.ts';
 import { guessFields } from './guess.ts';
@@ -107,7 +107,7 @@ function formFaults(
   const unseen = unknown.find(
     (one) => form.values[valueField(one)] === undefined && isSuggested({ target, choices }, one),
   );
-  if (unseen) faults.push({ field: valueField(unseen), sentence: choiceFaultWords.newValues });
+  if (unseen) faults.push(questionFault(valueField(unseen), choiceFaultWords.newValues));
   return faults;
 }
 
@@ -139,7 +139,7 @@ export async function reviewChoices(
   const headings = chosen.columns.map((one) => one.heading);
   const sameList = earlier.find((one) => one.target === target.name && likeness(headings, one) === 1);
   const questions = new Questions(form, made?.answers, sameList?.answers);
-  const data = rows.filter((row) => !row.hidden && !row.ragged && !isSummaryRow(row.cells));
+  const data = rows.filter((row) => !row.hidden && !row.ragged && !row.isTitle && !isSummaryRow(row.cells));
   const fields = settledFields({ target, sheet, choices: chosen, rows: data }, questions, form);
   const settled = target.settle?.(fields, data, questions.ask) ?? fields;
   const columns = askNotation(target, settled, all, questions.ask);
@@ -182,19 +182,12 @@ export function openValues({ target, choices: { columns }, unknown }: Review): U
 
 /** Everything that keeps the import from going on, open questions included. */
 export function openFaults(review: Review): ChoiceFault[] {
-  const { questions, choices, faults } = review;
   return [
-    ...faults,
-    ...questions.asked
+    ...review.faults,
+    ...review.questions.asked
       .filter((one) => one.answer === undefined)
-      .map(({ name, label }) => ({ field: name, sentence: choiceFaultWords.unanswered(label) })),
-    ...openValues(review).map((value) => ({
-      field: valueField(value),
-      sentence: choiceFaultWords.unknownValue(
-        value.text,
-        columnName(choices.columns[value.column] ?? { index: value.column, heading: '' }),
-      ),
-    })),
+      .map(({ name }) => questionFault(name)),
+    ...openValues(review).map((value) => questionFault(valueField(value))),
   ];
 }
 

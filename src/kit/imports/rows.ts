@@ -1,6 +1,7 @@
 import { parseDecimal } from '../base/decimal.ts';
 import { plainWords } from '../base/text.ts';
 import { parseDate } from '../dates/parse-date.ts';
+import { filledCount } from '../tables/layout.ts';
 import { withDateOrder, withDecimalMark } from '../tables/notation.ts';
 import { openSheets, type SheetHead } from '../tables/read-sheets.ts';
 import { SheetFault, type SheetRow, sheetLimits } from '../tables/sheet.ts';
@@ -10,6 +11,27 @@ import { unitRow, withOwnUnit } from './units.ts';
 export interface ChosenRow extends SheetRow {
   /** It has more cells than the header, so its values may be in the wrong columns. */
   readonly ragged?: boolean;
+  /** The title above it, in a file whose sections each have a title and the same header. */
+  readonly section?: string;
+  /** It is such a title. */
+  readonly isTitle?: boolean;
+}
+
+/** Marks the sections of a report, such as a webinar's hosts and attendees. */
+function inSections(rows: SheetRow[], head: readonly SheetRow[], headerLine: number): ChosenRow[] {
+  const titleOf = (row?: SheetRow): string | undefined =>
+    row && filledCount(row.cells) === 1 ? row.cells.find(Boolean) : undefined;
+  const header = head.find((row) => row.line === headerLine)?.cells ?? [];
+  let section = titleOf(head.findLast((row) => row.line < headerLine));
+  if (section === undefined || filledCount(header) < 3) return rows;
+  const isTitle = (at: number): boolean =>
+    titleOf(rows[at]) !== undefined &&
+    header.every((cell, index) => cell === (rows[at + 1]?.cells[index] ?? ''));
+  if (!rows.some((_, at) => isTitle(at))) return rows;
+  return rows.map((row, at) => {
+    if (isTitle(at)) section = titleOf(row);
+    return { ...row, section, isTitle: isTitle(at) };
+  });
 }
 
 /** The rows below the header, without the row of units. Throws a `SheetFault`. */
@@ -20,12 +42,13 @@ export async function readRows(
   headerLine: number,
 ): Promise<ChosenRow[]> {
   const lastOfHeader = unitRow(head, headerLine)?.line ?? headerLine;
-  const rows: SheetRow[] = [];
+  const read: SheetRow[] = [];
   const sheet = (await openSheets(bytes)).find((one) => one.name === name);
   for await (const row of sheet?.rows() ?? []) {
-    if (row.line > lastOfHeader && rows.push(row) > (target.rowsMax ?? sheetLimits.rows))
+    if (row.line > lastOfHeader && read.push(row) > (target.rowsMax ?? sheetLimits.rows))
       throw new SheetFault('SHEET_TOO_MANY_ROWS', { sheet: name, line: row.line });
   }
+  const rows = inSections(read, head, headerLine);
   if (separator === undefined || headerLine === noHeader) return rows;
   const width = head.find((row) => row.line === headerLine)?.cells.length ?? 0;
   // An unquoted comma also shifts a row whose last cell is empty. A separator at the end of every row does not.

@@ -42,6 +42,8 @@ export interface ImportPlan<Item> {
   readonly items: readonly Item[];
   /** What becomes of each row. A row may have several. */
   readonly rows: readonly PreviewRow[];
+  /** What the preview says of the whole file, above its rows. */
+  readonly notes?: readonly string[];
   /** Why nothing may be imported, for a file that must go in whole. The rows are still shown. */
   readonly blocked?: Said | undefined;
 }

@@ -26,6 +26,11 @@ export function tickOf(text: string): boolean | null {
   return /^(?:x|ok)$/i.test(tidyValue(text)) || parseBoolean(text);
 }
 
+/** A cross that says no. Under a heading such as « Absent » it may be a tick, so `tickOf` does not read it. */
+export function isCross(text: string): boolean {
+  return /^[❌✗✘✖✕]\ufe0f?$/u.test(tidyValue(text));
+}
+
 /** A date or a time and nothing else: « 14/01/2026 (rejeté) » is none. */
 export function isMoment(text: string): boolean {
   const cell = tidyValue(text);

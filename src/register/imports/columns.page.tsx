@@ -3,10 +3,10 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { redirect } from '#kit/http/answers.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { type ChoiceFault, isAboutHeader, sentColumns } from '#kit/imports/answers.ts';
+import { type ChoiceFault, isAboutHeader, questionFault, sentColumns } from '#kit/imports/answers.ts';
 import { choicesPage } from '#kit/imports/choices-page.tsx';
 import { samplesOf } from '#kit/imports/column-values.ts';
-import { choiceFaultWords, choiceWords } from '#kit/imports/messages.ts';
+import { choiceWords } from '#kit/imports/messages.ts';
 import { sampleRows } from '#kit/imports/propose.ts';
 import { answeredChoices, type Given, type Review, reviewChoices } from '#kit/imports/review.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
@@ -102,7 +102,7 @@ async function firstReview(
 function unseenFaults({ questions }: Review): ChoiceFault[] {
   return questions.asked
     .filter(({ name, isSuggested }) => isSuggested && /^(?:kind$|year-)/.test(name))
-    .map(({ name, label }) => ({ field: name, sentence: choiceFaultWords.unanswered(label) }));
+    .map(({ name }) => questionFault(name));
 }
 
 /** GET /acteurs/imports/:id/colonnes?contenu=&feuille=&entete=: every choice about a file, as made, remembered or suggested. */

@@ -82,10 +82,10 @@ onPeople(
     const file = (year: number) =>
       `Boîte;Millésime;Poste;Valeur\nOrvalys;${year};Ventes nettes;850\nTalvenor;${year};Ventes nettes;12`;
     const asked = await sendFacts(lead, file(2023), { confidential: 'yes' });
-    assert.match(asked.text, /l’unité de la colonne D.*Type des données/);
+    assert.match(asked.text, /Type des données.*Unité de la colonne D/);
     assert.equal(fields(asked)['confidential'], 'yes');
     const values = await checkColumns(lead, asked, { c0: 'company', c2: 'type', u3: '3', confidential: '' });
-    assert.equal(values.status, 422);
+    assert.deepEqual([values.status, values.root.querySelector('.error-summary')], [200, null]);
     const first = await checkColumns(lead, values, { [valueField(values, 'Ventes nettes')]: 'turnover' });
     assert.match(first.text, /Orvalys Chiffre d’affaires 2023 850 000 €/);
     const changed = await checkColumns(

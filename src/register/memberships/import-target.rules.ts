@@ -9,6 +9,7 @@ import {
 } from '#kit/imports/person-columns.ts';
 import { cancellationHeading, cellWords, headingWords, isBlank, tickOf } from '#kit/imports/status-words.ts';
 import { headingField, type ImportTarget } from '#kit/imports/target.ts';
+import type { SheetRow } from '#kit/tables/sheet.ts';
 import { memberFields } from './fields.rules.ts';
 import {
   isMethod,
@@ -68,7 +69,9 @@ function paymentField(words: string, cells: readonly string[]): string | null {
 
 /** The field of a column whose heading speaks of dues, of being a member, or is a year. */
 function duesField(words: string, cells: readonly string[]): string | null {
-  if (isAmounts(cells) || (cells.length === 0 && words !== ''))
+  // Ticks and words may outnumber the amounts, which must not be lost for that.
+  const hasAmount = cells.some((cell) => isAmounts([cell]) && !mostly('year', [cell]));
+  if (isAmounts(cells) || (hasAmount && !isDates(cells)) || (cells.length === 0 && words !== ''))
     return duesWord.test(words) || !/^(?:adherent|membre|member)/.test(words) ? 'dues' : null;
   if (isDates(cells)) return null;
   // Under a year, any word says whether that year was paid.
@@ -87,6 +90,7 @@ function shownField(heading: string, cells: readonly string[]): string | null {
     return isAmounts(cells) ? 'dues' : 'owing';
   if (otherAmount.test(words)) return null;
   if (paymentWord.test(words)) return paymentField(words, cells);
+  if (/^(?:mode|moyen)$/.test(words) && cells.some(isMethod)) return 'method';
   if (isDates(cells) && endWord.test(words)) return 'endsOn';
   if (isDates(cells) && startWord.test(words) && !/\b(?:premiere|first|depuis|since)\b/.test(words))
     return 'startsOn';
@@ -114,6 +118,27 @@ function believedField(field: string | null, heading: string, cells: readonly st
     )
     ? 'status'
     : null;
+}
+
+/** Roughly, to compare two columns. */
+function wholeTotal(cells: readonly string[]): number {
+  return cells.reduce((sum, cell) => sum + Number(cell.replace(/[.,]\d\d?\D*$|\D/g, '')), 0);
+}
+
+/** "Fee" is the dues, except in a payment provider's export, where it stands beside a larger amount. */
+function withFee(
+  fields: readonly (string | null)[],
+  headings: readonly string[],
+  rows: readonly SheetRow[],
+): readonly (string | null)[] {
+  const words = headings.map(withoutYear);
+  if (fields.includes('dues') || words.some((one) => /^(?:gross|net|total|brut)\b/.test(one))) return fields;
+  const paid = wholeTotal(samplesOf(rows, fields.indexOf('amountPaid')));
+  return fields.map((field, index) => {
+    const cells = samplesOf(rows, index);
+    const isFee = /^(?:annual |yearly |member |subscription )?fees?(?: eur)?$/.test(words[index] ?? '');
+    return isFee && isAmounts(cells) && wholeTotal(cells) * 2 > paid ? 'dues' : field;
+  });
 }
 
 export const membersTarget: ImportTarget = {
@@ -167,6 +192,7 @@ export const membersTarget: ImportTarget = {
     {
       name: 'owing',
       label: { fr: 'Reste à payer', en: 'Still owed' },
+      holds: 'number',
       vocabulary: owingVocabulary,
       ...deciding,
     },
@@ -194,13 +220,17 @@ export const membersTarget: ImportTarget = {
   ignores: (heading) =>
     (isDescriptive(heading) && !statusWord.test(headingWords(heading))) ||
     /^(?:adherent|member|member since|membre depuis|carte d adherent)$/.test(headingWords(heading)),
-  // Beside an amount that was paid, another one may be what was due.
+  // Beside an amount that was paid, another one may be what was due. Without a heading, any amount or name may matter.
   suspects: (heading, cells) =>
-    isAmounts(cells) &&
-    cells.every((cell) => /^[1-9]\d{0,3}(?:[.,]\d\d?)? ?€?$|^0$/.test(cell)) &&
-    !otherAmount.test(headingWords(heading)) &&
-    !/^(?:n|no|num|id|cp|code)\b|\b(?:id|age|effectif|quantite|quantity)\b|^$/.test(headingWords(heading)) &&
-    !mostly('year', cells),
+    heading === ''
+      ? isAmounts(cells) || mostly('name', cells)
+      : isAmounts(cells) &&
+        cells.every((cell) => /^[1-9]\d{0,3}(?:[.,]\d\d?)? ?€?$|^0$/.test(cell)) &&
+        !otherAmount.test(headingWords(heading)) &&
+        !/^(?:n|no|num|id|cp|code)\b|\b(?:id|age|effectif|quantite|quantity)\b|^$/.test(
+          headingWords(heading),
+        ) &&
+        !mostly('year', cells),
   review: (guessed, headings, rows) => {
     const fields = guessed.map((field, index) => {
       const [heading = '', cells] = [
@@ -227,6 +257,6 @@ export const membersTarget: ImportTarget = {
     const withOneCategory = fields.map((field, index) =>
       field === 'category' && index > category ? null : field,
     );
-    return reviewPersonColumns(withOneCategory, headings, rows);
+    return reviewPersonColumns(withFee(withOneCategory, headings, rows), headings, rows);
   },
 };

@@ -1,6 +1,5 @@
 // What a row of a list of members says about its dues and their payment.
 import type { Said } from '#kit/base/i18n.ts';
-import type { Cents } from '#kit/base/money.ts';
 import { cellChanges } from '#kit/fields/record.ts';
 import { columnName } from '#kit/imports/answers.ts';
 import type { ImportCell, ImportRow } from '#kit/imports/cells.ts';
@@ -8,54 +7,54 @@ import { personWords } from '#kit/imports/messages.ts';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
 import { cellWords, isBlank } from '#kit/imports/status-words.ts';
+import { chosenValue } from '#kit/imports/values.ts';
 import { memberFields } from './fields.rules.ts';
+import { amountsOf, type RowAmounts } from './import-amounts.rules.ts';
 import { questions, remarks } from './import-words.rules.ts';
 import { type RowYear, yearOfDate } from './import-years.rules.ts';
 import { isMethod, itemOptions, otherItem, paidVocabulary, paymentOptions } from './payment-words.rules.ts';
 
-export interface RowTerms {
+export interface RowTerms extends Pick<RowAmounts, 'duesCents' | 'receivedCents' | 'isPartPaid'> {
   readonly order: 'valid' | 'cancelled' | 'refunded';
   readonly category: string | null;
-  /** Negative for a refund. */
-  readonly duesCents: Cents | null;
+  /** A refund whose status was left out. What it does to the membership is always asked. */
+  readonly isDeclined: boolean;
+  /** Names two columns that disagree about the payment. */
+  readonly conflict: Said | undefined;
   /** What the file says. Undefined where it says nothing. */
   readonly paid: boolean | undefined;
   /** Asks, where the file says nothing. */
   askPaid(): boolean;
 }
 
-const statusFields = ['status', 'paid', 'paidOn', 'owing', 'refunded', 'member', 'item'];
+const paymentFields = ['status', 'paid', 'paidOn', 'owing'];
+const statusFields = [...paymentFields, 'refunded', 'member', 'item'];
+
+interface Conflict {
+  /** The names of the two columns. */
+  readonly paid: string;
+  readonly unpaid: string;
+  /** Only empty cells speak against the payment. */
+  readonly isBlank: boolean;
+}
+
+function conflictOf({ cells }: RowYear): Conflict | undefined {
+  const all = paymentFields.flatMap(cells);
+  const paid = all.find((cell) => cell.option() === 'paid');
+  const against = all.filter((cell) => cell.option() === 'unpaid');
+  const unpaid = against.find((cell) => !isBlank(cell.text)) ?? against[0];
+  return (
+    paid &&
+    unpaid && {
+      paid: columnName(paid.column),
+      unpaid: columnName(unpaid.column),
+      isBlank: isBlank(unpaid.text),
+    }
+  );
+}
 
 function leftOut({ text, column }: ImportCell): Said {
   return personWords.valueLeftOut(text, columnName(column));
-}
-
-function amountIn(cell: ImportCell | undefined): Cents | null | false {
-  if (cell === undefined || isBlank(cell.text)) return null;
-  return /^(?:gratuite?|offerte?|free)$/.test(cellWords(cell.text)) ? 0n : cell.amount();
-}
-
-function sumOf(cells: readonly ImportCell[]): Cents | null | false {
-  const amounts = cells.map(amountIn).filter((one) => one !== null);
-  if (amounts.length === 0) return null;
-  return amounts.reduce((sum, one) => (sum === false || one === false ? false : sum + one));
-}
-
-function duesOf(cells: readonly ImportCell[], ask: Ask): Cents | null | false {
-  if (new Set(cells.map(amountIn)).size < 2) return amountIn(cells[0]);
-  const names = cells.map(({ column }) => columnName(column));
-  const answer = ask({
-    name: questionName('dues-column', ...names),
-    label: questions.whichAmount,
-    options: [
-      ...names.map((name) => ({ value: name, label: { fr: name, en: name } })),
-      { value: 'sum', label: questions.sumOfColumns },
-    ],
-    released:
-      names.find((name) => /^\w+ (?:cotisation|montant|montant tarif|dues|amount)$/i.test(name)) ?? '',
-    remembered: true,
-  });
-  return answer === 'sum' ? sumOf(cells) : amountIn(cells[names.indexOf(answer ?? '')]);
 }
 
 /** A price's name may show that the row is a gift or a ticket. */
@@ -89,13 +88,15 @@ export function termsReader({
   const askYes = (name: string, label: Said, who: string, released = 'yes'): boolean =>
     ask({ name, label, options: yesOrNo, released }, who) === 'yes';
 
+  const askConflict = ({ paid, unpaid }: Conflict, who: string): boolean =>
+    askYes(questionName('conflict', paid, unpaid), questions.conflict(paid, unpaid), who, 'no');
+
   /** Several statuses combine to the least favourable. A date or a method counts where no status does. */
-  const paymentOf = ({ cells, year }: RowYear, dues: Cents | null, who: string): boolean | undefined => {
-    const said = ['status', 'paid', 'paidOn', 'owing'].flatMap(cells).map((cell) => cell.option());
-    const received = sumOf(cells('amountPaid')) || 0n;
+  const paymentOf = ({ cells, year }: RowYear, amounts: RowAmounts, who: string): boolean | undefined => {
+    const said = [...paymentFields.flatMap(cells).map((cell) => cell.option()), amounts.said];
+    const [dues, received] = [amounts.duesCents, amounts.receivedCents ?? 0n];
     const hasAmountPaid = cells('amountPaid').length > 0 && dues !== 0n;
-    if (said.includes('unpaid') || (hasAmountPaid && received !== 0n && received < (dues ?? 0n)))
-      return false;
+    if (said.includes('unpaid') || amounts.isPartPaid || received < 0n) return false;
     if (said.includes('paid') || received > 0n) return true;
     const method = cells('method').find((cell) => !isBlank(cell.text))?.text;
     const lacksPayment =
@@ -121,23 +122,35 @@ export function termsReader({
     const excluded =
       statuses.find((cell) => [undefined, 'other', 'ended'].includes(cell.option())) ??
       cells('endsOn').find(({ text }) => !isStated && (yearOfDate(text) ?? Infinity) < (year ?? 0));
-    if (excluded) return leftOut(excluded);
+    const isDeclinedRefund =
+      excluded !== undefined &&
+      chosenValue(excluded.column, excluded.text) === '' &&
+      ['dues', 'amountPaid'].flatMap(cells).some((cell) => (cell.amount() || 0n) < 0n);
+    if (excluded && !isDeclinedRefund) return leftOut(excluded);
     const [category] = row.all('category');
     const { values, faults } = cellChanges(memberFields, { category: category?.text }, {});
     if (faults[0]) return faults[0].message;
     if (category && cells('item').length === 0 && isOtherItem(category.text, ask)) return leftOut(category);
-    const said = statuses.map((cell) => cell.option());
-    const [stated, received] = [duesOf(cells('dues'), ask), sumOf(cells('amountPaid'))];
-    const duesCents = stated ?? (received === 0n ? null : received);
-    const isRefund = said.includes('refunded') || said.includes('yes') || (duesCents || 0n) < 0n;
+    const amounts = amountsOf(rowYear, ask, who);
+    const said = [...statuses.map((cell) => cell.option()), amounts.said];
+    const { duesCents: dues, receivedCents, isPartPaid, fault } = amounts;
+    const isRefund = said.includes('refunded') || said.includes('yes') || (dues ?? 0n) < 0n;
     const order = isRefund ? 'refunded' : said.includes('cancelled') ? 'cancelled' : 'valid';
-    if (order === 'valid' && (duesCents === false || received === false)) return remarks.dues;
-    const dues = duesCents === false ? null : duesCents;
+    if (order === 'valid' && fault) return fault;
+    const [worded] = cells('dues');
+    if (worded && amounts.said === 'ended') return leftOut(worded);
+    const conflict = order === 'valid' && !isPartPaid ? conflictOf(rowYear) : undefined;
     return {
       order,
       category: values.category ?? null,
       duesCents: dues,
-      paid: order === 'valid' && paymentOf(rowYear, dues, who),
+      receivedCents,
+      isPartPaid,
+      isDeclined: excluded !== undefined,
+      conflict: conflict && remarks.conflict(conflict.paid, conflict.unpaid),
+      paid:
+        order === 'valid' &&
+        (conflict?.isBlank ? askConflict(conflict, who) : paymentOf(rowYear, amounts, who)),
       askPaid: () => {
         if (dues !== null || withDues === 0) return askYes('paid', questions.paid, who);
         const released =

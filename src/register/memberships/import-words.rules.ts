@@ -1,6 +1,6 @@
 // The questions and remarks of an import of members.
 import type { Lang, Said } from '#kit/base/i18n.ts';
-import { formatAmount } from '#kit/base/money.ts';
+import { type Cents, formatAmount } from '#kit/base/money.ts';
 import type { Terms } from './rules.ts';
 
 export function termsText({ category, duesCents, paid }: Terms, lang: Lang): string {
@@ -11,7 +11,26 @@ export function termsText({ category, duesCents, paid }: Terms, lang: Lang): str
 }
 
 export const remarks = {
-  dues: { fr: 'La cotisation n’est pas un montant en euros.', en: 'The dues must be an amount in euros.' },
+  notAnAmount: (text: string, column: string): Said => ({
+    fr: `« ${text} », dans la colonne ${column}, n’est pas un montant en euros.`,
+    en: `“${text}”, in column ${column}, is not an amount in euros.`,
+  }),
+  conflict: (paid: string, unpaid: string): Said => ({
+    fr: `La colonne ${paid} indique un paiement, mais pas la colonne ${unpaid}`,
+    en: `Column ${paid} shows a payment, but column ${unpaid} does not`,
+  }),
+  conflicts: (lines: string): Said => ({
+    fr: `Lignes dont les colonnes se contredisent sur le paiement : ${lines}.`,
+    en: `Rows whose columns disagree about the payment: ${lines}.`,
+  }),
+  received: (received: Cents, counted: Cents): Said => ({
+    fr: `Reçu d’après le fichier : ${formatAmount(received, 'fr')} ; compté comme payé : ${formatAmount(counted, 'fr')}`,
+    en: `Received according to the file: ${formatAmount(received, 'en')}; counted as paid: ${formatAmount(counted, 'en')}`,
+  }),
+  receivedRows: (lines: string): Said => ({
+    fr: `Une adhésion est payée en entier ou ne l’est pas. Lignes où les montants diffèrent : ${lines}.`,
+    en: `A membership is either paid in full or not paid. Rows where the amounts differ: ${lines}.`,
+  }),
   year: { fr: 'L’année doit avoir quatre chiffres.', en: 'The year must have four digits.' },
   noYear: {
     fr: 'Aucune adhésion dans les colonnes des années.',
@@ -54,6 +73,28 @@ export const questions = {
     fr: 'Ces lignes sont validées, mais n’ont ni date ni moyen de paiement. Leur cotisation est-elle payée ?',
     en: 'These rows are confirmed, but have no payment date or method. Are their dues paid?',
   },
+  conflict: (paid: string, blank: string): Said => ({
+    fr: `La colonne ${paid} indique un paiement, mais la colonne ${blank} est vide. Ces cotisations sont-elles payées ?`,
+    en: `Column ${paid} shows a payment, but column ${blank} is empty. Are these dues paid?`,
+  }),
+  partPaid: {
+    fr: 'Ces cotisations ne sont payées qu’en partie. Comment les enregistrer ?',
+    en: 'These dues are only partly paid. How should they be recorded?',
+  },
+  partUnpaid: { fr: 'Non payées, pour leur montant entier', en: 'Not paid, for their full amount' },
+  partReceived: {
+    fr: 'Payées, pour le montant reçu : le reste n’est plus dû',
+    en: 'Paid, for the amount received: the rest is no longer owed',
+  },
+  duesCell: (text: string): Said => ({
+    fr: `Que signifie « ${text} » parmi les montants ?`,
+    en: `What does “${text}” mean among the amounts?`,
+  }),
+  duesOf: (cents: Cents | null, paid: boolean): Said => ({
+    fr: `Cotisation ${paid ? 'payée' : 'non payée'}, ${cents === null ? 'montant inconnu' : formatAmount(cents, 'fr')}`,
+    en: `Dues ${paid ? 'paid' : 'not paid'}, ${cents === null ? 'amount unknown' : formatAmount(cents, 'en')}`,
+  }),
+  leaveCellOut: { fr: 'Ne pas importer ces adhésions', en: 'Do not import these memberships' },
   yes: { fr: 'Payées', en: 'Paid' },
   no: { fr: 'Non payées', en: 'Not paid' },
   method: (text: string): Said => ({
@@ -101,6 +142,10 @@ export const questions = {
   instalments: {
     fr: 'Ce sont des versements : additionner les montants',
     en: 'They are instalments: add the amounts up',
+  },
+  namesakes: {
+    fr: 'Ce sont des personnes différentes : une adhésion chacune',
+    en: 'They are different people: one membership each',
   },
   firstRow: { fr: 'Ne garder que la première ligne', en: 'Keep the first row only' },
   lastRow: { fr: 'Ne garder que la dernière ligne', en: 'Keep the last row only' },

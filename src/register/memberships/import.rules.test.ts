@@ -5,6 +5,7 @@ import { exportList } from '#kit/lists/export.ts';
 import { listFixture, type TriedFile, tryFile } from '../../../test/harness/import-file.ts';
 import { type ImportedMembership, planImport, type Recorded } from './import.rules.ts';
 import { membersTarget } from './import-target.rules.ts';
+import { remarks } from './import-words.rules.ts';
 import { yearChoices } from './import-years.rules.ts';
 import { listOf } from './list.page.tsx';
 import type { Membership } from './rules.ts';
@@ -48,7 +49,11 @@ const cases: readonly (readonly [string, Answers, string])[] = [
     'Jade Xardel 2026 70 paid; Karl Yvernel 2026 70 paid; Lina Zélande 2026 70 unpaid',
   ],
   ['Nom,Cotisation,Paiement\nLéa Aubrac,0,Payée', {}, 'Léa Aubrac 2026 0 paid'],
-  ['Nom;Barème;Encaissé\nLéa Aubrac;50;20', { column: 'dues' }, 'Léa Aubrac 2026 50 unpaid'],
+  [
+    'Nom;Barème;Encaissé\nLéa Aubrac;50;20',
+    { column: 'dues', 'part-paid': 'unpaid' },
+    'Léa Aubrac 2026 50 unpaid',
+  ],
   ['payment-date.csv', {}, 'Hana Valdrôme 2026 70 paid; Ivan Wissant 2026 70 unpaid'],
   ['payment-status-heading.csv', {}, 'Anna Halvry 2026 60 paid; Éva Joncourt 2026 60 unpaid'],
   ['up-to-date.csv', {}, 'Ugo Harvelle 2026 - paid; Véra Irvoas 2026 - unpaid'],
@@ -125,7 +130,7 @@ const cases: readonly (readonly [string, Answers, string])[] = [
   ],
   [
     'Nom;Prénom;Cotisation;Montant versé\nAubrac;Léa;100;100\nBelmas;Tom;100;40\nCazal;Eva;100;',
-    {},
+    { 'part-paid': 'unpaid' },
     'Léa Aubrac 2026 100 paid; Tom Belmas 2026 100 unpaid; Eva Cazal 2026 100 unpaid',
   ],
   [
@@ -166,6 +171,56 @@ const cases: readonly (readonly [string, Answers, string])[] = [
     { refund: 'deduct' },
     'Léa Aubrac 2026 60 paid',
   ],
+  [
+    'Société;Montant payé;Reste à payer\nKerlum;450;150\nAlgomer;600;0\nOrvalys;;600',
+    { 'part-paid': 'unpaid' },
+    'Kerlum 2026 600 unpaid; Algomer 2026 600 paid; Orvalys 2026 600 unpaid',
+  ],
+  [
+    'Société;Dû;Versé;Reste\nKerlum;600;200;400\nAlgomer;600;0;600',
+    { 'part-paid': 'received' },
+    'Kerlum 2026 200 paid; Algomer 2026 600 unpaid',
+  ],
+  ['Société;Cotisation;Reste à payer\nKerlum;600;400', { 'part-paid': 'received' }, 'Kerlum 2026 200 paid'],
+  [
+    'Société;Cotisation;Versé\nKerlum;600;300\nKerlum;600;300',
+    { 'same-rows': 'sum' },
+    'Kerlum 2026 600 paid',
+  ],
+  [
+    'Société;Cotisation;Payé;Chq encaissé\nKerlum;300;x;x\nAlgomer;300;x;\nOrvalys;300;;',
+    { conflict: 'yes' },
+    'Kerlum 2026 300 paid; Algomer 2026 300 paid; Orvalys 2026 300 unpaid',
+  ],
+  [
+    'Kerlum;a@kerlum.example;payé\nAlgomer;a@algomer.example;pas encore',
+    { column: 'organisation' },
+    'Kerlum 2026 - paid; Algomer 2026 - unpaid',
+  ],
+  ['Léa Aubrac;lea@aubrac.example;300;payé', { column: 'dues' }, 'Léa Aubrac 2026 300 paid'],
+  ['Société;Montant;Statut\nKerlum;250;OK\nKerlum;-250;avoir\nAlgomer;90;OK', {}, 'Algomer 2026 90 paid'],
+  [
+    'Société;Montant;Statut\nKerlum;250;OK\nKerlum;250;rendu',
+    { 'value:rendu': 'refunded', refund: 'cancel' },
+    '',
+  ],
+  ['Société;Montant;Statut\nKerlum;250;OK\nKerlum;-250;rendu', { 'value:rendu': '', refund: 'cancel' }, ''],
+  [
+    'Prénom;Payé;Montant\nLéa;oui;20\nLéa;✗;30',
+    { 'column-of-name': '0', 'several-rows': 'apart' },
+    'Léa 2026 20 paid; Léa 2026 30 unpaid',
+  ],
+  [
+    'Company,Fee,Paid?,Tier,N° facture\nKerlum,€300.00,✓,Gold,F1\nAlgomer,€200.00,✗,Silver,F2',
+    {},
+    'Kerlum 2026 300 paid; Algomer 2026 200 unpaid',
+  ],
+  ['Company,Amount paid,Fee\nKerlum,300.00,4.50', {}, 'Kerlum 2026 300 paid'],
+  [
+    'Société;2024;2025\nKerlum;200;250\nAlgomer;x;impayé\nOrvalys;200;250 (à encaisser)\nTalvenor;200;90 en nature',
+    { paid: 'yes', 'paid-without-amount': 'no', 'dues-cell': 'paid' },
+    'Kerlum 2024 200 paid; Kerlum 2025 250 paid; Algomer 2024 - unpaid; Algomer 2025 - unpaid; Orvalys 2024 200 paid; Orvalys 2025 250 unpaid; Talvenor 2024 200 paid; Talvenor 2025 90 paid',
+  ],
 ];
 
 test('each list gives its right result, after the questions that it needs and no other', async () => {
@@ -181,6 +236,35 @@ test('each list gives its right result, after the questions that it needs and no
       assert.ok((await tried(file, others)).open.includes(name), `${file} does not ask ${name}`);
     }
   }
+});
+
+test('the preview names money that does not count as paid, columns that disagree, and a cell that is no amount', async () => {
+  const { rows, notes } = await tried(
+    'Société;Cotisation;Versé\nKerlum;600;200\nAlgomer;600;600\nOrvalys;600;700\nTalvenor;150+100;',
+    { 'part-paid': 'unpaid' },
+  );
+  assert.deepEqual(
+    rows.map(({ outcome, detail }) => (outcome === 'skipped' ? detail : detail.split('. ')[1])),
+    [
+      remarks.received(20_000n, 0n).fr,
+      undefined,
+      remarks.received(70_000n, 60_000n).fr,
+      remarks.notAnAmount('150+100', 'B Cotisation').fr,
+    ],
+  );
+  assert.deepEqual(notes, [`${remarks.received(150_000n, 120_000n).fr}. ${remarks.receivedRows('2, 4').fr}`]);
+  const conflict = await tried('Société;Statut;Payé\nKerlum;En retard;oui');
+  assert.ok(conflict.rows[0]?.detail.endsWith(remarks.conflict('C Payé', 'B Statut').fr));
+  assert.deepEqual(conflict.notes, [remarks.conflicts('2').fr]);
+});
+
+test('namesakes each get a membership, and find it again in the next file', async () => {
+  const file = 'Nom;Montant;Payé\nLéa Aubrac;20;oui\nLéa Aubrac;30;oui';
+  const { items } = await tried(file, { 'several-rows': 'apart' });
+  assert.equal(new Set(items.map((one) => one.holder)).size, 2);
+  const all = items.toReversed().map((one, at) => ({ ...one, id: `${at}`, holder: `h${at}` }));
+  const again = await tried(file, { 'several-rows': 'apart' }, { all });
+  assert.deepEqual([again.open, again.items], [[], []]);
 });
 
 test('a program gets what earlier releases gave, without a question', async () => {

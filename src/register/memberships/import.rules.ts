@@ -9,6 +9,7 @@ import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import { type ImportQuestion, questionName } from '#kit/imports/questions.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import { type FindActor, type FoundMember, memberReader } from './import-members.rules.ts';
+import { ReceivedTotals, withPartPayment } from './import-received.rules.ts';
 import { type RowTerms, termsReader } from './import-terms.rules.ts';
 import { questions, remarks, termsText } from './import-words.rules.ts';
 import { type RowYear, yearReader } from './import-years.rules.ts';
@@ -30,11 +31,14 @@ export interface Recorded extends ImportHistory {
 
 interface Entry extends RowTerms {
   readonly line: number;
+  readonly member: FoundMember;
 }
 
 /** The rows of the file about one membership. */
 interface Group {
   readonly row: Membership;
+  /** The year's other recorded memberships under this name. */
+  readonly namesakes: readonly Membership[];
   readonly entries: Entry[];
 }
 
@@ -42,6 +46,7 @@ type Outcome = PreviewRow['outcome'];
 
 interface Planning extends Recorded {
   readonly lang: Lang;
+  readonly totals: ReceivedTotals;
   /** Asks about one membership, or once about all of them when they are many. */
   askAbout(group: Group, question: ImportQuestion, facts: string): string | undefined;
   note(group: Group, entries: readonly Entry[], outcome: Outcome, detail: Said | string): void;
@@ -49,6 +54,10 @@ interface Planning extends Recorded {
 
 function nameOf({ organisation, name }: Pick<Membership, 'organisation' | 'name'>): string {
   return organisation ?? name ?? '';
+}
+
+function newMembership(member: FoundMember, year: number, id: string, holder = `${id}-holder`): Membership {
+  return { ...member, year, id, holder, slug: null, category: null, duesCents: null, paid: false };
 }
 
 function optionsOf(labels: Readonly<Record<string, Said | false>>): ImportQuestion['options'] {
@@ -71,8 +80,28 @@ function rowsText(entries: readonly Entry[], lang: Lang): string {
     .join(' / ');
 }
 
-/** One entry for the valid rows, which may be instalments or repeats. */
-function combined(group: Group, [first, ...others]: readonly [Entry, ...Entry[]], plan: Planning): Entry {
+/** Rows that each give a part of what is due repeat the dues, and only their payments add up. */
+function addedUp(first: Entry, all: readonly Entry[]): Entry {
+  const received = all.reduce(
+    (sum, one) => sum + (one.receivedCents ?? (one.paid ? (one.duesCents ?? 0n) : 0n)),
+    0n,
+  );
+  if (all.some((one) => one.isPartPaid)) {
+    const duesCents = all.reduce(
+      (most, one) => ((one.duesCents ?? 0n) > most ? (one.duesCents ?? 0n) : most),
+      received,
+    );
+    const isPartPaid = received < duesCents;
+    return { ...first, duesCents, receivedCents: received, isPartPaid, paid: !isPartPaid };
+  }
+  const paid = all.some((one) => one.paid === false) ? false : all.every((one) => one.paid) || undefined;
+  const duesCents = sumOf(all);
+  const isPartPaid = paid === false && received > 0n && received < (duesCents ?? 0n);
+  return { ...first, duesCents, receivedCents: paid === undefined ? null : received, isPartPaid, paid };
+}
+
+/** One entry for the valid rows, which may be instalments or repeats, or one for each of several namesakes. */
+function combined(group: Group, [first, ...others]: readonly [Entry, ...Entry[]], plan: Planning): Entry[] {
   const all = [first, ...others];
   const isSame = others.every(
     (one) => one.duesCents === first.duesCents && one.paid === first.paid && one.category === first.category,
@@ -81,6 +110,7 @@ function combined(group: Group, [first, ...others]: readonly [Entry, ...Entry[]]
     sum: sumOf(all) !== null && questions.instalments,
     first: questions.firstRow,
     last: !isSame && questions.lastRow,
+    apart: group.row.organisation === null && questions.namesakes,
   });
   const question = {
     name: isSame ? 'same-rows' : 'several-rows',
@@ -92,10 +122,10 @@ function combined(group: Group, [first, ...others]: readonly [Entry, ...Entry[]]
     others.length === 0 || (isSame && !first.duesCents)
       ? 'first'
       : plan.askAbout(group, question, rowsText(all, plan.lang));
+  if (answer === 'apart') return all;
   if (answer === 'sum') {
     plan.note(group, others, 'merged', personWords.sameAsRow(first.line));
-    const paid = all.some((one) => one.paid === false) ? false : all.every((one) => one.paid) || undefined;
-    return { ...first, duesCents: sumOf(all), paid };
+    return [addedUp(first, all)];
   }
   const kept = answer === 'last' ? (others.at(-1) ?? first) : first;
   plan.note(
@@ -104,17 +134,33 @@ function combined(group: Group, [first, ...others]: readonly [Entry, ...Entry[]]
     'skipped',
     remarks.repeated(kept.line),
   );
-  return kept;
+  return [kept];
 }
 
-/** What the file says of a membership, once refunds are counted. Null if nothing is left of it. */
-function settled(group: Group, plan: Planning): Entry | null {
+/** Gives each of several namesakes a membership: a recorded one, with the same dues if there is one, else a new one. */
+function apart(group: Group, entries: readonly Entry[]): [Group, Entry][] {
+  if (entries.length === 1) return entries.map((entry) => [group, entry]);
+  const free = [group.row, ...group.namesakes];
+  const take = (at: number): Membership | undefined => (at < 0 ? undefined : free.splice(at, 1)[0]);
+  const alike = entries.map((entry) =>
+    take(free.findIndex((row) => !row.id.startsWith(newPrefix) && row.duesCents === entry.duesCents)),
+  );
+  return entries.map((entry, at) => {
+    const { year } = group.row;
+    const row =
+      alike[at] ?? take(0) ?? newMembership(entry.member, year, `${newPrefix}${year}-${entry.line}`);
+    return [{ ...group, row }, entry];
+  });
+}
+
+/** What the file says of a membership, once refunds are counted. Empty if nothing is left of it. */
+function settled(group: Group, plan: Planning): Entry[] {
   const {
     valid: [first, ...others] = [],
     refunded = [],
     cancelled = [],
   } = Object.groupBy(group.entries, (one) => one.order);
-  if (first === undefined) return null;
+  if (first === undefined) return [];
   const valid = [first, ...others] as const;
   const [refund] = refunded;
   const balance =
@@ -130,21 +176,23 @@ function settled(group: Group, plan: Planning): Entry | null {
     name: 'refund',
     label: questions.refund,
     options,
-    released: isNegative ? 'deduct' : 'ignore',
+    released: isNegative && !refund?.isDeclined ? 'deduct' : 'ignore',
   };
   const answer =
     refund &&
-    (isNegative && balance === 0n
+    (isNegative && balance === 0n && !refund.isDeclined
       ? 'cancel'
       : plan.askAbout(group, question, rowsText(group.entries, plan.lang)));
   if (refund && answer === 'cancel') {
     plan.note(group, valid, 'skipped', remarks.refundedOn(refund.line));
-    return null;
+    return [];
   }
   if (answer === 'deduct') {
     plan.note(group, cancelled, 'skipped', remarks.cancelled);
     plan.note(group, [...others, ...refunded], 'merged', personWords.sameAsRow(first.line));
-    return { ...first, duesCents: balance };
+    const refundedCents = (sumOf(valid) ?? 0n) - balance;
+    const receivedCents = first.isPartPaid ? (first.receivedCents ?? 0n) - refundedCents : null;
+    return [{ ...first, duesCents: balance, receivedCents, isPartPaid: (receivedCents ?? 0n) > 0n }];
   }
   plan.note(group, [...cancelled, ...refunded], 'skipped', remarks.cancelled);
   return combined(group, valid, plan);
@@ -219,7 +267,8 @@ function planRecorded(group: Group, entry: Entry, plan: Planning): ImportedMembe
     (name) =>
       last && imported[name] === last[name] && imported[name] !== row[name] && imported[name] !== null,
   );
-  const detail = describe(row, plan.lang) + (isKept ? `. ${personWords.editedSince[plan.lang]}` : '');
+  const kept = isKept ? [personWords.editedSince[plan.lang]] : [];
+  const detail = [describe(row, plan.lang), ...plan.totals.add(entry, row), ...kept].join('. ');
   plan.note(group, [entry], isChanged ? 'updated' : 'unchanged', detail);
   return isChanged ? row : null;
 }
@@ -270,19 +319,10 @@ function groupsOf(recorded: Recorded, file: ImportFile, preview: PreviewRow[]): 
   const groupOf = (member: FoundMember, year: number): Group => {
     const known = index.find(member);
     const id = `${newPrefix}${groups.size}`;
-    const held = known.find((one) => one.year === year);
-    const row = held ?? {
-      ...member,
-      year,
-      id,
-      holder: known[0]?.holder ?? `${id}-holder`,
-      slug: null,
-      category: null,
-      duesCents: null,
-      paid: false,
-    };
+    const [held, ...namesakes] = known.filter((one) => one.year === year);
+    const row = held ?? newMembership(member, year, id, known[0]?.holder);
     if (!held) index.add(row);
-    const group = groups.get(row.id) ?? { row, entries: [] };
+    const group = groups.get(row.id) ?? { row, namesakes, entries: [] };
     groups.set(row.id, group);
     return group;
   };
@@ -303,7 +343,7 @@ function groupsOf(recorded: Recorded, file: ImportFile, preview: PreviewRow[]): 
       const member = year !== null && 'order' in terms ? memberOf(row, year) : null;
       if (!('order' in terms)) skip(terms);
       else if (member && !('actorId' in member)) skip(member);
-      else if (member && year !== null) groupOf(member, year).entries.push({ ...terms, line });
+      else if (member && year !== null) groupOf(member, year).entries.push({ ...terms, line, member });
     }
   }
   return [...groups.values()];
@@ -321,6 +361,7 @@ export function planImport(recorded: Recorded, file: ImportFile): ImportPlan<Imp
   const plan: Planning = {
     ...recorded,
     lang,
+    totals: new ReceivedTotals(lang),
     askAbout: ({ row }, question, facts) => {
       const count = (counts.get(question.name) ?? 0) + 1;
       counts.set(question.name, count);
@@ -338,9 +379,8 @@ export function planImport(recorded: Recorded, file: ImportFile): ImportPlan<Imp
         });
     },
   };
-  const items = groups.flatMap((group): ImportedMembership | [] => {
-    const entry = settled(group, plan);
-    if (entry === null) return planCancelled(group, plan) ?? [];
+  const planOne = (group: Group, given: Entry): ImportedMembership | [] => {
+    const entry = withPartPayment(given, nameOf(group.row), ask, lang);
     if (!group.row.id.startsWith(newPrefix)) return planRecorded(group, entry, plan) ?? [];
     const wasDeleted = deleted.find(group.row).some((one) => one.year === group.row.year);
     if (wasDeleted && ask(personWords.addAgain, nameOf(group.row)) !== 'yes') {
@@ -353,8 +393,13 @@ export function planImport(recorded: Recorded, file: ImportFile): ImportPlan<Imp
       paid: entry.paid ?? entry.askPaid(),
     };
     const row = { ...group.row, ...imported, imported };
-    plan.note(group, [entry], 'added', describe(row, lang));
+    plan.note(group, [entry], 'added', [describe(row, lang), ...plan.totals.add(entry, row)].join('. '));
     return row;
+  };
+  const items = groups.flatMap((group) => {
+    const entries = settled(group, plan);
+    if (entries.length === 0) return planCancelled(group, plan) ?? [];
+    return apart(group, entries).flatMap(([own, entry]) => planOne(own, entry));
   });
-  return { items, rows };
+  return { items, rows, notes: plan.totals.notes };
 }

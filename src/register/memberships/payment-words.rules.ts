@@ -5,6 +5,7 @@ import {
   cellWords,
   flagVocabulary,
   isBlank,
+  isCross,
   isMoment,
   tickOf,
 } from '#kit/imports/status-words.ts';
@@ -16,11 +17,12 @@ type Payment = 'paid' | 'validated' | 'unpaid' | 'silent' | 'cancelled' | 'refun
 const paid =
   /^(?:(?:cotisation|adhesion|facture|paiement|reglement|cheque|virement|payment|dues|fully) )?(?:payee?|reglee?|acquittee?|encaissee?|recue?|soldee?|a jour|a jour de cotisation|paid|paid up|paid in full|received|settled|succeeded|up to date)$/;
 const validated =
-  /^(?:(?:commande|paiement|order|payment) )?(?:validee?|confirmee?|effectue|traitee?|completed?|confirmed|processed|successful)$/;
+  /^(?:(?:commande|paiement|order|payment) )?(?:validee?|confirmee?|effectue|traitee?|completed?|confirmed|processed|successful|ok)$/;
 const unpaid =
-  /^(?:(?:cotisation|paiement|reglement|cheque|virement|prelevement|payment) )?(?:(?:non|pas|pas encore|not|not yet) (?:payee?|reglee?|recue?|a jour|paid|received)|impayee?|a (?:payer|regler|relancer)|en attente(?: de (?:paiement|reglement))?|en retard|rejetee?|unpaid|pending(?: payment| new| renewal)?|awaiting payment|overdue|past due|outstanding|due)$/;
+  /^(?:(?:cotisation|paiement|reglement|cheque|virement|prelevement|payment) )?(?:(?:non|pas|pas encore|not|not yet) (?:payee?|reglee?|recue?|encaissee?|a jour|paid|received)|pas encore|not yet|impayee?|a (?:payer|regler|relancer|encaisser|recevoir|facturer)|en attente(?: de (?:paiement|reglement)| d encaissement)?|en retard|rejetee?|unpaid|pending(?: payment| new| renewal)?|awaiting payment|overdue|past due|outstanding|due)$/;
 const ended =
   /^(?:(?:adhesion|membership) )?(?:expiree?|perimee?|resiliee?|demission|demissionnaire|radiee?|ancien (?:membre|adherent)|expired|lapsed|resigned|former member)$/;
+const creditNote = /^(?:avoir|note de credit|credit note|chargeback)$/;
 const silent = /^(?:actif|active|adherente?|membre|member|nouveau|nouvelle|new|renouvellement|renewal)$/;
 const method =
   /^(?:(?:paye|regle|paid) )?(?:par |en |by )?(?:virement(?: bancaire| sepa)?|vir|cheque|chq|especes?|liquide|cb|carte(?: bancaire| bleue| de credit)?|prelevement(?: sepa| automatique)?|sepa|helloasso|paypal|stripe|cash|check|(?:credit |debit )?card|(?:bank |wire )?transfer|direct debit)(?: (?:n|no) \d+| \d{5,})?$/;
@@ -33,7 +35,8 @@ export function statusOf(text: string): Payment | undefined {
   const words = cellWords(text);
   if (paid.test(words) || (/^(?:paye|regle|paid) /.test(words) && isMethod(text))) return 'paid';
   if (validated.test(words)) return 'validated';
-  if (unpaid.test(words)) return 'unpaid';
+  if (unpaid.test(words) || isCross(text)) return 'unpaid';
+  if (creditNote.test(words)) return 'refunded';
   if (ended.test(words)) return 'ended';
   return isBlank(text) || silent.test(words) ? 'silent' : cancellationOf(text);
 }
@@ -48,6 +51,8 @@ const unpaidOption = { value: 'unpaid', label: { fr: 'Cotisation non payée', en
 export const paymentOptions: readonly ValueOption[] = [paidOption, unpaidOption];
 const options = [
   ...paymentOptions,
+  { value: 'refunded', label: { fr: 'Remboursement ou avoir', en: 'Refund or credit note' } },
+  { value: 'cancelled', label: { fr: 'Adhésion annulée', en: 'Membership cancelled' } },
   { value: 'silent', label: { fr: 'Sans rapport avec le paiement', en: 'Not about the payment' } },
 ];
 
