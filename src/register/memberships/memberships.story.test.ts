@@ -25,7 +25,7 @@ const helloAsso = `\ufeffRéférence commande;Statut de la commande;Nom adhéren
 2;Validé;Zqmark;Zoé;Zqmark;Zoé;zqmark@exemple.invalid;;Individuel;20,50
 3;Validé;Fictif;Léo;Zqmark;Zoé;zqmark@exemple.invalid;;Individuel;20,00
 4;Remboursé;Fictif;Max;Fictif;Max;max@exemple.invalid;;Individuel;20,00
-5;Validé;Fictif;Eva;Fictif;Eva;eva@exemple.invalid;;Individuel;vingt
+5;Validé;Fictif;Eva;Fictif;Eva;eva@exemple.invalid;;Individuel;20 USD
 `;
 
 onPeople(
