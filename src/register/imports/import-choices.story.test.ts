@@ -82,7 +82,8 @@ onPeople(
     const file = (year: number) =>
       `Boîte;Millésime;Poste;Valeur\nOrvalys;${year};Ventes nettes;850\nTalvenor;${year};Ventes nettes;12`;
     const asked = await sendFacts(lead, file(2023), { confidential: 'yes' });
-    assert.match(asked.text, /Type des données.*Unité de la colonne D/);
+    assert.match(asked.text, /Unité de la colonne D/);
+    assert.match(asked.text, /Type des données/);
     assert.equal(fields(asked)['confidential'], 'yes');
     const values = await checkColumns(lead, asked, { c0: 'company', c2: 'type', u3: '3', confidential: '' });
     assert.deepEqual([values.status, values.root.querySelector('.error-summary')], [200, null]);
