@@ -5,6 +5,7 @@ import { addItem, convene, draftSitting } from '../../../test/harness/convocatio
 import { replyAddresses } from '../../../test/harness/reply-addresses.ts';
 import { convenedWithTwoItems, lawful, sevenMembers } from '../../../test/harness/seven-members.ts';
 import { story } from '../../../test/harness/world.ts';
+import { itemKindWords } from '../law/item-kind.messages.ts';
 
 const save = 'Enregistrer le point';
 
@@ -28,7 +29,7 @@ story(
     assert.match((await secretary.get(`${base}/convocation`)).text, late);
     assert.equal((await convene(secretary, base)).status, 200);
     assert.match((await secretary.get(`${base}/secretariat`)).text, late);
-    assert.match((await secretary.get(`${base}/pouvoirs`)).text, /Point 1 : budget primitif/);
+    (await secretary.get(`${base}/pouvoirs`)).shows(`Point 1 : ${itemKindWords.initial_budget.fr}`);
   },
 );
 

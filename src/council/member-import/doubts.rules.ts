@@ -17,13 +17,12 @@ export interface Named {
 }
 
 export const roleAnswers = ['member', 'president', 'vice', 'substitute', 'none'] as const;
-export type RoleAnswer = (typeof roleAnswers)[number];
 
 /** Each kind lists its answers. */
 export type Doubt =
   /** `include`, `leave` */
   | { readonly kind: 'hidden'; readonly row: Named }
-  /** A `RoleAnswer`. `isWarning`: its words say that the person may have no seat. */
+  /** One of `roleAnswers`. `isWarning`: its words say that the person may have no seat. */
   | { readonly kind: 'role'; readonly row: Named; readonly text: string; readonly isWarning: boolean }
   /** `same`, `other` */
   | { readonly kind: 'repeat'; readonly row: Named; readonly first: Named }

@@ -57,8 +57,3 @@ export function readAmount(text: string): Result<Cents | null, AmountRefusal> {
   if (digits.length - scale > 13) return refuse('AMOUNT_INVALID');
   return scale > 2 ? refuse('AMOUNT_DECIMALS') : ok(BigInt(digits + '0'.repeat(2 - scale)));
 }
-
-/** For JSON, which has no big integers. */
-export function centsAsNumber(amount: Cents | null): number | null {
-  return amount === null ? null : Number(amount);
-}
