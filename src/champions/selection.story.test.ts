@@ -4,7 +4,7 @@ import { journalHead } from '#journal/public.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { criteriaFields, follow, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';
 import { confirmClaimant, openLink } from '../../test/harness/claim-steps.ts';
-import { importFacts } from '../../test/harness/fact-steps.ts';
+import { addFact, importFacts } from '../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
 import { openDraft, territoryLead } from '../../test/harness/territories.ts';
@@ -251,7 +251,8 @@ onPeople(
     await importFacts(lead, 'Nom;CA 2025\nGamma;9 M€\n');
     assert.match(await frozen(), masked);
     await withdraw('gamma');
-    await importFacts(lead, 'Nom;CA 2025\nGamma;8 M€\n');
+    // A file does not bring back a withdrawn figure.
+    await addFact(lead, 'gamma', 'turnover', { date: '2025', value: '8000000', title: 'Comptes 2025' });
     assert.match(await frozen(), /Rang ?3.*8 000 000 €/);
   },
 );

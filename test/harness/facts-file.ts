@@ -21,6 +21,7 @@ export async function readFacts(
     made: choices,
   });
   const review = askAboutFacts(first, 2026, () => ({ actor: null, candidates: [] }));
-  const questions = faultsOf(review).map((one) => one.sentence.en);
+  const labels = new Map(review.questions.asked.map(({ name, label }) => [name, `Answer: ${label.en}`]));
+  const questions = faultsOf(review).map(({ field, sentence }) => labels.get(field ?? '') ?? sentence.en);
   return { table: factsTable(answeredChoices(review), rows), questions };
 }

@@ -140,7 +140,7 @@ async function importsLaureates(lead: Visitor): Promise<void> {
   });
   assert.match(columns.text, /WINDOWS-1252/);
   const page = await checkColumns(lead, columns, { kind: 'startup' });
-  assert.deepEqual(countsOf(page), [2, 44, 10, 1, 1]);
+  assert.deepEqual(countsOf(page), [2, 53, 1, 1, 1]);
   const updated = await lead.get(`${page.path}?voir=updated`);
   assert.match(updated.text, /CEA Grenoble .*SIREN tiré du SIRET : « 775685019 »/);
   assert.match(

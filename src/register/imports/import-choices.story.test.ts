@@ -117,7 +117,7 @@ onPeople(
     const rounds = await checkColumns(lead, await send(lead, 'facts/round-kinds.csv'));
     assert.match(
       rounds.text,
-      /Nouveau 8 Types de levée de fonds non reconnus, laissés vides Pre-Series A, Bridge/,
+      /Nouveau 8 .*Preseed → Amorçage.* Types de levée de fonds non reconnus, laissés vides Pre-Series A, Bridge/,
     );
     await lead.submit(rounds, 'Abandonner ce brouillon');
     assert.equal((await lead.get(rounds.path)).status, 404);
