@@ -22,10 +22,10 @@ export class StoryRecorder {
   /** The same connection, watched. In a story, the program's transactions are savepoints named `act`. */
   watch(connection: Connection): Connection {
     let [wrote, journalled] = [false, false];
-    /** After that, the story's statements may need columns that only it has. */
+    /** After that, the story's statements may need columns or functions that only it has. */
     let changedTables = false;
     const note = (sql: string): void => {
-      changedTables ||= /^\s*alter table/i.test(sql);
+      changedTables ||= /^\s*(?:alter table|create function)/i.test(sql);
     };
     return {
       ...connection,
