@@ -23,6 +23,9 @@ const totem = fileURLToPath(new URL('../../bin/totem.mjs', import.meta.url));
 /** That release did not store its home page, so it gets today's, whose history is on the territory's page. */
 const movedTo: Readonly<Record<string, string>> = { '/': '/territoire', '/en': '/en/territoire' };
 
+/** The press page added one year's turnovers, and now adds each company's latest: here, one of 8.3 M€ from the year before. */
+const corrected: Readonly<Record<string, string>> = { '/territoire/presse 380 300 000 €': '388 600 000 €' };
+
 interface Upgrade {
   readonly label: string;
   readonly snapshot: Snapshot;
@@ -113,7 +116,8 @@ export async function assertAnswers({ label, snapshot, world }: Omit<Upgrade, 'd
     const moved = label === '2431bf4-example' ? movedTo[path] : undefined;
     const pages = moved ? [now, await read(visitor, moved, cookie)] : [now];
     const text = pages.map((one) => one.page?.root.structuredText.replace(/\s+/g, ' ') ?? '').join(' ');
-    const missing = [...shows.filter((one) => !text.includes(one)), ...losses(data, now.data)];
+    const expected = shows.map((one) => corrected[`${path} ${one}`] ?? one);
+    const missing = [...expected.filter((one) => !text.includes(one)), ...losses(data, now.data)];
     if (now.status !== 200) lost.push(`${path}: status ${now.status}`);
     else lost.push(...missing.slice(0, 12).map((one) => `${path}: ${one}`));
   }

@@ -23,6 +23,8 @@ export interface ActPage extends FormContent, Partial<FormLook>, Pick<PageOption
   readonly after?: ComponentChildren;
   /** Why it cannot be done now: said in place of the form, unless something was typed already. */
   readonly closed?: string | null;
+  /** Shown in place of the form while something must be chosen first. */
+  readonly instead?: ComponentChildren;
 }
 
 export interface Act<Thing, Code extends string, Done> extends FormHandling<Thing, Code, Done> {
@@ -60,7 +62,9 @@ export function actScreens<Thing, Code extends string, Done>(act: Act<Thing, Cod
               <p>{back}</p>
             </Notice>
           ) : (
-            <Form visit={visit} thing={thing} beside={shown.beside ?? back} />
+            (!hasRefusedForm(visit) && shown.instead) || (
+              <Form visit={visit} thing={thing} beside={shown.beside ?? back} />
+            )
           )}
           {shown.after}
         </>

@@ -148,7 +148,7 @@ function typeForm(load: Load): ActScreens {
             <a href={visit.href(`${columnPath(column.key)}/type?type=${one}`)}>{typeNames[one][lang]}</a>
           </li>
         ));
-      if (type === column.type) return { ...common, closed: w.pickType, after: <ul>{others}</ul> };
+      if (type === column.type) return { ...common, instead: <p>{w.pickType}</p>, after: <ul>{others}</ul> };
       const { lost } = retype(column, type, loaded.cells);
       return {
         ...common,

@@ -27,7 +27,9 @@ export const membersImport: UnstoredImportSpec<Years, ImportedMembership, never>
   path: () => `${membersPath}/import`,
   page: ({ lang }, { suggested, choices }) => {
     const w = inLang(memberWords, lang);
-    const years = choices.map((one) => ({ value: one, label: one }));
+    const years = choices
+      .filter((one) => Math.abs(Number(one) - suggested) <= 6)
+      .map((one) => ({ value: one, label: one }));
     return {
       title: w.import,
       crumbs: [{ path: yearPath(suggested), label: w.title }],
