@@ -8,6 +8,7 @@ import { eventWords } from '#events/core/messages.ts';
 import { eventFormFields } from '#events/editing/form.rules.ts';
 import { editWords } from '#events/editing/messages.ts';
 import { registrationWords } from '#events/registrations/messages.ts';
+import { memberWords } from '#register/memberships/messages.ts';
 import { importWords } from '#register/sources/messages.ts';
 import {
   answerWords,
@@ -43,7 +44,7 @@ export async function importCompanies(team: User): Promise<void> {
     Fichier: csv(['Nom;Type;E-mail', ...rows]),
     [importWords.originOwn.fr]: true,
   });
-  await team.submit(bold('Aperçu'), { 'Contenu de C': bold('Contact privé : e-mail') });
+  await team.submit(bold('Aperçu'));
   await untilDone(team);
   await team.submit(/^Importer : 200 fiches créées/);
   await untilDone(team);
@@ -52,10 +53,10 @@ export async function importCompanies(team: User): Promise<void> {
 export async function importMembers(team: User, members: readonly string[]): Promise<void> {
   await team.goTo(bold('Communauté'), bold('Adhérents'));
   await team.follow(bold('Importer des adhésions'));
-  await team.submit(bold('Aperçu'), {
-    Fichier: csv(['Organisation;Cotisation', ...members.map((name) => `${name};150`)]),
+  await team.submit(bold('Continuer'), {
+    Fichier: csv(['Organisation;Cotisation;Payé', ...members.map((name) => `${name};150;oui`)]),
   });
-  await team.submit(bold('Importer'));
+  await team.submit(memberWords.importCount.fr(members.length));
   team.sees(`${members.length} adhérents`);
 }
 
