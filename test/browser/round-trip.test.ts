@@ -137,7 +137,10 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
     await page.keyboard.press('Control+v');
     await says(countsText({ edited }, 'fr'));
   };
-  await paste(5, (rank) => `${500 + rank}\tClaire`, 60);
+  // The file's other columns became private ones, and come first.
+  const { columns } = await (await page.request.get('/territoire/acteurs/lignes.json')).json();
+  const dues = columns.findIndex(({ head }) => head === 'Cotisation');
+  await paste(dues, (rank) => `${500 + rank}\tClaire`, 60);
   assert.equal((await table())[29]?.['Cotisation'], '529');
   await page.keyboard.press('Control+z');
   await says(tableWords.undone.fr);

@@ -17,6 +17,8 @@ export interface CleanCell {
 export function cleanCell(cell: string): CleanCell {
   const bare = withoutInvisibleMarks(cell.normalize('NFC')).replace(controls, '');
   const text = bare
+    // What some programs leave of a workbook's carriage return.
+    .replaceAll('_x000D_', '')
     .replace(/[ \t\u00a0\u2000-\u200a\u202f\u3000]+/g, ' ')
     .replace(/ ?\n ?/g, '\n')
     .trim()

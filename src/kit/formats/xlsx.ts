@@ -43,7 +43,8 @@ function typedCell(cell: Cell, column: SheetColumn | undefined): Cell | Date {
   // A year or a month alone stays text: a spreadsheet would invent its day. So does a day before its calendar starts.
   if (column?.type === 'date' && isPlainDate(cell) && cell >= '1900-03-01')
     return new Date(`${cell}T00:00:00Z`);
-  return cell;
+  // A workbook reads `_x0041_` as a character's code, unless its first underscore is itself escaped.
+  return cell.replace(/_(?=x[\da-f]{4}_)/gi, '_x005F_');
 }
 
 /** Node has this format from 20.12. */
