@@ -1,10 +1,18 @@
 import assert from 'node:assert/strict';
-import { choiceWords, personWords, previewWords, questionWords } from '#kit/imports/messages.ts';
+import {
+  choiceWords,
+  importRefusals,
+  personWords,
+  previewWords,
+  questionWords,
+  uploadWords,
+} from '#kit/imports/messages.ts';
 import { mainOrganisation } from '#people/public.ts';
 import { columnValues, membershipFields, membershipYear } from '#register/public.ts';
 import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
 import { publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
 import { eraseAddress, previewList } from '../../../test/harness/community-steps.ts';
+import { listFixture } from '../../../test/harness/import-file.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { exported, mailedTo, openMail, rowNames, sendMail } from '../../../test/harness/list-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
@@ -263,3 +271,13 @@ onPeople(
     assert.match((await world.visitor().get(path)).text, /Adhésion de l’année/);
   },
 );
+
+onPeople('an old .xls workbook is refused with the way to save it', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const form = (await lead.get(`${list}/import`)).form(uploadWords.next);
+  const refused = await lead.send(form, {
+    files: new File([listFixture('members/legacy.xls')], 'legacy.xls'),
+  });
+  refused.shows(importRefusals.FILE_TYPE_NOT_ALLOWED);
+  assert.deepEqual(await storedRows(world, 'register.membership'), []);
+});
