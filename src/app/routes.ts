@@ -43,6 +43,7 @@ import { credentialLink } from '#proof/credentials/card-link.component.tsx';
 import { proofRoutes } from '#proof/routes.ts';
 import { threadRoutes } from '#proof/thread/routes.ts';
 import { registerRoutes, withActorChecks } from '#register/routes.ts';
+import { recordSentMail } from '#register/writes.ts';
 import { reportFiles } from '#reports/editing/overview.page.tsx';
 import { reportRoutes } from '#reports/routes.ts';
 import { sireneRoutes } from '#sirene/directory/routes.ts';
@@ -95,7 +96,7 @@ export function routesWith(
       ruleSetsUsing,
     ),
   ];
-  const all = withPasskeys([...declared, ...mailingRoutes(declared)]);
+  const all = withPasskeys([...declared, ...mailingRoutes(declared, recordSentMail)]);
   const pages = new Set(all.flatMap((one) => (one.method === 'GET' ? [one.path] : [])));
   return all
     .map((one) => (one.method === 'POST' ? { ...one, hasPage: pages.has(one.path) } : one))

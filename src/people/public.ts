@@ -45,6 +45,7 @@ export {
   mainOrganisation,
   type Organisation,
 } from './mandates/organisations.queries.ts';
+export type { SentMailing } from './outbox/mailing.rules.ts';
 export { type MessageState, messageStates } from './outbox/queries.ts';
 export { unsubscribedAmong } from './outbox/unsubscribe.queries.ts';
 export { takenAddresses, withCorrectableAddress } from './privacy/correction.queries.ts';

@@ -88,6 +88,8 @@ export interface Recipient {
   /** The name of the person behind one of `addresses`, given in lower case. Never an address or a label in its place. */
   readonly personName?: (address: string) => string | null;
   readonly organisation?: string | null;
+  /** The organisation of the territory's directory in whose history the message shows. */
+  readonly actorId?: string | null;
   /** By column id: what a mail quotes, where the cell shows something else in place of a missing value. */
   readonly mergeValues?: Readonly<Record<string, string | null>>;
   /** Their language, if the row knows it. That of an account comes first. */

@@ -3,16 +3,24 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { Gate } from '#kit/http/route.ts';
 import type { MergeField } from '#kit/lists/list.ts';
+import type { Audience as ListAudience } from '#kit/lists/routes.ts';
 import { addBulkMessages, addMessages } from '../writes.ts';
 import type { BulkOrigin } from './bulk.rules.ts';
 import { type mailingRefusals, mailingWords } from './mailing.messages.ts';
-import { type Addressee, type Mailing, type MailingObstacle, recipientsMax } from './mailing.rules.ts';
+import {
+  type Addressee,
+  type Mailing,
+  type MailingObstacle,
+  recipientsMax,
+  type SentMailing,
+} from './mailing.rules.ts';
 import {
   type Draft,
   type Merged,
@@ -68,7 +76,12 @@ export function composeMailing(
   return ok({ messages: signed, gaps, missing: read.value.missing });
 }
 
+/** Keeps what was sent in the organisations' history, in the mailing's transaction. */
+export type MailingRecorder = (tx: Tx, ctx: Ctx, sent: SentMailing) => Promise<void>;
+
 interface Request {
+  readonly audience: Pick<ListAudience, 'back' | 'recipients'>;
+  readonly recordMailing: MailingRecorder;
   readonly listPath: string;
   readonly writers: Gate;
   /** Computed by the list for this request, under the sender's rights. */
@@ -82,7 +95,7 @@ interface Request {
 /** Puts each message in the outbox, and answers how many. */
 export async function sendMailing(
   ctx: Ctx,
-  { listPath, writers, mailing, obstacle, merged, bulk }: Request,
+  { audience, recordMailing, listPath, writers, mailing, obstacle, merged, bulk }: Request,
   { form, once }: Sent,
 ): Promise<Result<number, Refusal>> {
   const at = ctx.now();
@@ -105,15 +118,22 @@ export async function sendMailing(
         });
       if (merged.messages.length === 0) return refuse({ field: 'missing', code: 'ALL_LEFT_OUT' });
       if (merged.messages.length > recipientsMax) return refuse({ field: null, code: 'TOO_MANY' });
-      const messages = merged.messages.map(({ recipient, subject, body, lang }) => ({
+      const messages = merged.messages.map(({ recipient, subject, body, lang, ranks }) => ({
+        ranks,
         recipient,
         subject,
         body,
         lang,
         at,
       }));
-      if (bulk) return ok((await addBulkMessages(tx, messages, { ...bulk, at })).size);
-      return ok((await addMessages(tx, messages)).length);
+      if (!bulk) return ok((await addMessages(tx, messages)).length);
+      const queued = await addBulkMessages(tx, messages, { ...bulk, at });
+      const aboutActors = [...queued].flatMap(([{ ranks }, messageId]) => {
+        const actorIds = new Set(ranks.flatMap((rank) => audience.recipients[rank]?.actorId ?? []));
+        return [...actorIds].map((actorId) => ({ actorId, messageId }));
+      });
+      await recordMailing(tx, ctx, { address: audience.back, messages: aboutActors });
+      return ok(queued.size);
     },
   });
 }

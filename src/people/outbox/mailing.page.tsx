@@ -12,7 +12,14 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { addressesHiddenFromDemo } from '../core/demo.queries.ts';
 import { addressesOf } from '../core/persons.queries.ts';
 import { findPause, type Pause } from './failures.queries.ts';
-import { composeMailing, sendMailing, sendTest, subjectMax, textMax } from './mailing.actions.ts';
+import {
+  composeMailing,
+  type MailingRecorder,
+  sendMailing,
+  sendTest,
+  subjectMax,
+  textMax,
+} from './mailing.actions.ts';
 import { fieldsNote, gapsQuestion, Preview, Recipients } from './mailing.component.tsx';
 import { mailingRefusals, mailingWords, unsubscribeWords } from './mailing.messages.ts';
 import { type Mailing, type MailingObstacle, mailingObstacle, mailingTo } from './mailing.rules.ts';
@@ -40,7 +47,7 @@ interface Loaded {
 }
 
 /** « Écrire à la sélection ». The form carries the list's query, never addresses: the list finds them again when it is sent. */
-export function mailingForm(list: MailedList): ActScreens {
+export function mailingForm(list: MailedList, recordMailing: MailingRecorder): ActScreens {
   // A territory's lists hold its contacts. The others hold people who must be told about their own role or application.
   const isBulk = scopeKindOf(list.path) === 'territory';
   const screens: ActScreens = actScreens({
@@ -53,6 +60,8 @@ export function mailingForm(list: MailedList): ActScreens {
       if (act === 'preview') return ok(null);
       const bulk = isBulk ? { publicUrl: visit.site.publicUrl, lang: visit.lang } : null;
       const request = {
+        audience,
+        recordMailing,
         listPath: list.path,
         writers: list.writers,
         mailing,

@@ -58,3 +58,10 @@ export function mailingObstacle(
   if (Math.max(addresses.length, reached.length + missed.length) > recipientsMax) return 'TOO_MANY';
   return addresses.length === 0 ? 'NO_ADDRESS' : null;
 }
+
+/** The messages of one mailing that are about an organisation of a directory. */
+export interface SentMailing {
+  /** The list's path, with its filters. */
+  readonly address: string;
+  readonly messages: readonly { readonly actorId: string; readonly messageId: string }[];
+}

@@ -22,6 +22,8 @@ export interface MergedMessage extends MailText {
   /** The language of its text, and so of its greeting, signature and link to unsubscribe. */
   readonly lang: Lang;
   readonly isOther: boolean;
+  /** The places in the selection of the rows that gave this text. */
+  readonly ranks: readonly number[];
 }
 
 /** A field that has no value for some recipients. */
@@ -117,6 +119,7 @@ export function merge(draft: Draft, addressees: readonly Addressee[], fields: re
     const body = withGreeting(fill((other ?? draft.main).body), written);
     for (const field of lacking) gaps.set(field, (gaps.get(field) ?? new Set<string>()).add(name));
     if (lacking.size > 0 && draft.missing === 'skip') continue;
+    const key = JSON.stringify([address, subject, body]);
     const message = {
       recipient: address,
       name,
@@ -124,8 +127,9 @@ export function merge(draft: Draft, addressees: readonly Addressee[], fields: re
       body,
       lang: written,
       isOther: other !== null,
+      ranks: [...(messages.get(key)?.ranks ?? []), rank],
     };
-    messages.set(JSON.stringify([address, subject, body]), message);
+    messages.set(key, message);
   }
   return {
     messages: [...messages.values()],

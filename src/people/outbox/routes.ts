@@ -3,6 +3,7 @@ import { at, everybody, form, signedIn, those } from '#kit/http/route-line.ts';
 import { mailPath } from '#kit/lists/list.ts';
 import { mailedLists } from '#kit/lists/routes.ts';
 import { discardForm, resendForm, resendSeveral, showFailedMail } from './failures.page.tsx';
+import type { MailingRecorder } from './mailing.actions.ts';
 import { mailingForm } from './mailing.page.tsx';
 import { showOutbox } from './outbox.page.tsx';
 import { ownMailForm, ownMailPath } from './own-mail.page.tsx';
@@ -22,6 +23,8 @@ export const outboxRoutes: readonly Route[] = [
 ];
 
 /** The form that writes to a selection, for each list among these routes that offers it. */
-export function mailingRoutes(routes: readonly Route[]): Route[] {
-  return mailedLists(routes).flatMap((list) => form(mailPath(list.path), list.writers, mailingForm(list)));
+export function mailingRoutes(routes: readonly Route[], recordMailing: MailingRecorder): Route[] {
+  return mailedLists(routes).flatMap((list) =>
+    form(mailPath(list.path), list.writers, mailingForm(list, recordMailing)),
+  );
 }

@@ -299,7 +299,7 @@ const publishing: readonly Reference[] = [
     unit_reading actor_confirmation actor_confirmation_undone correction_answer correction_undone indicator
     indicator_withdrawal actor_figure figure_withdrawal relation relation_withdrawal actor_site actor_site_withdrawal
     company_fact company_fact_withdrawal company_fact_import company_fact_answer
-    subdomain subdomain_withdrawal own_value note merge merge_undo pair_decision`.replace(
+    subdomain subdomain_withdrawal own_value note sent_mail merge merge_undo pair_decision`.replace(
       /\w+/g,
       '$&.mandate_id',
     ),

@@ -214,17 +214,18 @@ export async function undoContacts(tx: Tx, changes: readonly ContactChange[]): P
     ).execute(tx);
 }
 
-/** Removes the contacts and notes that were deleted a month ago, and those of organisations that left the directory long ago. */
+/** Removes the contacts and notes that were deleted a month ago, and the contacts, notes and mail history of organisations that left the directory long ago. */
 export async function eraseExpiredContacts(ctx: Ctx): Promise<void> {
-  const expired = sql`deleted_at < ${ctx.now()}::timestamptz - make_interval(days => ${deletedDays})
-    or register.survivor(actor_id) in (select id from register.actor where state <> 'listed'
+  const leftLongAgo = sql`register.survivor(actor_id) in (select id from register.actor where state <> 'listed'
     and withdrawn_at < ${ctx.now()}::timestamptz - make_interval(years => ${contactRetentionYears}))`;
+  const expired = sql`deleted_at < ${ctx.now()}::timestamptz - make_interval(days => ${deletedDays}) or ${leftLongAgo}`;
   await runAction<number, never>(ctx, {
     allowed: those(registerPermissions, 'actor.edit'),
     once: null,
     events: (count) =>
       count === 0 ? [] : { event: 'contacts.erased', subject: 'people/retention', data: { count } },
     work: async (tx) => {
+      const mail = await sql`delete from register.sent_mail where ${leftLongAgo} returning id`.execute(tx);
       const notes = await sql`delete from register.note where ${expired} returning id`.execute(tx);
       const contacts = await sql<{
         email: string | null;
@@ -234,7 +235,7 @@ export async function eraseExpiredContacts(ctx: Ctx): Promise<void> {
         ctx,
         contacts.rows.flatMap(({ email }) => email ?? []),
       );
-      return ok(notes.rows.length + contacts.rows.length);
+      return ok(mail.rows.length + notes.rows.length + contacts.rows.length);
     },
   });
   // Since the beginning, to finish any removal that a crash interrupted.

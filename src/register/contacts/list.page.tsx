@@ -58,6 +58,7 @@ export async function contactList(visit: Visit): Promise<List<Contact>> {
         addresses: row.email === null ? [] : [row.email],
         personName: () => row.name,
         organisation: row.actorName,
+        actorId: row.actorId,
         showAddresses: true,
         excluded: row.isListed ? undefined : w.archived,
       })),

@@ -15,6 +15,7 @@ import { addBulkMessages, addMessage } from '#people/writes.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { openMail } from '../../../test/harness/list-steps.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 
@@ -53,6 +54,12 @@ onPeople(
     assert.deepEqual(asked.refusals(mailingRefusals), { missing: 'VALUE_MISSING' });
     await lead.send(asked.form(w.send), {
       text: 'Bonjour {contact_principal|à vous} {nom_du_destinataire|tous}',
+    });
+
+    assert.partialDeepStrictEqual(await storedRow(world, 'register.sent_mail', {}), {
+      list: '/territoire/acteurs',
+      is_reminder: false,
+      mandate_id: exampleId('mandate/territory-lead'),
     });
 
     const at = world.ctx.now();

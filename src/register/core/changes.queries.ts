@@ -31,6 +31,7 @@ const actorTables: Readonly<Record<string, string>> = {
   actor_figure: 'actor_figure',
   figure_withdrawal: 'actor_figure',
   actor_site: 'actor_site',
+  sent_mail: 'sent_mail',
   company_fact: 'company_fact',
   company_fact_withdrawal: 'company_fact',
   company_fact_request: 'company_fact_request',

@@ -96,6 +96,7 @@ async function recipientsOf({ ctx, lang }: Visit, rows: readonly Membership[]): 
       addresses: person?.email ? [person.email] : [],
       personName: () => person?.name ?? null,
       organisation: row.organisation,
+      actorId: row.actorId,
       showAddresses: true,
     };
   });

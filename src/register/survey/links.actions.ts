@@ -15,6 +15,7 @@ import { unsubscribedAmong } from '#people/public.ts';
 import { addBulkMessages } from '#people/writes.ts';
 import { upsertContacts } from '../contacts/actions.ts';
 import { readContacts } from '../contacts/queries.ts';
+import { recordSentMail } from '../contacts/sent-mail.actions.ts';
 import { editors } from '../table/change.actions.ts';
 import { lockCampaign } from './campaign.actions.ts';
 import { mailWords } from './messages.ts';
@@ -83,6 +84,10 @@ function issueLinks(
         body: mailBody(campaign, link, sending),
       }));
       const queued = byMail ? await addBulkMessages(tx, messages, { ...sending, at }) : null;
+      await recordSentMail(tx, ctx, {
+        address: '/territoire/enquetes',
+        messages: [...(queued ?? [])].map(([{ link }, messageId]) => ({ actorId: link.actorId, messageId })),
+      });
       const rows = messages.map((message) => ({
         id: message.link.id,
         contact: message.link.contactId,

@@ -226,7 +226,7 @@ export async function actorRecipients(
     (one) => one.slug,
   );
   const mainNames = new Map(contacts.filter((one) => one.main).map((one) => [one.slug, one.name]));
-  return actors.map(({ slug, values }) => {
+  return actors.map(({ id, slug, values }) => {
     const own = reachable.get(slug);
     const people: readonly { email: string | null }[] =
       (own?.[0]?.main ? own.slice(0, 1) : own) ?? confirmed.get(slug) ?? [];
@@ -235,6 +235,7 @@ export async function actorRecipients(
       addresses: [...new Set(people.flatMap((one) => one.email ?? []))],
       personName: (address) => own?.find((one) => one.email?.toLowerCase() === address)?.name ?? null,
       organisation: String(values['name']),
+      actorId: id,
       mergeValues: { contact: mainNames.get(slug) ?? null },
       showAddresses: true,
     };

@@ -1,0 +1,14 @@
+import { sql } from 'kysely';
+import { civilDay } from '#kit/dates/instant.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
+
+/** The day of the last dues reminder of each of these organisations that got one, by id. Merged profiles count together. */
+export async function lastReminders(ctx: Reader, actorIds: readonly string[]): Promise<Map<string, string>> {
+  const { rows } = await sql<{ id: string; at: Date }>`
+    select coalesce(a.survivor_id, a.id) as id, max(m.at) as at
+    from register.sent_mail as m join register.actor as a on a.id = m.actor_id
+    where m.is_reminder and ${owned(ctx, 'a')}
+      and m.actor_id = any(${actorIds}::uuid[] || array(select id from register.actor where survivor_id = any(${actorIds}::uuid[])))
+    group by 1`.execute(ctx.db);
+  return new Map(rows.map((row) => [row.id, civilDay(row.at)]));
+}
