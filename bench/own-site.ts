@@ -91,7 +91,7 @@ async function importLaureates(team: User, path: string): Promise<void> {
     'Contenu de B Moto': 'Résumé en français',
     // This free text may name researchers.
     'Contenu de C Résumé': 'non importée',
-    'Type d’acteur par défaut': /^Start/,
+    'Type d’organisation par défaut': /^Start/,
     'Colonne à filtrer': 'Région',
     'Valeurs à garder': 'Occitanie',
   });

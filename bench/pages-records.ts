@@ -141,7 +141,7 @@ async function inRegister(as: Site): Promise<SeenPage[]> {
   const [lead, company] = [as('territory_lead'), as('beneficiary')];
   const names = Array.from({ length: 100 }, (_one, rank) => `Atelier fictif ${rank}`);
   const claimed = await openLink(company, 'minalogic', 'contact@minalogic.com');
-  await company.submit(claimed, 'Demander le retrait de la fiche', { Pourquoi: 'Essai' });
+  await company.submit(claimed, 'Demander le retrait de l’annuaire', { Pourquoi: 'Essai' });
   const facts = await company.get(`${(await openLink(company, 'soitec', 'contact@soitec.com')).path}/faits`);
   await company.submit(facts, 'Envoyer la demande', { Date: '2025-06', Montant: '4 M€' });
   return [

@@ -80,7 +80,7 @@ story('a write shows at once in the counts, figures and recent activity of its t
   await saveForm(editor, '/acteurs/nouveau', { name: 'Algolab', kind: 'startup' });
   assert.deepEqual(await imports(), ['Imports et logos 1 en attente']);
   assert.equal(await profiles(), before + 1);
-  assert.match((await lead.get('/mon-espace')).text, /Fiche créée · Algolab Contribut/);
+  assert.match((await lead.get('/mon-espace')).text, /Organisation créée · Algolab Contribut/);
   const office = await world.enter('mandate/programme-office');
   assert.doesNotMatch((await office.get('/mon-espace')).text, /Algolab/);
 });

@@ -423,7 +423,7 @@ story(
     );
     for (const text of [
       'retenues dans une promotion publiée',
-      '(entreprises fictives), règles en version 5, registre de Digital Grenoble',
+      '(entreprises fictives), règles en version 5, annuaire de Digital Grenoble',
       '31 décembre 2025',
     ])
       assert.ok(figure.text.includes(text), text);

@@ -142,7 +142,7 @@ story(
     const members = async () => (await office.get(`/en${path}/presse`)).text.match(/(?<=acteurs\/)[a-z-]+/g);
     for (const actor of ['minalogic', '/acteurs/ujf', '/acteurs/upmf']) await add(actor);
     assert.match((await add('Minalogic')).text, /déjà partie/);
-    assert.match((await add('Minalogik')).text, /Aucun acteur/);
+    assert.match((await add('Minalogik')).text, /Aucune organisation/);
     assert.deepEqual(await members(), ['minalogic', 'ujf', 'upmf']);
     await sqlOn(
       world,

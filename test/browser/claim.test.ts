@@ -91,8 +91,8 @@ async function look(page: Page): Promise<void> {
 test('an actor claims its page, corrects it by the link in the mail, the team accepts, and the profile shows it with its source', async () => {
   const actor = await street.passerBy({ javaScriptEnabled: false });
   await actor.opens('/acteurs/minalogic');
-  await actor.follows('Corriger ou revendiquer cette fiche');
-  await actor.heading('Corriger ou revendiquer la fiche : Minalogic');
+  await actor.follows('Corriger ou revendiquer cette page');
+  await actor.heading('Corriger ou revendiquer la page : Minalogic');
   await look(await lookingAt(actor.page));
   await actor.writes('Votre adresse électronique', 'quelqu-un@gmail.com');
   await actor.presses('Recevoir un lien personnel');
@@ -101,9 +101,9 @@ test('an actor claims its page, corrects it by the link in the mail, the team ac
   await actor.presses('Recevoir un lien personnel');
   await actor.heading('Consultez votre messagerie');
   await actor.follows('vous pouvez lire ses messages sur le site');
-  await actor.reads('Corriger la fiche « Minalogic »');
+  await actor.reads('Corriger la page « Minalogic »');
   await actor.follows(/\/acteurs\/minalogic\/correction\//);
-  await actor.heading('Votre demande sur la fiche : Minalogic');
+  await actor.heading('Votre demande sur la page : Minalogic');
   await look(await lookingAt(actor.page));
   await actor.page.getByRole('textbox', { name: 'Commune' }).fill('Meylan');
   await actor.page.getByLabel(/^Motif/).fill('Nous avons déménagé.');
@@ -119,7 +119,7 @@ test('an actor claims its page, corrects it by the link in the mail, the team ac
   await lead.heading('Demandes de correction');
   await look(lead.page);
   await keys.enters('link', 'Minalogic');
-  await lead.heading('Demande sur la fiche : Minalogic');
+  await lead.heading('Demande sur l’organisation : Minalogic');
   await lead.reads('contact@minalogic.com');
   await look(lead.page);
   await keys.tabTo(lead.page.getByRole('radio').first());
@@ -174,16 +174,16 @@ test('the old address of a merged profile leads on, and a form that was open wri
   await lead.opens('/acteurs/doublons/linksium/minatec');
   await lead.sends('Fusionner en gardant « Linksium »');
   await late.writes('Source consultée', 'Le site');
-  await late.presses('Confirmer la fiche');
-  await late.heading('Cette fiche a été fusionnée avec une autre');
+  await late.presses('Confirmer l’organisation');
+  await late.heading('Cette organisation a été fusionnée avec une autre');
   assert.deepEqual(await axeViolations(late.page), []);
   await late.follows('Ouvrir : Linksium');
-  await late.heading('Vérifier la fiche : Linksium');
-  await late.reads('redirigé vers la fiche fusionnée');
+  await late.heading('Vérifier l’organisation : Linksium');
+  await late.reads('voici sa nouvelle page');
   await look(late.page);
   const visitor = await street.passerBy({ reducedMotion: 'reduce' });
   await visitor.opens('/acteurs/minatec/revendication');
-  await visitor.heading('Corriger ou revendiquer la fiche : Linksium');
+  await visitor.heading('Corriger ou revendiquer la page : Linksium');
   await look(visitor.page);
   await lead.opens('/acteurs/doublons');
   await look(lead.page);

@@ -69,7 +69,7 @@ async function settles({ page }: Walker, done: string | RegExp): Promise<void> {
 async function importsAll(walker: Walker): Promise<string[]> {
   const { page } = walker;
   await walker.opens('/acteurs');
-  await walker.reads('Le registre est vide');
+  await walker.reads('L’annuaire est vide');
 
   await sends(walker, raw('suivi-equipe.csv'), {
     title: 'Suivi de l’équipe, relevé pour l’exemple',
@@ -79,7 +79,7 @@ async function importsAll(walker: Walker): Promise<string[]> {
   });
   await page.getByLabel('Contenu de M Fin').selectOption('active_until');
   await checks(walker);
-  await walker.reads('Fiches créées (132)', /aucune fiche ne porte ce nom.+Digital Grenobles/);
+  await walker.reads('Organisations créées (132)', /aucune organisation ne porte ce nom.+Digital Grenobles/);
   const outside = await walker.fetches(/^Télécharger les lignes refusées/);
   await writes(walker);
   await correctsOutside(walker, outside.text);
@@ -92,7 +92,7 @@ async function importsAll(walker: Walker): Promise<string[]> {
   });
   assert.equal(await page.getByLabel('Feuille').inputValue(), 'Adhérents');
   await checks(walker);
-  await walker.reads('Fiches créées (18)', 'Lignes refusées (2)');
+  await walker.reads('Organisations créées (18)', 'Lignes refusées (2)');
   await writes(walker);
 
   await sends(walker, raw('laureats.csv'), {
@@ -101,9 +101,9 @@ async function importsAll(walker: Walker): Promise<string[]> {
     url: 'https://www.data.gouv.fr/datasets/laureats-i-lab-concours-national-daide-a-la-creation-dentreprises-de-technologies-innovantes-1',
     published: '2026-01-19',
   });
-  await page.getByLabel('Type d’acteur par défaut').selectOption('startup');
+  await page.getByLabel('Type d’organisation par défaut').selectOption('startup');
   await checks(walker);
-  await walker.reads('Fiches créées (2)', 'Lignes mises de côté (1)');
+  await walker.reads('Organisations créées (2)', 'Lignes mises de côté (1)');
   await writes(walker);
   const file = await page.request.get(`${app.url}/acteurs.json`);
   return differences(await file.json(), await exampleFile());
@@ -124,7 +124,7 @@ async function correctsOutside(walker: Walker, text: string): Promise<void> {
   await walker.presses('Choisir les colonnes');
   await walker.reads(/^Le choix des colonnes est repris du dernier import/);
   await checks(walker);
-  await walker.reads('Fiches créées (1)', 'Lignes refusées (1)');
+  await walker.reads('Organisations créées (1)', 'Lignes refusées (1)');
   await writes(walker);
 }
 
@@ -188,7 +188,7 @@ async function matchesAndReviews(walker: Walker): Promise<void> {
     await walker.heading(`Quelle unité légale correspond à ${name} ?`);
     await walker.presses(/^Aucun/);
   }
-  await walker.reads(/aucun des candidats/, 'Aucun acteur');
+  await walker.reads(/aucun des candidats/, 'Aucune organisation');
 }
 
 /** Three bodies that two lists name otherwise, each pair proposed with its reasons. */
@@ -200,7 +200,7 @@ async function mergesDoubles(walker: Walker): Promise<void> {
   ] as const) {
     await walker.opens('/acteurs/doublons');
     await walker.follows(pair);
-    await walker.heading('Comparer deux fiches');
+    await walker.heading('Comparer deux organisations');
     await walker.presses(`Fusionner en gardant « ${kept} »`);
     await walker.reads(/a été fusionné avec/);
   }
@@ -223,7 +223,7 @@ async function correctsYear(walker: Walker): Promise<void> {
   await walker.page.getByLabel('Date de la liste').fill('2025-02');
   await walker.presses('Choisir les colonnes');
   await checks(walker);
-  await walker.reads('Fiches complétées (1)');
+  await walker.reads('Organisations complétées (1)');
   await writes(walker);
   await walker.opens('/acteurs/xenocs/valeurs/active_from');
   await walker.page.getByLabel(/^2000 \(Minalogic/).check();
@@ -235,7 +235,7 @@ async function correctsYear(walker: Walker): Promise<void> {
 async function addsMistypedLink(walker: Walker): Promise<void> {
   await walker.opens('/acteurs/communaute-d-agglomeration-du-pays-voironnais/liens');
   await walker.page.getByRole('combobox', { name: 'Lien', exact: true }).selectOption('member_of');
-  await walker.writes('Autre acteur', 'Digital Grenoble');
+  await walker.writes('Autre organisation', 'Digital Grenoble');
   await walker.page.getByLabel('Depuis').fill('10/12/2014');
   await walker.unfolds('Citer une source');
   await walker.writes('Titre de la source', 'French Tech : Digital Grenoble se dote d’une gouvernance');

@@ -71,7 +71,7 @@ test('a block pasted in an empty table adds organisations; wrong cells are marke
   await says(page, '1 cellule modifiée.');
   await cell(page, 2, 'kind').click();
   await press(page, 'Enter');
-  await page.locator('.grid-box').getByRole('combobox', { name: 'Type d’acteur' }).waitFor();
+  await page.locator('.grid-box').getByRole('combobox', { name: 'Type d’organisation' }).waitFor();
   await press(page, 's', 'Enter');
   await says(page, '1 organisation ajoutée.');
   assert.deepEqual([await textOf(page, 2, 'kind'), await textOf(page, 2, 'commune')], ['Start-up', 'Sète']);
@@ -209,7 +209,7 @@ test('a heading sorts, and ticked rows go to a bulk action that can be undone', 
   await page.getByRole('button', { name: tableWords.archive.fr }).click();
   await page.getByText('Algo <img src=x>, Cobalt').waitFor();
   await page.getByRole('button', { name: tableWords.archive.fr }).click();
-  await page.getByText('2 fiches archivées.').waitFor();
+  await page.getByText('2 organisations archivées.').waitFor();
   await page.getByRole('button', { name: tableWords.undo.fr }).click();
   await cell(page, 2, 'name').getByText('Cobalt').waitFor();
 });

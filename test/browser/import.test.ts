@@ -71,14 +71,14 @@ test('without scripts, a list is sent, checked, written, and undone', async () =
   await walker.presses('Choisir les colonnes');
   await walker.heading('Les colonnes');
   await walker.presses('Aperçu');
-  await walker.reads('Aperçu : rien n’est encore importé', 'Fiches créées (1)');
+  await walker.reads('Aperçu : rien n’est encore importé', 'Organisations créées (1)');
   await walker.follows('Lignes refusées (1)');
   await walker.reads('pas de nom');
   const refused = await walker.fetches(/^Télécharger les lignes refusées/);
   assert.match(refused.text, /Ligne,Motif/);
   await walker.ticks(/^Ligne 6/);
-  await walker.presses('Importer : 1 fiche créée, 1 complétée');
-  await walker.reads(/^Importé le/, 'Fiches créées (2)');
+  await walker.presses('Importer : 1 organisation créée, 1 complétée');
+  await walker.reads(/^Importé le/, 'Organisations créées (2)');
   const address = page.url();
   await walker.opens('/acteurs/corolle-fictif');
   await walker.heading('Corolle (fictif)');
@@ -88,7 +88,7 @@ test('without scripts, a list is sent, checked, written, and undone', async () =
   await walker.reads(/^Annulé le/);
   const gone = await page.goto(`${app.url}/acteurs/corolle-fictif`);
   assert.equal(gone?.status(), 410);
-  await walker.heading('Fiche retirée');
+  await walker.heading('Organisation retirée');
 });
 
 test('with the keyboard alone, a list is sent, its columns chosen, and written; then a rival value is chosen', async () => {
@@ -120,10 +120,10 @@ test('with the keyboard alone, a list is sent, its columns chosen, and written; 
   await walker.reads('Aperçu : rien n’est encore importé');
   await look(page);
   await keys.ticks('checkbox', /Ligne 6/);
-  await keys.enters('button', 'Importer : 1 fiche créée, 1 complétée');
+  await keys.enters('button', 'Importer : 1 organisation créée, 1 complétée');
   await walker.reads(/^Importé le/);
   await look(page);
-  await keys.enters('link', 'Fiches complétées (1)');
+  await keys.enters('link', 'Organisations complétées (1)');
   await keys.enters('link', 'Minalogic');
   await walker.heading('Minalogic');
   await keys.enters('link', 'Toutes les valeurs et leurs sources');

@@ -132,10 +132,10 @@ test('by single keys: choose, accept, refuse, put off; never while typing, and n
   await walker.reads(/aucun des candidats/);
   await page.keyboard.press('n');
   await walker.heading('Recherche des SIREN');
-  await walker.reads(/n’est pas une unité légale/, 'Aucun acteur');
+  await walker.reads(/n’est pas une unité légale/, 'Aucune organisation');
   await keys.enters('button', /^Annuler/);
   await walker.heading('Dernières décisions');
-  await walker.reads(/le SIREN de cet acteur est de nouveau à vérifier/);
+  await walker.reads(/le SIREN de cette organisation est de nouveau à vérifier/);
   await look(page, `${queue}/decisions`);
   await look(page, `${queue}/kalray`);
   await look(page, '/acteurs/soitec');

@@ -215,7 +215,7 @@ test('another site shows a frame, whose links open beside; a page lets itself be
     const refusal = page.waitForEvent('requestfailed', (one) => one.url() === `${app.url}/acteurs/carte`);
     await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/`);
     const lent = page.frameLocator('iframe').first();
-    await lent.getByRole('heading', { name: 'La carte des acteurs' }).waitFor();
+    await lent.getByRole('heading', { name: 'La carte des organisations' }).waitFor();
     await lent.locator('.map-mark').first().waitFor({ state: 'visible' });
     const [beside] = await Promise.all([
       context.waitForEvent('page'),
@@ -225,7 +225,7 @@ test('another site shows a frame, whose links open beside; a page lets itself be
     assert.match(beside.url(), /\/acteurs\/carte\?kind=startup$/);
     assert.match((await refusal).failure()?.errorText ?? '', /ERR_BLOCKED_BY_RESPONSE/);
     // Some browsers fill a refused frame with an error page that has its own heading.
-    assert.equal(await page.frameLocator('iframe').nth(1).getByText('La carte des acteurs').count(), 0);
+    assert.equal(await page.frameLocator('iframe').nth(1).getByText('La carte des organisations').count(), 0);
   } finally {
     await context.close();
     server.close();

@@ -84,7 +84,7 @@ test('Enter without choosing goes to the list, and Tab leaves for the button', a
 
 test('what is proposed is read aloud, with its number, in the language of the page', async () => {
   for (const [path, said] of [
-    ['/acteurs', /^\d acteurs? proposés? sur \d+\. Appuyez sur la flèche vers le bas/],
+    ['/acteurs', /^\d organisations? proposées? sur \d+\. Appuyez sur la flèche vers le bas/],
     ['/en/acteurs', /^\d organisations? suggested out of \d+\. Press the down arrow/],
   ] as const) {
     const page = await opened(path);

@@ -46,7 +46,7 @@ export async function importCompanies(team: User): Promise<void> {
   });
   await team.submit(bold('Aperçu'));
   await untilDone(team);
-  await team.submit(/^Importer : 200 fiches créées/);
+  await team.submit(/^Importer : 200 organisations créées/);
   await untilDone(team);
 }
 

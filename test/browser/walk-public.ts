@@ -60,7 +60,7 @@ export async function leadSignsInByLink(street: Street): Promise<void> {
 export async function citizenFindsActors(street: Street): Promise<void> {
   const citizen = await street.passerBy();
   await citizen.opens('/');
-  await citizen.follows('Les acteurs', menuOf(citizen));
+  await citizen.follows('Annuaire', menuOf(citizen));
   await citizen.writes('Nom, activité, commune ou SIREN', 'energie');
   await citizen.presses('Chercher');
   await citizen.heading('22 organisations');
@@ -77,6 +77,6 @@ export async function citizenFindsActors(street: Street): Promise<void> {
   await citizen.page.getByText('Sources et provenance').click();
   await citizen.heading('Informations');
   const known = citizen.page.getByRole('definition').filter({ has: citizen.page.getByRole('link') });
-  await citizen.reads('Source de cette fiche');
+  await citizen.reads('Source de cette page');
   assert.match((await known.last().getByRole('link').first().getAttribute('href')) ?? '', /^https?:/);
 }

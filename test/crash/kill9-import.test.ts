@@ -42,7 +42,7 @@ async function killWhileImporting(start: () => Promise<RunningApp>): Promise<voi
   let app = await start();
   const before = await listed(app.url);
   const page = await judgeList(await team(app.url), list);
-  assert.match(page.text, /Fiches créées \(3 000\)/);
+  assert.match(page.text, /Organisations créées \(3 000\)/);
   let fallen = 0;
   for (const wait of [0, 300, 900]) {
     const lead = await team(app.url);
@@ -62,7 +62,7 @@ async function killWhileImporting(start: () => Promise<RunningApp>): Promise<voi
   const left = await lead.get(page.path);
   if (left.root.querySelector('form[action$="/application"]')) await confirmImport(lead, left);
   const done = await written(lead, page.path);
-  assert.match(done.text, /Fiches créées \(3 000\)/, 'each row has its account');
+  assert.match(done.text, /Organisations créées \(3 000\)/, 'each row has its account');
   assert.equal(await listed(app.url), before + rows);
   const verdict = await fetch(`${app.url}/journal/verification?format=json`);
   assert.equal(((await verdict.json()) as { intact: boolean }).intact, true);

@@ -12,5 +12,5 @@ export async function mergeProfiles(
 
 /** Undoes the merge of this profile, which was merged into another. */
 export async function separateProfile(visitor: Visitor, slug: string): Promise<SeenPage> {
-  return visitor.submit(await visitor.get(`/acteurs/${slug}/separation`), 'Séparer les deux fiches');
+  return visitor.submit(await visitor.get(`/acteurs/${slug}/separation`), 'Séparer les deux organisations');
 }

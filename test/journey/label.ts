@@ -47,7 +47,7 @@ export async function fileCandidature(journey: Cast): Promise<void> {
   const anna = await journey.user('Anna');
   await anna.follow('Mon espace', 'Compléter le dossier de candidature', 'Dépôt');
   await anna.submit('Déposer', { 'J’atteste': true });
-  anna.sees(/\d+ acteurs/, 'Compté dans le registre', '1 250 emplois', 'Enquête auprès des adhérents');
+  anna.sees(/\d+ acteurs/, 'Compté dans l’annuaire', '1 250 emplois', 'Enquête auprès des adhérents');
 }
 
 export async function examine(bruno: User): Promise<void> {

@@ -35,14 +35,14 @@ export async function importActors(journey: Journey): Promise<void> {
     [`Contenu de ${isReal ? 'B' : 'A'} Moto`]: 'Résumé en français',
     // This free text may name researchers: it must not be published.
     [`Contenu de ${isReal ? 'C' : 'B'} Résumé`]: 'non importée',
-    'Type d’acteur par défaut': /^Start/,
+    'Type d’organisation par défaut': /^Start/,
     'Colonne à filtrer': 'Région',
     'Valeurs à garder': 'Bretagne',
   });
   await untilDone(anna);
   await anna.submit('Importer');
   await untilDone(anna);
-  await anna.follow('Voir les acteurs');
+  await anna.follow('Voir les organisations');
 
   const visitor = await journey.user('Visitor');
   await visitor.open('/');
@@ -53,7 +53,7 @@ export async function importActors(journey: Journey): Promise<void> {
 /** From the list of actors, Anna gives one its town in one submission. */
 export async function editActor(journey: Journey): Promise<void> {
   const anna = await journey.user('Anna');
-  await anna.follow(/^(ARIADNEXT|Algolab)$/, 'Modifier la fiche');
+  await anna.follow(/^(ARIADNEXT|Algolab)$/, 'Modifier l’organisation');
   await anna.submit('Enregistrer', { Commune: 'Rennes' });
   anna.sees('Rennes');
   await anna.follow('Toutes les valeurs et leurs sources');

@@ -32,7 +32,7 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs.csv',
     file: 'acteurs.csv',
-    title: { fr: 'Les acteurs (CSV)', en: 'Organisations (CSV)' },
+    title: { fr: 'Les organisations (CSV)', en: 'Organisations (CSV)' },
     format: 'CSV',
     standard: tableSchema,
     versions: '/donnees/registre',
@@ -47,7 +47,7 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs.json',
     file: 'acteurs.json',
-    title: { fr: 'Les acteurs (JSON)', en: 'Organisations (JSON)' },
+    title: { fr: 'Les organisations (JSON)', en: 'Organisations (JSON)' },
     format: 'JSON',
     standard: null,
     versions: '/donnees/registre',
@@ -62,7 +62,7 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs.geojson',
     file: 'acteurs.geojson',
-    title: { fr: 'Les acteurs (GeoJSON)', en: 'Organisations (GeoJSON)' },
+    title: { fr: 'Les organisations (GeoJSON)', en: 'Organisations (GeoJSON)' },
     format: 'GeoJSON',
     standard: geoJson,
     versions: '/donnees/registre',
@@ -86,7 +86,7 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs.parquet',
     file: 'acteurs.parquet',
-    title: { fr: 'Les acteurs (Parquet)', en: 'Organisations (Parquet)' },
+    title: { fr: 'Les organisations (Parquet)', en: 'Organisations (Parquet)' },
     format: 'Parquet',
     standard: parquet,
     versions: '/donnees/registre',
@@ -101,7 +101,7 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs.schema.json',
     file: 'acteurs.schema.json',
-    title: { fr: 'Schéma des acteurs', en: 'Schema of the organisations file' },
+    title: { fr: 'Schéma des organisations', en: 'Schema of the organisations file' },
     format: 'JSON',
     standard: tableSchema,
     versions: '/donnees/registre',
@@ -121,7 +121,7 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/relations.csv',
     file: 'relations.csv',
-    title: { fr: 'Les relations entre acteurs', en: 'Relationships between organisations' },
+    title: { fr: 'Les relations entre organisations', en: 'Relationships between organisations' },
     format: 'CSV',
     standard: tableSchema,
     versions: '/donnees/registre',
@@ -186,7 +186,7 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs/chiffres.csv',
     file: 'acteurs-chiffres.csv',
-    title: { fr: 'Les chiffres des acteurs (CSV)', en: 'Figures by organisation (CSV)' },
+    title: { fr: 'Les chiffres des organisations (CSV)', en: 'Figures by organisation (CSV)' },
     format: 'CSV',
     standard: tableSchema,
     versions: '/donnees/registre',
@@ -206,7 +206,7 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs/chiffres.json',
     file: 'acteurs-chiffres.json',
-    title: { fr: 'Les chiffres des acteurs (JSON)', en: 'Figures by organisation (JSON)' },
+    title: { fr: 'Les chiffres des organisations (JSON)', en: 'Figures by organisation (JSON)' },
     format: 'JSON',
     standard: null,
     versions: '/donnees/registre',
@@ -226,7 +226,7 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs/chiffres.schema.json',
     file: 'acteurs-chiffres.schema.json',
-    title: { fr: 'Schéma des chiffres des acteurs', en: 'Schema of the figures by organisation' },
+    title: { fr: 'Schéma des chiffres des organisations', en: 'Schema of the figures by organisation' },
     format: 'JSON',
     standard: tableSchema,
     versions: '/donnees/registre',
@@ -288,7 +288,7 @@ export const registerDataFiles: readonly OpenDataset[] = [
     versions: '/donnees/registre',
     licence: openLicence,
     holds: {
-      fr: 'La description de chaque colonne des fichiers d’acteurs, leurs sources et les mentions à citer.',
+      fr: 'La description de chaque colonne des fichiers d’organisations, leurs sources et les mentions à citer.',
       en: 'A description of each column in the directory files, with their sources and the credits to include.',
     },
     lacks: [

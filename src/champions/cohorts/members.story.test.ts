@@ -33,7 +33,7 @@ onPeople('a published cohort keeps its count and totals, and says who entered an
   await lead.post('/acteurs/beta/archiver', { reason: 'Partie à Nantes' });
   await visitor.submit(
     await openLink(visitor, 'gamma', 'direction@gamma.example'),
-    'Demander le retrait de la fiche',
+    'Demander le retrait de l’annuaire',
     { Pourquoi: 'Non.' },
   );
   const request = await follow(lead, await lead.get('/acteurs/corrections'), 'Gamma');

@@ -7,7 +7,7 @@ import { selectionWords } from '../selection/messages.ts';
 export const championsIndicator = {
   name: { fr: 'Champions', en: 'Champions' },
   definition: {
-    fr: 'Entreprises du registre retenues dans une promotion publiée, selon la version de ses règles que nomme le périmètre.',
+    fr: 'Entreprises de l’annuaire retenues dans une promotion publiée, selon la version de ses règles que nomme le périmètre.',
     en: 'Companies in the directory that were selected for a published cohort, under the version of the rules stated in the scope.',
   },
   unit: { fr: 'entreprises', en: 'companies' },
@@ -20,8 +20,8 @@ export function figureTexts({ title, owner, ruleVersion, examined, undecided }: 
 } {
   const scope: Said =
     owner.kind === 'territory'
-      ? { fr: `registre ${de(owner.name)}`, en: `register of ${owner.name}` }
-      : { fr: 'registres de tous les territoires', en: 'registers of all territories' };
+      ? { fr: `annuaire ${de(owner.name)}`, en: `register of ${owner.name}` }
+      : { fr: 'annuaires de tous les territoires', en: 'registers of all territories' };
   return {
     perimeter: {
       fr: `${title.fr}, règles en version ${ruleVersion}, ${scope.fr}`,
@@ -54,9 +54,9 @@ export const cohortWords = {
   archived: { fr: 'N’est plus dans l’annuaire', en: 'No longer in the directory' },
   merged: {
     fr: (count: number) =>
-      `Fiches en double fusionnées depuis la publication : ${count}. Chaque entreprise apparaît une fois.`,
+      `Organisations en double fusionnées depuis la publication : ${count}. Chaque entreprise apparaît une fois.`,
     en: (count: number) =>
-      `Duplicate profiles merged since publication: ${count}. Each company appears once.`,
+      `Duplicate organisations merged since publication: ${count}. Each company appears once.`,
   },
   changes: { fr: 'Entrées et sorties', en: 'Companies added and removed' },
   comparedWith: { fr: 'Par rapport à la promotion précédente : ', en: 'Compared with the previous cohort: ' },
@@ -118,8 +118,8 @@ export const cohortWords = {
     en: 'This company is not among the selected companies.',
   },
   askConfirmation: {
-    fr: 'Le détail de l’évaluation est réservé à l’entreprise. Contactez l’équipe du territoire pour qu’elle confirme votre adresse, puis rouvrez ce lien. Le lien expire dès que vous envoyez une correction de la fiche.',
-    en: 'Only the company can see the details of the evaluation. Ask the territory’s team to confirm your e-mail address, then open this link again. The link expires once you send a correction to the profile.',
+    fr: 'Le détail de l’évaluation est réservé à l’entreprise. Contactez l’équipe du territoire pour qu’elle confirme votre adresse, puis rouvrez ce lien. Le lien expire dès que vous envoyez une correction de la page.',
+    en: 'Only the company can see the details of the evaluation. Ask the territory’s team to confirm your e-mail address, then open this link again. The link expires once you send a correction to the page.',
   },
   currentLead: {
     fr: 'Évaluation d’après les règles et les données actuelles.',
@@ -135,5 +135,5 @@ export const cohortWords = {
     fr: 'Cette entreprise n’a pas été examinée pour cette promotion.',
     en: 'This company was not examined for this cohort.',
   },
-  backToProfile: { fr: 'Corriger votre fiche', en: 'Correct your profile' },
+  backToProfile: { fr: 'Corriger votre page', en: 'Correct your page' },
 } as const;

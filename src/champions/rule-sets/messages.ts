@@ -55,10 +55,10 @@ export const ruleWords = {
     fr: 'Par exemple 5 M€, 25 %, 50, oui ou Sète.',
     en: 'For example €5 M, 25%, 50, yes or Sète.',
   },
-  profileField: { fr: (name: string) => `Fiche : ${name}`, en: (name: string) => `Profile: ${name}` },
+  profileField: { fr: (name: string) => `Annuaire : ${name}`, en: (name: string) => `Directory: ${name}` },
   blankFails: {
-    fr: 'Si ce champ est vide dans la fiche, la condition n’est pas remplie',
-    en: 'If this field is blank in the profile, the condition is not met',
+    fr: 'Si ce champ est vide dans l’annuaire, la condition n’est pas remplie',
+    en: 'If this field is blank in the directory, the condition is not met',
   },
   more: { fr: 'Alternative, source, seuil incertain', en: 'Alternative, source, uncertain threshold' },
   alternative: { fr: 'Alternative', en: 'Alternative' },

@@ -11,7 +11,7 @@ export const selectionWords = {
   reason: { fr: 'Motif', en: 'Reason' },
   companies: { fr: 'Entreprises examinées', en: 'Companies examined' },
   companiesNote: {
-    fr: 'Les startups, PME et grandes entreprises de l’annuaire, et tout acteur qui a des données d’entreprise, en activité à la date de référence.',
+    fr: 'Les startups, PME et grandes entreprises de l’annuaire, et toute organisation qui a des données d’entreprise, en activité à la date de référence.',
     en: 'Startups, SMEs, large companies and any other organisation in the directory with company data, active on the reference date.',
   },
   noCompany: { fr: 'Aucune entreprise ne correspond.', en: 'No company matches.' },
@@ -63,7 +63,7 @@ export const selectionWords = {
   met: { fr: 'Remplie', en: 'Met' },
   unmet: { fr: 'Non remplie', en: 'Not met' },
   open: { fr: 'Indécise', en: 'Undecided' },
-  profile: { fr: 'Fiche de l’entreprise', en: 'Company profile' },
+  profile: { fr: 'Page de l’entreprise', en: 'Company page' },
   assess: { fr: 'Évaluer les critères', en: 'Assess the criteria' },
   assessLead: {
     fr: 'Ces critères ne peuvent pas être calculés automatiquement. Vos réponses s’appliquent à toutes vos sélections.',

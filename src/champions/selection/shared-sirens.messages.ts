@@ -4,8 +4,8 @@ export const sharedSirenWords = {
   ...words,
   sharedSirens: { fr: 'SIREN utilisés par plusieurs territoires', en: 'SIRENs used by several territories' },
   warning: {
-    fr: 'Plusieurs territoires ont une fiche avec le même SIREN. Choisissez la fiche à retenir. En attendant, Totem applique votre choix précédent ou, à défaut, compte seulement la première fiche enregistrée avec ce SIREN.',
-    en: 'Several territories have a profile with the same SIREN. Choose which profile to use. Until then, Totem applies your previous choice, if you made one, or counts only the first profile saved with this SIREN.',
+    fr: 'Plusieurs territoires ont une organisation avec le même SIREN. Choisissez l’organisation à retenir. En attendant, Totem applique votre choix précédent ou, à défaut, compte seulement la première organisation enregistrée avec ce SIREN.',
+    en: 'Several territories have an organisation with the same SIREN. Choose which organisation to use. Until then, Totem applies your previous choice, if you made one, or counts only the first organisation saved with this SIREN.',
   },
   toChooseCount: { fr: 'SIREN à examiner : ', en: 'SIRENs to review: ' },
   counted: { fr: 'Prise en compte dans la sélection', en: 'Included in the selection' },
@@ -13,14 +13,14 @@ export const sharedSirenWords = {
   state: { fr: 'État', en: 'Status' },
   settled: { fr: 'Choisi', en: 'Chosen' },
   toChoose: { fr: 'À choisir', en: 'To be chosen' },
-  choose: { fr: 'Choisir la fiche à retenir', en: 'Choose the profile to use' },
+  choose: { fr: 'Choisir l’organisation à retenir', en: 'Choose the organisation to use' },
   chooseLead: {
     fr: 'Votre choix s’applique à toutes vos sélections et reste modifiable. Les annuaires et les promotions publiées ne changent pas.',
     en: 'Your choice applies to all your selections and can be changed. Directories and published cohorts are not affected.',
   },
   territory: { fr: 'Territoire', en: 'Territory' },
   since: { fr: 'SIREN saisi le', en: 'SIREN entered on' },
-  question: { fr: 'Fiche à retenir', en: 'Profile to use' },
+  question: { fr: 'Organisation à retenir', en: 'Organisation to use' },
   all: {
     fr: 'Toutes : ce sont des entreprises différentes',
     en: 'All of them: they are different companies',

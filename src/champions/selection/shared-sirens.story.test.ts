@@ -12,7 +12,7 @@ import { answerTo } from '../evaluator/answer.rules.ts';
 import { readDocument } from '../evaluator/document.rules.ts';
 
 const siren = '732829320';
-const warning = /Plusieurs territoires ont une fiche avec le même SIREN/;
+const warning = /Plusieurs territoires ont une organisation avec le même SIREN/;
 
 async function addCompany(lead: Visitor, name: string, number = ''): Promise<void> {
   await confirmImport(lead, await judgeList(lead, `Nom;Type;SIREN\n${name};Start-up;${number}\n`));

@@ -67,7 +67,7 @@ export const showcaseWords = {
     fr: 'Toutes les sources, chiffre par chiffre (CSV)',
     en: 'Every source, figure by figure (CSV)',
   },
-  sheet: { fr: 'Fiche PDF', en: 'PDF factsheet' },
+  sheet: { fr: 'Résumé en PDF', en: 'PDF factsheet' },
   method: {
     fr: (owner: string, day: string, published: string, version: number) =>
       `${owner} a appliqué la version ${version} de ses règles de sélection aux données du ${day} et publié le résultat le ${published}. La liste ne change plus. Les chiffres affichés sont les chiffres actuels.`,
@@ -91,10 +91,10 @@ export const showcaseWords = {
   },
   emptyTitle: { fr: 'Aucune promotion n’est encore publiée', en: 'No cohort has been published yet' },
   emptyWhy: {
-    fr: 'Les entreprises paraîtront ici dès qu’une sélection sera publiée. En attendant, l’annuaire présente tous les acteurs du territoire.',
+    fr: 'Les entreprises paraîtront ici dès qu’une sélection sera publiée. En attendant, l’annuaire présente toutes les organisations du territoire.',
     en: 'Companies will appear here once a selection is published. In the meantime, you can find all the territory’s organisations in the directory.',
   },
-  directory: { fr: 'Parcourir les acteurs', en: 'Browse the directory' },
+  directory: { fr: 'Parcourir l’annuaire', en: 'Browse the directory' },
   manage: { fr: 'Sélectionner et publier une promotion', en: 'Select and publish a cohort' },
   memberOf: { fr: 'Tech Champion', en: 'Tech Champion' },
   website: { fr: 'Site', en: 'Website' },
@@ -108,7 +108,7 @@ export const showcaseWords = {
   readOn: { fr: (day: string) => `consulté le ${day}`, en: (day: string) => `accessed on ${day}` },
   sheetFooter: {
     fr: (day: string, url: string) =>
-      `Chiffres publics au ${day}. Fiche à jour et toutes les sources : ${url}`,
-    en: (day: string, url: string) => `Public figures as of ${day}. Current profile and every source: ${url}`,
+      `Chiffres publics au ${day}. Page à jour et toutes les sources : ${url}`,
+    en: (day: string, url: string) => `Public figures as of ${day}. Current page and every source: ${url}`,
   },
 } as const;

@@ -94,7 +94,7 @@ export const importWords = {
   },
   removed: {
     fr: (count: number) =>
-      `  retiré du répertoire précédent : ${formatNumber(count, 'fr')} (les unités des acteurs restent)`,
+      `  retiré du répertoire précédent : ${formatNumber(count, 'fr')} (les unités des organisations restent)`,
     en: (count: number) =>
       `  removed from the previous reference: ${formatNumber(count, 'en')} (the units of actors stay)`,
   },

@@ -22,7 +22,9 @@ export async function exportList<Row>(
   format: ExportFormat,
 ): Promise<Response> {
   const chosen = readQuery(list, visit.url.searchParams).columns;
-  const columns = dataColumns(list).filter((one) => !chosen || one.isId || chosen.includes(one.id));
+  const columns = dataColumns(list)
+    .filter((one) => !chosen || one.isId || chosen.includes(one.id))
+    .map((one) => ({ ...one, head: one.exportHead ?? one.head }));
   const [batches, cellsOf] = [await exportedRows(visit, list), cellReader(columns)];
   const name = `${list.fileName}-${civilDay(visit.ctx.now())}.${format}`;
   let response: Response;

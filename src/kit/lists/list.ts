@@ -8,6 +8,8 @@ interface ColumnBase<Row> {
   /** Its name in the address: `?tri=<id>`, `?<id>=`, `?<id>-min=`. */
   readonly id: string;
   readonly head: string;
+  /** The heading in files, where a released one differs from the page's. */
+  readonly exportHead?: string;
   /** Replaces the formatted value on the page. */
   readonly cell?: (row: Row) => ComponentChildren;
   /** Not in the table unless the reader chooses it, but exported, searched and filtered. */

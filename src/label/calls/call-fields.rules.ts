@@ -216,8 +216,8 @@ const indicator: DraftList = {
       ...{ kind: 'text', name: 'evidence', optional: true },
       label: said('Chiffre correspondant sur le site', 'Matching figure on the site'),
       hint: said(
-        'Facultatif. Saisissez la fin de son adresse web. Avec « acteurs », « entreprises » ou « emplois », le total du registre est aussi proposé.',
-        'Optional. Enter the last part of its web address. With “acteurs”, “entreprises” or “emplois”, the register’s total is also offered.',
+        'Facultatif. Saisissez la fin de son adresse web. Avec « acteurs », « entreprises » ou « emplois », le total de l’annuaire est aussi proposé.',
+        'Optional. Enter the last part of its web address. With “acteurs”, “entreprises” or “emplois”, the directory’s total is also offered.',
       ),
     },
     cites,

@@ -61,9 +61,8 @@ story('what the register counts becomes a figure with its source once the team t
   const figures = `${file}/dossier/chiffres/entreprises`;
   const page = await lead.get(figures);
   const [, count = ''] =
-    /Compté dans le registre (\d+) entreprises\. Compté dans le registre le 23 novembre 2026/.exec(
-      page.text,
-    ) ?? [];
+    /Compté dans l’annuaire (\d+) entreprises\. Compté dans l’annuaire le 23 novembre 2026/.exec(page.text) ??
+    [];
   assert.ok(Number(count) > 0, page.text);
   assert.match(page.text, /Périmètre : Grenoble-Alpes-Métropole \(200040715\)/);
   const { fields, action } = page.form('Ajouter aux chiffres disponibles');
@@ -72,9 +71,7 @@ story('what the register counts becomes a figure with its source once the team t
   assert.match(stale.text, /L’annuaire a changé entre-temps/);
   const taken = await lead.post(action, fields);
   await lead.post(action, fields);
-  const offered = taken.root
-    .querySelectorAll('.choice')
-    .filter((one) => one.text.includes('Registre des acteurs'));
+  const offered = taken.root.querySelectorAll('.choice').filter((one) => one.text.includes('Annuaire'));
   assert.equal(offered.length, 1, 'sent twice, added once');
   assert.match(offered[0]?.text ?? '', new RegExp(`${count}\\sentreprises`));
   assert.equal(offered[0]?.querySelector('input')?.hasAttribute('checked'), false, 'known, not chosen');
@@ -90,7 +87,7 @@ story('a count tells nobody else where a file is prepared, and is filed like any
   const taken = await lead.submit(await lead.get(secret + room), 'Ajouter aux chiffres disponibles');
   assert.match(taken.text, /Grenoble \(38185\)/);
   for (const path of ['/', '/chiffres/entreprises-numeriques', '/sources'])
-    assert.doesNotMatch((await world.visitor().get(path)).text, /38185|Compté dans le registre/, path);
+    assert.doesNotMatch((await world.visitor().get(path)).text, /38185|Compté dans l’annuaire/, path);
   const choice = taken.root.querySelectorAll('.choice').find((one) => one.text.includes('38185'));
   const figure = choice?.querySelector('input')?.getAttribute('value') ?? '';
   const other = await lead.get(file + room);
@@ -98,5 +95,5 @@ story('a count tells nobody else where a file is prepared, and is filed like any
   assert.equal((await lead.post(other.path, { ...other.form('Enregistrer').fields, figure })).status, 422);
   await lead.post(taken.path, { ...taken.form('Enregistrer').fields, figure });
   const filed = await lead.get(await fileEverything(lead, secret));
-  assert.match(filed.text, /Grenoble \(38185\)\. Source : Registre des acteurs/);
+  assert.match(filed.text, /Grenoble \(38185\)\. Source : Annuaire/);
 });

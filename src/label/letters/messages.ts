@@ -40,7 +40,7 @@ export const letterWords = {
   elsewhereNone: { fr: 'aucune connue', en: 'none known' },
   alsoSupports: { fr: 'Soutient aussi :', en: 'Also supports:' },
   elsewhereHint: {
-    fr: 'Un acteur peut soutenir plusieurs candidatures. Seules celles qui sont publiques sont comptées.',
+    fr: 'Une organisation peut soutenir plusieurs candidatures. Seules celles qui sont publiques sont comptées.',
     en: 'An organisation may support several applications. Only public ones are counted.',
   },
   actions: { fr: 'Actions', en: 'Actions' },
@@ -61,12 +61,12 @@ export const letterWords = {
   inviteTitle: { fr: 'Inviter un signataire', en: 'Invite a signatory' },
   inviteStructure: { fr: 'Structure du signataire', en: 'Signatory’s organisation' },
   inviteActor: {
-    fr: 'Fiche dans l’annuaire',
-    en: 'Directory profile',
+    fr: 'Page dans l’annuaire',
+    en: 'Page in the directory',
   },
   inviteActorHint: {
-    fr: 'Le nom de la structure, ou le lien vers sa fiche.',
-    en: 'The organisation’s name, or the link to its profile.',
+    fr: 'Le nom de la structure, ou le lien vers sa page.',
+    en: 'The organisation’s name, or the link to its page.',
   },
   email: { fr: 'Adresse électronique du signataire', en: 'Signatory’s e-mail address' },
   emailPurpose: {
@@ -118,8 +118,8 @@ export const letterRefusals: Readonly<Record<string, Said>> = {
   },
   LANG_REQUIRED: { fr: 'Choisissez la langue du message.', en: 'Choose the language of the message.' },
   ACTOR_INVALID: {
-    fr: 'Ce nom est introuvable dans l’annuaire, ou correspond à plusieurs fiches. Collez le lien vers la fiche, ou laissez vide.',
-    en: 'This name is not in the directory, or matches several profiles. Paste the link to the profile, or leave blank.',
+    fr: 'Ce nom est introuvable dans l’annuaire, ou correspond à plusieurs organisations. Collez le lien vers la page, ou laissez vide.',
+    en: 'This name is not in the directory, or matches several organisations. Paste the link to the page, or leave blank.',
   },
   FILE_CLOSED: {
     fr: 'Le dossier vient de passer à l’étape suivante : les lettres ne peuvent plus être modifiées.',

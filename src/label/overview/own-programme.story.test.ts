@@ -90,7 +90,7 @@ async function ownProgramme(world: World) {
     visitors.set(name, visitor);
   }
   const anna = present(users.get('Anna'), 'Anna');
-  await anna.follow('Ajouter un acteur');
+  await anna.follow('Ajouter une organisation');
   await anna.submit('Enregistrer', { Nom: 'Atelier Kerlann', Type: 'Start-up' });
   submissions.length = 0;
   return {

@@ -7,12 +7,12 @@ export const acceleratorWords = {
   real: { fr: 'Argent public reçu', en: 'Public money received' },
   rehearsal: { fr: 'Répétition : aides fictives', en: 'Practice run: fictitious awards' },
   moneyNote: {
-    fr: 'Aides attribuées au SIREN de cet acteur dans le grand livre de ce site, au {day}. Les aides d’autres financeurs ne sont pas connues. Engagé : montant attribué, annulations déduites. Payé : montant effectivement versé.',
+    fr: 'Aides attribuées au SIREN de cette organisation dans le grand livre de ce site, au {day}. Les aides d’autres financeurs ne sont pas connues. Engagé : montant attribué, annulations déduites. Payé : montant effectivement versé.',
     en: 'Awards recorded for this organisation’s SIREN in this site’s ledger as of {day}. Awards from other funders are not known. Committed: awarded, less cancellations. Paid: actually paid out.',
   },
   noSiren: {
-    fr: 'Argent public reçu : non connu. Cette fiche n’a pas de SIREN, nécessaire pour retrouver les aides.',
-    en: 'Public money received: not known. This profile has no SIREN, which is needed to find its awards.',
+    fr: 'Argent public reçu : non connu. Cette organisation n’a pas de SIREN, nécessaire pour retrouver les aides.',
+    en: 'Public money received: not known. This organisation has no SIREN, which is needed to find its awards.',
   },
   noMoney: {
     fr: 'Aucune aide n’est enregistrée pour ce SIREN dans le grand livre de ce site. Les aides d’autres financeurs ne sont pas connues.',
@@ -20,11 +20,11 @@ export const acceleratorWords = {
   },
   companies: { fr: 'Évolution des entreprises accompagnées', en: 'Progress of supported companies' },
   companiesNote: {
-    fr: 'Entreprises incubées ou accélérées par cet acteur selon l’annuaire, au {day}. La liste peut être incomplète. Seules les données publiques sont affichées, y compris celles qui datent d’avant l’accompagnement. Les sources sont sur chaque fiche.',
-    en: 'Companies listed in the directory as incubated or accelerated by this organisation as of {day}. The list may be incomplete. Only public data is shown, including data from before the support began. Sources are on each profile.',
+    fr: 'Entreprises incubées ou accélérées par cette organisation selon l’annuaire, au {day}. La liste peut être incomplète. Seules les données publiques sont affichées, y compris celles qui datent d’avant l’accompagnement. Les sources sont sur chaque page.',
+    en: 'Companies listed in the directory as incubated or accelerated by this organisation as of {day}. The list may be incomplete. Only public data is shown, including data from before the support began. Sources are on each page.',
   },
   noCompany: {
-    fr: 'Les entreprises accompagnées ne sont pas connues : aucune n’est liée à cet acteur dans l’annuaire.',
+    fr: 'Les entreprises accompagnées ne sont pas connues : aucune n’est liée à cette organisation dans l’annuaire.',
     en: 'Companies supported: not known. None is linked to this organisation in the directory.',
   },
   summary: {

@@ -109,8 +109,8 @@ export const refusals = {
     en: 'Someone else has just made this change.',
   },
   ACTOR_UNKNOWN: {
-    fr: 'Aucun acteur de l’annuaire ne s’appelle « {text} ». Saisissez son nom complet, collez le lien vers sa fiche, ou ajoutez son SIREN.',
-    en: 'No organisation in the directory is called “{text}”. Enter its full name, paste the link to its profile, or add its SIREN.',
+    fr: 'Aucune organisation de l’annuaire ne s’appelle « {text} ». Saisissez son nom complet, collez le lien vers sa page, ou ajoutez son SIREN.',
+    en: 'No organisation in the directory is called “{text}”. Enter its full name, paste the link to its page, or add its SIREN.',
   },
   SIREN_INVALID: {
     fr: 'Saisissez un SIREN valide, de 9 chiffres.',
@@ -121,11 +121,11 @@ export const refusals = {
     en: 'In the directory, this SIREN belongs to “{text}”. Enter that name, or check the SIREN.',
   },
   NAMESAKES: {
-    fr: 'Plusieurs acteurs portent ce nom : collez le lien vers la bonne fiche.',
-    en: 'Several organisations have this name. Paste the link to the right profile.',
+    fr: 'Plusieurs organisations portent ce nom : collez le lien vers la bonne page.',
+    en: 'Several organisations have this name. Paste the link to the right page.',
   },
   GOES_ALREADY: {
-    fr: 'Cet acteur fait déjà partie de la délégation.',
+    fr: 'Cette organisation fait déjà partie de la délégation.',
     en: 'This organisation is already in the delegation.',
   },
   NOBODY_TICKED: {

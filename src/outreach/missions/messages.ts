@@ -14,10 +14,10 @@ export const missionWords = {
   endsOn: { fr: 'Dernier jour', en: 'Last day' },
   delegation: { fr: 'La délégation', en: 'Delegation' },
   nobody: { fr: 'Personne n’est inscrit dans cette délégation.', en: 'Nobody is listed in this delegation.' },
-  actor: { fr: 'Acteur', en: 'Organisation' },
+  actor: { fr: 'Organisation', en: 'Organisation' },
   actorHint: {
-    fr: 'Son nom, ou le lien vers sa fiche dans l’annuaire de n’importe quel territoire.',
-    en: 'Its name, or the link to its profile in any territory’s directory.',
+    fr: 'Son nom, ou le lien vers sa page dans l’annuaire de n’importe quel territoire.',
+    en: 'Its name, or the link to its page in any territory’s directory.',
   },
   sirenHint: {
     fr: 'Nécessaire si l’entreprise n’est dans aucun annuaire. Son nom et son SIREN seront publics.',
@@ -59,7 +59,7 @@ export const missionWords = {
 
 export const pressWords = {
   title: { fr: 'Dossier de presse', en: 'Press kit' },
-  territory: { fr: 'Le territoire et ses acteurs', en: 'The territory and its organisations' },
+  territory: { fr: 'Le territoire et ses organisations', en: 'The territory and its organisations' },
   otherTerritories: { fr: 'Choisir un autre territoire', en: 'Choose another territory' },
   download: { fr: 'Télécharger en français (PDF)', en: 'Download in English (PDF)' },
   drawn: { fr: 'Données de l’annuaire au {day}.', en: 'Directory data as of {day}.' },
@@ -69,16 +69,16 @@ export const pressWords = {
   },
   figures: { fr: 'Le territoire en chiffres', en: 'The territory in figures' },
   counted: {
-    fr: 'Acteurs inscrits dans l’annuaire le {day}, en activité ou non : {text}. Ce n’est pas un recensement.',
+    fr: 'Organisations inscrites dans l’annuaire le {day}, en activité ou non : {text}. Ce n’est pas un recensement.',
     en: 'Organisations listed in the directory on {day}, active or not: {text}. This is not a census.',
   },
   where: { fr: 'Principales communes : {text}.', en: 'Main municipalities: {text}.' },
-  byKind: { fr: 'Acteurs de l’annuaire, par type', en: 'Organisations in the directory, by type' },
+  byKind: { fr: 'Organisations de l’annuaire, par type', en: 'Organisations in the directory, by type' },
   kind: { fr: 'Type', en: 'Type' },
   perimeter: { fr: 'Périmètre', en: 'Scope' },
   over: {
     fr: (known: number, all: string) =>
-      `Total pour ${counted(known, 'fr', 'acteur')} sur ${all}. Le chiffre des autres n’est pas connu.`,
+      `Total pour ${counted(known, 'fr', 'organisation')} sur ${all}. Le chiffre des autres n’est pas connu.`,
     en: (known: number, all: string) =>
       `This total covers ${known} of the ${counted(all, 'en', 'organisation')}. No figure is available for the others.`,
   },
@@ -86,9 +86,9 @@ export const pressWords = {
     fr: 'D’autres sources donnent des chiffres différents.',
     en: 'Other sources give different figures.',
   },
-  portraits: { fr: 'Quelques acteurs', en: 'Some of the organisations' },
+  portraits: { fr: 'Quelques organisations', en: 'Some of the organisations' },
   chosen: {
-    fr: 'Ces acteurs sont ceux qui ont le plus de liens avec d’autres dans l’annuaire. Ceux dont la fin d’activité est connue sont exclus. Il ne s’agit pas d’un classement.',
+    fr: 'Ces organisations sont celles qui ont le plus de liens avec d’autres dans l’annuaire. Celles dont la fin d’activité est connue sont exclues. Il ne s’agit pas d’un classement.',
     en: 'These organisations have the most connections to others in the directory. Any known to have closed are left out. This is not a ranking.',
   },
   presentCohort: { fr: 'Inclure une promotion', en: 'Include a cohort' },
@@ -104,7 +104,7 @@ export const pressWords = {
   cohortRules: { fr: 'Règles de sélection', en: 'Selection rules' },
   domains: { fr: 'Domaines', en: 'Sectors' },
   website: { fr: 'Site', en: 'Website' },
-  profile: { fr: 'Fiche', en: 'Profile' },
+  profile: { fr: 'Page', en: 'Page' },
   until: { fr: 'Fin d’activité', en: 'Closed' },
   read: { fr: '{text} (consulté le {day})', en: '{text} (checked on {day})' },
 } as const;

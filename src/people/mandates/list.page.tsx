@@ -98,6 +98,7 @@ function columnsOf(visit: Visit, rows: readonly MandateHeld[]): ListColumn<Manda
       type: 'choice',
       id: 'organisation',
       head: w.organisation,
+      exportHead: 'Organisation',
       value: (row) => row.organisationId,
       choices: [...organisations].map(([value, name]) => ({ value, label: organisationNameIn(name, lang) })),
       // Among hundreds of applicants, one is found by the search.

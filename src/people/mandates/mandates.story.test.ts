@@ -183,9 +183,9 @@ story('a council member, and somebody without an account, see no list of mandate
 story('the administrator adds an organisation, once per name, then a mandate on it', async (world) => {
   const administrator = await world.enter('mandate/administrator');
   const add = async (name: string, kind: string) =>
-    administrator.submit(await administrator.get('/mandats/organisation'), 'Ajouter l’organisation', {
-      'Nom de l’organisation': name,
-      'Type d’organisation': kind,
+    administrator.submit(await administrator.get('/mandats/organisation'), 'Ajouter la structure', {
+      'Nom de la structure': name,
+      'Type de structure': kind,
     });
   const wrong = await add('', '');
   assert.deepEqual(
@@ -193,7 +193,7 @@ story('the administrator adds an organisation, once per name, then a mandate on 
     ['#f-name', '#f-kind'],
   );
   assert.equal((await add('Territoire d’essai', 'territory')).path, '/mandats/nouveau');
-  assert.match((await add('Territoire d’Essai', 'territory')).text, /Une organisation porte déjà ce nom/);
+  assert.match((await add('Territoire d’Essai', 'territory')).text, /Une structure porte déjà ce nom/);
   const secretariat = await world.enter('mandate/council-secretariat');
   assert.equal((await secretariat.get('/mandats/organisation')).status, 403);
 });

@@ -2,8 +2,8 @@
 export const mandateWords = {
   title: { fr: 'Utilisateurs et rôles', en: 'Users and roles' },
   lead: {
-    fr: 'Qui a quel rôle, dans quelle organisation et depuis quand. Un rôle terminé reste dans l’historique.',
-    en: 'Who has which role, in which organisation and since when. A role that has ended stays in the history.',
+    fr: 'Qui a quel rôle, dans quelle structure et depuis quand. Un rôle terminé reste dans l’historique.',
+    en: 'Who has which role, in which entity and since when. A role that has ended stays in the history.',
   },
   grant: { fr: 'Envoyer l’invitation', en: 'Send the invitation' },
   invite: { fr: 'Inviter une personne', en: 'Invite a person' },
@@ -11,10 +11,10 @@ export const mandateWords = {
     fr: 'Si cette personne n’a pas encore de compte, il sera créé.',
     en: 'If this person has no account yet, one will be created.',
   },
-  addOrganisation: { fr: 'Ajouter une organisation', en: 'Add an organisation' },
+  addOrganisation: { fr: 'Ajouter une structure', en: 'Add an entity' },
   addOrganisationLead: {
-    fr: 'Un territoire, une assemblée ou toute autre organisation dont des membres utiliseront ce site.',
-    en: 'A territory, a council or any other organisation whose members will use this site.',
+    fr: 'Un territoire, une assemblée ou toute autre structure dont des membres utiliseront ce site.',
+    en: 'A territory, a council or any other entity whose members will use this site.',
   },
   grantMail: { fr: 'Cette personne recevra un message.', en: 'This person will receive a message.' },
   positions: { fr: 'Rôles à attribuer', en: 'Roles to assign' },
@@ -30,15 +30,15 @@ export const mandateWords = {
     fr: 'Vous ou quelqu’un d’autre. Cette personne reçoit le rôle principal : responsable d’un territoire, secrétariat d’une assemblée, etc.',
     en: 'You or someone else. This person gets the main role: territory lead, council clerk, and so on.',
   },
-  rename: { fr: 'Renommer une organisation', en: 'Rename an organisation' },
+  rename: { fr: 'Renommer une structure', en: 'Rename an entity' },
   renameLead: {
     fr: 'Les liens vers ses pages ne changent pas.',
     en: 'Links to its pages do not change.',
   },
-  correctKind: { fr: 'Corriger le type d’une organisation', en: 'Correct an organisation’s type' },
+  correctKind: { fr: 'Corriger le type d’une structure', en: 'Correct an entity’s type' },
   newName: { fr: 'Nouveau nom', en: 'New name' },
-  organisationName: { fr: 'Nom de l’organisation', en: 'Name of the organisation' },
-  organisationKind: { fr: 'Type d’organisation', en: 'Type of organisation' },
+  organisationName: { fr: 'Nom de la structure', en: 'Name of the entity' },
+  organisationKind: { fr: 'Type de structure', en: 'Type of entity' },
   kinds: {
     fr: {
       territory: 'équipe d’un territoire',
@@ -71,13 +71,13 @@ export const mandateWords = {
   },
   person: { fr: 'Personne', en: 'Person' },
   role: { fr: 'Rôle', en: 'Role' },
-  organisation: { fr: 'Organisation', en: 'Organisation' },
+  organisation: { fr: 'Structure', en: 'Entity' },
   since: { fr: 'Depuis', en: 'Since' },
   until: { fr: 'Fin', en: 'End' },
   state: { fr: 'État', en: 'Status' },
   otherOrganisation: {
-    fr: 'vous agissez pour une autre organisation',
-    en: 'you are acting for another organisation',
+    fr: 'vous agissez pour une autre structure',
+    en: 'you are acting for another entity',
   },
   noEnd: { fr: 'sans date de fin', en: 'no end date' },
   states: {
@@ -148,7 +148,7 @@ export const mandateWords = {
   endHint: { fr: 'Choisissez aujourd’hui ou une date ultérieure.', en: 'Must be today or later.' },
   end: { fr: 'Mettre fin au rôle', en: 'End the role' },
   history: { fr: 'Voir l’historique de ce rôle', en: 'View this role’s history' },
-  add: { fr: 'Ajouter l’organisation', en: 'Add the organisation' },
+  add: { fr: 'Ajouter la structure', en: 'Add the entity' },
   save: { fr: 'Enregistrer', en: 'Save' },
 } as const;
 
@@ -166,15 +166,15 @@ export const mandateRefusals = {
     fr: 'Saisissez le nom, en 200 caractères au plus',
     en: 'Enter a name of 200 characters or fewer',
   },
-  ORGANISATION_MISSING: { fr: 'Choisissez l’organisation', en: 'Choose the organisation' },
+  ORGANISATION_MISSING: { fr: 'Choisissez la structure', en: 'Choose the entity' },
   ROLE_MISSING: { fr: 'Choisissez le rôle', en: 'Choose the role' },
   ROLE_NOT_YOURS: {
     fr: 'Vous n’avez pas le droit d’attribuer ce rôle',
     en: 'You are not allowed to assign this role',
   },
   ROLE_DOES_NOT_FIT: {
-    fr: 'Ce rôle n’existe pas dans ce type d’organisation',
-    en: 'This role does not exist in this kind of organisation',
+    fr: 'Ce rôle n’existe pas dans ce type de structure',
+    en: 'This role does not exist in this kind of entity',
   },
   START_INVALID: {
     fr: 'Saisissez une date de début, par exemple 01/12/2026',
@@ -203,13 +203,13 @@ export const mandateRefusals = {
     en: 'This person already has one of these roles: tick only the new ones',
   },
   KIND_WITHOUT_ROLE: {
-    fr: 'Aucun rôle ne peut être attribué dans ce type d’organisation : choisissez un autre type, ou n’indiquez pas de premier utilisateur',
-    en: 'This type of organisation has no roles: choose another, or leave the first user blank',
+    fr: 'Aucun rôle ne peut être attribué dans ce type de structure : choisissez un autre type, ou n’indiquez pas de premier utilisateur',
+    en: 'This type of entity has no roles: choose another, or leave the first user blank',
   },
-  KIND_MISSING: { fr: 'Choisissez le type d’organisation', en: 'Choose the type of organisation' },
+  KIND_MISSING: { fr: 'Choisissez le type de structure', en: 'Choose the type of entity' },
   ORGANISATION_EXISTS: {
-    fr: 'Une organisation porte déjà ce nom',
-    en: 'An organisation already has this name',
+    fr: 'Une structure porte déjà ce nom',
+    en: 'An entity already has this name',
   },
 } as const;
 

@@ -105,13 +105,13 @@ export const ownMailWords = {
   subject: { fr: 'Objet', en: 'Subject' },
   hidden: { fr: 'Non affiché', en: 'Not shown' },
   sameAddress: {
-    fr: 'Un message renvoyé part à la même adresse, même si vous avez corrigé la fiche depuis. Si l’adresse était fausse, utilisez « Corriger l’adresse » ci-dessous. Ce n’est pas proposé pour un message qui contient un lien personnel ou s’adresse à un compte : corrigez alors la fiche, puis refaites l’envoi depuis sa page.',
+    fr: 'Un message renvoyé part à la même adresse, même si vous avez corrigé le contact depuis. Si l’adresse était fausse, utilisez « Corriger l’adresse » ci-dessous. Ce n’est pas proposé pour un message qui contient un lien personnel ou s’adresse à un compte : corrigez alors l’adresse enregistrée, puis refaites l’envoi depuis sa page.',
     en: 'A message that is sent again goes to the same address, even if you have corrected the record since. If the address was wrong, use “Correct the address” below. This is not offered for a message that holds a personal link or is for an account: correct the record, then send a new one from its page.',
   },
   readdress: { fr: 'Corriger l’adresse', en: 'Correct the address' },
   address: { fr: 'Nouvelle adresse', en: 'New address' },
   addressHint: {
-    fr: 'Pour ce message seulement : la fiche du contact ne change pas.',
+    fr: 'Pour ce message seulement : l’adresse enregistrée du contact ne change pas.',
     en: 'For this message only: the contact’s record does not change.',
   },
   sendThere: { fr: 'Envoyer à cette adresse', en: 'Send to this address' },

@@ -16,8 +16,8 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
   },
   public_role: { fr: 'Les rôles publics cités sur le site', en: 'Public roles listed on the site' },
   outside: {
-    fr: 'Le nom et l’adresse fournis pour signer une lettre de soutien, relire un dossier ou corriger une fiche, ainsi que les liens personnels reçus',
-    en: 'The name and address provided to sign a letter of support, read a draft application or correct a profile, and the personal links received',
+    fr: 'Le nom et l’adresse fournis pour signer une lettre de soutien, relire un dossier ou corriger la page d’une organisation, ainsi que les liens personnels reçus',
+    en: 'The name and address provided to sign a letter of support, read a draft application or correct an organisation’s page, and the personal links received',
   },
   contact: {
     fr: 'Les coordonnées et les notes enregistrées par l’équipe d’un territoire ; les contacts presse ; les demandes d’ajout à l’annuaire ou de mise en relation ; le nom sur les réponses aux enquêtes ; le nom et l’adresse sur les adhésions et les inscriptions aux événements',
@@ -33,7 +33,7 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
   funding: { fr: 'Écritures comptables et paiements', en: 'Accounting entries and payments' },
   unsubscription: { fr: 'Désabonnement', en: 'Unsubscribe requests' },
   publishing: {
-    fr: 'Contributions au registre et au site',
+    fr: 'Contributions à l’annuaire et au site',
     en: 'Contributions to the directory and the site',
   },
   journal: { fr: 'Journal', en: 'Audit log' },
@@ -93,7 +93,7 @@ export const moduleNames: Readonly<Record<string, Said>> = {
   council: { fr: 'Assemblées', en: 'Councils' },
   label: { fr: 'Candidatures et label', en: 'Applications and label' },
   funding: { fr: 'Financements', en: 'Funding' },
-  register: { fr: 'Registre des acteurs', en: 'Directory' },
+  register: { fr: 'Annuaire', en: 'Directory' },
   evidence: { fr: 'Chiffres, engagements et pièces', en: 'Figures, commitments and documents' },
   champions: { fr: 'Sélection des champions', en: 'Champion selection' },
   events: { fr: 'Événements', en: 'Events' },

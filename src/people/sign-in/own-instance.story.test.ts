@@ -36,10 +36,10 @@ async function addOrganisation(
   kind: string,
   first: Record<string, string> = {},
 ): Promise<void> {
-  await anna.follow('Mon espace', 'Réglages', 'Ajouter une organisation');
-  await anna.submit('Ajouter l’organisation', {
-    'Nom de l’organisation': name,
-    'Type d’organisation': kind,
+  await anna.follow('Mon espace', 'Réglages', 'Ajouter une structure');
+  await anna.submit('Ajouter la structure', {
+    'Nom de la structure': name,
+    'Type de structure': kind,
     ...first,
   });
 }
@@ -112,7 +112,7 @@ onEmpty('the first person of a territory and of a council manages both, and no o
       under,
     );
   }
-  await user.follow('Mon espace', 'Réglages', 'Renommer une organisation');
+  await user.follow('Mon espace', 'Réglages', 'Renommer une structure');
   assert.doesNotMatch(user.root.querySelector('select')?.text ?? 'Léon', /Léon/);
   await user.submit('Enregistrer', { Organisation: 'Trégor', 'Nouveau nom': 'LEON' }, { status: 422 });
   await user.submit('Enregistrer', { 'Nouveau nom': 'Grand Trégor' });

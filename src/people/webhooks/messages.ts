@@ -132,7 +132,7 @@ export const doneWords: Readonly<Record<string, Said>> = {
 };
 
 export const resourceNames: Readonly<Record<Resource, Said>> = {
-  actor: { fr: 'Acteurs', en: 'Organisations' },
+  actor: { fr: 'Organisations', en: 'Organisations' },
   fact: { fr: 'Levées de fonds et chiffres', en: 'Funding and figures' },
   contact: { fr: 'Contacts', en: 'Contacts' },
   membership: { fr: 'Adhésions', en: 'Memberships' },

@@ -27,12 +27,12 @@ export const workspaceWords = {
     en: 'Add a territory, a council or another body to this site.',
   },
   correctKindAbout: {
-    fr: 'Corrigez une erreur faite à l’ajout d’une organisation.',
-    en: 'Correct a mistake made when an organisation was added.',
+    fr: 'Corrigez une erreur faite à l’ajout d’une structure.',
+    en: 'Correct a mistake made when an entity was added.',
   },
   renameAbout: {
-    fr: 'Changez le nom affiché d’une organisation.',
-    en: 'Change the name shown for an organisation.',
+    fr: 'Changez le nom affiché d’une structure.',
+    en: 'Change the name shown for an entity.',
   },
   passkeysAbout: {
     fr: 'Validez les clés d’accès, et exigez-en une pour payer ou signer.',
@@ -61,7 +61,7 @@ export const settingGroups = [
   { paths: /^\/conseil/, title: { fr: 'Assemblée', en: 'Council' } },
   {
     paths: /^\/(mandats|reglages\/en-tete)/,
-    title: { fr: 'Utilisateurs et organisations', en: 'Users and organisations' },
+    title: { fr: 'Utilisateurs et structures', en: 'Users and entities' },
   },
   { paths: /^/, title: { fr: 'Administration', en: 'Administration' } },
 ] as const;

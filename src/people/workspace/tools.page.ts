@@ -18,7 +18,7 @@ export const workspace: WorkspaceSource = {
   tasks: async () => [],
   figures: async (ctx, viewer) => {
     if (!may(viewer, peoplePermissions, 'mandate.keep')) return [];
-    const label = { fr: 'Organisations sur ce site', en: 'Organisations on this site' };
+    const label = { fr: 'Structures sur ce site', en: 'Entities on this site' };
     return [{ path: '/mandats', label, value: (await listOrganisations(ctx)).length }];
   },
   changes: (viewer) =>

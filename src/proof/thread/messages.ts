@@ -49,7 +49,7 @@ export const threadWords = {
   },
   table: { fr: 'Détail par étape', en: 'Details by step' },
   step: { fr: 'Étape', en: 'Step' },
-  record: { fr: 'Fiche', en: 'Record' },
+  record: { fr: 'Page', en: 'Record' },
   says: { fr: 'Détail', en: 'Details' },
   ledger: { fr: 'Les comptes du programme', en: 'The programme’s accounts' },
   journal: { fr: 'L’historique de cette candidature', en: 'This application’s history' },

@@ -56,7 +56,7 @@ export const valueWords = {
     fr: (day: string) => `décision du ${day}`,
     en: (day: string) => `decision of ${day}`,
   },
-  byLoading: { fr: 'reprise du registre initial', en: 'taken from the original directory' },
+  byLoading: { fr: 'reprise de l’annuaire initial', en: 'taken from the original directory' },
   shown: { fr: 'affichée', en: 'shown' },
   only: { fr: 'Seule valeur connue.', en: 'The only value known.' },
   agreed: { fr: 'Les sources concordent.', en: 'The sources agree.' },
@@ -101,11 +101,11 @@ export const valueWords = {
     fr: 'ces organisations appartiennent à la même personne morale',
     en: 'these organisations belong to the same legal entity',
   },
-  withdrawn: { fr: 'Fiche retirée', en: 'Profile withdrawn' },
+  withdrawn: { fr: 'Organisation retirée', en: 'Organisation withdrawn' },
   withdrawnOn: {
     fr: (day: string) =>
-      `Cette fiche a été retirée de l’annuaire le ${day} : l’import qui l’avait créée a été annulé.`,
-    en: (day: string) => `This profile was removed on ${day}: the import that created it was undone.`,
+      `Cette organisation a été retirée de l’annuaire le ${day} : l’import qui l’avait créée a été annulé.`,
+    en: (day: string) => `This organisation was removed on ${day}: the import that created it was undone.`,
   },
   backToList: { fr: 'Voir l’annuaire', en: 'See the directory' },
 } as const;

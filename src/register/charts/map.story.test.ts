@@ -190,6 +190,6 @@ onPeople('addresses become points; each doubtful line is named', async (world) =
 
 async function sendAddresses(lead: Visitor, addresses: string): Promise<SeenPage> {
   return lead.submit(await lead.get('/territoire/carte/adresses'), 'Chercher les adresses', {
-    'Acteurs et adresses': addresses,
+    'Organisations et adresses': addresses,
   });
 }

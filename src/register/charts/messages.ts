@@ -9,10 +9,10 @@ export const lookingWords = {
   graph: { fr: 'Graphe', en: 'Graph' },
   timeline: { fr: 'Chronologie', en: 'Timeline' },
   dashboard: { fr: 'Tableau de bord', en: 'Dashboard' },
-  mapTitle: { fr: 'La carte des acteurs', en: 'Map of organisations' },
-  landscapeTitle: { fr: 'Le paysage des acteurs', en: 'Ecosystem landscape' },
-  graphTitle: { fr: 'Les liens entre acteurs', en: 'Links between organisations' },
-  timelineTitle: { fr: 'Chronologie des acteurs', en: 'Timeline of organisations' },
+  mapTitle: { fr: 'La carte des organisations', en: 'Map of organisations' },
+  landscapeTitle: { fr: 'Le paysage des organisations', en: 'Ecosystem landscape' },
+  graphTitle: { fr: 'Les liens entre organisations', en: 'Links between organisations' },
+  timelineTitle: { fr: 'Chronologie des organisations', en: 'Timeline of organisations' },
   dashboardTitle: { fr: 'Le tableau de bord', en: 'Dashboard' },
   dashboardLead: {
     fr: 'Les chiffres de l’annuaire, par lieu et par année. Chaque chiffre indique sa définition et le nombre d’organisations couvertes, et donne accès au détail.',
@@ -59,11 +59,11 @@ export const lookingWords = {
   filtersSaid: { fr: (text: string) => `Filtres : ${text}`, en: (text: string) => `Filters: ${text}` },
   noFilter: { fr: 'aucun', en: 'none' },
   licence: {
-    fr: (date: string) => `Données du registre au ${date}, Licence Ouverte 2.0.`,
+    fr: (date: string) => `Données de l’annuaire au ${date}, Licence Ouverte 2.0.`,
     en: (date: string) => `Directory data as of ${date}, Open Licence 2.0.`,
   },
   undatedLicence: {
-    fr: 'Données du registre, Licence Ouverte 2.0.',
+    fr: 'Données de l’annuaire, Licence Ouverte 2.0.',
     en: 'Directory data, Open Licence 2.0.',
   },
   sources: { fr: 'Sources et attributions', en: 'Sources and attributions' },

@@ -16,8 +16,8 @@ export const typeNames: Readonly<Record<FieldType, Said>> = {
 export const columnWords = {
   title: { fr: 'Colonnes personnalisées', en: 'Custom columns' },
   lead: {
-    fr: 'Ajoutez aux fiches les informations que vous suivez. Une colonne est privée tant que vous ne la rendez pas publique.',
-    en: 'Add your own columns to profiles to track extra information. A column is private until you make it public.',
+    fr: 'Ajoutez aux organisations les informations que vous suivez. Une colonne est privée tant que vous ne la rendez pas publique.',
+    en: 'Add your own columns to organisations to track extra information. A column is private until you make it public.',
   },
   none: {
     fr: 'Aucune colonne pour l’instant. Exemples : adhérent, date de cotisation, chargé de suivi.',
@@ -31,19 +31,19 @@ export const columnWords = {
   visibility: { fr: 'Visibilité', en: 'Visibility' },
   public: { fr: 'Publique', en: 'Public' },
   private: { fr: 'Privée', en: 'Private' },
-  filled: { fr: 'Fiches renseignées', en: 'Profiles with a value' },
+  filled: { fr: 'Organisations renseignées', en: 'Organisations with a value' },
   order: { fr: 'Ordre', en: 'Order' },
   up: { fr: 'Monter', en: 'Move up' },
   down: { fr: 'Descendre', en: 'Move down' },
   choices: { fr: 'Choix', en: 'Choices' },
   choice: { fr: (rank: number) => `Choix ${rank}`, en: (rank: number) => `Choice ${rank}` },
   choiceUse: {
-    fr: (count: number) => `Utilisé sur ${counted(count, 'fr', 'fiche')}.`,
-    en: (count: number) => `Used on ${counted(count, 'en', 'profile')}.`,
+    fr: (count: number) => `Utilisé pour ${counted(count, 'fr', 'organisation')}.`,
+    en: (count: number) => `Used for ${counted(count, 'en', 'organisation')}.`,
   },
   choicesHint: {
-    fr: 'Effacez un choix pour le retirer des fiches. Si vous l’ajoutez de nouveau, il réapparaît sur ces fiches.',
-    en: 'Clear a choice to remove it from profiles. If you add it again, it reappears on those profiles.',
+    fr: 'Effacez un choix pour le retirer des organisations. Si vous l’ajoutez de nouveau, il réapparaît pour ces organisations.',
+    en: 'Clear a choice to remove it from organisations. If you add it again, it reappears for those organisations.',
   },
   newChoices: { fr: 'Nouveaux choix', en: 'New choices' },
   onePerLine: {
@@ -70,7 +70,7 @@ export const columnWords = {
     en: (count: number) => `This column has ${counted(count, 'en', 'value')}.`,
   },
   examples: { fr: 'Exemples de valeurs', en: 'Sample values' },
-  profile: { fr: 'Fiche', en: 'Profile' },
+  profile: { fr: 'Organisation', en: 'Organisation' },
   value: { fr: 'Valeur', en: 'Value' },
   ruleSets: { fr: 'Sélections de champions qui l’utilisent', en: 'Champion selections that use it' },
   views: { fr: 'Vues enregistrées qui l’utilisent', en: 'Saved views that use it' },
@@ -84,21 +84,21 @@ export const columnWords = {
   },
   makePublic: { fr: 'Rendre publique', en: 'Make public' },
   makePublicLead: {
-    fr: 'Son nom et ses valeurs seront visibles de tous : fiches, filtres de l’annuaire, fichiers, API et règles des promotions publiées. Vérifiez qu’elle ne contient pas de données personnelles.',
-    en: 'Its name and values will be visible to everyone on profiles and in directory filters, files, the API and the rules of published cohorts. Check that it contains no personal data.',
+    fr: 'Son nom et ses valeurs seront visibles de tous : pages des organisations, filtres de l’annuaire, fichiers, API et règles des promotions publiées. Vérifiez qu’elle ne contient pas de données personnelles.',
+    en: 'Its name and values will be visible to everyone on organisations’ pages and in directory filters, files, the API and the rules of published cohorts. Check that it contains no personal data.',
   },
   makePrivate: { fr: 'Rendre privée', en: 'Make private' },
   makePrivateLead: {
-    fr: 'Seule l’équipe verra cette colonne. Les versions du registre déjà publiées ne changent pas.',
-    en: 'Only the team will see this column. Versions of the register already published do not change.',
+    fr: 'Seule l’équipe verra cette colonne. Les versions de l’annuaire déjà publiées ne changent pas.',
+    en: 'Only the team will see this column. Versions of the directory already published do not change.',
   },
   remove: { fr: 'Supprimer la colonne', en: 'Remove the column' },
   removeTab: { fr: 'Suppression', en: 'Removal' },
   removeLead: {
     fr: (days: number) =>
-      `La colonne disparaît des fiches, des filtres et des exports. Vous pourrez la restaurer pendant ${days} jours ; ses valeurs seront ensuite effacées.`,
+      `La colonne disparaît des pages, des filtres et des exports. Vous pourrez la restaurer pendant ${days} jours ; ses valeurs seront ensuite effacées.`,
     en: (days: number) =>
-      `The column will be removed from profiles, filters and exports. You can restore it within ${days} days. After that, its values are deleted.`,
+      `The column will be removed from pages, filters and exports. You can restore it within ${days} days. After that, its values are deleted.`,
   },
   removed: { fr: 'Colonnes supprimées', en: 'Removed columns' },
   restore: { fr: 'Restaurer', en: 'Restore' },

@@ -87,8 +87,8 @@ const declared = {
     type: 'text',
     label: { fr: 'Organisations', en: 'Organisations' },
     hint: {
-      fr: 'Saisissez les organisations, séparées par des points-virgules. Celles de l’annuaire sont liées à leur fiche.',
-      en: 'Enter the organisations, separated by semicolons. Those in the directory are linked to their profiles.',
+      fr: 'Saisissez les organisations, séparées par des points-virgules. Celles de l’annuaire sont liées à leur page.',
+      en: 'Enter the organisations, separated by semicolons. Those in the directory are linked to their pages.',
     },
     many: true,
     public: true,

@@ -76,7 +76,7 @@ export const factWords = {
 export const overviewWords = {
   title: { fr: 'Levées de fonds et chiffres', en: 'Funding and figures' },
   lead: {
-    fr: 'Levées de fonds, comptes et bureaux des entreprises du registre. Cette page est réservée à l’équipe et inclut les données confidentielles.',
+    fr: 'Levées de fonds, comptes et bureaux des entreprises de l’annuaire. Cette page est réservée à l’équipe et inclut les données confidentielles.',
     en: 'Funding rounds, accounts and offices of the companies in the directory. This page is for the team only, and includes confidential entries.',
   },
   requests: { fr: 'Demandes des entreprises', en: 'Requests from companies' },
@@ -91,13 +91,13 @@ export const overviewWords = {
   },
   sameSiren: {
     fr: (names: string) =>
-      `Même SIREN ${que(names)} : leurs données s’additionnent tant que les fiches ne sont pas fusionnées.`,
+      `Même SIREN ${que(names)} : leurs données s’additionnent tant que les organisations ne sont pas fusionnées.`,
     en: (names: string) =>
-      `Same SIREN as ${names}: their figures are added together until the profiles are merged.`,
+      `Same SIREN as ${names}: their figures are added together until the organisations are merged.`,
   },
   totals: { fr: 'Totaux par année', en: 'Totals by year' },
   totalsNote: {
-    fr: 'Opérations enregistrées à ce jour pour les acteurs du registre. Aucune devise n’est convertie.',
+    fr: 'Opérations enregistrées à ce jour pour les organisations de l’annuaire. Aucune devise n’est convertie.',
     en: 'Deals recorded so far for the organisations in the directory. Currencies are not converted.',
   },
   year: { fr: 'Année', en: 'Year' },
@@ -107,7 +107,7 @@ export const overviewWords = {
     en: 'The directory has no companies. Import them first.',
   },
   importFacts: { fr: 'Importer des levées de fonds et chiffres', en: 'Import funding and figures' },
-  importActors: { fr: 'Importer des acteurs', en: 'Import organisations' },
+  importActors: { fr: 'Importer des organisations', en: 'Import organisations' },
 } as const;
 
 export const factFormWords = {
@@ -282,8 +282,8 @@ export const factFaultWords: Readonly<Record<FactFaultCode | 'CHANGED_SINCE', Sa
     en: 'Enter the country’s name or code: Germany, DE.',
   },
   COUNTRY_IS_FRANCE: {
-    fr: 'Pour un site en France, utilisez les implantations de la fiche.',
-    en: 'For a site in France, use the profile’s list of sites.',
+    fr: 'Pour un site en France, utilisez les implantations de l’organisation.',
+    en: 'For a site in France, use the organisation’s list of sites.',
   },
   TOO_MANY_PARTIES: { fr: 'Saisissez 40 noms au plus.', en: 'Enter no more than 40 names.' },
   FACT_TEXT_TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },

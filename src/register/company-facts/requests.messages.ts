@@ -15,7 +15,7 @@ export const requestWords = {
   reason: { fr: 'Message à l’équipe', en: 'Message to the team' },
   reasonHint: { fr: 'Ce message n’est pas publié.', en: 'This will not be published.' },
   send: { fr: 'Envoyer la demande', en: 'Send the request' },
-  back: { fr: 'Corriger la fiche', en: 'Correct the profile' },
+  back: { fr: 'Corriger l’organisation', en: 'Correct the organisation' },
   published: {
     fr: 'Données publiées, que vous pouvez contester',
     en: 'Published entries, which you can dispute',
@@ -37,8 +37,8 @@ export const requestWords = {
   proposedFact: { fr: 'Donnée proposée', en: 'Suggested entry' },
   sender: { fr: 'Expéditeur', en: 'Sender' },
   unproven: {
-    fr: 'L’entreprise n’a pas son propre site web sur sa fiche. Cette adresse électronique ne prouve donc pas que la demande vient de l’entreprise.',
-    en: 'The company’s own website is not listed on its profile, so this e-mail address does not prove that the request comes from the company.',
+    fr: 'L’entreprise n’a pas son propre site web sur sa page. Cette adresse électronique ne prouve donc pas que la demande vient de l’entreprise.',
+    en: 'The company’s own website is not listed on its page, so this e-mail address does not prove that the request comes from the company.',
   },
   answered: { fr: 'Cette demande a déjà reçu une réponse.', en: 'This request has been answered.' },
   answer: { fr: 'Réponse', en: 'Answer' },

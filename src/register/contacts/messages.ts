@@ -37,8 +37,8 @@ export const contactWords = {
   },
   empty: { fr: 'Aucun contact', en: 'No contacts yet' },
   emptyHint: {
-    fr: 'Ouvrez la fiche d’une organisation, puis cliquez sur « Ajouter un contact ».',
-    en: 'Open an organisation’s profile, then press “Add a contact”.',
+    fr: 'Ouvrez la page d’une organisation, puis cliquez sur « Ajouter un contact ».',
+    en: 'Open an organisation’s page, then press “Add a contact”.',
   },
 } as const;
 
@@ -61,8 +61,8 @@ export const deletedWords = {
   },
   restore: { fr: 'Restaurer', en: 'Restore' },
   restoreLead: {
-    fr: 'Ces éléments seront de nouveau affichés sur leur fiche.',
-    en: 'These items will be shown on their profile again.',
+    fr: 'Ces éléments seront de nouveau affichés sur leur page.',
+    en: 'These items will be shown on their page again.',
   },
   purge: { fr: 'Supprimer définitivement', en: 'Delete permanently' },
   purgeLead: {

@@ -17,7 +17,7 @@ export const listWords = {
   searchButton: { fr: 'Chercher', en: 'Search' },
   filterButton: { fr: 'Filtrer', en: 'Filter' },
   filters: { fr: 'Chercher et filtrer', en: 'Search and filter' },
-  kind: { fr: 'Type d’acteur', en: 'Type of organisation' },
+  kind: { fr: 'Type d’organisation', en: 'Type of organisation' },
   layer: { fr: 'Couche', en: 'Layer' },
   domain: { fr: 'Domaine', en: 'Sector' },
   commune: { fr: 'Commune', en: 'Town' },
@@ -149,10 +149,10 @@ export const aboutWords = {
     en: 'Try a single word, a sector (energy, health…) or a town. The search also covers summaries and other names.',
   },
   emptyAll: { fr: 'Voir toutes les organisations', en: 'See all organisations' },
-  noActor: { fr: 'Le registre est vide', en: 'The directory is empty' },
+  noActor: { fr: 'L’annuaire est vide', en: 'The directory is empty' },
   noActorHint: {
-    fr: 'Il présentera les entreprises, laboratoires, écoles, pôles et lieux du territoire. L’équipe du territoire le remplit en important un tableur, ou fiche par fiche.',
-    en: 'It will list the territory’s companies, laboratories, schools, clusters and places. The territory’s team fills it by importing a spreadsheet, or one profile at a time.',
+    fr: 'Il présentera les entreprises, laboratoires, écoles, pôles et lieux du territoire. L’équipe du territoire le remplit en important un tableur, ou une organisation à la fois.',
+    en: 'It will list the territory’s companies, laboratories, schools, clusters and places. The territory’s team fills it by importing a spreadsheet, or one organisation at a time.',
   },
   dataTitle: { fr: 'Réutiliser ces données', en: 'Reuse this data' },
   dataLead: {
@@ -168,14 +168,14 @@ export const aboutWords = {
   about: {
     fr: [
       'Des organisations recensées par l’équipe du territoire, chacune avec sa source.',
-      'La liste n’est pas exhaustive. Les totaux comptent ses fiches ; ils ne mesurent pas tout l’écosystème.',
-      'Un même SIREN peut porter plusieurs fiches ; un laboratoire ou un lieu n’en a pas toujours.',
+      'La liste n’est pas exhaustive. Les totaux comptent ses organisations ; ils ne mesurent pas tout l’écosystème.',
+      'Un même SIREN peut couvrir plusieurs organisations ; un laboratoire ou un lieu n’en a pas toujours.',
       '« Non connu » veut dire qu’aucune source ne le dit.',
     ],
     en: [
       'Organisations listed by the territory’s team, each with its source.',
-      'The list is not exhaustive. Totals count its profiles; they do not measure the whole ecosystem.',
-      'Several profiles may share one SIREN; a laboratory or a place may have none.',
+      'The list is not exhaustive. Totals count its organisations; they do not measure the whole ecosystem.',
+      'Several organisations may share one SIREN; a laboratory or a place may have none.',
       '"Not known" means that no source says.',
     ],
   },

@@ -4,7 +4,7 @@ export const profileWords = {
   facts: { fr: 'Informations', en: 'Details' },
   otherNames: { fr: 'Autres noms', en: 'Other names' },
   none: { fr: 'aucun connu', en: 'none known' },
-  kind: { fr: 'Type d’acteur', en: 'Type of organisation' },
+  kind: { fr: 'Type d’organisation', en: 'Type of organisation' },
   siren: { fr: 'SIREN', en: 'SIREN (French company number)' },
   sirenFrom: { fr: (title: string) => `d’après : ${title}`, en: (title: string) => `from: ${title}` },
   noLegalUnit: {
@@ -23,14 +23,14 @@ export const profileWords = {
   unknown: { fr: 'non connu', en: 'not known' },
   unknownPlace: { fr: 'non connue', en: 'not known' },
   unknownPlural: { fr: 'non connus', en: 'not known' },
-  source: { fr: 'Source de cette fiche', en: 'Source of this profile' },
+  source: { fr: 'Source de cette page', en: 'Source of this page' },
   publishedOn: { fr: (date: string) => `publiée : ${date}`, en: (date: string) => `published: ${date}` },
   publishedUnknown: { fr: 'date de publication non connue', en: 'date of publication not known' },
   readOn: { fr: (date: string) => `consultée le ${date}`, en: (date: string) => `checked on ${date}` },
   licence: { fr: (text: string) => `Licence : ${text}`, en: (text: string) => `Licence: ${text}` },
-  relations: { fr: 'Liens avec d’autres acteurs', en: 'Links with other organisations' },
+  relations: { fr: 'Liens avec d’autres organisations', en: 'Links with other organisations' },
   noRelation: {
-    fr: 'Aucun lien connu avec un autre acteur.',
+    fr: 'Aucun lien connu avec une autre organisation.',
     en: 'No known links with other organisations.',
   },
   inferred: {
@@ -38,7 +38,7 @@ export const profileWords = {
     en: 'A link marked I is inferred from the cited source, which does not state it explicitly.',
   },
   sourceOf: { fr: 'source', en: 'source' },
-  data: { fr: 'Cette fiche en JSON', en: 'This profile as JSON' },
+  data: { fr: 'Cette page en JSON', en: 'This page as JSON' },
   marks: { fr: 'Niveaux de fiabilité', en: 'Reliability levels' },
 } as const;
 
@@ -46,14 +46,14 @@ export const profileWords = {
 export const inclusionWords = {
   title: { fr: 'Le périmètre', en: 'Scope' },
   lead: {
-    fr: 'Les raisons pour lesquelles chaque acteur figure dans l’annuaire. Elles viennent d’une source, de l’équipe ou de ses liens (membre de, installé à). Un code d’activité ne suffit pas.',
+    fr: 'Les raisons pour lesquelles chaque organisation figure dans l’annuaire. Elles viennent d’une source, de l’équipe ou de ses liens (membre de, installé à). Un code d’activité ne suffit pas.',
     en: 'Why each organisation is listed. The reason comes from a source, the team or the organisation’s links (such as “member of” or “located at”). An activity code alone is not a sufficient reason.',
   },
-  caption: { fr: 'Acteurs par motif d’inclusion', en: 'Organisations by reason for inclusion' },
+  caption: { fr: 'Organisations par motif d’inclusion', en: 'Organisations by reason for inclusion' },
   reason: { fr: 'Motif', en: 'Reason' },
-  count: { fr: 'Acteurs', en: 'Organisations' },
+  count: { fr: 'Organisations', en: 'Organisations' },
   several: {
-    fr: 'Un acteur qui a plusieurs motifs est compté plusieurs fois. La somme peut donc dépasser le total.',
+    fr: 'Une organisation qui a plusieurs motifs est comptée plusieurs fois. La somme peut donc dépasser le total.',
     en: 'An organisation with several reasons is counted under each, so the sum may exceed the total.',
   },
   none: { fr: 'sans motif indiqué', en: 'no reason stated' },
@@ -62,23 +62,23 @@ export const inclusionWords = {
     en: 'activity code only (not a sufficient reason)',
   },
   withReason: {
-    fr: (known: string, total: string) => `Acteurs dont le motif est connu : ${known} sur ${total}.`,
+    fr: (known: string, total: string) => `Organisations dont le motif est connu : ${known} sur ${total}.`,
     en: (known: string, total: string) => `Organisations with a known reason: ${known} of ${total}.`,
   },
-  actors: { fr: 'Acteurs', en: 'Organisations' },
-  nobody: { fr: 'Aucun acteur.', en: 'No organisations.' },
-  seeList: { fr: 'Voir tous les acteurs', en: 'See all organisations' },
+  actors: { fr: 'Organisations', en: 'Organisations' },
+  nobody: { fr: 'Aucune organisation.', en: 'No organisations.' },
+  seeList: { fr: 'Voir toutes les organisations', en: 'See all organisations' },
   seeReason: {
-    fr: 'Voir ces acteurs dans l’annuaire',
+    fr: 'Voir ces organisations dans l’annuaire',
     en: 'See these organisations in the directory',
   },
   whyHere: { fr: 'Motif d’inclusion', en: 'Reason for inclusion' },
   noReason: {
-    fr: 'Aucun motif d’inclusion n’est renseigné pour cet acteur.',
+    fr: 'Aucun motif d’inclusion n’est renseigné pour cette organisation.',
     en: 'No reason for inclusion is provided for this organisation.',
   },
   notAlone: {
-    fr: 'Un code d’activité ne suffit pas : cet acteur est classé « sans motif ».',
+    fr: 'Un code d’activité ne suffit pas : cette organisation est classée « sans motif ».',
     en: 'An activity code is not enough, so this organisation is listed under “no reason”.',
   },
   byLink: { fr: 'd’après ses liens', en: 'based on its links' },

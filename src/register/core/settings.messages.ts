@@ -2,11 +2,11 @@
 export const settingsWords = {
   editPerimeter: { fr: 'Modifier le périmètre', en: 'Edit the scope' },
   perimeterLead: {
-    fr: 'Les lieux que couvre le territoire. Ils figurent sur ses pages et délimitent sa carte. Un acteur situé ailleurs reste dans l’annuaire.',
+    fr: 'Les lieux que couvre le territoire. Ils figurent sur ses pages et délimitent sa carte. Une organisation située ailleurs reste dans l’annuaire.',
     en: 'The places that the territory covers. They are shown on its pages and define the area shown on its map. Organisations located elsewhere are still listed.',
   },
   places: { fr: 'Lieux couverts', en: 'Places covered' },
-  describe: { fr: 'Présentation du registre', en: 'Description of the directory' },
+  describe: { fr: 'Présentation de l’annuaire', en: 'Description of the directory' },
   describeLead: {
     fr: 'Ces textes accompagnent l’annuaire et ses exports. Sans texte anglais, le texte français est affiché. Sans aucun texte, un texte par défaut est utilisé.',
     en: 'This text appears with the directory and its exports. If the English is blank, the French is shown. If both are blank, the default text is used.',
@@ -28,7 +28,7 @@ export const settingsWords = {
     en: 'What the list contains and its limitations. One note per line.',
   },
   besideCount: {
-    fr: 'Chiffre à afficher à côté du nombre d’acteurs',
+    fr: 'Chiffre à afficher à côté du nombre d’organisations',
     en: 'Figure to show next to the number of organisations',
   },
   besideTotal: {

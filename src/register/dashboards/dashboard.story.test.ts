@@ -30,7 +30,7 @@ story(
     assert.match(said, /Emplois salariés, 31 décembre 2013 non connu connu pour 0 organisation sur 159/);
     assert.match(
       said,
-      /L’établissement entier, tous ses sites\. Périmètre Tout le registre Sources Statistiques/,
+      /L’établissement entier, tous ses sites\. Périmètre Tout l’annuaire Sources Statistiques/,
     );
     assert.doesNotMatch(said, /Emplois salariés[^.]{0,40} 0 emplois/);
   },
@@ -61,7 +61,7 @@ story(
       const told = await visitor.get(`/acteurs/tableau?perimetre=${wrong}&annee=mille`);
       assert.match(
         told.text,
-        /n’existe pas ou ne contient aucune organisation : tout le registre est affiché/,
+        /n’existe pas ou ne contient aucune organisation : tout l’annuaire est affiché/,
         wrong,
       );
       assert.match(told.text, /« mille » n’est pas une année/);
@@ -242,5 +242,5 @@ onEmpty('without anybody, the dashboard teaches', async (world) => {
 
 onEmpty('a register that was never written in gives its licence without a date', async (world) => {
   const { text } = await world.visitor().get('/acteurs/tableau');
-  assert.match(text, /Données du registre, Licence Ouverte 2\.0\./);
+  assert.match(text, /Données de l’annuaire, Licence Ouverte 2\.0\./);
 });

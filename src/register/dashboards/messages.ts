@@ -24,7 +24,7 @@ export const dashboardWords = {
   yearTitle: { fr: (year: number) => `En ${year}`, en: (year: number) => `In ${year}` },
   listed: { fr: 'Organisations listées', en: 'Organisations listed' },
   listedDefinition: {
-    fr: 'Organisations inscrites aujourd’hui au registre dans ce périmètre. Le registre n’est pas exhaustif.',
+    fr: 'Organisations inscrites aujourd’hui à l’annuaire dans ce périmètre. L’annuaire n’est pas exhaustif.',
     en: 'Organisations currently listed in this area. The directory is not exhaustive.',
   },
   organisations: { fr: 'organisations', en: 'organisations' },
@@ -81,7 +81,7 @@ export const dashboardWords = {
   within: { fr: 'Périmètre', en: 'Scope' },
   sources: { fr: 'Sources', en: 'Sources' },
   noSource: { fr: 'aucune pour l’instant', en: 'none yet' },
-  ownSource: { fr: 'les fiches du registre', en: 'the directory’s profiles' },
+  ownSource: { fr: 'les organisations de l’annuaire', en: 'the directory’s organisations' },
   readOn: { fr: 'Dernière mise à jour', en: 'Last updated' },
   registerOn: { fr: 'Données à jour au', en: 'Data as of' },
   byYear: { fr: 'Année par année', en: 'Year by year' },
@@ -133,7 +133,7 @@ export const dashboardWords = {
     en: 'Figures published by other sources',
   },
   publishedNote: {
-    fr: 'Ces chiffres ne viennent pas du registre. Chacun a son périmètre, sa source et sa date. Ils ne sont jamais additionnés, ni entre eux ni avec ceux du registre.',
+    fr: 'Ces chiffres ne viennent pas de l’annuaire. Chacun a son périmètre, sa source et sa date. Ils ne sont jamais additionnés, ni entre eux ni avec ceux de l’annuaire.',
     en: 'These figures do not come from the directory. Each has its own scope, source and date. They are never added to each other or to the directory’s totals.',
   },
   ours: {
@@ -156,7 +156,7 @@ export const dashboardWords = {
   },
   PERIMETER_UNKNOWN: {
     fr: (text: string) =>
-      `Le périmètre « ${text} » n’existe pas ou ne contient aucune organisation : tout le registre est affiché.`,
+      `Le périmètre « ${text} » n’existe pas ou ne contient aucune organisation : tout l’annuaire est affiché.`,
     en: (text: string) =>
       `The area "${text}" does not exist or has no organisations: the whole directory is shown.`,
   },

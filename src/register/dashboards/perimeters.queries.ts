@@ -48,7 +48,7 @@ async function readPlaces(ctx: Reader): Promise<Places> {
     register: {
       kind: 'register',
       token: '',
-      name: { fr: 'Tout le registre', en: 'The whole directory' },
+      name: { fr: 'Tout l’annuaire', en: 'The whole directory' },
       filters: everyActor,
       count: rows.reduce((sum, one) => sum + one.count, 0),
     },

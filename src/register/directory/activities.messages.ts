@@ -15,8 +15,9 @@ export const activityWords = {
   rev2: { fr: 'NAF rév. 2 (2008)', en: 'NAF rev. 2 (2008)' },
   naf2025: { fr: 'NAF 2025 (en vigueur le 1er janvier 2027)', en: 'NAF 2025 (in force from 1 January 2027)' },
   coverage: {
-    fr: (known: string, listed: string) => `Fiches dont le code est connu : ${known} sur ${listed}.`,
-    en: (known: string, listed: string) => `Code known for ${known} of ${counted(listed, 'en', 'profile')}.`,
+    fr: (known: string, listed: string) => `Organisations dont le code est connu : ${known} sur ${listed}.`,
+    en: (known: string, listed: string) =>
+      `Code known for ${known} of ${counted(listed, 'en', 'organisation')}.`,
   },
   sections: { fr: 'Sections', en: 'Sections' },
   all: { fr: 'Toutes les sections', en: 'All sections' },

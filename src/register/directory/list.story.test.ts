@@ -217,7 +217,7 @@ story('a wildcard of the database is only a sign: nobody is called « % »', asy
 story('what an address asks that does not exist is ignored and told', async (world) => {
   const page = await world.visitor().get('/acteurs?kind=licorne&commune=99999&q=kalray');
   assert.equal(countOf(page), 1);
-  assert.match(page.text, /« licorne » n’existe pas dans « Type d’acteur »/);
+  assert.match(page.text, /« licorne » n’existe pas dans « Type d’organisation »/);
   assert.match(page.text, /« 99999 » n’existe pas dans « Commune »/);
 });
 
@@ -228,7 +228,7 @@ story(
     const page = await visitor.get('/en/acteurs?q=energie&kind=startup');
     assert.match(page.text, /organisations/);
     assert.match(page.text, /Remove the filter "energie"/);
-    assert.match(page.text, /Type of organisation: Startup|Type of organisation : Startup/);
+    assert.match(page.text, /Type of entity: Startup|Type of entity : Startup/);
     const french = await visitor.get('/acteurs?q=energie&kind=startup');
     assert.equal(countOf(page), countOf(french));
     assert.equal(
@@ -257,7 +257,7 @@ story('the database and the program compare words in the same way', async (world
 onEmpty('an empty register says what it will hold, and tells nothing of Grenoble', async (world) => {
   const visitor = world.visitor();
   const list = await visitor.get('/acteurs');
-  assert.match(list.text, /Le registre est vide/);
+  assert.match(list.text, /L’annuaire est vide/);
   const territory = await visitor.get('/territoire');
   assert.match(territory.text, /L’annuaire est vide/);
   assert.doesNotMatch(territory.root.querySelector('main')?.text ?? '', /Grenoble-Alpes/);

@@ -124,7 +124,7 @@ onEmpty('an empty register has no picture and no error; a file of it is not foun
   for (const name of pictures) {
     const page = await world.visitor().get(`/acteurs/${name}`);
     assert.equal(page.status, 200);
-    assert.match(page.text, /Le registre est vide/);
+    assert.match(page.text, /L’annuaire est vide/);
     assert.equal((await world.visitor().raw(`/acteurs/${name}.svg`)).status, 404);
     assert.equal((await world.visitor().raw(`/acteurs/${name}.csv`)).status, 200);
   }
@@ -221,7 +221,7 @@ story('a frame may be shown by another site, and nothing else may', async (world
     assert.deepEqual(await policy(path), ["'none'", 'SAMEORIGIN'], path);
   const frame = await world.visitor().get('/integrer/graphe?kind=cluster&type=member_of');
   assert.match(frame.text, /Filtres : Pôle ou cluster/);
-  assert.match(frame.text, /Données du registre au .+ 2026, Licence Ouverte 2\.0/);
+  assert.match(frame.text, /Données de l’annuaire au .+ 2026, Licence Ouverte 2\.0/);
   assert.equal(frame.root.querySelector('base')?.getAttribute('target'), '_blank');
   assert.equal(frame.root.querySelectorAll('form, header.site-header, nav').length, 0);
   assert.equal((await world.visitor().get('/integrer/liste')).status, 404);

@@ -38,10 +38,10 @@ export const discoveryWords = {
   decision: { fr: 'Décision', en: 'Decision' },
   decide: { fr: 'Accepter ou écarter', en: 'Accept or dismiss' },
   decideLead: {
-    fr: 'Si vous acceptez, une fiche publique est créée pour chaque nouvelle entreprise. Les chiffres d’affaires et les fermetures sont ajoutés à la fiche existante. Les décisions de justice sont enregistrées dans une note privée.',
-    en: 'New companies get a public profile. Turnover figures and closures are added to the existing profile. Court decisions are saved as a private note.',
+    fr: 'Si vous acceptez, chaque nouvelle entreprise est ajoutée à l’annuaire. Les chiffres d’affaires et les fermetures sont ajoutés à l’organisation existante. Les décisions de justice sont enregistrées dans une note privée.',
+    en: 'New companies are added to the directory. Turnover figures and closures are added to the existing organisation. Court decisions are saved as a private note.',
   },
-  newKind: { fr: 'Type des nouvelles fiches', en: 'Type of the new profiles' },
+  newKind: { fr: 'Type des nouvelles organisations', en: 'Type of the new organisations' },
   newKindHint: {
     fr: 'Pour les entreprises de moins de 250 salariés.',
     en: 'For companies with fewer than 250 employees.',
@@ -62,8 +62,8 @@ export const discoveryWords = {
     en: 'The decision has been undone. Any later edits have been kept.',
   },
   skipped: {
-    fr: 'Certaines entreprises n’ont pas été ajoutées : une fiche porte déjà leur nom. Ajoutez le SIREN à cette fiche, ou écartez la proposition.',
-    en: 'Some companies were not added because profiles with the same names already exist. For each one, add the SIREN to the existing profile, or dismiss the proposal.',
+    fr: 'Certaines entreprises n’ont pas été ajoutées : une organisation porte déjà leur nom. Ajoutez le SIREN à cette organisation, ou écartez la proposition.',
+    en: 'Some companies were not added because organisations with the same names already exist. For each one, add the SIREN to the existing organisation, or dismiss the proposal.',
   },
 } as const;
 
@@ -313,8 +313,8 @@ export const refusals = {
     en: 'Choose at least one proposal to review.',
   },
   ALL_KNOWN: {
-    fr: 'Une fiche porte déjà ce nom. Ajoutez-lui le SIREN, ou écartez la proposition.',
-    en: 'A profile already has this name. Add the SIREN to it, or dismiss the proposal.',
+    fr: 'Une organisation porte déjà ce nom. Ajoutez-lui le SIREN, ou écartez la proposition.',
+    en: 'An organisation already has this name. Add the SIREN to it, or dismiss the proposal.',
   },
   OFFLINE: searchWords.offline,
   NO_ACTIVITY: { fr: 'Choisissez au moins une activité.', en: 'Choose at least one activity.' },

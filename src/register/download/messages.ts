@@ -18,7 +18,7 @@ relations.csv : les liens entre organisations
 implantations.csv : les implantations, y compris celles des organisations archivées
 faits.csv, chiffres.csv : levées de fonds, comptes et indicateurs, même confidentiels
 faits-publics.csv : les données non confidentielles de faits.csv
-sources.csv : les sources des fiches et des chiffres
+sources.csv : les sources des organisations et des chiffres
 logos/, imports/ : les logos affichés et les listes importées
 champions/ : vos règles de sélection, appréciations, objectifs et promotions (promotions.csv omet les promotions retirées)
 rapports/ : le PDF de chaque édition de vos rapports annuels
@@ -38,7 +38,7 @@ relations.csv: links between organisations
 implantations.csv: locations, including those of archived organisations
 faits.csv, chiffres.csv: funding rounds, accounts and indicators, confidential ones too
 faits-publics.csv: the non-confidential entries in faits.csv
-sources.csv: the sources of profiles and figures
+sources.csv: the sources of organisations and figures
 logos/, imports/: the logos shown and the lists imported
 champions/: your selection rules, assessments, goals and cohorts (promotions.csv leaves out withdrawn cohorts)
 rapports/: the PDF of each edition of your annual reports

@@ -34,7 +34,10 @@ story(
       /Minalogic et Minalogic Partenaires : marquées comme distinctes\. Revoir cette paire/,
     );
     const [, count] = /À vérifier \((\d+)\)/.exec(before.text) ?? [];
-    assert.match(said.text, new RegExp(`À vérifier \\(${Number(count) - 1}\\).*Fiches distinctes \\(1\\)`));
+    assert.match(
+      said.text,
+      new RegExp(`À vérifier \\(${Number(count) - 1}\\).*Organisations distinctes \\(1\\)`),
+    );
     assert.match(
       (await lead.get('/acteurs/doublons?voir=distinctes')).text,
       /Minalogic et Minalogic Partenaires décidé le 24 novembre 2026/,
@@ -45,7 +48,7 @@ story(
     await lead.submit(pair, 'Annuler cette décision');
     const later = await lead.submit(await lead.get(path), 'Plus tard');
     assert.match(later.text, /remises à plus tard\./);
-    assert.match(later.text, /Remises à plus tard \(1\) Fiches distinctes \(0\)/);
+    assert.match(later.text, /Remises à plus tard \(1\) Organisations distinctes \(0\)/);
     await lead.submit(await lead.get(path), 'Ce sont deux organisations différentes');
     const other = 'Nom;Autres noms\nMinalogic Partenaires;Minalogic\n';
     await confirmImport(lead, await judgeList(lead, other, { source: { title: 'Autre liste' } }));
@@ -70,7 +73,7 @@ story('no double, and the page teaches what it is for', async (world) => {
       'Ce sont deux organisations différentes',
     );
   const empty = await lead.get('/acteurs/doublons');
-  assert.match(empty.text, /Aucun doublon à vérifier Fiches comparées \(.*\) : 159/);
+  assert.match(empty.text, /Aucun doublon à vérifier Organisations comparées \(.*\) : 159/);
   assert.match(empty.text, /s’affichent ici après un import/);
   assert.match(
     (await lead.get('/en/acteurs/doublons')).text,
@@ -84,10 +87,10 @@ story('what cannot be merged is refused by name, and nothing is done', async (wo
   const form = page.form('Fusionner en gardant « Minalogic »');
   const send = (to: string, fields: Record<string, string>) =>
     lead.post(`/acteurs/doublons/${to}/fusion`, { ...form.fields, once: `cle-${Math.random()}`, ...fields });
-  assert.match((await send('minalogic/minalogic', {})).text, /Choisissez deux fiches différentes/);
+  assert.match((await send('minalogic/minalogic', {})).text, /Choisissez deux organisations différentes/);
   assert.match(
     (await send('minalogic/minalogic-partenaires', { keep: 'kalray' })).text,
-    /Choisissez la fiche à garder/,
+    /Choisissez l’organisation à garder/,
   );
   assert.equal((await send('minalogic/personne', {})).status, 404);
   assert.equal((await lead.get('/acteurs/doublons/minalogic/personne')).status, 404);
@@ -109,9 +112,9 @@ story('what cannot be merged is refused by name, and nothing is done', async (wo
   await lead.submit(stale, 'Fusionner en gardant « Minalogic »');
   const again = await send('minalogic/minalogic-partenaires', {});
   assert.equal(again.status, 422);
-  assert.match(again.text, /L’autre fiche a déjà été fusionnée avec une troisième/);
+  assert.match(again.text, /L’autre organisation a déjà été fusionnée avec une troisième/);
   const reverse = await send('minalogic/minalogic-partenaires', { keep: 'minalogic-partenaires' });
-  assert.match(reverse.text, /La fiche à garder a déjà été fusionnée avec une autre/);
+  assert.match(reverse.text, /L’organisation à garder a déjà été fusionnée avec une autre/);
   assert.equal((await lead.get(path)).path, '/acteurs/minalogic?de=minalogic-partenaires');
   assert.equal(await merges(world), 1);
   await lead.submit(
@@ -132,7 +135,7 @@ story('a withdrawn profile is not merged', async (world) => {
   await lead.submit(await lead.get(first.path), 'Annuler tout l’import');
   const gone = await lead.post(form.action, form.fields);
   assert.equal(gone.status, 422);
-  assert.match(gone.text, /L’autre fiche a été retirée du registre/);
+  assert.match(gone.text, /L’autre organisation a été retirée de l’annuaire/);
   assert.equal(await merges(world), 0);
 });
 
@@ -145,7 +148,7 @@ story(
     const same = await judgeList(lead, list, { source: { readOn: '2026-11-24' } });
     assert.match(
       same.text,
-      /Fiches complétées \(0\) Lignes sans changement \(3\)/,
+      /Organisations complétées \(0\) Lignes sans changement \(3\)/,
       'the same list again says nothing new',
     );
     const bySlug =
@@ -154,12 +157,12 @@ story(
       lead,
       await judgeList(lead, bySlug, { source: { title: 'Liste suivante' } }),
     );
-    assert.match(page.text, /Fiches créées \(0\) Fiches complétées \(1\)/);
+    assert.match(page.text, /Organisations créées \(0\) Organisations complétées \(1\)/);
     assert.match((await lead.get('/acteurs/minalogic/valeurs')).text, /Un pôle\. /);
     const twin = 'Nom;Type\nMinalogic-Partenaires;PME\n';
     assert.match(
       (await judgeList(lead, twin, { source: { title: 'Encore une' } })).text,
-      /Fiches créées \(0\)/,
+      /Organisations créées \(0\)/,
     );
 
     const blocked = await lead.get('/acteurs/minalogic-partenaires/separation');
@@ -169,7 +172,7 @@ story(
     );
     const forced = await lead.post('/acteurs/minalogic-partenaires/separation', { once: 'une-cle-de-force' });
     assert.equal(forced.status, 422);
-    assert.match(forced.text, /Les fiches n’ont pas été séparées/);
+    assert.match(forced.text, /Les organisations n’ont pas été séparées/);
     await lead.submit(await lead.get(page.path), 'Annuler tout l’import');
     await separateProfile(lead, 'minalogic-partenaires');
     assert.equal((await world.visitor().raw('/acteurs/minalogic-partenaires')).status, 200);
@@ -202,9 +205,9 @@ story(
     const blocked = await lead.get('/acteurs/minalogic-partenaires/separation');
     assert.match(
       blocked.text,
-      /Minalogic : l’équipe a choisi d’afficher une valeur venue de l’autre fiche \(Site\)/,
+      /Minalogic : l’équipe a choisi d’afficher une valeur venue de l’autre organisation \(Site\)/,
     );
-    assert.throws(() => blocked.form('Séparer les deux fiches'));
+    assert.throws(() => blocked.form('Séparer les deux organisations'));
     await choose('minalogic', 'website', 'rule');
     await separateProfile(lead, 'minalogic-partenaires');
     assert.match(
@@ -221,7 +224,7 @@ story('the import that a merge rests on is not undone before the merge', async (
   const page = await lead.get(first.path);
   assert.match(
     page.text,
-    /Annulez-les d’abord\..*Minalogic Partenaires : cette fiche a été fusionnée avec une autre depuis/,
+    /Annulez-les d’abord\..*Minalogic Partenaires : cette organisation a été fusionnée avec une autre depuis/,
   );
   const forced = await lead.post(`${first.path}/annulation`, { once: 'une-cle-de-force' });
   assert.match(forced.text, /Cet import ne peut pas être annulé/);
@@ -261,12 +264,15 @@ story('somebody looks for the other profile from one of them; nobody else decide
   const profile = await lead.get('/acteurs/corolle');
   const link = profile.root
     .querySelectorAll('main a')
-    .find((one) => one.text === 'Fusionner avec une autre fiche');
+    .find((one) => one.text === 'Fusionner avec une autre organisation');
   const page = await lead.get(link?.getAttribute('href') ?? '');
   assert.match(page.text, /Suggestions Comparer avec Corolles/);
   const found = await lead.get('/acteurs/corolle/fusion?q=kalray');
   assert.ok(found.root.querySelector('a[href="/acteurs/doublons/corolle/kalray"]'));
-  assert.match((await lead.get('/acteurs/corolle/fusion?q=zzzzzz')).text, /Aucune autre fiche trouvée/);
+  assert.match(
+    (await lead.get('/acteurs/corolle/fusion?q=zzzzzz')).text,
+    /Aucune autre organisation trouvée/,
+  );
   const chosen = await lead.get('/acteurs/doublons/corolle/kalray');
   assert.match(chosen.text, /Aucune ressemblance n’a été détectée/);
 

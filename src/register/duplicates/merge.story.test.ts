@@ -40,7 +40,7 @@ story(
     assert.match(doubles.text, /À vérifier \(\d+\)/);
     assert.match(
       doubles.text,
-      /Si l’annuaire compte 20 000 fiches au plus, les noms proches sont aussi comparés/,
+      /Si l’annuaire compte 20 000 organisations au plus, les noms proches sont aussi comparés/,
     );
     assert.match(doubles.text, /Minalogic et Minalogic Partenaires très probable/);
     assert.match(
@@ -65,10 +65,7 @@ story(
     assert.match(followed.text, /Minalogic Partenaires was merged into Minalogic on 24 November 2026/);
     assert.match(followed.text, /redirected to the merged profile/);
     assert.doesNotMatch(followed.text, /Undo this merge/, 'nobody but the team undoes');
-    assert.doesNotMatch(
-      (await world.visitor().get('/acteurs/minalogic')).text,
-      /redirigé vers la fiche fusionnée/,
-    );
+    assert.doesNotMatch((await world.visitor().get('/acteurs/minalogic')).text, /voici sa nouvelle page/);
     const json = await world.visitor().raw('/acteurs/minalogic-partenaires.json');
     assert.equal(json.headers.get('location'), '/acteurs/minalogic.json');
     const values = await world.visitor().get('/acteurs/minalogic-partenaires/valeurs');
@@ -173,9 +170,9 @@ story(
     const before = await lead.get('/acteurs/doublons/minatec/minatec-entreprises');
     assert.match(
       before.text,
-      /regroupés avec leurs sources : 1\. Liens entre les deux fiches, qui seraient masqués : 1/,
+      /regroupés avec leurs sources : 1\. Liens entre les deux organisations, qui seraient masqués : 1/,
     );
-    const foretold = /La fiche fusionnée aurait (\d+) liens/.exec(before.text)?.[1];
+    const foretold = /L’organisation fusionnée aurait (\d+) liens/.exec(before.text)?.[1];
     await mergeProfiles(lead, ['minatec', 'minatec-entreprises'], 'Minatec');
     const answer = (await (await world.visitor().raw('/acteurs/minatec.json')).json()) as {
       actor: { relationCount: number };

@@ -6,8 +6,8 @@ import type { Certainty, DuplicateReason } from '../model/pair.rules.ts';
 export const mergeWords = {
   title: { fr: 'Doublons possibles', en: 'Possible duplicates' },
   lead: {
-    fr: 'Ces fiches décrivent peut-être la même organisation. Comparez-les, puis décidez de les fusionner ou non. Aucune fusion n’est automatique, et chacune peut être annulée.',
-    en: 'These profiles may describe the same organisation. Compare them and decide whether to merge them. Nothing is merged automatically, and every merge can be undone.',
+    fr: 'Ces organisations sont peut-être des doublons. Comparez-les, puis décidez de les fusionner ou non. Aucune fusion n’est automatique, et chacune peut être annulée.',
+    en: 'These organisations may be duplicates. Compare them and decide whether to merge them. Nothing is merged automatically, and every merge can be undone.',
   },
   order: {
     fr: 'Classement par probabilité, puis par nombre de liens et de sources.',
@@ -19,11 +19,11 @@ export const mergeWords = {
     en: (count: number) => `Postponed (${count})`,
   },
   apart: {
-    fr: (count: number) => `Fiches distinctes (${count})`,
+    fr: (count: number) => `Organisations distinctes (${count})`,
     en: (count: number) => `Not duplicates (${count})`,
   },
-  caption: { fr: 'Paires de fiches', en: 'Pairs of profiles' },
-  pair: { fr: 'Fiches', en: 'Profiles' },
+  caption: { fr: 'Paires d’organisations', en: 'Pairs of organisations' },
+  pair: { fr: 'Organisations', en: 'Organisations' },
   certainty: { fr: 'Probabilité', en: 'Likelihood' },
   why: { fr: 'Pourquoi', en: 'Why' },
   whyNot: { fr: 'Indice contraire', en: 'Evidence against' },
@@ -40,55 +40,55 @@ export const mergeWords = {
   emptyTitle: { fr: 'Aucun doublon à vérifier', en: 'No duplicates to review' },
   emptyWhy: {
     fr: (count: string) =>
-      `Fiches comparées (noms, sigles, sites, SIREN, communes) : ${count}. Aucun nouveau doublon n’a été trouvé.`,
+      `Organisations comparées (noms, sigles, sites, SIREN, communes) : ${count}. Aucun nouveau doublon n’a été trouvé.`,
     en: (count: string) =>
-      `Profiles compared (names, acronyms, websites, SIREN, towns): ${count}. No new duplicate was found.`,
+      `Organisations compared (names, acronyms, websites, SIREN, towns): ${count}. No new duplicate was found.`,
   },
   emptyWhen: {
-    fr: 'Les doublons possibles s’affichent ici après un import. Vous pouvez aussi ouvrir une fiche et choisir « Fusionner avec une autre fiche ».',
-    en: 'Possible duplicates appear here after an import. You can also open a profile and choose "Merge with another profile".',
+    fr: 'Les doublons possibles s’affichent ici après un import. Vous pouvez aussi ouvrir une organisation et choisir « Fusionner avec une autre organisation ».',
+    en: 'Possible duplicates appear here after an import. You can also open an organisation and choose "Merge with another organisation".',
   },
-  emptyOther: { fr: 'Aucune paire de fiches à afficher.', en: 'No pairs of profiles to show.' },
+  emptyOther: { fr: 'Aucune paire d’organisations à afficher.', en: 'No pairs of organisations to show.' },
   tooMany: {
     fr: (count: string, most: string) =>
-      `Le registre compte ${count} fiches. La recherche des doublons n’est pas disponible au-delà de ${most} fiches.`,
+      `L’annuaire compte ${count} organisations. La recherche des doublons n’est pas disponible au-delà de ${most} organisations.`,
     en: (count: string, most: string) =>
-      `The directory has ${count} profiles. The duplicate search is not available for more than ${most} profiles.`,
+      `The directory has ${count} organisations. The duplicate search is not available for more than ${most} organisations.`,
   },
   limitsTitle: { fr: 'Limites de la recherche', en: 'Limits of the search' },
   nearUpTo: {
     fr: (near: string, most: string) =>
-      `Si l’annuaire compte ${near} fiches au plus, les noms proches sont aussi comparés. S’il en compte davantage (${most} au maximum), la recherche se limite aux fiches qui ont en commun un nom, un sigle, un site, un SIREN ou un mot rare.`,
+      `Si l’annuaire compte ${near} organisations au plus, les noms proches sont aussi comparés. S’il en compte davantage (${most} au maximum), la recherche se limite aux organisations qui ont en commun un nom, un sigle, un site, un SIREN ou un mot rare.`,
     en: (near: string, most: string) =>
-      `In directories of up to ${near} profiles, similar names are also compared. In larger ones, up to ${most} profiles, the search only covers profiles that share a name, an acronym, a website, a SIREN or a rare word.`,
+      `In directories of up to ${near} organisations, similar names are also compared. In larger ones, up to ${most} organisations, the search only covers organisations that share a name, an acronym, a website, a SIREN or a rare word.`,
   },
   sameKeysOnly: {
     fr: (actors: string, near: string, bearers: string) =>
-      `Le registre compte ${actors} fiches. Au-delà de ${near}, les noms proches (une lettre de différence) ne sont pas comparés. La recherche se limite aux noms, sigles, sites, SIREN et mots partagés par ${bearers} fiches au maximum.`,
+      `L’annuaire compte ${actors} organisations. Au-delà de ${near}, les noms proches (une lettre de différence) ne sont pas comparés. La recherche se limite aux noms, sigles, sites, SIREN et mots partagés par ${bearers} organisations au maximum.`,
     en: (actors: string, near: string, bearers: string) =>
-      `The directory has ${actors} profiles. With more than ${near}, similar names (differing by one letter) are not compared. The search only covers names, acronyms, websites, SIREN numbers and words shared by no more than ${bearers} profiles.`,
+      `The directory has ${actors} organisations. With more than ${near}, similar names (differing by one letter) are not compared. The search only covers names, acronyms, websites, SIREN numbers and words shared by no more than ${bearers} organisations.`,
   },
   limits: {
-    fr: 'Si une marque et une raison sociale n’ont aucun mot en commun, seul le site ou le SIREN permet de détecter le doublon. Un SIREN commun à plus de six fiches, ou un site commun à plus de trois, est ignoré. Des noms proches ne suffisent pas pour classer un doublon « très probable ».',
-    en: 'A brand name and a legal name with no words in common can only be matched by website or SIREN. A SIREN shared by more than six profiles, or a website shared by more than three, is ignored. Similar names alone do not make a duplicate “very likely”.',
+    fr: 'Si une marque et une raison sociale n’ont aucun mot en commun, seul le site ou le SIREN permet de détecter le doublon. Un SIREN commun à plus de six organisations, ou un site commun à plus de trois, est ignoré. Des noms proches ne suffisent pas pour classer un doublon « très probable ».',
+    en: 'A brand name and a legal name with no words in common can only be matched by website or SIREN. A SIREN shared by more than six organisations, or a website shared by more than three, is ignored. Similar names alone do not make a duplicate “very likely”.',
   },
 
-  pairTitle: { fr: 'Comparer deux fiches', en: 'Compare two profiles' },
+  pairTitle: { fr: 'Comparer deux organisations', en: 'Compare two organisations' },
   pairNamed: { fr: (a: string, b: string) => `${a} et ${b}`, en: (a: string, b: string) => `${a} and ${b}` },
   pairLead: {
-    fr: 'Les deux fiches côte à côte, et le résultat de leur fusion.',
-    en: 'The two profiles side by side, and the result of merging them.',
+    fr: 'Les deux organisations côte à côte, et le résultat de leur fusion.',
+    en: 'The two organisations side by side, and the result of merging them.',
   },
   notProposed: {
-    fr: 'Aucune ressemblance n’a été détectée entre ces fiches. Vous pouvez quand même les fusionner.',
-    en: 'No similarity was detected between these profiles. You can still merge them.',
+    fr: 'Aucune ressemblance n’a été détectée entre ces organisations. Vous pouvez quand même les fusionner.',
+    en: 'No similarity was detected between these organisations. You can still merge them.',
   },
   fact: { fr: 'Champ', en: 'Field' },
-  merged: { fr: 'Fiche fusionnée', en: 'Merged profile' },
+  merged: { fr: 'Organisation fusionnée', en: 'Merged organisation' },
   differs: { fr: 'diffère', en: 'differs' },
   same: { fr: 'identique', en: 'same' },
   neither: { fr: 'non renseigné', en: 'not provided' },
-  oneSide: { fr: 'sur une seule fiche', en: 'on one profile only' },
+  oneSide: { fr: 'd’un seul côté', en: 'on one side only' },
   unknown: { fr: 'non connu', en: 'not known' },
   factsCaption: {
     fr: 'Valeurs, avec leur source et leur fiabilité',
@@ -99,15 +99,15 @@ export const mergeWords = {
   linksMerged: {
     fr: (count: number, same: number, between: number) =>
       [
-        `La fiche fusionnée aurait ${counted(count, 'fr', 'lien')}.`,
+        `L’organisation fusionnée aurait ${counted(count, 'fr', 'lien')}.`,
         same > 0 ? ` Liens en double, regroupés avec leurs sources : ${same}.` : '',
-        between > 0 ? ` Liens entre les deux fiches, qui seraient masqués : ${between}.` : '',
+        between > 0 ? ` Liens entre les deux organisations, qui seraient masqués : ${between}.` : '',
       ].join(''),
     en: (count: number, same: number, between: number) =>
       [
-        `The merged profile would have ${counted(count, 'en', 'link')}.`,
+        `The merged organisation would have ${counted(count, 'en', 'link')}.`,
         same > 0 ? ` Duplicate links, combined with their sources: ${same}.` : '',
-        between > 0 ? ` Links between the two profiles, which would be hidden: ${between}.` : '',
+        between > 0 ? ` Links between the two organisations, which would be hidden: ${between}.` : '',
       ].join(''),
   },
   allLinks: {
@@ -115,7 +115,7 @@ export const mergeWords = {
     en: (count: number) => `All ${count} links, with their sources`,
   },
   importsTitle: { fr: 'Origine', en: 'Origin' },
-  noImport: { fr: 'reprise du registre initial', en: 'taken from the original directory' },
+  noImport: { fr: 'reprise de l’annuaire initial', en: 'taken from the original directory' },
   importNumber: { fr: (text: string) => `import n° ${text}`, en: (text: string) => `import no. ${text}` },
 } as const;
 
@@ -154,9 +154,9 @@ export const reasonWords: {
   SAME_HOST: { fr: ({ host }) => `même site : ${host}`, en: ({ host }) => `same website: ${host}` },
   SAME_SIREN: {
     fr: ({ siren, bearers }) =>
-      `même SIREN ${siren}, commun à ${bearers} fiches (plusieurs organismes peuvent partager un SIREN)`,
+      `même SIREN ${siren}, commun à ${bearers} organisations (plusieurs organismes peuvent partager un SIREN)`,
     en: ({ siren, bearers }) =>
-      `same SIREN ${siren}, shared by ${bearers} profiles (several institutions can share a SIREN)`,
+      `same SIREN ${siren}, shared by ${bearers} organisations (several institutions can share a SIREN)`,
   },
   SAME_COMMUNE: {
     fr: ({ commune }) => `même commune : ${commune}`,
@@ -178,7 +178,7 @@ export const reasonWords: {
     fr: ({ communes: [a, b] }) => `communes différentes : ${a}, ${b}`,
     en: ({ communes: [a, b] }) => `different towns: ${a}, ${b}`,
   },
-  OTHER_KIND: { fr: () => 'types d’acteur différents', en: () => 'different organisation types' },
+  OTHER_KIND: { fr: () => 'types d’organisation différents', en: () => 'different organisation types' },
   LINKED: {
     fr: () => 'une source les cite comme deux organisations liées',
     en: () => 'a source lists them as two linked organisations',

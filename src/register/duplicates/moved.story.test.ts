@@ -41,7 +41,7 @@ story(
     const visitor = world.visitor();
     const claim = await visitor.get(`${old}/revendication`);
     assert.equal(claim.path, '/acteurs/minatec/revendication?de=minalogic');
-    assert.match(claim.text, /Minalogic a été fusionné avec Minatec .* redirigé vers la fiche fusionnée/);
+    assert.match(claim.text, /Minalogic a été fusionné avec Minatec .* voici sa nouvelle page/);
     assert.match(
       (await visitor.get(`${old}/confirmation`)).path,
       /^\/connexion/,
@@ -57,13 +57,13 @@ story('what is posted to a merged profile writes nothing, and says where to go o
   const before = await lead.get(`${old}/confirmation`);
   await mergeProfiles(lead, ['minalogic', 'minatec'], 'Minatec');
   const acts = await journalled(world);
-  const late = await lead.submit(before, 'Confirmer la fiche', {
+  const late = await lead.submit(before, 'Confirmer l’organisation', {
     'Source consultée': 'Le site',
   });
   assert.equal(late.status, 409);
   assert.match(
     late.text,
-    /Cette fiche a été fusionnée avec une autre .*rien n’a été enregistré.*Ouvrir : Minatec/,
+    /Cette organisation a été fusionnée avec une autre .*rien n’a été enregistré.*Ouvrir : Minatec/,
   );
   assert.match(late.body, /href="\/acteurs\/minatec\/confirmation\?de=minalogic"/);
   for (const { rest } of ofProfile.filter(({ method }) => method === 'POST')) {
@@ -84,7 +84,7 @@ story('a personal link asked for before a merge goes on serving, once, for who a
   assert.equal(late.status, 409, 'the form was that of the other profile');
   const opened = await visitor.get(link);
   assert.equal(opened.path, `${link.replace('minalogic', 'minatec')}?de=minalogic`);
-  assert.match(opened.text, /Votre demande sur la fiche : Minatec .*Minalogic a été fusionné avec Minatec/);
+  assert.match(opened.text, /Votre demande sur la page : Minatec .*Minalogic a été fusionné avec Minatec/);
   assert.equal(opened.headers.get('referrer-policy'), 'same-origin');
   assert.equal((await visitor.raw(link)).headers.get('referrer-policy'), 'same-origin');
   const sent = await visitor.submit(opened, 'Envoyer ces corrections', { 'Autres noms': 'MNL' });
@@ -93,7 +93,10 @@ story('a personal link asked for before a merge goes on serving, once, for who a
   assert.equal((await visitor.get(link.replace('minalogic', 'kalray'))).status, 404, 'of nobody else');
   const list = await lead.get('/acteurs/corrections');
   const asked = await lead.get(list.root.querySelector('main tbody a')?.getAttribute('href') ?? '');
-  assert.match(asked.text, /Le lien a été demandé pour « Minalogic », fusionnée depuis avec cette fiche/);
+  assert.match(
+    asked.text,
+    /Le lien a été demandé pour « Minalogic », fusionnée depuis avec cette organisation/,
+  );
 });
 
 story('a profile that left, or never was, leads nowhere, whatever is asked of it', async (world) => {

@@ -57,7 +57,7 @@ onPeople('an actor is added once; bad input is named and kept; a duplicate is qu
   );
   assert.match((await saveForm(lead, edit, {})).text, /Vous n’avez rien changé/);
   const twin = { name: 'ALGOLAB SAS', kind: 'sme' };
-  assert.match((await saveForm(lead, '/acteurs/nouveau', twin)).text, /« Algolab » est déjà au registre/);
+  assert.match((await saveForm(lead, '/acteurs/nouveau', twin)).text, /« Algolab » est déjà dans l’annuaire/);
   await saveForm(lead, '/acteurs/nouveau', { ...twin, distinct: 'yes' });
   assert.deepEqual(await listedNames(lead), ['Algolab', 'ALGOLAB SAS']);
   const fact = (await lead.get('/acteurs/algolab/faits/nouveau?type=headcount')).form(factFormWords.save.fr);
@@ -92,7 +92,7 @@ onPeople(
     const { _version, ...released } = opened.fields;
     const stale = await lead.post(edit, released);
     assert.equal(stale.status, 422);
-    assert.match(stale.text, /La fiche a été modifiée depuis/);
+    assert.match(stale.text, /L’organisation a été modifiée depuis/);
     await lead.submit(stale, 'Enregistrer');
     assert.deepEqual(await facts(), imported);
     await saveForm(lead, edit, { ...changes, mark: 'I' });
@@ -124,7 +124,7 @@ onPeople('the second of two edits shows what changed, and saving again keeps bot
     ['#f-summary_fr', '#f-commune', '#f-website', '#f-domain-health', '#f-siren'],
   );
   assert.ok(told.text.includes(formWords.theirsIs.fr('Texte de Claire')));
-  assert.doesNotMatch(told.text, /La fiche a été modifiée depuis/);
+  assert.doesNotMatch(told.text, /L’organisation a été modifiée depuis/);
 
   await saveForm(lead, edit, { other_names: 'ALGO' });
   const again = await lead.post(edit, { ...told.form('Enregistrer').fields, siren: '' });
@@ -150,7 +150,7 @@ onPeople(
     const gone = await world.visitor().get('/acteurs/algolab');
     assert.equal(gone.status, 410);
     assert.doesNotMatch(gone.text, /Nantes/);
-    assert.match((await judgeList(lead, list)).text, /cette fiche est archivée/);
+    assert.match((await judgeList(lead, list)).text, /cette organisation est archivée/);
     await lead.submit(archives, 'Restaurer, Algolab');
     assert.deepEqual(await findActor(world.ctx, 'algolab'), before);
     assert.deepEqual(await listedNames(lead), ['Algolab']);

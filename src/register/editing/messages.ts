@@ -6,12 +6,12 @@ import { claimWords } from '../updates/claims.messages.ts';
 export const editWords = {
   addMine: { fr: 'Ajouter mon entreprise', en: 'Add my company' },
   importSpreadsheet: { fr: 'Importer un tableur', en: 'Import a spreadsheet' },
-  add: { fr: 'Ajouter un acteur', en: 'Add an organisation' },
+  add: { fr: 'Ajouter une organisation', en: 'Add an organisation' },
   addLead: {
-    fr: 'Un nom et un type suffisent. La fiche est publique dès son enregistrement.',
-    en: 'Only a name and a type are required. The profile is public as soon as it is saved.',
+    fr: 'Un nom et un type suffisent. L’organisation paraît dans l’annuaire dès son enregistrement.',
+    en: 'Only a name and a type are required. The organisation appears in the directory as soon as it is saved.',
   },
-  edit: { fr: 'Modifier la fiche', en: 'Edit the profile' },
+  edit: { fr: 'Modifier l’organisation', en: 'Edit the organisation' },
   editLead: {
     fr: 'Vos modifications sont publiques dès leur enregistrement.',
     en: 'Your changes are public as soon as they are saved.',
@@ -35,28 +35,31 @@ export const editWords = {
     en: 'One reason per line: “Member of…”, “Laureate of…”, “Located at…” or “Reviewed by the team”.',
   },
   distinct: {
-    fr: 'C’est une autre organisation, même si une fiche porte déjà ce nom ou ce SIREN',
-    en: 'This is a different organisation, even though a profile already has this name or SIREN',
+    fr: 'C’est une autre organisation, même si ce nom ou ce SIREN est déjà dans l’annuaire',
+    en: 'This is a different organisation, even though this name or SIREN is already in the directory',
   },
-  archive: { fr: 'Archiver la fiche', en: 'Archive the profile' },
+  archive: { fr: 'Archiver l’organisation', en: 'Archive the organisation' },
   archiveLead: {
-    fr: 'La fiche est retirée des listes, des totaux et des exports. Vous pourrez la restaurer. Les versions déjà publiées du registre ne changent pas.',
-    en: 'The profile is removed from lists, totals and exports. You can restore it later. Versions of the register already published do not change.',
+    fr: 'L’organisation est retirée des listes, des totaux et des exports. Vous pourrez la restaurer. Les versions déjà publiées de l’annuaire ne changent pas.',
+    en: 'The organisation is removed from lists, totals and exports. You can restore it later. Versions of the directory already published do not change.',
   },
   reason: { fr: 'Motif', en: 'Reason' },
   reasonHint: { fr: 'Visible seulement par l’équipe.', en: 'Only the team can see this.' },
-  archived: { fr: 'Acteurs archivés', en: 'Archived organisations' },
+  archived: { fr: 'Organisations archivées', en: 'Archived organisations' },
   archivedLead: {
-    fr: 'Ces fiches ne sont plus publiques. Une fiche restaurée retrouve son adresse web, ses chiffres et ses liens.',
-    en: 'These profiles are no longer public. A restored profile gets back its web address, figures and links.',
+    fr: 'Ces organisations ne sont plus publiques. Une organisation restaurée retrouve son adresse web, ses chiffres et ses liens.',
+    en: 'These organisations are no longer public. A restored organisation gets back its web address, figures and links.',
   },
-  archivedCaption: { fr: 'Fiches archivées, la plus récente d’abord', en: 'Archived profiles, latest first' },
+  archivedCaption: {
+    fr: 'Organisations archivées, la plus récente d’abord',
+    en: 'Archived organisations, latest first',
+  },
   restoreSelection: { fr: 'Restaurer la sélection', en: 'Restore selection' },
   archivedOn: { fr: 'Archivée le', en: 'Archived on' },
-  noneArchived: { fr: 'Aucune fiche n’est archivée.', en: 'There are no archived profiles.' },
+  noneArchived: { fr: 'Aucune organisation n’est archivée.', en: 'There are no archived organisations.' },
   notListed: {
-    fr: 'Cette fiche a déjà été retirée du registre.',
-    en: 'This profile has already been removed from the directory.',
+    fr: 'Cette organisation a déjà été retirée de l’annuaire.',
+    en: 'This organisation has already been removed from the directory.',
   },
   action: { fr: 'Action', en: 'Action' },
   restore: { fr: 'Restaurer', en: 'Restore' },
@@ -66,8 +69,8 @@ export const editWords = {
     en: (text: string) => `“${text}” is not accepted. Enter a value, or leave it empty to clear it.`,
   },
   archivedNotice: {
-    fr: (day: string) => `L’équipe du territoire a archivé cette fiche le ${day}.`,
-    en: (day: string) => `The territory’s team archived this profile on ${day}.`,
+    fr: (day: string) => `L’équipe du territoire a archivé cette organisation le ${day}.`,
+    en: (day: string) => `The territory’s team archived this organisation on ${day}.`,
   },
 } as const;
 
@@ -88,7 +91,7 @@ export const editRefusals = {
   TITLE_REQUIRED: { fr: 'Saisissez le titre de la source.', en: 'Enter the title of the source.' },
   PUBLISHER_REQUIRED: { fr: 'Saisissez l’éditeur de la source.', en: 'Enter the publisher of the source.' },
   NOTHING_CHANGED: {
-    fr: 'Vous n’avez rien changé à la fiche.',
+    fr: 'Vous n’avez rien changé.',
     en: 'You have not changed anything.',
   },
   INCLUSION_INVALID: {
@@ -104,19 +107,19 @@ export const editRefusals = {
     en: 'This SIREN belongs to a sole trader. The directory does not list individuals.',
   },
   CHANGED_MEANWHILE: {
-    fr: 'La fiche a été modifiée depuis l’ouverture de ce formulaire. Consultez-la d’abord : si vous enregistrez de nouveau, votre saisie remplacera ces modifications.',
-    en: 'The profile has changed since you opened this form. Check it first: saving again will overwrite those changes.',
+    fr: 'L’organisation a été modifiée depuis l’ouverture de ce formulaire. Consultez-la d’abord : si vous enregistrez de nouveau, votre saisie remplacera ces modifications.',
+    en: 'The organisation has changed since you opened this form. Check it first: saving again will overwrite those changes.',
   },
   ALREADY_LISTED: {
-    fr: '« {text} » est déjà au registre. Modifiez sa fiche, ou cochez cette case.',
-    en: '“{text}” is already listed. Edit its profile, or tick this box.',
+    fr: '« {text} » est déjà dans l’annuaire. Modifiez cette organisation, ou cochez cette case.',
+    en: '“{text}” is already listed. Edit that organisation, or tick this box.',
   },
   ALREADY_ARCHIVED: {
-    fr: '« {text} » est dans les acteurs archivés. Restaurez sa fiche, ou cochez cette case.',
-    en: '“{text}” is archived. Restore its profile, or tick this box.',
+    fr: '« {text} » est dans les organisations archivées. Restaurez-la, ou cochez cette case.',
+    en: '“{text}” is archived. Restore it, or tick this box.',
   },
   ASKED_TO_LEAVE: {
-    fr: '« {text} » a demandé à quitter le registre et ne peut pas y être ajouté de nouveau.',
+    fr: '« {text} » a demandé à quitter l’annuaire et ne peut pas y être ajouté de nouveau.',
     en: '“{text}” asked to leave the directory and cannot be added again.',
   },
 } as const;

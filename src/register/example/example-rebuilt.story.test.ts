@@ -73,7 +73,7 @@ onPeople(
   'three raw lists, and the Grenoble example is there but for what a person decides',
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
-    assert.match((await lead.get('/acteurs')).text, /Le registre est vide/, 'nobody is listed to begin with');
+    assert.match((await lead.get('/acteurs')).text, /L’annuaire est vide/, 'nobody is listed to begin with');
 
     await importsTeamList(lead);
     await importsDirectory(lead);
@@ -98,7 +98,7 @@ async function importsTeamList(lead: Visitor): Promise<void> {
   // « Fin » says too little to be proposed: somebody chooses.
   const page = await checkColumns(lead, columns, { c12: 'active_until', kind: '', dates: 'day-first' });
   assert.deepEqual(countsOf(page), [132, 80, 2, 2, 1]);
-  assert.match(page.text, /lien laissé de côté, aucune fiche ne porte ce nom : « Digital Grenobles »/);
+  assert.match(page.text, /lien laissé de côté, aucune organisation ne porte ce nom : « Digital Grenobles »/);
   assert.match(page.text, /Membre de : Digital Grenoble, depuis le 10 décembre 2014 \(nouveau lien\)/);
   const outside = await (await lead.raw(`${page.path}/refus.csv`)).text();
   await confirmImport(lead, page);

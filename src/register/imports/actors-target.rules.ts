@@ -129,12 +129,12 @@ function review(
 
 export const kindWords = {
   defaultKind: {
-    fr: 'Type d’acteur par défaut',
+    fr: 'Type d’organisation par défaut',
     en: 'Default organisation type',
   },
   defaultKindHint: {
-    fr: 'Utilisé pour les nouvelles fiches sans type reconnu. Sans type par défaut, ces lignes sont refusées.',
-    en: 'Used for new profiles with no recognised type. Without a default, these rows are rejected.',
+    fr: 'Utilisé pour les nouvelles organisations sans type reconnu. Sans type par défaut, ces lignes sont refusées.',
+    en: 'Used for new organisations with no recognised type. Without a default, these rows are rejected.',
   },
   noKind: { fr: 'Aucun : refuser ces lignes', en: 'None: reject these rows' },
 } as const;

@@ -94,7 +94,7 @@ onPeople('merged cells, links, formats and identifiers give what the sheet shows
     '23-nov-09',
   ]);
   const total = await preview(lead, 'total-row.csv');
-  assert.match(total.text, /Fiches créées \(3\).*Lignes mises de côté \(2\)/);
+  assert.match(total.text, /Organisations créées \(3\).*Lignes mises de côté \(2\)/);
   await confirmImport(lead, total);
   assert.deepEqual(
     (await published(lead, '/acteurs.csv')).map((row) => row['name']).sort(),

@@ -122,16 +122,16 @@ export const rowFaultWords: Readonly<Record<RowFaultCode, Said>> = {
     en: 'Enter the company’s name or a valid SIREN.',
   },
   COMPANY_UNKNOWN: {
-    fr: 'Aucune fiche ne porte ce nom ou ce SIREN. Ajoutez d’abord l’entreprise à l’annuaire.',
-    en: 'No profile has this name or SIREN. Add the company to the directory first.',
+    fr: 'Aucune organisation ne porte ce nom ou ce SIREN. Ajoutez d’abord l’entreprise à l’annuaire.',
+    en: 'No organisation has this name or SIREN. Add the company to the directory first.',
   },
   COMPANY_AMBIGUOUS: {
-    fr: 'Plusieurs fiches correspondent. Indiquez le SIREN, ou ajoutez une colonne « Identifiant » contenant la fin de l’adresse web de la fiche.',
-    en: 'Several profiles match. Enter the SIREN, or add a column named “Identifiant” containing the last part of the profile’s web address.',
+    fr: 'Plusieurs organisations correspondent. Indiquez le SIREN, ou ajoutez une colonne « Identifiant » contenant la fin de l’adresse web de l’organisation.',
+    en: 'Several organisations match. Enter the SIREN, or add a column named “Identifiant” containing the last part of the organisation’s web address.',
   },
   SIREN_DIFFERS: {
-    fr: 'La fiche qui porte ce nom a un autre SIREN.',
-    en: 'The profile with this name has a different SIREN.',
+    fr: 'L’organisation qui porte ce nom a un autre SIREN.',
+    en: 'The organisation with this name has a different SIREN.',
   },
   TYPE_UNKNOWN: {
     fr: 'Indiquez le type de donnée comme dans le modèle : levée de fonds, subvention, chiffre d’affaires, effectif…',

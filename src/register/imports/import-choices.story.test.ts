@@ -47,13 +47,13 @@ onPeople('lists of actors from workbooks and other software give what they show'
   await lead.post('/acteurs/indicateurs/nouveau', { ...someSource, ...indicator });
   const said = {
     'cell-formats.xlsx': /soit 850 000 €.*laissé de côté : « Chiffre d’affaires 2023 : 2000000 USD »/,
-    'hubspot-french.csv': /Fiches créées \(1\)/,
-    'extra-cell.csv': /Fiches créées \(1\).*Lignes refusées \(1\)/,
+    'hubspot-french.csv': /Organisations créées \(1\)/,
+    'extra-cell.csv': /Organisations créées \(1\).*Lignes refusées \(1\)/,
     'rows-out-of-view.xlsx': /Ligne 3, « Morvadel ».*masquée ou filtrée/,
     'crunchbase.csv': /Commune : Grenoble/,
-    'linked-records.csv': /Fiches créées \(2\)/,
-    'notion-export.zip': /Fiches créées \(1\)/,
-    'formula-on-other-sheet.xlsx': /Fiches créées \(1\)/,
+    'linked-records.csv': /Organisations créées \(2\)/,
+    'notion-export.zip': /Organisations créées \(1\)/,
+    'formula-on-other-sheet.xlsx': /Organisations créées \(1\)/,
   };
   for (const [name, pattern] of Object.entries(said)) {
     const page = await preview(lead, `actors/${name}`);

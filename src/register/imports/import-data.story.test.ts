@@ -18,7 +18,7 @@ storyWithData(
     const lead = await world.enter('mandate/territory-lead');
     const page = await judgeList(lead, readFileSync(path), { kind: 'academic' });
     const counts =
-      /Fiches créées \((\d+)\) Fiches complétées \((\d+)\) Lignes sans changement \((\d+)\) Lignes refusées \((\d+)\)/.exec(
+      /Organisations créées \((\d+)\) Organisations complétées \((\d+)\) Lignes sans changement \((\d+)\) Lignes refusées \((\d+)\)/.exec(
         page.text,
       );
     const [created = 0, updated = 0, unchanged = 0, refused = 0] = counts?.slice(1).map(Number) ?? [];

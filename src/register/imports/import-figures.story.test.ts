@@ -39,7 +39,7 @@ story(
       lead,
       await checkColumns(lead, columns, { kind: 'sme', c3: 'figure:produits-encaissables' }),
     );
-    assert.match(judged.text, /Fiches créées \(1\) Fiches complétées \(2\)/);
+    assert.match(judged.text, /Organisations créées \(1\) Organisations complétées \(2\)/);
     const updated = await lead.get(`${judged.path}?voir=updated`);
     assert.match(
       updated.text,

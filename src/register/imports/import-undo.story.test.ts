@@ -34,11 +34,18 @@ story(
     assert.match((await world.visitor().get('/acteurs/minalogic')).text, /https:\/\/autre\.invalid/);
     const undone = await undo(lead, applied);
     assert.match(undone.text, /Annulé le 24 novembre 2026/);
-    assert.match(undone.text, /Fiches créées \(1\) Fiches complétées \(1\)/, 'the account of its rows stays');
+    assert.match(
+      undone.text,
+      /Organisations créées \(1\) Organisations complétées \(1\)/,
+      'the account of its rows stays',
+    );
 
     const gone = await world.visitor().get('/acteurs/corolle');
     assert.equal(gone.status, 410);
-    assert.match(gone.text, /Fiche retirée Cette fiche a été retirée de l’annuaire le 24 novembre 2026/);
+    assert.match(
+      gone.text,
+      /Organisation retirée Cette organisation a été retirée de l’annuaire le 24 novembre 2026/,
+    );
     assert.doesNotMatch(gone.text, /Corolle/);
     assert.equal((await world.visitor().raw('/acteurs/corolle.json')).status, 410);
     assert.match(
@@ -54,7 +61,7 @@ story(
     assert.ok((rows[0]?.count ?? 0) > 3, 'withdrawn by rows, not erased');
 
     const again = await judgeList(lead, list, { source });
-    assert.match(again.text, /fiche retirée, de nouveau publiée/);
+    assert.match(again.text, /organisation retirée, de nouveau publiée/);
     await confirmImport(lead, again);
     assert.equal(
       (await world.visitor().get('/acteurs/corolle')).status,
@@ -82,7 +89,7 @@ story('an import that later decisions rest on is not undone, and each is named',
   const page = await lead.get(first.path);
   assert.match(
     page.text,
-    /Annulez-les d’abord\..*Corolle : une autre source a complété cette fiche depuis \(Import n° \d+\)/,
+    /Annulez-les d’abord\..*Corolle : une autre source a complété cette organisation depuis \(Import n° \d+\)/,
   );
   assert.match(page.text, /Minalogic : l’équipe a choisi d’afficher une valeur issue de cet import/);
   const forced = await lead.post(`${first.path}/annulation`, { once: 'une-cle-de-forcage' });
@@ -106,8 +113,8 @@ story(
     const other = 'Nom;Type\nCorolle;PME\n';
     await confirmImport(lead, await judgeList(lead, other, { source: { title: 'Autre liste' } }));
     const page = await confirmImport(lead, checked);
-    assert.match(page.text, /Le registre a changé depuis l’aperçu\. Rien n’a été importé/);
-    assert.match(page.text, /Fiches créées \(0\) Fiches complétées \(2\)/);
+    assert.match(page.text, /L’annuaire a changé depuis l’aperçu\. Rien n’a été importé/);
+    assert.match(page.text, /Organisations créées \(0\) Organisations complétées \(2\)/);
     assert.match((await confirmImport(lead, page)).text, /Importé le/);
   },
 );

@@ -75,7 +75,7 @@ story('a messy list goes from the file to the register, each row accounted for',
   assert.match(page.text, /Aperçu : rien n’est encore importé/);
   assert.match(
     page.text,
-    /Fiches créées \(2\) Fiches complétées \(1\), dont 1 sans changement visible Lignes sans changement \(0\) Lignes refusées \(1\) Lignes mises de côté \(2\)/,
+    /Organisations créées \(2\) Organisations complétées \(1\), dont 1 sans changement visible Lignes sans changement \(0\) Lignes refusées \(1\) Lignes mises de côté \(2\)/,
   );
   assert.match(page.text, /SIREN tiré du SIRET : « 901979211 »/);
   assert.match(
@@ -90,7 +90,7 @@ story('a messy list goes from the file to the register, each row accounted for',
 
   const done = await confirmImport(lead, page, [8]);
   assert.match(done.text, /Importé le 23 novembre 2026/);
-  assert.match(done.text, /Fiches créées \(3\).*Lignes mises de côté \(1\)/);
+  assert.match(done.text, /Organisations créées \(3\).*Lignes mises de côté \(1\)/);
   assert.equal(await count(world, 'actor'), before.actors + 3);
   const profile = await lead.get('/acteurs/elan-numerique');
   assert.match(profile.text, /Start-up Élan numérique/);
@@ -136,7 +136,10 @@ story('the same file again changes nothing and says so; its columns are remember
     /Le choix des colonnes est repris du dernier import de cette source \(le 23 novembre 2026\)/,
   );
   const page = await checkColumns(lead, columns);
-  assert.match(page.text, /Fiches créées \(0\) Fiches complétées \(0\) Lignes sans changement \(3\)/);
+  assert.match(
+    page.text,
+    /Organisations créées \(0\) Organisations complétées \(0\) Lignes sans changement \(3\)/,
+  );
   assert.match(page.text, /déjà été importées depuis cette source/);
   const forced = await lead.post(`${page.path}/application`, {
     difference: page.root.querySelector('input[name="difference"]')?.getAttribute('value') ?? '',
@@ -174,7 +177,7 @@ story(
       /https:\/\/autre\.invalid Site : 2 valeurs différentes .* consultée le 24 novembre 2026, affichée Affichée car sa source est aussi fiable que les autres et a été consultée plus récemment/,
     );
     const values = await lead.get('/acteurs/minalogic/valeurs');
-    assert.match(values.text, /https:\/\/www\.minalogic\.com .* reprise du registre initial/);
+    assert.match(values.text, /https:\/\/www\.minalogic\.com .* reprise de l’annuaire initial/);
     assert.match(
       values.text,
       /https:\/\/autre\.invalid affichée S Annuaire d’exemple 2025, Pôle d’exemple \(fictif\), 2025 .* import n° \d+/,
@@ -227,7 +230,7 @@ story(
     assert.match(columns.text, /Feuille ?NoticeMembres/);
     assert.match(columns.text, /2 : Nom, N° SIREN, Depuis, Nom/);
     const page = await checkColumns(lead, columns, { kind: 'sme', c2: 'active_from' });
-    assert.match(page.text, /Fiches créées \(3\)/);
+    assert.match(page.text, /Organisations créées \(3\)/);
     assert.match(page.text, /Début d’activité : 1er janvier 2014/);
     assert.match(page.text, /deux identifiants dans une cellule, laissés de côté : « 479806630\.788375 »/);
   },

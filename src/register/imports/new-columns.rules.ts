@@ -147,8 +147,8 @@ const yearWords = {
     en: `Which year do the figures in column ${column} refer to?`,
   }),
   yearHint: {
-    fr: 'Un chiffre daté apparaît sur la fiche publique et compte dans les totaux.',
-    en: 'A figure with a year appears on the public profile and counts in the totals.',
+    fr: 'Un chiffre daté apparaît sur la page publique et compte dans les totaux.',
+    en: 'A figure with a year appears on the public page and counts in the totals.',
   },
   noYear: {
     fr: 'Année inconnue : les garder dans une colonne privée',

@@ -16,16 +16,16 @@ export const rowSourceWords = {
 
 export const linkRemarkWords = {
   LINK_UNKNOWN: {
-    fr: 'lien laissé de côté, aucune fiche ne porte ce nom',
-    en: 'link ignored, no profile has this name',
+    fr: 'lien laissé de côté, aucune organisation ne porte ce nom',
+    en: 'link ignored, no organisation has this name',
   },
   LINK_AMBIGUOUS: {
-    fr: 'lien laissé de côté, plusieurs fiches portent ce nom : écrivez l’identifiant de la fiche',
-    en: 'link ignored, several profiles have this name: enter the profile’s identifier',
+    fr: 'lien laissé de côté, plusieurs organisations portent ce nom : écrivez l’identifiant de l’organisation',
+    en: 'link ignored, several organisations have this name: enter the organisation’s identifier',
   },
   LINK_TO_ITSELF: {
-    fr: 'lien de la fiche vers elle-même, laissé de côté',
-    en: 'link from the profile to itself, ignored',
+    fr: 'lien de l’organisation vers elle-même, laissé de côté',
+    en: 'link from the organisation to itself, ignored',
   },
   LINK_DATE_UNPLACED: {
     fr: 'date laissée de côté : elle ne correspond pas à un lien précis',
@@ -50,8 +50,8 @@ export const linkRemarkWords = {
 } as const satisfies Record<string, Said>;
 
 export const outcomeNames: Readonly<Record<Outcome, Said>> = {
-  created: { fr: 'Fiches créées', en: 'Profiles created' },
-  updated: { fr: 'Fiches complétées', en: 'Profiles updated' },
+  created: { fr: 'Organisations créées', en: 'Organisations created' },
+  updated: { fr: 'Organisations complétées', en: 'Organisations updated' },
   unchanged: { fr: 'Lignes sans changement', en: 'Unchanged rows' },
   refused: { fr: 'Lignes refusées', en: 'Rejected rows' },
   alert: { fr: 'Lignes mises de côté', en: 'Rows set aside' },
@@ -101,17 +101,17 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     en: 'garbled text (encoding problem)',
   },
   KIND_MISSING: {
-    fr: 'type d’acteur absent, et aucun type par défaut choisi',
+    fr: 'type d’organisation absent, et aucun type par défaut choisi',
     en: 'organisation type missing, and no default type chosen',
   },
   CELLS_BEYOND: {
     fr: 'cellules au-delà de la dernière colonne : un séparateur de trop ?',
     en: 'more cells than columns: check for an extra separator',
   },
-  SLUG_UNKNOWN: { fr: 'aucune fiche n’a cet identifiant', en: 'no profile has this ID' },
+  SLUG_UNKNOWN: { fr: 'aucune organisation n’a cet identifiant', en: 'no organisation has this ID' },
   ACTOR_AMBIGUOUS: {
-    fr: 'plusieurs fiches portent ce nom : précisez la commune, le SIREN ou l’identifiant de la fiche',
-    en: 'several profiles have this name: enter the town, the SIREN or the profile ID',
+    fr: 'plusieurs organisations portent ce nom : précisez la commune, le SIREN ou l’identifiant de l’organisation',
+    en: 'several organisations have this name: enter the town, the SIREN or the organisation ID',
   },
   ROW_HIDDEN: {
     fr: 'la ligne est masquée ou filtrée dans le classeur',
@@ -123,7 +123,7 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   },
   SLUG_REPEATED: {
     fr: 'même identifiant qu’une autre ligne : videz cette cellule pour ajouter une organisation',
-    en: 'same profile ID as another row: clear this cell to add a new organisation',
+    en: 'same ID as another row: clear this cell to add a new organisation',
   },
   CELL_EDITED: { fr: 'cellule modifiée', en: 'cell edited' },
   TYPED_KEPT: {
@@ -147,20 +147,20 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     en: 'invalid value, the cell is left unchanged',
   },
   CELL_READ_ONLY: {
-    fr: 'colonne en lecture seule, à modifier sur la fiche',
-    en: 'read-only column: edit it on the profile',
+    fr: 'colonne en lecture seule, à modifier sur la page de l’organisation',
+    en: 'read-only column: edit it on the organisation’s page',
   },
   VERSION_MISSING: {
     fr: 'pas de colonne Version, le fichier remplace aussi ce qui a été modifié dans Totem depuis l’export',
     en: 'no Version column, so the file also overwrites changes made in Totem since the export',
   },
   PROFILE_MERGED: {
-    fr: 'fiche fusionnée depuis l’export, ses cellules ne sont pas reprises',
-    en: 'profile merged since the export, so its cells are ignored',
+    fr: 'organisation fusionnée depuis l’export, ses cellules ne sont pas reprises',
+    en: 'organisation merged since the export, so its cells are ignored',
   },
   FOUND_AGAIN: { fr: 'renommée ou déménagée', en: 'renamed or moved' },
-  MAY_BE_KNOWN: { fr: 'ressemble à une fiche existante', en: 'resembles an existing profile' },
-  NOTHING_SHOWN: { fr: 'aucun changement visible sur la fiche', en: 'no visible change on the profile' },
+  MAY_BE_KNOWN: { fr: 'ressemble à une organisation existante', en: 'resembles an existing organisation' },
+  NOTHING_SHOWN: { fr: 'aucun changement visible sur la page', en: 'no visible change on the page' },
   CONTACT: { fr: 'contact privé', en: 'private contact' },
   EMAIL_UNREAD: { fr: 'adresse e-mail non valide, laissée de côté', en: 'invalid e-mail address, ignored' },
   OWN_VALUE: { fr: 'valeur enregistrée', en: 'value saved' },
@@ -180,11 +180,11 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     en: 'this SIREN belongs to a sole trader: adding them requires a reason and their consent',
   },
   ARCHIVED: {
-    fr: 'cette fiche est archivée : restaurez-la d’abord depuis « Acteurs archivés »',
-    en: 'this profile is archived: restore it first from “Archived organisations”',
+    fr: 'cette organisation est archivée : restaurez-la d’abord depuis « Organisations archivées »',
+    en: 'this organisation is archived: restore it first from “Archived organisations”',
   },
   LEFT_ON_REQUEST: {
-    fr: 'cette organisation a demandé à quitter le registre : elle ne peut plus être importée',
+    fr: 'cette organisation a demandé à quitter l’annuaire : elle ne peut plus être importée',
     en: 'this organisation asked to be removed from the directory and cannot be imported again',
   },
   HEADER_REPEATED: { fr: 'en-tête répété', en: 'repeated header row' },
@@ -271,9 +271,12 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     fr: 'reconnu par son SIREN, sous un autre nom',
     en: 'matched by SIREN, under a different name',
   },
-  HOMONYM: { fr: 'homonyme d’une fiche', en: 'another profile has the same name' },
+  HOMONYM: { fr: 'homonyme d’une organisation', en: 'another organisation has the same name' },
   SAME_AS_LINE: { fr: 'même organisation qu’une ligne plus haut', en: 'same organisation as a row above' },
-  LISTED_AGAIN: { fr: 'fiche retirée, de nouveau publiée', en: 'withdrawn profile, published again' },
+  LISTED_AGAIN: {
+    fr: 'organisation retirée, de nouveau publiée',
+    en: 'withdrawn organisation, published again',
+  },
   ...linkRemarkWords,
   FIGURE_ADDED: { fr: 'chiffre ajouté', en: 'figure added' },
   FIGURE_BESIDE: {
@@ -286,8 +289,8 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   },
   FIGURE_CONFIRMS: { fr: 'confirme le chiffre actuel', en: 'confirms the current figure' },
   FIGURE_IN_WORDS: {
-    fr: 'ce n’est pas un nombre précis : conservé comme texte, hors des totaux ; il est visible sur la fiche publique, mais pas dans le tableau ni dans son export',
-    en: 'not an exact number: saved as text, not counted in totals; it is shown on the public profile, but not in the table or its export',
+    fr: 'ce n’est pas un nombre précis : conservé comme texte, hors des totaux ; il est visible sur la page publique, mais pas dans le tableau ni dans son export',
+    en: 'not an exact number: saved as text, not counted in totals; it is shown on the public page, but not in the table or its export',
   },
   FIGURE_AMBIGUOUS: {
     fr: 'séparateur ambigu, valeur ignorée : écrivez 1234 ou 1,2340',

@@ -20,9 +20,9 @@ export const importStepsWords = {
   changeColumns: { fr: 'Modifier les colonnes', en: 'Edit the columns' },
   confirm: {
     fr: (created: number, updated: number, texts: readonly [string, string]) =>
-      `Importer : ${texts[0]} ${created < 2 ? 'fiche créée' : 'fiches créées'}, ${texts[1]} ${updated < 2 ? 'complétée' : 'complétées'}`,
+      `Importer : ${texts[0]} ${created < 2 ? 'organisation créée' : 'organisations créées'}, ${texts[1]} ${updated < 2 ? 'complétée' : 'complétées'}`,
     en: (created: number, _updated: number, texts: readonly [string, string]) =>
-      `Import: ${texts[0]} new ${created === 1 ? 'profile' : 'profiles'}, ${texts[1]} updated`,
+      `Import: ${texts[0]} new ${created === 1 ? 'organisation' : 'organisations'}, ${texts[1]} updated`,
   },
   confirmTicked: { fr: 'Importer les lignes cochées', en: 'Import the selected rows' },
   confirmHint: {
@@ -78,30 +78,30 @@ export const importStepsWords = {
     en: 'the team has chosen to display one of the values from this import',
   },
   archiveFirst: {
-    fr: 'si la fiche a été modifiée à la main, archivez-la d’abord',
-    en: 'if the profile was edited by hand, archive it first',
+    fr: 'si l’organisation a été modifiée à la main, archivez-la d’abord',
+    en: 'if the organisation was edited by hand, archive it first',
   },
   LATER_IMPORT: {
-    fr: 'une autre source a complété cette fiche depuis',
-    en: 'another source has since updated this profile',
+    fr: 'une autre source a complété cette organisation depuis',
+    en: 'another source has since updated this organisation',
   },
   MERGED: {
-    fr: 'cette fiche a été fusionnée avec une autre depuis ; annulez d’abord la fusion',
-    en: 'this profile has been merged with another since; undo the merge first',
+    fr: 'cette organisation a été fusionnée avec une autre depuis ; annulez d’abord la fusion',
+    en: 'this organisation has been merged with another since; undo the merge first',
   },
   UNIT_LINKED: {
-    fr: 'l’équipe a lié cette fiche à un SIREN : annulez d’abord cette décision dans « Recherche des SIREN »',
-    en: 'the team linked this profile to a SIREN: first undo that decision under “SIREN matching”',
+    fr: 'l’équipe a lié cette organisation à un SIREN : annulez d’abord cette décision dans « Recherche des SIREN »',
+    en: 'the team linked this organisation to a SIREN: first undo that decision under “SIREN matching”',
   },
   RELATION_ADDED: {
-    fr: 'cette fiche a un lien avec un autre acteur',
-    en: 'this profile has a link to another organisation',
+    fr: 'cette organisation a un lien avec une autre',
+    en: 'this organisation has a link to another',
   },
 
   undoTitle: { fr: 'Annuler cet import', en: 'Undo this import' },
   undoLead: {
-    fr: 'Les valeurs importées et les fiches créées sont retirées de l’annuaire. Ces fiches portent alors la mention « retirée ». L’historique est conservé.',
-    en: 'The imported values and the new profiles are removed from the directory. These profiles are then marked as “withdrawn”. The history is kept.',
+    fr: 'Les valeurs importées et les organisations créées sont retirées de l’annuaire. Ces organisations portent alors la mention « retirée ». L’historique est conservé.',
+    en: 'The imported values and the new organisations are removed from the directory. These organisations are then marked as “withdrawn”. The history is kept.',
   },
   undo: { fr: 'Annuler tout l’import', en: 'Undo the whole import' },
   appliedNotice: { fr: (day: string) => `Importé le ${day}.`, en: (day: string) => `Imported on ${day}.` },
@@ -109,7 +109,7 @@ export const importStepsWords = {
     fr: (day: string) => `Annulé le ${day}. Son contenu reste consultable ci-dessous.`,
     en: (day: string) => `Undone on ${day}. You can still see its content below.`,
   },
-  seeActors: { fr: 'Voir les acteurs', en: 'Open the directory' },
+  seeActors: { fr: 'Voir les organisations', en: 'Open the directory' },
   working: { fr: 'En cours :', en: 'In progress:' },
   judging: { fr: 'comparaison avec l’annuaire.', en: 'comparing with the directory.' },
   writing: {
@@ -132,7 +132,7 @@ export const importRefusals = {
   NOT_A_DRAFT: { fr: 'Cet import n’est plus un brouillon.', en: 'This import is no longer a draft.' },
   NOT_JUDGED: { fr: 'Choisissez d’abord les colonnes.', en: 'Choose the columns first.' },
   REGISTER_MOVED: {
-    fr: 'Le registre a changé depuis l’aperçu. Rien n’a été importé : vérifiez ce nouvel aperçu.',
+    fr: 'L’annuaire a changé depuis l’aperçu. Rien n’a été importé : vérifiez ce nouvel aperçu.',
     en: 'The directory has changed since the preview. Nothing was imported: check this new preview.',
   },
   NOTHING_TO_IMPORT: { fr: 'Il n’y a rien à importer.', en: 'There is nothing to import.' },

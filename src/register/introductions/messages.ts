@@ -27,8 +27,8 @@ export const introductionWords = {
     en: 'Requests from visitors who would like to contact an organisation in the directory.',
   },
   empty: {
-    fr: 'Les demandes envoyées depuis une fiche avec « Demander une mise en relation » s’afficheront ici.',
-    en: 'Requests sent from a profile with “Request an introduction” will appear here.',
+    fr: 'Les demandes envoyées depuis la page d’une organisation avec « Demander une mise en relation » s’afficheront ici.',
+    en: 'Requests sent from an organisation’s page with “Request an introduction” will appear here.',
   },
   task: { fr: 'Répondre aux demandes de mise en relation', en: 'Reply to introduction requests' },
   authorOrganisation: { fr: 'Organisation du demandeur', en: 'Their organisation' },
@@ -94,7 +94,7 @@ export const mailWords = {
 export function contactMail(author: string, email: string, company: string, message: string): string {
   return [
     'Bonjour,',
-    `${author} a vu la fiche ${de(company)} dans notre annuaire et souhaite vous contacter. Voici son message :`,
+    `${author} a vu la page ${de(company)} dans notre annuaire et souhaite vous contacter. Voici son message :`,
     message.replace(/^/gm, '> '),
     `Pour lui répondre, écrivez à ${email}. Nous ne lui avons pas donné vos coordonnées, et son identité n’a pas été vérifiée.`,
   ].join('\n\n');

@@ -42,8 +42,8 @@ story('a list brings links: dated, sourced by their row, and what leads to nobod
   );
   assert.match(page.text, /Membre de : Minalogic, depuis le 12 mai 2011 \(nouveau lien\)/);
   assert.match(page.text, /source citée : labo\.invalid\/histoire, P/);
-  assert.match(page.text, /aucune fiche ne porte ce nom : « Personne de connu »/);
-  assert.match(page.text, /lien de la fiche vers elle-même, laissé de côté : « Corolle \(fictif\) »/);
+  assert.match(page.text, /aucune organisation ne porte ce nom : « Personne de connu »/);
+  assert.match(page.text, /lien de l’organisation vers elle-même, laissé de côté : « Corolle \(fictif\) »/);
   assert.match(page.text, /adresse de la source illisible/);
   assert.match(page.text, /fiabilité non reconnue, celle de la liste est utilisée : « X »/);
   const done = await confirmImport(lead, page);
@@ -63,7 +63,7 @@ story('a list brings links: dated, sourced by their row, and what leads to nobod
   const again = await judgeList(lead, list, { kind: '' });
   assert.match(
     again.text,
-    /Fiches créées \(0\) Fiches complétées \(0\)/,
+    /Organisations créées \(0\) Organisations complétées \(0\)/,
     'the same links twice change nothing',
   );
 
@@ -153,7 +153,7 @@ story('everything wrong with a link is said at once, and nothing typed is lost',
   assert.equal(faulty.status, 422);
   for (const said of [
     'Choisissez un type de lien.',
-    'Aucune fiche ne porte ce nom.',
+    'Aucune organisation ne porte ce nom.',
     'Saisissez une date de début, par exemple 31/12/2024.',
     'l’adresse entière de la source',
   ])
@@ -169,7 +169,7 @@ story('everything wrong with a link is said at once, and nothing typed is lost',
   });
   assert.match(
     itself.text,
-    /Un acteur ne peut pas être lié à lui-même.*La date de fin précède la date de début/,
+    /Une organisation ne peut pas être liée à elle-même.*La date de fin précède la date de début/,
   );
   const linked = { ...form.fields, ...source, type: 'partner_of', to: 'Un homonyme (/en/acteurs/kalray)' };
   assert.match((await lead.post(form.action, linked)).text, /Partenaire de : Kalray/);
@@ -184,7 +184,7 @@ story(
     await lead.post(form.action, { ...form.fields, ...source, type: 'partner_of', to: 'Corolle (fictif)' });
     assert.match(
       (await lead.get(done.path)).text,
-      /Corolle \(fictif\).*cette fiche a un lien avec un autre acteur/,
+      /Corolle \(fictif\).*cette organisation a un lien avec une autre/,
     );
 
     const secretariat = await world.enter('mandate/council-secretariat');

@@ -3,8 +3,8 @@ import { imageRefusals } from '#kit/files/images.ts';
 export const logoWords = {
   change: { fr: 'Changer le logo', en: 'Change the logo' },
   changeLead: {
-    fr: 'Le logo s’affiche sur la fiche, dans l’annuaire, la vue « Paysage » et la vitrine des champions. Sans logo, les initiales sont affichées.',
-    en: 'The logo appears on the profile and in the directory, the landscape view and the champions’ showcase. If there is no logo, the organisation’s initials are shown.',
+    fr: 'Le logo s’affiche sur la page de l’organisation, dans l’annuaire, la vue « Paysage » et la vitrine des champions. Sans logo, les initiales sont affichées.',
+    en: 'The logo appears on the organisation’s page and in the directory, the landscape view and the champions’ showcase. If there is no logo, the organisation’s initials are shown.',
   },
   file: { fr: 'Image du logo', en: 'Logo image' },
   fileHint: {
@@ -32,20 +32,20 @@ export const logoWords = {
   },
   queue: { fr: 'Logos proposés', en: 'Proposed logos' },
   queueLead: {
-    fr: 'Les logos que des acteurs ont envoyés par leur lien personnel. Aucun n’est public avant votre accord.',
+    fr: 'Les logos que des organisations ont envoyés par leur lien personnel. Aucun n’est public avant votre accord.',
     en: 'Logos that organisations sent through their personal link. None is public until you accept it.',
   },
   queueEmpty: { fr: 'Aucun logo à examiner.', en: 'No logos are awaiting review.' },
-  actor: { fr: 'Acteur', en: 'Organisation' },
+  actor: { fr: 'Organisation', en: 'Organisation' },
   receivedOn: { fr: 'Reçu le', en: 'Received on' },
   review: { fr: 'Examiner le logo proposé', en: 'Review the proposed logo' },
   proposed: { fr: 'Logo proposé', en: 'Proposed logo' },
   own_domain: {
-    fr: 'Envoyé depuis une adresse électronique du même domaine que le site de l’acteur.',
+    fr: 'Envoyé depuis une adresse électronique du même domaine que le site de l’organisation.',
     en: 'Sent from an e-mail address at the organisation’s own domain.',
   },
   none: {
-    fr: 'L’adresse de l’expéditeur ne prouve pas qu’il représente cet acteur.',
+    fr: 'L’adresse de l’expéditeur ne prouve pas qu’il représente cette organisation.',
     en: 'The sender’s address does not prove that they represent the organisation.',
   },
   answer: { fr: 'Réponse', en: 'Answer' },

@@ -25,15 +25,15 @@ story(
     const list = ['Nom;SIREN;Type', ...schools.map((name) => `${name} (fictif);${shared};École`)].join('\n');
     await bringIn(lead, list);
     const done = await runMatching(lead);
-    assert.match(done.text, /Acteurs : 162\. Acteurs liés à un SIREN : 6\. SIREN différents : 4/);
+    assert.match(done.text, /Acteurs : 162\. Organisations liées à un SIREN : 6\. SIREN différents : 4/);
     const page = await lead.get('/acteurs/ecole-du-bois-fictif');
     assert.match(
       page.text,
-      /automatique, SIREN déjà renseigné, score 75 % même SIREN que sur la fiche aucun nom similaire/,
+      /automatique, SIREN déjà renseigné, score 75 % même SIREN que dans l’annuaire aucun nom similaire/,
     );
     assert.match(
       page.text,
-      /Autres acteurs liés à cette unité : École du Fer \(fictif\), Institut du Lin \(fictif\)/,
+      /Autres organisations liées à cette unité : École du Fer \(fictif\), Institut du Lin \(fictif\)/,
     );
 
     const form = await lead.get('/acteurs/minalogic/unites');
@@ -67,7 +67,7 @@ story(
     assert.match(again.text, /déjà lié à cette unité légale/);
     assert.match(
       (await lead.get(queue)).text,
-      /Acteurs : 162\. Acteurs liés à un SIREN : 6\. SIREN différents : 5/,
+      /Acteurs : 162\. Organisations liées à un SIREN : 6\. SIREN différents : 5/,
     );
     const data = profileShape.parse(await (await world.visitor().raw('/acteurs/minalogic.json')).json());
     assert.deepEqual(
@@ -163,7 +163,7 @@ story(
       SIREN: sirenOf.soitec,
     });
     const blocked = await lead.get(applied.path);
-    assert.match(blocked.text, /Zéphyr des cimes : l’équipe a lié cette fiche à un SIREN/);
+    assert.match(blocked.text, /Zéphyr des cimes : l’équipe a lié cette organisation à un SIREN/);
     const forced = await lead.post(`${applied.path}/annulation`, { once: 'une-cle-de-forcage' });
     assert.equal(forced.status, 422);
     const decisions = await lead.get(`${queue}/decisions?par=equipe`);

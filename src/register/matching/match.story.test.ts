@@ -51,9 +51,9 @@ story(
     const done = await runMatching(lead);
     assert.match(
       done.text,
-      /Acteurs recherchés : 159 ; liés automatiquement : 3 ; à examiner : 1 ; sans SIREN trouvé : 155/,
+      /Organisations recherchées : 159 ; liés automatiquement : 3 ; à examiner : 1 ; sans SIREN trouvé : 155/,
     );
-    assert.match(done.text, /Acteurs : 159\. Acteurs liés à un SIREN : 3\. SIREN différents : 3/);
+    assert.match(done.text, /Acteurs : 159\. Organisations liées à un SIREN : 3\. SIREN différents : 3/);
     assert.match(
       done.text,
       /Soitec Grande entreprise ou ETI, Bernin SOITEC.*SIREN 500 000 021, BERNIN 52 points : acteur public ou grande entreprise, 3 liens/,
@@ -66,7 +66,10 @@ story(
     );
     assert.match(byName.text, /SIREN 500 000 013 d’après : Base Sirene, StockUniteLegale/);
     const carried = await world.visitor().get('/acteurs/cea-grenoble');
-    assert.match(carried.text, /automatique, SIREN déjà renseigné, score 100 % même SIREN que sur la fiche/);
+    assert.match(
+      carried.text,
+      /automatique, SIREN déjà renseigné, score 100 % même SIREN que dans l’annuaire/,
+    );
     // Consequence 10: every match and review has a reason that a person can read, kept with it.
     const { rows } = await sql<{ outcome: string; candidates: { reasons: unknown[] }[] }>`
     select outcome, candidates from register.match_question where outcome <> 'none'`.execute(
@@ -249,7 +252,7 @@ story(
     );
     const button = 'Annuler, Minalogic';
     const undone = await lead.submit(decisions, button);
-    assert.match(undone.text, /Décision annulée : le SIREN de cet acteur est de nouveau à vérifier/);
+    assert.match(undone.text, /Décision annulée : le SIREN de cette organisation est de nouveau à vérifier/);
     assert.match(undone.text, /Minalogic .* annulée le 23 novembre 2026/);
     assert.match((await world.visitor().get('/acteurs/minalogic')).text, /SIREN non connu/);
     const twice = await lead.post(decisions.form(button).action, { once: 'une-autre-cle' });

@@ -7,12 +7,12 @@ import type { RankReason } from './rank.rules.ts';
 export const matchingWords = {
   title: { fr: 'Recherche des SIREN', en: 'SIREN matching' },
   lead: {
-    fr: 'Retrouvez l’unité légale (SIREN) de chaque acteur. Les correspondances certaines sont enregistrées automatiquement, les autres sont à vérifier.',
+    fr: 'Retrouvez l’unité légale (SIREN) de chaque organisation. Les correspondances certaines sont enregistrées automatiquement, les autres sont à vérifier.',
     en: 'Find each organisation’s company number (SIREN). Clear matches are linked automatically. You review the others.',
   },
   run: { fr: 'Chercher les SIREN', en: 'Find the SIRENs' },
   runHint: {
-    fr: 'La recherche porte sur les nouveaux acteurs. Elle est refaite pour les autres si leur nom ou les données Sirene ont changé. Vos réponses sont conservées.',
+    fr: 'La recherche porte sur les nouvelles organisations. Elle est refaite pour les autres si leur nom ou les données Sirene ont changé. Vos réponses sont conservées.',
     en: 'The search covers new organisations, and is repeated for the others if their name or the SIRENE register has changed. Your answers are kept.',
   },
   start: {
@@ -22,12 +22,12 @@ export const matchingWords = {
   counts: { fr: 'Avancement', en: 'Progress' },
   totals: {
     fr: (actors: string, linked: string, units: string) =>
-      `Acteurs : ${actors}. Acteurs liés à un SIREN : ${linked}. SIREN différents : ${units}.`,
+      `Organisations : ${actors}. Organisations liées à un SIREN : ${linked}. SIREN différents : ${units}.`,
     en: (actors: string, linked: string, units: string) =>
       `Organisations: ${actors}. Linked to a SIREN: ${linked}. Distinct SIRENs: ${units}.`,
   },
   totalsWhy: {
-    fr: 'Plusieurs acteurs peuvent avoir le même SIREN, et un acteur peut en avoir plusieurs.',
+    fr: 'Plusieurs organisations peuvent avoir le même SIREN, et une organisation peut en avoir plusieurs.',
     en: 'Several organisations can share a SIREN, and one organisation can have several.',
   },
   noReferenceTitle: { fr: 'Aucun répertoire importé', en: 'No SIRENE data imported' },
@@ -45,7 +45,7 @@ export const matchingWords = {
   },
   working: { fr: 'Recherche en cours :', en: 'Search in progress:' },
   judging: {
-    fr: (done: string, total: string) => `acteur ${done} sur ${total}.`,
+    fr: (done: string, total: string) => `organisation ${done} sur ${total}.`,
     en: (done: string, total: string) => `organisation ${done} of ${total}.`,
   },
   writing: {
@@ -59,7 +59,7 @@ export const matchingWords = {
   refresh: { fr: 'Actualiser', en: 'Refresh' },
   done: {
     fr: (at: string, asked: string, match: string, review: string, none: string) =>
-      `Dernière recherche, ${at}. Acteurs recherchés : ${asked} ; liés automatiquement : ${match} ; à examiner : ${review} ; sans SIREN trouvé : ${none}.`,
+      `Dernière recherche, ${at}. Organisations recherchées : ${asked} ; liées automatiquement : ${match} ; à examiner : ${review} ; sans SIREN trouvé : ${none}.`,
     en: (at: string, asked: string, match: string, review: string, none: string) =>
       `Last search, ${at}. Organisations searched: ${asked}; linked automatically: ${match}; to review: ${review}; no SIREN found: ${none}.`,
   },
@@ -68,16 +68,16 @@ export const matchingWords = {
     en: 'Nothing new: the organisations and the SIRENE data have not changed since the last search.',
   },
   order: {
-    fr: 'Classement par priorité, puis par score. Points de priorité : SIREN proposé pour plusieurs acteurs (40), acteur public ou grande entreprise (30), liens avec d’autres acteurs (4 chacun, 24 au plus), activité cessée (10), homonymes (10). Les cas remis à plus tard sont en fin de liste.',
+    fr: 'Classement par priorité, puis par score. Points de priorité : SIREN proposé pour plusieurs organisations (40), acteur public ou grande entreprise (30), liens avec d’autres organisations (4 chacun, 24 au plus), activité cessée (10), homonymes (10). Les cas remis à plus tard sont en fin de liste.',
     en: 'Sorted by priority, then by score. Priority points: SIREN suggested for several organisations (40), public body or large company (30), links with other organisations (4 each, up to 24), best match has closed (10), identical names (10). Postponed cases come last.',
   },
-  empty: { fr: 'Aucun acteur', en: 'No organisations' },
+  empty: { fr: 'Aucune organisation', en: 'No organisations' },
   emptyReview: {
     fr: 'Il n’y a rien à vérifier. Importez une liste ou une édition du répertoire, puis lancez la recherche.',
     en: 'There is nothing to review. Import a list or new SIRENE data, then run the search.',
   },
-  emptyOther: { fr: 'Aucun acteur n’a ce statut.', en: 'No organisation has this status.' },
-  colActor: { fr: 'Acteur', en: 'Organisation' },
+  emptyOther: { fr: 'Aucune organisation n’a ce statut.', en: 'No organisation has this status.' },
+  colActor: { fr: 'Organisation', en: 'Organisation' },
   colWhy: { fr: 'Priorité', en: 'Priority' },
   colCandidates: { fr: 'Candidats', en: 'Candidates' },
   colWho: { fr: 'Ouvert par', en: 'Opened by' },
@@ -101,7 +101,7 @@ export const matchingWords = {
   you: { fr: 'vous', en: 'you' },
   decisions: { fr: 'Dernières décisions', en: 'Latest decisions' },
   decisionsLead: {
-    fr: 'Les décisions automatiques et celles de l’équipe, avec leurs motifs. Si vous annulez une décision, le SIREN est retiré et l’acteur est de nouveau à examiner. L’historique est conservé.',
+    fr: 'Les décisions automatiques et celles de l’équipe, avec leurs motifs. Si vous annulez une décision, le SIREN est retiré et l’organisation est de nouveau à examiner. L’historique est conservé.',
     en: 'Automatic and team decisions, with their reasons. If you undo one, the SIREN is removed and the organisation needs reviewing again. The history is kept.',
   },
   decisionsCsv: { fr: 'Toutes les décisions (CSV)', en: 'All decisions (CSV)' },
@@ -129,7 +129,7 @@ export const matchingWords = {
     en: (number: string) => ` with import no. ${number}`,
   },
   undoneNotice: {
-    fr: 'Décision annulée : le SIREN de cet acteur est de nouveau à vérifier.',
+    fr: 'Décision annulée : le SIREN de cette organisation est de nouveau à vérifier.',
     en: 'Decision undone: this organisation’s SIREN needs reviewing again.',
   },
   launched: { fr: (who: string) => `lancé par ${who}`, en: (who: string) => `started by ${who}` },
@@ -144,7 +144,8 @@ export const matchingWords = {
 
 export const rankWords: Readonly<Record<RankReason, Said<(count: number) => string>>> = {
   SIREN_WANTED: {
-    fr: (count) => `SIREN aussi proposé pour ${counted(count, 'fr', 'autre acteur', 'autres acteurs')}`,
+    fr: (count) =>
+      `SIREN aussi proposé pour ${counted(count, 'fr', 'autre organisation', 'autres organisations')}`,
     en: (count) => `SIREN also suggested for ${counted(count, 'en', 'other organisation')}`,
   },
   PUBLIC_OR_LARGE: {
@@ -152,7 +153,8 @@ export const rankWords: Readonly<Record<RankReason, Said<(count: number) => stri
     en: () => 'public body or large company',
   },
   RELATIONS: {
-    fr: (count) => (count === 1 ? '1 lien avec un autre acteur' : `${count} liens avec d’autres acteurs`),
+    fr: (count) =>
+      count === 1 ? '1 lien avec une autre organisation' : `${count} liens avec d’autres organisations`,
     en: (count) =>
       count === 1 ? '1 link with another organisation' : `${count} links with other organisations`,
   },

@@ -121,7 +121,7 @@ export const onlineWords = {
     en: 'The online register is limited to 10,000 results.',
   },
   DECIDED_MEANWHILE: {
-    fr: 'Quelqu’un a déjà vérifié le SIREN de cet acteur. Rien n’a été envoyé.',
+    fr: 'Quelqu’un a déjà vérifié le SIREN de cette organisation. Rien n’a été envoyé.',
     en: 'Someone has already reviewed this organisation’s SIREN. Nothing was sent.',
   },
 } as const;

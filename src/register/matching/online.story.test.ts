@@ -98,7 +98,7 @@ story(
       await lead.get('/acteurs/rapprochements/decisions'),
       'Annuler, Atelier d’Essai',
     );
-    assert.match(undone.text, /le SIREN de cet acteur est de nouveau à vérifier/);
+    assert.match(undone.text, /le SIREN de cette organisation est de nouveau à vérifier/);
     assert.match((await world.visitor().get(`/acteurs/${slug}`)).text, /SIREN non connu/);
     assert.match((await lead.get(questionOf(slug))).text, /ce lien a déjà été annulé auparavant/);
     await server.close();
@@ -289,7 +289,7 @@ story(
     const form = mine.form(ask);
     const asked = await (await enter('mandate/territory-editor')).post(form.action, form.fields);
     assert.equal(asked.status, 409);
-    assert.match(asked.text, /Quelqu’un a déjà vérifié le SIREN de cet acteur\. Rien n’a été envoyé/);
+    assert.match(asked.text, /Quelqu’un a déjà vérifié le SIREN de cette organisation\. Rien n’a été envoyé/);
     assert.equal(server.calls.length, calls);
     await server.close();
   },

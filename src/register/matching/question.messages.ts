@@ -5,7 +5,7 @@ export const questionWords = {
     en: (name: string) => `Which legal unit matches ${name}?`,
   },
   kicker: { fr: 'Recherche des SIREN', en: 'SIREN matching' },
-  actorTitle: { fr: 'Fiche de l’acteur', en: 'Organisation profile' },
+  actorTitle: { fr: 'Dans l’annuaire', en: 'In the directory' },
   candidatesTitle: {
     fr: 'Unités proposées par le répertoire Sirene',
     en: 'Possible matches in the SIRENE register',
@@ -15,11 +15,11 @@ export const questionWords = {
   place: { fr: 'Commune', en: 'Town' },
   website: { fr: 'Site', en: 'Website' },
   siren: { fr: 'SIREN renseigné', en: 'SIREN provided' },
-  links: { fr: 'Liens avec d’autres acteurs', en: 'Links with other organisations' },
+  links: { fr: 'Liens avec d’autres organisations', en: 'Links with other organisations' },
   source: { fr: 'Source', en: 'Source' },
   unknown: { fr: 'non connu', en: 'not known' },
   none: { fr: 'aucun', en: 'none' },
-  profile: { fr: 'Voir la fiche', en: 'See the profile' },
+  profile: { fr: 'Voir l’organisation', en: 'See the organisation' },
   candidate: {
     fr: (key: string, name: string) => `${key}. ${name}`,
     en: (key: string, name: string) => `${key}. ${name}`,
@@ -63,7 +63,7 @@ export const questionWords = {
   },
   linkTyped: { fr: 'Lier à ce SIREN', en: 'Link to this SIREN' },
   noCandidate: {
-    fr: 'Le répertoire importé ne contient aucune unité de ce nom. L’acteur a peut-être un autre nom légal, n’a pas de SIREN, ou ne fait pas partie de l’extrait importé.',
+    fr: 'Le répertoire importé ne contient aucune unité de ce nom. L’organisation a peut-être un autre nom légal, n’a pas de SIREN, ou ne fait pas partie de l’extrait importé.',
     en: 'This name is not in the imported SIRENE data. The organisation may have another legal name, have no SIREN, or be outside the imported extract.',
   },
   askedOn: {
@@ -75,7 +75,7 @@ export const questionWords = {
   next: { fr: 'Passer à la question suivante', en: 'Go to the next question' },
   back: { fr: 'Retour à la liste', en: 'Back to the list' },
   notAsked: {
-    fr: 'Le SIREN de cet acteur n’a pas encore été recherché. Lancez la recherche depuis la liste.',
+    fr: 'Le SIREN de cette organisation n’a pas encore été recherché. Lancez la recherche depuis la liste.',
     en: 'No SIREN search has been run for this organisation yet. Run the search from the list.',
   },
   held: {
@@ -106,22 +106,22 @@ export const questionWords = {
   keyEnter: { fr: 'Entrée', en: 'Enter' },
   keyTo: { fr: 'à', en: 'to' },
 
-  identifier: { fr: 'même SIREN que sur la fiche', en: 'same SIREN as on the profile' },
+  identifier: { fr: 'même SIREN que dans l’annuaire', en: 'same SIREN as in the directory' },
   name_unlike: { fr: 'aucun nom similaire', en: 'no similar name' },
   other_name: {
     fr: (name: string) => `trouvé par son autre nom : ${name}`,
     en: (name: string) => `matched on its other name: ${name}`,
   },
   carries_another: {
-    fr: (siren: string) => `la fiche indique un autre SIREN, absent du répertoire : ${siren}`,
-    en: (siren: string) => `the profile has another SIREN, which is not in the Sirene data: ${siren}`,
+    fr: (siren: string) => `l’annuaire indique un autre SIREN, absent du répertoire : ${siren}`,
+    en: (siren: string) => `the directory has another SIREN, which is not in the Sirene data: ${siren}`,
   },
   undone_before: {
     fr: 'ce lien a déjà été annulé auparavant',
     en: 'someone previously undid this link',
   },
   wanted_by_others: {
-    fr: 'cette unité est déjà liée ou proposée à un autre acteur',
+    fr: 'cette unité est déjà liée ou proposée à une autre organisation',
     en: 'this SIREN is already linked to or suggested for another organisation',
   },
   heard_online: {

@@ -2,7 +2,7 @@ import { counted } from '#kit/base/grammar.ts';
 
 export const selectionWords = {
   hint: {
-    fr: 'Vérifiez chaque ligne et décochez celles dont vous doutez. Pour comparer les candidats d’un acteur, cliquez sur son nom. Si vous refusez une ligne, tous ses candidats sont refusés.',
+    fr: 'Vérifiez chaque ligne et décochez celles dont vous doutez. Pour comparer les candidats d’une organisation, cliquez sur son nom. Si vous refusez une ligne, tous ses candidats sont refusés.',
     en: 'Check each row and untick those you are unsure of. To compare an organisation’s candidates, click its name. Rejecting a row rejects all its candidates.',
   },
   column: { fr: 'Meilleur candidat', en: 'Best candidate' },
@@ -19,7 +19,7 @@ export const selectionWords = {
     en: (count: number) => `${counted(count, 'en', 'suggestion')} rejected.`,
   },
   undone: {
-    fr: 'Réponses annulées : ces acteurs sont de nouveau à examiner.',
+    fr: 'Réponses annulées : ces organisations sont de nouveau à examiner.',
     en: 'Answers undone: these organisations are back in the list to review.',
   },
 } as const;

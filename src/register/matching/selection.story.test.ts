@@ -66,7 +66,7 @@ story('the team accepts or refuses a page of proposals in one action, and undoes
   assert.ok(undone.text.includes(selectionWords.undone.fr));
   assert.deepEqual(ticked(undone), ticked(page));
   assert.doesNotMatch((await world.visitor().get('/acteurs/minalogic')).text, /MINALOGIC CAPTEURS NORD/);
-  assert.match(undone.text, /Acteurs liés à un SIREN : 2\./, 'the automatic matches stay');
+  assert.match(undone.text, /Organisations liées à un SIREN : 2\./, 'the automatic matches stay');
 
   const refused = await press(lead, undone, reject);
   assert.ok(refused.text.includes(selectionWords.refused.fr(2)));

@@ -7,7 +7,7 @@ import { answerRefusals, questionWords } from './question.messages.ts';
 export const unitLinkWords = {
   title: { fr: 'Unités légales', en: 'Legal units' },
   lead: {
-    fr: 'Les unités légales (SIREN) liées à cet acteur. Chaque lien est daté et peut être annulé.',
+    fr: 'Les unités légales (SIREN) liées à cette organisation. Chaque lien est daté et peut être annulé.',
     en: 'The legal units (SIREN) linked to this organisation. Each link is dated and can be undone.',
   },
   caption: { fr: 'Liens avec des unités légales (SIREN)', en: 'Links with legal units (SIREN)' },
@@ -24,7 +24,7 @@ export const unitLinkWords = {
     en: 'One of these legal units has closed. The link is kept until the team changes it.',
   },
   successors: {
-    fr: 'Cet acteur est devenu :',
+    fr: 'Cette organisation est devenue :',
     en: 'This organisation became:',
   },
   noSuccessor: { fr: 'Aucun successeur n’est connu.', en: 'No successor is known.' },
@@ -47,12 +47,15 @@ export const unitLinkWords = {
   noDates: { fr: 'dates non connues', en: 'dates not known' },
   from: { fr: (date: string) => `depuis ${date}`, en: (date: string) => `from ${date}` },
   until: { fr: (date: string) => `jusqu’à ${date}`, en: (date: string) => `until ${date}` },
-  shared: { fr: 'Autres acteurs liés à cette unité :', en: 'Other organisations linked to this SIREN:' },
+  shared: {
+    fr: 'Autres organisations liées à cette unité :',
+    en: 'Other organisations linked to this SIREN:',
+  },
   otherShown: {
     fr: (siren: string) =>
-      `La fiche affiche un autre SIREN (${siren}), issu de l’une de ses sources. Choisissez la valeur à afficher.`,
+      `La page de l’organisation affiche un autre SIREN (${siren}), issu de l’une de ses sources. Choisissez la valeur à afficher.`,
     en: (siren: string) =>
-      `The profile shows a different SIREN, ${siren}, taken from one of its sources. Choose which value to show.`,
+      `The organisation’s page shows a different SIREN, ${siren}, taken from one of its sources. Choose which value to show.`,
   },
   answerIt: { fr: 'Examiner les SIREN proposés', en: 'Review the suggested SIRENs' },
   add: { fr: 'Lier une unité légale', en: 'Link a legal unit' },
@@ -61,7 +64,7 @@ export const unitLinkWords = {
     en: (name: string) => `Link a legal unit to ${name}`,
   },
   addLead: {
-    fr: 'Un acteur peut avoir plusieurs unités légales, par exemple une association et sa filiale, ou deux SIREN successifs. Indiquez les dates du lien si vous les connaissez.',
+    fr: 'Une organisation peut avoir plusieurs unités légales, par exemple une association et sa filiale, ou deux SIREN successifs. Indiquez les dates du lien si vous les connaissez.',
     en: 'An organisation can have several legal units, such as an association and its subsidiary, or an old and a new SIREN. Enter the dates of the link if you know them.',
   },
   siren: { fr: 'SIREN', en: 'SIREN' },
@@ -80,7 +83,7 @@ export const unitLinkWords = {
 /** What is answered to whoever asks for the legal unit of an actor that is linked to none. */
 export const noUnitWords: Readonly<Record<Exclude<MatchState, 'linked_by_rule' | 'linked_by_team'>, Said>> = {
   not_a_unit: {
-    fr: 'N’est pas une unité légale : cet acteur n’a pas son propre SIREN.',
+    fr: 'N’est pas une unité légale : cette organisation n’a pas son propre SIREN.',
     en: 'Not a legal unit: this organisation has no SIREN of its own.',
   },
   none_of_these: {
@@ -103,11 +106,11 @@ export const noUnitWords: Readonly<Record<Exclude<MatchState, 'linked_by_rule' |
 
 export const unitRefusals = {
   ALREADY_LINKED: {
-    fr: 'Cet acteur est déjà lié à cette unité légale.',
+    fr: 'Cette organisation est déjà liée à cette unité légale.',
     en: 'This organisation is already linked to this legal unit.',
   },
   NOT_A_UNIT_STANDS: {
-    fr: 'L’équipe a indiqué que cet acteur n’est pas une unité légale : annulez d’abord cette décision.',
+    fr: 'L’équipe a indiqué que cette organisation n’est pas une unité légale : annulez d’abord cette décision.',
     en: 'The team marked this organisation as not a legal unit. Undo that decision first.',
   },
   TWO_UNITS: {

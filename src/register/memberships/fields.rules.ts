@@ -9,8 +9,8 @@ export const memberFields = declareFields({
     type: 'text',
     label: { fr: 'Organisation', en: 'Organisation' },
     hint: {
-      fr: 'Son nom dans l’annuaire, le lien vers sa fiche ou son SIREN. Laissez vide pour une adhésion individuelle.',
-      en: 'Its name in the directory, the link to its profile or its SIREN. Leave blank for an individual member.',
+      fr: 'Son nom dans l’annuaire, le lien vers sa page ou son SIREN. Laissez vide pour une adhésion individuelle.',
+      en: 'Its name in the directory, the link to its page or its SIREN. Leave blank for an individual member.',
     },
     question,
     apiNote: 'Without actorId, a name or a SIREN that is looked up in the directory',

@@ -51,8 +51,8 @@ export const remarks = {
   }),
   unlisted: { fr: 'absente de l’annuaire', en: 'not in the directory' },
   ambiguous: {
-    fr: 'La fiche de cette organisation reste à choisir. Ajoutez son SIREN, ou remplacez son nom par le lien vers sa fiche.',
-    en: 'This organisation’s profile was not chosen. Add its SIREN, or replace its name with the link to its profile.',
+    fr: 'Cette organisation reste à choisir dans l’annuaire. Ajoutez son SIREN, ou remplacez son nom par le lien vers sa page.',
+    en: 'This organisation was not chosen in the directory. Add its SIREN, or replace its name with the link to its page.',
   },
 } as const;
 
@@ -127,8 +127,8 @@ export const questions = {
   notMember: { fr: 'Pas d’adhésion cette année-là', en: 'No membership that year' },
   unpaidMember: { fr: 'Une adhésion sans paiement', en: 'A membership without a payment' },
   profile: (name: string): Said => ({
-    fr: `Quelle est la fiche de « ${name} » ?`,
-    en: `Which profile is “${name}”?`,
+    fr: `Quelle organisation est « ${name} » ?`,
+    en: `Which organisation is “${name}”?`,
   }),
   noProfile: {
     fr: 'Aucune : cet adhérent n’est pas dans l’annuaire',

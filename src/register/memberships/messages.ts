@@ -20,8 +20,8 @@ export const memberWords = {
   isPaid: memberFields.paid.label,
   paid: { fr: 'Payée', en: 'Paid' },
   unpaid: { fr: 'Non payée', en: 'Not paid' },
-  profile: { fr: 'Fiche', en: 'Profile' },
-  openProfile: { fr: 'Voir la fiche', en: 'View profile' },
+  profile: { fr: 'Page', en: 'Page' },
+  openProfile: { fr: 'Voir l’organisation', en: 'View organisation' },
   unlisted: { fr: 'Absente de l’annuaire', en: 'Not in the directory' },
   add: { fr: 'Ajouter une adhésion', en: 'Add a membership' },
   edit: { fr: 'Modifier l’adhésion', en: 'Edit the membership' },
@@ -50,12 +50,12 @@ export const memberWords = {
       markPaid: 'Les cotisations de ces adhésions seront marquées comme payées.',
       renew:
         'Chaque adhérent est ajouté à l’année suivante, avec la même catégorie et la même cotisation, non payée.',
-      delete: 'Ces adhésions seront supprimées. Les fiches restent dans l’annuaire.',
+      delete: 'Ces adhésions seront supprimées. Les organisations restent dans l’annuaire.',
     },
     en: {
       markPaid: 'The dues of these memberships will be marked as paid.',
       renew: 'Each member is added to the following year, with the same category and dues, not yet paid.',
-      delete: 'These memberships will be deleted. Profiles stay in the directory.',
+      delete: 'These memberships will be deleted. Organisations stay in the directory.',
     },
   },
   memberships: { fr: 'Gérer les adhésions', en: 'Manage memberships' },
@@ -136,7 +136,7 @@ export const memberRefusals = {
     en: 'Enter an organisation or a person’s name.',
   },
   SIREN_UNKNOWN: {
-    fr: 'Ce SIREN ne correspond à aucune fiche, ou à plusieurs. Saisissez le nom de l’organisation.',
-    en: 'This SIREN matches no profile, or several. Enter the organisation’s name.',
+    fr: 'Ce SIREN ne correspond à aucune organisation, ou à plusieurs. Saisissez le nom de l’organisation.',
+    en: 'This SIREN matches no organisation, or several. Enter the organisation’s name.',
   },
 } as const;

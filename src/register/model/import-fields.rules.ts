@@ -167,6 +167,7 @@ export const fieldHeadings: Readonly<Record<ImportField, readonly string[]>> = {
     'type',
     'kind',
     'type d acteur',
+    'type d organisation',
     'categorie',
     'type de structure',
     'category',

@@ -32,7 +32,7 @@ const declared = {
     property: 'otherNames',
   },
   kind: {
-    label: { fr: 'Type d’acteur', en: 'Type of organisation' },
+    label: { fr: 'Type d’organisation', en: 'Type of organisation' },
     type: 'choice',
     column: 'text',
     required: true,

@@ -1,17 +1,17 @@
 /** What the pages of the register’s dated versions say. */
 export const versionWords = {
-  title: { fr: 'Le registre en données ouvertes', en: 'The register as open data' },
+  title: { fr: 'L’annuaire en données ouvertes', en: 'The directory as open data' },
   lead: {
     fr: 'Les données de l’annuaire en CSV, JSON, GeoJSON et Parquet, avec la source de chaque ligne. Les versions publiées sont datées et restent téléchargeables.',
     en: 'The directory’s data as CSV, JSON, GeoJSON and Parquet, with the source of each row. Published versions are dated and remain available to download.',
   },
   description: {
-    fr: 'Acteurs et relations en données ouvertes : fichiers du jour et versions datées.',
+    fr: 'Organisations et relations en données ouvertes : fichiers du jour et versions datées.',
     en: 'Organisations and their links as open data: current files and dated versions.',
   },
   now: { fr: 'Aujourd’hui', en: 'Today' },
   nowHint: {
-    fr: 'Ces fichiers contiennent les données actuelles et changent avec le registre. Pour citer les données, utilisez une version datée.',
+    fr: 'Ces fichiers contiennent les données actuelles et changent avec l’annuaire. Pour citer les données, utilisez une version datée.',
     en: 'These files hold the current data and are updated with the directory. To cite the data, use a dated version.',
   },
   versions: { fr: 'Versions datées', en: 'Dated versions' },
@@ -27,7 +27,7 @@ export const versionWords = {
   publishedOn: { fr: (day: string) => `publiée le ${day}`, en: (day: string) => `published on ${day}` },
   versionColumn: { fr: 'Version', en: 'Version' },
   dateColumn: { fr: 'Publiée le', en: 'Published on' },
-  actorsColumn: { fr: 'Acteurs', en: 'Organisations' },
+  actorsColumn: { fr: 'Organisations', en: 'Organisations' },
   relationsColumn: { fr: 'Relations', en: 'Links' },
   files: { fr: 'Fichiers de cette version', en: 'Files in this version' },
   file: { fr: 'Fichier', en: 'File' },
@@ -55,20 +55,20 @@ export const versionWords = {
   publish: { fr: 'Publier la version du jour', en: 'Publish today’s version' },
   command: { fr: 'Sur le serveur', en: 'On the server' },
   NOT_ALLOWED: {
-    fr: 'Seule l’équipe du territoire peut publier une version du registre.',
-    en: 'Only the territory’s team can publish a version of the register.',
+    fr: 'Seule l’équipe du territoire peut publier une version de l’annuaire.',
+    en: 'Only the territory’s team can publish a version of the directory.',
   },
   REGISTER_CHANGING: {
-    fr: 'Le registre a été modifié pendant la préparation des fichiers. Rien n’a été publié. Réessayez quand les modifications seront terminées.',
-    en: 'The register was edited while the files were being prepared. Nothing was published. Try again when the edits are finished.',
+    fr: 'L’annuaire a été modifié pendant la préparation des fichiers. Rien n’a été publié. Réessayez quand les modifications seront terminées.',
+    en: 'The directory was edited while the files were being prepared. Nothing was published. Try again when the edits are finished.',
   },
   NOTHING_NEW: {
     fr: 'Rien n’a changé depuis la dernière version : il n’y a rien de nouveau à publier.',
     en: 'Nothing has changed since the last version, so there is nothing new to publish.',
   },
   EMPTY_REGISTER: {
-    fr: 'Le registre est vide : il n’y a rien à publier.',
-    en: 'The register is empty: there is nothing to publish.',
+    fr: 'L’annuaire est vide : il n’y a rien à publier.',
+    en: 'The directory is empty: there is nothing to publish.',
   },
   datasetTitle: {
     fr: 'Registre des acteurs et de leurs relations',

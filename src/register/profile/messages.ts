@@ -22,5 +22,5 @@ export const overviewWords = {
   more: { fr: (count: number) => `et ${count} de plus`, en: (count: number) => `and ${count} more` },
   ownValues: { fr: 'Informations complémentaires', en: 'More information' },
   private: { fr: 'privé', en: 'private' },
-  about: { fr: 'À propos de cette fiche', en: 'About this profile' },
+  about: { fr: 'À propos de cette page', en: 'About this page' },
 } as const;

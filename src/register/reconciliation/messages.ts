@@ -55,7 +55,7 @@ export const reconciliationWords = {
     en: 'Partly confidential: address and acronym hidden at this organisation’s request.',
   },
   unknown: { fr: 'non connu', en: 'not known' },
-  profile: { fr: 'Voir la fiche', en: 'See the profile' },
+  profile: { fr: 'Voir l’organisation', en: 'See the organisation' },
   directory: {
     fr: 'Voir dans l’Annuaire des entreprises',
     en: 'View in the French business directory (Annuaire des entreprises)',

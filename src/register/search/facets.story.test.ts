@@ -28,7 +28,9 @@ async function agreed(world: World): Promise<Record<string, number>> {
   const facet = facetOf(await world.visitor().get('/acteurs'), 'inclusion');
   const page = (await world.visitor().get('/territoire/perimetre')).text;
   const of = (reason: string) => Number(new RegExp(`${reason} (\\d+)`).exec(page)?.[1]);
-  const [, known, total] = (/Acteurs dont le motif est connu : (\d+) sur (\d+)/.exec(page) ?? []).map(Number);
+  const [, known, total] = (/Organisations dont le motif est connu : (\d+) sur (\d+)/.exec(page) ?? []).map(
+    Number,
+  );
   assert.deepEqual(
     [facet['member_of'], facet['laureate_of'], facet['located_at'], facet['unknown']],
     [of('Membre de'), of('Lauréat de'), of('Installé à'), (total ?? 0) - (known ?? 0)],
@@ -165,7 +167,7 @@ story('a merge, its undoing, and whoever leaves the list are seen at once', asyn
   assert.deepEqual(await agreed(world), before);
 
   const form = await openLink(world.visitor(), 'minalogic', 'contact@minalogic.com');
-  await world.visitor().submit(form, 'Demander le retrait de la fiche', { Pourquoi: 'Fin.' });
+  await world.visitor().submit(form, 'Demander le retrait de l’annuaire', { Pourquoi: 'Fin.' });
   const asked = (await lead.get('/acteurs/corrections')).root.querySelector('main tbody a');
   const page = await lead.get(asked?.getAttribute('href') ?? '');
   const answer = page.form('Envoyer la réponse');

@@ -1,20 +1,20 @@
 /** What is said of the suggestions under the search box, to who sees them and to who hears them. */
 export const suggestWords = {
   toFilters: { fr: 'Aller aux filtres', en: 'Go to the filters' },
-  list: { fr: 'Acteurs proposés', en: 'Suggested organisations' },
+  list: { fr: 'Organisations proposées', en: 'Suggested organisations' },
   also: { fr: (name: string) => `aussi « ${name} »`, en: (name: string) => `also "${name}"` },
   noPlace: { fr: 'commune non connue', en: 'town not known' },
   said: {
     fr: (shown: number, total: string) =>
-      `${shown === 1 ? '1 acteur proposé' : `${shown} acteurs proposés`} sur ${total}. Appuyez sur la flèche vers le bas pour choisir, ou sur Entrée pour afficher la liste.`,
+      `${shown === 1 ? '1 organisation proposée' : `${shown} organisations proposées`} sur ${total}. Appuyez sur la flèche vers le bas pour choisir, ou sur Entrée pour afficher la liste.`,
     en: (shown: number, total: string) =>
       `${shown === 1 ? '1 organisation suggested' : `${shown} organisations suggested`} out of ${total}. Press the down arrow to choose one, or Enter to show the list.`,
   },
   saidNear: {
     fr: (shown: number) =>
-      `Aucun résultat exact ; ${shown === 1 ? '1 acteur au nom proche' : `${shown} acteurs au nom proche`}.`,
+      `Aucun résultat exact ; ${shown === 1 ? '1 organisation au nom proche' : `${shown} organisations au nom proche`}.`,
     en: (shown: number) =>
       `No exact match; ${shown === 1 ? '1 organisation with a similar name' : `${shown} organisations with similar names`}.`,
   },
-  none: { fr: 'Aucun acteur proposé.', en: 'No suggestions.' },
+  none: { fr: 'Aucune organisation proposée.', en: 'No suggestions.' },
 } as const;

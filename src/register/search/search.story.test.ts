@@ -154,7 +154,10 @@ story('what is being typed is answered with kind, place and the name that was fo
     ...{ href: '/acteurs/minalogic', name: 'Minalogic', also: null, kind: 'Pôle ou cluster' },
     ...{ place: found.suggestions[0]?.place, legalForm: null },
   });
-  assert.match(found.said, /^\d acteurs? proposés? sur \d+\. Appuyez sur la flèche vers le bas pour choisir/);
+  assert.match(
+    found.said,
+    /^\d organisations? proposées? sur \d+\. Appuyez sur la flèche vers le bas pour choisir/,
+  );
   const english = await suggested(world, 'minalo', '/en');
   assert.equal(english.suggestions[0]?.href, '/en/acteurs/minalogic');
   assert.equal(english.suggestions[0]?.kind, 'Cluster');
@@ -181,11 +184,11 @@ story('one letter is no question yet, and a hostile one is only words', async (w
   for (const typed of ['', 'e', ' é ', '%', '\u0000', '<>', 'z'.repeat(5000), "';--"]) {
     const { suggestions, said } = await suggested(world, typed);
     assert.deepEqual(suggestions, [], typed.slice(0, 20));
-    assert.equal(said, 'Aucun acteur proposé.');
+    assert.equal(said, 'Aucune organisation proposée.');
   }
   const near = await suggested(world, 'schnieder');
   assert.equal(near.suggestions[0]?.name, 'Schneider Electric');
-  assert.match(near.said, /Aucun résultat exact ; 1 acteur au nom proche/);
+  assert.match(near.said, /Aucun résultat exact ; 1 organisation au nom proche/);
 });
 
 onEmpty('an empty register proposes nobody', async (world) => {

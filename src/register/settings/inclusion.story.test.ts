@@ -9,7 +9,7 @@ story(
   'the example says why each actor is here: its links and the file of laureates, and who has no reason',
   async (world) => {
     const page = await world.visitor().get('/territoire/perimetre');
-    assert.match(page.text, /Acteurs dont le motif est connu : \d+ sur 159/);
+    assert.match(page.text, /Organisations dont le motif est connu : \d+ sur 159/);
     assert.ok(counted(page.text, 'Membre de') > 60);
     assert.equal(counted(page.text, 'Lauréat de'), 40);
     const none = counted(page.text, 'sans motif indiqué');
@@ -34,7 +34,7 @@ story(
     const chosen = await world.visitor().get('/territoire/perimetre?motif=laureate_of');
     assert.ok(chosen.root.querySelectorAll('a').some((one) => one.getAttribute('href') === '/acteurs/eveon'));
     const same = chosen.root.querySelector('a[href="/acteurs?inclusion=laureate_of"]');
-    assert.match(same?.text ?? '', /Voir ces acteurs dans l’annuaire/);
+    assert.match(same?.text ?? '', /Voir ces organisations dans l’annuaire/);
     const list = await world.visitor().get(same?.getAttribute('href') ?? '');
     assert.match(list.text, /40 organisations/, 'the list of that filter says the same count');
     assert.equal((await world.visitor().get('/territoire/perimetre?motif=rien&page=-4')).status, 200);
@@ -76,7 +76,7 @@ story('one reason for a whole list, and a row that gives its own; undone with th
 
 onPeople('an empty register has a perimeter of nobody, and says so', async (world) => {
   const page = await world.visitor().get('/territoire/perimetre');
-  assert.match(page.text, /Acteurs dont le motif est connu : 0 sur 0.*Aucun acteur\./);
+  assert.match(page.text, /Organisations dont le motif est connu : 0 sur 0.*Aucune organisation\./);
   const lead = await team(world);
   await confirmImport(lead, await judgeList(lead, 'Nom;Type\nCorolle (fictif);PME\n'));
   assert.match((await world.visitor().get('/territoire/perimetre')).text, /sans motif indiqué 1 /);

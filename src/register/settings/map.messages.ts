@@ -51,23 +51,23 @@ export const contourFetchRefusals = {
 
 export const addressWords = {
   title: {
-    fr: 'Placer des acteurs sur la carte d’après leur adresse',
+    fr: 'Placer des organisations sur la carte d’après leur adresse',
     en: 'Locate organisations by address',
   },
   lead: {
     fr: 'Le service de géocodage de l’IGN cherche chaque adresse. La position trouvée est publique : n’indiquez pas le domicile d’une personne.',
     en: 'IGN’s geocoding service looks up each address. The resulting location is public, so do not enter anyone’s home address.',
   },
-  addresses: { fr: 'Acteurs et adresses', en: 'Organisations and addresses' },
+  addresses: { fr: 'Organisations et adresses', en: 'Organisations and addresses' },
   hint: {
     fr: (most: number) =>
-      `Une ligne par acteur, ${most} au plus : « Nom ; 12 rue Ampère », ou deux colonnes copiées d’un tableur. Pour retirer une position de la carte, saisissez seulement « Nom ; ».`,
+      `Une ligne par organisation, ${most} au plus : « Nom ; 12 rue Ampère », ou deux colonnes copiées d’un tableur. Pour retirer une position de la carte, saisissez seulement « Nom ; ».`,
     en: (most: number) =>
       `One line per organisation, up to ${most}: “Name; 12 rue Ampère”, or two columns copied from a spreadsheet. Enter “Name;” on its own to remove the map location.`,
   },
   button: { fr: 'Chercher les adresses', en: 'Look up the addresses' },
-  done: { fr: 'Derniers acteurs placés', en: 'Organisations recently added to the map' },
-  actor: { fr: 'Acteur', en: 'Organisation' },
+  done: { fr: 'Dernières organisations placées', en: 'Organisations recently added to the map' },
+  actor: { fr: 'Organisation', en: 'Organisation' },
   matched: { fr: 'Adresse trouvée', en: 'Address found' },
 } as const;
 
@@ -85,19 +85,19 @@ export const addressRefusals = {
     en: '{text}: write the name, a semicolon, then an address of 3 to 200 characters.',
   },
   ACTOR_UNKNOWN: {
-    fr: '{text} : aucun acteur de l’annuaire ne porte ce nom.',
+    fr: '{text} : aucune organisation de l’annuaire ne porte ce nom.',
     en: '{text}: no listed organisation has this name.',
   },
   ACTOR_AMBIGUOUS: {
-    fr: '{text} : plusieurs acteurs portent ce nom. Remplacez le nom par la fin du lien de la fiche voulue, comme /algolab-2.',
-    en: '{text}: several organisations have this name. Replace the name with the end of the profile’s link, such as /algolab-2.',
+    fr: '{text} : plusieurs organisations portent ce nom. Remplacez le nom par la fin du lien de la page voulue, comme /algolab-2.',
+    en: '{text}: several organisations have this name. Replace the name with the end of the page’s link, such as /algolab-2.',
   },
   ADDRESS_NOT_FOUND: {
     fr: '{text} : adresse introuvable. Vérifiez le numéro et la rue.',
     en: '{text}: address not found. Check the number and the street.',
   },
   ADDRESS_ELSEWHERE: {
-    fr: 'L’adresse trouvée n’est pas dans la commune de l’acteur : {text}.',
+    fr: 'L’adresse trouvée n’est pas dans la commune de l’organisation : {text}.',
     en: 'The address found is not in the organisation’s town: {text}.',
   },
   REMOTE_DOWN: {

@@ -5,8 +5,8 @@ import { importWords } from './messages.ts';
 export const sourceQuestionWords = {
   citeSource: { fr: 'Citer une source (facultatif)', en: 'Cite a source (optional)' },
   sourceHint: {
-    fr: 'Sans source, la fiche indique « Saisie de l’équipe » et la date du jour.',
-    en: 'Without a source, the profile credits your team, with today’s date.',
+    fr: 'Sans source, la page de l’organisation indique « Saisie de l’équipe » et la date du jour.',
+    en: 'Without a source, the organisation’s page credits your team, with today’s date.',
   },
   sourceTitle: { fr: 'Titre de la source', en: 'Title of the source' },
   sourceDate: { fr: 'Date de la source', en: 'Date of the source' },

@@ -5,7 +5,7 @@ export const submissionWords = {
     fr: 'Votre entreprise n’est pas dans l’annuaire ? Décrivez-la : l’équipe examinera votre demande.',
     en: 'Is your company missing from the directory? Describe it, and the team will review your request.',
   },
-  profile: { fr: 'Fiche publique', en: 'Public profile' },
+  profile: { fr: 'Page publique', en: 'Public page' },
   privacy: {
     fr: 'Si votre demande est acceptée, l’équipe garde vos coordonnées et peut vous écrire, par exemple pour son enquête annuelle. Vous pourrez vous désabonner.',
     en: 'If your request is accepted, the team keeps your details and may write to you, for example about its annual survey. You can unsubscribe.',
@@ -35,16 +35,16 @@ export const submissionWords = {
   duplicates: { fr: 'Doublons possibles', en: 'Possible duplicates' },
   otherRequest: { fr: 'une autre demande', en: 'another request' },
   edit: { fr: 'Corriger la demande', en: 'Correct the request' },
-  existing: { fr: 'Rattacher à une fiche existante', en: 'Attach to an existing profile' },
+  existing: { fr: 'Rattacher à une organisation existante', en: 'Attach to an existing organisation' },
   existingHint: {
-    fr: 'La fiche ne sera pas modifiée. Le demandeur sera ajouté à ses contacts.',
-    en: 'The profile will not change. The person will be added to its contacts.',
+    fr: 'L’organisation ne sera pas modifiée. Le demandeur sera ajouté à ses contacts.',
+    en: 'The organisation will not change. The person will be added to its contacts.',
   },
-  newProfile: { fr: 'Non, créer une fiche', en: 'No, add a profile' },
+  newProfile: { fr: 'Non, créer une organisation', en: 'No, add an organisation' },
   attached: { fr: (name: string) => `Rattachée à ${name}`, en: (name: string) => `Attached to ${name}` },
   decideLead: {
-    fr: 'Si vous acceptez, la fiche est publiée et le demandeur est ajouté à vos contacts. Il est prévenu par courriel, même en cas de refus.',
-    en: 'Accepting publishes the profile and adds the requester to your contacts. They are notified by email, whatever you decide.',
+    fr: 'Si vous acceptez, l’organisation est ajoutée à l’annuaire et le demandeur est ajouté à vos contacts. Il est prévenu par courriel, même en cas de refus.',
+    en: 'Accepting lists the organisation and adds the requester to your contacts. They are notified by email, whatever you decide.',
   },
   noMail: {
     fr: 'Ce site n’envoie pas de courriel : prévenez vous-même les demandeurs.',
@@ -60,12 +60,12 @@ export const submissionWords = {
     en: (count: number) => `Requests refused: ${count}.`,
   },
   skipped: {
-    fr: 'Les demandes dont le nom ou le SIREN est déjà connu restent en attente. Corrigez-les, rattachez-les à une fiche ou refusez-les.',
-    en: 'Requests with a name or SIREN that already exists are still pending. Correct them, attach them to a profile or refuse them.',
+    fr: 'Les demandes dont le nom ou le SIREN est déjà connu restent en attente. Corrigez-les, rattachez-les à une organisation ou refusez-les.',
+    en: 'Requests with a name or SIREN that already exists are still pending. Correct them, attach them to an organisation or refuse them.',
   },
   undone: {
-    fr: 'La décision est annulée. Les fiches modifiées entre-temps restent dans l’annuaire. Les courriels déjà envoyés ne peuvent pas être annulés.',
-    en: 'The decision has been undone. Any profile edited since then stays in the directory, and emails already sent cannot be recalled.',
+    fr: 'La décision est annulée. Les organisations modifiées entre-temps restent dans l’annuaire. Les courriels déjà envoyés ne peuvent pas être annulés.',
+    en: 'The decision has been undone. Any organisation edited since then stays in the directory, and emails already sent cannot be recalled.',
   },
 } as const;
 

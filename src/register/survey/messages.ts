@@ -3,8 +3,8 @@ import { counted } from '#kit/base/grammar.ts';
 export const campaignWords = {
   title: { fr: 'Enquêtes', en: 'Surveys' },
   lead: {
-    fr: 'Chaque année, demandez aux entreprises de vérifier leur fiche et de donner leurs chiffres.',
-    en: 'Each year, ask companies to check their profile and give their figures.',
+    fr: 'Chaque année, demandez aux entreprises de vérifier leur page et de donner leurs chiffres.',
+    en: 'Each year, ask companies to check their page and give their figures.',
   },
   empty: {
     fr: 'Aucune enquête. Créez la première, puis invitez vos contacts.',
@@ -22,8 +22,8 @@ export const campaignWords = {
   survey: { fr: 'Enquête', en: 'Survey' },
   name: { fr: 'Titre', en: 'Title' },
   nameHint: {
-    fr: 'C’est l’objet du courriel, et la source citée sur les fiches.',
-    en: 'Used as the email subject, and as the source cited on profiles.',
+    fr: 'C’est l’objet du courriel, et la source citée sur les pages.',
+    en: 'Used as the email subject, and as the source cited on pages.',
   },
   usualName: {
     fr: (year: number) => `Enquête annuelle ${year}`,
@@ -36,14 +36,14 @@ export const campaignWords = {
     en: 'The personal link, the closing date and your signature are added at the end.',
   },
   usualMessage: {
-    fr: 'Bonjour,\n\nMerci de vérifier la fiche de votre entreprise dans notre annuaire et de nous indiquer vos chiffres de l’année.',
-    en: 'Hello,\n\nPlease check your company’s profile in our directory and give us your figures for the year.',
+    fr: 'Bonjour,\n\nMerci de vérifier la page de votre entreprise dans notre annuaire et de nous indiquer vos chiffres de l’année.',
+    en: 'Hello,\n\nPlease check your company’s page in our directory and give us your figures for the year.',
   },
   closesOn: { fr: 'Date de clôture', en: 'Closing date' },
   questions: { fr: 'Vos questions', en: 'Your questions' },
   questionsHint: {
-    fr: 'La fiche, le logo, l’effectif, le chiffre d’affaires et les fonds levés sont toujours demandés.',
-    en: 'The survey always asks for the profile, logo, headcount, turnover and funds raised.',
+    fr: 'Les informations de l’annuaire, le logo, l’effectif, le chiffre d’affaires et les fonds levés sont toujours demandés.',
+    en: 'The survey always asks for the directory’s information, logo, headcount, turnover and funds raised.',
   },
   question: { fr: 'Question', en: 'Question' },
   addQuestion: { fr: 'Ajouter une question', en: 'Add a question' },
@@ -160,7 +160,7 @@ export const questionnaireWords = {
     en: (team: string, day: string) =>
       `This survey is run by ${team}. You can change your answer until ${day}, unless the team has already accepted it.`,
   },
-  profile: { fr: 'Votre fiche publique', en: 'Your public profile' },
+  profile: { fr: 'Votre page publique', en: 'Your public page' },
   profileHint: { fr: 'Corrigez ce qui a changé.', en: 'Correct anything that has changed.' },
   logoKept: {
     fr: 'Nous avons votre logo. Choisissez un fichier pour le remplacer.',
@@ -171,13 +171,13 @@ export const questionnaireWords = {
   logo: { fr: 'Logo', en: 'Logo' },
   figures: { fr: 'Vos chiffres', en: 'Your figures' },
   figuresHint: {
-    fr: 'Ils seront publiés sur votre fiche, sauf ceux que vous déclarez confidentiels plus bas.',
-    en: 'They will be published on your profile, except those that you mark confidential below.',
+    fr: 'Ils seront publiés sur votre page, sauf ceux que vous déclarez confidentiels plus bas.',
+    en: 'They will be published on your page, except those that you mark confidential below.',
   },
   questions: { fr: 'Nos questions', en: 'Our questions' },
   published: {
-    fr: 'Cette réponse sera publiée sur votre fiche, sauf si vous la déclarez confidentielle.',
-    en: 'This answer will be published on your profile, unless you mark it confidential.',
+    fr: 'Cette réponse sera publiée sur votre page, sauf si vous la déclarez confidentielle.',
+    en: 'This answer will be published on your page, unless you mark it confidential.',
   },
   kept: {
     fr: 'Une réponse confidentielle est enregistrée. Laissez vide pour la conserver.',
@@ -232,12 +232,12 @@ export const answerWords = {
   },
   author: { fr: 'Saisie par', en: 'Entered by' },
   date: { fr: 'Date', en: 'Date' },
-  changed: { fr: 'Modifications de la fiche', en: 'Profile changes' },
+  changed: { fr: 'Modifications de l’organisation', en: 'Organisation changes' },
   decide: { fr: 'Accepter ou refuser', en: 'Accept or refuse' },
   reviewAll: { fr: 'Examiner les réponses en attente', en: 'Review pending answers' },
   decideLead: {
-    fr: 'Si vous acceptez, les fiches et les chiffres sont mis à jour, avec l’enquête pour source. Une seule réponse est retenue par organisation.',
-    en: 'Accepting updates profiles and figures, with the survey as their source. Only one answer is used for each organisation.',
+    fr: 'Si vous acceptez, les organisations et les chiffres sont mis à jour, avec l’enquête pour source. Une seule réponse est retenue par organisation.',
+    en: 'Accepting updates organisations and figures, with the survey as their source. Only one answer is used for each organisation.',
   },
   accept: { fr: 'Accepter', en: 'Accept' },
   refuse: { fr: 'Refuser', en: 'Refuse' },
@@ -268,8 +268,8 @@ export const answerWords = {
   current: { fr: 'Valeur actuelle', en: 'Current value' },
   answer: { fr: 'Réponse', en: 'Answer' },
   noChange: {
-    fr: 'La fiche est confirmée sans modification.',
-    en: 'The profile is confirmed with no change.',
+    fr: 'Les informations sont confirmées sans modification.',
+    en: 'The information is confirmed with no change.',
   },
   blank: { fr: 'non renseigné', en: 'not provided' },
   confidential: { fr: 'confidentiel', en: 'confidential' },
@@ -378,8 +378,8 @@ export const surveyRefusals = {
     en: 'None of the selected rows is awaiting a decision.',
   },
   NOT_CORRECTABLE: {
-    fr: 'Cette réponse est acceptée, ou la fiche est archivée. Annulez la décision ou restaurez la fiche pour la corriger.',
-    en: 'This answer has been accepted, or the profile is archived. Undo the decision or restore the profile to correct it.',
+    fr: 'Cette réponse est acceptée, ou l’organisation est archivée. Annulez la décision ou restaurez l’organisation pour la corriger.',
+    en: 'This answer has been accepted, or the organisation is archived. Undo the decision or restore the organisation to correct it.',
   },
   ANSWER_CHANGED: {
     fr: 'Cette réponse a été modifiée entre-temps. Vérifiez les valeurs, puis enregistrez à nouveau.',

@@ -106,6 +106,7 @@ export function listColumn(field: Field, lang: Lang, year: number): DataColumn<S
   const base = {
     id: key,
     head: field.label[lang],
+    ...(key === 'kind' && lang === 'fr' && { exportHead: 'Type d’acteur' }),
     exportOnly:
       !field.own &&
       ![...usualKeys(year), 'website'].includes(key) &&

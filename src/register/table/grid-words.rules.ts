@@ -7,7 +7,7 @@ export const gridWords = {
   },
   addRow: { fr: 'Ajouter une ligne', en: 'Add a row' },
   newRow: { fr: 'Nouvelle organisation…', en: 'New organisation…' },
-  open: { fr: 'Ouvrir la fiche', en: 'Open the profile' },
+  open: { fr: 'Ouvrir l’organisation', en: 'Open the organisation' },
   private: { fr: 'privé', en: 'private' },
   saving: { fr: 'Enregistrement…', en: 'Saving…' },
   copied: { fr: 'Cellules copiées.', en: 'Cells copied.' },

@@ -9,7 +9,7 @@ export const tableWords = {
   id: { fr: 'Identifiant de la fiche', en: 'Profile ID' },
   add: { fr: 'Ajouter', en: 'Add' },
   addColumn: { fr: 'Nouvelle colonne', en: 'New column' },
-  profileSaved: { fr: 'La fiche est enregistrée.', en: 'Profile saved.' },
+  profileSaved: { fr: 'L’organisation est enregistrée.', en: 'Organisation saved.' },
   import: { fr: 'Importer', en: 'Import' },
   notProvided: { fr: 'Non renseigné', en: 'Not provided' },
   empty: { fr: 'Aucune organisation pour le moment', en: 'No organisations yet' },
@@ -46,28 +46,31 @@ export const tableWords = {
   modeReplace: { fr: 'Remplacer les valeurs actuelles', en: 'Replace the current values' },
   confirmTitle: { fr: 'Confirmer que la sélection est à jour', en: 'Mark the selection as up to date' },
   confirmLead: {
-    fr: 'La date de mise à jour de ces fiches devient celle du jour. Elles sont retirées de l’onglet « À revoir ».',
-    en: 'These profiles are marked as updated today and removed from the “To review” tab.',
+    fr: 'La date de mise à jour de ces organisations devient celle du jour. Elles sont retirées de l’onglet « À revoir ».',
+    en: 'These organisations are marked as updated today and removed from the “To review” tab.',
   },
   lookedAt: { fr: 'Ce que vous avez consulté', en: 'What you checked' },
   checkedByTeam: { fr: 'Vérification de l’équipe', en: 'Checked by the team' },
   archiveTitle: { fr: 'Archiver la sélection', en: 'Archive the selection' },
   archiveLead: {
-    fr: 'Ces fiches sont retirées du site, des totaux et des exports. Vous pourrez les restaurer.',
-    en: 'These profiles are removed from the site, totals and exports. You can restore them later.',
+    fr: 'Ces organisations sont retirées du site, des totaux et des exports. Vous pourrez les restaurer.',
+    en: 'These organisations are removed from the site, totals and exports. You can restore them later.',
   },
-  restoreLead: { fr: 'Ces fiches redeviennent publiques.', en: 'These profiles become public again.' },
+  restoreLead: {
+    fr: 'Ces organisations redeviennent publiques.',
+    en: 'These organisations become public again.',
+  },
 
   history: { fr: 'Historique', en: 'History' },
   historyLead: {
     fr: (days: number) =>
-      `Les 100 dernières modifications du tableau et des fiches. Vous pouvez les annuler pendant ${days} jours, sauf pour les cellules modifiées depuis.`,
+      `Les 100 dernières modifications faites dans le tableau ou sur la page d’une organisation. Vous pouvez les annuler pendant ${days} jours, sauf pour les cellules modifiées depuis.`,
     en: (days: number) =>
-      `The last 100 changes made in the table and in profiles. You can undo them for ${days} days, except for cells changed since.`,
+      `The last 100 changes made in the table or on an organisation’s page. You can undo them for ${days} days, except for cells changed since.`,
   },
   noHistory: {
-    fr: 'Les modifications faites dans le tableau et dans les fiches apparaîtront ici.',
-    en: 'Changes made in the table and in profiles will appear here.',
+    fr: 'Les modifications faites dans le tableau ou sur la page d’une organisation apparaîtront ici.',
+    en: 'Changes made in the table or on an organisation’s page will appear here.',
   },
   when: { fr: 'Date', en: 'Date' },
   who: { fr: 'Auteur', en: 'Author' },
@@ -110,11 +113,17 @@ const effectNouns: Readonly<Record<Effect, Said<readonly [string, string]>>> = {
     fr: ['organisation ajoutée', 'organisations ajoutées'],
     en: ['organisation added', 'organisations added'],
   },
-  archived: { fr: ['fiche archivée', 'fiches archivées'], en: ['profile archived', 'profiles archived'] },
-  restored: { fr: ['fiche restaurée', 'fiches restaurées'], en: ['profile restored', 'profiles restored'] },
+  archived: {
+    fr: ['organisation archivée', 'organisations archivées'],
+    en: ['organisation archived', 'organisations archived'],
+  },
+  restored: {
+    fr: ['organisation restaurée', 'organisations restaurées'],
+    en: ['organisation restored', 'organisations restored'],
+  },
   confirmed: {
-    fr: ['fiche confirmée à jour', 'fiches confirmées à jour'],
-    en: ['profile marked as up to date', 'profiles marked as up to date'],
+    fr: ['organisation confirmée à jour', 'organisations confirmées à jour'],
+    en: ['organisation marked as up to date', 'organisations marked as up to date'],
   },
 };
 
@@ -137,8 +146,8 @@ export const cellFaults = {
   NO_VALUE: editWords.noValue,
   AMBIGUOUS: { fr: 'Cette valeur peut se lire de deux façons.', en: 'This value can be read in two ways.' },
   ROW_GONE: {
-    fr: 'Cette fiche a été archivée ou fusionnée entre-temps.',
-    en: 'This profile was archived or merged in the meantime.',
+    fr: 'Cette organisation a été archivée ou fusionnée entre-temps.',
+    en: 'This organisation was archived or merged in the meantime.',
   },
   COLUMN_GONE: {
     fr: 'Cette colonne a été supprimée ou n’est pas modifiable.',
@@ -150,18 +159,18 @@ export const cellFaults = {
     en: 'Enter a name to add this organisation.',
   },
   KIND_REQUIRED: {
-    fr: 'Choisissez un type d’acteur pour ajouter cette organisation.',
+    fr: 'Choisissez un type pour ajouter cette organisation.',
     en: 'Choose a type to add this organisation.',
   },
   known: (state: 'listed' | 'archived' | 'left', name: string): Said =>
     ({
       listed: {
         fr: `« ${name} » a déjà ce nom ou ce SIREN. S’il s’agit d’une autre organisation, utilisez le bouton « Ajouter ».`,
-        en: `An existing profile, “${name}”, has the same name or SIREN. If this is a different organisation, use the “Add” button.`,
+        en: `An existing organisation, “${name}”, has the same name or SIREN. If this is a different organisation, use the “Add” button.`,
       },
       archived: {
-        fr: `« ${name} » est dans les archives : restaurez sa fiche.`,
-        en: `“${name}” is in the archive: restore its profile.`,
+        fr: `« ${name} » est dans les archives : restaurez cette organisation.`,
+        en: `“${name}” is in the archive: restore it.`,
       },
       left: {
         fr: `« ${name} » a demandé à ne plus figurer dans l’annuaire.`,

@@ -49,7 +49,7 @@ story(
     const visitor = world.visitor();
     const page = await visitor.get(profile);
     assert.ok(
-      page.root.querySelectorAll('main a').some((one) => one.text === 'Corriger ou revendiquer cette fiche'),
+      page.root.querySelectorAll('main a').some((one) => one.text === 'Corriger ou revendiquer cette page'),
     );
     const form = await openLink(visitor, 'minalogic', claimer);
     assert.match(form.text, /Affiché : https:\/\/www\.minalogic\.com/);
@@ -177,7 +177,7 @@ story(
     const asked = await openFirst(await team(world));
     assert.match(
       asked.text,
-      /Aucune vérification : la fiche n’indiquait pas le site de l’organisation\. Vérifiez la demande par un autre moyen/,
+      /Aucune vérification : la page n’indiquait pas le site de l’organisation\. Vérifiez la demande par un autre moyen/,
     );
   },
 );
@@ -296,7 +296,7 @@ story(
     const visitor = world.visitor();
     assert.deepEqual(await filesWith(world, 'minalogic'), ['csv', 'json', 'geojson']);
     const form = await openLink(visitor, 'minalogic', claimer);
-    await visitor.submit(form, 'Demander le retrait de la fiche', {
+    await visitor.submit(form, 'Demander le retrait de l’annuaire', {
       Pourquoi: 'Nous n’existons plus sous ce nom.',
     });
     assert.equal((await visitor.get(profile)).status, 200);
@@ -305,7 +305,7 @@ story(
     const done = await answers(lead, asked, { 'answer-profile': 'accepted' });
     const gone = await visitor.get(profile);
     assert.equal(gone.status, 410);
-    assert.match(gone.text, /a été retirée du registre le 23 novembre 2026, à la demande de l’organisation/);
+    assert.match(gone.text, /a été retirée de l’annuaire le 23 novembre 2026, à sa demande/);
     assert.doesNotMatch(gone.text, /Minalogic/);
     assert.equal((await visitor.get(`${profile}/revendication`)).status, 404);
     assert.deepEqual(await filesWith(world, 'minalogic'), []);
@@ -313,16 +313,16 @@ story(
     assert.ok(cards.every((one) => one.text !== 'Minalogic'));
 
     const checked = await judgeList(lead, 'Nom;Site\nMinalogic;https://autre.invalid\nCorolle;\n');
-    assert.match(checked.text, /Fiches créées \(1\)/);
+    assert.match(checked.text, /Organisations créées \(1\)/);
     assert.match(checked.text, /Lignes mises de côté \(1\)/);
     const aside = await lead.get(`${checked.path}?voir=alert`);
-    assert.match(aside.text, /a demandé à quitter le registre : elle ne peut plus être importée/);
+    assert.match(aside.text, /a demandé à quitter l’annuaire : elle ne peut plus être importée/);
 
     await lead.submit(done, 'Annuler les modifications acceptées');
     assert.equal((await visitor.get(profile)).status, 200);
     assert.match(
       (await judgeList(lead, 'Nom;Site\nMinalogic;https://autre.invalid\n')).text,
-      /Fiches complétées \(1\)/,
+      /Organisations complétées \(1\)/,
     );
   },
 );
@@ -391,7 +391,7 @@ story(
     // The same day as the source that stands: the first entered goes on being shown.
     await ask('https://minalogic.eu');
     const done = await answers(lead, await openFirst(lead), { 'answer-website': 'accepted' });
-    assert.match(done.text, /La fiche affiche encore « https:\/\/www\.minalogic\.com »/);
+    assert.match(done.text, /La page affiche encore « https:\/\/www\.minalogic\.com »/);
     world.at('2026-11-23T10:00:00Z');
     await ask('https://minalogic.org');
     await answers(lead, await openFirst(lead), { 'answer-website': 'accepted', show: 'chosen' });

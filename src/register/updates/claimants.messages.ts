@@ -5,7 +5,7 @@ export const claimantWords = {
     en: 'People confirmed as representing a company can see its detailed results in champion selections. Others see public information only. You can confirm a person yourself. Confirmation is automatic if their email address has the same domain as the company’s website.',
   },
   empty: { fr: 'Aucun lien personnel actif.', en: 'No active personal links.' },
-  profile: { fr: 'Fiche', en: 'Profile' },
+  profile: { fr: 'Organisation', en: 'Organisation' },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
   expiresOn: { fr: 'Expire le', en: 'Expires on' },
   state: { fr: 'État', en: 'Status' },
@@ -24,8 +24,8 @@ export const claimantWords = {
   },
   task: { fr: 'Personnes à confirmer', en: 'People to confirm' },
   mailSubject: {
-    fr: (name: string) => `Votre accès à la fiche « ${name} »`,
-    en: (name: string) => `Your access to the profile "${name}"`,
+    fr: (name: string) => `Votre accès à la page « ${name} »`,
+    en: (name: string) => `Your access to the page "${name}"`,
   },
   mailConfirmed: {
     fr: (name: string) =>

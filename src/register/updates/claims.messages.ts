@@ -3,23 +3,23 @@ import { siteWords } from '../links/messages.ts';
 /** What somebody who claims a profile reads, from the address to the answer. */
 export const claimWords = {
   title: {
-    fr: (name: string) => `Corriger ou revendiquer la fiche : ${name}`,
-    en: (name: string) => `Correct or claim the profile: ${name}`,
+    fr: (name: string) => `Corriger ou revendiquer la page : ${name}`,
+    en: (name: string) => `Correct or claim the page: ${name}`,
   },
   lead: {
-    fr: 'Vous travaillez pour cette organisation ? Corrigez sa fiche, confirmez-la ou demandez son retrait. L’équipe du territoire examine votre demande et vous répond.',
-    en: 'Do you work for this organisation? You can correct its profile, confirm it or ask for its removal. The territory’s team will review your request and reply.',
+    fr: 'Vous travaillez pour cette organisation ? Corrigez sa page, confirmez-la ou demandez son retrait. L’équipe du territoire examine votre demande et vous répond.',
+    en: 'Do you work for this organisation? You can correct its page, confirm it or ask for its removal. The territory’s team will review your request and reply.',
   },
   own: {
     fr: (domain: string) =>
-      `Saisissez une adresse électronique du domaine ${domain}, celui du site affiché sur la fiche. Vous y recevrez un lien personnel.`,
+      `Saisissez une adresse électronique du domaine ${domain}, celui du site affiché sur la page. Vous y recevrez un lien personnel.`,
     en: (domain: string) =>
-      `Enter an e-mail address at ${domain}, the domain of the website shown on the profile. We will send a personal link to it.`,
+      `Enter an e-mail address at ${domain}, the domain of the website shown on the page. We will send a personal link to it.`,
   },
   noneTitle: { fr: 'Écrivez à l’équipe', en: 'Write to the team' },
   none: {
-    fr: 'Cette fiche n’indique pas de site propre à l’organisation. Saisissez votre adresse : vous recevrez un lien pour écrire à l’équipe du territoire, qui vérifiera votre identité.',
-    en: 'This profile does not list the organisation’s own website. Enter your e-mail address to receive a link for contacting the territory’s team, who will verify your identity.',
+    fr: 'Cette page n’indique pas de site propre à l’organisation. Saisissez votre adresse : vous recevrez un lien pour écrire à l’équipe du territoire, qui vérifiera votre identité.',
+    en: 'This page does not list the organisation’s own website. Enter your e-mail address to receive a link for contacting the territory’s team, who will verify your identity.',
   },
   email: { fr: 'Votre adresse électronique', en: 'Your e-mail address' },
   emailHint: {
@@ -37,8 +37,8 @@ export const claimWords = {
     en: 'Enter one e-mail address, such as name@example.org.',
   },
   DOMAIN_DIFFERS: {
-    fr: 'Cette adresse ne correspond pas au domaine du site affiché sur la fiche. Saisissez une adresse de ce domaine, ou demandez à un collègue qui en a une.',
-    en: 'This address does not match the domain of the website shown on the profile. Enter an address at that domain, or ask a colleague who has one.',
+    fr: 'Cette adresse ne correspond pas au domaine du site affiché sur la page. Saisissez une adresse de ce domaine, ou demandez à un collègue qui en a une.',
+    en: 'This address does not match the domain of the website shown on the page. Enter an address at that domain, or ask a colleague who has one.',
   },
   MAILBOX_LIMIT: {
     fr: 'Trop de liens ont été demandés pour cette adresse en 24 heures. Vous pouvez utiliser un lien déjà reçu.',
@@ -46,15 +46,15 @@ export const claimWords = {
   },
   sentTitle: { fr: 'Consultez votre messagerie', en: 'Check your e-mail' },
   sent: {
-    fr: 'Si cette adresse est acceptée pour cette fiche, un lien vous a été envoyé. Il est valable 7 jours, pour une seule demande. Si vous ne recevez rien, vérifiez vos courriers indésirables ou réessayez demain : le nombre de liens par jour est limité.',
-    en: 'If this address is accepted for this profile, we have sent you a link. It is valid for 7 days and can be used for one request. If nothing arrives, check your spam folder or try again tomorrow: the number of links per day is limited.',
+    fr: 'Si cette adresse est acceptée pour cette page, un lien vous a été envoyé. Il est valable 7 jours, pour une seule demande. Si vous ne recevez rien, vérifiez vos courriers indésirables ou réessayez demain : le nombre de liens par jour est limité.',
+    en: 'If this address is accepted for this page, we have sent you a link. It is valid for 7 days and can be used for one request. If nothing arrives, check your spam folder or try again tomorrow: the number of links per day is limited.',
   },
   notSentTitle: { fr: 'Demande enregistrée', en: 'Request recorded' },
   notSent: {
     fr: 'Demandez votre lien à l’équipe du territoire. Il est valable 7 jours, pour une seule demande.',
     en: 'Ask the territory’s team for your link. It is valid for 7 days and can be used for one request.',
   },
-  back: { fr: 'Revenir à la fiche', en: 'Back to the profile' },
+  back: { fr: 'Revenir à la page', en: 'Back to the page' },
   again: { fr: 'Demander un nouveau lien', en: 'Ask for a new link' },
   unknownTitle: { fr: 'Ce lien n’existe pas', en: 'This link does not exist' },
   unknownText: {
@@ -63,8 +63,8 @@ export const claimWords = {
   },
   expiredTitle: { fr: 'Ce lien a expiré', en: 'This link has expired' },
   expiredText: {
-    fr: 'Ce lien était valable 7 jours. Demandez-en un autre depuis la fiche.',
-    en: 'This link was valid for 7 days. Ask for a new one from the profile.',
+    fr: 'Ce lien était valable 7 jours. Demandez-en un autre depuis la page.',
+    en: 'This link was valid for 7 days. Ask for a new one from the page.',
   },
   usedTitle: { fr: 'Votre demande a été envoyée', en: 'Your request has been sent' },
   usedText: {
@@ -74,17 +74,17 @@ export const claimWords = {
       `Sent on ${day}. The territory’s team will review it. To send another request, ask for a new link.`,
   },
   goneTitle: {
-    fr: 'Cette fiche a été retirée du registre',
-    en: 'This profile has been removed from the directory',
+    fr: 'Cette organisation a été retirée de l’annuaire',
+    en: 'This organisation has been removed from the directory',
   },
   goneText: { fr: 'Il n’y a plus rien à corriger.', en: 'There is nothing left to correct.' },
   formTitle: {
-    fr: (name: string) => `Votre demande sur la fiche : ${name}`,
-    en: (name: string) => `Your request about the profile: ${name}`,
+    fr: (name: string) => `Votre demande sur la page : ${name}`,
+    en: (name: string) => `Your request about the page: ${name}`,
   },
   formLead: {
-    fr: 'Choisissez l’une des trois demandes ci-dessous. La fiche ne change pas avant la réponse de l’équipe.',
-    en: 'Choose one of the three requests below. The profile does not change until the team replies.',
+    fr: 'Choisissez l’une des trois demandes ci-dessous. La page ne change pas avant la réponse de l’équipe.',
+    en: 'Choose one of the three requests below. The page does not change until the team replies.',
   },
   seeSelection: {
     fr: 'Voir votre résultat dans la sélection des champions',
@@ -100,11 +100,11 @@ export const claimWords = {
   },
   exactTitle: { fr: 'Tout est exact', en: 'Everything is correct' },
   exactText: {
-    fr: 'Confirmez que les informations de la fiche sont à jour.',
-    en: 'Confirm that the information on the profile is up to date.',
+    fr: 'Confirmez que les informations de la page sont à jour.',
+    en: 'Confirm that the information on the page is up to date.',
   },
   exact: { fr: 'Confirmer que tout est exact', en: 'Confirm that everything is correct' },
-  correctTitle: { fr: 'Corriger des informations', en: 'Correct the profile' },
+  correctTitle: { fr: 'Corriger des informations', en: 'Correct the page' },
   correctText: {
     fr: 'Remplissez seulement les champs à modifier. Pour supprimer une information inexacte, cochez « retirer ». Si l’équipe accepte, l’information s’affichera comme non connue ; les valeurs des autres sources resteront consultables.',
     en: 'Fill in only the fields that need to change. To remove incorrect information, tick “remove”. If the team accepts the removal, the field will show as “not known”. Values from other sources will remain available.',
@@ -133,16 +133,16 @@ export const claimWords = {
     en: 'Only the team sees this. Do not include personal data. 2,000 characters at most.',
   },
   send: { fr: 'Envoyer ces corrections', en: 'Send these corrections' },
-  withdrawTitle: { fr: 'Quitter le registre', en: 'Leave the directory' },
+  withdrawTitle: { fr: 'Quitter l’annuaire', en: 'Leave the directory' },
   withdrawText: {
-    fr: 'La fiche ne sera plus affichée ni exportée, et aucun import ne la recréera. Les versions du registre déjà publiées ne changent pas.',
-    en: 'The profile will no longer be shown or exported, and no import will add it again. Versions of the register already published do not change.',
+    fr: 'L’organisation ne sera plus affichée ni exportée, et aucun import ne la recréera. Les versions de l’annuaire déjà publiées ne changent pas.',
+    en: 'The organisation will no longer be shown or exported, and no import will add it again. Versions of the directory already published do not change.',
   },
   withdrawReason: { fr: 'Pourquoi demandez-vous ce retrait ?', en: 'Why do you want it removed?' },
-  withdraw: { fr: 'Demander le retrait de la fiche', en: 'Ask to remove the profile' },
+  withdraw: { fr: 'Demander le retrait de l’annuaire', en: 'Ask to be removed from the directory' },
   NOTHING_CHANGED: {
-    fr: 'Vous n’avez rien modifié. Si la fiche est à jour, utilisez « Tout est exact ».',
-    en: 'You have not changed anything. If the profile is up to date, use "Everything is correct".',
+    fr: 'Vous n’avez rien modifié. Si la page est à jour, utilisez « Tout est exact ».',
+    en: 'You have not changed anything. If the page is up to date, use "Everything is correct".',
   },
   TEXT_TOO_LONG: {
     fr: 'Trop long : 300 caractères au plus, 2 000 pour un résumé ou un motif.',
@@ -158,8 +158,8 @@ export const claimWords = {
     en: 'This SIREN is not valid. Enter its 9 digits, or the 14 digits of a SIRET.',
   },
   SIREN_IS_PERSON: {
-    fr: 'Ce SIREN est celui d’un entrepreneur individuel. Le registre ne liste pas les personnes physiques. Expliquez votre situation dans le motif.',
-    en: 'This SIREN belongs to a sole trader, and the register does not list individuals. Explain your situation in the reason field.',
+    fr: 'Ce SIREN est celui d’un entrepreneur individuel. L’annuaire ne liste pas les personnes physiques. Expliquez votre situation dans le motif.',
+    en: 'This SIREN belongs to a sole trader, and the directory does not list individuals. Explain your situation in the reason field.',
   },
   COMMUNE_UNKNOWN: {
     fr: 'Cette commune n’est pas reconnue, ou plusieurs communes portent ce nom. Ajoutez le code postal.',
@@ -182,42 +182,42 @@ export const claimWords = {
     en: 'Remove e-mail addresses and phone numbers from the summary.',
   },
   LINK_GONE: {
-    fr: 'Ce lien n’est plus valable. Copiez votre texte, puis demandez un nouveau lien depuis la fiche.',
-    en: 'This link is no longer valid. Copy your text, then ask for a new link from the profile.',
+    fr: 'Ce lien n’est plus valable. Copiez votre texte, puis demandez un nouveau lien depuis la page.',
+    en: 'This link is no longer valid. Copy your text, then ask for a new link from the page.',
   },
 } as const;
 
 /** What the messages to an actor say. Plain text, without anything that names a person. */
 export const claimMailWords = {
   linkSubject: {
-    fr: (name: string) => `Corriger la fiche « ${name} »`,
-    en: (name: string) => `Correct the profile "${name}"`,
+    fr: (name: string) => `Corriger la page « ${name} »`,
+    en: (name: string) => `Correct the page "${name}"`,
   },
   linkBody: {
     fr: (name: string, href: string, until: string) =>
       [
         'Bonjour,',
-        `Votre adresse a été utilisée pour demander à corriger ou revendiquer la fiche « ${name} » de l’annuaire du territoire. Pour continuer, ouvrez ce lien :`,
+        `Votre adresse a été utilisée pour demander à corriger ou revendiquer la page « ${name} » de l’annuaire du territoire. Pour continuer, ouvrez ce lien :`,
         href,
         `Ce lien est valable jusqu’au ${until}, pour une seule demande. L’équipe du territoire examinera chaque correction et vous répondra à cette adresse.`,
-        'Si vous n’avez rien demandé, ignorez ce message. La fiche ne changera pas et votre adresse sera effacée.',
+        'Si vous n’avez rien demandé, ignorez ce message. La page ne changera pas et votre adresse sera effacée.',
       ].join('\n\n'),
     en: (name: string, href: string, until: string) =>
       [
         'Hello,',
-        `Your e-mail address was entered in a request to correct or claim the profile "${name}" in the territory’s directory. To continue, open this link:`,
+        `Your e-mail address was entered in a request to correct or claim the page "${name}" in the territory’s directory. To continue, open this link:`,
         href,
         `This link is valid until ${until} and can be used for one request. The territory’s team will review each correction and reply to this address.`,
-        'If you did not ask for this, ignore this message. The profile will not change, and your address will be erased.',
+        'If you did not ask for this, ignore this message. The page will not change, and your address will be erased.',
       ].join('\n\n'),
   },
   answerSubject: {
-    fr: (name: string) => `Réponse à votre demande sur la fiche « ${name} »`,
-    en: (name: string) => `Reply to your request about the profile "${name}"`,
+    fr: (name: string) => `Réponse à votre demande sur la page « ${name} »`,
+    en: (name: string) => `Reply to your request about the page "${name}"`,
   },
   answerIntro: {
-    fr: (name: string) => `L’équipe du territoire a répondu à votre demande sur la fiche « ${name} » :`,
-    en: (name: string) => `The territory’s team has replied to your request about the profile "${name}":`,
+    fr: (name: string) => `L’équipe du territoire a répondu à votre demande sur la page « ${name} » :`,
+    en: (name: string) => `The territory’s team has replied to your request about the page "${name}":`,
   },
   takenOff: {
     fr: (field: string, text: string | null) =>
@@ -232,11 +232,11 @@ export const claimMailWords = {
   },
   answerEnd: {
     fr: (href: string) =>
-      `La fiche : ${href}\n\nVotre adresse électronique est effacée après l’envoi de cette réponse. Pour une autre correction, demandez un nouveau lien depuis la fiche.`,
+      `La page : ${href}\n\nVotre adresse électronique est effacée après l’envoi de cette réponse. Pour une autre correction, demandez un nouveau lien depuis la page.`,
     en: (href: string) =>
-      `View the profile: ${href}\n\nYour e-mail address is deleted once this reply is sent. To make another correction, request a new link from the profile.`,
+      `View the page: ${href}\n\nYour e-mail address is deleted once this reply is sent. To make another correction, request a new link from the page.`,
   },
   wholeConfirms: { fr: 'Tout est exact', en: 'Everything is correct' },
-  wholeWithdraws: { fr: 'Retrait de la fiche', en: 'Removal of the profile' },
+  wholeWithdraws: { fr: 'Retrait de l’annuaire', en: 'Removal from the directory' },
   hello: { fr: 'Bonjour,', en: 'Hello,' },
 } as const;

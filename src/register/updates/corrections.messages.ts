@@ -5,15 +5,15 @@ import { proposalWords } from './proposals.messages.ts';
 export const correctionKindWords: Readonly<Record<CorrectionKind, Said>> = {
   corrects: { fr: 'corrections', en: 'corrections' },
   confirms: { fr: 'tout est exact', en: 'everything is correct' },
-  withdraws: { fr: 'retrait de la fiche', en: 'removal of the profile' },
+  withdraws: { fr: 'retrait de l’annuaire', en: 'removal from the directory' },
 };
 
 /** What the team reads and answers of what actors ask. */
 export const correctionWords = {
   title: { fr: 'Demandes de correction', en: 'Correction requests' },
   lead: {
-    fr: 'Corrections, confirmations et retraits demandés par les organisations. La fiche ne change pas avant votre réponse. L’adresse du demandeur est ensuite effacée.',
-    en: 'Corrections, confirmations and removals requested by organisations. A profile does not change until you reply. The sender’s address is then erased.',
+    fr: 'Corrections, confirmations et retraits demandés par les organisations. Rien ne change avant votre réponse. L’adresse du demandeur est ensuite effacée.',
+    en: 'Corrections, confirmations and removals requested by organisations. Nothing changes until you reply. The sender’s address is then erased.',
   },
   noMail: {
     fr: 'Ce site n’envoie pas de courriel : prévenez vous-même l’organisation. Notez d’abord son adresse électronique : elle sera effacée dès que vous aurez répondu.',
@@ -21,11 +21,11 @@ export const correctionWords = {
   },
   emptyTitle: { fr: 'Aucune demande', en: 'No requests' },
   emptyWhy: {
-    fr: 'Les demandes envoyées avec le lien « Corriger ou revendiquer cette fiche » s’affichent ici, la plus ancienne d’abord.',
-    en: 'Requests sent through the "Correct or claim this profile" link appear here, oldest first.',
+    fr: 'Les demandes envoyées avec le lien « Corriger ou revendiquer cette page » s’affichent ici, la plus ancienne d’abord.',
+    en: 'Requests sent through the "Correct or claim this page" link appear here, oldest first.',
   },
-  caption: { fr: 'Demandes des acteurs', en: 'Requests from organisations' },
-  colActor: { fr: 'Fiche', en: 'Profile' },
+  caption: { fr: 'Demandes des organisations', en: 'Requests from organisations' },
+  colActor: { fr: 'Organisation', en: 'Organisation' },
   colKind: { fr: 'Demande', en: 'Request' },
   colAt: { fr: 'Reçue', en: 'Received' },
   colProof: { fr: 'Vérification', en: 'Verification' },
@@ -39,14 +39,14 @@ export const correctionWords = {
   },
   none: { fr: 'aucune', en: 'none' },
   oneTitle: {
-    fr: (name: string) => `Demande sur la fiche : ${name}`,
-    en: (name: string) => `Request about the profile: ${name}`,
+    fr: (name: string) => `Demande sur l’organisation : ${name}`,
+    en: (name: string) => `Request about the organisation: ${name}`,
   },
   askedFor: {
     fr: (name: string) =>
-      `Le lien a été demandé pour « ${name} », fusionnée depuis avec cette fiche. La vérification porte sur l’ancienne fiche.`,
+      `Le lien a été demandé pour « ${name} », fusionnée depuis avec cette organisation. La vérification porte sur l’ancienne page.`,
     en: (name: string) =>
-      `The link was requested for “${name}”, which has since been merged into this profile. The verification applies to the former profile.`,
+      `The link was requested for “${name}”, which has since been merged into this organisation. The verification applies to the former page.`,
   },
   received: { fr: 'Reçue le', en: 'Received on' },
   from: { fr: 'De', en: 'From' },
@@ -54,16 +54,16 @@ export const correctionWords = {
   erased: { fr: 'adresse effacée', en: 'address erased' },
   proof: { fr: 'Vérification', en: 'Verification' },
   proofOwn: {
-    fr: 'L’adresse électronique a le même domaine que le site indiqué sur la fiche au moment de la demande.',
-    en: 'The e-mail address matches the domain of the website shown on the profile at the time of the request.',
+    fr: 'L’adresse électronique a le même domaine que le site indiqué sur la page au moment de la demande.',
+    en: 'The e-mail address matches the domain of the website shown on the page at the time of the request.',
   },
   proofUnchecked: {
     fr: 'Ce site est « non vérifié » : le nom de domaine a pu changer de propriétaire. Vérifiez avant d’accepter.',
     en: 'The organisation’s website is marked “not verified”, so the domain may have changed hands. Check before accepting.',
   },
   proofNone: {
-    fr: 'Aucune vérification : la fiche n’indiquait pas le site de l’organisation. Vérifiez la demande par un autre moyen avant d’accepter.',
-    en: 'Not verified: the profile did not list the organisation’s own website. Verify the request another way before accepting.',
+    fr: 'Aucune vérification : la page n’indiquait pas le site de l’organisation. Vérifiez la demande par un autre moyen avant d’accepter.',
+    en: 'Not verified: the page did not list the organisation’s own website. Verify the request another way before accepting.',
   },
   reason: { fr: 'Motif donné', en: 'Reason given' },
   noReason: { fr: 'aucun', en: 'none' },
@@ -85,12 +85,12 @@ export const correctionWords = {
     en: 'Any link to the legal unit must be undone separately.',
   },
   confirms: {
-    fr: 'L’organisation indique que tout est exact. Si vous acceptez, la fiche sera confirmée à la date de la demande.',
-    en: 'The organisation says that everything is correct. If you accept, the profile is confirmed as of the date of the request.',
+    fr: 'L’organisation indique que tout est exact. Si vous acceptez, la page sera confirmée à la date de la demande.',
+    en: 'The organisation says that everything is correct. If you accept, the page is confirmed as of the date of the request.',
   },
   withdraws: {
-    fr: 'L’organisation demande à quitter le registre. Si vous acceptez, la fiche sera retirée des pages, de la recherche et des exports. Aucun import ne la recréera.',
-    en: 'The organisation has asked to be removed from the directory. If you accept, the profile is removed from pages, search and exports. Future imports will not add it again.',
+    fr: 'L’organisation demande à quitter l’annuaire. Si vous acceptez, elle sera retirée des pages, de la recherche et des exports. Aucun import ne la recréera.',
+    en: 'The organisation has asked to be removed from the directory. If you accept, it is removed from pages, search and exports. Future imports will not add it again.',
   },
   decision: { fr: 'Votre réponse', en: 'Your answer' },
   accept: { fr: 'Accepter', en: 'Accept' },
@@ -106,8 +106,8 @@ export const correctionWords = {
   refused: { fr: 'refusé', en: 'refused' },
   undo: { fr: 'Annuler les modifications acceptées', en: 'Undo the accepted changes' },
   undoHint: {
-    fr: 'Les valeurs acceptées sont retirées, mais restent dans l’historique. Une fiche retirée est rétablie. Le courriel déjà envoyé n’est pas annulé.',
-    en: 'The accepted values are withdrawn but stay in the history. A removed profile is restored. The e-mail already sent cannot be recalled.',
+    fr: 'Les valeurs acceptées sont retirées, mais restent dans l’historique. Une organisation retirée est rétablie. Le courriel déjà envoyé n’est pas annulé.',
+    en: 'The accepted values are withdrawn but stay in the history. A removed organisation is restored. The e-mail already sent cannot be recalled.',
   },
   undoneOn: {
     fr: (day: string) => `Les modifications acceptées ont été annulées le ${day}.`,
@@ -126,12 +126,11 @@ export const correctionWords = {
     en: 'Another team member has already replied. Your reply was not saved.',
   },
   STANDS_FOR_OTHERS: {
-    fr: 'D’autres fiches ont été fusionnées avec cette fiche : elles seraient retirées en même temps. Annulez d’abord la fusion.',
-    en: 'Other profiles were merged into this one and would be removed too. Undo the merge first.',
+    fr: 'D’autres organisations ont été fusionnées avec celle-ci : elles seraient retirées en même temps. Annulez d’abord la fusion.',
+    en: 'Other organisations were merged into this one and would be removed too. Undo the merge first.',
   },
   leftOn: {
-    fr: (day: string) => `Cette fiche a été retirée du registre le ${day}, à la demande de l’organisation.`,
-    en: (day: string) =>
-      `This profile was removed from the directory on ${day}, at the organisation’s request.`,
+    fr: (day: string) => `Cette organisation a été retirée de l’annuaire le ${day}, à sa demande.`,
+    en: (day: string) => `This organisation was removed from the directory on ${day}, at its request.`,
   },
 } as const;

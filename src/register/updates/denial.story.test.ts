@@ -43,7 +43,7 @@ story(
     const visitor = world.visitor();
     const form = await openLink(visitor, 'minalogic', 'contact@minalogic.com');
     assert.match(form.text, /Site : retirer « https:\/\/www\.minalogic\.com »/);
-    assert.doesNotMatch(form.text, /Nom : retirer|Type : retirer|Type d’acteur : retirer/);
+    assert.doesNotMatch(form.text, /Nom : retirer|Type : retirer|Type d’organisation : retirer/);
     const sent = await ask(visitor, form, {}, [['website', 'https://www.minalogic.com']]);
     assert.match(sent.text, /Votre demande a été envoyée/);
     assert.match((await visitor.get('/acteurs/minalogic')).text, /Site https:\/\/www\.minalogic\.com/);
@@ -55,7 +55,7 @@ story(
       /Valeur au moment de la demande https:\/\/www\.minalogic\.com Valeur demandée aucune valeur : cette information est fausse ou périmée/,
     );
     const done = await answers(lead, asked, { 'answer-website': 'accepted' });
-    assert.doesNotMatch(done.text, /La fiche affiche encore/);
+    assert.doesNotMatch(done.text, /La page affiche encore/);
     assert.match((await visitor.get('/boite-locale')).text, /Site, retirer ce qui est affiché : accepté/);
 
     assert.match((await visitor.get('/acteurs/minalogic')).text, /Site non connu/);
@@ -133,7 +133,7 @@ story('of several other names one goes and one comes, each answered apart', asyn
   assert.match(values.text, /GIFT n’est plus affichée/);
   // Lists go on writing it: they still mean this actor.
   const checked = await judgeList(lead, 'Nom;Commune\nGIFT;Grenoble\n');
-  assert.doesNotMatch(checked.text, /Fiches créées \([1-9]/);
+  assert.doesNotMatch(checked.text, /Organisations créées \([1-9]/);
   await lead.submit(done, 'Annuler les modifications acceptées');
   assert.match((await visitor.get('/acteurs?q=GIFT')).text, /Linksium/);
 });

@@ -74,9 +74,13 @@ story('an act looks again at whom it touched, an edition at everybody', async (w
   await sql`update sirene.legal_unit set ceased_on = '2026-05-31'`.execute(world.parts.database);
   assert.deepEqual(await told(), before);
   const lead = await world.enter('mandate/territory-lead');
-  await lead.submit(await lead.get('/acteurs/grenoble-alpes-metropole/confirmation'), 'Confirmer la fiche', {
-    'Source consultée': 'Le site',
-  });
+  await lead.submit(
+    await lead.get('/acteurs/grenoble-alpes-metropole/confirmation'),
+    'Confirmer l’organisation',
+    {
+      'Source consultée': 'Le site',
+    },
+  );
   const after = await told();
   assert.ok(after.includes(`${metro} ceased 2026-05-31`), 'whom the act names');
   assert.ok(after.includes(`${grain} ceased 2026-06-30`), 'and nobody else');

@@ -6,8 +6,8 @@ export const proposalKindWords: Readonly<Record<ProposalKind | 'later', { name: 
   ceased: {
     name: { fr: 'Cessées', en: 'Closed' },
     why: {
-      fr: 'Cette organisation a cessé son activité d’après le répertoire Sirene, mais sa fiche l’indique encore active. Acceptez pour enregistrer la date de fin.',
-      en: 'The business register shows this organisation as closed, but its profile shows it as active. If you accept, the closing date is recorded.',
+      fr: 'Cette organisation a cessé son activité d’après le répertoire Sirene, mais sa page l’indique encore active. Acceptez pour enregistrer la date de fin.',
+      en: 'The business register shows this organisation as closed, but its page shows it as active. If you accept, the closing date is recorded.',
     },
   },
   masked: {
@@ -20,22 +20,22 @@ export const proposalKindWords: Readonly<Record<ProposalKind | 'later', { name: 
   reopened: {
     name: { fr: 'De nouveau actives', en: 'Active again' },
     why: {
-      fr: 'La fiche a une date de fin, mais l’organisation est en activité d’après le répertoire Sirene. Acceptez pour retirer cette date, qui restera dans l’historique.',
-      en: 'The profile has a closing date, but the business register shows the organisation as active. If you accept, the date is removed and kept in the history.',
+      fr: 'La page a une date de fin, mais l’organisation est en activité d’après le répertoire Sirene. Acceptez pour retirer cette date, qui restera dans l’historique.',
+      en: 'The page has a closing date, but the business register shows the organisation as active. If you accept, the date is removed and kept in the history.',
     },
   },
   moved: {
     name: { fr: 'Déménagées', en: 'Moved' },
     why: {
-      fr: 'L’organisation n’a plus d’établissement ouvert dans la commune indiquée sur sa fiche. Acceptez pour enregistrer la commune du siège.',
-      en: 'The organisation no longer has premises in the town shown on its profile. If you accept, the town of its head office is recorded instead.',
+      fr: 'L’organisation n’a plus d’établissement ouvert dans la commune indiquée sur sa page. Acceptez pour enregistrer la commune du siège.',
+      en: 'The organisation no longer has premises in the town shown on its page. If you accept, the town of its head office is recorded instead.',
     },
   },
   renamed: {
     name: { fr: 'Renommées', en: 'Renamed' },
     why: {
-      fr: 'Le nom légal a changé. Si la fiche portait l’ancien nom légal, elle est renommée. Sinon, le nouveau nom est ajouté à ses autres noms.',
-      en: 'The legal name has changed. If the profile used the former legal name, it is renamed. Otherwise the new name is added to its other names.',
+      fr: 'Le nom légal a changé. Si l’organisation portait l’ancien nom légal, elle est renommée. Sinon, le nouveau nom est ajouté à ses autres noms.',
+      en: 'The legal name has changed. If the organisation used the former legal name, it is renamed. Otherwise the new name is added to its other names.',
     },
   },
   activity: {
@@ -70,12 +70,12 @@ export const answerWords: Readonly<Record<Answer, Said>> = {
 export const proposalWords = {
   title: { fr: 'Mises à jour Sirene', en: 'Sirene updates' },
   lead: {
-    fr: 'Fermetures, déménagements, changements de nom ou d’activité relevés dans le répertoire Sirene. Une fiche ne change que si vous acceptez.',
-    en: 'Closures, moves and changes of name or activity found in the Sirene business register. A profile changes only if you accept.',
+    fr: 'Fermetures, déménagements, changements de nom ou d’activité relevés dans le répertoire Sirene. Une organisation ne change que si vous acceptez.',
+    en: 'Closures, moves and changes of name or activity found in the Sirene business register. An organisation changes only if you accept.',
   },
   emptyNoUnit: {
-    fr: 'Aucune fiche n’a de SIREN présent dans le répertoire importé',
-    en: 'No profile’s SIREN appears in the imported Sirene data',
+    fr: 'Aucune organisation n’a de SIREN présent dans le répertoire importé',
+    en: 'No organisation’s SIREN appears in the imported Sirene data',
   },
   emptyNoUnitHow: {
     fr: 'Les propositions viennent de la comparaison avec les fichiers de l’INSEE. Importez-les d’abord : totem register import --legal-units FICHIER --establishments FICHIER.',
@@ -84,9 +84,9 @@ export const proposalWords = {
   emptyTitle: { fr: 'Aucune mise à jour à traiter', en: 'No updates to review' },
   emptyWhy: {
     fr: (count: string) =>
-      `Fiches comparées au répertoire Sirene : ${count}. Il ne reste aucune différence à traiter. Revenez après la prochaine édition.`,
+      `Organisations comparées au répertoire Sirene : ${count}. Il ne reste aucune différence à traiter. Revenez après la prochaine édition.`,
     en: (count: string) =>
-      `Profiles compared with Sirene: ${count}. No differences are left to review. Check again after the next edition.`,
+      `Organisations compared with Sirene: ${count}. No differences are left to review. Check again after the next edition.`,
   },
   unreadTitle: {
     fr: (count: number, text: string) =>
@@ -99,12 +99,12 @@ export const proposalWords = {
         : `Sirene data not yet recorded for ${text} legal units`,
   },
   unreadWhy: {
-    fr: 'Enregistrez les données actuelles de Sirene pour repérer les prochains changements de nom légal, d’activité ou de diffusion. Aucune fiche ne sera modifiée.',
-    en: 'Record the current Sirene data so that later changes of legal name, activity or confidentiality can be detected. No profile will change.',
+    fr: 'Enregistrez les données actuelles de Sirene pour repérer les prochains changements de nom légal, d’activité ou de diffusion. Aucune organisation ne sera modifiée.',
+    en: 'Record the current Sirene data so that later changes of legal name, activity or confidentiality can be detected. No organisation will change.',
   },
   read: { fr: 'Enregistrer les données actuelles', en: 'Record the current data' },
-  colActor: { fr: 'Fiche', en: 'Profile' },
-  colKnown: { fr: 'Sur la fiche', en: 'On the profile' },
+  colActor: { fr: 'Organisation', en: 'Organisation' },
+  colKnown: { fr: 'Dans l’annuaire', en: 'In the directory' },
   colSaid: { fr: 'Dans Sirene', en: 'In Sirene' },
   colSource: { fr: 'Édition', en: 'Edition' },
   colDecide: { fr: 'Décision', en: 'Decision' },
@@ -122,13 +122,13 @@ export const proposalWords = {
     fr: 'diffusion partielle : adresse et sigle masqués',
     en: 'partly confidential: address and acronym hidden',
   },
-  asName: { fr: 'deviendrait le nom de la fiche', en: 'would become the profile’s name' },
+  asName: { fr: 'deviendrait le nom de l’organisation', en: 'would become the organisation’s name' },
   asOther: { fr: 'serait ajouté aux autres noms', en: 'would be added to its other names' },
   beside: {
     fr: (text: string) =>
-      `La fiche afficherait encore « ${text} », dont la source est plus récente ou plus fiable.`,
+      `La page afficherait encore « ${text} », dont la source est plus récente ou plus fiable.`,
     en: (text: string) =>
-      `The profile would still show "${text}", which has a more recent or more reliable source.`,
+      `The page would still show "${text}", which has a more recent or more reliable source.`,
   },
   accept: { fr: 'Accepter', en: 'Accept' },
   refuse: { fr: 'Refuser', en: 'Refuse' },
@@ -145,8 +145,8 @@ export const proposalWords = {
     en: 'Show the accepted values even if another source has priority',
   },
   showHint: {
-    fr: 'Vous pourrez modifier ce choix depuis chaque fiche.',
-    en: 'You can change this later on each profile.',
+    fr: 'Vous pourrez modifier ce choix depuis la page de chaque organisation.',
+    en: 'You can change this later on each organisation’s page.',
   },
   wholeGroup: {
     fr: (text: string) => `Voir les ${text} propositions`,
@@ -159,8 +159,8 @@ export const proposalWords = {
     en: (kind: string, answer: string, day: string) => `${kind}, ${answer} on ${day}`,
   },
   instead: {
-    fr: (text: string) => `La fiche affiche encore « ${text} ».`,
-    en: (text: string) => `The profile still shows "${text}".`,
+    fr: (text: string) => `La page affiche encore « ${text} ».`,
+    en: (text: string) => `The page still shows "${text}".`,
   },
   choose: { fr: 'Choisir la valeur affichée', en: 'Choose the value shown' },
   undoAll: { fr: 'Annuler ces réponses', en: 'Undo these answers' },

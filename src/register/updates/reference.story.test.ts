@@ -55,7 +55,7 @@ async function tick(
 story('without a reference the page says what to import; it is the team’s alone', async (world) => {
   const editor = await team(world);
   const page = await editor.get(path);
-  assert.match(page.text, /Aucune fiche n’a de SIREN présent dans le répertoire importé/);
+  assert.match(page.text, /Aucune organisation n’a de SIREN présent dans le répertoire importé/);
   assert.match(page.text, /totem register import --legal-units/);
   assert.match((await editor.get(`/en${path}`)).text, /Sirene updates/);
   assert.match((await world.visitor().get(path)).path, /^\/connexion/);
@@ -169,9 +169,9 @@ story('a move that the rule of values would not show says so, and the team may c
   const editor = await team(world);
   const page = await editor.get(path);
   assert.match(page.text, /Déménagées \(1\).*Saint-Martin-d['’]Hères/);
-  assert.match(page.text, /La fiche afficherait encore « Grenoble \(38185\) »/);
+  assert.match(page.text, /La page afficherait encore « Grenoble \(38185\) »/);
   const done = await tick(editor, page, ['Grenoble-Alpes Métropole'], 'Accepter les lignes cochées');
-  assert.match(done.text, /La fiche affiche encore « Grenoble \(38185\) »\. Choisir la valeur affichée/);
+  assert.match(done.text, /La page affiche encore « Grenoble \(38185\) »\. Choisir la valeur affichée/);
   const undone = await answer(editor, done, 'Annuler cette réponse, Grenoble-Alpes Métropole');
   const form = undone.form('Accepter : Grenoble-Alpes Métropole');
   await editor.post(form.action, { ...form.fields, show: 'chosen' });
@@ -217,7 +217,7 @@ story(
     assert.match(await shown('?nomenclature=NAF2025'), /Aucun code dans cette nomenclature/);
 
     await edition(world, { units: units('62.10Y'), on: '2026-12-01' });
-    assert.match(await shown(), /Fiches dont le code est connu : 2 sur.*K · .*GRAIN 62\.10Y/);
+    assert.match(await shown(), /Organisations dont le code est connu : 2 sur.*K · .*GRAIN 62\.10Y/);
     assert.match(await shown('?nomenclature=NAFRev2'), /J · .*GRAIN 62\.01Z/);
     world.at('2026-12-31T22:59:00Z');
     assert.match(await shown(), /J · .*GRAIN 62\.01Z/, 'it is still 2026 in Paris');
@@ -256,7 +256,7 @@ story(
     const both = await later.get('/acteurs/grenoble-alpes-metropole');
     assert.match(both.text, /62\.10Y NAF 2025.*62\.01Z NAF rév\. 2/, 'both codes are readable');
     const switchedTo = await world.visitor().get('/acteurs/activites?section=J');
-    assert.match(switchedTo.text, /Fiches dont le code est connu : 2 sur \d+/);
+    assert.match(switchedTo.text, /Organisations dont le code est connu : 2 sur \d+/);
     assert.match(
       switchedTo.text,
       /K · .*\(2\)/,

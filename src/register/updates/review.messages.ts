@@ -1,27 +1,28 @@
 /** What is said of how old the facts of a profile are, and of looking at them again. */
 export const reviewWords = {
-  title: { fr: 'Fiches à revoir', en: 'Profiles to review' },
+  title: { fr: 'Organisations à revoir', en: 'Organisations to review' },
   lead: {
-    fr: 'Ces fiches n’ont pas été mises à jour ni confirmées depuis longtemps.',
-    en: 'These profiles have not been updated or confirmed for a long time.',
+    fr: 'Ces organisations n’ont pas été mises à jour ni confirmées depuis longtemps.',
+    en: 'These organisations have not been updated or confirmed for a long time.',
   },
   rule: {
-    fr: (months: string) => `Une fiche est à revoir après ${months} mois sans mise à jour ni confirmation.`,
+    fr: (months: string) =>
+      `Une organisation est à revoir après ${months} mois sans mise à jour ni confirmation.`,
     en: (months: string) =>
-      `A profile needs review after a set number of months without an update or confirmation (currently ${months}).`,
+      `An organisation needs review after a set number of months without an update or confirmation (currently ${months}).`,
   },
-  emptyTitle: { fr: 'Aucune fiche à revoir', en: 'No profiles to review' },
+  emptyTitle: { fr: 'Aucune organisation à revoir', en: 'No organisations to review' },
   emptyWhy: {
-    fr: 'Toutes les fiches ont été mises à jour ou confirmées récemment.',
-    en: 'All profiles were updated or confirmed recently.',
+    fr: 'Toutes les organisations ont été mises à jour ou confirmées récemment.',
+    en: 'All organisations were updated or confirmed recently.',
   },
   all: { fr: 'Tous les types', en: 'All types' },
-  byKind: { fr: 'Par type d’acteur', en: 'By type of organisation' },
+  byKind: { fr: 'Par type d’organisation', en: 'By type of organisation' },
   caption: {
-    fr: 'Fiches à revoir, la plus ancienne d’abord',
-    en: 'Profiles to review, oldest first',
+    fr: 'Organisations à revoir, la plus ancienne d’abord',
+    en: 'Organisations to review, oldest first',
   },
-  colActor: { fr: 'Fiche', en: 'Profile' },
+  colActor: { fr: 'Organisation', en: 'Organisation' },
   colKind: { fr: 'Type', en: 'Type' },
   colDay: { fr: 'Dernière mise à jour', en: 'Last updated' },
   colDo: { fr: 'Revoir', en: 'Review' },
@@ -45,17 +46,17 @@ export const reviewWords = {
     fr: (edition: string, day: string) => `source : ${edition}, ${day}`,
     en: (edition: string, day: string) => `source: ${edition}, ${day}`,
   },
-  claim: { fr: 'Corriger ou revendiquer cette fiche', en: 'Correct or claim this profile' },
+  claim: { fr: 'Corriger ou revendiquer cette page', en: 'Correct or claim this page' },
   confirmTitle: {
-    fr: (name: string) => `Vérifier la fiche : ${name}`,
-    en: (name: string) => `Check the profile: ${name}`,
+    fr: (name: string) => `Vérifier l’organisation : ${name}`,
+    en: (name: string) => `Check the organisation: ${name}`,
   },
-  confirmShort: { fr: 'Vérifier la fiche', en: 'Check the profile' },
+  confirmShort: { fr: 'Vérifier l’organisation', en: 'Check the organisation' },
   confirmLead: {
     fr: 'Vérifiez les informations ci-dessous. Si elles sont à jour, indiquez la source consultée et confirmez.',
     en: 'Check the information below. If it is up to date, enter the source you used and confirm.',
   },
-  factsCaption: { fr: 'Informations de la fiche', en: 'Information on the profile' },
+  factsCaption: { fr: 'Informations de l’organisation', en: 'Information about the organisation' },
   colFact: { fr: 'Champ', en: 'Field' },
   colValue: { fr: 'Valeur', en: 'Value' },
   colRead: { fr: 'Consultée le', en: 'Checked on' },
@@ -65,7 +66,7 @@ export const reviewWords = {
     en: 'For example: the organisation’s website, its legal notice. Do not name a person.',
   },
   url: { fr: 'Adresse web', en: 'Web address' },
-  confirm: { fr: 'Confirmer la fiche', en: 'Confirm the profile' },
+  confirm: { fr: 'Confirmer l’organisation', en: 'Confirm the organisation' },
   wrong: {
     fr: 'Voir les valeurs et leurs sources',
     en: 'See the values and their sources',

@@ -21,7 +21,7 @@ story(
   'the team lists what is old, by kind, confirms one with what it looked at, and takes it back',
   async (world) => {
     const none = await (await world.enter('mandate/territory-editor')).get(path);
-    assert.match(none.text, /Aucune fiche à revoir/);
+    assert.match(none.text, /Aucune organisation à revoir/);
     world.at('2027-12-20T09:00:00Z');
     const editor = await world.enter('mandate/territory-editor');
     const startups = await editor.get(path);
@@ -37,14 +37,14 @@ story(
 
     const page = await later.get(`${profile}/confirmation`);
     assert.match(page.text, /Site https:\/\/www\.minalogic\.com/);
-    const refused = await later.submit(page, 'Confirmer la fiche', { 'Adresse web': 'nulle part' });
+    const refused = await later.submit(page, 'Confirmer l’organisation', { 'Adresse web': 'nulle part' });
     assert.equal(refused.status, 422);
     assert.match(
       refused.text,
       /Saisissez la source que vous avez consultée.*Saisissez une adresse commençant par http/,
       'all at once',
     );
-    const done = await later.submit(refused, 'Confirmer la fiche', {
+    const done = await later.submit(refused, 'Confirmer l’organisation', {
       'Source consultée': 'Site, mentions légales <b>',
       'Adresse web': 'https://www.minalogic.com',
     });

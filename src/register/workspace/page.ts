@@ -40,7 +40,7 @@ const tools: readonly Tool[] = [
   shortcut('/acteurs/nouveau', editWords.add),
   shortcut('/acteurs/imports/nouveau', editWords.importSpreadsheet),
   tab('directory', '/territoire/acteurs', { fr: 'Tableau', en: 'Table' }),
-  tab('directory', '/acteurs', { fr: 'Fiches publiques', en: 'Public profiles' }, ['/acteurs']),
+  tab('directory', '/acteurs', { fr: 'Annuaire public', en: 'Public directory' }, ['/acteurs']),
   tab('directory', '/territoire/contacts', { fr: 'Contacts', en: 'Contacts' }),
   tab('directory', '/acteurs/faits-entreprises', { fr: 'Levées et comptes', en: 'Funding and accounts' }),
   ...tabGroup({ fr: 'Vérifications', en: 'Checks' }, [
@@ -75,19 +75,19 @@ const tools: readonly Tool[] = [
     en: 'The directory’s introduction and methodology notes.',
   }),
   setting('/territoire/colonnes', columnWords.title, {
-    fr: 'Ajoutez vos propres colonnes aux fiches, privées ou publiques.',
-    en: 'Add your own columns to profiles, private or public.',
+    fr: 'Ajoutez vos propres colonnes aux organisations, privées ou publiques.',
+    en: 'Add your own columns to organisations, private or public.',
   }),
   setting('/territoire/taxonomie', taxonomyWords.title, {
-    fr: 'Ajoutez vos propres secteurs et types d’acteur pour classer les fiches.',
-    en: 'Add your own sectors and types of organisation to classify profiles.',
+    fr: 'Ajoutez vos propres secteurs et types pour classer les organisations.',
+    en: 'Add your own sectors and types to classify organisations.',
   }),
   setting(
     '/acteurs/indicateurs',
-    { fr: 'Indicateurs des acteurs', en: 'Profile indicators' },
+    { fr: 'Indicateurs des organisations', en: 'Organisation indicators' },
     {
-      fr: 'Ce que vous mesurez sur chaque fiche, comme l’effectif.',
-      en: 'What you measure on each profile, such as headcount.',
+      fr: 'Ce que vous mesurez pour chaque organisation, comme l’effectif.',
+      en: 'What you measure for each organisation, such as headcount.',
     },
   ),
   setting('/territoire/carte', mapSettingsWords.title, {
@@ -100,7 +100,7 @@ const tools: readonly Tool[] = [
   }),
   setting(
     '/donnees/registre',
-    { fr: 'Versions du registre', en: 'Versions of the register' },
+    { fr: 'Versions de l’annuaire', en: 'Versions of the directory' },
     {
       fr: 'Publiez une copie datée de l’annuaire en données ouvertes.',
       en: 'Publish a dated copy of the directory as open data.',
@@ -112,19 +112,19 @@ const changes: readonly ChangeKind[] = [
   {
     event: 'actor.added',
     path: '/acteurs',
-    label: { fr: 'Fiche créée', en: 'Profile added' },
+    label: { fr: 'Organisation créée', en: 'Organisation added' },
     find: findProfile,
   },
   {
     event: 'actor.edited',
     path: '/acteurs',
-    label: { fr: 'Fiche modifiée', en: 'Profile edited' },
+    label: { fr: 'Organisation modifiée', en: 'Organisation edited' },
     find: findProfile,
   },
   {
     event: 'actor.archived',
     path: '/territoire/archives',
-    label: { fr: 'Fiche archivée', en: 'Profile archived' },
+    label: { fr: 'Organisation archivée', en: 'Organisation archived' },
   },
   {
     event: 'actors.changed',
@@ -202,7 +202,10 @@ export const workspace: WorkspaceSource = {
         en: 'Review changes in the Sirene register',
       }),
       ...queue(findingsPath, inbox.findings, discoveryWords.task),
-      ...queue('/acteurs/a-revoir', stale, { fr: 'Revoir les fiches anciennes', en: 'Review old profiles' }),
+      ...queue('/acteurs/a-revoir', stale, {
+        fr: 'Revoir les informations anciennes',
+        en: 'Review old information',
+      }),
     ];
   },
 };
@@ -218,7 +221,7 @@ async function figures(ctx: Ctx): Promise<KeyFigure[]> {
   return [
     {
       path: '/acteurs',
-      label: { fr: 'Fiches dans l’annuaire', en: 'Profiles in the directory' },
+      label: { fr: 'Organisations dans l’annuaire', en: 'Organisations in the directory' },
       value: all,
     },
     {

@@ -16,8 +16,8 @@ export const measureNames = {
     en: ['Companies founded', 'Companies in the directory whose founding date is in the year.'],
   },
   kinds: {
-    fr: ['Entreprises par type', 'Entreprises de l’année, selon le type indiqué sur leur fiche.'],
-    en: ['Companies by type', 'The year’s companies, by the type on their profile.'],
+    fr: ['Entreprises par type', 'Entreprises de l’année, selon le type indiqué dans l’annuaire.'],
+    en: ['Companies by type', 'The year’s companies, by their type in the directory.'],
   },
   sectors: {
     fr: [

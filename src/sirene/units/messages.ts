@@ -4,8 +4,8 @@ import type { NafNomenclature } from '../core/naf.rules.ts';
 export const unitWords = {
   kicker: { fr: 'Répertoire Sirene', en: 'Sirene, the French business register' },
   lead: {
-    fr: 'Unité légale publiée par l’INSEE. Les informations du territoire sont sur la fiche de l’acteur.',
-    en: 'A legal unit as published by INSEE. Information from the territory’s team is on the organisation’s profile.',
+    fr: 'Unité légale publiée par l’INSEE. Les informations du territoire sont sur la page de l’organisation.',
+    en: 'A legal unit as published by INSEE. Information from the territory’s team is on the organisation’s page.',
   },
   person: { fr: 'Personne physique', en: 'Individual' },
   nameMasked: { fr: 'Unité non diffusible', en: 'Legal unit with non-public details' },

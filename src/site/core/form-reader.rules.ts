@@ -30,8 +30,8 @@ export const siteRefusals = {
     en: 'Enter the French text too, or clear the English text.',
   },
   ACTOR_UNKNOWN: {
-    fr: 'Introuvable dans l’annuaire : {text}. Collez le lien de la fiche.',
-    en: 'Not found in the directory: {text}. Paste the link to the profile.',
+    fr: 'Introuvable dans l’annuaire : {text}. Collez le lien de la page.',
+    en: 'Not found in the directory: {text}. Paste the link to the page.',
   },
   CHANGED_MEANWHILE: {
     fr: 'Quelqu’un a modifié ce contenu entre-temps. Votre saisie est ci-dessous : enregistrez à nouveau pour remplacer la version de cette personne.',

@@ -58,7 +58,7 @@ export function sectionsOf(
     },
     territory && {
       path: '/acteurs',
-      label: { fr: 'Les acteurs', en: 'Directory' },
+      label: { fr: 'Annuaire', en: 'Directory' },
       about: {
         fr: 'Entreprises, laboratoires et réseaux, en liste et sur la carte.',
         en: 'Companies, laboratories and networks, listed and mapped.',

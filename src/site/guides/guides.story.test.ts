@@ -74,7 +74,7 @@ onEmpty('a person is offered the guide of their role, and an unknown guide is no
   assert.ok(textsOf(lead, 'h2').includes('Guides'));
   assert.deepEqual(textsOf(lead, guideLinks), ['Guide de l’équipe d’un territoire']);
   await lead.follow('Guide de l’équipe');
-  lead.sees('Importer une liste d’acteurs');
+  lead.sees('Importer une liste d’organisations');
   for (const name of ['', 'mayor', '../guides/clerk'])
     assert.equal((await visitor.get(`/mon-espace?guide=${name}`)).status, 404, name);
 });

@@ -8,7 +8,7 @@ export interface SiteFacts {
   readonly runs: readonly Activity[];
 }
 
-const seeActors = { label: { fr: 'Voir les acteurs', en: 'View the directory' }, address: '/acteurs' };
+const seeActors = { label: { fr: 'Voir l’annuaire', en: 'View the directory' }, address: '/acteurs' };
 const seeCalls = { label: { fr: 'Voir les appels', en: 'See the calls' }, address: '/appels' };
 const calls: Section = {
   id: 'calls',
@@ -94,7 +94,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
     heading: {
       title: { fr: 'Le territoire', en: 'The territory' },
       lead: {
-        fr: 'Le périmètre, les acteurs et les chiffres clés du territoire.',
+        fr: 'Le périmètre, les organisations et les chiffres clés du territoire.',
         en: 'The territory’s area, organisations and key figures.',
       },
       links: [seeActors, { label: { fr: 'Voir la carte', en: 'See the map' }, address: '/acteurs/carte' }],
@@ -106,7 +106,10 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
         title: { fr: 'Le périmètre', en: 'Area covered' },
         links: [
           {
-            label: { fr: 'Pourquoi ces acteurs sont listés', en: 'Why these organisations are listed' },
+            label: {
+              fr: 'Pourquoi ces organisations sont listées',
+              en: 'Why these organisations are listed',
+            },
             address: '/territoire/perimetre',
           },
         ],
@@ -128,7 +131,11 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
     },
     sections: [
       calls,
-      { id: 'functions', kind: 'functions', title: { fr: 'Les organisations', en: 'The organisations' } },
+      {
+        id: 'functions',
+        kind: 'functions',
+        title: { fr: 'Les structures du programme', en: 'Who runs the programme' },
+      },
       { id: 'people', kind: 'roles', title: { fr: 'Les personnes', en: 'The people' } },
     ],
   }),

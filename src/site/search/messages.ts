@@ -2,7 +2,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { ResultKind } from './rules.ts';
 
 export const kindNames: Readonly<Record<ResultKind, Said>> = {
-  acteurs: { fr: 'Acteurs', en: 'Organisations' },
+  acteurs: { fr: 'Organisations', en: 'Organisations' },
   actualites: { fr: 'Actualités', en: 'News' },
   appels: { fr: 'Appels', en: 'Calls' },
   deliberations: { fr: 'Délibérations', en: 'Resolutions' },
@@ -13,7 +13,7 @@ export const searchPageWords = {
   title: { fr: 'Recherche', en: 'Search' },
   field: { fr: 'Mots à chercher', en: 'Words to search for' },
   hint: {
-    fr: 'La recherche porte sur les acteurs, les actualités, les appels, les délibérations et les aides.',
+    fr: 'La recherche porte sur les organisations, les actualités, les appels, les délibérations et les aides.',
     en: 'Searches organisations, news, calls, resolutions and awards.',
   },
   submit: { fr: 'Chercher', en: 'Search' },
@@ -32,14 +32,14 @@ export const searchPageWords = {
     en: 'Try fewer words, or the beginning of a word. Accents and capitals make no difference.',
   },
   near: {
-    fr: 'Aucun acteur ne correspond exactement : voici des noms proches.',
+    fr: 'Aucune organisation ne correspond exactement : voici des noms proches.',
     en: 'No organisation matches exactly. These names are similar.',
   },
   more: {
     fr: (kind: string, total: string) => `${kind} : voir les ${total} résultats`,
     en: (kind: string, total: string) => `${kind}: see all ${total} results`,
   },
-  elsewhere: { fr: 'Acteurs des autres territoires', en: 'Organisations in other territories' },
+  elsewhere: { fr: 'Organisations des autres territoires', en: 'Organisations in other territories' },
   restricted: { fr: 'Non public', en: 'Not public' },
   rehearsal: { fr: 'Répétition', en: 'Practice' },
 } as const;

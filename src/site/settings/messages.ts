@@ -4,8 +4,8 @@ import { de } from '#kit/base/grammar.ts';
 export const settingsWords = {
   setUp: { fr: 'Installer votre site', en: 'Set up your site' },
   setUpLead: {
-    fr: 'Ce formulaire crée votre compte, vos organisations et votre site public. Vous pourrez tout modifier ensuite depuis « Mon espace ».',
-    en: 'This form creates your account, your organisations and your public site. You can change all of it later from "My workspace".',
+    fr: 'Ce formulaire crée votre compte, vos structures et votre site public. Vous pourrez tout modifier ensuite depuis « Mon espace ».',
+    en: 'This form creates your account, your entities and your public site. You can change all of it later from "My workspace".',
   },
   create: { fr: 'Créer le site', en: 'Create the site' },
   linkClosed: { fr: 'Ce lien d’installation n’est plus valable', en: 'This set-up link is no longer valid' },
@@ -34,10 +34,10 @@ export const settingsWords = {
   },
   council: { fr: 'Un conseil', en: 'A council' },
   councilHint: { fr: 'Des séances, des votes, des délibérations.', en: 'Meetings, votes and resolutions.' },
-  names: { fr: 'Vos organisations', en: 'Your organisations' },
+  names: { fr: 'Vos structures', en: 'Your entities' },
   namesHint: {
-    fr: 'Une organisation est créée pour chaque case cochée, avec un rôle pour vous. Si vous laissez son nom vide, le nom du site est utilisé.',
-    en: 'An organisation is created for each box you tick, and you are given a role in it. If you leave its name blank, the site’s name is used.',
+    fr: 'Une structure est créée pour chaque case cochée, avec un rôle pour vous. Si vous laissez son nom vide, le nom du site est utilisé.',
+    en: 'An entity is created for each box you tick, and you are given a role in it. If you leave its name blank, the site’s name is used.',
   },
   partners: { fr: 'Nommer les partenaires du programme', en: 'Name the programme’s partners' },
   territoryName: { fr: 'Nom du territoire', en: 'Name of the territory' },
@@ -89,7 +89,7 @@ export const settingsWords = {
 /** The checklist that follows the set-up. */
 export const checklistWords = {
   perimeter: { fr: 'Indiquer le périmètre du territoire', en: 'Set the area that the territory covers' },
-  actors: { fr: 'Importer vos premiers acteurs', en: 'Import your first organisations' },
+  actors: { fr: 'Importer vos premières organisations', en: 'Import your first organisations' },
   figure: { fr: 'Publier un premier chiffre', en: 'Publish your first figure' },
   home: { fr: 'Vous présenter sur la page d’accueil', en: 'Introduce yourselves on the home page' },
   post: { fr: 'Publier une première actualité', en: 'Publish your first post' },

@@ -121,7 +121,7 @@ onEmpty(
       'Accueil',
       'Les champions',
       'Le territoire',
-      'Les acteurs',
+      'Annuaire',
       'Les chiffres',
       'Actualités',
     ]);

@@ -6,7 +6,7 @@ export const summaryWords = {
   organisation: { fr: 'Organisation', en: 'Organisation' },
   column: { fr: 'Colonne', en: 'Column' },
   contact: { fr: 'Contact privé', en: 'Private contact' },
-  onProfile: { fr: 'Voir la fiche', en: 'See the profile' },
+  onProfile: { fr: 'Voir l’organisation', en: 'See the organisation' },
   contactsToRemove: {
     fr: 'Ce fichier contient des contacts : il sera supprimé après l’import. Les cellules des contacts et les colonnes non importées seront aussi supprimées. Pour corriger des lignes refusées, téléchargez-les avant d’importer.',
     en: 'This file contains contacts, so it will be deleted after the import. The cells containing contact details and any columns you do not import will also be deleted. To correct rejected rows, download them before you import.',
@@ -19,8 +19,8 @@ export const summaryWords = {
   after: { fr: 'Après', en: 'After' },
   cleared: { fr: '(valeur effacée)', en: '(value cleared)' },
   more: {
-    fr: (count: number) => `Voir les ${count} fiches modifiées`,
-    en: (count: number) => `See all ${count} updated profiles`,
+    fr: (count: number) => `Voir les ${count} organisations modifiées`,
+    en: (count: number) => `See all ${count} updated organisations`,
   },
   unedited: {
     fr: 'Ce fichier ne contient aucune modification à importer.',
@@ -44,8 +44,8 @@ export const summaryWords = {
     en: 'They have changed since the last import and are kept. Select the rows where the file should replace them. The value in Totem is given first.',
   },
   which: {
-    fr: (line: number, name: string) => `Ligne ${line} : quelle fiche est « ${name} » ?`,
-    en: (line: number, name: string) => `Row ${line}: which profile is “${name}”?`,
+    fr: (line: number, name: string) => `Ligne ${line} : quelle organisation est « ${name} » ?`,
+    en: (line: number, name: string) => `Row ${line}: which organisation is “${name}”?`,
   },
   whichNone: { fr: 'Ne pas importer cette ligne', en: 'Do not import this row' },
   unseen: {
@@ -65,8 +65,8 @@ export const summaryWords = {
   },
   sameTitle: { fr: 'Organisations peut-être déjà connues', en: 'Organisations that may already be listed' },
   sameHint: {
-    fr: 'Cochez une ligne pour mettre à jour la fiche existante. Sinon, une nouvelle fiche est créée.',
-    en: 'Select a row to update the existing profile. Otherwise a new profile is created.',
+    fr: 'Cochez une ligne pour mettre à jour l’organisation existante. Sinon, une nouvelle organisation est créée.',
+    en: 'Select a row to update the existing organisation. Otherwise a new organisation is created.',
   },
   same: {
     fr: (line: number, name: string, known: string) =>
