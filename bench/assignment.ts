@@ -1,5 +1,5 @@
-import { assign } from '#label/assignment/assign.rules.ts';
-import type { Instance } from '#label/assignment/instance.rules.ts';
+import { assign } from '#jury/assignment/assign.rules.ts';
+import type { Instance } from '#jury/assignment/instance.rules.ts';
 import { quantile } from './load.ts';
 
 const sizes = [

@@ -1,5 +1,5 @@
-import { calibrate } from '#label/calibration/calibrate.rules.ts';
-import type { Jury } from '#label/calibration/jury.rules.ts';
+import { calibrate } from '#jury/calibration/calibrate.rules.ts';
+import type { Jury } from '#jury/calibration/jury.rules.ts';
 import { quantile } from './load.ts';
 
 const juries = 200;

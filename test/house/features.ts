@@ -142,6 +142,8 @@ export const features: Readonly<Record<string, readonly string[]>> = {
 
   intake: ['core', 'requests', 'late-filing', 'versions'],
 
+  jury: ['calibration', 'assignment', 'conflicts', 'reviews', 'ranking'],
+
   label: [
     'model',
     'core',
@@ -159,7 +161,6 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'jury',
     'site-visits',
     'conflicts',
-    'calibration',
     'assignment',
     'scoring',
     'committee',

@@ -7,7 +7,7 @@ export const floors: readonly (readonly string[])[] = [
   ['people'],
   ['evidence', 'sirene'],
   ['register', 'council'],
-  ['champions', 'events', 'intake'],
+  ['champions', 'events', 'intake', 'jury'],
   ['label', 'funding'],
   ['outreach', 'reports'],
   ['proof'],

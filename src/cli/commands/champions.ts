@@ -1,7 +1,7 @@
 import { answerTo } from '#champions/evaluator/answer.rules.ts';
 import { type DocumentFault, readDocument } from '#champions/evaluator/document.rules.ts';
 import { documentFaults } from '#champions/evaluator/messages.ts';
-import { readJson } from '#label/core/json-input.command.ts';
+import { readJson } from '#kit/formats/json-input.ts';
 import type { ExitCode, Io } from '../io.ts';
 
 /** `totem champions select`: one JSON document in, one out. A malformed one exits 2 with every fault. */

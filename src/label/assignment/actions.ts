@@ -1,4 +1,5 @@
 import { runAction } from '#journal/action.ts';
+import { type Pair, pairKey } from '#jury/public.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -15,7 +16,6 @@ import { endAssignments, withdrawnEvents } from '../jury/end-assignments.actions
 import { juryMessage } from '../jury/messages.ts';
 import { findSession, toldSession } from '../jury/sessions.queries.ts';
 import type { ExpertsTables, JuryTables } from '../model/jury.tables.ts';
-import { type Pair, pairKey } from './cover.rules.ts';
 import { type ProposedPair, proposalPrint, propose, type Terms } from './propose.rules.ts';
 import { readJury } from './queries.ts';
 

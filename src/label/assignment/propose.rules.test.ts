@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { pairKey } from './cover.rules.ts';
+import { pairKey } from '#jury/public.ts';
 import { type JuryToAssign, proposalPrint, propose, readTerms, type Terms } from './propose.rules.ts';
 
 const terms: Terms = { objective: 'fair', reviews: 1, min: 0, max: 2, seed: 1 };

@@ -1,12 +1,19 @@
+import {
+  assignCovering,
+  type Coverage,
+  explainer,
+  type Instance,
+  matrixOf,
+  type Pair,
+  pairKey,
+  type ReviewGroup,
+  reviewGroups,
+} from '#jury/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { canonicalJson } from '#kit/formats/canonical-json.ts';
 import { placeOf } from '#register/public.ts';
-import { type ReviewGroup, reviewGroups } from '../calibration/jury.rules.ts';
 import { expertiseNames } from '../model/expertises.rules.ts';
-import { assignCovering, type Coverage, type Pair, pairKey } from './cover.rules.ts';
-import { explainer } from './explain.rules.ts';
-import { type Instance, matrixOf } from './instance.rules.ts';
 
 /** What a pair costs, the lower the better, and the sentence that says why. */
 export interface Affinity {

@@ -1,9 +1,9 @@
+import { type Pair, pairKey } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { candidatureIdentities, knownExperts } from '../jury/identities.queries.ts';
 import { acceptedExperts, activeConflicts, pairChoices, standingAssignments } from '../jury/jury.queries.ts';
 import { sessionDossiers } from '../jury/sessions.queries.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
-import { type Pair, pairKey } from './cover.rules.ts';
 import type { JuryToAssign } from './propose.rules.ts';
 
 type Reading = Pick<Ctx, 'db' | 'now'>;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { drawn } from '../assignment/instance.rules.ts';
+import { drawn } from '#jury/public.ts';
 import { difference, type HeardItem, impossiblePins, sessionOrder } from './session-order.rules.ts';
 
 const none = new Map<string, number>();

@@ -1,4 +1,4 @@
-import { drawn, shuffled } from '../assignment/instance.rules.ts';
+import { drawn, shuffled } from '#jury/public.ts';
 
 /** A dossier to be heard, and the members whom an interest keeps out of it. */
 export interface HeardItem {

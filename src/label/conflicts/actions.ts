@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
+import { findConflicts } from '#jury/public.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -15,7 +16,6 @@ import { candidatureFor, signature, supportPermissions } from '../core/permissio
 import { refreshConflicts } from '../jury/conflict-refresh.actions.ts';
 import type { Declaration } from '../jury/declaration-form.rules.ts';
 import { withdrawnEvents } from '../jury/end-assignments.actions.ts';
-import { findConflicts } from '../jury/find-conflicts.rules.ts';
 import { candidatureIdentities, knownExperts } from '../jury/identities.queries.ts';
 import { activeConflicts } from '../jury/jury.queries.ts';
 import { sessionDossiers } from '../jury/sessions.queries.ts';

@@ -1,3 +1,4 @@
+import { groundNames, originNames } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
@@ -10,7 +11,6 @@ import { page } from '#kit/ui/page.tsx';
 import { Empty } from '../core/empty.component.tsx';
 import { idIn } from '../core/id-param.page.ts';
 import { recomputeConflicts } from '../jury/conflict-refresh.actions.ts';
-import { groundNames, originNames } from '../jury/find-conflicts.rules.ts';
 import { candidatureIdentities } from '../jury/identities.queries.ts';
 import type { ActiveConflict } from '../jury/jury.queries.ts';
 import { juryRefusals, juryWords } from '../jury/messages.ts';

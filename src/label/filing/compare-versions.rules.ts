@@ -1,6 +1,6 @@
+import { structureKey } from '#kit/base/structure-key.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
-import { structureKey } from '../letters/letter.rules.ts';
 import type {
   DepositCommitment,
   DepositContent,

@@ -1,4 +1,5 @@
 import { runAction } from '#journal/action.ts';
+import { findConflicts } from '#jury/public.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -10,7 +11,6 @@ import type { ExpertsTables, JuryTables } from '../model/jury.tables.ts';
 import { type Met, newlyDeclared, pairs } from './conflicts.queries.ts';
 import { withdrawnEvents } from './end-assignments.actions.ts';
 import { keepOut } from './exclusions.actions.ts';
-import { findConflicts } from './find-conflicts.rules.ts';
 import { candidatureIdentities, knownExperts } from './identities.queries.ts';
 import { activeConflicts } from './jury.queries.ts';
 import { sessionDossiers } from './sessions.queries.ts';

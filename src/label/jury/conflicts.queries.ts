@@ -1,11 +1,11 @@
-import type { Ctx } from '#kit/context/ctx.ts';
-import type { ExpertsTables, JuryTables } from '../model/jury.tables.ts';
 import {
   type CandidatureIdentity,
   findConflicts,
   speaksOfCandidature,
   speaksOfExpert,
-} from './find-conflicts.rules.ts';
+} from '#jury/public.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { ExpertsTables, JuryTables } from '../model/jury.tables.ts';
 import { candidatureIdentities, type KnownExpert, knownExperts } from './identities.queries.ts';
 
 /** Those of these dossiers that the next look would take from this expert: asked before one is shown to them (JRY-06). Writes nothing. */

@@ -1,3 +1,4 @@
+import type { ExpertTie } from '#jury/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { identifierDigits } from '#kit/base/siren.ts';
@@ -5,7 +6,7 @@ import { standardDate } from '#kit/forms/typed-answers.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { placeOf } from '#register/public.ts';
 import { isSiren } from '#sirene/public.ts';
-import { type Expertise, type ExpertTie, tickedExpertises } from '../model/expertises.rules.ts';
+import { type Expertise, tickedExpertises } from '../model/expertises.rules.ts';
 
 /** What an expert says of themselves, as the form gives it. */
 export interface ProfileDraft {

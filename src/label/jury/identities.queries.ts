@@ -1,9 +1,9 @@
+import type { CandidatureIdentity, ExpertIdentity } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { holdersOf, listOrganisations, personName, servedBy } from '#people/public.ts';
 import { actorSirens } from '#register/public.ts';
 import type { ExpertsTables, JuryTables } from '../model/jury.tables.ts';
 import type { CandidatureTables, LabelTables, SupportTables } from '../model/tables.ts';
-import type { CandidatureIdentity, ExpertIdentity } from './find-conflicts.rules.ts';
 
 type Reading = Pick<Ctx, 'db' | 'now'>;
 

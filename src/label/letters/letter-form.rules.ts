@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { readAmount } from '#kit/base/money.ts';
+import { structureKey } from '#kit/base/structure-key.ts';
 import { dateFields, dateOf } from '../commitments/commitment-form.rules.ts';
 import { promiseKinds, type TextPublication } from '../model/deposit-content.rules.ts';
-import { type LetterPromise, structureKey } from './letter.rules.ts';
+import type { LetterPromise } from './letter.rules.ts';
 
 // Nothing here is « missing » to zod: an absent field is an empty one, so that every fault is told in one go.
 const line = (required: string, most = 200) =>

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { structureKey } from './letter.rules.ts';
+import { structureKey } from '#kit/base/structure-key.ts';
 
 test('spellings of one structure meet', () => {
   for (const name of [

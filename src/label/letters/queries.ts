@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { structureKey } from '#kit/base/structure-key.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { isKnownTo, publicEyes } from '../candidatures/queries.ts';
 import { publicStates } from '../model/support-window.rules.ts';
@@ -9,7 +10,6 @@ import {
   type LetterState,
   letterHash,
   letterState,
-  structureKey,
 } from './letter.rules.ts';
 
 /** One version of a letter, whole: for the team, its signatory, and those who examine a deposited file. */

@@ -3,6 +3,7 @@ import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { structureKey } from '#kit/base/structure-key.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { everybody } from '#kit/http/route-line.ts';
@@ -10,7 +11,7 @@ import { isNotClosedLink } from '#people/public.ts';
 import { filedLetters, holdCandidature, holdInvitation } from '../candidatures/locks.queries.ts';
 import { letterWindow } from '../model/support-window.rules.ts';
 import type { SupportTables } from '../model/tables.ts';
-import { type LetterContent, letterDoor, letterHash, structureKey } from './letter.rules.ts';
+import { type LetterContent, letterDoor, letterHash } from './letter.rules.ts';
 import type { LetterDraft } from './letter-form.rules.ts';
 
 /**

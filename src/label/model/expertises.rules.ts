@@ -25,12 +25,3 @@ export function tickedExpertises(values: Readonly<Record<string, string>>): Expe
 export function expertiseNames(keys: readonly string[], lang: 'fr' | 'en'): string {
   return keys.map((key) => (key in expertises ? expertises[key as Expertise][lang] : key)).join(', ');
 }
-
-/** What else ties an expert to somebody. */
-export interface ExpertTie {
-  readonly kind: 'past_mandate' | 'funder' | 'other';
-  readonly name: string;
-  readonly siren: string | null;
-  /** The last year or day of it, as precisely as it is known; null for one that lasts, or is not known to have ended. */
-  readonly until: string | null;
-}

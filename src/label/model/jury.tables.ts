@@ -1,6 +1,6 @@
+import type { ExpertTie } from '#jury/public.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
 import type { AdviceContent, AdviceOutcome, AdvicePoint } from './advice.rules.ts';
-import type { ExpertTie } from './expertises.rules.ts';
 import type { WhatIf } from './score-scale.rules.ts';
 import type { LabelTables } from './tables.ts';
 

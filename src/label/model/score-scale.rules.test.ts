@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { keptScore, pointsOf, scoresOf } from '#jury/public.ts';
 import type { CallContent } from './call-content.rules.ts';
-import { keptScore, pointsOf, scaleOf, scoresOf, weightsOf } from './score-scale.rules.ts';
+import { scaleOf, weightsOf } from './score-scale.rules.ts';
 
 const content = (scale?: unknown) => ({ scale }) as unknown as CallContent;
 

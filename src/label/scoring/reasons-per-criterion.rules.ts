@@ -1,6 +1,5 @@
+import { meanOf, type ScoreScale, shareOf } from '#jury/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
-import { type ScoreScale, shareOf } from '../model/score-scale.rules.ts';
-import { meanOf } from './jury-results.rules.ts';
 
 /** What one expert said of one criterion, in an opinion given and counted. In points; null: does not pronounce. */
 export interface CriterionOpinion {

@@ -1,3 +1,4 @@
+import { resultsJson, resultsTable, wholeKey } from '#jury/public.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { toCsv } from '#kit/formats/csv.ts';
@@ -13,7 +14,6 @@ import { officeJury } from '../jury/access.page.ts';
 import { atField } from '../jury/reason-form.page.ts';
 import type { JuryDossier, ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
-import { resultsJson, resultsTable } from './jury-results.rules.ts';
 import type { CriterionReasons } from './reasons-per-criterion.rules.ts';
 import { remindExpert } from './reminder.actions.ts';
 import { juryResultsWords, reminderMail, reopeningMail, resultsRefusals } from './results.messages.ts';
@@ -21,7 +21,6 @@ import { type ReadResults, readResults, reasonsAmong, remindersOf } from './resu
 import { reopenReview } from './review.actions.ts';
 import { SaidLine } from './review.component.tsx';
 import { reviewWords } from './review.messages.ts';
-import { wholeKey } from './review-form.rules.ts';
 import type { Review } from './reviews.queries.ts';
 import { JuryCriteria, JuryFigures, JuryWatch } from './scores.component.tsx';
 

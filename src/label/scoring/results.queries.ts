@@ -1,18 +1,18 @@
 import { corrected } from '#evidence/public.ts';
+import {
+  type CountedReview,
+  type JuryResults,
+  juryResults,
+  pointsOf,
+  type ScoreScale,
+  type WeighedCriterion,
+} from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { personName } from '#people/public.ts';
 import { lastJuryOf, type ReviewedJurySession } from '../jury/sessions.queries.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
-import {
-  pointsOf,
-  type ScoreScale,
-  scaleOf,
-  type WeighedCriterion,
-  type WhatIf,
-  weightsOf,
-} from '../model/score-scale.rules.ts';
-import { type CountedReview, type JuryResults, juryResults } from './jury-results.rules.ts';
+import { scaleOf, type WhatIf, weightsOf } from '../model/score-scale.rules.ts';
 import { type CriterionReasons, reasonsPerCriterion } from './reasons-per-criterion.rules.ts';
 import { type Review, sessionReviews } from './reviews.queries.ts';
 

@@ -1,4 +1,5 @@
 import { runAction } from '#journal/action.ts';
+import { type MissingInReview, missingInReview, type SentLine, saysTheSame } from '#jury/public.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -12,7 +13,6 @@ import { entrustedReview, officePermissions } from '../core/office.permissions.t
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
-import { type MissingInReview, missingInReview, type SentLine, saysTheSame } from './review-form.rules.ts';
 import { findReview, type SavedLine } from './reviews.queries.ts';
 
 /** Why an opinion is no longer written: it is given, or the committee has advised, or no longer has the dossier. */

@@ -1,3 +1,12 @@
+import {
+  missingInReview,
+  type ReviewLine,
+  reasonMost,
+  type ScoreScale,
+  scoreField,
+  scoresOf,
+  wholeKey,
+} from '#jury/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
@@ -16,9 +25,8 @@ import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import type { CallCriterion } from '../model/call-content.rules.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
 import type { DepositContent } from '../model/deposit-content.rules.ts';
-import { type ScoreScale, scaleOf, scoresOf } from '../model/score-scale.rules.ts';
+import { scaleOf } from '../model/score-scale.rules.ts';
 import { reviewWords } from './review.messages.ts';
-import { missingInReview, type ReviewLine, reasonMost, scoreField, wholeKey } from './review-form.rules.ts';
 import type { Review, SavedLine } from './reviews.queries.ts';
 import { scoreSaid } from './scores.component.tsx';
 

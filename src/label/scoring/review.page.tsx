@@ -1,4 +1,5 @@
 import { findPiece, pieceStream } from '#evidence/public.ts';
+import { readReview, type SentLine } from '#jury/public.ts';
 import { present, type Result } from '#kit/base/result.ts';
 import { json, redirect } from '#kit/http/answers.ts';
 import { type Fault, type Form, type FormState, untouched } from '#kit/http/form.ts';
@@ -25,7 +26,6 @@ import {
 } from './review.actions.ts';
 import { ReviewPage, reviewHeading } from './review.component.tsx';
 import { reviewWords } from './review.messages.ts';
-import { readReview, type SentLine } from './review-form.rules.ts';
 import { entrustedDeposit, findReview, type Review, type SavedLine } from './reviews.queries.ts';
 
 export interface EntrustedFile {

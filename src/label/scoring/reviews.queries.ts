@@ -1,8 +1,8 @@
+import { type ReviewLine, type ReviewState, reviewState, wholeKey } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Deposit, findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
 import type { CommitteeTables, ReviewTables } from '../model/jury.tables.ts';
 import type { LabelTables } from '../model/tables.ts';
-import { type ReviewLine, type ReviewState, reviewState, wholeKey } from './review-form.rules.ts';
 
 /** A line as it is saved. */
 export interface SavedLine extends ReviewLine {

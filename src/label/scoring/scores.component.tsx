@@ -1,15 +1,14 @@
+import type { DossierFigures, DossierResult, ReviewLine } from '#jury/public.ts';
+import { pointsOf, type ScoreScale } from '#jury/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
-import { pointsOf, type ScoreScale } from '../model/score-scale.rules.ts';
-import type { DossierFigures, DossierResult } from './jury-results.rules.ts';
 import { juryResultsWords } from './results.messages.ts';
 import type { ReadResults } from './results.queries.ts';
 import { reviewWords } from './review.messages.ts';
-import type { ReviewLine } from './review-form.rules.ts';
 
 const tenths: Readonly<Record<Lang, Intl.NumberFormat>> = {
   fr: new Intl.NumberFormat('fr-FR', { minimumFractionDigits: 1, maximumFractionDigits: 1 }),

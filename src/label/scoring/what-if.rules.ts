@@ -1,7 +1,8 @@
+import type { ScoreScale, WeighedCriterion } from '#jury/public.ts';
+import { type CountedReview, meanOf, reviewScore } from '#jury/public.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Fault } from '#kit/http/form.ts';
-import type { ScoreScale, WeighedCriterion, WhatIf } from '../model/score-scale.rules.ts';
-import { type CountedReview, meanOf, reviewScore } from './jury-results.rules.ts';
+import type { WhatIf } from '../model/score-scale.rules.ts';
 
 export type WhatIfFault =
   | 'NOT_A_WEIGHT'

@@ -1,4 +1,4 @@
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, type Result, refuse } from '../base/result.ts';
 
 /** The one JSON document of an input (UTF-8); why it is none. */
 export async function readJson(input: AsyncIterable<Uint8Array | string>): Promise<Result<unknown, string>> {

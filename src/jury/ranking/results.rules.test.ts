@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { juryResults, reviewScore } from './jury-results.rules.ts';
+import { juryResults, reviewScore } from './results.rules.ts';
 
 const criteria = [
   { key: 'C1', weight: 1 },

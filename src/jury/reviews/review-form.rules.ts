@@ -1,6 +1,6 @@
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Fault, Form } from '#kit/http/form.ts';
-import { keptScore, pointsOf, type ScoreScale } from '../model/score-scale.rules.ts';
+import { keptScore, pointsOf, type ScoreScale } from './scale.rules.ts';
 
 /** The line of the whole dossier: words without a score, kept beside those of the criteria. */
 export const wholeKey = 'whole';

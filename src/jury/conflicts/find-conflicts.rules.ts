@@ -1,7 +1,15 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { structureKey } from '#kit/base/structure-key.ts';
 import { placeOf } from '#register/public.ts';
-import { structureKey } from '../letters/letter.rules.ts';
-import type { ExpertTie } from '../model/expertises.rules.ts';
+
+/** What else ties an expert to somebody. */
+export interface ExpertTie {
+  readonly kind: 'past_mandate' | 'funder' | 'other';
+  readonly name: string;
+  readonly siren: string | null;
+  /** The last year or day of it, as precisely as it is known; null for one that lasts, or is not known to have ended. */
+  readonly until: string | null;
+}
 
 /** Who an expert is, as far as it is known: the last version of their profile, and the organisations they ever served here. */
 export interface ExpertIdentity {

@@ -1,5 +1,5 @@
 import { type CalibratedDossier, type Calibration, calibrate } from '../calibration/calibrate.rules.ts';
-import type { ScoreScale, WeighedCriterion } from '../model/score-scale.rules.ts';
+import type { ScoreScale, WeighedCriterion } from '../reviews/scale.rules.ts';
 
 /** An opinion given and counted. Scores in points by criterion; null, or absent, where the expert did not pronounce. */
 export interface CountedReview {

@@ -1,5 +1,5 @@
 import { ok, type Result, refuse } from '#kit/base/result.ts';
-import { readJson } from '../core/json-input.command.ts';
+import { readJson } from '#kit/formats/json-input.ts';
 import { type Assignment, assign } from './assign.rules.ts';
 import { type InstanceFault, readInstance } from './instance.rules.ts';
 

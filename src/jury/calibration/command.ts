@@ -1,5 +1,5 @@
 import { ok, type Result, refuse } from '#kit/base/result.ts';
-import { readJson } from '../core/json-input.command.ts';
+import { readJson } from '#kit/formats/json-input.ts';
 import { type Calibration, calibrate } from './calibrate.rules.ts';
 import { type JuryFault, readJury } from './jury.rules.ts';
 

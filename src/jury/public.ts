@@ -1,0 +1,48 @@
+export { assignInput } from './assignment/command.ts';
+export { assignCovering, type Coverage, type Pair, pairKey } from './assignment/cover.rules.ts';
+export { explainer } from './assignment/explain.rules.ts';
+export { drawn, type Instance, matrixOf, shuffled } from './assignment/instance.rules.ts';
+export { calibrateInput } from './calibration/command.ts';
+export { type ReviewGroup, reviewGroups } from './calibration/jury.rules.ts';
+export {
+  type CandidatureIdentity,
+  type ExpertIdentity,
+  type ExpertTie,
+  findConflicts,
+  groundNames,
+  originNames,
+  speaksOfCandidature,
+  speaksOfExpert,
+} from './conflicts/find-conflicts.rules.ts';
+export {
+  type CountedReview,
+  type DossierFigures,
+  type DossierResult,
+  type JuryResults,
+  juryResults,
+  meanOf,
+  resultsJson,
+  resultsTable,
+  reviewScore,
+} from './ranking/results.rules.ts';
+export {
+  type MissingInReview,
+  missingInReview,
+  type ReviewLine,
+  type ReviewState,
+  readReview,
+  reasonMost,
+  reviewState,
+  type SentLine,
+  saysTheSame,
+  scoreField,
+  wholeKey,
+} from './reviews/review-form.rules.ts';
+export {
+  keptScore,
+  pointsOf,
+  type ScoreScale,
+  scoresOf,
+  shareOf,
+  type WeighedCriterion,
+} from './reviews/scale.rules.ts';
