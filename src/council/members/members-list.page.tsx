@@ -61,7 +61,7 @@ function columnsOf(visit: Visit, members: MembersFound, keeps: boolean): (ListCo
         </>
       ),
     },
-    { type: 'number', id: 'siege', head: w.seat, value: (row) => row.number },
+    { type: 'number', id: 'siege', head: w.seat, summed: false, value: (row) => row.number },
     {
       type: 'choice',
       id: 'groupe',

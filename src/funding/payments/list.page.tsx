@@ -168,7 +168,14 @@ function columnsOf(
         </a>
       ),
     },
-    { type: 'number', id: 'tranche', head: 'Tranche', value: (one) => one.rank, exportOnly: true },
+    {
+      type: 'number',
+      id: 'tranche',
+      head: 'Tranche',
+      summed: false,
+      value: (one) => one.rank,
+      exportOnly: true,
+    },
     {
       type: 'choice',
       id: 'enveloppe',

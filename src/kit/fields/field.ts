@@ -4,6 +4,7 @@ import type { Lang, Said } from '../base/i18n.ts';
 import type { Result } from '../base/result.ts';
 import type { DateOrder } from '../dates/parse-date.ts';
 import type { Question } from '../forms/questions.tsx';
+import type { ChoiceColour } from './colours.ts';
 
 export type FieldType =
   | 'text'
@@ -38,6 +39,8 @@ export interface FieldChoice {
   readonly label: Said;
   /** The choice under which this one is listed. */
   readonly parent: string | null;
+  /** By default, one by its rank. */
+  readonly colour?: ChoiceColour | undefined;
 }
 
 export interface FieldFault {

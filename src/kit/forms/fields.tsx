@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { Lang } from '../base/i18n.ts';
 import { inLang } from '../base/i18n.ts';
+import type { ChoiceColour } from '../fields/colours.ts';
 import type { Fault, FormState } from '../http/form.ts';
 import { frameWords } from '../http/messages.ts';
 
@@ -163,6 +164,8 @@ export interface Choice {
   readonly label: string;
   /** Shown under a radio button or a check box: a text, or inline markup. */
   readonly hint?: ComponentChildren;
+  /** In a working list. By default, one by its rank. */
+  readonly colour?: ChoiceColour | undefined;
   /** The heading under which a list shows it. */
   readonly group?: string;
   readonly disabled?: boolean;

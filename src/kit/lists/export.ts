@@ -8,7 +8,8 @@ import type { Visit } from '../http/visit.ts';
 import { type DataColumn, dataColumns, type List } from './list.ts';
 import { listWords } from './messages.ts';
 import { readQuery } from './query.ts';
-import { exportedRows, textOf } from './rows.ts';
+import { exportedRows } from './rows.ts';
+import { textOf } from './values.ts';
 
 export const exportFormats = ['xlsx', 'csv'] as const;
 export type ExportFormat = (typeof exportFormats)[number];
@@ -35,7 +36,8 @@ export async function exportList<Row>(
     // Loaded on first use, so that the library costs nothing at start.
     const { xlsxStream } = await import('../formats/xlsx.ts');
     const rows = eachRow(batches, cellsOf);
-    response = download(xlsxStream(listWords.sheet[visit.lang], columns, rows), name, mediaTypes.xlsx);
+    const heads = columns.map(({ head, type }) => ({ head, type: type === 'choices' ? 'text' : type }));
+    response = download(xlsxStream(listWords.sheet[visit.lang], heads, rows), name, mediaTypes.xlsx);
   }
   response.headers.set('cache-control', 'private, no-store');
   return response;
@@ -47,7 +49,7 @@ async function* eachRow<Row>(batches: Batches<Row>, cellsOf: (row: Row) => Cell[
 
 function cellReader<Row>(columns: readonly DataColumn<Row>[]): (row: Row) => Cell[] {
   const readers = columns.map((column): ((row: Row) => Cell) => {
-    if (column.type === 'choice') return textOf(column);
+    if (column.type === 'choice' || column.type === 'choices') return textOf(column);
     if (column.type !== 'money') return column.value;
     return (row) => {
       const cents = column.value(row);

@@ -1,12 +1,14 @@
 // A field as a column of a working list: shown, searched, filtered, sorted and exported.
 import type { Lang } from '../base/i18n.ts';
 import { civilDay, formatHour } from '../dates/instant.ts';
+import type { ChoiceColour } from '../fields/colours.ts';
 import { type CellValue, type Field, valueList } from '../fields/field.ts';
 import { cellOf, type Fields, type ValuesOf } from '../fields/record.ts';
 import type { DataColumn } from './list.ts';
 
 /** In a list's address. */
 const yesNoValues: Readonly<Record<string, string>> = { yes: 'oui', no: 'non' };
+const yesNoColours: Readonly<Record<string, ChoiceColour>> = { yes: 'green', no: 'grey' };
 
 export function fieldColumn<Row>(field: Field, lang: Lang, read: (row: Row) => CellValue): DataColumn<Row> {
   const base = { id: field.names?.list ?? field.key, head: (field.names?.heading ?? field.label)[lang] };
@@ -17,6 +19,15 @@ export function fieldColumn<Row>(field: Field, lang: Lang, read: (row: Row) => C
       return text === undefined ? null : convert(text);
     };
   const shown = (row: Row): string | null => field.show(read(row), lang) || null;
+  const listed = (code: string): string => (field.type === 'boolean' && yesNoValues[code]) || code;
+  const choices = field.choices.map(({ code, label, parent, colour }) => ({
+    value: listed(code),
+    label: label[lang],
+    parent,
+    colour: colour ?? (field.type === 'boolean' ? yesNoColours[code] : undefined),
+  }));
+  if (field.type === 'choices')
+    return { ...base, type: 'choices', filter: true, choices, value: (row) => valueList(read(row)) };
   if (field.many) return { ...base, type: 'text', value: shown };
   switch (field.type) {
     case 'integer':
@@ -30,11 +41,11 @@ export function fieldColumn<Row>(field: Field, lang: Lang, read: (row: Row) => C
     case 'instant':
       return { ...base, type: 'text', value: known(sortableInstant), cell: shown };
     case 'boolean':
-    case 'choice': {
-      const listed = (code: string): string => (field.type === 'boolean' && yesNoValues[code]) || code;
-      const choices = field.choices.map(({ code, label }) => ({ value: listed(code), label: label[lang] }));
+    case 'choice':
       return { ...base, type: 'choice', filter: true, choices, value: known(listed) };
-    }
+    case 'email':
+    case 'phone':
+      return { ...base, type: 'text', link: field.type, value: shown };
     default:
       return { ...base, type: 'text', value: shown };
   }

@@ -9,7 +9,6 @@ import { ColumnsForm, FilterForm, HiddenFields } from './filter-form.tsx';
 import { type BulkAction, type List, mailPath } from './list.ts';
 import { listWords } from './messages.ts';
 import {
-  columnParameters,
   filterParameters,
   isShown,
   type ListQuery,
@@ -17,7 +16,8 @@ import {
   readQuery,
   withParameters,
 } from './query.ts';
-import { pageSizeOf, type ShownSection, shownSections, writtenValue } from './rows.ts';
+import { pageSizeOf, type ShownSection, shownSections } from './rows.ts';
+import { writtenValue } from './values.ts';
 
 const selectionForm = 'list-selection';
 
@@ -36,7 +36,7 @@ export async function listView<Row>(visit: Visit, list: List<Row>): Promise<VNod
   const props = { visit, list, query, sections };
   const isFiltered = filterParameters(query).length > 0;
   const clear = {
-    path: withParameters(list.path, [...query.kept, ...columnParameters(query)]),
+    path: withParameters(list.path, queryParameters({ ...query, search: '', conditions: [], any: false })),
     label: w.clear,
   };
   const sent = /^[1-9]\d{0,3}$/.exec(visit.url.searchParams.get('envoyes') ?? '');

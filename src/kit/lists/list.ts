@@ -2,7 +2,16 @@ import type { ComponentChildren } from 'preact';
 import type { Lang } from '../base/i18n.ts';
 import type { Cents } from '../base/money.ts';
 import type { PartialDate } from '../dates/partial-date.ts';
+import type { ChoiceColour } from '../fields/colours.ts';
 import type { Choice } from '../forms/fields.tsx';
+
+/** Between the labels of a cell that holds several. */
+export const valueSeparator = ' ; ';
+
+export interface ListChoice extends Choice {
+  /** A filter on that choice keeps the rows that have this one too. */
+  readonly parent?: string | null;
+}
 
 interface ColumnBase<Row> {
   /** Its name in the address: `?tri=<id>`, `?<id>=`, `?<id>-min=`. */
@@ -20,22 +29,38 @@ interface ColumnBase<Row> {
   readonly sortable?: boolean;
   /** True by default. Turn it off for a text that is costly to compute. */
   readonly searchable?: boolean;
-  /** Offers a choice's values, or the bounds of a number, an amount or a date. */
+  /** Comes first under « + Filtre », which offers every column. */
   readonly filter?: boolean;
 }
 
-/** Null is unknown: an empty cell, last in either order, and outside every filter. */
+/** Null is unknown: an empty cell, last in either order, and outside every range. */
 export type DataColumn<Row> = ColumnBase<Row> &
   (
-    | { readonly type: 'text'; readonly value: (row: Row) => string | null }
-    | { readonly type: 'number'; readonly value: (row: Row) => number | null }
+    | {
+        readonly type: 'text';
+        readonly value: (row: Row) => string | null;
+        /** Makes the cell a `mailto:` or `tel:` link. */
+        readonly link?: 'email' | 'phone';
+      }
+    | {
+        readonly type: 'number';
+        readonly value: (row: Row) => number | null;
+        /** Whether a group adds it up. By default it does, unless the heading or the values show years or identifiers. */
+        readonly summed?: boolean;
+      }
     | { readonly type: 'money'; readonly value: (row: Row) => Cents | null }
     | { readonly type: 'date'; readonly value: (row: Row) => PartialDate | null }
     | {
         readonly type: 'choice';
         readonly value: (row: Row) => string | null;
         /** In their sort order. */
-        readonly choices: readonly Choice[];
+        readonly choices: readonly ListChoice[];
+      }
+    | {
+        readonly type: 'choices';
+        /** Empty is unknown. */
+        readonly value: (row: Row) => readonly string[];
+        readonly choices: readonly ListChoice[];
       }
   );
 
@@ -51,11 +76,46 @@ export type ListColumn<Row> = DataColumn<Row> | LinksColumn<Row>;
 export interface ChoiceFilter<Row> {
   readonly id: string;
   readonly label: string;
-  readonly choices: readonly Choice[];
-  /** Under « Plus de filtres ». */
-  readonly folded?: boolean;
-  /** Not needed when the rows come from a `RowReader`. */
-  readonly keeps?: (row: Row, value: string) => boolean;
+  readonly choices: readonly ListChoice[];
+  /** The choices that the row has. */
+  readonly values: (row: Row) => readonly string[];
+  /** Comes first under « + Filtre ». */
+  readonly filter?: boolean;
+  /** A released value that stands for « is empty ». */
+  readonly emptyValue?: string;
+  /** True by default. */
+  readonly groupable?: boolean;
+}
+
+export interface GroupSum {
+  /** The column's id. */
+  readonly column: string;
+  /** How many of the group's rows have a value. */
+  readonly known: number;
+  /** The sum, written for the reader; empty when no row has a value. */
+  readonly text: string;
+  /** « 3 sur 5 », when only some rows have a value. */
+  readonly coverage: string | null;
+}
+
+/** The rows that share a value, among all that the filters keep. */
+export interface Group {
+  /** Its value in `replie`. */
+  readonly key: string;
+  readonly label: string;
+  readonly colour: ChoiceColour | null;
+  /** Of its rows, in order. */
+  readonly keys: readonly string[];
+  readonly sums: readonly GroupSum[];
+}
+
+/** What the side panel shows of a row. */
+export interface Panel {
+  readonly title: string;
+  /** The path of the row's own page. */
+  readonly path?: string;
+  /** Its headings start at h3. */
+  readonly body: ComponentChildren;
 }
 
 export interface Sort {
@@ -126,12 +186,18 @@ export interface List<Row> {
   readonly rows: readonly Row[] | RowReader<Row>;
   /** For a list too long to hold: the filtered rows, or those among them with these keys, a few at a time. */
   readonly batches?: (keys: ReadonlySet<string> | null) => AsyncIterable<readonly Row[]>;
+  /** With `batches`: the keys of the filtered rows, in order. */
+  readonly keys?: () => Promise<readonly string[]>;
+  /** With `batches`: the groups that the address asks for. The rows then come in their order. */
+  readonly groups?: () => Promise<readonly Group[]>;
+  /** Opens beside the rows for `?fiche=<key>`. With a `RowReader`, it must answer null for a key that the reader may not see. */
+  readonly panel?: (key: string) => Promise<Panel | null>;
   readonly key: (row: Row) => string;
   /** Names a row's checkbox. */
   readonly name: (row: Row) => string;
   /** The first one names the row. `false` leaves a column out. */
   readonly columns: readonly (ListColumn<Row> | false)[];
-  /** Filters that are not a column's. */
+  /** Filters that are not a column's, or that replace the one of the column with the same id. */
   readonly filters?: readonly ChoiceFilter<Row>[];
   /** Replaces the search through the text and choice columns. */
   readonly search?: (row: Row, text: string) => boolean;

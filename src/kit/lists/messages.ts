@@ -13,6 +13,11 @@ export const listWords = {
   max: { fr: (head: string) => `${head}, au plus`, en: (head: string) => `${head}, at most` },
   from: { fr: (head: string) => `${head}, au plus tôt`, en: (head: string) => `${head}, earliest` },
   to: { fr: (head: string) => `${head}, au plus tard`, en: (head: string) => `${head}, latest` },
+  unknownGroup: { fr: 'Non renseigné', en: 'Not provided' },
+  covers: {
+    fr: (known: string, all: string) => `${known} sur ${all}`,
+    en: (known: string, all: string) => `${known} of ${all}`,
+  },
   noMatch: { fr: 'Aucun résultat', en: 'No results' },
   noMatchHint: {
     fr: 'Essayez un autre mot, ou retirez un filtre.',

@@ -6,7 +6,8 @@ import type { Visit } from '../http/visit.ts';
 import { exportFormats, exportList } from './export.ts';
 import { dataColumns, type List, type MergeField, type Recipient } from './list.ts';
 import { queryParameters, readQuery, withParameters } from './query.ts';
-import { selectedRows, writtenValue } from './rows.ts';
+import { selectedRows } from './rows.ts';
+import { writtenValue } from './values.ts';
 
 /** Whom the selection in an address leads to. */
 export interface Audience {

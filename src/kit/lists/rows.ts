@@ -1,29 +1,37 @@
 // The rows of a list that a request asks for: filtered, sorted, cut into pages, selected.
 
 import { inLang, type Lang } from '../base/i18n.ts';
-import { formatAmount } from '../base/money.ts';
-import { formatNumber } from '../base/numbers.ts';
-import { plainWords } from '../base/text.ts';
-import { earliestDay, formatPartialDate } from '../dates/partial-date.ts';
 import { isResuming, keptForm } from '../http/expired-sign-in.ts';
 import { Stop } from '../http/stop.ts';
 import type { Visit } from '../http/visit.ts';
 import { askedPage } from '../ui/paged.tsx';
-import { type DataColumn, dataColumns, type List, type RowReader, type Section } from './list.ts';
+import { type Condition, combinedTest, conditionTest, foldedText, isUnreadable } from './filters.ts';
+import { groupRows, summedColumns } from './groups.ts';
+import { dataColumns, type Group, type List, type RowReader, type Section, type Slice } from './list.ts';
 import { boundFaults, listWords } from './messages.ts';
-import { type Bound, isUnreadable, type ListQuery, readQuery } from './query.ts';
+import { type ListQuery, readQuery } from './query.ts';
+import { sortedRows, textOf } from './values.ts';
+
+/** A group, and those of its rows that are on the page asked for. */
+export interface ShownGroup<Row> extends Group {
+  readonly rows: readonly Row[];
+  readonly isCollapsed: boolean;
+}
 
 /** The rows of one table on the page asked for. */
 export interface ShownSection<Row> extends Section {
   readonly rows: readonly Row[];
-  /** On all its pages. */
+  /** On all its pages, and in its collapsed groups. */
   readonly total: number;
+  /** The same rows by group, and how many lines its pages hold: a collapsed group takes one. */
+  readonly grouped?: { readonly groups: readonly ShownGroup<Row>[]; readonly lines: number };
 }
 
 export function pageSizeOf<Row>(list: List<Row>): number {
   return list.pageSize ?? 50;
 }
 
+/** Groups take the place of the list's own sections. */
 export async function shownSections<Row>(
   visit: Visit,
   list: List<Row>,
@@ -31,6 +39,7 @@ export async function shownSections<Row>(
 ): Promise<ShownSection<Row>[]> {
   const size = pageSizeOf(list);
   const whole = { id: 'page', caption: list.title };
+  if (query.group) return [{ ...whole, ...(await groupedPage(visit, list, query)) }];
   if (typeof list.rows === 'function')
     return [{ ...whole, ...(await readPage(list.rows, askedPage(visit), size)) }];
   const all = filteredRows(list, list.rows, query, visit.lang);
@@ -40,6 +49,93 @@ export async function shownSections<Row>(
     const page = Math.min(askedPage(visit, section.id), Math.ceil(rows.length / size));
     return { ...section, rows: rows.slice((page - 1) * size, page * size), total: rows.length };
   });
+}
+
+async function groupedPage<Row>(
+  visit: Visit,
+  list: List<Row>,
+  query: ListQuery<Row>,
+): Promise<Omit<ShownSection<Row>, keyof Section>> {
+  const all = list.groups ? null : await ungroupedRows(list, query, visit.lang);
+  const groups = (await list.groups?.()) ?? groupsOf(list, all ?? [], query, visit.lang);
+  const collapsed = new Set(query.collapsed);
+  const linesOf = (group: Group): number => (collapsed.has(group.key) ? 1 : group.keys.length);
+  const lines = groups.reduce((sum, group) => sum + linesOf(group), 0);
+  const size = pageSizeOf(list);
+  let skipped = (Math.min(askedPage(visit), Math.ceil(lines / size)) - 1) * size;
+  const onPage = groups.flatMap((group) => {
+    const [from, to] = [Math.max(skipped, 0), Math.min(skipped + size, linesOf(group))];
+    skipped -= linesOf(group);
+    return from < to ? [{ group, keys: collapsed.has(group.key) ? [] : group.keys.slice(from, to) }] : [];
+  });
+  const read = all ?? (await rowsWithKeys(list, new Set(onPage.flatMap((one) => one.keys))));
+  const byKey = new Map(read.map((row) => [list.key(row), row]));
+  const shown = onPage.map(({ group, keys }) => ({
+    ...group,
+    rows: keys.flatMap((key) => byKey.get(key) ?? []),
+    isCollapsed: collapsed.has(group.key),
+  }));
+  return {
+    rows: shown.flatMap((one) => one.rows),
+    total: groups.reduce((sum, group) => sum + group.keys.length, 0),
+    grouped: { groups: shown, lines },
+  };
+}
+
+function groupsOf<Row>(list: List<Row>, rows: readonly Row[], query: ListQuery<Row>, lang: Lang): Group[] {
+  const { group: by, sort } = query;
+  if (!by) return [];
+  const descending = sort?.id === by.id && sort.descending;
+  return groupRows(rows, { by, summed: summedColumns(list, query), key: list.key, descending, lang });
+}
+
+async function ungroupedRows<Row>(
+  list: List<Row>,
+  query: ListQuery<Row>,
+  lang: Lang,
+): Promise<readonly Row[]> {
+  if (typeof list.rows === 'function') return (await list.rows(null)).rows;
+  return filteredRows(list, list.rows, query, lang);
+}
+
+async function orderedRows<Row>(list: List<Row>, query: ListQuery<Row>, lang: Lang): Promise<readonly Row[]> {
+  const rows = await ungroupedRows(list, query, lang);
+  if (!query.group || list.groups) return rows;
+  const byKey = new Map(rows.map((row) => [list.key(row), row]));
+  return groupsOf(list, rows, query, lang).flatMap(({ keys }) => keys.flatMap((key) => byKey.get(key) ?? []));
+}
+
+/** The keys of the filtered rows, in the order in which the pages show them. */
+export async function orderedKeys<Row>(
+  list: List<Row>,
+  query: ListQuery<Row>,
+  lang: Lang,
+): Promise<readonly string[]> {
+  if (list.keys) return list.keys();
+  const rows = await orderedRows(list, query, lang);
+  if (!list.sections || query.group) return rows.map(list.key);
+  const bySection = Map.groupBy(rows, list.sections.of);
+  return list.sections.all.flatMap(({ id }) => bySection.get(id) ?? []).map(list.key);
+}
+
+async function rowsWithKeys<Row>(list: List<Row>, keys: ReadonlySet<string>): Promise<Row[]> {
+  const rows: Row[] = [];
+  for await (const batch of list.batches?.(keys) ?? []) rows.push(...batch);
+  return rows;
+}
+
+/** For a `RowReader` whose SQL applies only some conditions. With any other, it reads all the rows that those keep, and tests them. */
+export async function readFiltered<Row>(
+  { conditions, any }: ListQuery<Row>,
+  slice: Slice | null,
+  applies: (condition: Condition<Row>) => boolean,
+  read: (conditions: readonly Condition<Row>[], slice: Slice | null) => ReturnType<RowReader<Row>>,
+): ReturnType<RowReader<Row>> {
+  const applied = any ? [] : conditions.filter(applies);
+  if (applied.length === conditions.length) return read(applied, slice);
+  const tests = conditions.filter((one) => !applied.includes(one)).map(conditionTest);
+  const rows = (await read(applied, null)).rows.filter(combinedTest(tests, any));
+  return { rows: slice ? rows.slice(slice.offset, slice.offset + slice.limit) : rows, total: rows.length };
 }
 
 /** A page past the end is the last one. */
@@ -53,9 +149,7 @@ async function readPage<Row>(read: RowReader<Row>, page: number, limit: number):
 
 /** Every row that the address's search and filters keep. A file or an action is never made from an unreadable filter. */
 export async function matchingRows<Row>(visit: Visit, list: List<Row>): Promise<readonly Row[]> {
-  const query = checkedQuery(visit, list);
-  if (typeof list.rows === 'function') return (await list.rows(null)).rows;
-  return filteredRows(list, list.rows, query, visit.lang);
+  return orderedRows(list, checkedQuery(visit, list), visit.lang);
 }
 
 /** What the address selects: `selection=tout`, `selection=page`, or the keys in `ligne`. A key outside the list selects nothing. */
@@ -69,9 +163,7 @@ export async function selectedRows<Row>(visit: Visit, list: List<Row>): Promise<
   if (keys.size === 0) return [];
   if (!list.batches) return (await matchingRows(visit, list)).filter((row) => keys.has(list.key(row)));
   checkedQuery(visit, list);
-  const rows: Row[] = [];
-  for await (const batch of list.batches(keys)) rows.push(...batch);
-  return rows;
+  return rowsWithKeys(list, keys);
 }
 
 /** A script may join numeric keys with `_`, to keep the address short. */
@@ -105,100 +197,36 @@ export async function withSelection(visit: Visit): Promise<Visit> {
 
 function checkedQuery<Row>(visit: Visit, list: List<Row>): ListQuery<Row> {
   const query = readQuery(list, visit.url.searchParams);
-  const column = query.bounds.find(isUnreadable)?.column;
-  if (!column) return query;
-  const fault = (lang: Lang): string => `${column.head} — ${inLang(boundFaults, lang)[column.type]}`;
+  const filter = query.conditions.find(isUnreadable)?.filter;
+  if (!filter || filter.type === 'text' || filter.type === 'choice') return query;
+  const fault = (lang: Lang): string => `${filter.label} — ${inLang(boundFaults, lang)[filter.type]}`;
   throw new Stop('BODY_UNREADABLE', { fr: fault('fr'), en: fault('en') });
 }
 
 export function filteredRows<Row>(
   list: List<Row>,
   all: readonly Row[],
-  { search, choices, bounds, sort }: ListQuery<Row>,
+  { search, conditions, any, sort }: ListQuery<Row>,
   lang: Lang,
 ): readonly Row[] {
-  let rows = all;
-  for (const { filter, value } of choices)
-    if (value !== '') rows = rows.filter((row) => filter.keeps?.(row, value));
-  for (const bound of bounds) if (bound.value !== null) rows = rows.filter((row) => isWithin(bound, row));
+  let rows = all.filter(combinedTest(conditions.map(conditionTest), any));
   if (search !== '') rows = rows.filter(searchFor(list, search));
   const column = dataColumns(list).find((one) => one.id === sort?.id);
   return column && sort ? sortedRows(rows, column, sort.descending, lang) : rows;
-}
-
-function isWithin<Row>({ column, side, value }: Bound<Row>, row: Row): boolean {
-  const known = column.value(row);
-  if (known === null || value === null) return false;
-  const own = typeof known === 'string' ? earliestDay(known) : known;
-  return side === 'min' ? own >= value : own <= value;
-}
-
-function folded(text: string): string {
-  return plainWords(text).replaceAll('œ', 'oe').replaceAll('æ', 'ae');
 }
 
 /** Each word must be in some text or choice of the row, whatever its accents and case. */
 function searchFor<Row>(list: List<Row>, search: string): (row: Row) => boolean {
   if (list.search) return (row) => list.search?.(row, search) === true;
   const texts = dataColumns(list).flatMap((one) =>
-    one.searchable !== false && (one.type === 'text' || one.type === 'choice') ? [textOf(one)] : [],
+    one.searchable !== false && (one.type === 'text' || one.type === 'choice' || one.type === 'choices')
+      ? [textOf(one)]
+      : [],
   );
-  const words = folded(search).split(' ');
+  const words = foldedText(search).split(' ');
   if (words[0] === '') return (row) => texts.some((text) => text(row)?.includes(search));
   return (row) => {
-    const whole = folded(texts.map((text) => text(row) ?? '').join(' '));
+    const whole = foldedText(texts.map((text) => text(row) ?? '').join(' '));
     return words.every((word) => whole.includes(word));
   };
-}
-
-/** A text, or the label of a choice. */
-export function textOf<Row>(
-  column: Extract<DataColumn<Row>, { type: 'text' | 'choice' }>,
-): (row: Row) => string | null {
-  if (column.type === 'text') return column.value;
-  const labels = new Map(column.choices.map((one) => [one.value, one.label]));
-  return (row) => {
-    const value = column.value(row);
-    return value === null ? null : (labels.get(value) ?? value);
-  };
-}
-
-function sortedRows<Row>(
-  rows: readonly Row[],
-  column: DataColumn<Row>,
-  descending: boolean,
-  lang: Lang,
-): Row[] {
-  const ranks = new Map(column.type === 'choice' ? column.choices.map((one, rank) => [one.value, rank]) : []);
-  const keyed = rows.map((row) => ({
-    row,
-    key: column.type === 'choice' ? (ranks.get(column.value(row) ?? '') ?? null) : column.value(row),
-  }));
-  const collator = column.type === 'text' ? new Intl.Collator(lang, { numeric: true }) : null;
-  keyed.sort(({ key: a }, { key: b }) => {
-    if (a === null || b === null) return Number(a === null) - Number(b === null);
-    const order = collator ? collator.compare(`${a}`, `${b}`) : Number(a > b) - Number(a < b);
-    return descending ? -order : order;
-  });
-  return keyed.map((one) => one.row);
-}
-
-/** A value as a page or a mail writes it. Null is unknown. */
-export function writtenValue<Row>(column: DataColumn<Row>, lang: Lang): (row: Row) => string | null {
-  const known =
-    <Value>(value: (row: Row) => Value | null, format: (value: Value, lang: Lang) => string) =>
-    (row: Row): string | null => {
-      const own = value(row);
-      return own === null ? null : format(own, lang);
-    };
-  switch (column.type) {
-    case 'number':
-      return known(column.value, formatNumber);
-    case 'money':
-      return known(column.value, formatAmount);
-    case 'date':
-      return known(column.value, formatPartialDate);
-    default:
-      return textOf(column);
-  }
 }

@@ -20,6 +20,8 @@ export interface FileFilters {
   readonly q: string;
   readonly sort: FileSort;
   readonly descending: boolean;
+  /** Without a state, closed candidatures are left out unless this is set. */
+  readonly withClosed?: boolean;
 }
 
 /** Reads an address; what it does not know is ignored. */

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { isId } from '#kit/base/ids.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { present } from '#kit/base/result.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
@@ -7,7 +8,10 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Choice } from '#kit/forms/fields.tsx';
 import type { Visit } from '#kit/http/visit.ts';
-import type { ChoiceFilter, List, ListColumn, Recipient } from '#kit/lists/list.ts';
+import { type Condition, isOneOf } from '#kit/lists/filters.ts';
+import type { ChoiceFilter, List, ListColumn, Recipient, RowReader, Slice } from '#kit/lists/list.ts';
+import { queryParameters, readQuery } from '#kit/lists/query.ts';
+import { readFiltered } from '#kit/lists/rows.ts';
 import { addressesByOrganisation, personName } from '#people/public.ts';
 import { candidatureConflicts, type TeamConflicts } from '../candidatures/membership.queries.ts';
 import { OfficeLink } from '../candidatures/navigation.component.tsx';
@@ -18,7 +22,7 @@ import { instructionWords } from '../core/office.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { FileBadges } from '../examination/desk.component.tsx';
 import { type FileFilters, filedStates, fileListAddress, readFileFilters } from './file-filters.rules.ts';
-import { listFiles } from './files.queries.ts';
+import { fileContactIds, listFiles } from './files.queries.ts';
 
 export interface FileRow extends FileNow {
   readonly contactName: string | null;
@@ -31,33 +35,52 @@ export async function filesList(visit: Visit): Promise<List<FileRow>> {
   const filters = readFileFilters(visit.url.searchParams);
   const conflicts = await candidatureConflicts(ctx, viewer);
   const keeps = mayWithAny(viewer, officePermissions, 'instruction.keep');
-  return {
+  const me = present(viewer.personId, 'the gate lets nobody else in');
+  const list: List<FileRow> = {
     path: '/instruction',
     title: w.title,
     fileName: lang === 'fr' ? 'candidatures' : 'applications',
     count: (count) => w.count(formatNumber(count, lang), count > 1),
-    rows: async (slice) => {
-      const me = present(viewer.personId, 'the gate lets nobody else in');
-      const { files, total } = await listFiles(ctx, filters, me, slice);
-      const names = await personName(
-        ctx,
-        files.flatMap((one) => one.contactId ?? []),
+    rows: (slice) => {
+      const query = readQuery(list, visit.url.searchParams);
+      const withClosed = query.conditions.some(
+        (one) => one.filter.id === 'etat' && one.oneOf.includes('closed'),
       );
-      const rows = files.map((file) => ({
-        ...file,
-        contactName: file.contactId === null ? null : (names.get(file.contactId) ?? w.erased),
-      }));
-      return { rows, total };
+      const isOneValue = (one: Condition<FileRow>): boolean => isOneOf(one) && one.oneOf.length === 1;
+      return readFiltered(query, slice, isOneValue, (conditions, part) => {
+        const applied = readFileFilters(new URLSearchParams(queryParameters({ ...query, conditions })));
+        return readFileRows(visit, { ...applied, withClosed }, me, part);
+      });
     },
     key: (file) => file.slug,
     name: (file) => file.title[lang],
     columns: columnsOf(visit, filters, conflicts),
-    filters: filtersOf(visit, filters),
+    filters: await filtersOf(visit, me),
     sortedBy: 'echeance',
     empty: { title: w.none, text: w.noneHint, action: { path: '/appels', label: w.seeCalls } },
     actions: keeps ? [{ path: '/instruction/selection/affectation', label: w.changeContact }] : [],
     recipients: keeps && ((files) => teamLeads(visit, files, conflicts)),
   };
+  return list;
+}
+
+async function readFileRows(
+  { ctx, lang }: Visit,
+  filters: FileFilters,
+  me: string,
+  slice: Slice | null,
+): ReturnType<RowReader<FileRow>> {
+  const { files, total } = await listFiles(ctx, filters, me, slice);
+  const names = await personName(
+    ctx,
+    files.flatMap((one) => one.contactId ?? []),
+  );
+  const erased = instructionWords.erased[lang];
+  const rows = files.map((file) => ({
+    ...file,
+    contactName: file.contactId === null ? null : (names.get(file.contactId) ?? erased),
+  }));
+  return { rows, total };
 }
 
 function columnsOf(visit: Visit, filters: FileFilters, conflicts: TeamConflicts): ListColumn<FileRow>[] {
@@ -134,17 +157,37 @@ function columnsOf(visit: Visit, filters: FileFilters, conflicts: TeamConflicts)
   ];
 }
 
-function filtersOf({ lang }: Visit, { contact }: FileFilters): ChoiceFilter<FileRow>[] {
+async function filtersOf({ ctx, lang, url }: Visit, me: string): Promise<ChoiceFilter<FileRow>[]> {
   const w = inLang(instructionWords, lang);
+  const today = civilDay(ctx.now());
+  const names = await personName(ctx, await fileContactIds(ctx));
+  const asked = url.searchParams.getAll('interlocuteur').filter(isId);
   const contacts: Choice[] = [
     { value: 'moi', label: w.mine },
     { value: 'personne', label: w.nobody },
+    ...[...new Set([...names.keys(), ...asked])].map((id) => ({
+      value: id,
+      label: names.get(id) ?? w.thisPerson,
+      parent: id === me ? 'moi' : null,
+    })),
   ];
-  if (contact !== null && contact !== 'me' && contact !== 'nobody')
-    contacts.push({ value: contact, label: w.thisPerson });
+  const isLate = (file: FileRow): boolean => file.expected.some((one) => (one.due ?? today) < today);
   return [
-    { id: 'interlocuteur', label: w.contact, choices: contacts },
-    { id: 'retard', label: w.dueOn, choices: [{ value: 'oui', label: w.lateOnly }] },
+    {
+      id: 'interlocuteur',
+      label: w.contact,
+      filter: true,
+      choices: contacts,
+      values: (file) => [file.contactId ?? 'personne'],
+    },
+    {
+      id: 'retard',
+      label: w.dueOn,
+      filter: true,
+      groupable: false,
+      choices: [{ value: 'oui', label: w.lateOnly }],
+      values: (file) => (isLate(file) ? ['oui'] : []),
+    },
   ];
 }
 

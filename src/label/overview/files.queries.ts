@@ -28,14 +28,15 @@ const orders = (way: RawBuilder<unknown>): Readonly<Record<FileSort, RawBuilder<
 /** A slice of the filed candidatures (null: all), for the office only, in one statement. `me`: who looks. */
 export async function listFiles(
   ctx: Pick<Ctx, 'db' | 'now'>,
-  { state, contact, late, q, sort, descending }: FileFilters,
+  { state, contact, late, q, sort, descending, withClosed }: FileFilters,
   me: string,
   slice: Slice | null,
 ): Promise<FileList> {
   const today = ctx.now();
   const kept = [isFiled];
   // A closed request for renewal is listed when asked for: its label has a line already.
-  kept.push(state === null ? sql`c.state <> 'closed'` : sql`c.state = ${state}`);
+  if (state !== null) kept.push(sql`c.state = ${state}`);
+  else if (!withClosed) kept.push(sql`c.state <> 'closed'`);
   if (contact === 'nobody') kept.push(sql`not exists (${contacts})`);
   else if (contact !== null)
     kept.push(sql`exists (${contacts} and contact_id = ${contact === 'me' ? me : contact})`);
@@ -51,4 +52,11 @@ export async function listFiles(
     join unnest(array(select c.id ${all} order by ${order} limit ${slice?.limit ?? null} offset ${slice?.offset ?? 0}))
       with ordinality as page (id, rank) on page.id = c.id order by page.rank`.execute(ctx.db);
   return { files: rows.map((row) => fileOf(row, today)), total: rows[0]?.total ?? 0 };
+}
+
+/** The people who are the contact of some candidature. */
+export async function fileContactIds({ db }: Pick<Ctx, 'db'>): Promise<string[]> {
+  const { rows } = await sql<{ id: string }>`
+    select distinct contact_id as id from label.contact where ended_at is null order by 1`.execute(db);
+  return rows.map((row) => row.id);
 }

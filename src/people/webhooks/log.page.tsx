@@ -7,11 +7,12 @@ import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { isOneOf } from '#kit/lists/filters.ts';
 import type { DataColumn, List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { listWords } from '#kit/lists/messages.ts';
 import { readQuery } from '#kit/lists/query.ts';
-import { selectedRows, withSelection } from '#kit/lists/rows.ts';
+import { readFiltered, selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { page } from '#kit/ui/page.tsx';
 import { replayWebhooks } from './endpoints.actions.ts';
 import { contextUnder, doneNotice, followed, ownEndpoints, webhookTabs } from './endpoints.page.tsx';
@@ -95,11 +96,14 @@ export async function deliveryList(visit: Visit): Promise<List<Delivery>> {
     fileName: 'webhooks',
     count: w.deliveryCount,
     rows: (slice) => {
-      const { search, choices } = readQuery(list, visit.url.searchParams);
-      const chosen = (id: string): string => choices.find((one) => one.filter.id === id)?.value ?? '';
-      const endpointIds = chosen('webhook') ? [chosen('webhook')] : endpoints.map((one) => one.id);
-      const filter = { endpointIds, search, state: chosen('etat'), type: chosen('evenement') };
-      return readDeliveries(visit.ctx, filter, slice);
+      const query = readQuery(list, visit.url.searchParams);
+      return readFiltered(query, slice, isOneOf, (conditions, part) => {
+        const chosen = (id: string): readonly string[] | undefined =>
+          conditions.find((one) => one.filter.id === id)?.oneOf;
+        const endpointIds = chosen('webhook') ?? endpoints.map((one) => one.id);
+        const filter = { endpointIds, states: chosen('etat') ?? [], types: chosen('evenement') ?? [] };
+        return readDeliveries(visit.ctx, { ...filter, search: query.search }, part);
+      });
     },
     key: (row) => row.id,
     name,

@@ -25,8 +25,8 @@ export interface Delivery {
 export interface LogFilter {
   readonly endpointIds: readonly string[];
   /** Each of these is ignored when empty. */
-  readonly state: string;
-  readonly type: string;
+  readonly states: readonly string[];
+  readonly types: readonly string[];
   readonly search: string;
 }
 
@@ -36,10 +36,11 @@ const logState: RawBuilder<LogState> = sql`case when w.state in ('sent', 'given_
 /** Newest first. */
 export async function readDeliveries(
   { db }: Pick<Ctx, 'db'>,
-  { endpointIds, state, type, search }: LogFilter,
+  { endpointIds, states, types, search }: LogFilter,
   slice: Slice | null,
 ): Promise<{ rows: Delivery[]; total: number }> {
-  const kept = sql`${among('w.endpoint_id', endpointIds)} and ${state} in ('', ${logState}) and ${type} in ('', w.type)
+  const kept = sql`${among('w.endpoint_id', endpointIds)}
+    and (${states.length === 0} or ${logState} = any(${states}::text[])) and (${types.length === 0} or w.type = any(${types}::text[]))
     ${search === '' ? sql`` : sql`and strpos(concat_ws(' ', w.id, w.type, w.record_id), lower(${search})) > 0`}`;
   const { rows } = await sql<Delivery & { total: number }>`
     select w.id, w.endpoint_id as "endpointId", w.type, w.record_id as "recordId", w.created_at as "createdAt",

@@ -3,13 +3,13 @@
 import { counted } from '#kit/base/grammar.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { valueList } from '#kit/fields/field.ts';
-import type { Choice } from '#kit/forms/fields.tsx';
 import type { Visit } from '#kit/http/visit.ts';
-import type { ChoiceFilter, List, RowReader } from '#kit/lists/list.ts';
+import type { ChoiceFilter, Group, List, ListChoice, Panel, RowReader } from '#kit/lists/list.ts';
 import { type ListQuery, queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
 import { contactWords } from '../contacts/messages.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
+import { communeContent } from '../fields/parse.rules.ts';
 import { rowVersion, versionHeading } from '../fields/version.rules.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { membershipYears } from '../memberships/queries.ts';
@@ -18,17 +18,20 @@ import { matchedActors } from '../search/filters.queries.ts';
 import { actingOf } from './change.actions.ts';
 import { tablePath } from './change.rules.ts';
 import { listColumn } from './columns.rules.ts';
+import { type TableOrder, tableOrder } from './matching.queries.ts';
 import { tableWords } from './messages.ts';
 import {
   actorBatches,
   actorRecipients,
   currentYear,
-  matchingRanks,
+  listedIds,
+  readActors,
   readTableFields,
 } from './rows.queries.ts';
 
 export interface ActorTable extends List<StoredActor> {
   readonly rows: RowReader<StoredActor>;
+  readonly groups: () => Promise<readonly Group[]>;
   readonly fields: readonly Field[];
   readonly query: ListQuery<StoredActor>;
   /** The table's path with its filters, order and columns. */
@@ -39,8 +42,13 @@ export function nameOf(actor: StoredActor): string {
   return String(actor.values['name']);
 }
 
-export function choicesOf(field: Field, lang: Lang): Choice[] {
-  return field.choices.map(({ code, label }) => ({ value: code, label: label[lang] }));
+export function choicesOf(field: Field, lang: Lang): ListChoice[] {
+  return field.choices.map(({ code, label, parent, colour }) => ({
+    value: code,
+    label: label[lang],
+    parent,
+    colour,
+  }));
 }
 
 export async function actorTable(visit: Visit): Promise<ActorTable> {
@@ -50,7 +58,13 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
   const fields = await readTableFields(ctx);
   const keys = fields.map((field) => field.key);
   const year = currentYear(ctx);
-  const ranks = (): Promise<readonly number[]> => matchingRanks(ctx, list, fields, query, lang);
+  let order: Promise<TableOrder> | undefined;
+  const ordered = (): Promise<TableOrder> => {
+    order ??= tableOrder({ ctx, list, fields, query, lang });
+    return order;
+  };
+  const ranks = async (): Promise<readonly number[]> => (await ordered()).ranks;
+  const groups = async (): Promise<readonly Group[]> => (await ordered()).groups;
   const rows: RowReader<StoredActor> = async (slice) => {
     const all = await ranks();
     const wanted = slice ? all.slice(slice.offset, slice.offset + slice.limit) : all;
@@ -69,6 +83,9 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
       const all = await ranks();
       yield* actorBatches(ctx, ticked ? all.filter((rank) => ticked.has(String(rank))) : all, keys);
     },
+    keys: async () => (await ranks()).map(String),
+    groups,
+    panel: (key) => actorPanel(visit, key),
     key: (actor) => String(actor.rank),
     name: nameOf,
     columns: [
@@ -103,7 +120,13 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
   };
   const query = readQuery(list, visit.url.searchParams);
   const exported = fields.filter(({ key }) => query.columns?.includes(key) ?? true);
-  return { ...list, rows, fields, query, address: withParameters(tablePath, queryParameters(query)) };
+  return { ...list, rows, groups, fields, query, address: withParameters(tablePath, queryParameters(query)) };
+}
+
+async function actorPanel({ ctx }: Visit, key: string): Promise<Panel | null> {
+  const [actor] = /^\d{1,9}$/.test(key) ? await readActors(ctx, { ranks: [Number(key)] }, []) : [];
+  if (!actor || (await listedIds(ctx, [actor.id])).size === 0) return null;
+  return { title: nameOf(actor), path: `/acteurs/${actor.slug}`, body: null };
 }
 
 async function membershipFilters({ ctx, lang }: Visit): Promise<ChoiceFilter<StoredActor>[]> {
@@ -113,7 +136,8 @@ async function membershipFilters({ ctx, lang }: Visit): Promise<ChoiceFilter<Sto
       id: 'membership',
       label: memberWords.filter[lang](currentYear(ctx)),
       choices: Object.entries(memberWords.filterChoices[lang]).map(([value, label]) => ({ value, label })),
-      keeps: (actor, value) => valueList(actor.values['membership'] ?? null).includes(value),
+      filter: true,
+      values: (actor) => valueList(actor.values['membership'] ?? null),
     },
   ];
 }
@@ -130,17 +154,18 @@ async function choiceFilters(
     .sort((a, b) => collator.compare(a.label, b.label));
   return fields.flatMap((field) => {
     const choices = field.key === 'commune' ? towns : choicesOf(field, lang);
-    if (choices.length === 0) return [];
-    const blank = field.required ? [] : [{ value: unknownValue, label: tableWords.notProvided[lang] }];
+    if (choices.length === 0 && field.key !== 'commune') return [];
+    const held = (actor: StoredActor): readonly string[] => valueList(field.read(actor));
     return {
       id: field.key,
       label: field.label[lang],
-      folded: !['kind', 'domains', 'commune'].includes(field.key),
-      choices: [...choices, ...blank],
-      keeps: (actor: StoredActor, value: string): boolean => {
-        const held = valueList(field.read(actor));
-        return value === unknownValue ? held.length === 0 : held.includes(value);
-      },
+      filter: ['kind', 'domains', 'commune'].includes(field.key),
+      choices,
+      ...(!field.required && { emptyValue: unknownValue }),
+      values:
+        field.key === 'commune'
+          ? (actor) => held(actor).flatMap((town) => communeContent(town).code ?? [])
+          : held,
     };
   });
 }

@@ -1,17 +1,13 @@
-// Which actors the table shows, in which order, and their values.
+// The values of the table's rows, and whom a message to them goes to.
 
 import { sql } from 'kysely';
-import type { Lang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { idList } from '#kit/db/parameters.ts';
 import type { CellValue } from '#kit/fields/field.ts';
-import type { List, Recipient } from '#kit/lists/list.ts';
-import type { ListQuery } from '#kit/lists/query.ts';
-import { filteredRows } from '#kit/lists/rows.ts';
+import type { Recipient } from '#kit/lists/list.ts';
 import { contactName, readContacts } from '../contacts/queries.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
-import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { actorFields, storedActors } from '../fields/queries.ts';
@@ -19,11 +15,8 @@ import { figureDependencies } from '../figure-data/cache.queries.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import { latestOf } from '../figure-data/summary.rules.ts';
 import { withMemberships } from '../memberships/queries.ts';
-import { everyActor, type Facet } from '../model/filters.rules.ts';
-import { matchedActors } from '../search/filters.queries.ts';
 import { listClaimants } from '../updates/claimants.queries.ts';
-import { cellText, isFigure, tableFields } from './columns.rules.ts';
-import { inNameOrder } from './name-order.queries.ts';
+import { isFigure, tableFields } from './columns.rules.ts';
 
 export interface TableReader extends Reader {
   now(): Date;
@@ -99,91 +92,6 @@ export async function* actorBatches(
     const actors = new Map((await readActors(ctx, { ranks: some }, keys)).map((one) => [one.rank, one]));
     yield some.flatMap((rank) => actors.get(rank) ?? []);
   }
-}
-
-/** The filters that the search index answers, by column. */
-export const indexedFacets: Readonly<Record<string, Facet>> = {
-  kind: 'kind',
-  layer: 'layer',
-  domains: 'domain',
-  commune: 'commune',
-};
-
-/** The ranks of the actors that the query keeps, in its order. Only a filter or an order that the index lacks reads their values. */
-export async function matchingRanks(
-  ctx: TableReader,
-  list: List<StoredActor>,
-  fields: readonly Field[],
-  query: ListQuery<StoredActor>,
-  lang: Lang,
-): Promise<readonly number[]> {
-  const chosen = query.choices.filter((one) => one.value !== '');
-  // The index does not know the territory's own kinds.
-  const indexed = chosen.filter(
-    ({ filter, value }) => filter.id in indexedFacets && !(filter.id === 'kind' && value.includes('.')),
-  );
-  const facets = Object.fromEntries(indexed.map((one) => [indexedFacets[one.filter.id], [one.value]]));
-  const filters = { ...everyActor, ...facets };
-  const byName = query.sort?.id === 'name';
-  const own = await ownMatches(ctx, fields, query.search, lang);
-  const { total, ranks, match } = await matchedActors(ctx, { ...filters, q: query.search });
-  const byRelevance = query.search !== '' && !query.sort;
-  let found = ranks(byRelevance ? 'relevance' : 'name', new Map(), 0, total);
-  if (own.size > 0) {
-    // Names that only come close to the words give way to a column that has them.
-    const exact = new Set(match === 'exact' ? found : []);
-    const all = await matchedActors(ctx, filters);
-    const named = all
-      .ranks('name', new Map(), 0, all.total)
-      .filter((rank) => own.has(rank) || exact.has(rank));
-    found = byRelevance ? [...new Set([...exact, ...named])] : named;
-  }
-  if (!byRelevance) found = await inNameOrder(ctx, found);
-  if (byName && query.sort?.descending) found.reverse();
-  const rest: ListQuery<StoredActor> = {
-    ...query,
-    search: '',
-    choices: chosen.filter((one) => !indexed.includes(one)),
-    bounds: query.bounds.filter((one) => one.value !== null),
-    sort: byName ? null : query.sort,
-  };
-  const keys = [
-    ...rest.choices.map((one) => one.filter.id),
-    ...rest.bounds.map((one) => one.column.id),
-    ...(rest.sort ? [rest.sort.id] : []),
-  ];
-  if (keys.length === 0) return found;
-  const values = await columnValues(ctx, [...new Set(keys)], currentYear(ctx));
-  const byRank = new Map(values.map((one) => [one.rank, one]));
-  const actors = found.flatMap((rank) => byRank.get(rank) ?? []);
-  return filteredRows(list, actors, rest, lang).map((one) => one.rank);
-}
-
-/** The ranks of the actors whose own columns hold every word. The public index has none of them, since some are private. */
-async function ownMatches(
-  ctx: TableReader,
-  fields: readonly Field[],
-  search: string,
-  lang: Lang,
-): Promise<Set<number>> {
-  const words = plainText(search)
-    .split(/\s+/)
-    .filter((word) => word !== '');
-  const own = fields.filter((field) => field.own && field.type !== 'boolean');
-  if (words.length === 0 || own.length === 0) return new Set();
-  const actors = await columnValues(
-    ctx,
-    own.map((field) => field.key),
-    currentYear(ctx),
-  );
-  const matches = (actor: StoredActor): boolean => {
-    const texts = own.map((field) =>
-      field.type === 'number' ? field.read(actor) : cellText(field, actor, lang),
-    );
-    const text = plainText(texts.join(' '));
-    return words.every((word) => text.includes(word));
-  };
-  return new Set(actors.filter(matches).map((actor) => actor.rank));
 }
 
 /** Every listed actor with only these values, to filter and sort by. */

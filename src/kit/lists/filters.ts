@@ -1,0 +1,184 @@
+// What a list can be filtered by, and the condition that an address puts on each.
+import { parseDecimal } from '../base/decimal.ts';
+import { readAmount } from '../base/money.ts';
+import { plainWords } from '../base/text.ts';
+import { lastDay } from '../dates/calendar.ts';
+import { parseDate } from '../dates/parse-date.ts';
+import { earliestDay } from '../dates/partial-date.ts';
+import { type ChoiceFilter, type DataColumn, dataColumns, type List } from './list.ts';
+
+export type RangeType = 'number' | 'money' | 'date';
+
+/** A column, or one of the list's other filters. */
+export type Filter<Row> =
+  | (ChoiceFilter<Row> & { readonly type: 'choice' })
+  | (Extract<DataColumn<Row>, { type: 'text' | RangeType }> & { readonly label: string });
+
+/** One end of a range, included. */
+export interface Bound {
+  readonly typed: string;
+  /** Null when what was typed is unreadable. */
+  readonly value: number | bigint | string | null;
+}
+
+/** One chip: all that the address asks of one filter. */
+export interface Condition<Row> {
+  readonly filter: Filter<Row>;
+  readonly oneOf: readonly string[];
+  readonly noneOf: readonly string[];
+  readonly contains: string;
+  readonly min: Bound | null;
+  readonly max: Bound | null;
+  /** True keeps the empty rows, besides those that the rest keeps. False drops them. */
+  readonly empty: boolean | null;
+}
+
+/** In the order of the columns. One of `list.filters` replaces the column that has its id. */
+export function filtersOf<Row>(list: List<Row>): Filter<Row>[] {
+  const others = new Map((list.filters ?? []).map((one) => [one.id, { ...one, type: 'choice' } as const]));
+  const columns = dataColumns(list)
+    .filter((column) => !column.isId)
+    .map((column) => others.get(column.id) ?? columnFilter(column));
+  return [...new Set([...columns, ...others.values()])].filter(
+    (one) => !list.keptParameters?.includes(one.id),
+  );
+}
+
+function columnFilter<Row>(column: DataColumn<Row>): Filter<Row> {
+  const { id, head: label, filter = false } = column;
+  const base = { type: 'choice', id, label, filter } as const;
+  if (column.type === 'choices') return { ...base, choices: column.choices, values: column.value };
+  if (column.type !== 'choice') return { ...column, label };
+  const values = (row: Row): string[] => {
+    const value = column.value(row);
+    return value === null ? [] : [value];
+  };
+  return { ...base, choices: column.choices, values };
+}
+
+export function noCondition<Row>(filter: Filter<Row>): Condition<Row> {
+  return { filter, oneOf: [], noneOf: [], contains: '', min: null, max: null, empty: null };
+}
+
+/** Null when the address asks nothing of this filter. An unknown choice is ignored. */
+export function readCondition<Row>(filter: Filter<Row>, parameters: URLSearchParams): Condition<Row> | null {
+  const text = (suffix: string): string =>
+    (parameters.get(`${filter.id}-${suffix}`) ?? '').trim().slice(0, 100);
+  const empty = text('vide') === 'oui' ? true : text('vide') === 'non' ? false : null;
+  let condition: Condition<Row> = { ...noCondition(filter), empty };
+  if (filter.type === 'choice') condition = readChoices(filter, parameters, condition);
+  else if (filter.type === 'text') condition = { ...condition, contains: text('contient') };
+  else {
+    const bound = (side: 'min' | 'max'): Bound | null =>
+      text(side) === '' ? null : { typed: text(side), value: readBound(filter.type, side, text(side)) };
+    condition = { ...condition, min: bound('min'), max: bound('max') };
+  }
+  return conditionParameters(condition).length > 0 ? condition : null;
+}
+
+function readChoices<Row>(
+  filter: ChoiceFilter<Row>,
+  parameters: URLSearchParams,
+  base: Condition<Row>,
+): Condition<Row> {
+  const asked = (name: string): Set<string> => new Set(parameters.getAll(name).map((one) => one.trim()));
+  const known = (values: ReadonlySet<string>): string[] =>
+    values.size === 0 ? [] : filter.choices.map((one) => one.value).filter((one) => values.has(one));
+  const [wanted, unwanted] = [asked(filter.id), asked(`${filter.id}-sauf`)];
+  const namesEmpty = (values: ReadonlySet<string>): boolean =>
+    filter.emptyValue !== undefined && values.has(filter.emptyValue);
+  const empty = namesEmpty(wanted) ? true : namesEmpty(unwanted) ? false : base.empty;
+  return { ...base, oneOf: known(wanted), noneOf: known(unwanted), empty };
+}
+
+function readBound(type: RangeType, side: 'min' | 'max', typed: string): Bound['value'] {
+  if (type === 'money') {
+    const amount = readAmount(typed);
+    return amount.ok ? amount.value : null;
+  }
+  if (type === 'date') {
+    const date = parseDate(typed);
+    if (!date.ok) return null;
+    return side === 'min' ? earliestDay(date.value) : lastDay(date.value);
+  }
+  const number = parseDecimal(typed.replace(/^-/, ''));
+  if (!number.ok) return null;
+  return Number(`${typed.startsWith('-') ? '-' : ''}${number.value.digits}e${-number.value.scale}`);
+}
+
+export function isUnreadable<Row>({ min, max }: Condition<Row>): boolean {
+  return min?.value === null || max?.value === null;
+}
+
+export function conditionParameters<Row>(condition: Condition<Row>): [string, string][] {
+  const { filter, oneOf, noneOf, contains, min, max, empty } = condition;
+  const all: [string, string][] = [
+    ...oneOf.map((value): [string, string] => [filter.id, value]),
+    ...noneOf.map((value): [string, string] => [`${filter.id}-sauf`, value]),
+    [`${filter.id}-contient`, contains],
+    [`${filter.id}-min`, min?.typed ?? ''],
+    [`${filter.id}-max`, max?.typed ?? ''],
+    [`${filter.id}-vide`, empty === null ? '' : empty ? 'oui' : 'non'],
+  ];
+  return all.filter(([, value]) => value !== '');
+}
+
+/** Whether the condition is « one of these values » and nothing else. */
+export function isOneOf<Row>({ oneOf, noneOf, empty }: Condition<Row>): boolean {
+  return oneOf.length > 0 && noneOf.length === 0 && empty === null;
+}
+
+/** Without case or accents. */
+export function foldedText(text: string): string {
+  return plainWords(text).replaceAll('œ', 'oe').replaceAll('æ', 'ae');
+}
+
+/** An empty row is outside every range and every « one of », and inside « none of ». */
+export function conditionTest<Row>(condition: Condition<Row>): (row: Row) => boolean {
+  const { filter, oneOf, noneOf, contains, min, max, empty } = condition;
+  const isNarrowed = oneOf.length > 0 || contains !== '' || [min, max].some((one) => one?.value != null);
+  const keepsEmpty = empty ?? !isNarrowed;
+  const keepsFilled = isNarrowed || noneOf.length > 0 || empty !== true;
+  const test =
+    <Value>(read: (row: Row) => Value | null, keeps: (value: Value) => boolean) =>
+    (row: Row): boolean => {
+      const value = read(row);
+      return value === null || value === '' ? keepsEmpty : keepsFilled && keeps(value);
+    };
+  if (filter.type === 'text') return test(filter.value, containsTest(contains));
+  if (filter.type !== 'choice')
+    return test<number | bigint | string>(filter.value, (value) => {
+      const own = typeof value === 'string' ? earliestDay(value) : value;
+      return own >= (min?.value ?? own) && own <= (max?.value ?? own);
+    });
+  const [wanted, unwanted] = [withChildren(filter, oneOf), withChildren(filter, noneOf)];
+  return test(
+    (row) => {
+      const values = filter.values(row);
+      return values.length === 0 ? null : values;
+    },
+    (values) =>
+      (wanted.size === 0 || values.some((one) => wanted.has(one))) &&
+      !values.some((one) => unwanted.has(one)),
+  );
+}
+
+function withChildren<Row>({ choices }: ChoiceFilter<Row>, values: readonly string[]): Set<string> {
+  const children = choices.filter((one) => one.parent && values.includes(one.parent));
+  return new Set([...values, ...children.map((one) => one.value)]);
+}
+
+function containsTest(sought: string): (text: string) => boolean {
+  const folded = foldedText(sought);
+  // Signs alone, such as « @ », are looked for as typed.
+  return folded === '' ? (text) => text.includes(sought) : (text) => foldedText(text).includes(folded);
+}
+
+/** All the tests, or any of them. */
+export function combinedTest<Row>(
+  tests: readonly ((row: Row) => boolean)[],
+  any: boolean,
+): (row: Row) => boolean {
+  if (any && tests.length > 0) return (row) => tests.some((test) => test(row));
+  return (row) => tests.every((test) => test(row));
+}

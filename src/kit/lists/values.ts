@@ -1,0 +1,78 @@
+// A column's values as text, and their order.
+import type { Lang } from '../base/i18n.ts';
+import { formatAmount } from '../base/money.ts';
+import { formatNumber } from '../base/numbers.ts';
+import { formatPartialDate } from '../dates/partial-date.ts';
+import { type ChoiceColour, colourByRank } from '../fields/colours.ts';
+import { type DataColumn, type ListChoice, valueSeparator } from './list.ts';
+
+/** Beyond so many choices, such as towns, colours would repeat too often to tell any apart. */
+const colouredMax = 40;
+
+/** The colour of the choice at this place: its own, or one by rank. */
+export function colourOf({ choices }: { choices: readonly ListChoice[] }, rank: number): ChoiceColour | null {
+  const choice = choices[rank];
+  if (!choice) return null;
+  return choice.colour ?? (choices.length > colouredMax ? null : colourByRank(rank));
+}
+
+/** A text, or the labels of its choices. */
+export function textOf<Row>(
+  column: Extract<DataColumn<Row>, { type: 'text' | 'choice' | 'choices' }>,
+): (row: Row) => string | null {
+  if (column.type === 'text') return column.value;
+  const labels = new Map(column.choices.map((one) => [one.value, one.label]));
+  const label = (value: string): string => labels.get(value) ?? value;
+  if (column.type === 'choices') return (row) => column.value(row).map(label).join(valueSeparator) || null;
+  return (row) => {
+    const value = column.value(row);
+    return value === null ? null : label(value);
+  };
+}
+
+/** A value as a page or a mail writes it. Null is unknown. */
+export function writtenValue<Row>(column: DataColumn<Row>, lang: Lang): (row: Row) => string | null {
+  const known =
+    <Value>(value: (row: Row) => Value | null, format: (value: Value, lang: Lang) => string) =>
+    (row: Row): string | null => {
+      const own = value(row);
+      return own === null ? null : format(own, lang);
+    };
+  switch (column.type) {
+    case 'number':
+      return known(column.value, formatNumber);
+    case 'money':
+      return known(column.value, formatAmount);
+    case 'date':
+      return known(column.value, formatPartialDate);
+    default:
+      return textOf(column);
+  }
+}
+
+/** Unknown values come last in either order. A single choice sorts by its rank, several by their labels. */
+export function sortedRows<Row>(
+  rows: readonly Row[],
+  column: DataColumn<Row>,
+  descending: boolean,
+  lang: Lang,
+): Row[] {
+  const keyOf = sortKey(column);
+  const keyed = rows.map((row) => ({ row, key: keyOf(row) }));
+  const isText = column.type === 'text' || column.type === 'choices';
+  const collator = isText ? new Intl.Collator(lang, { numeric: true }) : null;
+  keyed.sort(({ key: a }, { key: b }) => {
+    if (a === b) return 0;
+    if (a === null || b === null) return a === null ? 1 : -1;
+    const order = collator ? collator.compare(`${a}`, `${b}`) : Number(a > b) - Number(a < b);
+    return descending ? -order : order;
+  });
+  return keyed.map((one) => one.row);
+}
+
+function sortKey<Row>(column: DataColumn<Row>): (row: Row) => string | number | bigint | null {
+  if (column.type === 'choices') return textOf(column);
+  if (column.type !== 'choice') return column.value;
+  const ranks = new Map(column.choices.map((one, rank) => [one.value, rank]));
+  return (row) => ranks.get(column.value(row) ?? '') ?? null;
+}
