@@ -17,6 +17,7 @@ import type { KeyFile } from '#kit/files/key-file.ts';
 import { PageForms } from '#kit/forms/page-forms.tsx';
 import { type Assets, answerAsset } from '#kit/http/assets.ts';
 import type { Basemap } from '#kit/http/basemap.ts';
+import { confirmationOf } from '#kit/http/just-saved.ts';
 import { allowTiles, type OnlineMaps } from '#kit/http/online-maps.ts';
 import { frameHeaders, openToAll, preflight } from '#kit/http/open-route.ts';
 import { createPageMemory, type PageMemory } from '#kit/http/page-memory.ts';
@@ -271,7 +272,8 @@ async function answer(
     return refuseVisit({ ...visit, site: await dispatching.frame(visit) }, 'NOT_FOUND');
   if (route.method === 'POST' && !route.open && !sameOrigin(request))
     return refuseVisit({ ...visit, site: await dispatching.frame(visit) }, 'WRONG_ORIGIN');
-  const steady = !route.open && viewer.personId === null ? route.steady : undefined;
+  const isShared = !route.open && viewer.personId === null && confirmationOf(visit) === null;
+  const steady = isShared ? route.steady : undefined;
   const allowed: Allowance = info && viewer.personId === null ? allowance(route, info.client) : unlimited;
   // A page served from memory costs the client nothing: a room of spectators shares one address.
   const wait = await (steady ? allowed.wait() : allowed.spend());

@@ -105,7 +105,10 @@ export function recordTogether<Asked, Locked, Known, Row, R>(
     lines.set(ctx.writer, byKey);
     const line = byKey.get(act.key) ?? new Line(kind, ctx, act.key, () => byKey.delete(act.key));
     byKey.set(act.key, line);
-    return line.join(act, ctx.author, ctx.now(), formHash(ctx.formAddress));
+    return line.join(act, ctx.author, ctx.now(), formHash(ctx.formAddress)).then((answer) => {
+      if (answer.ok) ctx.afterWrite?.();
+      return answer;
+    });
   };
 }
 

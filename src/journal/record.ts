@@ -59,6 +59,7 @@ export async function record<T, R>(
       return done;
     });
     for (const subject of touched) ctx.live.publish(subject);
+    ctx.afterWrite?.();
     return result;
   } catch (error) {
     if (error instanceof RolledBack && rolledBack.result) return rolledBack.result;

@@ -74,8 +74,8 @@ export function keyboardOf(page: Page): Keyboard {
 function faultOfFocus(): string | null {
   const focused = document.activeElement;
   if (!(focused instanceof HTMLElement) || focused === document.body) return null;
-  // Where the skip link leads: a place to read on from, not something to operate.
-  if (focused.id === 'main') return null;
+  // Where the skip link, a link or a form leads: a place to read on from, not something to operate.
+  if (focused.matches(':is(main, h1, h2, h3, section, .notice)[tabindex="-1"]')) return null;
   // A hidden radio button is seen by its label.
   const label = document.querySelector(`label[for="${focused.id}"]`);
   const shown = [focused, ...(label ? [label] : [])];

@@ -43,7 +43,7 @@ export const tickForm: DeclaredForm<{ event: TerritoryEvent; id: string; attende
       label: attendanceWords[attended ? 'checkIn' : 'undo'][visit.lang],
       kind: attended ? 'secondary' : 'quiet',
     },
-    data: { 'turbo-action': 'replace' },
+    data: { 'turbo-action': 'replace', 'keep-focus': '' },
   }),
   act: (visit, { event, id, attended }) =>
     changeRegistrations(

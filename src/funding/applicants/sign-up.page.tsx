@@ -86,7 +86,8 @@ export const showSignUpSent: Screen = async (visit) => {
   const needsApproval = visit.url.searchParams.has('validation');
   return page(visit, {
     title: needsApproval ? w.awaitsManager : w.checkMail,
-    heading: { lead: needsApproval ? w.awaitsManagerText : w.checkMailText },
+    heading: {},
+    notice: { kind: 'success', text: needsApproval ? w.awaitsManagerText : w.checkMailText },
     crumbs: callCrumbs(visit.lang, call),
     body: (
       <>

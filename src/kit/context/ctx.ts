@@ -39,6 +39,8 @@ export interface Ctx {
   };
   /** Runs first in each writing transaction. The shared form uses it for its version check. */
   readonly beforeWrite?: (tx: Tx) => Promise<void>;
+  /** Runs after each commit. The page that follows a form then confirms it. */
+  readonly afterWrite?: () => void;
   /** Opens transactions: read by `journal/record.ts` alone, and the house test says so. */
   readonly writer: Database;
 }

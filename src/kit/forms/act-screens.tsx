@@ -9,7 +9,10 @@ import { formWords } from './messages.ts';
 import { hasRefusedForm } from './page-forms.tsx';
 
 /** A page that is one form. */
-export interface ActPage extends FormContent, Partial<FormLook>, Pick<PageOptions, 'tabs' | 'headers'> {
+export interface ActPage
+  extends FormContent,
+    Partial<FormLook>,
+    Pick<PageOptions, 'tabs' | 'headers' | 'notice'> {
   /** A line above the title: what the page is about. */
   readonly kicker?: string;
   /** Also the button's text, unless `button` is given. */
@@ -23,6 +26,8 @@ export interface ActPage extends FormContent, Partial<FormLook>, Pick<PageOption
   readonly after?: ComponentChildren;
   /** Why it cannot be done now: said in place of the form, unless something was typed already. */
   readonly closed?: string | null;
+  /** Says that it was sent, in place of the form. */
+  readonly sent?: string | null;
   /** Shown in place of the form while something must be chosen first. */
   readonly instead?: ComponentChildren;
 }
@@ -53,12 +58,13 @@ export function actScreens<Thing, Code extends string, Done>(act: Act<Thing, Cod
       heading: { kicker: shown.kicker, lead: shown.lead },
       crumbs: shown.crumbs,
       tabs: shown.tabs,
+      notice: shown.notice,
       headers: shown.headers,
       body: (
         <>
           {shown.before}
-          {shown.closed && !hasRefusedForm(visit) ? (
-            <Notice kind="info" text={shown.closed}>
+          {(shown.closed || shown.sent) && !hasRefusedForm(visit) ? (
+            <Notice kind={shown.closed ? 'info' : 'success'} text={shown.closed || shown.sent}>
               <p>{back}</p>
             </Notice>
           ) : (

@@ -61,7 +61,13 @@ export function BoxList(props: ListProps): VNode {
   const { id, name, label, optional, state, choices } = props;
   const chosen = new Set(state.values[name]?.split('\n'));
   return (
-    <fieldset class="field" id={id} data-state={faultOf(props) && 'error'} aria-describedby={`${id}-about`}>
+    <fieldset
+      class="field"
+      id={id}
+      tabindex={faultOf(props) ? -1 : undefined}
+      data-state={faultOf(props) && 'error'}
+      aria-describedby={`${id}-about`}
+    >
       <legend>
         {label} {optional && <span class="field-optional">{optional}</span>}
       </legend>

@@ -1,25 +1,33 @@
-// Tells the page that follows a save to confirm it. A cookie carries this, since released redirects keep their address.
+// Tells the page that follows a form to confirm it. A cookie carries this, since released redirects keep their address.
 import { sha256 } from '../base/ids.ts';
 import type { Visit } from './visit.ts';
 
 const cookieName = 'totem_saved';
 const keptSeconds = 30;
 
-/** Has the page to which this redirect leads confirm the save. */
-export function markSaved(visit: Visit, redirection: Response): Response {
-  if (visit.viewer.personId === null) return redirection;
-  const { pathname } = new URL(redirection.headers.get('location') ?? '', visit.url);
-  redirection.headers.append('set-cookie', cookie(visit, valueFor(pathname), keptSeconds));
+/** Keys of `frameWords`. `saved` is for an edited record, `recorded` for any other form. */
+const confirmations = ['saved', 'recorded', 'signedOut'] as const;
+export type Confirmation = (typeof confirmations)[number];
+
+/** Has the page to which this redirect leads confirm the form. The first confirmation given is kept. */
+export function markSaved(visit: Visit, redirection: Response, kind: Confirmation = 'saved'): Response {
+  const { headers } = redirection;
+  if (headers.getSetCookie().some((one) => one.startsWith(`${cookieName}=`))) return redirection;
+  const { pathname } = new URL(headers.get('location') ?? '', visit.url);
+  headers.append('set-cookie', cookie(visit, valueFor(pathname, kind), keptSeconds));
   return redirection;
 }
 
-/** Never for a signed-out reader, whose pages are kept and shown to others. */
+/** What this page must confirm. Such a page is one reader's, and is never taken from those kept for all. */
+export function confirmationOf(visit: Visit): Confirmation | null {
+  const value = visit.request.method === 'GET' ? visit.cookie(cookieName) : null;
+  if (!value) return null;
+  return confirmations.find((kind) => value === valueFor(visit.url.pathname, kind)) ?? null;
+}
+
+/** Whether this page follows the saving of an edited record. */
 export function followsSave(visit: Visit): boolean {
-  return (
-    visit.viewer.personId !== null &&
-    visit.request.method === 'GET' &&
-    visit.cookie(cookieName) === valueFor(visit.url.pathname)
-  );
+  return confirmationOf(visit) === 'saved';
 }
 
 /** The `set-cookie` value that keeps the confirmation from being shown twice. */
@@ -28,8 +36,8 @@ export function savedCookieRemoval(visit: Visit): string {
 }
 
 /** A path may hold a secret, or characters that a cookie does not take. */
-function valueFor(pathname: string): string {
-  return sha256(pathname).slice(0, 16);
+function valueFor(pathname: string, kind: Confirmation): string {
+  return `${kind}.${sha256(pathname).slice(0, 16)}`;
 }
 
 function cookie({ site }: Visit, value: string, seconds: number): string {

@@ -29,6 +29,8 @@ export const frameWords = {
   privacy: { fr: 'Données personnelles', en: 'Privacy' },
   sources: { fr: 'Sources', en: 'Sources' },
   saved: { fr: 'Vos modifications sont enregistrées.', en: 'Your changes have been saved.' },
+  recorded: { fr: 'C’est enregistré.', en: 'Saved.' },
+  signedOut: { fr: 'Votre session est fermée.', en: 'You have signed out.' },
   faultsTitle: { fr: 'À corriger avant de continuer', en: 'There is a problem' },
   errorPrefix: { fr: 'Erreur :', en: 'Error:' },
   NOT_FOUND: {

@@ -14,14 +14,19 @@ export function at(
   path: string,
   gate: Gate,
   screen: Screen,
-  options: Pick<Route, 'upload' | 'steady' | 'open' | 'mailsStrangers'> = {},
+  options: Pick<Route, 'upload' | 'steady' | 'open' | 'mailsStrangers' | 'unconfirmed'> = {},
 ): Route {
   return { method, path, gate, screen, ...options };
 }
 
 /** The two lines of a form: where it is shown is where it is sent. */
-export function form(path: string, gate: Gate, { show, post, upload }: ActScreens): Route[] {
-  return [at('GET', path, gate, show), at('POST', path, gate, post, { upload })];
+export function form(
+  path: string,
+  gate: Gate,
+  { show, post, upload }: ActScreens,
+  options: Pick<Route, 'unconfirmed'> = {},
+): Route[] {
+  return [at('GET', path, gate, show), at('POST', path, gate, post, { upload, ...options })];
 }
 
 export function everybody(): Gate {

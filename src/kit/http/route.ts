@@ -34,6 +34,8 @@ export interface Route {
   readonly hasPage?: boolean;
   /** A public form that sends mail to an address which the visitor types: it has a stricter rate limit. */
   readonly mailsStrangers?: boolean;
+  /** A form that only leads on, such as a sign-in or a step of an import: the next page does not say that it is saved. */
+  readonly unconfirmed?: boolean;
   /**
    * What it shows to readers without an account depends on nothing but the address, the journal, and the day or, where
    * clocks run, the moment: one drawing serves them all for so long, or until the journal moves. Such a page holds no

@@ -311,9 +311,9 @@ export function storedImportRoutes<Place, Source, Item, Event>(
 ): Route[] {
   const pages = new StoredImportPages(spec);
   return [
-    ...form(path, gate, pages.uploadForm()),
+    ...form(path, gate, pages.uploadForm(), { unconfirmed: true }),
     at('GET', `${path}/:id`, gate, pages.show),
-    at('GET', `${path}/:id/colonnes`, gate, pages.columns),
+    at('GET', `${path}/:id/colonnes`, gate, pages.columns, { unconfirmed: true }),
     at('POST', `${path}/:id/colonnes`, gate, pages.columns),
     at('POST', `${path}/:id/application`, gate, pages.confirm),
     at('POST', `${path}/:id/abandon`, gate, pages.abandonment.postOn(pages.show)),

@@ -6,6 +6,7 @@ import type { Viewer } from '../context/viewer.ts';
 import { asDiskFull, DatabaseUnavailable } from '../db/database-error.ts';
 import { forgetResentForm, keepTypedForm } from '../http/expired-sign-in.ts';
 import { type Form, formOf, formValuesMax } from '../http/form.ts';
+import { markSaved } from '../http/just-saved.ts';
 import { jsonRefusal } from '../http/open-route.ts';
 import type { Route } from '../http/route.ts';
 import { Stop, type StopReason } from '../http/stop.ts';
@@ -63,7 +64,9 @@ export async function runScreen(route: Route, visit: Visit, log: Log): Promise<R
         throw new Stop(route.gate.others ?? 'FORBIDDEN');
     }
     if (route.method === 'POST' && visit.viewer.personId !== null) forgetResentForm(visit);
-    return await route.screen(visit);
+    return await (route.method === 'POST' && !route.open && !route.unconfirmed
+      ? runForm(route, visit)
+      : route.screen(visit));
   } catch (error) {
     if (error instanceof Stop) {
       return error.reason === 'SIGN_IN_FIRST'
@@ -72,6 +75,16 @@ export async function runScreen(route: Route, visit: Visit, log: Log): Promise<R
     }
     return answerFailure(route, visit, error, log);
   }
+}
+
+/** A form that wrote something is confirmed. A public one always is: whether it wrote may tell that an address is known. */
+async function runForm(route: Route, visit: Visit): Promise<Response> {
+  let isConfirmed = route.gate.kind === 'public';
+  const afterWrite = (): void => {
+    isConfirmed = true;
+  };
+  const response = await route.screen({ ...visit, ctx: { ...visit.ctx, afterWrite } });
+  return isConfirmed && response.status === 303 ? markSaved(visit, response, 'recorded') : response;
 }
 
 /** Logs an unexpected error under a reference that the answer gives. An outage of the database is thrown again. */

@@ -5,11 +5,12 @@ import { assert } from '../base/result.ts';
 import { splitScope } from '../context/scope.ts';
 import { frameScriptPath } from '../http/embeds.ts';
 import { markFrench } from '../http/french-texts.ts';
-import { followsSave, savedCookieRemoval } from '../http/just-saved.ts';
+import { type Confirmation, confirmationOf, savedCookieRemoval } from '../http/just-saved.ts';
 import { frameWords } from '../http/messages.ts';
 import { drawnVersion, isAnnounced } from '../http/stream.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
 import type { NavLink, Visit } from '../http/visit.ts';
+import { hasConfirmation, withConfirmationFocused, withErrorsFocused } from './form-outcome.ts';
 import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from './frame-parts.tsx';
 import { Notice, type NoticeProps } from './notice.tsx';
 import { type Heading, type PageAction, PageHead, type Tab, Tabs } from './page-head.tsx';
@@ -70,17 +71,10 @@ export interface PageOptions {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** A notice by which the page itself says what was just done. */
-const ownConfirmation = /<div class="notice"[^>]* role="status"/;
-
 /** A whole page: the only place that writes the frame around what a screen shows. */
 export function page(visit: Visit, options: PageOptions): Response {
-  const isSaved = followsSave(visit);
-  let markup = renderToString(<Document visit={visit} options={options} />);
-  if (isSaved && !options.notice && !ownConfirmation.test(markup)) {
-    const notice = { kind: 'success', text: frameWords.saved[visit.lang] } as const;
-    markup = renderToString(<Document visit={visit} options={{ ...options, notice }} />);
-  }
+  const confirmation = confirmationOf(visit);
+  const markup = markupOf(visit, options, confirmation);
   const spaced = visit.lang === 'fr' ? frenchSpaces(markup) : withFrenchMarked(visit, markup);
   const response = new Response(`<!doctype html>${wholeArticles(spaced)}`, {
     status: options.status ?? 200,
@@ -91,9 +85,37 @@ export function page(visit: Visit, options: PageOptions): Response {
       ...options.headers,
     },
   });
-  if (isSaved) response.headers.append('set-cookie', savedCookieRemoval(visit));
+  if (confirmation) response.headers.append('set-cookie', savedCookieRemoval(visit));
   return response;
 }
+
+/** After a form, the focus is on its errors or on its confirmation: the page's own, or else a general one. */
+function markupOf(visit: Visit, options: PageOptions, confirmation: Confirmation | null): string {
+  const { lang, request } = visit;
+  const { status = 200, live } = options;
+  const draw = (confirmed?: Confirmed): string =>
+    renderToString(<Document visit={visit} options={{ ...options, confirmed }} />);
+  const markup = draw();
+  if (request.method === 'POST')
+    return (
+      withErrorsFocused(markup, status, frameWords.errorPrefix[lang]) ??
+      withConfirmationFocused(markup, false)
+    );
+  if (!confirmation || status !== 200) return markup;
+  const text = frameWords[confirmation][lang];
+  // A notice would move a live desk's buttons at each act, and leave at the next refresh.
+  if (live && confirmation === 'recorded')
+    return withConfirmationFocused(draw({ text, isShown: false }), true);
+  return withConfirmationFocused(hasConfirmation(markup) ? markup : draw({ text, isShown: true }), false);
+}
+
+/** The general confirmation. One that is not shown is still said by screen readers. */
+interface Confirmed {
+  readonly text: string;
+  readonly isShown: boolean;
+}
+
+type DrawnOptions = PageOptions & { readonly confirmed?: Confirmed | undefined };
 
 function withFrenchMarked({ site, url }: Visit, markup: string): string {
   return site.frenchTexts
@@ -101,7 +123,7 @@ function withFrenchMarked({ site, url }: Visit, markup: string): string {
     : markup;
 }
 
-function Document({ visit, options }: { visit: Visit; options: PageOptions }) {
+function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
   const { site, lang } = visit;
   const w = inLang(frameWords, lang);
   const { name, logo, palette } = site.identity;
@@ -169,7 +191,7 @@ function Document({ visit, options }: { visit: Visit; options: PageOptions }) {
   );
 }
 
-function Content({ visit, options }: { visit: Visit; options: PageOptions }): VNode {
+function Content({ visit, options }: { visit: Visit; options: DrawnOptions }): VNode {
   const { title, heading, actions, tabs, notice, body } = options;
   return (
     <>
@@ -177,6 +199,7 @@ function Content({ visit, options }: { visit: Visit; options: PageOptions }): VN
         <PageHead visit={visit} title={title} heading={heading ?? {}} actions={actions ?? []} />
       )}
       {tabs && tabs.length > 0 && <Tabs visit={visit} tabs={tabs} />}
+      {options.confirmed?.isShown && <Notice kind="success" text={options.confirmed.text} />}
       {notice && <Notice {...notice} />}
       <visit.site.PageForms visit={visit}>{body}</visit.site.PageForms>
     </>
@@ -193,11 +216,12 @@ function isIndexed(
 }
 
 /** What the page follows, and how far what it shows had come when this visit began. */
-function liveOf({ ctx, began, viewer }: Visit, { live }: PageOptions) {
+function liveOf({ ctx, began, viewer }: Visit, { live, confirmed }: DrawnOptions) {
   if (!live) return {};
   assert(isAnnounced(live), `a page follows ${live}, which is never announced`);
   return {
     'data-live': live,
+    'data-confirmation': confirmed?.isShown === false ? confirmed.text : undefined,
     'data-live-version': drawnVersion(ctx.live, live, began),
     'data-live-public': viewer.personId === null ? '' : undefined,
   };

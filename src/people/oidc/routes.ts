@@ -21,7 +21,7 @@ export function oidcRoutes(provider: IdentityProvider | null): readonly Route[] 
     at('GET', '/connexion/oidc', everybody(), ifConfigured(startSignIn)),
     at('GET', '/connexion/oidc/retour', everybody(), ifConfigured(finish)),
     at('GET', '/sortie/oidc', everybody(), signOutAt(provider)),
-    at('POST', '/mon-compte/identites', signedIn(), ifConfigured(startLinking)),
+    at('POST', '/mon-compte/identites', signedIn(), ifConfigured(startLinking), { unconfirmed: true }),
     at('POST', '/mon-compte/identites/:id/retrait', signedIn(), postUnlink),
   ];
 }

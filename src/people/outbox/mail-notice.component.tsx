@@ -11,18 +11,21 @@ interface Props {
   readonly forCompany?: boolean;
   /** For a form whose mail only gives news, with no link to pass on. */
   readonly forNews?: boolean;
+  /** It is the answer to the form just sent, and takes the focus. */
+  readonly isOutcome?: boolean;
 }
 
 /** Says that no mail leaves this instance, and how a person gets their link instead. Nothing when mail is sent. */
-export function MailNotice({ visit, email, forCompany, forNews }: Props): VNode | null {
+export function MailNotice({ visit, email, forCompany, forNews, isOutcome }: Props): VNode | null {
   if (visit.site.mail === 'smtp' || (forNews && visit.site.mail === 'outbox')) return null;
   const w = inLang(signInWords, visit.lang);
   // The operator pastes the command into a shell: only a plain address may appear in it.
   const address = email && /^\w[\w.+-]*@[\w.-]+$/.test(email) ? email : w.addressArgument;
   const command = <code>totem sign-in-link {address}</code>;
+  const role = isOutcome ? 'status' : undefined;
   if (visit.site.mail === 'none' && visit.viewer.personId === null && !forCompany && !forNews)
     return (
-      <Notice kind="warning">
+      <Notice kind="warning" role={role}>
         <p>
           <strong>{w.noMail}.</strong> {w.askAdministrator}
         </p>
@@ -41,7 +44,7 @@ export function MailNotice({ visit, email, forCompany, forNews }: Props): VNode 
       )}
     </p>
   ) : (
-    <Notice kind="warning">
+    <Notice kind="warning" role={role}>
       <p>
         <strong>{w.noMail}.</strong>{' '}
         {forCompany || forNews ? (

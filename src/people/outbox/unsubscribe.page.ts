@@ -17,7 +17,8 @@ export const unsubscribeForm: ActScreens = actScreens({
     const w = inLang(unsubscribeWords, lang);
     return {
       title: isUnsubscribed ? w.done : w.title,
-      lead: isUnsubscribed ? w.doneLead : w.lead,
+      lead: isUnsubscribed ? undefined : w.lead,
+      notice: isUnsubscribed && { kind: 'success', text: w.doneLead },
       crumbs: [],
       headers: { 'cache-control': 'private, no-store', 'x-robots-tag': 'noindex' },
       hidden: { act: isUnsubscribed ? 'subscribe' : 'unsubscribe' },

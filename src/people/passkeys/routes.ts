@@ -12,7 +12,7 @@ const administrator = those(peoplePermissions, 'passkeys.manage');
 
 export const passkeyRoutes: readonly Route[] = [
   at('POST', '/cles-d-acces/defi', everybody(), postChallenge),
-  at('POST', '/connexion/cle', everybody(), postPasskeySignIn),
+  at('POST', '/connexion/cle', everybody(), postPasskeySignIn, { unconfirmed: true }),
   at('GET', passkeysPath, signedIn(), showPasskeys),
   at('POST', passkeysPath, signedIn(), postPasskey),
   ...form(`${passkeysPath}/:id/nom`, signedIn(), renameForm),

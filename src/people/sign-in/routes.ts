@@ -14,12 +14,12 @@ import {
 
 export const signInRoutes = (others: readonly OtherSignIn[]): readonly Route[] => [
   at('GET', '/entrer-comme', everybody(), showEnterAs),
-  at('POST', '/entrer-comme', everybody(), postEnterAs),
-  at('POST', '/mandat', signedIn(), postMandateChoice),
+  at('POST', '/entrer-comme', everybody(), postEnterAs, { unconfirmed: true }),
+  at('POST', '/mandat', signedIn(), postMandateChoice, { unconfirmed: true }),
   at('POST', '/sortie', everybody(), postLeave),
   at('GET', '/connexion', everybody(), showSignIn(others)),
   at('POST', '/connexion', everybody(), postSignIn(others)),
   at('GET', '/connexion/envoi', everybody(), showLinkSent),
   at('GET', '/connexion/:token', everybody(), showUseLink),
-  at('POST', '/connexion/:token', everybody(), postUseLink),
+  at('POST', '/connexion/:token', everybody(), postUseLink, { unconfirmed: true }),
 ];

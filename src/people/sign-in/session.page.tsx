@@ -5,6 +5,7 @@ import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import { forgetKeptForm, keptForm } from '#kit/http/expired-sign-in.ts';
 import { type FormState, readForm, untouched } from '#kit/http/form.ts';
+import { markSaved } from '#kit/http/just-saved.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -125,12 +126,12 @@ export const showLinkSent: Screen = async (visit) => {
         {isPaused && <SignInPauseNotice lang={visit.lang} />}
         {mail === 'smtp' && (
           <>
-            <p class="lead">{w.sentLead(linkMinutes)}</p>
+            <Notice kind="success" text={w.sentLead(linkMinutes)} />
             <p>{w.sentNothing}</p>
           </>
         )}
-        {mail === 'outbox' && <p class="lead">{w.writtenLead(linkMinutes)}</p>}
-        <MailNotice visit={visit} />
+        {mail === 'outbox' && <Notice kind="success" text={w.writtenLead(linkMinutes)} />}
+        <MailNotice visit={visit} isOutcome />
         <ProviderNotice visit={visit} />
         <p class="row">
           {visit.site.demo && (
@@ -236,5 +237,6 @@ export const postLeave: Screen = async (visit) => {
   await leaveSession(visit.ctx, visit.viewer, sessionToken);
   forgetKeptForm(visit);
   const next = session?.method === 'oidc' ? '/sortie/oidc' : '/';
-  return redirect(visit, next, { 'set-cookie': closingCookie(visit.site.publicUrl) });
+  const redirection = redirect(visit, next, { 'set-cookie': closingCookie(visit.site.publicUrl) });
+  return markSaved(visit, redirection, 'signedOut');
 };

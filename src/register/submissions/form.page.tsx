@@ -42,7 +42,7 @@ export const submissionForm: ActScreens = actScreens<readonly Field[], keyof typ
       title: editWords.addMine[lang],
       lead: isSent ? undefined : w.lead,
       crumbs: directoryCrumbs(lang),
-      closed: isSent ? w.sent : null,
+      sent: isSent ? w.sent : null,
       questions: [
         {
           kind: 'section',

@@ -78,7 +78,11 @@ export const showClaimSent: Screen = async (visit) => {
   const actor = found(await shownActor(visit.ctx.db, visit.params['slug'] ?? ''));
   return page(visit, {
     title: visit.site.mail === 'none' ? w.notSentTitle : w.sentTitle,
-    heading: { kicker: actor.name, lead: visit.site.mail === 'none' ? w.notSent : w.sent },
+    heading: { kicker: actor.name },
+    notice:
+      visit.site.mail === 'none'
+        ? { kind: 'info', role: 'status', text: w.notSent }
+        : { kind: 'success', text: w.sent },
     crumbs: directoryCrumbs(visit.lang, actor),
     headers: noStore,
     body: (

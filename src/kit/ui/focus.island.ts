@@ -1,0 +1,157 @@
+// Turbo draws a page without loading it, so the browser neither says its title nor resets the focus. This does both.
+import { announce } from './announce.island.ts';
+
+/** On a link, a form or an ancestor: the page that it draws at the same path leaves the focus where it was. */
+const keepsFocus = '[data-keep-focus]';
+
+/** The link or form that asked for what is about to be drawn. */
+interface Cause {
+  readonly keepsFocus: boolean;
+  readonly isPost: boolean;
+  readonly control: Element | null;
+}
+
+let cause: Cause | null = null;
+let isVisiting = false;
+let shown = { body: document.body, path: location.pathname, title: document.title };
+let focusedBefore: Element | null = null;
+let wasInKeptPart = false;
+
+export function startFocus(): void {
+  document.addEventListener('turbo:click', ({ target }) => {
+    cause = causeOf(target, null);
+  });
+  document.addEventListener('turbo:submit-start', () => {
+    isVisiting = false;
+  });
+  // Not at the start: a live page's refresh may still be drawn while the form is on its way.
+  document.addEventListener('turbo:before-fetch-response', ({ target }) => {
+    if (target instanceof HTMLFormElement) cause = causeOf(target, submitters.get(target) ?? null);
+  });
+  document.addEventListener('submit', noteSubmitter, true);
+  document.addEventListener('turbo:visit', () => {
+    isVisiting = true;
+  });
+  for (const name of ['turbo:before-render', 'turbo:before-frame-render'])
+    document.addEventListener(name, noteFocus);
+  // A refused form is drawn without a visit.
+  document.addEventListener('turbo:render', () => isVisiting || afterPage());
+  document.addEventListener('turbo:load', afterPage);
+  document.addEventListener('turbo:frame-render', ({ target }) => {
+    if (target instanceof HTMLElement) afterFrame(target);
+  });
+}
+
+const submitters = new WeakMap<EventTarget, Element | null>();
+
+function noteSubmitter({ target, submitter }: SubmitEvent): void {
+  if (target) submitters.set(target, document.activeElement === submitter ? submitter : null);
+}
+
+function causeOf(source: EventTarget | null, control: Element | null): Cause {
+  return {
+    keepsFocus: source instanceof Element && (control ?? source).closest(keepsFocus) !== null,
+    isPost: source instanceof HTMLFormElement && source.getAttribute('method') === 'post',
+    control,
+  };
+}
+
+function noteFocus(): void {
+  // A preview from Turbo's cache has already dropped it.
+  if (document.activeElement === document.body && focusedBefore) return;
+  focusedBefore = document.activeElement;
+  wasInKeptPart = Boolean(focusedBefore?.closest(keepsFocus));
+}
+
+function afterPage(): void {
+  const [asked, before] = [cause, shown];
+  cause = null;
+  isVisiting = false;
+  shown = { body: document.body, path: location.pathname, title: document.title };
+  const isRedrawn = before.body !== shown.body;
+  const isSamePath = before.path === shown.path;
+  const outcome = takeOutcome(document.body);
+  const confirmation = takeConfirmation();
+  const staysInPlace = isSamePath && (asked ? asked.keepsFocus : wasInKeptPart);
+  // On a live desk one act follows another, so the focus stays among its buttons.
+  const isDeskAct = asked?.isPost === true && !isRedrawn && 'live' in document.body.dataset;
+  if (outcome && (outcome.role === 'alert' || !staysInPlace)) {
+    outcome.focus();
+    if (before.title !== shown.title) announce(shown.title);
+  } else if (staysInPlace || isDeskAct) {
+    if (asked || isRedrawn) restoreFocus(asked?.control ?? focusedBefore, isRedrawn);
+    const said = outcome?.textContent ?? confirmation;
+    if (said) announce(said);
+  } else if (asked || isRedrawn) {
+    moveTo(anchorTarget() ?? document.querySelector('h1') ?? document.querySelector('main'));
+    announce([shown.title, confirmation].filter(Boolean).join('. '));
+  }
+  forgetFocus();
+}
+
+/** A frame that loads by itself has no cause, and leaves the focus alone. */
+function afterFrame(frame: HTMLElement): void {
+  const asked = cause;
+  if (!asked || isVisiting) return;
+  cause = null;
+  const outcome = takeOutcome(frame);
+  if (outcome && (outcome.role === 'alert' || !asked.keepsFocus)) outcome.focus();
+  else if (asked.keepsFocus) restoreFocus(asked.control ?? focusedBefore, true);
+  else moveTo(frame.querySelector<HTMLElement>('h1, h2, h3') ?? frame);
+  if (outcome && asked.keepsFocus) announce(outcome.textContent);
+  forgetFocus();
+}
+
+function forgetFocus(): void {
+  focusedBefore = null;
+  wasInKeptPart = false;
+}
+
+/** The confirmation or the errors of a form. They take the focus once, not again after the Back button. */
+function takeOutcome(part: HTMLElement): HTMLElement | null {
+  const outcome = part.querySelector<HTMLElement>(':is(.notice, .error-summary)[autofocus]');
+  outcome?.removeAttribute('autofocus');
+  return outcome;
+}
+
+function takeConfirmation(): string | undefined {
+  const { confirmation } = document.body.dataset;
+  delete document.body.dataset['confirmation'];
+  return confirmation;
+}
+
+function anchorTarget(): HTMLElement | null {
+  const id = location.hash.slice(1);
+  try {
+    return document.getElementById(id) ?? document.getElementById(decodeURIComponent(id));
+  } catch {
+    return null;
+  }
+}
+
+/** Turbo has already scrolled, to the anchor or to where the reader was. */
+function moveTo(target: HTMLElement | null): void {
+  if (!target) return;
+  if (target.tabIndex < 0) target.tabIndex = -1;
+  target.focus({ preventScroll: true });
+}
+
+/** Back to the same control, or in a page drawn anew to its copy, or else to the heading. */
+function restoreFocus(control: Element | null, isRedrawn: boolean): void {
+  if (document.activeElement !== document.body) return;
+  const same = control?.isConnected ? control : isRedrawn && control && copyOf(control);
+  if (same instanceof HTMLElement) same.focus({ preventScroll: true });
+  if (isRedrawn && document.activeElement === document.body) moveTo(document.querySelector('h1'));
+}
+
+function copyOf(control: Element): Element | undefined {
+  if (control.id) return document.getElementById(control.id) ?? undefined;
+  const describe = (one: Element): string =>
+    JSON.stringify([
+      one.getAttribute('name'),
+      one.matches('[type=checkbox], [type=radio]') && one.getAttribute('value'),
+      one.textContent,
+    ]);
+  const wanted = describe(control);
+  return [...document.querySelectorAll(`main ${control.localName}`)].find((one) => describe(one) === wanted);
+}
