@@ -42,6 +42,7 @@ test('a screen reader is told of a new page, of errors and of a success', async 
   await page.locator('.error-summary a').first().press('Enter');
   await reader.says(/^textbox, .*, invalid/);
   await hasFocus(page, '#f-name');
+  assert.equal(await page.locator('#f-author').inputValue(), 'Inès Morel');
 
   await fillIn(page, 'Lezia');
   await send(page);

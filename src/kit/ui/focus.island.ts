@@ -18,8 +18,8 @@ let focusedBefore: Element | null = null;
 let wasInKeptPart = false;
 
 export function startFocus(): void {
-  document.addEventListener('turbo:click', ({ target }) => {
-    cause = causeOf(target, null);
+  document.addEventListener('turbo:click', (event) => {
+    if (!followsInPage(event)) cause = causeOf(event.target, null);
   });
   document.addEventListener('turbo:submit-start', () => {
     isVisiting = false;
@@ -40,6 +40,21 @@ export function startFocus(): void {
   document.addEventListener('turbo:frame-render', ({ target }) => {
     if (target instanceof HTMLElement) afterFrame(target);
   });
+}
+
+/** Turbo would fetch the page again for a link to one of its parts, and a refused form would lose what was typed. */
+function followsInPage(event: Event): boolean {
+  const href = event.target instanceof Element ? event.target.getAttribute('href') : null;
+  if (!href?.startsWith('#')) return false;
+  event.preventDefault();
+  (event as CustomEvent<{ originalEvent: Event }>).detail.originalEvent.preventDefault();
+  history.replaceState(history.state, '', href);
+  const target = anchorTarget();
+  for (let fold = target?.closest('details'); fold; fold = fold.parentElement?.closest('details'))
+    fold.open = true;
+  target?.scrollIntoView();
+  moveTo(target);
+  return true;
 }
 
 const submitters = new WeakMap<EventTarget, Element | null>();
