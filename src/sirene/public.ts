@@ -57,6 +57,7 @@ export {
   naf2025Codes,
   type ReferenceStanding,
   referenceStanding,
+  sizeBands,
   unitsHere,
 } from './units/queries.ts';
 export type { Edition, Establishment, TellableUnit, Unit } from './units/unit.rules.ts';

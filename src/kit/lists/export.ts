@@ -24,7 +24,7 @@ export async function exportList<Row>(
 ): Promise<Response> {
   const chosen = readQuery(list, visit.url.searchParams).columns;
   const columns = dataColumns(list)
-    .filter((one) => !chosen || one.isId || chosen.includes(one.id))
+    .filter((one) => one.isId || (chosen?.includes(one.id) ?? !one.pageOnly))
     .map((one) => ({ ...one, head: one.exportHead ?? one.head }));
   const [batches, cellsOf] = [await exportedRows(visit, list), cellReader(columns)];
   const name = `${list.fileName}-${civilDay(visit.ctx.now())}.${format}`;
@@ -50,6 +50,7 @@ async function* eachRow<Row>(batches: Batches<Row>, cellsOf: (row: Row) => Cell[
 function cellReader<Row>(columns: readonly DataColumn<Row>[]): (row: Row) => Cell[] {
   const readers = columns.map((column): ((row: Row) => Cell) => {
     if (column.type === 'choice' || column.type === 'choices') return textOf(column);
+    if (column.type === 'number') return (row) => column.value(row) ?? column.range?.(row)?.text ?? null;
     if (column.type !== 'money') return column.value;
     return (row) => {
       const cents = column.value(row);

@@ -5,7 +5,7 @@ import { plainWords } from '../base/text.ts';
 import { lastDay } from '../dates/calendar.ts';
 import { parseDate } from '../dates/parse-date.ts';
 import { earliestDay } from '../dates/partial-date.ts';
-import { type ChoiceFilter, type DataColumn, dataColumns, type List } from './list.ts';
+import { type ChoiceFilter, type DataColumn, dataColumns, type List, type NumberRange } from './list.ts';
 
 export type RangeType = 'number' | 'money' | 'date';
 
@@ -146,11 +146,21 @@ export function conditionTest<Row>(condition: Condition<Row>): (row: Row) => boo
       return value === null || value === '' ? keepsEmpty : keepsFilled && keeps(value);
     };
   if (filter.type === 'text') return test(filter.value, containsTest(contains));
-  if (filter.type !== 'choice')
-    return test<number | bigint | string>(filter.value, (value) => {
+  if (filter.type !== 'choice') {
+    const isWithin = (value: number | bigint | string): boolean => {
       const own = typeof value === 'string' ? earliestDay(value) : value;
       return own >= (min?.value ?? own) && own <= (max?.value ?? own);
-    });
+    };
+    const range = filter.type === 'number' ? filter.range : undefined;
+    // A range is kept only if all of it is within the bounds.
+    return test<number | bigint | string | NumberRange>(
+      (row) => filter.value(row) ?? range?.(row) ?? null,
+      (value) =>
+        typeof value !== 'object'
+          ? isWithin(value)
+          : !isNarrowed || (value.ends !== null && isWithin(value.ends.low) && isWithin(value.ends.high)),
+    );
+  }
   const [wanted, unwanted] = [withChildren(filter, oneOf), withChildren(filter, noneOf)];
   return test(
     (row) => {

@@ -6,7 +6,7 @@ import { type Filter, foldedText } from './filters.ts';
 import { type DataColumn, type Group, type GroupSum, type List, valueSeparator } from './list.ts';
 import { listWords } from './messages.ts';
 import { isShown, type ListQuery, offeredColumns } from './query.ts';
-import { colourOf } from './values.ts';
+import { colourOf, rangeOrder } from './values.ts';
 
 export type SummedColumn<Row> = Extract<DataColumn<Row>, { type: 'number' | 'money' }>;
 
@@ -50,9 +50,14 @@ export function groupRows<Row>(rows: readonly Row[], grouping: Grouping<Row>): G
     const group = found.get(id) ?? { values, rows: [] };
     if (group.rows.push(row) === 1) found.set(id, group);
   }
+  const numberOrder = (text = ''): number => {
+    const row = found.get(`.${text}`)?.rows[0];
+    const range = by.type === 'number' && row !== undefined ? by.range?.(row) : null;
+    return range ? (rangeOrder(range) ?? Infinity) : Number(text);
+  };
   const collator = new Intl.Collator(lang, { numeric: true });
   const compare = (a: readonly string[], b: readonly string[]): number => {
-    if (by.type === 'number') return Number(a[0]) - Number(b[0]);
+    if (by.type === 'number') return numberOrder(a[0]) - numberOrder(b[0]) || 0;
     const [first = '', second = ''] = [a[0], b[0]];
     return rankOf(first) - rankOf(second) || a.length - b.length || collator.compare(a.join(), b.join());
   };
@@ -76,7 +81,7 @@ export function groupRows<Row>(rows: readonly Row[], grouping: Grouping<Row>): G
 function groupValues<Row>(by: Filter<Row>): (row: Row) => readonly string[] {
   if (by.type === 'choice') return by.values;
   return (row) => {
-    const value = String(by.value(row) ?? '');
+    const value = String(by.value(row) ?? (by.type === 'number' ? by.range?.(row)?.text : null) ?? '');
     return value === '' ? [] : [by.type === 'date' ? value.slice(0, 4) : value];
   };
 }

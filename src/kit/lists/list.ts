@@ -23,6 +23,8 @@ interface ColumnBase<Row> {
   readonly cell?: (row: Row) => ComponentChildren;
   /** Not in the table unless the reader chooses it, but exported, searched and filtered. */
   readonly exportOnly?: boolean;
+  /** Exported only when the reader chooses it. */
+  readonly pageOnly?: boolean;
   /** In every export and never on the page: it finds the row again when the file is imported. */
   readonly isId?: boolean;
   /** True by default. */
@@ -31,6 +33,12 @@ interface ColumnBase<Row> {
   readonly searchable?: boolean;
   /** Comes first under « + Filtre », which offers every column. */
   readonly filter?: boolean;
+}
+
+/** « 10 à 19 ». The ends are included; they are null for words that give none, such as « env. 40 ». */
+export interface NumberRange {
+  readonly text: string;
+  readonly ends: { readonly low: number; readonly high: number } | null;
 }
 
 /** Null is unknown: an empty cell, last in either order, and outside every range. */
@@ -47,6 +55,8 @@ export type DataColumn<Row> = ColumnBase<Row> &
         readonly value: (row: Row) => number | null;
         /** Whether a group adds it up. By default it does, unless the heading or the values show years or identifiers. */
         readonly summed?: boolean;
+        /** For a row without an exact value. It is shown, exported, sorted and filtered, and is in no sum. */
+        readonly range?: (row: Row) => NumberRange | null;
       }
     | { readonly type: 'money'; readonly value: (row: Row) => Cents | null }
     | { readonly type: 'date'; readonly value: (row: Row) => PartialDate | null }

@@ -4,7 +4,7 @@ import { formatAmount } from '../base/money.ts';
 import { formatNumber } from '../base/numbers.ts';
 import { formatPartialDate } from '../dates/partial-date.ts';
 import { type ChoiceColour, colourByRank } from '../fields/colours.ts';
-import { type DataColumn, type ListChoice, valueSeparator } from './list.ts';
+import { type DataColumn, type ListChoice, type NumberRange, valueSeparator } from './list.ts';
 
 /** Beyond so many choices, such as towns, colours would repeat too often to tell any apart. */
 const colouredMax = 40;
@@ -40,7 +40,7 @@ export function writtenValue<Row>(column: DataColumn<Row>, lang: Lang): (row: Ro
     };
   switch (column.type) {
     case 'number':
-      return known(column.value, formatNumber);
+      return (row) => known(column.value, formatNumber)(row) ?? column.range?.(row)?.text ?? null;
     case 'money':
       return known(column.value, formatAmount);
     case 'date':
@@ -70,8 +70,15 @@ export function sortedRows<Row>(
   return keyed.map((one) => one.row);
 }
 
+/** A range comes just after its low end, and before a wider one that starts there too. */
+export function rangeOrder(range: NumberRange | null | undefined): number | null {
+  return range?.ends ? range.ends.low + 0.75 - 0.5 / (1 + range.ends.high) : null;
+}
+
 function sortKey<Row>(column: DataColumn<Row>): (row: Row) => string | number | bigint | null {
   if (column.type === 'choices') return textOf(column);
+  if (column.type === 'number' && column.range)
+    return (row) => column.value(row) ?? rangeOrder(column.range?.(row));
   if (column.type !== 'choice') return column.value;
   const ranks = new Map(column.choices.map((one, rank) => [one.value, rank]));
   return (row) => ranks.get(column.value(row) ?? '') ?? null;

@@ -4,6 +4,7 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { choiceColours } from '#kit/fields/colours.ts';
 import type { Fault, Form } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
@@ -12,6 +13,7 @@ import { registerPermissions } from '../core/permissions.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { ownedActor, type Reader } from '../core/territory.queries.ts';
 import { createColumn } from '../fields/create.actions.ts';
+import { choiceColour } from '../fields/describe.rules.ts';
 import type { OwnChoice, OwnColumn } from '../fields/field.rules.ts';
 import {
   choiceNameMax,
@@ -109,12 +111,15 @@ export function addColumn(request: ColumnRequest, form: Form): Promise<Outcome> 
   });
 }
 
-/** Renames a column and its choices, adds choices, and removes those whose name was emptied. */
+/** Renames a column and its choices, colours and adds choices, and removes those whose name was emptied. What is not sent stays. */
 export function editColumn(request: ColumnRequest, key: string, form: Form): Promise<Outcome> {
   return change(request, 'column.edited', async (tx, reader, { at }) => {
     const column = await columnOf(reader, key);
-    const label = { fr: form.text('nameFr'), en: form.text('nameEn') };
-    const renamed = column.choices.map((choice) => {
+    const label =
+      'nameFr' in form.values ? { fr: form.text('nameFr'), en: form.text('nameEn') } : column.label;
+    const renamed = column.choices.map((held) => {
+      const colour = choiceColours.find((one) => one === form.text(`${held.code}_colour`));
+      const choice = colour && colour !== choiceColour(held) ? { ...held, colour } : held;
       const name = form.text(choice.code);
       return choice.removed || !(choice.code in form.values)
         ? choice

@@ -3,19 +3,19 @@ import { inLang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { valueList } from '#kit/fields/field.ts';
 import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { undoDays } from '#people/public.ts';
-import { ownField } from '../fields/describe.rules.ts';
+import { choiceColour, ownField } from '../fields/describe.rules.ts';
 import type { OwnColumn } from '../fields/field.rules.ts';
 import { ownColumns } from '../fields/queries.ts';
 import { fieldTypes } from '../model/shipped-fields.rules.ts';
 import { editColumn, retypeColumn, setPublic, setRemoved } from './actions.ts';
-import { afterChange, askedKey, columnPath, listPath } from './list.page.tsx';
-import { columnRefusals, columnWords, typeNames } from './messages.ts';
+import { afterChange, askedKey, columnPath, fromTable, listPath, tableAddress } from './list.page.tsx';
+import { colourNames, columnRefusals, columnWords, typeNames } from './messages.ts';
 import { type ColumnUse, columnCells, viewsUsing } from './queries.ts';
 import { type Cell, hasChoices, retype } from './retype.rules.ts';
 
@@ -74,20 +74,28 @@ function frame({ lang, path }: Visit, { key, label }: OwnColumn): Pick<ActPage, 
 
 function editForm(load: Load): ActScreens {
   return actScreens({
-    load,
-    page: (visit, { column, cells }) => {
+    load: async (visit) => ({ ...(await load(visit)), table: await tableAddress(visit) }),
+    page: (visit, { column, cells, table }) => {
       const w = inLang(columnWords, visit.lang);
       const { label } = column;
       const choices = hasChoices(column.type) ? column.choices.filter((choice) => !choice.removed) : [];
-      const names = choices.map(
-        ({ code }, index): Question => ({
+      const colours = choicesOf(inLang(colourNames, visit.lang));
+      const names = choices.flatMap(({ code }, index): Question[] => [
+        {
           kind: 'text',
           name: code,
           label: w.choice(index + 1),
           hint: w.choiceUse(cells.filter((cell) => valueList(cell.value).includes(code)).length),
           maxlength: 100,
-        }),
-      );
+        },
+        {
+          kind: 'choice',
+          name: `${code}_colour`,
+          label: w.colour(index + 1),
+          choices: colours,
+          prompt: false,
+        },
+      ]);
       const added: Question = {
         kind: 'long',
         name: 'choices',
@@ -104,6 +112,7 @@ function editForm(load: Load): ActScreens {
       };
       return {
         ...frame(visit, column),
+        ...fromTable(visit, table),
         questions: [
           { kind: 'text', name: 'nameFr', label: w.name, maxlength: 100 },
           { kind: 'text', name: 'nameEn', label: w.nameEn, optional: true, maxlength: 100 },
@@ -113,13 +122,14 @@ function editForm(load: Load): ActScreens {
           nameFr: label.fr,
           nameEn: label.en === label.fr ? '' : label.en,
           ...Object.fromEntries(choices.map(({ code, name }) => [code, name])),
+          ...Object.fromEntries(choices.map((one) => [`${one.code}_colour`, choiceColour(one)])),
         },
         button: w.save,
       };
     },
     act: ({ ctx, viewer }, { column }, { form, once }) => editColumn({ ctx, viewer, once }, column.key, form),
     refusals: columnRefusals,
-    next: afterChange,
+    next: (key, _, { table }) => table ?? afterChange(key),
   });
 }
 

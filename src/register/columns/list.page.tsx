@@ -1,15 +1,19 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import type { Button } from '#kit/forms/form-spec.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { withParameters } from '#kit/lists/query.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { undoDays } from '#people/public.ts';
 import { ownColumns } from '../fields/queries.ts';
+import { membersPath } from '../memberships/rules.ts';
+import { tablePath } from '../table/change.rules.ts';
+import { tableWords } from '../table/messages.ts';
 import { addColumn, moveColumn, setRemoved } from './actions.ts';
 import { columnRefusals, columnWords, typeNames } from './messages.ts';
 import { valueCounts } from './queries.ts';
@@ -28,13 +32,36 @@ export function askedKey({ params }: Visit): string {
   return `col_${params['number']}`;
 }
 
+/** The view of the team's table that the form was opened from, and returns to. */
+export async function tableAddress(visit: Visit): Promise<string | null> {
+  const isPost = visit.request.method === 'POST';
+  const asked = isPost ? (await visit.form()).text('retour') : visit.url.searchParams.get('retour');
+  const [, path, query] = /^([^?]*)\??(.*)$/.exec(asked ?? '') ?? [];
+  return path === tablePath || path === membersPath
+    ? withParameters(path, [...new URLSearchParams(query)])
+    : null;
+}
+
+export function fromTable({ lang }: Visit, table: string | null): Partial<ActPage> {
+  return table === null
+    ? {}
+    : { crumbs: [{ path: table, label: tableWords.title[lang] }], hidden: { retour: table } };
+}
+
+/** A view that names its columns gets the new one too. */
+function withColumn(table: string, key: string): string {
+  return /[?&]colonne=/.test(table) ? `${table}&colonne=${key}` : table;
+}
+
 export const newColumnForm: ActScreens = actScreens({
-  load: () => null,
-  page: ({ lang }) => {
+  load: async (visit: Visit) => ({ table: await tableAddress(visit) }),
+  page: (visit, { table }) => {
+    const { lang } = visit;
     const w = inLang(columnWords, lang);
     return {
       title: w.add,
       crumbs: [{ path: listPath, label: w.title }],
+      ...fromTable(visit, table),
       questions: [
         { kind: 'text', name: 'nameFr', label: w.name, maxlength: 100 },
         {
@@ -60,7 +87,7 @@ export const newColumnForm: ActScreens = actScreens({
   },
   act: ({ ctx, viewer }, _, { form, once }) => addColumn({ ctx, viewer, once }, form),
   refusals: columnRefusals,
-  next: afterChange,
+  next: (key, _, { table }) => (table === null ? afterChange(key) : withColumn(table, key)),
 });
 
 export const moveForm: DeclaredForm<string> = declareForm({

@@ -1,5 +1,6 @@
 import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import type { ChoiceColour } from '#kit/fields/colours.ts';
 import { choicesMax } from '../fields/names.rules.ts';
 import type { FieldType } from '../model/shipped-fields.rules.ts';
 
@@ -11,6 +12,20 @@ export const typeNames: Readonly<Record<FieldType, Said>> = {
   choice: { fr: 'Un choix dans une liste', en: 'One choice from a list' },
   choices: { fr: 'Plusieurs choix dans une liste', en: 'Several choices from a list' },
   link: { fr: 'Lien', en: 'Link' },
+  email: { fr: 'Adresse e-mail', en: 'E-mail address' },
+  phone: { fr: 'Téléphone', en: 'Phone number' },
+};
+
+export const colourNames: Readonly<Record<ChoiceColour, Said>> = {
+  blue: { fr: 'Bleu', en: 'Blue' },
+  green: { fr: 'Vert', en: 'Green' },
+  orange: { fr: 'Orange', en: 'Orange' },
+  purple: { fr: 'Violet', en: 'Purple' },
+  teal: { fr: 'Turquoise', en: 'Teal' },
+  pink: { fr: 'Rose', en: 'Pink' },
+  yellow: { fr: 'Jaune', en: 'Yellow' },
+  red: { fr: 'Rouge', en: 'Red' },
+  grey: { fr: 'Gris', en: 'Grey' },
 };
 
 export const columnWords = {
@@ -37,6 +52,10 @@ export const columnWords = {
   down: { fr: 'Descendre', en: 'Move down' },
   choices: { fr: 'Choix', en: 'Choices' },
   choice: { fr: (rank: number) => `Choix ${rank}`, en: (rank: number) => `Choice ${rank}` },
+  colour: {
+    fr: (rank: number) => `Couleur du choix ${rank}`,
+    en: (rank: number) => `Colour of choice ${rank}`,
+  },
   choiceUse: {
     fr: (count: number) => `Utilisé pour ${counted(count, 'fr', 'organisation')}.`,
     en: (count: number) => `Used for ${counted(count, 'en', 'organisation')}.`,

@@ -120,7 +120,7 @@ async function enterAgain(
 }
 
 /** The actors whose last figure entered for this year, withdrawn or not, was confidential. */
-async function lastEnteredConfidential(
+export async function lastEnteredConfidential(
   tx: Tx,
   ids: readonly string[],
   { type, year }: Yearly,

@@ -49,7 +49,7 @@ function change<Other = never>(
   });
 }
 
-async function writeContact(tx: Tx, row: Row, isNew: boolean, edited = true): Promise<void> {
+export async function writeContact(tx: Tx, row: Row, isNew: boolean, edited = true): Promise<void> {
   const { id, actorId } = row;
   if (row.main)
     await sql`update register.contact set main = false where main and deleted_at is null and actor_id in (

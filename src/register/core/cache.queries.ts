@@ -143,6 +143,7 @@ export interface RowsOptions<Row> {
   /** By default rows are sorted by id. An actor with several rows needs an order that tells them apart. */
   readonly compare?: (a: Row, b: Row) => number;
   readonly reloadOn?: readonly string[];
+  readonly reloadAfter?: readonly string[];
   /** The other actors whose rows hold something of these. */
   readonly dependents?: (ctx: Reader, ids: readonly string[]) => Promise<readonly string[]>;
   /** For rows that edits and links seldom change: the ids to read again after those, dependents included. `held` are the changed actors that have a row. */
@@ -180,6 +181,7 @@ export function cachedRows<Row extends { readonly id: string }, Args extends rea
   };
   const kept = cachedByActor<Args, Kept>({
     reloadOn,
+    ...(options.reloadAfter && { reloadAfter: options.reloadAfter }),
     load: async (ctx, ...args) => {
       const rows = (await read(ctx, thoseActors(), ...args)).toSorted(compare);
       return { rows, byActor: groups(rows) };

@@ -12,6 +12,10 @@ export interface ChangedCell {
   readonly value: CellValue;
   /** For a headcount: the facts and figures that it replaced. */
   readonly replaced?: readonly string[] | undefined;
+  /** For a membership: it was not typed, but follows from another cell of the row. */
+  readonly isImplied?: true;
+  /** For a contact: its addresses, by which an erasure finds the change. */
+  readonly about?: string;
 }
 
 export type CellPlace = Pick<ChangedCell, 'actorId' | 'key'>;

@@ -1,4 +1,5 @@
-import type { Lang } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { type ChoiceColour, colourByRank } from '#kit/fields/colours.ts';
 import { describeField } from '#kit/fields/describe.ts';
 import {
   type Field as BaseField,
@@ -11,7 +12,7 @@ import { plainText } from '../core/plain-text.rules.ts';
 import { inclusionText } from '../model/inclusion.rules.ts';
 import { isShippedKey, type ShippedKey, shippedFields } from '../model/shipped-fields.rules.ts';
 import { frenchCommunes } from '../places/communes.rules.ts';
-import type { Field, OwnColumn, StoredActor } from './field.rules.ts';
+import type { Field, OwnChoice, OwnColumn, StoredActor } from './field.rules.ts';
 import { actorChoiceParser, communeContent, fieldFault, shippedParsers } from './parse.rules.ts';
 
 type Declared = Pick<
@@ -27,11 +28,21 @@ export function shippedField(key: ShippedKey, own: readonly FieldChoice[] = []):
   return describe({ key, label, type, choices, many, long, required, own: false, public: true });
 }
 
+/** By default it follows from the choice's code, so that removing another choice does not change it. */
+export function choiceColour({ code, colour }: OwnChoice): ChoiceColour {
+  return colour ?? colourByRank(Number(/\d+$/.exec(code)?.[0] ?? 1) - 1);
+}
+
 export function ownField(column: Omit<OwnColumn, 'id' | 'removed'>): Field {
   const { key, label, type } = column;
   const choices = column.choices
     .filter((choice) => !choice.removed && isChoice(column))
-    .map(({ code, name }) => ({ code, label: { fr: name, en: name }, parent: null }));
+    .map((one) => ({
+      code: one.code,
+      label: { fr: one.name, en: one.name },
+      parent: null,
+      colour: choiceColour(one),
+    }));
   const many = type === 'choices';
   return describe({
     key,
@@ -44,6 +55,11 @@ export function ownField(column: Omit<OwnColumn, 'id' | 'removed'>): Field {
     own: true,
     public: column.public,
   });
+}
+
+/** A private column of the team's table whose values are stored elsewhere: a figure, a contact, a membership. */
+export function tableField(key: string, label: Said, type: Field['type']): Field {
+  return { ...ownField({ key, label, type, choices: [], public: false }), own: false };
 }
 
 const faults = { REQUIRED: fieldFault('REQUIRED'), TOO_LONG: fieldFault('TEXT_TOO_LONG') };

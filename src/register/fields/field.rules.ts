@@ -1,4 +1,5 @@
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import type { ChoiceColour } from '#kit/fields/colours.ts';
 import type { Field as BaseField, CellValue } from '#kit/fields/field.ts';
 import type { FieldType } from '../model/shipped-fields.rules.ts';
 
@@ -19,12 +20,16 @@ export interface Field extends BaseField {
   readonly own: boolean;
   readonly editable: boolean;
   read(actor: Pick<StoredActor, 'values'> & Partial<StoredActor>): CellValue;
+  /** What the table shows in place of a missing value, such as Sirene's bracket for a headcount. */
+  standIn?(actor: Pick<StoredActor, 'values'>, lang: Lang): string;
 }
 
 export interface OwnChoice {
   readonly code: string;
   readonly name: string;
   readonly removed: boolean;
+  /** Absent until the team picks one. */
+  readonly colour?: ChoiceColour;
 }
 
 /** A column of the territory's own, as it is stored. */

@@ -1,6 +1,7 @@
 // The type of own column that keeps every value of a file's column.
 import { parseBoolean } from '#kit/base/boolean.ts';
 import { parseDecimal } from '#kit/base/decimal.ts';
+import { isEmail } from '#kit/base/email.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { readLink } from '#kit/base/web-address.ts';
 import { parseDate } from '#kit/dates/parse-date.ts';
@@ -70,12 +71,21 @@ function choiceType(cells: readonly string[]): FieldType {
   return areChoices(cells, 40) && !cells.some((cell) => cell.includes('\n')) ? 'choice' : 'text';
 }
 
+/** Ten digits from a zero, written in one block, may be a code: the heading then decides. */
+function holdsPhones(heading: string, cells: readonly string[]): boolean {
+  const isNamed = /\b(?:tel|telephone|phone|mobile|portable|standard|fax)\b/.test(plainWords(heading));
+  const written = isNamed ? /^[+0(][\d .()-]{8,20}$/ : /^(?:\+\d{2,3} ?\d|0\d)(?:[ .]\d\d){4}$/;
+  return cells.every((cell) => written.test(cell));
+}
+
 const codeHeading = /\b(?:code|id|identifiant|ref|reference|numero|matricule|zip)\b|^no? /;
 
 /** `cells` are the column's clean cells, without the blank ones. */
 export function columnType(heading: string, cells: readonly string[]): FieldType {
   const distinct = [...new Set(cells)];
   if (holdsTicks(distinct)) return 'boolean';
+  if (distinct.every((cell) => isEmail(cell.toLowerCase()))) return 'email';
+  if (holdsPhones(heading, distinct)) return 'phone';
   if (holdsNumbers(distinct)) return codeHeading.test(plainWords(heading)) ? 'text' : 'number';
   if (distinct.every(isDate)) return 'date';
   const isLink = (cell: string): boolean =>

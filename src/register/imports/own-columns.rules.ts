@@ -22,6 +22,8 @@ const newColumnTypes: Readonly<Record<string, Said>> = {
   choice: { fr: 'un choix', en: 'one choice' },
   choices: { fr: 'plusieurs choix', en: 'several choices' },
   link: { fr: 'lien', en: 'link' },
+  email: { fr: 'adresse e-mail', en: 'e-mail address' },
+  phone: { fr: 'téléphone', en: 'phone number' },
 };
 
 /** The file's order of dates and its decimal mark then apply to it. */

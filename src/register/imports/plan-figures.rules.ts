@@ -16,7 +16,7 @@ import {
 import type { MappedColumn } from '../model/import-fields.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
-import { headcountField } from '../table/columns.rules.ts';
+import { headcountField } from '../table/headcount.rules.ts';
 import { editRemark } from './changes/export-cells.rules.ts';
 import type { RemovedFigure } from './changes/removed.rules.ts';
 import { keptRemark } from './changes/typed.rules.ts';

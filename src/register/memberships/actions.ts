@@ -95,6 +95,12 @@ async function changedMembership(
   return changed.ok ? ok({ ...changed.value, actorId: profile?.id ?? null }) : changed;
 }
 
+/** Before a correction: a file that still gives the values from before it must not bring them back. */
+export async function keepImportedTerms(tx: Tx, ids: readonly string[]): Promise<void> {
+  await sql`update register.membership set imported = jsonb_build_object('category', category, 'duesCents', dues_cents::text, 'paid', paid)
+    where id = any(${ids}::uuid[]) and imported is null`.execute(tx);
+}
+
 /** Adds a membership, or corrects the one with this id. Without a `profile`, the organisation is looked up in the directory. */
 export function saveMembership(
   ctx: Ctx,
@@ -123,9 +129,7 @@ export function saveMembership(
         ...columnsOf(memberFields, actorId ? { ...values, organisation: null } : values),
         ...(!isSameProfile && { actor_id: actorId, holder: known[0]?.holder ?? corrected }),
       };
-      // A file that still gives the values from before this correction must not bring them back.
-      await sql`update register.membership set imported = jsonb_build_object('category', category, 'duesCents', dues_cents::text, 'paid', paid)
-        where id = ${savedId} and imported is null`.execute(tx);
+      await keepImportedTerms(tx, [savedId]);
       await (before
         ? updateRow(tx, 'register.membership', savedId, { ...columns, change_id: null, earlier: null })
         : insertRow(tx, 'register.membership', { id: savedId, territory_id: territoryOf(ctx), ...columns }));
@@ -140,7 +144,7 @@ export type Plan = (all: readonly Membership[]) => readonly (Membership & { read
 /** Adds rows, or changes their terms, under the id that undoes it. `imported` is what a file said of a row. */
 export async function storeMemberships(
   tx: Tx,
-  ctx: Ctx,
+  ctx: Pick<Ctx, 'territory' | 'now'>,
   rows: readonly (ReturnType<Plan>[number] & { readonly imported?: Terms })[],
   changeId: string,
 ): Promise<void> {

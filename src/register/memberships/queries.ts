@@ -4,6 +4,7 @@ import { selectFields } from '#kit/fields/sql.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
+import { membershipCells, membershipRow } from './cells.rules.ts';
 import { memberFields } from './fields.rules.ts';
 import { type ImportHistory, type Membership, type MembershipYear, type Terms, yearTotals } from './rules.ts';
 
@@ -14,6 +15,24 @@ export function readMemberships(ctx: Reader, actorIds?: readonly string[]): Prom
 
 export async function findMembership(ctx: Reader, id: string): Promise<Membership | null> {
   return (await membershipsWhere(ctx, sql`m.id = ${id}`))[0] ?? null;
+}
+
+export function readDeletedMemberships(ctx: Reader, year: number): Promise<Membership[]> {
+  return membershipsWhere(ctx, sql`m.year = ${year}`, true);
+}
+
+/** Memberships as rows of their own, by their ids. A deleted one has empty cells, so that its deletion can be undone. */
+export async function membershipRows(ctx: Reader, ids: readonly string[]): Promise<StoredActor[]> {
+  if (ids.length === 0) return [];
+  const those = sql`m.id = any(${ids.filter(isId)}::uuid[])`;
+  const [held, deleted] = [await membershipsWhere(ctx, those), await membershipsWhere(ctx, those, true)];
+  return [
+    ...held.map(membershipRow),
+    ...deleted.map(membershipRow).map((row, at) => ({
+      ...row,
+      values: { ...row.values, ...membershipCells(deleted[at]?.year ?? 0, undefined) },
+    })),
+  ];
 }
 
 const { organisation, ...storedAsShown } = memberFields;
@@ -94,11 +113,12 @@ export async function membershipFields(ctx: Reader): Promise<Field[]> {
   ];
 }
 
-/** Adds `member`, which is unknown in a year without memberships, and `membership`, which the table filters on. */
+/** Adds `member`, which is unknown in a year without memberships, `membership`, which the table filters on, and the cells of `years`. */
 export async function withMemberships(
   ctx: Reader,
   actors: readonly StoredActor[],
   year: number,
+  years: readonly number[] = [],
 ): Promise<StoredActor[]> {
   const isRecorded = (await membershipYears(ctx)).includes(year);
   const held = Map.groupBy(
@@ -115,10 +135,16 @@ export async function withMemberships(
       current.length > 0
         ? ['yes', ...(current.some((row) => row.paid) ? [] : ['unpaid'])]
         : ['no', ...(rows.some((row) => row.year === year - 1) ? ['lapsed'] : [])];
-    return {
-      ...actor,
-      values: { ...actor.values, membership, member: isRecorded ? (membership[0] ?? null) : null },
-    };
+    const values = { ...actor.values, membership, member: isRecorded ? (membership[0] ?? null) : null };
+    for (const one of years)
+      Object.assign(
+        values,
+        membershipCells(
+          one,
+          rows.find((row) => row.year === one),
+        ),
+      );
+    return { ...actor, values };
   });
 }
 

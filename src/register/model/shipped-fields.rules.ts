@@ -2,7 +2,17 @@ import type { Said } from '#kit/base/i18n.ts';
 import { declaredPlainFields } from '../core/plain-fields.rules.ts';
 import { codesOf, domains, kinds, layers } from '../core/vocabulary.rules.ts';
 
-export const fieldTypes = ['text', 'number', 'date', 'boolean', 'choice', 'choices', 'link'] as const;
+export const fieldTypes = [
+  'text',
+  'number',
+  'date',
+  'boolean',
+  'choice',
+  'choices',
+  'link',
+  'email',
+  'phone',
+] as const;
 export type FieldType = (typeof fieldTypes)[number];
 
 export interface ShippedField {

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { contactHref } from '#kit/base/contact-link.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -27,6 +28,8 @@ export async function ownValuesSection({ ctx, viewer, lang }: Visit, slug: strin
                 <a href={text} rel="external noreferrer">
                   {text}
                 </a>
+              ) : field.type === 'email' || field.type === 'phone' ? (
+                <a href={contactHref(field.type, text) ?? undefined}>{text}</a>
               ) : (
                 <bdi>{text}</bdi>
               )}{' '}

@@ -8,7 +8,7 @@ import { ownField } from '../fields/describe.rules.ts';
 import type { Field, OwnChoice } from '../fields/field.rules.ts';
 import { readNumber } from '../figures/read-number.rules.ts';
 import type { FieldType } from '../model/shipped-fields.rules.ts';
-import { headcountField } from '../table/columns.rules.ts';
+import { exactHeadcountField } from '../table/headcount.rules.ts';
 
 export type Values = Readonly<Record<string, CellValue>>;
 
@@ -57,7 +57,7 @@ function amountField(key: string, label: Said): Field {
 
 export function figureFields({ year }: Campaign): Field[] {
   return [
-    { ...headcountField(year), key: 'headcount' },
+    { ...exactHeadcountField(year), key: 'headcount' },
     amountField('turnover', { fr: `Chiffre d’affaires ${year} (€)`, en: `Turnover ${year} (€)` }),
     amountField('raised', { fr: `Fonds levés en ${year} (€)`, en: `Funds raised in ${year} (€)` }),
   ];

@@ -1,23 +1,30 @@
 // The one batch that edits cells: a typed cell, a paste, a value given to a selection.
 import type { Repeated } from '#journal/action.ts';
-import { type Lang, languages } from '#kit/base/i18n.ts';
+import { type Lang, languages, type Said } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { withoutInvisibleMarks } from '#kit/base/text.ts';
 import { type CellValue, type Notation, sameValue, valueList } from '#kit/fields/field.ts';
 import type { Ask } from '#kit/imports/questions.ts';
+import { takenAddresses } from '../contacts/cells.actions.ts';
+import { contactRefusals } from '../contacts/messages.ts';
 import { whoDecided } from '../core/author.queries.ts';
 import { placeKey } from '../fields/change.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { editFaults } from '../fields/queries.ts';
 import { writeChanges } from '../fields/values.actions.ts';
+import { secondMemberships } from '../memberships/cells.actions.ts';
+import { membershipKeyYear } from '../memberships/cells.rules.ts';
+import { memberRefusals } from '../memberships/messages.ts';
 import { addActors, type NewRow, newRowFaults } from './add.actions.ts';
 import { type Requester, runChange, type Saved, type Writer, writeCells } from './change.actions.ts';
 import type { ChangedCell } from './change.rules.ts';
 import { lastAuthors } from './changes.queries.ts';
+import { cellText, fieldsByKey, isEditable } from './columns.rules.ts';
 import type { TypedCell } from './grid.rules.ts';
+import { bracketsOverConfidential } from './headcount.actions.ts';
 import { cellFaults } from './messages.ts';
 import { batchNotation } from './paste.rules.ts';
-import { listedIds, readActors, readTableFields } from './rows.queries.ts';
+import { readEditedRows, readTableFields } from './rows.queries.ts';
 
 export interface BatchCell extends TypedCell {
   /** For a cell that holds several values. By default they are replaced. */
@@ -65,13 +72,24 @@ export function saveCells(
     const possible = edits.flatMap((edit) =>
       edit.row.actor ? [{ ...edit, actorId: edit.row.actor.id }] : [],
     );
-    const faults = await editFaults(writer, possible);
-    for (const [{ row, key }, fault] of faults) row.faults.set(key, fault.message[lang]);
+    const faults = await storedFaults(writer, possible);
+    for (const [{ row, key }, fault] of faults) row.faults.set(key, fault[lang]);
     const right = possible.filter((edit) => !faults.has(edit));
     for (const { row, field, value } of right) row.shown.set(field.key, field.show(value, lang));
     const cells = right.map(({ actorId, key, before, value }) => ({ actorId, key, before, value }));
     return { cells: [...added, ...(await writeCells(writer, cells, writeChanges))], detail: rows };
   });
+}
+
+/** The faults that depend on what else is stored. */
+async function storedFaults(writer: Writer, edits: readonly Edit[]): Promise<Map<Edit, Said>> {
+  const faults = new Map(
+    [...(await editFaults(writer, edits))].map(([edit, fault]) => [edit, fault.message]),
+  );
+  for (const edit of await bracketsOverConfidential(writer, edits)) faults.set(edit, cellFaults.CONFIDENTIAL);
+  for (const edit of await takenAddresses(writer, edits)) faults.set(edit, contactRefusals.ADDRESS_TAKEN);
+  for (const edit of await secondMemberships(writer, edits)) faults.set(edit, memberRefusals.ALREADY_MEMBER);
+  return faults;
 }
 
 interface ReadBatch {
@@ -83,13 +101,13 @@ interface ReadBatch {
 }
 
 async function readBatch(writer: Writer, { rows, lang, ask }: Batch): Promise<ReadBatch> {
-  const fields = new Map((await readTableFields(writer)).map((field) => [field.key, field]));
-  const ids = await listedIds(
+  const keys = rows.flatMap((row) => row.cells.map((cell) => cell.column));
+  const fields = fieldsByKey(await readTableFields(writer), keys.filter(membershipKeyYear));
+  const actors = await readEditedRows(
     writer,
     rows.flatMap((row) => row.id ?? []),
+    keys,
   );
-  const keys = rows.flatMap((row) => row.cells.map((cell) => cell.column));
-  const actors = new Map((await readActors(writer, { ids: [...ids] }, keys)).map((one) => [one.id, one]));
   const read: ReadBatch = { rows: [], edits: [], conflicts: [], newRows: [] };
   const met = new Set<string>();
   const parse = parserOf(rows, lang, ask);
@@ -105,19 +123,25 @@ async function readBatch(writer: Writer, { rows, lang, ask }: Batch): Promise<Re
       const place = placeKey({ actorId: id ?? String(index), key });
       const isRepeated = met.has(place);
       met.add(place);
-      if (!field?.editable || isRepeated || (id !== null && !actor)) {
-        const fault = isRepeated ? 'REPEATED' : field?.editable ? 'ROW_GONE' : 'COLUMN_GONE';
+      const isOpen = field !== undefined && isEditable(field, actor);
+      if (!isOpen || isRepeated || (id !== null && !actor)) {
+        const fault = isRepeated ? 'REPEATED' : isOpen ? 'ROW_GONE' : 'COLUMN_GONE';
         row.faults.set(key, cellFaults[fault][lang]);
         continue;
       }
       const before = actor && field.read(actor);
-      row.shown.set(key, field.show(before, lang));
+      const textIn = (one: Lang): string => (actor ? cellText(field, actor, one) : '');
+      row.shown.set(key, textIn(lang));
+      // What stands in for a missing value is no entry.
+      if (before === null && cell.text !== '' && cell.text === textIn(lang)) continue;
       const wanted = wantedValue(field, before, cell, lang, parse);
       if (!wanted.ok) row.faults.set(key, wanted.refusals.join(' '));
       const value = wanted.ok ? wanted.value : before;
       const edit = { actorId: id ?? '', key, before, value, field, row };
       const isStale =
-        actor && cell.seen !== undefined && !languages.some((one) => field.show(before, one) === cell.seen);
+        actor &&
+        cell.seen !== undefined &&
+        !languages.some((one) => [field.show(before, one), textIn(one)].includes(cell.seen ?? ''));
       if (wanted.ok && sameValue(before, value)) continue;
       // Even a wrong entry is told of the other value, since the row takes it as seen from here on.
       if (isStale) read.conflicts.push(edit);

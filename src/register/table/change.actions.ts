@@ -3,21 +3,23 @@ import { type Repeated, runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Gate } from '#kit/http/route.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { holdValues } from '../actors/values.queries.ts';
-import { storeHeadcounts } from '../company-facts/headcounts.actions.ts';
+import { writeContactCells } from '../contacts/cells.actions.ts';
+import { isContactKey } from '../contacts/cells.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { type Counts, countsOf } from '../fields/change.rules.ts';
+import { type Counts, countsOf, placeKey } from '../fields/change.rules.ts';
 import { storeChange } from '../fields/history.actions.ts';
 import type { FieldAuthor, writeChanges, writeFields } from '../fields/values.actions.ts';
-import { storeSource } from '../sources/actions.ts';
-import { teamSource } from '../sources/rules.ts';
+import { writeMembershipCells } from '../memberships/cells.actions.ts';
+import { membershipKeyYear } from '../memberships/cells.rules.ts';
 import type { ChangedCell } from './change.rules.ts';
-import { headcountYear } from './columns.rules.ts';
+import { linkedKeys } from './columns.rules.ts';
+import { writeHeadcounts } from './headcount.actions.ts';
+import { headcountYear } from './headcount.rules.ts';
 import type { TableReader } from './rows.queries.ts';
 
 export const editors: Gate = those(registerPermissions, 'actor.edit');
@@ -91,32 +93,25 @@ export function refuseStaleSelection(
   });
 }
 
-/** Gives these cells their `value`, be they fields or headcounts. Returns them as the history keeps them. */
+/** Gives these cells their `value`, wherever it is stored. Returns them as the history keeps them. */
 export async function writeCells(
   writer: Writer,
   cells: readonly ChangedCell[],
   write: typeof writeChanges | typeof writeFields,
 ): Promise<ChangedCell[]> {
-  const { db: tx, at, acting } = writer;
-  const written = new Map<ChangedCell, ChangedCell>();
-  for (const [year, some] of Map.groupBy(cells, (one) => headcountYear(one.key))) {
-    if (year === null) {
-      await write(tx, writer, some, writer);
-      continue;
-    }
-    const source = teamSource(acting.organisationName, civilDay(at));
-    const { mark, readOn } = source;
-    const withdrawn = await storeHeadcounts(
-      tx,
-      year,
-      some.map(({ actorId, value, replaced }) => ({
-        actorId,
-        headcount: value === null ? null : Number(value),
-        restored: replaced,
-      })),
-      { sourceId: await storeSource(tx, source, at), mark, readOn, mandateId: acting.id, at },
+  const byYear = (yearOf: (key: string) => number | null): [number, ChangedCell[]][] =>
+    [...Map.groupBy(cells, (one) => yearOf(one.key))].flatMap(([year, some]) =>
+      year === null ? [] : [[year, some]],
     );
-    for (const cell of some) written.set(cell, { ...cell, replaced: withdrawn.get(cell.actorId) });
-  }
-  return cells.map((cell) => written.get(cell) ?? cell);
+  const fields = cells.filter(({ key }) => linkedKeys(key).length === 0);
+  const contacts = cells.filter(({ key }) => isContactKey(key));
+  if (fields.length > 0) await write(writer.db, writer, fields, writer);
+  const written = [fields];
+  for (const [year, some] of byYear(headcountYear)) written.push(await writeHeadcounts(writer, year, some));
+  if (contacts.length > 0) written.push(await writeContactCells(writer, contacts));
+  for (const [year, some] of byYear(membershipKeyYear))
+    written.push(await writeMembershipCells(writer, year, some));
+  const ranks = new Map(cells.map((cell, rank) => [placeKey(cell), rank]));
+  const rankOf = (cell: ChangedCell): number => ranks.get(placeKey(cell)) ?? cells.length;
+  return written.flat().sort((a, b) => rankOf(a) - rankOf(b));
 }

@@ -38,9 +38,9 @@ export async function readChanges(ctx: Reader, id?: string): Promise<Change[]> {
 export async function namesOf(ctx: Reader, changes: readonly Change[]): Promise<Map<string, string>> {
   const ids = changes.flatMap((one) => [...one.cells, ...one.skipped]).map((one) => one.actorId);
   const { rows } = await sql<{ id: string; name: string }>`select id, name from register.actor
-    where id = any(${ids}::uuid[]) and (state = 'listed' or id not in (select actor_id from register.actor_left))`.execute(
-    ctx.db,
-  );
+    where id = any(${ids}::uuid[]) and (state = 'listed' or id not in (select actor_id from register.actor_left))
+    union all select id, coalesce(organisation, name) from register.membership
+    where id = any(${ids}::uuid[]) and coalesce(organisation, name) is not null`.execute(ctx.db);
   return new Map(rows.map((row) => [row.id, row.name]));
 }
 

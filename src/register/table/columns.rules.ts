@@ -2,59 +2,25 @@
 
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { refuse } from '#kit/base/result.ts';
 import { valueList } from '#kit/fields/field.ts';
-import type { DataColumn } from '#kit/lists/list.ts';
-import { ownField } from '../fields/describe.rules.ts';
+import type { DataColumn, NumberRange } from '#kit/lists/list.ts';
+import { contactColumns, isContactKey } from '../contacts/cells.rules.ts';
+import { tableField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
-
-const headcountFault = {
-  code: 'HEADCOUNT_INVALID',
-  message: {
-    fr: 'Saisissez un nombre entier de personnes, par exemple 12.',
-    en: 'Enter a whole number of people, for example 12.',
-  },
-};
-
-const bracketFault = {
-  code: 'HEADCOUNT_BRACKET',
-  message: {
-    fr: 'Une tranche n’est pas un effectif. Saisissez le nombre exact de personnes, ou gardez la tranche dans une colonne à vous.',
-    en: 'A range is not a headcount. Enter the exact number of people, or keep the range in a column of your own.',
-  },
-};
-
-function isBracket(text: string): boolean {
-  return /\d ?(?:[-–—]|à|a|to|et|and|ou|or) ?\d|\d ?(?:\+|(?:et|ou|or|and) (?:plus|more|over))|^(?:[<>≤≥+]|(?:plus|moins) de|over|under|(?:more|less|fewer) than) ?\d/i.test(
-    text.trim(),
-  );
-}
-
-function numberField(key: string, label: Said): Field {
-  return { ...ownField({ key, label, type: 'number', choices: [], public: true }), own: false };
-}
-
-export function headcountYear(key: string): number | null {
-  return /^headcount_\d{4}$/.test(key) ? Number(key.slice(-4)) : null;
-}
-
-export function headcountField(year: number): Field {
-  const field = numberField(`headcount_${year}`, { fr: `Effectif ${year}`, en: `Headcount ${year}` });
-  return {
-    ...field,
-    parse: (text) => {
-      if (isBracket(text.slice(0, 100))) return refuse(bracketFault);
-      // People are whole: « 1,200 » and « 1.200 » are twelve hundred.
-      const read = field.parse(text, { decimalMark: text.includes(',') ? '.' : ',' });
-      return read.ok && /^\d{0,9}$/.test(String(read.value ?? '')) ? read : refuse(headcountFault);
-    },
-  };
-}
+import {
+  isDuesKey,
+  membershipColumns,
+  membershipKeys,
+  membershipKeyYear,
+  reminderColumn,
+} from '../memberships/cells.rules.ts';
+import { headcountField, headcountYear, inexactHeadcount, isExact, readBracket } from './headcount.rules.ts';
 
 /** Its value is in cents. */
 function amountField(key: string, label: Said): Field {
   return {
-    ...numberField(key, label),
+    ...tableField(key, label, 'number'),
+    public: true,
     editable: false,
     show: (value, lang) => (value === null ? '' : formatAmount(BigInt(String(value)), lang)),
   };
@@ -70,8 +36,8 @@ function usualKeys(year: number): string[] {
   return ['name', 'kind', 'domains', 'commune', `headcount_${year - 1}`];
 }
 
-/** The usual columns, the territory's own, the others, then those that cannot be edited, so that they split no pasted block. */
-export function tableFields(fields: readonly Field[], year: number): Field[] {
+/** The usual columns, the territory's own, the others, the amounts, the main contact and this year's membership. */
+export function tableFields(fields: readonly Field[], year: number, hasMembers = false): Field[] {
   const all = [...fields, ...[year - 1, year, year - 2].map(headcountField)];
   const usual = usualKeys(year).flatMap((key) => all.filter((one) => one.key === key));
   return [
@@ -83,22 +49,38 @@ export function tableFields(fields: readonly Field[], year: number): Field[] {
     ]),
     amountField('turnover', { fr: `Chiffre d’affaires ${year - 1}`, en: `Turnover ${year - 1}` }),
     amountField('funds_raised', { fr: 'Fonds levés', en: 'Funds raised' }),
-    {
-      ...ownField({
-        key: 'contact',
-        label: { fr: 'Contact principal', en: 'Main contact' },
-        type: 'text',
-        choices: [],
-        public: false,
-      }),
-      own: false,
-      editable: false,
-    },
+    ...contactColumns,
+    ...(hasMembers ? [...membershipColumns(year), reminderColumn] : []),
   ];
 }
 
+/** The table's fields by key, with the headcounts and memberships of other years that `keys` name. */
+export function fieldsByKey(fields: readonly Field[], keys: readonly string[]): Map<string, Field> {
+  const dated = [...new Set(keys)].flatMap((key) => {
+    const [headcount, membership] = [headcountYear(key), membershipKeyYear(key)];
+    if (headcount !== null) return headcountField(headcount);
+    return membership === null ? [] : membershipColumns(membership);
+  });
+  return new Map([...dated, ...fields].map((field) => [field.key, field]));
+}
+
+/** The other columns whose text may change with this one. */
+export function linkedKeys(key: string): string[] {
+  const year = membershipKeyYear(key);
+  if (year !== null) return Object.values(membershipKeys(year));
+  if (isContactKey(key)) return contactColumns.map((field) => field.key);
+  return headcountYear(key) === null ? [] : [key];
+}
+
+/** A member outside the directory has no slug, and only the cells of its membership. */
+export function isEditable(field: Field, row: StoredActor | null): boolean {
+  return (
+    field.editable && (row?.slug !== '' || (membershipKeyYear(field.key) !== null && field.key in row.values))
+  );
+}
+
 export function cellText(field: Field, actor: StoredActor, lang: Lang): string {
-  return field.show(field.read(actor), lang);
+  return field.show(field.read(actor), lang) || (field.standIn?.(actor, lang) ?? '');
 }
 
 export function listColumn(field: Field, lang: Lang, year: number): DataColumn<StoredActor> {
@@ -110,7 +92,8 @@ export function listColumn(field: Field, lang: Lang, year: number): DataColumn<S
     exportOnly:
       !field.own &&
       ![...usualKeys(year), 'website'].includes(key) &&
-      ![...amountKeys, 'contact'].includes(key),
+      !amountKeys.includes(key) &&
+      !isContactKey(key),
     cell: (actor: StoredActor): string => cellText(field, actor, lang),
   };
   const as =
@@ -119,9 +102,29 @@ export function listColumn(field: Field, lang: Lang, year: number): DataColumn<S
       const [text] = valueList(field.read(actor));
       return text === undefined ? null : convert(text);
     };
-  if (amountKeys.includes(key)) return { ...base, type: 'money', filter: true, value: as(BigInt) };
+  if (amountKeys.includes(key) || isDuesKey(key))
+    return { ...base, type: 'money', filter: true, value: as(BigInt) };
+  if (headcountYear(key) !== null) {
+    const value = (actor: StoredActor): number | null =>
+      isExact(field.read(actor)) ? Number(field.read(actor)) : null;
+    const range = (actor: StoredActor): NumberRange | null => {
+      const words = inexactHeadcount(key, actor);
+      if (words === null) return null;
+      return { text: cellText(field, actor, lang), ends: readBracket(words === '0' ? '0-0' : words) };
+    };
+    return { ...base, type: 'number', filter: true, value, range };
+  }
   if (type === 'number') return { ...base, type, filter: true, value: as(Number) };
   if (type === 'date') return { ...base, type, filter: true, value: as(String) };
+  if (type === 'email' || type === 'phone')
+    return {
+      id: key,
+      head: base.head,
+      exportOnly: base.exportOnly,
+      type: 'text',
+      link: type,
+      value: as(String),
+    };
   if (key !== 'commune') return { ...base, type: 'text', value: (actor) => base.cell(actor) || null };
   // Showing a town looks for its namesakes, and many actors share one.
   const towns = new Map<string, string>();

@@ -137,7 +137,7 @@ async function membershipFilters({ ctx, lang }: Visit): Promise<ChoiceFilter<Sto
       label: memberWords.filter[lang](currentYear(ctx)),
       choices: Object.entries(memberWords.filterChoices[lang]).map(([value, label]) => ({ value, label })),
       filter: true,
-      values: (actor) => valueList(actor.values['membership'] ?? null),
+      values: (actor) => valueList(actor.values['membership'] ?? 'no'),
     },
   ];
 }

@@ -6,14 +6,24 @@ import { groupRows, type SummedColumn, summedColumns } from '#kit/lists/groups.t
 import { type DataColumn, dataColumns, type Group, type List } from '#kit/lists/list.ts';
 import type { ListQuery } from '#kit/lists/query.ts';
 import { sortedRows } from '#kit/lists/values.ts';
+import { contactKeys, isContactKey } from '../contacts/cells.rules.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
+import { isMembershipKey, membershipKeys, reminderColumn } from '../memberships/cells.rules.ts';
 import { type ActorFilters, everyActor, type Facet } from '../model/filters.rules.ts';
+import { isShippedKey } from '../model/shipped-fields.rules.ts';
 import { matchedActors } from '../search/filters.queries.ts';
 import { cellText, isFigure } from './columns.rules.ts';
 import { inNameOrder } from './name-order.queries.ts';
-import { columnValues, currentYear, type TableReader } from './rows.queries.ts';
+import {
+  columnValues,
+  contactValues,
+  currentYear,
+  memberValues,
+  reminderValues,
+  type TableReader,
+} from './rows.queries.ts';
 
 export interface TableRequest {
   readonly ctx: TableReader;
@@ -144,20 +154,25 @@ async function ownMatches({ ctx, fields, query, lang }: TableRequest): Promise<S
 }
 
 /** Reading one column costs as much as reading all that are stored beside it, so these are kept together. */
-function keysReadWith(key: string, fields: readonly Field[]): string[] {
+function valuesWith({ ctx, fields }: TableRequest, key: string): Promise<readonly StoredActor[]> {
+  const year = currentYear(ctx);
+  if (isMembershipKey(key))
+    return memberValues(ctx, ['membership', ...Object.values(membershipKeys(year))], year);
+  if (isContactKey(key)) return contactValues(ctx, Object.keys(contactKeys), year);
+  if (key === reminderColumn.key) return reminderValues(ctx, [key], year);
   const figures = fields.filter((one) => isFigure(one.key));
-  const stored = fields.filter((one) => one.editable && !one.long && !isFigure(one.key));
+  const stored = fields.filter((one) => (one.own || isShippedKey(one.key)) && !one.long);
   const together = [figures, stored].find((some) => some.some((one) => one.key === key));
-  return together?.map((one) => one.key) ?? [key];
+  return columnValues(ctx, together?.map((one) => one.key) ?? [key], year);
 }
 
 /** `read`, from an organisation's rank. */
 async function byRank<Value>(
-  { ctx, fields }: TableRequest,
+  request: TableRequest,
   key: string,
   read: (actor: StoredActor) => Value,
 ): Promise<(rank: number) => Value> {
-  const actors = await columnValues(ctx, keysReadWith(key, fields), currentYear(ctx));
+  const actors = await valuesWith(request, key);
   const ranked = new Map<number, StoredActor>();
   for (const actor of actors) ranked.set(actor.rank, actor);
   return (rank) => read(ranked.get(rank) ?? { id: '', slug: '', rank, values: {} });
@@ -168,7 +183,12 @@ async function columnByRank(
   column: DataColumn<StoredActor>,
 ): Promise<DataColumn<number>> {
   const { cell: _, ...rest } = column;
-  return { ...rest, value: await byRank<unknown>(request, column.id, column.value) } as DataColumn<number>;
+  const range = column.type === 'number' && column.range && (await byRank(request, column.id, column.range));
+  return {
+    ...rest,
+    ...(range && { range }),
+    value: await byRank<unknown>(request, column.id, column.value),
+  } as DataColumn<number>;
 }
 
 async function filterByRank(request: TableRequest, filter: Filter<StoredActor>): Promise<Filter<number>> {

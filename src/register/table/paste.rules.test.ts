@@ -5,7 +5,7 @@ import { formOf } from '#kit/http/form.ts';
 import { Questions } from '#kit/imports/questions.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import { readClipboard } from './clipboard.rules.ts';
-import { headcountField } from './columns.rules.ts';
+import { headcountField, readBracket } from './headcount.rules.ts';
 import { batchNotation } from './paste.rules.ts';
 
 const own = (key, type) => ownField({ key, label: { fr: key, en: key }, type, choices: [], public: false });
@@ -56,12 +56,29 @@ test('what a paste does not settle is asked, and what is typed follows the langu
   assert.deepEqual(read('25/03/2026\n03/25/2026\n01/02/2026', [date]), ['2026-03-25', '2026-03-25', '?']);
 });
 
-test('a headcount is whole, and a bracket is none', () => {
+test('a headcount is a whole number or a bracket, which never becomes a number', () => {
   const headcount = [headcountField(2026)];
   assert.deepEqual(read(sample('headcount-thousands-comma'), headcount), ['1200', '35']);
-  assert.deepEqual(read('1.200\n4,5', headcount), ['1200', 'HEADCOUNT_INVALID']);
-  const brackets = `${sample('headcount-bracket').trim()}\n<10\nplus de 250\n1 ou 2 salariés`;
-  assert.deepEqual(read(brackets, headcount), Array(6).fill('HEADCOUNT_BRACKET'));
+  assert.deepEqual(read('1.200\n4,5\n19-10\n10-19-3', headcount), [
+    '1200',
+    ...Array(3).fill('HEADCOUNT_INVALID'),
+  ]);
+  const cases = [
+    ['10-19', '10-19', 10, 19],
+    ['10 à 19', '10-19', 10, 19],
+    ['de 1 000 à 1 999 salariés', '1000-1999', 1000, 1999],
+    ['1,001–5,000 employees', '1001-5000', 1001, 5000],
+    ['1 ou 2 salariés', '1-2', 1, 2],
+    ['<10', '<10', 0, 9],
+    ['plus de 250', 'plus de 250', 251, Infinity],
+    ['10 000 salariés et plus', '10 000 salariés et plus', 10_000, Infinity],
+    ['50+', '50+', 50, Infinity],
+  ];
+  for (const [typed, value, low, high] of cases) {
+    assert.deepEqual([...read(typed, headcount), readBracket(value)], [value, { low, high }]);
+    for (const lang of ['fr', 'en'])
+      assert.deepEqual(read(headcount[0].show(value, lang), headcount), [value]);
+  }
 });
 
 test('a lone quote takes in no row, and a quoted line break stays', () => {

@@ -5,8 +5,8 @@ import { questionWords } from '#kit/imports/messages.ts';
 import type { Ask } from '#kit/imports/questions.ts';
 import { dateOrderIn, decimalMarkIn, isAmbiguousDate, isAmbiguousNumber } from '#kit/tables/notation.ts';
 import type { Field } from '../fields/field.rules.ts';
-import { headcountYear } from './columns.rules.ts';
 import type { TypedCell } from './grid.rules.ts';
+import { headcountYear } from './headcount.rules.ts';
 
 /** How to read one cell. Null while it waits for an answer. */
 export type NotationOf = (field: Field, text: string) => Notation | null;

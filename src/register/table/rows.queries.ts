@@ -1,22 +1,24 @@
 // The values of the table's rows, and whom a message to them goes to.
 
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { idList } from '#kit/db/parameters.ts';
-import type { CellValue } from '#kit/fields/field.ts';
 import type { Recipient } from '#kit/lists/list.ts';
-import { contactName, readContacts } from '../contacts/queries.ts';
+import { contactKeys, isContactKey } from '../contacts/cells.rules.ts';
+import { readContacts } from '../contacts/queries.ts';
+import { lastReminders } from '../contacts/sent-mail.queries.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { actorFields, storedActors } from '../fields/queries.ts';
 import { figureDependencies } from '../figure-data/cache.queries.ts';
-import { readFacts } from '../figure-data/figures.queries.ts';
-import { latestOf } from '../figure-data/summary.rules.ts';
-import { withMemberships } from '../memberships/queries.ts';
+import { isMembershipKey, membershipKeyYear, reminderColumn } from '../memberships/cells.rules.ts';
+import { membershipRows, membershipYears, withMemberships } from '../memberships/queries.ts';
 import { listClaimants } from '../updates/claimants.queries.ts';
 import { isFigure, tableFields } from './columns.rules.ts';
+import { withFigures } from './figures.queries.ts';
+import { headcountYear, sireneKey } from './headcount.rules.ts';
 
 export interface TableReader extends Reader {
   now(): Date;
@@ -27,44 +29,63 @@ export function currentYear(ctx: TableReader): number {
 }
 
 export async function readTableFields(ctx: TableReader): Promise<Field[]> {
-  return tableFields(await actorFields(ctx), currentYear(ctx));
+  return tableFields(await actorFields(ctx), currentYear(ctx), (await membershipYears(ctx)).length > 0);
 }
 
-/** Actors with their values. Figures, confidential ones included, are read only if one of `keys` is a figure. */
+/** Actors with their values. Memberships, contacts and figures, confidential ones included, are read only if `keys` names one. */
 export async function readActors(
   ctx: TableReader,
   which: { readonly ids: readonly string[] } | { readonly ranks: readonly number[] },
   keys: readonly string[],
 ): Promise<StoredActor[]> {
-  const plain = await storedActors(ctx, which);
-  const asksMembers = keys.includes('member') || keys.includes('membership');
-  const stored = asksMembers ? await withMemberships(ctx, plain, currentYear(ctx)) : plain;
-  const actors = keys.includes('contact') ? await withMainContact(ctx, stored) : stored;
-  if (!keys.some(isFigure)) return actors;
-  const held = await readFacts(
-    ctx,
-    'team',
-    actors.map((one) => one.id),
-  );
-  const lastYear = String(currentYear(ctx) - 1);
-  return actors.map((actor) => {
-    const facts = held.get(actor.id);
-    if (!facts) return actor;
-    const values: Record<string, CellValue> = { ...actor.values };
-    for (const { date, number } of facts.headcount) values[`headcount_${date}`] = number?.toString() ?? null;
-    values['turnover'] = facts.turnover.find((one) => one.date === lastYear)?.euroCents?.toString() ?? null;
-    values['funds_raised'] = latestOf(facts).raised.euroCents?.toString() ?? null;
-    return { ...actor, values };
-  });
+  let actors = await storedActors(ctx, which);
+  if (actors.length === 0) return actors;
+  const years = [...new Set(keys.flatMap((key) => membershipKeyYear(key) ?? []))];
+  if (keys.includes('member') || keys.some(isMembershipKey))
+    actors = await withMemberships(ctx, actors, currentYear(ctx), years);
+  if (keys.includes(reminderColumn.key)) actors = await withLastReminder(ctx, actors);
+  if (keys.some(isContactKey)) actors = await withMainContact(ctx, actors);
+  return keys.some(isFigure) ? withFigures(ctx, actors, currentYear(ctx)) : actors;
+}
+
+/** The rows that an edit names, by id: listed actors, and members outside the directory. */
+export async function readEditedRows(
+  ctx: TableReader,
+  ids: readonly string[],
+  keys: readonly string[],
+  options?: { readonly withArchived: boolean },
+): Promise<Map<string, StoredActor>> {
+  const listed = await listedIds(ctx, ids, options);
+  const others = keys.some(isMembershipKey) ? ids.filter((id) => !listed.has(id)) : [];
+  const rows = [
+    ...(await readActors(ctx, { ids: [...listed] }, keys)),
+    ...(await membershipRows(ctx, others)),
+  ];
+  return new Map(rows.map((row) => [row.id, row]));
+}
+
+function idsOf(actors: readonly StoredActor[]): string[] {
+  return actors.map((one) => one.id);
 }
 
 async function withMainContact(ctx: Reader, actors: readonly StoredActor[]): Promise<StoredActor[]> {
-  const contacts = await readContacts(
-    ctx,
-    actors.map((one) => one.id),
-  );
-  const names = new Map(contacts.filter((one) => one.main).map((one) => [one.actorId, contactName(one)]));
-  return actors.map((one) => ({ ...one, values: { ...one.values, contact: names.get(one.id) ?? null } }));
+  const contacts = await readContacts(ctx, idsOf(actors));
+  const mains = new Map(contacts.filter((one) => one.main).map((one) => [one.actorId, one]));
+  return actors.map((actor) => {
+    const cells = Object.entries(contactKeys).map(([key, field]) => [
+      key,
+      mains.get(actor.id)?.[field] ?? null,
+    ]);
+    return { ...actor, values: { ...actor.values, ...Object.fromEntries(cells) } };
+  });
+}
+
+async function withLastReminder(ctx: Reader, actors: readonly StoredActor[]): Promise<StoredActor[]> {
+  const days = await lastReminders(ctx, idsOf(actors));
+  return actors.map((one) => ({
+    ...one,
+    values: { ...one.values, [reminderColumn.key]: days.get(one.id) ?? null },
+  }));
 }
 
 /** Those of these ids that name an actor which the territory lists or, if asked, has archived. */
@@ -94,26 +115,59 @@ export async function* actorBatches(
   }
 }
 
+/** The listed actors that meet `condition`, with only these values. */
+async function readValues(
+  ctx: Reader,
+  condition: RawBuilder<unknown>,
+  keys: readonly string[],
+  year: number,
+): Promise<StoredActor[]> {
+  const { rows } = await sql<{ rank: number }>`select rank from register.actor
+    where state = 'listed' and ${owned(ctx)} and ${condition}`.execute(ctx.db);
+  const reader = { db: ctx.db, territory: ctx.territory, now: () => new Date(Date.UTC(year, 6)) };
+  const ranks = rows.map((row) => row.rank);
+  const kept = keys.flatMap((key) => (headcountYear(key) === null ? key : [key, sireneKey(key)]));
+  const slim: StoredActor[] = [];
+  for await (const actors of actorBatches(reader, ranks, keys))
+    for (const { id, rank, values } of actors)
+      slim.push({
+        id,
+        slug: '',
+        rank,
+        values: Object.fromEntries(kept.map((key) => [key, values[key] ?? null])),
+      });
+  return slim;
+}
+
+type Values = (ctx: Reader, keys: readonly string[], year: number) => Promise<readonly StoredActor[]>;
+
+function cachedValues(reloadOn: readonly string[], condition: RawBuilder<unknown> = sql`true`): Values {
+  return cachedRows(
+    (ctx: Reader, those: Those, keys: readonly string[], year: number) =>
+      readValues(ctx, sql`${those('id')} and ${condition}`, keys, year),
+    {
+      ...figureDependencies,
+      reloadOn: [...(figureDependencies.reloadOn ?? []), ...reloadOn],
+      reloadAfter: ['sirene/edition'],
+    },
+  );
+}
+
+function hasRowIn(table: string): RawBuilder<unknown> {
+  return sql`id in (select coalesce(a.survivor_id, a.id) from ${sql.id('register', table)} as t
+    join register.actor as a on a.id = t.actor_id)`;
+}
+
+const [plainValues, valuesWithMembers] = [cachedValues([]), cachedValues(['membership'])];
+
 /** Every listed actor with only these values, to filter and sort by. */
-export const columnValues = cachedRows(
-  async (ctx: Reader, those: Those, keys: readonly string[], year: number): Promise<StoredActor[]> => {
-    const { rows } = await sql<{ rank: number }>`select rank from register.actor
-      where state = 'listed' and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
-    const reader = { db: ctx.db, territory: ctx.territory, now: () => new Date(Date.UTC(year, 6)) };
-    const ranks = rows.map((row) => row.rank);
-    const slim: StoredActor[] = [];
-    for await (const actors of actorBatches(reader, ranks, keys))
-      for (const { id, rank, values } of actors)
-        slim.push({
-          id,
-          slug: '',
-          rank,
-          values: Object.fromEntries(keys.map((key) => [key, values[key] ?? null])),
-        });
-    return slim;
-  },
-  { ...figureDependencies, reloadOn: [...(figureDependencies.reloadOn ?? []), 'membership'] },
-);
+export const columnValues: Values = (ctx, keys, year) =>
+  (keys.includes('member') || keys.some(isMembershipKey) ? valuesWithMembers : plainValues)(ctx, keys, year);
+
+/** The same for those that ever had a membership, a contact or a mailing, which may be few among many. */
+export const memberValues: Values = cachedValues(['membership'], hasRowIn('membership'));
+export const contactValues: Values = cachedValues([], hasRowIn('contact'));
+export const reminderValues: Values = cachedValues([], hasRowIn('sent_mail'));
 
 /** Whom a message to these actors goes to: the main contact, or else all contacts, or else the confirmed holders of a personal link. */
 export async function actorRecipients(

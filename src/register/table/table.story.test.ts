@@ -5,6 +5,7 @@ import { askLink } from '../../../test/harness/claim-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { exported, mailedTo, openMail, rowNames, sendMail } from '../../../test/harness/list-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { rowsOf, save, undo } from '../../../test/harness/table-steps.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
@@ -12,7 +13,6 @@ import { findActor } from '../actors/actor.queries.ts';
 import { editWords } from '../editing/messages.ts';
 import { createColumn } from '../fields/create.actions.ts';
 import { versionHeading } from '../fields/version.rules.ts';
-import type { GridAnswer, GridRow } from './grid.rules.ts';
 import { cellFaults, tableRefusals, tableWords as words } from './messages.ts';
 
 const table = '/territoire/acteurs';
@@ -33,23 +33,6 @@ async function start(world: World): Promise<Visitor> {
     (tx) => createColumn(tx, world.ctx, column, { at: world.ctx.now() }),
   );
   return lead;
-}
-
-async function rowsOf(reader: Visitor, query = ''): Promise<GridRow[]> {
-  return JSON.parse((await reader.get(`${table}/lignes.json?${query}`)).body).rows;
-}
-
-async function save(writer: Visitor, ...typed: [GridRow | null | undefined, Record<string, string>][]) {
-  const rows = typed.map(([row, cells]) => ({
-    id: row?.id ?? null,
-    cells: Object.entries(cells).map(([column, text]) => ({ column, text, seen: row?.cells[column] })),
-  }));
-  const answer = await writer.post(`${table}/cellules.json`, { rows: JSON.stringify(rows) });
-  return JSON.parse(answer.body) as GridAnswer;
-}
-
-async function undo(writer: Visitor, answer: GridAnswer): Promise<GridAnswer> {
-  return JSON.parse((await writer.post(answer.undo ?? assert.fail(answer.message), {})).body);
 }
 
 const column = async (reader: Visitor, key: string) => (await rowsOf(reader)).map((row) => row.cells[key]);

@@ -12,8 +12,8 @@ import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { writeFields } from '../fields/values.actions.ts';
 import { editors, openWriter, type Requester, type Writer, writeCells } from './change.actions.ts';
 import type { ChangedCell } from './change.rules.ts';
-import { headcountField, headcountYear } from './columns.rules.ts';
-import { listedIds, readActors, readTableFields } from './rows.queries.ts';
+import { fieldsByKey } from './columns.rules.ts';
+import { readEditedRows, readTableFields } from './rows.queries.ts';
 
 interface StoredChange {
   readonly at: Date;
@@ -61,11 +61,13 @@ export async function revertChange(writer: Writer, id: string): Promise<ChangedC
 async function undoCells(writer: Writer, change: StoredChange): Promise<ChangedCell[]> {
   const edited = change.cells.filter((cell) => effectOf(cell) === 'edited');
   const byActor = Map.groupBy(edited, (cell) => cell.actorId);
-  const fields = new Map((await readTableFields(writer)).map((field) => [field.key, field]));
-  for (const year of new Set(edited.flatMap((cell) => headcountYear(cell.key) ?? [])))
-    fields.set(`headcount_${year}`, headcountField(year));
-  const ids = [...(await listedIds(writer, [...byActor.keys()], { withArchived: true }))];
-  const actors = new Map((await readActors(writer, { ids }, [...fields.keys()])).map((one) => [one.id, one]));
+  const fields = fieldsByKey(
+    await readTableFields(writer),
+    edited.map((cell) => cell.key),
+  );
+  const actors = await readEditedRows(writer, [...byActor.keys()], [...fields.keys()], {
+    withArchived: true,
+  });
   const isAsLeft = (actor: StoredActor, field: Field): boolean =>
     sameValue(
       field.read(actor),

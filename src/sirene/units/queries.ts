@@ -196,6 +196,20 @@ export async function legalStandings(
   return standings;
 }
 
+/** The code of the size band of each of these SIREN that has one. */
+export async function sizeBands(
+  ctx: Pick<Ctx, 'db'>,
+  sirens: readonly string[],
+): Promise<Map<string, string>> {
+  if (sirens.length === 0) return new Map();
+  const { rows } = await sql<{
+    siren: string;
+    size_band: string;
+  }>`select siren, size_band from sirene.legal_unit
+    where siren = any(${sirens}::text[]) and size_band is not null`.execute(ctx.db);
+  return new Map(rows.map((row) => [row.siren, row.size_band]));
+}
+
 /** What the reference is now: the edition of legal units read last, and a fingerprint that every edition read changes. */
 export interface ReferenceStanding {
   readonly edition: Edition;

@@ -1,3 +1,4 @@
+import { isContactKey } from '../../contacts/cells.rules.ts';
 import { fieldOfHeading, type MappedColumn } from '../../model/import-fields.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 
@@ -21,6 +22,7 @@ export function withoutContact(row: PlannedRow, columns: readonly MappedColumn[]
     return column && index < end && isRead(column) && !isContactColumn(column) ? cell : '';
   });
   const remarks = row.remarks.map((remark) => {
+    if (isContactKey(remark.edit?.key ?? '')) return { code: 'CONTACT' as const };
     const { text: _text, contact: _contact, ...rest } = remark;
     return isShifted || remark.code === 'CONTACT' || remark.code === 'EMAIL_UNREAD' ? rest : remark;
   });

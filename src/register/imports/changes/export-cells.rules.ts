@@ -1,17 +1,20 @@
 // Which cells of an export were edited. A field may stand in several columns: `/acteurs.csv` has codes and French names.
+import { languages } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { type CellValue, valueList } from '#kit/fields/field.ts';
 import { isRewritten } from '#kit/tables/rewritten.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
+import { isContactKey } from '../../contacts/cells.rules.ts';
 import type { Field, StoredActor } from '../../fields/field.rules.ts';
 import { communeContent } from '../../fields/parse.rules.ts';
 import { comparable, type RowVersion } from '../../fields/version.rules.ts';
 import { readNumber } from '../../figures/read-number.rules.ts';
+import { membershipKeyYear } from '../../memberships/cells.rules.ts';
 import { headingKey, type MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import { isShippedKey } from '../../model/shipped-fields.rules.ts';
-import { headcountField } from '../../table/columns.rules.ts';
+import { headcountField } from '../../table/headcount.rules.ts';
 import { type FilledColumn, textOf } from '../own-columns.rules.ts';
 
 /** A field of the table, and each group of columns that gives its whole value. */
@@ -42,6 +45,8 @@ export function exportedFields(
           (one) => !one.own && [label.fr, label.en].map(yearless).includes(yearless(one.heading)),
         ),
       ];
+    if (isContactKey(key) || membershipKeyYear(key) !== null)
+      return [columns.filter((one) => !one.own && [label.fr, label.en].includes(one.heading))];
     if (!isShippedKey(key)) return [];
     const [more, french] = otherColumns[key] ?? [];
     const codes = key === 'commune' ? columns.filter((one) => one.field === 'commune_code') : [];
@@ -74,7 +79,7 @@ function readCell(
   const mayBeRewritten =
     field.type === 'date' ? !/\d{4}/.test(text) : field.type !== 'number' || /\de/i.test(text);
   if (mayBeRewritten && written.some((one) => isRewritten(comparable(one), text))) return ok(now);
-  if (!field.editable) {
+  if (!field.editable && field.type === 'number') {
     const amount = readNumber(cell, 'money', 0);
     return ok(amount.ok && amount.value.is === 'money' ? String(amount.value.cents) : cell || null);
   }
@@ -138,6 +143,8 @@ export function cellRemarks(
       .map(({ index }) => cells[index] ?? '')
       .join(' ')
       .trim();
+  if (now === null && languages.some((lang) => (field.standIn?.(actor, lang) || null) === textIn(groups[0])))
+    return [];
   const all = groups.map((group) => ({ group, read: readGroup(field, group, cells, now, isUnedited) }));
   // Several towns may share a name: the code beside it says which.
   const coded = key === 'commune' ? all[1]?.read : undefined;

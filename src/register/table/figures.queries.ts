@@ -1,0 +1,52 @@
+import type { CellValue } from '#kit/fields/field.ts';
+import { sizeBands } from '#sirene/public.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import type { StoredActor } from '../fields/field.rules.ts';
+import { readFigures } from '../figure-data/figures.queries.ts';
+import type { ActorFigures } from '../figure-data/figures.rules.ts';
+import { latestOf } from '../figure-data/summary.rules.ts';
+import { headcountValue, sireneBrackets, sireneKey } from './headcount.rules.ts';
+
+function figureValues({ facts, years }: ActorFigures, year: number): Record<string, CellValue> {
+  const values: Record<string, CellValue> = {};
+  for (const one of years) {
+    const content = one.shown[0]?.content;
+    if (one.type === 'headcount' && content?.is === 'words')
+      values[`headcount_${one.year}`] = headcountValue(content.words);
+  }
+  for (const { date, number } of facts.headcount) values[`headcount_${date}`] = number?.toString() ?? null;
+  values['turnover'] =
+    facts.turnover.find((one) => one.date === String(year - 1))?.euroCents?.toString() ?? null;
+  values['funds_raised'] = latestOf(facts).raised.euroCents?.toString() ?? null;
+  return values;
+}
+
+/** Adds the headcounts, last year's turnover and the funds raised. Sirene's bracket stands in where no recent headcount is known. */
+export async function withFigures(
+  ctx: Reader,
+  actors: readonly StoredActor[],
+  year: number,
+): Promise<StoredActor[]> {
+  const held = await readFigures(
+    ctx,
+    'team',
+    actors.map((one) => one.id),
+  );
+  const read = actors.map((actor) => {
+    const figures = held.get(actor.id);
+    return figures ? { ...actor, values: { ...actor.values, ...figureValues(figures, year) } } : actor;
+  });
+  const sirenToAsk = ({ values }: StoredActor): string | null =>
+    values[`headcount_${year}`] || values[`headcount_${year - 1}`]
+      ? null
+      : (values['siren']?.toString() ?? null);
+  const bands = await sizeBands(
+    ctx,
+    read.flatMap((actor) => sirenToAsk(actor) ?? []),
+  );
+  return read.map((actor) => {
+    const bracket = sireneBrackets[bands.get(sirenToAsk(actor) ?? '') ?? ''];
+    if (bracket === undefined) return actor;
+    return { ...actor, values: { ...actor.values, [sireneKey(`headcount_${year - 1}`)]: bracket } };
+  });
+}

@@ -1,0 +1,82 @@
+// Headcounts written from the table. An exact one is a company fact; a bracket is a figure in words, as from an import, and is in no total.
+
+import { present } from '#kit/base/result.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { found } from '#kit/http/stop.ts';
+import { lastEnteredConfidential, storeHeadcounts } from '../company-facts/headcounts.actions.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import type { ChangedCell } from '../fields/change.rules.ts';
+import type { FieldEdit } from '../fields/queries.ts';
+import type { FieldAuthor } from '../fields/values.actions.ts';
+import { withBuiltIn } from '../figures/built-in.rules.ts';
+import { storeFigures } from '../figures/figures.actions.ts';
+import { storeBuiltIn } from '../figures/indicators.actions.ts';
+import { readIndicators } from '../figures/indicators.queries.ts';
+import { storeSource } from '../sources/actions.ts';
+import { teamSource } from '../sources/rules.ts';
+import { bracketText, headcountYear, isExact } from './headcount.rules.ts';
+
+type Writer = Reader & FieldAuthor & { readonly db: Tx };
+
+function isBracket({ value }: FieldEdit): boolean {
+  return value !== null && !isExact(value);
+}
+
+/** The brackets that would replace a confidential headcount: a figure in words is always public. */
+export async function bracketsOverConfidential<Edit extends FieldEdit>(
+  { db }: Writer,
+  edits: readonly Edit[],
+): Promise<Edit[]> {
+  const refused: Edit[] = [];
+  for (const [year, some] of Map.groupBy(edits.filter(isBracket), (one) => headcountYear(one.key))) {
+    if (year === null) continue;
+    const ids = some.map((one) => one.actorId);
+    const confidential = await lastEnteredConfidential(db, ids, { type: 'headcount', year });
+    refused.push(...some.filter((one) => confidential.has(one.actorId)));
+  }
+  return refused;
+}
+
+/** Returns the cells with what each replaced. */
+export async function writeHeadcounts(
+  writer: Writer,
+  year: number,
+  cells: readonly ChangedCell[],
+): Promise<ChangedCell[]> {
+  const { db: tx, at, acting } = writer;
+  const source = teamSource(acting.organisationName, civilDay(at));
+  const { mark, readOn } = source;
+  const origin = { sourceId: await storeSource(tx, source, at), mark, readOn, mandateId: acting.id, at };
+  const withdrawn = await storeHeadcounts(
+    tx,
+    year,
+    cells.map(({ actorId, value, replaced }) => ({
+      actorId,
+      headcount: isExact(value) ? Number(value) : null,
+      restored: replaced,
+    })),
+    origin,
+  );
+  const brackets = cells.filter((cell) => isBracket(cell) && !cell.replaced?.length);
+  if (brackets.length > 0) {
+    const known = present(
+      withBuiltIn(await readIndicators(tx, writer.territory)).find(({ type }) => type === 'headcount'),
+      'the headcount is a built-in indicator',
+    );
+    const indicator = known.source
+      ? known
+      : await storeBuiltIn(tx, known, { ...origin, territoryId: found(writer.territory).id });
+    const figures = brackets.map(({ actorId, value }) => ({
+      actorId,
+      indicator,
+      period: String(year),
+      content: { is: 'words', words: bracketText(String(value), 'fr') } as const,
+      note: null,
+      replaces: null,
+      line: null,
+    }));
+    await storeFigures(tx, figures, { ...origin, importId: null });
+  }
+  return cells.map((cell) => ({ ...cell, replaced: withdrawn.get(cell.actorId) }));
+}

@@ -1,0 +1,142 @@
+// A year's headcount as a cell: an exact number "12", a bracket "10-19", or the source's words, such as « plus de 250 ».
+import type { Lang } from '#kit/base/i18n.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import { tidyValue } from '#kit/base/text.ts';
+import type { CellValue } from '#kit/fields/field.ts';
+import { tableField } from '../fields/describe.rules.ts';
+import type { Field, StoredActor } from '../fields/field.rules.ts';
+
+/** Both ends are included. `high` is infinite for « 250 et plus ». */
+export interface Bracket {
+  readonly low: number;
+  readonly high: number;
+}
+
+const count = String.raw`(\d{1,3}(?:[ .,]\d{3}){1,2}|\d{1,9})`;
+const people = '(?: (?:salari[ée]e?s?|employ[ée]e?s?|emplois?|personnes?|pers\\.?|people|staff|etp|fte))?';
+const orMore = ' (?:et|ou|or|and) (?:plus|more|over|\\+)';
+
+const patterns: readonly (readonly [string, (first: number, second: number) => Bracket])[] = [
+  [
+    `(?:(?:de|entre|from|between) )?${count} ?(?:[-–—]|à|a|to|et|and|ou|or) ?${count}`,
+    (low, high) => ({ low, high }),
+  ],
+  [`${count} ?\\+`, (low) => ({ low, high: Infinity })],
+  [`${count}${people}${orMore}`, (low) => ({ low, high: Infinity })],
+  [`(?:≥|>=|au moins|at least) ?${count}`, (low) => ({ low, high: Infinity })],
+  [`(?:>|\\+ ?de|plus de|over|more than) ?${count}`, (under) => ({ low: under + 1, high: Infinity })],
+  [`(?:≤|<=|au plus|jusqu[’']à|up to|at most) ?${count}`, (high) => ({ low: 0, high })],
+  [`(?:<|- ?de|moins de|under|(?:less|fewer) than) ?${count}`, (over) => ({ low: 0, high: over - 1 })],
+];
+
+const readers = patterns.map(([pattern, make]) => [new RegExp(`^${pattern}${people}$`, 'i'), make] as const);
+
+export function readBracket(text: string): Bracket | null {
+  const words = tidyValue(text.slice(0, 100)).replace(/\s/g, ' ');
+  for (const [pattern, make] of readers) {
+    const [first, second = 0] = (pattern.exec(words)?.slice(1) ?? []).map((one) =>
+      Number(one.replace(/\D/g, '')),
+    );
+    if (first === undefined) continue;
+    const bracket = make(first, second);
+    return bracket.low <= bracket.high ? bracket : null;
+  }
+  return null;
+}
+
+/** The same bracket has one value however it was written. Open ones, and other words, stay as they are. */
+export function headcountValue(words: string): string {
+  const bracket = /\d\D+\d/.test(words.replace(/(\d)[\s.,](?=\d{3}\b)/g, '$1')) && readBracket(words);
+  return bracket ? `${bracket.low}-${bracket.high}` : tidyValue(words);
+}
+
+export function isExact(value: CellValue): boolean {
+  return /^\d+$/.test(String(value));
+}
+
+/** With a word between the numbers, since a spreadsheet turns « 10-19 » into a date. */
+export function bracketText(value: string, lang: Lang): string {
+  return value.replace(/^(\d+)-(\d+)$/, lang === 'fr' ? '$1 à $2' : '$1 to $2');
+}
+
+/** By Sirene's code. `NN` is left out: it also stands for a size that is not known yet. */
+export const sireneBrackets: Readonly<Record<string, string>> = {
+  '00': '0',
+  '01': '1-2',
+  '02': '3-5',
+  '03': '6-9',
+  '11': '10-19',
+  '12': '20-49',
+  '21': '50-99',
+  '22': '100-199',
+  '31': '200-249',
+  '32': '250-499',
+  '41': '500-999',
+  '42': '1000-1999',
+  '51': '2000-4999',
+  '52': '5000-9999',
+  '53': '10000+',
+};
+
+/** Where an actor holds the bracket from Sirene that stands in for this column. */
+export function sireneKey(key: string): string {
+  return `${key}_sirene`;
+}
+
+/** What a headcount column shows when it has no exact number. */
+export function inexactHeadcount(key: string, { values }: Pick<StoredActor, 'values'>): string | null {
+  const value = values[key] ?? null;
+  return isExact(value) ? null : ((value ?? values[sireneKey(key)])?.toString() ?? null);
+}
+
+export function headcountYear(key: string): number | null {
+  return /^headcount_\d{4}$/.test(key) ? Number(key.slice(-4)) : null;
+}
+
+const exactFault = {
+  code: 'HEADCOUNT_INVALID',
+  message: {
+    fr: 'Saisissez un nombre entier de personnes, par exemple 12.',
+    en: 'Enter a whole number of people, for example 12.',
+  },
+};
+
+const headcountFault = {
+  code: 'HEADCOUNT_INVALID',
+  message: {
+    fr: 'Saisissez un nombre entier de personnes ou une tranche, par exemple 12 ou 10-19.',
+    en: 'Enter a whole number of people or a range, for example 12 or 10-19.',
+  },
+};
+
+/** For a survey, which asks a company for its own number. */
+export function exactHeadcountField(year: number): Field {
+  const label = { fr: `Effectif ${year}`, en: `Headcount ${year}` };
+  const field = { ...tableField(`headcount_${year}`, label, 'number'), public: true };
+  return {
+    ...field,
+    parse: (text) => {
+      // People are whole: « 1,200 » and « 1.200 » are twelve hundred.
+      const read = field.parse(text, { decimalMark: text.includes(',') ? '.' : ',' });
+      return read.ok && /^\d{0,9}$/.test(String(read.value ?? '')) ? read : refuse(exactFault);
+    },
+  };
+}
+
+export function headcountField(year: number): Field {
+  const exact = exactHeadcountField(year);
+  return {
+    ...exact,
+    parse: (text) => {
+      if (readBracket(text)) return ok(headcountValue(text));
+      const read = exact.parse(text);
+      return read.ok ? read : refuse(headcountFault);
+    },
+    show: (value, lang) =>
+      value === null || isExact(value) ? exact.show(value, lang) : bracketText(String(value), lang),
+    standIn: ({ values }, lang) => {
+      const bracket = values[sireneKey(exact.key)];
+      return bracket ? `${bracketText(String(bracket), lang)} (Sirene)` : '';
+    },
+  };
+}
