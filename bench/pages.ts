@@ -258,6 +258,8 @@ function report(say: Say, lines: readonly Line[]): void {
     say(
       `  size ${size + 1}, over ${writeTarget(size)} times it on the first request after a write: ${missed} pages (${once} by the first sample alone); the edit itself: ${edit.toFixed(1)} times`,
     );
+    const slower = median(timings.map((one) => median(one.afterWrite) / median(one.page)));
+    say(`  size ${size + 1}, the median page after a write: ${slower.toFixed(2)} times itself without one`);
   }
   say(`  more than doubled by the larger size: ${rows.filter((row) => row.growth > 2).length}`);
   const table = (title: string, rank: (row: Row) => number): void => {
