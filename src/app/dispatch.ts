@@ -1,6 +1,7 @@
 // Chooses the mandate, and the territory or council, under which a request runs.
 
 import { addressIn } from '#kit/base/i18n.ts';
+import { areaOffWords, isOffered, outlivesArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import {
   linkScope,
@@ -13,11 +14,13 @@ import {
 } from '#kit/context/scope.ts';
 import { eachMandate, type Mandate, type Role, type Viewer } from '#kit/context/viewer.ts';
 import type { Route } from '#kit/http/route.ts';
+import { everybody } from '#kit/http/route-line.ts';
+import { Stop } from '#kit/http/stop.ts';
 import type { SiteFrame, Visit } from '#kit/http/visit.ts';
 import { withViewer } from '#kit/http/with-mandate.ts';
 import { type Log, refuseVisit, runScreen } from '#kit/ui/handle.ts';
 import { findScopeBySlug, mainOrganisation } from '#people/public.ts';
-import { frenchTextsOn } from '#site/public.ts';
+import { frenchTextsOn, withinAreas } from '#site/public.ts';
 import type { MenuReader } from './workspace-menu.ts';
 
 export interface DispatchParts {
@@ -45,13 +48,27 @@ const sectionRoles: readonly (readonly [RegExp, readonly Role[]])[] = [
  * Runs the screen under each mandate that may fit, until one is not refused. This gives nobody more than switching by
  * hand would. A screen that answers 403 or 404 has written nothing, so running it again is safe.
  */
-export async function dispatch(route: Route, request: Visit, parts: DispatchParts): Promise<Response> {
+export async function dispatch(route: Route, asked: Visit, parts: DispatchParts): Promise<Response> {
+  const request = await withinAreas(asked);
+  if (isSwitchedOff(route, request)) return refuseSwitchedOff(route, request, parts);
   if (route.method !== 'GET') return tryMandates(route, request, parts);
   const pageRead = { isOver: false };
   return tryMandates(route, { ...request, ctx: { ...request.ctx, pageRead } }, parts).finally(() => {
     // A streamed answer goes on reading after this.
     pageRead.isOver = true;
   });
+}
+
+function isSwitchedOff({ gate, method }: Route, { ctx, path }: Visit): boolean {
+  return !isOffered(ctx, { path }) && !(method === 'GET' && gate.kind === 'public' && outlivesArea(path));
+}
+
+async function refuseSwitchedOff(route: Route, visit: Visit, parts: DispatchParts): Promise<Response> {
+  const screen = (): never => {
+    throw new Stop('NOT_FOUND', areaOffWords);
+  };
+  const site = await parts.frame(visit);
+  return runScreen({ ...route, gate: everybody(), screen }, { ...visit, site }, parts.log);
 }
 
 async function tryMandates(route: Route, request: Visit, parts: DispatchParts): Promise<Response> {

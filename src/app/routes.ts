@@ -3,6 +3,7 @@ import { openDataFiles } from '#app/open-data/files.ts';
 import { withPasskeys } from '#app/passkey-routes.ts';
 import { webhookSources } from '#app/webhook-sources.ts';
 import { homesOf } from '#app/workspace.ts';
+import { showWaitingCounts } from '#app/workspace-menu.ts';
 import { championFiles } from '#champions/overview/download.page.ts';
 import { ruleSetsUsing } from '#champions/public.ts';
 import { championsRoutes } from '#champions/routes.ts';
@@ -18,10 +19,12 @@ import { whyVoteApprovesNothing } from '#funding/public.ts';
 import { fundingRoutes } from '#funding/routes.ts';
 import { checkpointRoutes } from '#journal/checkpoints/routes.ts';
 import { showJournal, showVerification } from '#journal/journal.page.tsx';
+import { inArea } from '#kit/context/areas.ts';
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, signedIn } from '#kit/http/route-line.ts';
 import { streamLive } from '#kit/http/stream.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { waitingCountsPath } from '#kit/http/workspace.ts';
 import { eyesOf } from '#label/candidatures/access.page.ts';
 import { listCandidatures } from '#label/candidatures/queries.ts';
 import { labelHandover } from '#label/examination/handover.actions.ts';
@@ -62,6 +65,7 @@ const fixedRoutes: readonly Route[] = [
   ...checkpointRoutes,
   ...evidenceRoutes,
   at('GET', '/mon-espace', signedIn(), withGuides(showWorkspace(homesOf))),
+  at('GET', waitingCountsPath, signedIn(), showWaitingCounts),
   at('GET', '/reglages', signedIn(), showSettings),
   ...webhookRoutes(webhookSources),
   ...siteRoutes,
@@ -91,7 +95,7 @@ export function routesWith(
     ...peopleRoutes(provider),
     ...registerRoutes(
       online,
-      [championSection, acceleratorSection],
+      [inArea('champions', championSection), inArea('funding', acceleratorSection)],
       [applicationFiles, fundingFiles, eventFiles, reportFiles, championFiles],
       ruleSetsUsing,
     ),

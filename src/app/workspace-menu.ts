@@ -1,15 +1,18 @@
 import { isUnder, type JournalState, journalState, latestIn, subjectsAfter } from '#journal/public.ts';
-import { createCache } from '#kit/cache/cache.ts';
+import { memoize } from '#kit/base/memoize.ts';
+import { type Cache, createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Mandate, Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { DatabaseUnavailable } from '#kit/db/database-error.ts';
+import { json } from '#kit/http/answers.ts';
 import type { Route } from '#kit/http/route.ts';
-import type { Visit } from '#kit/http/visit.ts';
-import type { MandateWorkspace, WorkspaceMenu } from '#kit/http/workspace.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { MandateWorkspace, Task, Tool, WorkspaceMenu, WorkspaceSource } from '#kit/http/workspace.ts';
+import type { Live } from '#kit/live/live.ts';
 import type { Log } from '#kit/ui/handle.ts';
-import { type MenuPages, menuAt, menuPagesOf } from '#people/workspace/menu.rules.ts';
-import { readSource, sources, underMandate } from './workspace.ts';
+import { type MenuPage, menuAt, menuPagesOf, waitingCounts } from '#people/workspace/menu.rules.ts';
+import { readTasks, readTools, sources, type UnderMandate, underMandate } from './workspace.ts';
 
 /** Files, streams, personal links, sign-in and the home page never have the menu. */
 const noPage = /\.|:token|^\/(api|en-direct|logos|integrer|connexion|entrer-comme|sortie)\b|^\/$/;
@@ -20,59 +23,99 @@ const liveSitting =
 
 const peopleKept = 256;
 
+/** Those of one running program. */
+const cachesOf = memoize((_live: Live) => ({
+  menus: createCache<readonly MenuPage[]>(peopleKept),
+  tools: createCache<readonly Tool[]>(peopleKept * 8),
+  counts: createCache<Record<string, number>>(peopleKept),
+  tasks: createCache<readonly Task[]>(peopleKept * 8),
+}));
+
 export type MenuReader = (route: Route, visit: Visit, person: Viewer) => Promise<WorkspaceMenu | undefined>;
 
 /**
- * Gives each working page its side menu. While the journal stands still, that costs one statement. After a write, only the
- * modules that depend on what was written are read again.
+ * Gives each working page its side menu, without its counts. While the journal stands still, that costs one statement. After a
+ * write, only the tools of the modules that depend on what was written are read again.
  */
 export function createMenuReader(read: Pick<Ctx, 'db'>, log: Log): MenuReader {
-  const menus = createCache<MenuPages>(peopleKept);
-  const parts = createCache<MandateWorkspace>(peopleKept * 8);
-
-  const readPages = async (
-    ctx: Ctx,
-    person: Viewer,
-    key: string,
-    state: JournalState,
-  ): Promise<MenuPages> => {
-    const forMandate = async (mandate: Mandate): Promise<MandateWorkspace[]> => {
-      const under = await underMandate(ctx, person, mandate);
-      return Promise.all(
-        sources.map((source, rank) => {
-          const load = (): Promise<MandateWorkspace> => readSource(source, under);
-          if (!source.dependsOn) return load();
-          const kinds = [...source.dependsOn, 'people/mandate'];
-          const version = `${state.series} ${latestIn(state, kinds)?.seq ?? 0}`;
-          return parts.get(`${key} ${mandate.id} ${rank}`, version, load, async (before) => {
-            const [series, since = '0'] = before.version.split(' ');
-            if (!source.isUnchangedBy || series !== state.series) return load();
-            const subjects = (await subjectsAfter(ctx, BigInt(since))).filter((one) => isUnder(one, kinds));
-            return (await source.isUnchangedBy(subjects, under.ctx, under.viewer)) ? before.value : load();
-          });
-        }),
-      );
-    };
-    return menuPagesOf((await Promise.all(person.mandates.map(forMandate))).flat());
-  };
-
   return async (route, visit, person) => {
     if (person.personId === null || noPage.test(route.path) || liveSitting.test(route.path)) return undefined;
     const { territory, council, ...ctx } = visit.ctx;
-    const key = `${person.personId} ${JSON.stringify(person.mandates)} ${civilDay(ctx.now())}`;
+    const { menus, tools } = cachesOf(ctx.live);
+    const key = keyOf(ctx, person);
     // Most posts end in a redirect. One that draws its form again shows the menu that the form had.
     const last = route.method === 'GET' ? undefined : menus.peek(key);
-    const current = async (): Promise<MenuPages> => {
+    const current = async (): Promise<readonly MenuPage[]> => {
       const state = await journalState({ db: read.db, pageRead: ctx.pageRead });
-      return menus.get(key, state.position.hash, () => readPages(ctx, person, key, state));
+      return menus.get(key, state.position.hash, async () =>
+        menuPagesOf(
+          await eachMandate(ctx, person, async (under) => ({
+            mandate: under.mandate,
+            tools: await readSources(tools, readTools, under, state),
+          })),
+        ),
+      );
     };
-    const pages = await (last ?? current()).catch((error: unknown): MenuPages => {
-      if (error instanceof DatabaseUnavailable) throw error;
-      // A fault in one module's tasks must not close every page.
-      log({ level: 'error', part: 'menu', error: error instanceof Error ? error.stack : String(error) });
-      return menuPagesOf([]);
-    });
+    const pages = await (last ??
+      current().catch((error: unknown): MenuPage[] => {
+        if (error instanceof DatabaseUnavailable) throw error;
+        // A fault in one module's tools must not close every page.
+        log({ level: 'error', part: 'menu', error: error instanceof Error ? error.stack : String(error) });
+        return [];
+      }));
     const place = { path: visit.path, scope: territory ?? council, isPublic: route.gate.kind === 'public' };
     return menuAt(pages, place) ?? undefined;
   };
+}
+
+/** GET /mon-espace/en-attente.json: how many things wait on each page of this person's menu. */
+export const showWaitingCounts: Screen = async ({ ctx, viewer }) => {
+  const { counts, tools, tasks } = cachesOf(ctx.live);
+  const state = await journalState(ctx);
+  const workspaceOf = async (under: UnderMandate): Promise<MandateWorkspace> => {
+    const [ownTools, ownTasks] = await Promise.all([
+      readSources(tools, readTools, under, state),
+      readSources(tasks, readTasks, under, state),
+    ]);
+    return { mandate: under.mandate, tools: ownTools, tasks: ownTasks };
+  };
+  const response = json(
+    await counts.get(keyOf(ctx, viewer), state.position.hash, async () =>
+      waitingCounts(await eachMandate(ctx, viewer, workspaceOf)),
+    ),
+  );
+  response.headers.set('cache-control', 'private, no-store');
+  return response;
+};
+
+function keyOf(ctx: Ctx, person: Viewer): string {
+  return `${person.personId} ${JSON.stringify(person.mandates)} ${civilDay(ctx.now())} ${ctx.areasOff}`;
+}
+
+function eachMandate<T>(ctx: Ctx, person: Viewer, read: (under: UnderMandate) => Promise<T>): Promise<T[]> {
+  return Promise.all(person.mandates.map(async (mandate) => read(await underMandate(ctx, person, mandate))));
+}
+
+/** The tools or the tasks of every source. Each is kept until a subject that it depends on is written. */
+async function readSources<T>(
+  cache: Cache<readonly T[]>,
+  read: (source: WorkspaceSource, under: UnderMandate) => Promise<readonly T[]>,
+  under: UnderMandate,
+  state: JournalState,
+): Promise<T[]> {
+  const { ctx, viewer, mandate } = under;
+  const key = `${keyOf(ctx, viewer)} ${mandate.id}`;
+  const parts = sources.map((source, rank) => {
+    const load = (): Promise<readonly T[]> => read(source, under);
+    if (!source.dependsOn) return load();
+    const kinds = [...source.dependsOn, 'people/mandate'];
+    const version = `${state.series} ${latestIn(state, kinds)?.seq ?? 0}`;
+    return cache.get(`${key} ${rank}`, version, load, async (before) => {
+      const [series, since = '0'] = before.version.split(' ');
+      if (!source.isUnchangedBy || series !== state.series) return load();
+      const subjects = (await subjectsAfter(ctx, BigInt(since))).filter((one) => isUnder(one, kinds));
+      return (await source.isUnchangedBy(subjects, ctx, viewer)) ? before.value : load();
+    });
+  });
+  return (await Promise.all(parts)).flat();
 }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { waitingCountsPath } from '#kit/http/workspace.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { anotherFile, fills } from '../../test/harness/funding-steps.ts';
 import { beginImport } from '../../test/harness/import-steps.ts';
@@ -16,18 +17,21 @@ const linksOf = ({ root }: Page, selector: string): string[] =>
   root.querySelectorAll(`${selector} a`).map((one) => one.getAttribute('href') ?? '');
 
 story(
-  'every role has nine menu entries at most, and each entry, tab and setting opens in the shell',
+  'every role has nine menu entries at most, a territory’s team fifteen, and each entry, tab and setting opens in the shell',
   async (world) => {
     for (const [role, mandate] of Object.entries(roleMandates)) {
       const visitor = await world.enter(`mandate/${mandate}`);
       const entries = linksOf(await visitor.get('/mon-espace'), '.shell-menu');
-      assert.ok(entries.length >= 3 && entries.length <= 9, `${role}: ${entries}`);
+      assert.ok(
+        entries.length >= 3 && entries.length <= (role.startsWith('territory') ? 15 : 9),
+        `${role}: ${entries}`,
+      );
       const paths = new Set(entries);
       for (const path of paths) {
         const page = await visitor.get(path);
         assert.equal(page.status, 200, `${role}: ${path}`);
         assert.equal(textsOf(page, '.shell-menu [aria-current]').length, 1, `${role}: ${path}`);
-        for (const row of page.root.querySelectorAll('.shell-tabs[aria-label=Annuaire] ul'))
+        for (const row of page.root.querySelectorAll('.shell-tabs[aria-label=Organisations] ul'))
           assert.ok(row.querySelectorAll('a').length <= 7, `${role}: ${path}`);
         for (const next of [...linksOf(page, '.shell-tabs'), ...linksOf(page, '.settings-list')])
           paths.add(next);
@@ -57,7 +61,7 @@ onEmpty(
   'a new site says what to do first, and groups the menu of somebody who holds every role',
   async (world) => {
     const anna = await setUpWith(world, { 'Un territoire': true, 'Un programme': true, 'Un conseil': true });
-    anna.sees('Pour commencer', 'Importer vos premiers');
+    anna.sees('Pour commencer', 'Importer vos premières');
     assert.deepEqual(textsOf(anna, '.shell-group').slice(0, 2), ['Écosystème', 'Programme']);
     const labels = textsOf(anna, '.shell-menu a');
     assert.equal(new Set(labels).size, labels.length);
@@ -73,12 +77,12 @@ story('a write shows at once in the counts, figures and recent activity of its t
   const lead = await world.enter('mandate/territory-lead');
   const editor = await world.enter('mandate/territory-editor');
   const profiles = async () => Number(textsOf(await lead.get('/mon-espace'), '.home-figures strong')[0]);
-  const imports = async () => textsOf(await lead.get('/acteurs'), '.shell-tabs a[href="/acteurs/imports"]');
+  const imports = async () => (await (await lead.raw(waitingCountsPath)).json())['/acteurs/imports'];
   const before = await profiles();
-  assert.deepEqual(await imports(), ['Imports et logos']);
+  assert.equal(await imports(), undefined);
   await beginImport(editor, 'Nom\nVentomer\n');
   await saveForm(editor, '/acteurs/nouveau', { name: 'Algolab', kind: 'startup' });
-  assert.deepEqual(await imports(), ['Imports et logos 1 en attente']);
+  assert.equal(await imports(), 1);
   assert.equal(await profiles(), before + 1);
   assert.match((await lead.get('/mon-espace')).text, /Organisation créée · Algolab Contribut/);
   const office = await world.enter('mandate/programme-office');
@@ -86,15 +90,16 @@ story('a write shows at once in the counts, figures and recent activity of its t
 });
 
 story(
-  'the menu costs one statement, and after a write it reads only the module that was written',
+  'the menu costs one statement; its counts come apart, and read only the module that was written',
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
     const member = await world.enter('mandate/council-member-7');
     await lead.get('/reglages');
+    await lead.raw(waitingCountsPath);
     const statements = await listened(world);
     const sentFor = async (visitor: Visitor, path: string): Promise<string[]> => {
       statements.length = 0;
-      assert.equal((await visitor.get(path)).status, 200);
+      assert.equal((await visitor.raw(path)).status, 200);
       return statements.filter((one) => /^\s*(\/\* prepared \*\/\s*)*(select|with)\b/i.test(one));
     };
     const readsHead = (sql: string) => /journal"?\."?head/.test(sql);
@@ -107,7 +112,11 @@ story(
     const { action, fields } = (await editor.get('/acteurs/nouveau')).form('Enregistrer');
     const body = new URLSearchParams({ ...fields, name: 'Algolab', kind: 'startup' });
     assert.equal((await editor.raw(action, { method: 'POST', body })).status, 303);
-    const afterWrite = (await sentFor(lead, '/reglages')).join('\n');
+    assert.doesNotMatch(
+      (await sentFor(lead, '/reglages')).join('\n'),
+      /\b(register|label|funding|council)"?\./,
+    );
+    const afterWrite = (await sentFor(lead, waitingCountsPath)).join('\n');
     assert.match(afterWrite, /\bregister"?\./);
     assert.doesNotMatch(afterWrite, /\b(label|funding|council)"?\./);
 
@@ -115,7 +124,7 @@ story(
     const applicant = await world.enter('mandate/beneficiary-1');
     const manager = await world.enter('mandate/fund-manager');
     const readsFundingTasks = async (visitor: Visitor) =>
-      (await sentFor(visitor, '/mon-compte')).some((one) => /funding"?\."?draft/.test(one));
+      (await sentFor(visitor, waitingCountsPath)).some((one) => /funding"?\."?draft/.test(one));
     for (const visitor of [lead, applicant]) await readsFundingTasks(visitor);
     await fills(manager, `${file}/refus`, { act: 'Décision 1', reasons: 'Hors délai.' });
     assert.equal(await readsFundingTasks(lead), false, 'the application is another organisation’s');

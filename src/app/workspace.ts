@@ -4,12 +4,12 @@ import { workspace as council } from '#council/overview/workspace.page.ts';
 import { workspace as events } from '#events/editing/overview.page.tsx';
 import { workspace as evidence } from '#evidence/editing/overview.page.tsx';
 import { workspace as funding } from '#funding/overview/workspace.page.ts';
-import { memoize } from '#kit/base/memoize.ts';
+import { offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { linkScope, scopedPath, scopeKindOfMandate } from '#kit/context/scope.ts';
 import type { Mandate, Viewer } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { Link, MandateWorkspace, WorkspaceSource } from '#kit/http/workspace.ts';
+import type { Link, Task, Tool, WorkspaceSource } from '#kit/http/workspace.ts';
 import { workspace as label } from '#label/overview/workspace.page.ts';
 import { workspace as outreach } from '#outreach/overview/overview.page.tsx';
 import { mailWorkspace } from '#people/outbox/failures.page.tsx';
@@ -46,10 +46,11 @@ export const sources: readonly WorkspaceSource[] = [
 ];
 
 /** A person under one of their mandates, in its territory or council. */
-interface UnderMandate {
+export interface UnderMandate {
   readonly mandate: Mandate;
   readonly ctx: Ctx;
   readonly viewer: Viewer;
+  /** The links whose area is on, with the prefix of that territory or council. */
   prefixed<T extends Link>(links: readonly T[]): T[];
 }
 
@@ -57,33 +58,23 @@ export async function underMandate(base: Ctx, person: Viewer, mandate: Mandate):
   const viewer: Viewer = { ...person, acting: mandate };
   const kind = scopeKindOfMandate(mandate);
   const scope = kind && (await findScope(base, kind, mandate.organisationId));
-  if (!kind || !scope) return { mandate, ctx: base, viewer, prefixed: (links) => [...links] };
+  if (!kind || !scope) return { mandate, ctx: base, viewer, prefixed: (links) => offered(base, links) };
   const linked = linkScope(kind, scope, person.mandates);
   return {
     mandate,
     ctx: { ...base, [kind]: scope },
     viewer,
-    prefixed: (links) => links.map((one) => ({ ...one, path: scopedPath(kind, linked, one.path) })),
+    prefixed: (links) =>
+      offered(base, links).map((one) => ({ ...one, path: scopedPath(kind, linked, one.path) })),
   };
 }
 
-const readsOfPage = memoize((_pageRead: object) => new Map<string, Promise<MandateWorkspace>>());
-
-/** Read once for a page, which may show the tasks both in its menu and in its body. */
-export function readSource(source: WorkspaceSource, under: UnderMandate): Promise<MandateWorkspace> {
-  const reads = under.ctx.pageRead && readsOfPage(under.ctx.pageRead);
-  const key = `${under.mandate.id} ${sources.indexOf(source)}`;
-  const read = reads?.get(key) ?? loadSource(source, under);
-  reads?.set(key, read);
-  return read;
+export async function readTools(source: WorkspaceSource, under: UnderMandate): Promise<Tool[]> {
+  return under.prefixed(await source.tools(under.viewer, under.ctx));
 }
 
-async function loadSource(
-  source: WorkspaceSource,
-  { mandate, ctx, viewer, prefixed }: UnderMandate,
-): Promise<MandateWorkspace> {
-  const [tools, tasks] = await Promise.all([source.tools(viewer, ctx), source.tasks(ctx, viewer)]);
-  return { mandate, tools: prefixed(tools), tasks: prefixed(tasks) };
+export async function readTasks(source: WorkspaceSource, under: UnderMandate): Promise<Task[]> {
+  return under.prefixed(await source.tasks(under.ctx, under.viewer));
 }
 
 /** What the first page shows for each of this person's mandates. */
@@ -95,9 +86,13 @@ export function homesOf({ ctx, viewer }: Visit): Promise<MandateHome[]> {
 
 async function readHome(under: UnderMandate): Promise<MandateHome> {
   const { mandate, ctx, viewer, prefixed } = under;
-  const kinds = sources.flatMap((source) => source.changes?.(viewer) ?? []);
-  const [parts, firstSteps, figures, decisions, changes] = await Promise.all([
-    Promise.all(sources.map((source) => readSource(source, under))),
+  const kinds = offered(
+    ctx,
+    sources.flatMap((source) => source.changes?.(viewer) ?? []),
+  );
+  const [tools, tasks, firstSteps, figures, decisions, changes] = await Promise.all([
+    Promise.all(sources.map((source) => readTools(source, under))),
+    Promise.all(sources.map((source) => readTasks(source, under))),
     Promise.all(sources.map((source) => source.firstSteps?.(ctx, viewer) ?? [])),
     Promise.all(sources.map((source) => source.figures?.(ctx, viewer) ?? [])),
     Promise.all(sources.map((source) => source.decisions?.(ctx, viewer) ?? [])),
@@ -105,8 +100,8 @@ async function readHome(under: UnderMandate): Promise<MandateHome> {
   ]);
   return {
     mandate,
-    tools: parts.flatMap((one) => one.tools),
-    tasks: parts.flatMap((one) => one.tasks),
+    tools: tools.flat(),
+    tasks: tasks.flat(),
     firstSteps: prefixed(firstSteps.flat()),
     figures: prefixed(figures.flat()),
     decisions: prefixed(decisions.flat()),

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { json } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -114,8 +115,9 @@ function External({ visit, link }: { visit: Visit; link: Link }) {
 }
 
 /** GET /donnees: the files of this instance. The list is given by the top, which alone knows every module. */
-export function showOpenData(datasets: readonly OpenDataset[]): Screen {
+export function showOpenData(all: readonly OpenDataset[]): Screen {
   return async (visit) => {
+    const datasets = all.filter((one) => isOffered(visit.ctx, { path: one.address }));
     const w = inLang(opendataWords, visit.lang);
     const scoped = await scopedFiles(visit.ctx, datasets);
     const listed = await Promise.all(

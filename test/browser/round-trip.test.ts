@@ -92,7 +92,7 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
     await untilDone(anna);
   };
   await anna.open('/mon-espace');
-  await anna.goTo('Annuaire', 'Tableau');
+  await anna.goTo('Organisations', 'Tableau');
 
   const file = readFileSync(laureates ?? '');
   await send('laureats.csv', file, {
@@ -114,7 +114,7 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
     await anna.submit(columnWords.save.fr, { [columnWords.name.fr]: name, [columnWords.type.fr]: type.fr });
   }
   await look(page);
-  await anna.goTo('Annuaire', 'Tableau');
+  await anna.goTo('Organisations', 'Tableau');
   const imported = await table();
   assert.equal(imported.length, 205);
   const rows = (parse(file, { columns: true, bom: true }) as Row[]).filter(
@@ -156,13 +156,13 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
       .replace(`<text:p>${second?.['Nom']}<`, `<text:p>${second?.['Nom']} Groupe<`)
       .replace(`<text:p>${first?.['Domaines']?.replaceAll('&', '&amp;')}<`, '<text:p>Énergie<'),
   );
-  await anna.goTo('Annuaire', 'Tableau');
+  await anna.goTo('Organisations', 'Tableau');
   await send('organisations.xlsx', workbook);
   anna.sees(summaryWords.willChange.fr, importStepsWords.confirm.fr(0, 2, ['0', '2']));
   assert.equal(await page.locator('table:has(#changes) tbody tr').count(), 3);
   await look(page);
   await confirm();
-  await anna.goTo('Annuaire', 'Tableau');
+  await anna.goTo('Organisations', 'Tableau');
   const expected = [
     { ...first, [headcount]: '7101', Domaines: 'Énergie' },
     { ...second, Nom: `${second?.['Nom']} Groupe` },

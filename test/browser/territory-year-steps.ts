@@ -68,7 +68,7 @@ export async function holdEvent(
   guests: readonly string[],
 ): Promise<void> {
   const title = `Forum ${day.slice(0, 4)}`;
-  await team.goTo(bold('Communauté'), bold('Événements'));
+  await team.goTo(bold('Événements'));
   await team.follow(bold('Créer un événement'));
   await team.submit(eventWords.save.fr, {
     [eventFormFields.title.label.fr]: title,
@@ -94,7 +94,7 @@ export async function holdEvent(
 const question = 'Embauches prévues';
 
 export async function createSurvey(team: User): Promise<void> {
-  await team.goTo(bold('Communauté'), bold('Enquêtes'));
+  await team.goTo(bold('Enquêtes'));
   await team.follow(bold('Créer une enquête'));
   await team.submit(campaignWords.save.fr, {
     [campaignWords.label.fr]: question,
@@ -103,7 +103,7 @@ export async function createSurvey(team: User): Promise<void> {
 }
 
 export async function copySurvey(team: User): Promise<void> {
-  await team.goTo(bold('Communauté'), bold('Enquêtes'));
+  await team.goTo(bold('Enquêtes'));
   await team.follow(bold('Copier pour l’année suivante'));
   await team.submit(campaignWords.save.fr);
 }
@@ -151,7 +151,7 @@ export async function acceptAnswers(team: User, count: number): Promise<void> {
 }
 
 export async function publishReport(team: User): Promise<void> {
-  await team.goTo(bold('Communauté'), bold('Rapports annuels'));
+  await team.goTo(bold('Rapports annuels'));
   await team.follow(bold('Créer un rapport'));
   await team.submit(bold('Enregistrer et voir l’aperçu'), { Introduction: 'Une année de rencontres.' });
   await team.submit(bold('Publier le rapport'));

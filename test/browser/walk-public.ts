@@ -50,7 +50,7 @@ export async function leadSignsInByLink(street: Street): Promise<void> {
   await lead.page.getByRole('article').first().getByRole('link').first().click();
   await lead.presses('Me connecter');
   await lead.heading('Mon espace');
-  await lead.reads('Responsable 1 (fictif)', 'responsable de la candidature');
+  await lead.reads('Responsable 1 (fictif)', 'responsable de l’équipe');
   await lead.unfolds('Responsable 1 (fictif)');
   await lead.presses('Se déconnecter');
   await lead.page.getByRole('link', { name: 'Se connecter' }).waitFor();

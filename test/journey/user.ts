@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { type HTMLElement, parse } from 'node-html-parser';
+import { frameWords } from '#kit/http/messages.ts';
 
 type Name = string | RegExp;
 export interface Upload {
@@ -106,6 +107,9 @@ export class User {
       Number(Boolean(one.closest('.shell-menu') ?? one.closest('.shell-tabs')));
     const links = this.root.querySelectorAll('a[href]');
     const matching = named(links, name).sort((a, b) => inMenu(a) - inMenu(b));
+    // From inside the workspace, its first page is the menu's first entry.
+    if (name === frameWords.workspace.fr || name === frameWords.workspace.en)
+      matching.push(...this.root.querySelectorAll('.shell-menu a').slice(0, 1));
     await this.window.click(nearest(matching, near) ?? this.#missing(`link ${name}`, links));
     await this.#read(status);
   }

@@ -27,7 +27,7 @@ import { mayTake, stepPaths } from './rules.ts';
 export const workspace: WorkspaceSource = {
   dependsOn: ['events/event'],
   tools: (viewer) =>
-    may(viewer, eventPermissions, 'event.manage') ? [tab('community', eventsPath, eventWords.events)] : [],
+    may(viewer, eventPermissions, 'event.manage') ? [tab('events', eventsPath, eventWords.events)] : [],
   tasks: async () => [],
 };
 

@@ -3,6 +3,7 @@ import type { Database, ReadDb, Tx } from '../db/database.ts';
 import type { FileStore } from '../files/file-store.ts';
 import type { KeyFile } from '../files/key-file.ts';
 import type { Live } from '../live/live.ts';
+import type { Area } from './areas.ts';
 import type { Scope } from './scope.ts';
 import type { Viewer } from './viewer.ts';
 
@@ -25,6 +26,8 @@ export interface Ctx {
   readonly territory?: Scope;
   /** The same on a council's pages. */
   readonly council?: Scope;
+  /** What this instance switched off. Absent in commands and jobs. */
+  readonly areasOff?: readonly Area[] | undefined;
   /** The identity provider whose users get no e-mailed sign-in link. Absent unless `OIDC_EMAIL_LINKS` is off. */
   readonly requiredIssuer?: string | undefined;
   /** Where a submitted form was sent: an idempotency key counts for one form. */

@@ -75,8 +75,8 @@ export function mayWithAny<T extends PermissionTable>(
 
 /** What each role is called by the people who hold it. */
 export const roleNames: Readonly<Record<Role, Said>> = {
-  territory_lead: { fr: 'responsable de la candidature', en: 'territory team lead' },
-  territory_editor: { fr: 'contributeur de la candidature', en: 'territory team editor' },
+  territory_lead: { fr: 'responsable de l’équipe', en: 'territory team lead' },
+  territory_editor: { fr: 'membre de l’équipe', en: 'territory team member' },
   council_secretariat: { fr: 'secrétariat de l’assemblée', en: 'council clerk' },
   council_president: { fr: 'président de l’assemblée', en: 'council president' },
   council_member: { fr: 'membre de l’assemblée', en: 'council member' },

@@ -1,5 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { Lang } from '../base/i18n.ts';
+import type { Area } from '../context/areas.ts';
 import type { Ctx } from '../context/ctx.ts';
 import type { Viewer } from '../context/viewer.ts';
 import type { MapLibrary } from './assets.ts';
@@ -35,6 +36,7 @@ export interface SiteFrame {
   readonly nav: readonly NavLink[];
   /** Every section of the site, for the footer: the menu holds six at most. */
   readonly sections?: readonly NavLink[];
+  readonly areasOff?: readonly Area[];
   /** The path of this site's search page. */
   readonly searchPath?: string;
   /** The path of this site's link preview images. */

@@ -11,16 +11,20 @@ const funding: Said = { fr: 'Fonds', en: 'Fund' };
 const council: Said = { fr: 'Assemblée', en: 'Council' };
 const site: Said = { fr: 'Site', en: 'Site' };
 
-/** The entries that the side menu can have, in order. One role gets seven at most, besides the first page and the settings. */
+/** The entries that the side menu can have, in order. */
 export const sections = {
-  directory: { group: territory, label: { fr: 'Annuaire', en: 'Directory' } },
+  directory: { group: territory, label: { fr: 'Organisations', en: 'Organisations' } },
   community: { group: territory, label: { fr: 'Communauté', en: 'Community' } },
+  surveys: { group: territory, label: { fr: 'Enquêtes', en: 'Surveys' } },
+  events: { group: territory, label: { fr: 'Événements', en: 'Events' } },
+  champions: { group: territory, label: { fr: 'Champions', en: 'Champions' } },
+  annualReports: { group: territory, label: { fr: 'Rapports annuels', en: 'Annual reports' } },
   figures: { group: territory, label: { fr: 'Chiffres clés', en: 'Key figures' } },
+  ownApplications: { group: territory, label: { fr: 'Candidatures', en: 'Applications' } },
   reviews: { group: programme, label: { fr: 'Mes évaluations', en: 'My reviews' } },
   calls: { group: programme, label: { fr: 'Appels à candidatures', en: 'Calls for applications' } },
   candidatures: { group: programme, label: { fr: 'Candidatures', en: 'Applications' } },
   labels: { group: programme, label: { fr: 'Labels', en: 'Labels' } },
-  champions: { group: territory, label: { fr: 'Champions', en: 'Champions' } },
   funding: { group: programme, label: { fr: 'Financements', en: 'Funding' } },
   envelopes: { group: funding, label: { fr: 'Enveloppes', en: 'Budgets' } },
   fundingCalls: { group: funding, label: { fr: 'Appels à projets', en: 'Funding calls' } },

@@ -1,4 +1,5 @@
 import type { Said } from '../base/i18n.ts';
+import type { Area } from '../context/areas.ts';
 import type { Ctx } from '../context/ctx.ts';
 import type { Mandate, Viewer } from '../context/viewer.ts';
 import type { SectionName } from './workspace-sections.ts';
@@ -6,6 +7,8 @@ import type { SectionName } from './workspace-sections.ts';
 export interface Link {
   readonly path: string;
   readonly label: Said;
+  /** Hides it while this area is off. Not needed where the path is one of the area's. */
+  readonly area?: Area;
 }
 
 /** A page of daily work. The menu shows its section, and the section's pages are its tabs. */
@@ -118,8 +121,8 @@ export interface MandateWorkspace {
 }
 
 export interface MenuLink extends Link {
-  /** How many things wait there. */
-  readonly count: number;
+  /** The paths of the pages whose waiting things it counts. */
+  readonly counts: readonly string[];
   readonly current: boolean;
 }
 
@@ -130,6 +133,9 @@ export interface MenuEntry extends MenuLink {
   readonly owner: string | null;
 }
 
+/** Answers how many things wait on each page of the menu, by path. */
+export const waitingCountsPath = '/mon-espace/en-attente.json';
+
 /** The side menu as one page shows it. Its paths already have their prefix. */
 export interface WorkspaceMenu {
   readonly entries: readonly MenuEntry[];
@@ -137,5 +143,5 @@ export interface WorkspaceMenu {
   readonly tabs: readonly MenuLink[];
   /** The pages of the current tab, when it is a group. */
   readonly subTabs: readonly MenuLink[];
-  readonly settings: readonly (SettingTool & Pick<MenuEntry, 'owner' | 'count'>)[];
+  readonly settings: readonly (SettingTool & Pick<MenuEntry, 'owner'>)[];
 }

@@ -1,5 +1,6 @@
 import { type ComponentChildren, isValidElement, type VNode } from 'preact';
 import { inLang } from '../base/i18n.ts';
+import { type InArea, isOffered, offered } from '../context/areas.ts';
 import { frameWords } from '../http/messages.ts';
 import type { Visit } from '../http/visit.ts';
 
@@ -13,7 +14,7 @@ export interface Heading {
   readonly details?: ComponentChildren;
 }
 
-interface ActionLink {
+interface ActionLink extends InArea {
   readonly path: string;
   readonly label: string;
   /** The page's main button. Only the first action that says so is drawn as such. */
@@ -23,7 +24,7 @@ interface ActionLink {
 /** A link drawn as a button, or markup such as a form with one button. `false` and `null` are left out. */
 export type PageAction = ActionLink | VNode | false | null | undefined;
 
-export interface Tab {
+export interface Tab extends InArea {
   readonly path: string;
   readonly label: string;
   /** How many things wait there. Zero is not shown. */
@@ -40,7 +41,7 @@ interface HeadProps {
 }
 
 export function PageHead({ visit, title, heading, actions }: HeadProps): VNode {
-  const shown = actions.filter((one) => !!one);
+  const shown = actions.filter((one) => !!one).filter((one) => !isLink(one) || isOffered(visit.site, one));
   const main = shown.find((one) => isLink(one) && one.main);
   return (
     <header class="page-head" data-actions={shown.length > 0 ? '' : undefined}>
@@ -80,7 +81,7 @@ export function Tabs({ visit, tabs }: { visit: Visit; tabs: readonly Tab[] }): V
   return (
     <nav class="no-print" aria-label={inLang(frameWords, visit.lang).tabs}>
       <ul class="view-tabs">
-        {tabs.map(({ path, label, count, current = path === visit.path }) => (
+        {offered(visit.site, tabs).map(({ path, label, count, current = path === visit.path }) => (
           <li key={path}>
             <a href={visit.href(path)} aria-current={current ? 'page' : undefined}>
               {label}

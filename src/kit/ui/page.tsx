@@ -2,6 +2,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { inLang, type Said } from '../base/i18n.ts';
 import { assert } from '../base/result.ts';
+import { isOffered } from '../context/areas.ts';
 import { splitScope } from '../context/scope.ts';
 import { frameScriptPath } from '../http/embeds.ts';
 import { markFrench } from '../http/french-texts.ts';
@@ -151,7 +152,7 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
         ) : (
           <meta name="robots" content="noindex" />
         )}
-        {options.feed && (
+        {options.feed && isOffered(site, { path: options.feed }) && (
           <link
             rel="alternate"
             type="application/atom+xml"
@@ -269,11 +270,13 @@ function Breadcrumb({ visit, crumbs, title }: { visit: Visit; crumbs: readonly C
   return (
     <nav class="breadcrumb" aria-label={inLang(frameWords, visit.lang).breadcrumb}>
       <ol>
-        {crumbs.map((crumb) => (
-          <li key={crumb.path}>
-            <a href={visit.href(crumb.path)}>{crumb.label}</a>
-          </li>
-        ))}
+        {crumbs
+          .filter((crumb) => isOffered(visit.site, crumb))
+          .map((crumb) => (
+            <li key={crumb.path}>
+              <a href={visit.href(crumb.path)}>{crumb.label}</a>
+            </li>
+          ))}
         <li aria-current="page">{title}</li>
       </ol>
     </nav>
@@ -310,9 +313,11 @@ function Footer({ visit }: { visit: Visit }) {
           <li>
             <a href={visit.href('/journal')}>{w.journal}</a>
           </li>
-          <li>
-            <a href={visit.href('/attestations')}>{w.credentials}</a>
-          </li>
+          {isOffered(visit.site, { path: '/attestations' }) && (
+            <li>
+              <a href={visit.href('/attestations')}>{w.credentials}</a>
+            </li>
+          )}
           <li>
             <a href={visit.href('/accessibilite')}>{w.accessibility}</a>
           </li>

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { addressIn, inLang, type Lang } from '../base/i18n.ts';
 import { frameWords } from '../http/messages.ts';
 import type { Visit } from '../http/visit.ts';
-import type { MenuEntry, MenuLink, WorkspaceMenu } from '../http/workspace.ts';
+import { type MenuEntry, type MenuLink, type WorkspaceMenu, waitingCountsPath } from '../http/workspace.ts';
 import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from './frame-parts.tsx';
 import { organisationNameIn } from './organisation-name.ts';
 import { SiteSearch } from './site-search.tsx';
@@ -25,7 +25,7 @@ export function ShellHeader({ visit, menu }: Props): VNode {
         </button>
         {/* A popover on narrow screens only: the style sheet keeps it in view on the others. */}
         <div class="shell-menu" id="shell-menu" popover="auto">
-          <SideMenu lang={visit.lang} entries={menu.entries} />
+          <SideMenu visit={visit} entries={menu.entries} />
           <ActingAs visit={visit} />
         </div>
       </div>
@@ -46,9 +46,15 @@ export function ShellHeader({ visit, menu }: Props): VNode {
   );
 }
 
-function SideMenu({ lang, entries }: { lang: Lang; entries: readonly MenuEntry[] }): VNode {
+function SideMenu({ visit, entries }: { visit: Visit; entries: readonly MenuEntry[] }): VNode {
+  const { lang } = visit;
   return (
-    <nav aria-label={frameWords.workspaceNav[lang]}>
+    <nav
+      aria-label={frameWords.workspaceNav[lang]}
+      data-counts-from={waitingCountsPath}
+      data-person={visit.viewer.personId}
+      data-waiting={frameWords.waiting[lang]}
+    >
       <ul>
         {entries.map((entry, rank) => (
           <li key={entry.path}>
@@ -86,21 +92,19 @@ function TabRow({ lang, tabs }: { lang: Lang; tabs: readonly MenuLink[] }): VNod
   );
 }
 
-const largestCount = 99;
-
 function MenuAnchor({ lang, link, owner }: { lang: Lang; link: MenuLink; owner: string | null }): VNode {
-  const { path, label, count, current } = link;
+  const { path, label, counts, current } = link;
   return (
     <a href={addressIn(lang, path)} aria-current={current ? 'true' : undefined}>
       <span>
         {label[lang]} {owner && <small>{organisationNameIn(owner, lang)}</small>}
       </span>
-      {count > 0 && (
-        <span class="waiting-count">
-          {count > largestCount ? `${largestCount}+` : count}
-          <span class="visually-hidden"> {frameWords.waiting[lang]}</span>
-        </span>
-      )}
+      <WaitingCount paths={counts} />
     </a>
   );
+}
+
+/** Empty until `menu-counts.island.ts` fills it. */
+export function WaitingCount({ paths }: { paths: readonly string[] }): VNode {
+  return <span class="waiting-count" data-counts={paths.join(' ')} />;
 }

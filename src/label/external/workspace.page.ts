@@ -4,6 +4,7 @@ import type { Role } from '#kit/context/viewer.ts';
 import { addMonths, lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { shortcut, type Task, type Tool, tab } from '#kit/http/workspace.ts';
+import type { SectionName } from '#kit/http/workspace-sections.ts';
 import { externalCallsPath } from '../candidatures/navigation.component.tsx';
 import { readFollowUp } from '../follow-up/queries.ts';
 import { externalWords } from './messages.ts';
@@ -11,9 +12,9 @@ import { externalApplications } from './queries.ts';
 
 const renewalNoticeMonths = 6;
 
-export function externalTools(role: Role): Tool[] {
+export function externalTools(role: Role, section: SectionName): Tool[] {
   return [
-    tab('candidatures', externalCallsPath, externalWords.title, ['/candidatures']),
+    tab(section, externalCallsPath, externalWords.title, ['/candidatures']),
     ...(role === 'territory_lead' ? [shortcut(`${externalCallsPath}/nouveau`, externalWords.shortcut)] : []),
   ];
 }

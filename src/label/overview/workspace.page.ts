@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
+import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Role, type Viewer } from '#kit/context/viewer.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
@@ -171,12 +172,14 @@ export const workspace: WorkspaceSource = {
   dependsOn: ['label', 'council/deliberation'],
   async tools({ acting }, ctx) {
     if (!acting) return [];
-    const files = isTeamRole(acting.role) ? await filesInProgress(ctx, acting.organisationId) : [];
-    const external = isTeamRole(acting.role) ? externalTools(acting.role) : [];
+    const inTeam = isTeamRole(acting.role);
     // Without a programme here, a team has no published call to answer.
-    const isAlone =
-      external.length > 0 && !(await listOrganisations(ctx)).some((one) => one.kind === 'programme_office');
-    if (isAlone) return external;
+    const hasCalls = async (): Promise<boolean> =>
+      hasArea(ctx, 'labels') && (await listOrganisations(ctx)).some((one) => one.kind === 'programme_office');
+    if (inTeam && !(await hasCalls())) return externalTools(acting.role, 'ownApplications');
+    if (!hasArea(ctx, 'labels')) return [];
+    const files = inTeam ? await filesInProgress(ctx, acting.organisationId) : [];
+    const external = inTeam ? externalTools(acting.role, 'candidatures') : [];
     return [
       ...files
         .map((file) => task(workspaceWords.dossier, file, '/candidatures/:slug/dossier'))

@@ -10,12 +10,12 @@ export function roleTitle(role: Role, lang: Lang): string {
 /** What a person who holds this role can do, in one sentence. */
 export const roleDeeds: Readonly<Record<Role, Said>> = {
   territory_lead: {
-    fr: 'Dirige l’équipe : complète le dossier, invite des contributeurs, dépose la candidature.',
-    en: 'Leads the team: completes the application, invites editors and submits it.',
+    fr: 'Dirige l’équipe du territoire : invite ses membres, tient l’annuaire et le site, agit en son nom.',
+    en: 'Leads the territory’s team: invites its members, keeps the directory and the site, and acts in its name.',
   },
   territory_editor: {
-    fr: 'Rédige les réponses et ajoute les pièces jointes. Ne peut pas déposer la candidature.',
-    en: 'Writes the answers and adds attachments. Cannot submit the application.',
+    fr: 'Tient l’annuaire et le site avec l’équipe. Ne peut ni inviter, ni déposer un dossier au nom du territoire.',
+    en: 'Keeps the directory and the site with the team. Cannot invite people or submit anything in the territory’s name.',
   },
   council_secretariat: {
     fr: 'Prépare les séances, note les présences et les pouvoirs, tient le registre des délibérations.',
@@ -58,8 +58,8 @@ export const roleDeeds: Readonly<Record<Role, Said>> = {
     en: 'Applies for funding, accepts it and reports on it.',
   },
   administrator: {
-    fr: 'Gère les utilisateurs et leurs rôles. N’a aucun droit sur un dossier, un vote ou un label.',
-    en: 'Manages users and their roles. Has no rights over applications, votes or labels.',
+    fr: 'Gère les utilisateurs et leurs rôles. Ce rôle ne donne pas accès aux dossiers des équipes.',
+    en: 'Manages users and their roles. This role gives no access to the teams’ files.',
   },
 };
 

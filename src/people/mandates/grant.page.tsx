@@ -1,5 +1,6 @@
 import { inLang, languages } from '#kit/base/i18n.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
+import { isRoleOffered } from '#kit/context/areas.ts';
 import { eachMandate, mayWithAny, type Role, roleNames, roles } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
@@ -31,11 +32,14 @@ export function positionField({ organisationId, role }: Position): string {
 }
 
 /** One box per usual mandate. Where many organisations have a role, only the viewer's own get a box. */
-export function positionBoxes({ lang, viewer }: Visit, organisations: readonly Organisation[]): Question {
+export function positionBoxes(
+  { ctx, lang, viewer }: Visit,
+  organisations: readonly Organisation[],
+): Question {
   const w = inLang(mandateWords, lang);
   const isOwn = ({ id }: Organisation): boolean => viewer.mandates.some((one) => one.organisationId === id);
   const questions = roles
-    .filter((role) => !seated.includes(role))
+    .filter((role) => !seated.includes(role) && isRoleOffered(ctx, role))
     .flatMap((role) => {
       const fitting = organisations.filter((one) => roleFits(role, one.kind));
       const usual = fitting.filter((one) => firstRoles[one.kind] === role && one.kind !== 'agency');
@@ -126,7 +130,9 @@ function grantPage(visit: Visit, choices: Choices): ActPage {
       kind: 'choice',
       name: 'role',
       label: w.role,
-      choices: choices.roles.map((role) => ({ value: role, label: roleNames[role][lang] })),
+      choices: choices.roles
+        .filter((role) => isRoleOffered(visit.ctx, role))
+        .map((role) => ({ value: role, label: roleNames[role][lang] })),
     },
   ];
   const positions: Question[] =

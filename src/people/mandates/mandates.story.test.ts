@@ -97,7 +97,7 @@ story('the territory lead invites an editor of their team, and only that', async
     'Adresse électronique': 'plume@exemple.invalid',
     'Prénom et nom': 'Contributeur 3 (fictif)',
   });
-  assert.match(page.text, /Contributeur 3 \(fictif\), contributeur de la candidature/);
+  assert.match(page.text, /Contributeur 3 \(fictif\), membre de l’équipe/);
   const list = await lead.get('/mandats');
   assert.match(list.text, /Digital Grenoble/);
   assert.doesNotMatch(list.text, /Siège/);

@@ -1,8 +1,9 @@
 import type { Lang } from '#kit/base/i18n.ts';
+import { type AreaState, isRoleOffered } from '#kit/context/areas.ts';
 import type { Choice } from '#kit/forms/fields.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { organisationNameIn } from '#kit/ui/organisation-name.ts';
-import { type OrganisationKind, organisationKinds } from '../core/roles.rules.ts';
+import { firstRoles, type OrganisationKind, organisationKinds } from '../core/roles.rules.ts';
 import { mandateWords } from './messages.ts';
 import type { Organisation } from './organisations.queries.ts';
 
@@ -22,7 +23,10 @@ export function organisationKindName(kind: OrganisationKind, lang: Lang): string
   return mandateWords.kinds[lang][kind];
 }
 
-export function organisationKindQuestion(lang: Lang): Question {
-  const choices = choicesOf(mandateWords.kinds[lang], organisationKinds);
+export function organisationKindQuestion(lang: Lang, state: AreaState, current?: OrganisationKind): Question {
+  const kinds = organisationKinds.filter(
+    (kind) => kind === current || isRoleOffered(state, firstRoles[kind] ?? 'administrator'),
+  );
+  const choices = choicesOf(mandateWords.kinds[lang], kinds);
   return { kind: 'choice', name: 'kind', label: mandateWords.organisationKind[lang], choices };
 }

@@ -23,7 +23,7 @@ import { organisationSlug } from './rules.ts';
 export const organisationForm: ActScreens = actScreens({
   refusals: mandateRefusals,
   load: async () => null,
-  page: ({ lang }) => {
+  page: ({ ctx, lang }) => {
     const w = inLang(mandateWords, lang);
     return {
       title: w.addOrganisation,
@@ -32,7 +32,7 @@ export const organisationForm: ActScreens = actScreens({
       crumbs: [{ path: '/mandats', label: w.title }],
       questions: [
         { kind: 'text', name: 'name', label: w.organisationName },
-        organisationKindQuestion(lang),
+        organisationKindQuestion(lang, ctx),
         {
           kind: 'group',
           name: 'first',

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type MandateWorkspace, setting, type Task, type Tool, tab } from '#kit/http/workspace.ts';
-import { menuAt, menuPagesOf } from './menu.rules.ts';
+import { menuAt, menuPagesOf, waitingCounts } from './menu.rules.ts';
 
 const said = (text: string) => ({ fr: text, en: text });
 const task = (path: string, count = 1): Task => ({ path, count, label: said(path), due: null });
@@ -21,20 +21,22 @@ function territory(slug: string, corrections: number): MandateWorkspace {
 }
 
 test('two territories get one entry each, with their own counts', () => {
-  const pages = menuPagesOf([territory('armor', 3), territory('leon', 5)]);
+  const workspaces = [territory('armor', 3), territory('leon', 5)];
+  const [pages, waiting] = [menuPagesOf(workspaces), waitingCounts(workspaces)];
+  const total = (paths: readonly string[]) => paths.reduce((sum, path) => sum + (waiting[path] ?? 0), 0);
   const scope = { slug: 'leon', main: false };
   const menu = menuAt(pages, { path: '/acteurs/corrections/12', scope, isPublic: false });
   assert.deepEqual(
-    menu?.entries.map(({ label, owner, count, current }) => [label.en, owner, count, current]),
+    menu?.entries.map(({ label, owner, counts, current }) => [label.en, owner, total(counts), current]),
     [
-      ['My workspace', null, 2, false],
-      ['Directory', 'armor', 3, false],
-      ['Directory', 'leon', 5, true],
+      ['Home', null, 2, false],
+      ['Organisations', 'armor', 3, false],
+      ['Organisations', 'leon', 5, true],
       ['Settings', null, 0, false],
     ],
   );
   assert.deepEqual(
-    menu?.tabs.map(({ label, count, current }) => [label.en, count, current]),
+    menu?.tabs.map(({ label, counts, current }) => [label.en, total(counts), current]),
     [
       ['All', 0, false],
       ['Corrections', 5, true],
@@ -60,7 +62,7 @@ test('a page that is a tab for one mandate and a setting for another is listed o
     [asSetting, asTab],
   ])
     assert.deepEqual(
-      menuPagesOf(order).pages.map((one) => one.kind),
+      menuPagesOf(order).map((one) => one.kind),
       ['tab'],
     );
 });

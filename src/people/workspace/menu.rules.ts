@@ -13,22 +13,16 @@ import { type SectionName, sections } from '#kit/http/workspace-sections.ts';
 import { tasksByDueDate } from './tasks.rules.ts';
 
 const homePath = '/mon-espace';
+const homeLabel: Said = { fr: 'Accueil', en: 'Home' };
 const settingsPath = '/reglages';
 
-/** A menu with more entries than this has headings. Only a person with several mandates gets one. */
-const shortMenu = 9;
+/** A menu with more entries than this has headings. A territory's lead who also runs the site has none. */
+const shortMenu = 15;
 
-type MenuPage = (TabTool | SettingTool) & {
+export type MenuPage = (TabTool | SettingTool) & {
   /** The territory or council that its prefix names. */
   readonly owner: string | null;
-  readonly count: number;
 };
-
-/** All that one person's menu is drawn from, whichever page they read. */
-export interface MenuPages {
-  readonly pages: readonly MenuPage[];
-  readonly taskCount: number;
-}
 
 /** The page being read. */
 export interface Place {
@@ -38,24 +32,29 @@ export interface Place {
   readonly isPublic: boolean;
 }
 
-/** Each tab and setting once, with the number of things that wait there. A page that is both is a tab. */
-export function menuPagesOf(workspaces: readonly MandateWorkspace[]): MenuPages {
-  const byPath = new Map<string, MenuPage & { count: number }>();
+/** Each tab and setting once. A page that is both is a tab. */
+export function menuPagesOf(workspaces: readonly Pick<MandateWorkspace, 'mandate' | 'tools'>[]): MenuPage[] {
+  const byPath = new Map<string, MenuPage>();
   for (const { mandate, tools } of workspaces)
     for (const tool of tools) {
       if (tool.kind !== 'tab' && tool.kind !== 'setting') continue;
       const owner = splitScope(tool.path).slug === mandate.organisationSlug ? mandate.organisationName : null;
-      if (byPath.get(tool.path)?.kind !== 'tab') byPath.set(tool.path, { ...tool, owner, count: 0 });
+      if (byPath.get(tool.path)?.kind !== 'tab') byPath.set(tool.path, { ...tool, owner });
     }
-  const pages = [...byPath.values()];
+  return [...byPath.values()];
+}
+
+/** How many things wait on each tab and setting, by its path. The first page counts the tasks that it lists. */
+export function waitingCounts(workspaces: readonly MandateWorkspace[]): Record<string, number> {
   const tasks = tasksByDueDate(workspaces);
-  const find = pageFinder(pages);
+  const find = pageFinder(menuPagesOf(workspaces));
+  const counts: Record<string, number> = { [homePath]: tasks.length };
   for (const task of tasks) {
     const { slug, path } = splitScope(task.path.replace(/[?#].*/, ''));
     const page = find({ path, scope: slug === null ? undefined : { slug, main: false }, isPublic: false });
-    if (page) page.count += task.count ?? 1;
+    if (page) counts[page.path] = (counts[page.path] ?? 0) + (task.count ?? 1);
   }
-  return { pages, taskCount: tasks.length };
+  return counts;
 }
 
 /** Finds the tab or setting that a page belongs to: the one with the longest matching path. */
@@ -75,7 +74,7 @@ function pageFinder<T extends MenuPage>(pages: readonly T[]): (place: Place) => 
 }
 
 /** The menu around this page; null for a public page that is not part of the reader's work. */
-export function menuAt({ pages, taskCount }: MenuPages, place: Place): WorkspaceMenu | null {
+export function menuAt(pages: readonly MenuPage[], place: Place): WorkspaceMenu | null {
   const current = pageFinder(pages)(place);
   if (!current && place.isPublic) return null;
   const subjects = subjectsOf(pages);
@@ -85,7 +84,7 @@ export function menuAt({ pages, taskCount }: MenuPages, place: Place): Workspace
     ({ section, owner, tabs }): MenuEntry => ({
       path: tabs[0]?.path ?? homePath,
       label: sections[section].label,
-      count: total(tabs),
+      counts: pathsOf(tabs),
       current: tabs.some((one) => one === current),
       group: grouped ? sections[section].group : null,
       owner: subjects.filter((one) => one.section === section).length > 1 ? owner : null,
@@ -96,9 +95,9 @@ export function menuAt({ pages, taskCount }: MenuPages, place: Place): Workspace
   const tabs = subjects.find((one) => one.tabs.some((page) => page === current))?.tabs ?? [];
   return {
     entries: [
-      fixedEntry(homePath, frameWords.workspace, taskCount, place.path === homePath),
+      fixedEntry(homePath, homeLabel, [homePath], place.path === homePath),
       ...entries,
-      fixedEntry(settingsPath, frameWords.settings, total(settings), inSettings),
+      fixedEntry(settingsPath, frameWords.settings, pathsOf(settings), inSettings),
     ],
     settings,
     ...tabRows(tabs, current),
@@ -115,7 +114,7 @@ function tabRows(
   const link = (label: Said, group: readonly MenuPage[]): MenuLink => ({
     path: group[0]?.path ?? homePath,
     label,
-    count: total(group),
+    counts: pathsOf(group),
     current: group.some((one) => one === current),
   });
   const open = groups.find(([, group]) => group.some((one) => one === current))?.[1] ?? [];
@@ -139,10 +138,10 @@ function subjectsOf(pages: readonly MenuPage[]): Subject[] {
   });
 }
 
-function fixedEntry(path: string, label: Said, count: number, current: boolean): MenuEntry {
-  return { path, label, count, current, group: null, owner: null };
+function fixedEntry(path: string, label: Said, counts: readonly string[], current: boolean): MenuEntry {
+  return { path, label, counts, current, group: null, owner: null };
 }
 
-function total(pages: readonly MenuPage[]): number {
-  return pages.reduce((sum, one) => sum + one.count, 0);
+function pathsOf(pages: readonly MenuPage[]): string[] {
+  return pages.map((one) => one.path);
 }

@@ -5,7 +5,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { WorkspaceMenu } from '#kit/http/workspace.ts';
 import { organisationNameIn } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
-import { Count } from '#kit/ui/page-head.tsx';
+import { WaitingCount } from '#kit/ui/shell.tsx';
 import { accountWords } from '../account/messages.ts';
 import { settingGroups, workspaceWords } from './messages.ts';
 
@@ -15,7 +15,6 @@ const account: WorkspaceMenu['settings'][number] = {
   label: accountWords.title,
   about: workspaceWords.accountAbout,
   owner: null,
-  count: 0,
 };
 
 /** GET /reglages: every setting that this person's mandates allow, each with what it is for. */
@@ -34,12 +33,12 @@ export function showSettings(visit: Visit): Response {
         <div class="stack" data-gap="small" key={group.title.fr}>
           <h2>{group.title[lang]}</h2>
           <ul class="settings-list">
-            {byGroup.get(group)?.map(({ path, label, about, owner, count }) => (
+            {byGroup.get(group)?.map(({ path, label, about, owner }) => (
               <li key={path}>
                 <a href={visit.href(path)}>
                   {label[lang]}
                   {owner && ` · ${organisationNameIn(owner, lang)}`}
-                  <Count count={count} />
+                  <WaitingCount paths={[path]} />
                 </a>
                 <p>{about[lang]}</p>
               </li>

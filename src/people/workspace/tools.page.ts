@@ -8,7 +8,6 @@ import { letterheadWords } from '../letterhead/messages.ts';
 import { letterheadPath } from '../letterhead/rules.ts';
 import { colleaguesPath, handoverPermissions } from '../mandates/handover.rules.ts';
 import { mandateWords } from '../mandates/messages.ts';
-import { listOrganisations } from '../mandates/organisations.queries.ts';
 import { passkeyAdminWords } from '../passkeys/messages.ts';
 import { passkeyAdminPath } from '../passkeys/rules.ts';
 import { workspaceWords as w } from './messages.ts';
@@ -16,11 +15,6 @@ import { workspaceWords as w } from './messages.ts';
 export const workspace: WorkspaceSource = {
   tools,
   tasks: async () => [],
-  figures: async (ctx, viewer) => {
-    if (!may(viewer, peoplePermissions, 'mandate.keep')) return [];
-    const label = { fr: 'Structures sur ce site', en: 'Entities on this site' };
-    return [{ path: '/mandats', label, value: (await listOrganisations(ctx)).length }];
-  },
   changes: (viewer) =>
     may(viewer, peoplePermissions, 'mandates.list')
       ? [

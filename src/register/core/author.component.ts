@@ -4,7 +4,7 @@ import { roleWithOrganisation } from '#kit/ui/organisation-name.ts';
 import type { WhoDecided } from './author.queries.ts';
 import { listWords } from './messages.ts';
 
-/** « Contributeur 1, contributeur de la candidature, Digital Grenoble », or the role alone where no name may be said. */
+/** « Contributeur 1, membre de l’équipe, Digital Grenoble », or the role alone where no name may be said. */
 export function whoText(who: WhoDecided | undefined, lang: Lang): string {
   if (who === undefined) return listWords.someone[lang];
   const role = roleWithOrganisation(roleNames[who.role][lang], who.organisation);

@@ -58,7 +58,7 @@ const tools: readonly Tool[] = [
   ]),
   tab('directory', '/territoire/archives', { fr: 'Archives', en: 'Archive' }),
   tab('community', '/territoire/adherents', memberWords.title),
-  tab('community', '/territoire/enquetes', campaignWords.title),
+  tab('surveys', '/territoire/enquetes', campaignWords.title),
   tab('community', '/territoire/demandes', submissionWords.title),
   tab('community', '/territoire/mises-en-relation', introductionWords.title),
   tab('figures', '/acteurs/tableau', { fr: 'Tableau de bord', en: 'Dashboard' }, [

@@ -23,7 +23,7 @@ export const workspace: WorkspaceSource = {
   dependsOn: ['reports/report'],
   tools: (viewer) =>
     may(viewer, reportPermissions, 'annual_report.manage')
-      ? [tab('community', teamPath, reportWords.reports)]
+      ? [tab('annualReports', teamPath, reportWords.reports)]
       : [],
   tasks: async () => [],
 };

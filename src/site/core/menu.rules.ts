@@ -1,7 +1,8 @@
 import type { Said } from '#kit/base/i18n.ts';
+import type { InArea } from '#kit/context/areas.ts';
 import type { Activity } from './settings.rules.ts';
 
-export interface MenuEntry {
+export interface MenuEntry extends InArea {
   readonly path: string;
   readonly label: Said;
   /** Its line in the home page's table of contents. */
@@ -66,6 +67,7 @@ export function sectionsOf(
     },
     programme && {
       path: '/candidatures',
+      area: 'labels',
       label: territory
         ? { fr: 'La candidature', en: 'Application' }
         : { fr: 'Les candidatures', en: 'Applications' },

@@ -1,5 +1,6 @@
 import type { Mark } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import type { Area } from '#kit/context/areas.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 
 /** The editable pages: where each is read and edited. Each territory has the first two. */
@@ -44,6 +45,16 @@ export const sectionKinds = [
   'contents',
 ] as const;
 export type SectionKind = (typeof sectionKinds)[number];
+
+/** A section is neither drawn nor offered while its area is off. */
+export const sectionAreas: Readonly<Partial<Record<SectionKind, Area>>> = {
+  champions: 'champions',
+  events: 'events',
+  posts: 'posts',
+  calls: 'labels',
+  functions: 'programme',
+  roles: 'programme',
+};
 
 export const illustrations = ['waves', 'mountains'] as const;
 export const sourceMarks: readonly Mark[] = ['S', 'P', 'I', '?'];

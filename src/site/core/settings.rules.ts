@@ -1,4 +1,5 @@
 import type { Lang } from '#kit/base/i18n.ts';
+import { type Area, withDependants } from '#kit/context/areas.ts';
 import type { Choice } from '#kit/forms/fields.tsx';
 
 /** What an instance can run. */
@@ -8,6 +9,35 @@ export type Activity = (typeof activities)[number];
 export interface SiteSettings {
   readonly timeZone: string;
   readonly runs: readonly Activity[];
+  /** The unticked areas. Absent until the form that asks for them has been sent. */
+  readonly unticked?: readonly Area[] | undefined;
+}
+
+/** The areas that have a box of their own. The programme and the council follow their activity. */
+export const optionalAreas = [
+  'labels',
+  'funding',
+  'international',
+  'members',
+  'surveys',
+  'events',
+  'champions',
+  'reports',
+  'applying',
+  'posts',
+] as const satisfies readonly Area[];
+
+/**
+ * The areas that are off. Before areas existed, an unticked activity only left the public menu: until they are chosen, one
+ * that is `inUse` stays on.
+ */
+export function areasOffOf(
+  { runs, unticked }: Omit<SiteSettings, 'timeZone'>,
+  inUse: readonly Activity[] = [],
+): Area[] {
+  const kept = unticked ? runs : [...runs, ...inUse];
+  const stopped = (['programme', 'council'] as const).filter((one) => !kept.includes(one));
+  return withDependants([...stopped, ...(unticked ?? [])]);
 }
 
 /** The live topic published when the settings or an identity change. */

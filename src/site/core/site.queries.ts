@@ -3,16 +3,19 @@ import { agendaTopic, territoriesWithAgenda } from '#events/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { createCache } from '#kit/cache/cache.ts';
+import { type Area, isRoleOffered, offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
+import type { Mandate } from '#kit/context/viewer.ts';
 import { defaultTimeZone, setTimeZone } from '#kit/dates/instant.ts';
 import { defaultIdentity, type NavLink, type SiteFrame, type Visit } from '#kit/http/visit.ts';
+import { withViewer } from '#kit/http/with-mandate.ts';
 import type { Live } from '#kit/live/live.ts';
 import { listOrganisations, mainOrganisation } from '#people/public.ts';
 import { reportsTopic, territoriesWithReports } from '#reports/public.ts';
 import { type Identity, paletteOf } from './identity.rules.ts';
 import { type MenuEntry, menuOf, sectionsOf } from './menu.rules.ts';
-import { activities, type SiteSettings, settingsTopic } from './settings.rules.ts';
+import { type Activity, activities, areasOffOf, type SiteSettings, settingsTopic } from './settings.rules.ts';
 import type { SiteTables } from './tables.ts';
 
 type ShownIdentity = Identity & { readonly palette?: Readonly<Record<string, string>> };
@@ -21,10 +24,13 @@ type ShownIdentity = Identity & { readonly palette?: Readonly<Record<string, str
 export interface SiteState extends SiteSettings {
   /** False until the set-up or the settings form has been sent. */
   readonly configured: boolean;
+  readonly areasOff: readonly Area[];
   readonly territories: readonly (Scope & { readonly name: string })[];
   /** The territory whose site is served at `/`; none when the instance runs only a programme or a council. */
   readonly root: Scope | undefined;
   readonly councilId: string | undefined;
+  /** The main council while the council is off: committees may still meet under the same roles. */
+  readonly stoppedCouncilId: string | undefined;
   /** The territories that have a public event. */
   readonly agendas: ReadonlySet<string>;
   /** Those that have a published annual report. */
@@ -62,6 +68,7 @@ export async function storedSettings(ctx: Pick<Ctx, 'db'>): Promise<SiteSettings
     configured: row !== undefined,
     timeZone: row?.time_zone ?? defaultTimeZone,
     runs: row?.runs ?? activities,
+    unticked: row?.areas_off ?? undefined,
   };
 }
 
@@ -75,8 +82,15 @@ async function readState(ctx: Pick<Ctx, 'db'>): Promise<SiteState> {
     territoriesWithAgenda(ctx),
     territoriesWithReports(ctx),
   ]);
+  const inUse: Activity[] = organisations.flatMap(({ id, kind }) => {
+    if (kind === 'council') return id === council?.id ? ['council'] : [];
+    return ['territory', 'instance', 'other'].includes(kind) ? [] : ['programme'];
+  });
+  const areasOff = areasOffOf(settings, inUse);
   return {
     ...settings,
+    areasOff,
+    stoppedCouncilId: areasOff.includes('council') ? council?.id : undefined,
     agendas,
     reports,
     territories: organisations
@@ -91,6 +105,21 @@ async function readState(ctx: Pick<Ctx, 'db'>): Promise<SiteState> {
       ]),
     ),
   };
+}
+
+/** The request with the areas that are off, and without the mandates that only those areas use. */
+export async function withinAreas(visit: Visit): Promise<Visit> {
+  // Without the database the screen fails too, and logs it.
+  const state = await siteState(visit.ctx).catch(() => null);
+  if (!state?.areasOff.length) return visit;
+  const limited = { ...visit, ctx: { ...visit.ctx, areasOff: state.areasOff } };
+  const isUsed = ({ role, organisationId }: Mandate): boolean =>
+    isRoleOffered(state, role) && organisationId !== state.stoppedCouncilId;
+  const { viewer } = visit;
+  if (viewer.mandates.every(isUsed)) return limited;
+  const mandates = viewer.mandates.filter(isUsed);
+  const acting = viewer.acting && !isUsed(viewer.acting) ? (mandates[0] ?? null) : viewer.acting;
+  return withViewer(limited, { ...viewer, mandates, acting });
 }
 
 /** Whether this site is the one served at `/`. */
@@ -126,16 +155,17 @@ export function territoryRead(state: SiteState, { ctx, address }: Visit): Scope 
 }
 
 export function siteSections(state: SiteState, territory: Scope | undefined): MenuEntry[] {
-  return sectionsOf(
+  const sections = sectionsOf(
     territory ? [...state.runs, 'territory'] : state.runs,
     state.territories.some((one) => one.id !== state.root?.id),
     identityOf(state, territory).homeLabel,
     state.agendas.has(territory?.id ?? ''),
     state.reports.has(territory?.id ?? ''),
   );
+  return offered(state, sections);
 }
 
-type SiteLinks = Pick<SiteFrame, 'identity' | 'nav' | 'sections' | 'searchPath' | 'previewPath'>;
+type SiteLinks = Pick<SiteFrame, 'areasOff' | 'identity' | 'nav' | 'sections' | 'searchPath' | 'previewPath'>;
 
 /** By territory and language. */
 const linksOfState = memoize((_state: SiteState) => new Map<string, SiteLinks>());
@@ -158,6 +188,7 @@ function siteLinks(state: SiteState, territory: Scope | undefined, lang: Lang): 
     label: entry.label[lang],
   });
   return {
+    areasOff: state.areasOff,
     identity: {
       name,
       palette,

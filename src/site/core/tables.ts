@@ -1,3 +1,4 @@
+import type { Area } from '#kit/context/areas.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
 import type { Identity } from './identity.rules.ts';
@@ -13,7 +14,12 @@ export interface PostSource {
 
 export type SiteTables = {
   'site.set_up_link': { single: true; token_hash: string; created_at: Date; used_at: Date | null };
-  'site.settings': { single: true; time_zone: string; runs: Jsonb<Activity[]> };
+  'site.settings': {
+    single: true;
+    time_zone: string;
+    runs: Jsonb<Activity[]>;
+    areas_off: Jsonb<Area[]> | null;
+  };
   'site.identity': { territory_id: string | null; content: Jsonb<Identity> };
   'site.page_version': {
     territory_id: string | null;

@@ -1,5 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { Said } from '#kit/base/i18n.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { isLinkAddress, markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
 
@@ -23,7 +24,7 @@ export function TextLink({
   address: string | undefined;
   children: ComponentChildren;
 }): VNode {
-  return address && isLinkAddress(address) ? (
+  return address && isLinkAddress(address) && isOffered(visit.ctx, { path: address }) ? (
     <a href={hrefOf(visit, address)}>{children}</a>
   ) : (
     <span>{children}</span>

@@ -1,11 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import { type Area, type AreaState, isOffered } from '#kit/context/areas.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import type { WorkspaceSource } from '#kit/http/workspace.ts';
 import { page } from '#kit/ui/page.tsx';
+import { guideText } from './text.rules.ts';
 
 interface Guide {
   /** Its text is docs/guides/NAME.LANG.md. */
@@ -13,6 +15,7 @@ interface Guide {
   readonly title: Said;
   /** Whose workspace lists it, besides the administrator's. Anybody signed in may read it. */
   readonly roles: readonly Role[];
+  readonly area?: Area;
 }
 
 const guides: readonly Guide[] = [
@@ -25,22 +28,26 @@ const guides: readonly Guide[] = [
     name: 'clerk',
     title: { fr: 'Guide du secrétariat d’une assemblée', en: 'Guide for a council clerk' },
     roles: ['council_secretariat', 'council_president'],
+    area: 'council',
   },
   {
     name: 'office',
     title: { fr: 'Guide de la Mission du programme', en: 'Guide for the programme office' },
     roles: ['programme_office', 'deciding_authority'],
+    area: 'programme',
   },
   {
     name: 'fund',
     title: { fr: 'Guide du gestionnaire de fonds', en: 'Guide for a fund manager' },
     roles: ['fund_manager', 'operator'],
+    area: 'funding',
   },
 ];
 
 export const workspace: WorkspaceSource = {
-  tools: ({ acting }) =>
+  tools: ({ acting }, ctx) =>
     guides
+      .filter((guide) => isOffered(ctx, guide))
       .filter(({ roles }) => acting && (acting.role === 'administrator' || roles.includes(acting.role)))
       .map(({ name, title }) => ({ kind: 'guide', path: `/mon-espace?guide=${name}`, label: title })),
   tasks: async () => [],
@@ -51,17 +58,22 @@ export function withGuides(showWorkspace: Screen): Screen {
   return async (visit) => {
     const name = visit.url.searchParams.get('guide');
     if (name === null) return showWorkspace(visit);
-    const guide = found(guides.find((one) => one.name === name));
+    const guide = found(guides.find((one) => one.name === name && isOffered(visit.ctx, one)));
     return page(visit, {
       title: guide.title[visit.lang],
       crumbs: [{ path: '/mon-espace', label: frameWords.workspace[visit.lang] }],
-      body: <article class="prose" dangerouslySetInnerHTML={{ __html: await render(guide, visit.lang) }} />,
+      body: (
+        <article
+          class="prose"
+          dangerouslySetInnerHTML={{ __html: await render(guide, visit.lang, visit.ctx) }}
+        />
+      ),
     });
   };
 }
 
-async function render({ name }: Guide, lang: Lang): Promise<string> {
+async function render({ name }: Guide, lang: Lang, state: AreaState): Promise<string> {
   const { default: MarkdownIt } = await import('markdown-it');
   const file = new URL(`../../../docs/guides/${name}.${lang}.md`, import.meta.url);
-  return new MarkdownIt({ html: false }).render(await readFile(file, 'utf8'));
+  return new MarkdownIt({ html: false }).render(guideText(await readFile(file, 'utf8'), state));
 }

@@ -44,11 +44,11 @@ export const showOrganisationKinds: Screen = async (visit) => {
 export const organisationKindCorrection: ActScreens = correctionScreens({
   load: async ({ ctx, params }) =>
     found((await listOrganisations(ctx)).find(({ id }) => id === params['id'])),
-  page: ({ lang, path }, { id, name, kind }) => ({
+  page: ({ ctx, lang, path }, { id, name, kind }) => ({
     record: { kind: 'people/organisation', id, title: { fr: name, en: name }, listedOn: path },
     crumbs: [{ path: kindsPath, label: organisationWords.title[lang] }],
     lead: organisationWords.lead[lang],
-    questions: [organisationKindQuestion(lang)],
+    questions: [organisationKindQuestion(lang, ctx, kind)],
     saved: { kind },
     withdrawable: false,
     isPrivate: true,

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { frameWords } from '#kit/http/messages.ts';
 import { found } from '#kit/http/stop.ts';
@@ -15,6 +16,7 @@ import {
   pages,
   previewPath,
   type Section,
+  sectionAreas,
   sectionKinds,
   takesImages,
   withSection,
@@ -133,7 +135,7 @@ export const showEditor: Screen = async (visit) => {
           <DataTable
             caption={w.sections}
             note={w.sectionsNote}
-            rows={content.sections}
+            rows={content.sections.filter(({ kind }) => isOffered(visit.ctx, { area: sectionAreas[kind] }))}
             columns={[
               { head: w.section, cell: titleOf },
               { head: w.kind, cell: (section) => sectionNames[section.kind][lang] },
@@ -145,11 +147,13 @@ export const showEditor: Screen = async (visit) => {
         <section aria-labelledby="add">
           <h2 id="add">{w.addSection}</h2>
           <div class="row">
-            {sectionKinds.map((kind) => (
-              <a key={kind} class="button" data-kind="secondary" href={href(`ajouter/${kind}`)}>
-                {sectionNames[kind][lang]}
-              </a>
-            ))}
+            {sectionKinds
+              .filter((kind) => isOffered(visit.ctx, { area: sectionAreas[kind] }))
+              .map((kind) => (
+                <a key={kind} class="button" data-kind="secondary" href={href(`ajouter/${kind}`)}>
+                  {sectionNames[kind][lang]}
+                </a>
+              ))}
           </div>
         </section>
       </>

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang, type Said } from '#kit/base/i18n.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -77,17 +78,19 @@ function Buttons({ visit, heading: { links }, editor }: Props): VNode | null {
   if (!links && !editor) return null;
   return (
     <div class="page-actions">
-      {links?.map(({ label, address }, at) => (
-        <a
-          key={address}
-          class="button"
-          data-kind={at > 0 ? 'secondary' : undefined}
-          href={hrefOf(visit, address)}
-          lang={langOf(label, visit)}
-        >
-          {label[visit.lang]}
-        </a>
-      ))}
+      {links
+        ?.filter(({ address }) => isOffered(visit.ctx, { path: address }))
+        .map(({ label, address }, at) => (
+          <a
+            key={address}
+            class="button"
+            data-kind={at > 0 ? 'secondary' : undefined}
+            href={hrefOf(visit, address)}
+            lang={langOf(label, visit)}
+          >
+            {label[visit.lang]}
+          </a>
+        ))}
       {editor && (
         <a class="button" data-kind="secondary" href={visit.href(editor)}>
           {pageWords.edit[visit.lang]}

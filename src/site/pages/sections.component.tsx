@@ -1,8 +1,9 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { Mark, MarksKey } from '#evidence/parts.tsx';
+import { isOffered } from '#kit/context/areas.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { isHighlight, type Section, type SectionKind } from '../core/page.rules.ts';
+import { isHighlight, type Section, type SectionKind, sectionAreas } from '../core/page.rules.ts';
 import { langOf, PageText, TextLink } from '../core/text.component.tsx';
 import { drawHighlight } from './highlights.component.tsx';
 import { PageFigure } from './image.component.tsx';
@@ -46,6 +47,7 @@ function showsMarks({ kind, sources = [], items = [] }: Section): boolean {
 async function drawSection(visit: Visit, section: Section): Promise<VNode | null> {
   const { id, kind, title, text } = section;
   const { lang } = visit;
+  if (!isOffered(visit.ctx, { area: sectionAreas[kind] })) return null;
   const sources = <Sources visit={visit} section={section} />;
   if (isHighlight(kind)) return drawHighlight(visit, kind, section, sources);
   const body = await sectionBodies[kind]?.(visit, section);
@@ -63,13 +65,15 @@ async function drawSection(visit: Visit, section: Section): Promise<VNode | null
         <PageFigure key={image.id} visit={visit} image={image} />
       ))}
       {await actorLinks(visit, section.actors)}
-      {section.links?.map(({ label, address }) => (
-        <p key={address} lang={langOf(label, visit)}>
-          <TextLink visit={visit} address={address}>
-            {label[lang]}
-          </TextLink>
-        </p>
-      ))}
+      {section.links
+        ?.filter(({ address }) => isOffered(visit.ctx, { path: address }))
+        .map(({ label, address }) => (
+          <p key={address} lang={langOf(label, visit)}>
+            <TextLink visit={visit} address={address}>
+              {label[lang]}
+            </TextLink>
+          </p>
+        ))}
       {sources}
     </section>
   );

@@ -78,6 +78,7 @@ async function deliberations({ ctx, viewer }: SearchReader): Promise<Entry[]> {
         detail: inBoth(() => [one.assemblyName, one.number].filter(Boolean).join(' · ')),
         text: one.object,
         date: one.date,
+        ...(one.openTo === 'everybody' && { area: 'council' }),
         flag: one.openTo === 'members' ? 'restricted' : one.standing === 'rehearsal' ? 'rehearsal' : null,
       });
   return [...entries.values()];

@@ -13,8 +13,8 @@ export const searchPageWords = {
   title: { fr: 'Recherche', en: 'Search' },
   field: { fr: 'Mots à chercher', en: 'Words to search for' },
   hint: {
-    fr: 'La recherche porte sur les organisations, les actualités, les appels, les délibérations et les aides.',
-    en: 'Searches organisations, news, calls, resolutions and awards.',
+    fr: (kinds: string) => `La recherche porte sur : ${kinds}.`,
+    en: (kinds: string) => `Searches: ${kinds}.`,
   },
   submit: { fr: 'Chercher', en: 'Search' },
   cut: {

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { type Area, hasArea } from '#kit/context/areas.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -44,7 +45,7 @@ export const showSearch: Screen = async (visit) => {
           <div class="field">
             <label for="words">{w.field}</label>
             <p class="field-hint" id="words-hint">
-              {w.hint}
+              {w.hint(searchedKinds(visit))}
             </p>
             <input type="search" id="words" name="q" value={query} aria-describedby="words-hint" />
           </div>
@@ -58,6 +59,21 @@ export const showSearch: Screen = async (visit) => {
     ),
   });
 };
+
+const kindAreas: Readonly<Record<ResultKind, readonly Area[]>> = {
+  acteurs: [],
+  actualites: ['posts'],
+  appels: ['labels', 'funding'],
+  deliberations: ['council'],
+  aides: ['funding'],
+};
+
+function searchedKinds({ ctx, lang }: Visit): string {
+  return resultKinds
+    .filter((kind) => kindAreas[kind].length === 0 || kindAreas[kind].some((area) => hasArea(ctx, area)))
+    .map((kind) => kindNames[kind][lang].toLowerCase())
+    .join(', ');
+}
 
 async function answer(search: Search): Promise<VNode> {
   const { visit, query, only } = search;

@@ -1,3 +1,4 @@
+import { offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Actor, actorsPerPage, countActors, everyActor, kinds, listActors } from '#register/public.ts';
 import { isRoot, sitePath, siteState } from '../core/site.queries.ts';
@@ -23,7 +24,7 @@ export async function searchSite(reader: SearchReader, query: string, page: numb
       all.push(await searchActors(reader.ctx, query, page));
       continue;
     }
-    const matches = matchEntries(await entriesOf[kind](reader), query);
+    const matches = matchEntries(offered(reader.ctx, await entriesOf[kind](reader)), query);
     const from = (Math.min(page, Math.ceil(matches.length / resultsPerPage)) - 1) * resultsPerPage;
     all.push({
       kind,

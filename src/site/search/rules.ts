@@ -2,6 +2,7 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import { compareTexts } from '#kit/cache/sorted-rows.ts';
+import type { InArea } from '#kit/context/areas.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { searchWords, stemOf, wordsOf } from '#register/public.ts';
 
@@ -10,7 +11,7 @@ export const resultKinds = ['acteurs', 'actualites', 'appels', 'deliberations', 
 export type ResultKind = (typeof resultKinds)[number];
 
 /** A page that can be found. */
-export interface Entry {
+export interface Entry extends InArea {
   readonly path: string;
   readonly title: Said;
   /** Shown under the title. */

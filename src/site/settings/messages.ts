@@ -24,8 +24,8 @@ export const settingsWords = {
   },
   territory: { fr: 'Un territoire', en: 'A territory' },
   territoryHint: {
-    fr: 'Un annuaire, des chiffres clés et vos dossiers de candidature à un label.',
-    en: 'A directory, key figures and your applications for a label.',
+    fr: 'Un annuaire des organisations, des chiffres clés et un site public.',
+    en: 'A directory of organisations, key figures and a public site.',
   },
   programme: { fr: 'Un programme', en: 'A programme' },
   programmeHint: {
@@ -34,6 +34,12 @@ export const settingsWords = {
   },
   council: { fr: 'Un conseil', en: 'A council' },
   councilHint: { fr: 'Des séances, des votes, des délibérations.', en: 'Meetings, votes and resolutions.' },
+  programmeAreas: { fr: 'Que fait votre programme ?', en: 'What does your programme do?' },
+  areas: { fr: 'De quoi avez-vous besoin ?', en: 'What do you need?' },
+  areasHint: {
+    fr: 'Décochez ce que vous n’utilisez pas. Ce choix vaut pour tous les territoires du site.',
+    en: 'Untick what you do not use. This applies to every territory on the site.',
+  },
   names: { fr: 'Vos structures', en: 'Your entities' },
   namesHint: {
     fr: 'Une structure est créée pour chaque case cochée, avec un rôle pour vous. Si vous laissez son nom vide, le nom du site est utilisé.',
@@ -76,14 +82,58 @@ export const settingsWords = {
   },
   settings: { fr: 'Activités et fuseau horaire', en: 'Activities and time zone' },
   settingsLead: {
-    fr: 'Une activité décochée est retirée du menu. Aucune donnée n’est effacée.',
-    en: 'An unticked activity is hidden from the menu. Nothing is deleted.',
+    fr: 'Ce que vous décochez disparaît des menus et du site public. Aucune donnée n’est effacée : tout revient quand vous recochez la case. Les fichiers déjà publiés restent accessibles à leur adresse.',
+    en: 'What you untick leaves the menus and the public site. Nothing is deleted: it all comes back when you tick the box again. Files already published stay available at their address.',
   },
   becomesRoot: {
     fr: (name: string) => `La page d’accueil du site sera celle ${de(name)}.`,
     en: (name: string) => `The site will use the home page of ${name}.`,
   },
   save: { fr: 'Enregistrer', en: 'Save' },
+} as const;
+
+/** The box of each area, and its hint. */
+export const areaWords = {
+  labels: {
+    fr: ['Labels', 'Appels à candidatures, instruction, jury et décisions.'],
+    en: ['Labels', 'Calls for applications, review, jury and decisions.'],
+  },
+  funding: {
+    fr: ['Financements', 'Enveloppes, appels à projets, aides et paiements.'],
+    en: ['Funding', 'Budgets, funding calls, awards and payments.'],
+  },
+  international: {
+    fr: ['International', 'Hubs, concours et missions à l’étranger.'],
+    en: ['International', 'Hubs, competitions and missions abroad.'],
+  },
+  members: {
+    fr: ['Adhérents', 'Adhésions, cotisations et relances.'],
+    en: ['Members', 'Memberships, dues and reminders.'],
+  },
+  surveys: {
+    fr: ['Enquêtes', 'Un questionnaire envoyé chaque année aux entreprises.'],
+    en: ['Surveys', 'A questionnaire sent to companies each year.'],
+  },
+  events: {
+    fr: ['Événements', 'Agenda public, inscriptions et présences.'],
+    en: ['Events', 'Public calendar, registration and attendance.'],
+  },
+  champions: {
+    fr: ['Champions', 'Sélections d’entreprises et leur vitrine.'],
+    en: ['Champions', 'Selections of companies and their showcase.'],
+  },
+  reports: {
+    fr: ['Rapports annuels', 'Le bilan de l’année, sur le site et en PDF.'],
+    en: ['Annual reports', 'The year’s results, on the site and as a PDF.'],
+  },
+  applying: {
+    fr: ['Candidatures à des appels extérieurs', 'Vos dossiers pour un appel organisé ailleurs.'],
+    en: ['Applications to outside calls', 'Your applications to a call that is run elsewhere.'],
+  },
+  posts: {
+    fr: ['Actualités', 'Les annonces de l’équipe sur le site public.'],
+    en: ['News', 'The team’s announcements on the public site.'],
+  },
 } as const;
 
 /** The checklist that follows the set-up. */

@@ -11,6 +11,7 @@ import { parsePerimeter, perimeterHint } from '#register/public.ts';
 import { SiteReader, type SiteRefusal, siteRefusals } from '../core/form-reader.rules.ts';
 import { logoLimits, readIdentity } from '../core/identity.rules.ts';
 import { neededOrganisations } from '../core/settings.rules.ts';
+import { areaValues } from './areas.component.tsx';
 import { readNewOrganisations, readSettings } from './form.rules.ts';
 import { settingsWords } from './messages.ts';
 import { type SetUp, setUp } from './set-up.actions.ts';
@@ -73,7 +74,7 @@ function setUpPage({ lang }: Visit): ActPage {
     lead: w.setUpLead,
     button: w.create,
     crumbs: [{ path: '/', label: w.home }],
-    values: { timeZone: defaultTimeZone },
+    values: { timeZone: defaultTimeZone, ...areaValues([]) },
     questions: [
       {
         kind: 'group',
@@ -110,6 +111,6 @@ function readSetUp(read: SiteReader): SetUp {
   for (const { field, code, ...about } of places.ok ? [] : places.refusals)
     read.object(read.sound('perimeter') ? field : null, code, about);
   const identity = readIdentity(read);
-  const organisations = readNewOrganisations(read, settings.runs, identity.name, []);
+  const organisations = readNewOrganisations(read, settings, identity.name, []);
   return { ...settings, person, identity, organisations, perimeter: places.ok ? places.value : [] };
 }

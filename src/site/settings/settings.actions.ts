@@ -60,11 +60,15 @@ export async function saveSettings(
 /** Writes the settings and creates the organisations, each with a mandate for `holder`. */
 export async function storeSettings(
   tx: Tx,
-  { timeZone, runs, organisations }: SettingsChange,
+  { timeZone, runs, unticked, organisations }: SettingsChange,
   holder: { readonly personId: string; readonly grantedBy: string },
   at: Date,
 ): Promise<JournalEvent[]> {
-  const row = { time_zone: timeZone, runs: JSON.stringify(runs) };
+  const row = {
+    time_zone: timeZone,
+    runs: JSON.stringify(runs),
+    areas_off: unticked ? JSON.stringify(unticked) : null,
+  };
   await tx
     .withTables<SiteTables>()
     .insertInto('site.settings')
@@ -72,7 +76,11 @@ export async function storeSettings(
     .onConflict((conflict) => conflict.column('single').doUpdateSet(row))
     .execute();
   const events: JournalEvent[] = [
-    { event: 'settings.saved', subject: settingsTopic, data: { timeZone, runs } },
+    {
+      event: 'settings.saved',
+      subject: settingsTopic,
+      data: { timeZone, runs, ...(unticked && { areasOff: [...unticked] }) },
+    },
   ];
   for (const { name, kind, role } of organisations) {
     const organisationId = await enterOrganisation(tx, { slug: await freeSlug(tx, name), name, kind }, at);

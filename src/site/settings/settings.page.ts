@@ -1,4 +1,5 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { hasArea } from '#kit/context/areas.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { frameWords } from '#kit/http/messages.ts';
@@ -15,6 +16,7 @@ import {
   timeZoneChoices,
 } from '../core/settings.rules.ts';
 import { identityOf, type SiteState, siteState } from '../core/site.queries.ts';
+import { areaQuestions, areaValues } from './areas.component.tsx';
 import { readNewOrganisations, readSettings } from './form.rules.ts';
 import { settingsWords } from './messages.ts';
 import { keepLogo, saveIdentity, saveSettings } from './settings.actions.ts';
@@ -65,8 +67,12 @@ export function activityQuestions(
   if (partners.length > 0)
     names.push({ kind: 'group', name: 'partners', label: w.partners, folded: true, questions: partners });
   const runs: Question = { kind: 'group', name: 'runs', label: w.runs, hint: w.runsHint, questions: ticks };
-  if (names.length === 0) return [runs];
-  return [runs, { kind: 'group', name: 'names', label: w.names, hint: w.namesHint, questions: names }];
+  if (names.length === 0) return [runs, ...areaQuestions(lang)];
+  return [
+    runs,
+    ...areaQuestions(lang),
+    { kind: 'group', name: 'names', label: w.names, hint: w.namesHint, questions: names },
+  ];
 }
 
 export function timeZoneQuestion(lang: Lang): Question {
@@ -97,23 +103,30 @@ export const settingsScreens = actScreens<
   page: ({ lang }, { state, existing }) => {
     const w = inLang(settingsWords, lang);
     const missing = neededOrganisations.filter(({ kind }) => !existing.some((one) => one.kind === kind));
+    const runs = activities.filter((one) =>
+      one === 'territory' ? state.runs.includes(one) : hasArea(state, one),
+    );
     const nextRoot = state.territories.find((one) => one.main && !state.root);
     return {
       title: w.settings,
       lead: w.settingsLead,
       button: w.save,
       crumbs: [{ path: '/mon-espace', label: frameWords.workspace[lang] }],
-      saved: { timeZone: state.timeZone, ...Object.fromEntries(state.runs.map((one) => [one, 'yes'])) },
+      saved: {
+        timeZone: state.timeZone,
+        ...Object.fromEntries(runs.map((one) => [one, 'yes'])),
+        ...areaValues(state.unticked ?? []),
+      },
       questions: [
         ...activityQuestions(lang, missing, nextRoot && w.becomesRoot(nextRoot.name)),
         timeZoneQuestion(lang),
       ],
     };
   },
-  act: async ({ ctx, viewer, site }, { existing }, { form, once }) => {
+  act: async ({ ctx, viewer, site }, { state, existing }, { form, once }) => {
     const read = new SiteReader(form);
-    const settings = readSettings(read);
-    const organisations = readNewOrganisations(read, settings.runs, site.identity.name, existing);
+    const settings = readSettings(read, state.unticked);
+    const organisations = readNewOrganisations(read, settings, site.identity.name, existing);
     const change = read.result({ ...settings, organisations });
     return change.ok ? saveSettings(ctx, viewer, change.value, once) : change;
   },

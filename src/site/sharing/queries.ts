@@ -1,5 +1,6 @@
 import { cohortPath, listCohorts } from '#champions/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import { isOffered, offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { nobody } from '#kit/context/viewer.ts';
@@ -44,10 +45,12 @@ export async function publicPaths(ctx: Ctx): Promise<PublicPaths> {
       paths.add(sitePath(state, territory, path));
   }
   for (const kind of ['appels', 'deliberations', 'aides'] as const)
-    for (const { path, flag } of await entriesOf[kind](visitor(ctx))) if (flag === null) paths.add(path);
+    for (const { path, flag } of offered(state, await entriesOf[kind](visitor(ctx))))
+      if (flag === null) paths.add(path);
   const territories = new Map(state.territories.map((one) => [one.id, one]));
   for (const cohort of await listCohorts({ db: ctx.db }))
     paths.add(sitePath(state, territories.get(cohort.owner.id), cohortPath(cohort)));
+  for (const path of paths) if (!isOffered(state, { path })) paths.delete(path);
   return {
     total: paths.size + (await countActorAddresses(ctx)),
     range: async (from, count) => {
@@ -76,6 +79,7 @@ const kindsByPath = [
 
 /** What the public page at this path is about; undefined for any other path. */
 export async function previewSubject(ctx: Ctx, path: string): Promise<PreviewSubject | undefined> {
+  if (!isOffered(ctx, { path })) return undefined;
   const [, section, slug = ''] = /^\/(acteurs|actualites)\/([a-z0-9-]+)$/.exec(path) ?? [];
   if (section === 'acteurs') {
     const profile = await findActor(ctx, slug);

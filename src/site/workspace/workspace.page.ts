@@ -65,7 +65,7 @@ async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
     ...offer(territory, 'post.write', tab('site', '/actualites', words.news)),
     ...editor('home', territory),
     ...(territory ? editor('territory', territory) : []),
-    ...(state.runs.includes('programme') ? editor('programme') : []),
+    ...editor('programme'),
     ...offer(
       territory,
       'identity.edit',
@@ -134,7 +134,6 @@ async function stepsOf(ctx: Ctx, viewer: Viewer, state: SiteState): Promise<Step
         ...(await publicSite()),
       ];
     case 'programme_office':
-      if (!state.runs.includes('programme')) return [];
       return [['call', '/appels/brouillons', (await listCalls(ctx)).length > 0], await page('programme')];
     case 'administrator':
       return [

@@ -1,0 +1,153 @@
+// The parts of Totem that an instance can switch off. See docs/reference/areas.md.
+
+import type { Said } from '../base/i18n.ts';
+import { splitScope } from './scope.ts';
+import type { Role } from './viewer.ts';
+
+export const areaNames = [
+  'programme',
+  'labels',
+  'funding',
+  'international',
+  'council',
+  'members',
+  'surveys',
+  'events',
+  'champions',
+  'reports',
+  'applying',
+  'posts',
+] as const;
+export type Area = (typeof areaNames)[number];
+
+interface AreaDeclaration {
+  /** It is off whenever this one is. */
+  readonly needs?: Area;
+  /** Its addresses, with those below them and their files. The longest that matches decides; several areas may share one. */
+  readonly paths: readonly string[];
+  /** A role is unused when every area that lists it is off. */
+  readonly roles?: readonly Role[];
+}
+
+// Juries and investment committees meet on the council's pages, under its roles.
+const meetings = ['/conseil', '/convocations', '/assemblees'];
+const meetingRoles = ['council_secretariat', 'council_president', 'council_member'] as const;
+const applications = ['/candidatures', '/lettres', '/lectures', '/engagements'];
+
+export const areas: Readonly<Record<Area, AreaDeclaration>> = {
+  programme: {
+    paths: [
+      '/programme',
+      '/site/pages/programme',
+      '/champions/programme',
+      '/mandats/fonctions',
+      '/mandats/roles-publics',
+      '/mandats/passation',
+    ],
+    roles: ['programme_office'],
+  },
+  labels: {
+    needs: 'programme',
+    paths: [
+      '/appels',
+      '/candidatures/nouvelle',
+      '/instruction',
+      '/jury',
+      '/expertise',
+      '/decisions',
+      '/labels',
+      '/attestations',
+      ...applications,
+      ...meetings,
+    ],
+    roles: ['expert', 'deciding_authority', ...meetingRoles],
+  },
+  funding: {
+    needs: 'programme',
+    paths: ['/financements', ...meetings],
+    roles: ['operator', 'fund_manager', 'auditor', 'beneficiary', ...meetingRoles],
+  },
+  international: { needs: 'programme', paths: ['/international'] },
+  council: {
+    paths: [
+      '/conseil/deliberations.csv',
+      '/conseil/deliberations.json',
+      '/conseil/deliberations-repetition.csv',
+      '/conseil/formats.json',
+      ...meetings,
+    ],
+    roles: meetingRoles,
+  },
+  members: { paths: ['/territoire/adherents'] },
+  surveys: { paths: ['/territoire/enquetes', '/territoire/questionnaire'] },
+  events: { paths: ['/territoire/evenements', '/agenda', '/integrer/agenda'] },
+  champions: { paths: ['/champions', '/integrer/champions', '/attestations'] },
+  reports: { paths: ['/territoire/rapports', '/rapports-annuels'] },
+  applying: { paths: ['/candidatures/externes', ...applications] },
+  posts: { paths: ['/actualites'] },
+};
+
+/** A request's `ctx`, or a site's frame. Without `areasOff`, as in commands and jobs, every area is on. */
+export interface AreaState {
+  readonly areasOff?: readonly Area[] | undefined;
+}
+
+/** A link, a tab or a block. It names its area when its path does not tell. */
+export interface InArea {
+  readonly path?: string | undefined;
+  readonly area?: Area | undefined;
+}
+
+/** These areas, and those that need one of them. */
+export function withDependants(off: readonly Area[]): Area[] {
+  return areaNames.filter((name) => off.some((one) => one === name || one === areas[name].needs));
+}
+
+export function hasArea({ areasOff }: AreaState, area: Area): boolean {
+  return !areasOff?.includes(area);
+}
+
+const areasByPath = [
+  ...Map.groupBy(
+    areaNames.flatMap((name) => areas[name].paths.map((path) => ({ path, name }))),
+    (one) => one.path,
+  ),
+].sort(([a], [b]) => b.length - a.length);
+
+/** Whether this instance shows the link or the block. A path may have a territory's prefix and a query. */
+export function isOffered(state: AreaState, { path, area }: InArea): boolean {
+  if (!state.areasOff?.length) return true;
+  if (area && !hasArea(state, area)) return false;
+  if (path === undefined) return true;
+  const asked = splitScope(path.replace(/[?#].*/s, '')).path;
+  const [, owners] =
+    areasByPath.find(([root]) => asked.startsWith(root) && /^($|[/.])/.test(asked.slice(root.length))) ?? [];
+  return !owners || owners.some(({ name }) => hasArea(state, name));
+}
+
+export function offered<T extends InArea>(state: AreaState, all: readonly T[]): T[] {
+  return all.filter((one) => isOffered(state, one));
+}
+
+/** A block that one module adds to another's page: null, and nothing read, while its area is off. */
+export function inArea<V extends { readonly ctx: AreaState }, Rest extends unknown[], Block>(
+  area: Area,
+  draw: (visit: V, ...rest: Rest) => Promise<Block>,
+): (visit: V, ...rest: Rest) => Promise<Block | null> {
+  return async (visit, ...rest) => (hasArea(visit.ctx, area) ? draw(visit, ...rest) : null);
+}
+
+export function isRoleOffered(state: AreaState, role: Role): boolean {
+  const users = areaNames.filter((name) => areas[name].roles?.includes(role));
+  return users.length === 0 || users.some((name) => hasArea(state, name));
+}
+
+/** Others rely on what was published: public files, the API and the check of a credential answer in every case. */
+export function outlivesArea(path: string): boolean {
+  return /\.[a-z]+$|^\/(api|attestations)(\/|$)/.test(path);
+}
+
+export const areaOffWords: Said = {
+  fr: 'Cette partie du site est désactivée. Ses données sont conservées. L’administrateur peut la réactiver dans les réglages.',
+  en: 'This part of the site is switched off. Its data is kept. The administrator can switch it on again in the settings.',
+};
