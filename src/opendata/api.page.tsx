@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { z } from 'zod';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
+import { offered } from '#kit/context/areas.ts';
 import { json } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -123,6 +124,8 @@ export function showApi(whole: PublicApi, { services, features }: Reconciliation
     const { lang, site } = visit;
     const api = describedApi(whole, site.example);
     const w = inLang(apiWords, lang);
+    const operations = offered(site, api.operations);
+    const tags = Object.entries(apiTags).filter(([tag]) => operations.some((one) => one.tag === tag));
     return page(visit, {
       title: w.title,
       description: w.description,
@@ -140,14 +143,14 @@ export function showApi(whole: PublicApi, { services, features }: Reconciliation
           </p>
           <nav aria-label={w.contents}>
             <ul>
-              {Object.entries(apiTags).map(([tag, said]) => (
+              {tags.map(([tag, said]) => (
                 <li key={tag}>
                   <a href={`#${tag}`}>{said[lang]}</a>
                 </li>
               ))}
             </ul>
           </nav>
-          {Object.entries(apiTags).map(([tag, said]) => (
+          {tags.map(([tag, said]) => (
             <section key={tag} class="stack" aria-labelledby={tag}>
               <h2 id={tag}>{said[lang]}</h2>
               {tag === 'v1' && (
@@ -191,7 +194,7 @@ export function showApi(whole: PublicApi, { services, features }: Reconciliation
                 </>
               )}
               <div class="panel stack" data-gap="small">
-                {api.operations
+                {operations
                   .filter((operation) => operation.tag === tag)
                   .map((operation) => (
                     <OperationCard key={operation.id} visit={visit} api={api} operation={operation} />

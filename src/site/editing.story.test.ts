@@ -111,7 +111,10 @@ for (const runs of ['Un territoire', 'Un programme'])
     await anna.submit('Publier', { 'Titre en français': 'Bonjour', 'Texte en français': 'De l’hôte' });
     const session = await leadOfNewTerritory(world, 'Léon');
     assert.match(String((await session.post('/actualites/bonjour/depublier', {})).status), /^40[34]$/);
-    assert.equal((await session.post('/site/pages/programme/en-tete', { titleFr: 'Léon' })).status, 403);
+    assert.equal(
+      (await session.post('/site/pages/programme/en-tete', { titleFr: 'Léon' })).status,
+      runs === 'Un programme' ? 403 : 404,
+    );
     const lead = newUser(world, session);
     await lead.open('/');
     assert.doesNotMatch(lead.text, /Modifier cette page/);

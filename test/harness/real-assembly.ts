@@ -30,7 +30,7 @@ export async function newCouncil(
   await administrator.submit(form, 'Envoyer l’invitation', {
     'Adresse électronique': email,
     'Prénom et nom': 'Secrétariat 2 (fictif)',
-    Organisation: option?.getAttribute('value') ?? '',
+    Structure: option?.getAttribute('value') ?? '',
     Rôle: 'council_secretariat',
   });
   return signIn(world, email);

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { formatBytes } from '#kit/base/numbers.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 
 interface PieceLineProps {
   readonly visit: Pick<Visit, 'lang' | 'href'>;
@@ -23,9 +24,7 @@ export function PieceLine({ visit, piece, path }: PieceLineProps) {
           </a>
         </p>
         <p class="piece-meta">{formatBytes(Number(piece.bytes), visit.lang)}</p>
-        <p>
-          <code class="hash">sha256:{piece.sha256}</code>
-        </p>
+        <Fingerprint lang={visit.lang} sha256={piece.sha256} />
       </div>
     </li>
   );

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { listConvocations } from '../agenda/queries.ts';
 import { addressOf } from '../sittings/request.page.ts';
@@ -59,7 +60,10 @@ export const showConvocations: Screen = async (visit) => {
               },
               { head: w.clearDays, cell: (line) => w.daysOf(line.clearDays, line.requiredDays) },
               { head: w.members, cell: (line) => line.members },
-              { head: w.fingerprint, cell: (line) => <code class="hash">{line.agendaSha256}</code> },
+              {
+                head: w.fingerprint,
+                cell: (line) => <Fingerprint lang={visit.lang} sha256={line.agendaSha256} />,
+              },
             ]}
           />
         )}

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatBytes } from '#kit/base/numbers.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { evidenceWords } from '../core/messages.ts';
 import type { Piece } from './queries.ts';
 
@@ -41,11 +42,7 @@ export function PieceRow({ visit, piece, path }: Props) {
             {piece.withdrawal.reason && `. ${piece.withdrawal.reason}`}
           </p>
         )}
-        <p>
-          <code class="hash" title={w.fingerprint}>
-            sha256:{piece.sha256}
-          </code>
-        </p>
+        <Fingerprint lang={visit.lang} sha256={piece.sha256} />
       </div>
     </li>
   );

@@ -6,6 +6,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { dossierWords } from '../core/dossier.messages.ts';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import { letterAddress, pieceAddress } from '../dossier/pieces/slots.component.tsx';
@@ -206,8 +207,7 @@ export function FrozenSupport({ visit, slug, content, reader, letterAt }: Frozen
               </dt>
               <dd>
                 <time datetime={one.signedAt}>{formatInstant(new Date(one.signedAt), lang)}</time>
-                <br />
-                <code class="hash">sha256:{one.sha256}</code>
+                <Fingerprint lang={visit.lang} sha256={one.sha256} />
               </dd>
             </div>
           ))}

@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import type { DepositStub } from '../candidatures/deposits.queries.ts';
 import { comparisonWords, filingWords, receiptWords } from './messages.ts';
 
@@ -33,9 +34,7 @@ export function DepositList({ visit, slug, deposits }: Props) {
             </dt>
             <dd>
               <time datetime={one.at.toISOString()}>{formatInstant(one.at, visit.lang)}</time>
-              <br />
-              <code class="hash">sha256:{one.sha256}</code>
-              <br />
+              <Fingerprint lang={visit.lang} sha256={one.sha256} />
               <ReceiptLink visit={visit} slug={slug} number={one.number} />
             </dd>
           </div>

@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
@@ -29,9 +30,7 @@ export function LetterList({ visit, letters }: { visit: Visit; letters: readonly
               {letter.capacity},{' '}
               <time datetime={letter.signedAt.toISOString()}>{formatDay(letter.signedAt, visit.lang)}</time>
             </p>
-            <p>
-              <code class="hash">sha256:{letter.sha256}</code>
-            </p>
+            <Fingerprint lang={visit.lang} sha256={letter.sha256} />
             {letter.elsewhere.length > 0 && (
               <p>
                 {w.alsoSupports} <AlsoSupports visit={visit} also={letter.elsewhere} />

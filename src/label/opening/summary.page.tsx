@@ -5,6 +5,7 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { eyesOf, knownCandidature } from '../candidatures/access.page.ts';
@@ -98,9 +99,7 @@ async function draw(visit: Visit, { candidature, summary }: Shown): Promise<Resp
             <TypedText text={summary.content.text} />
           </div>
         </section>
-        <p>
-          <code class="hash">sha256:{summary.sha256}</code>
-        </p>
+        <Fingerprint lang={visit.lang} sha256={summary.sha256} />
       </>
     ),
   });

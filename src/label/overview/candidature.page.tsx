@@ -11,6 +11,7 @@ import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
+import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
@@ -366,8 +367,7 @@ function Deposits({ visit, deposits }: { visit: Visit; deposits: readonly Deposi
         {deposits.map((one) => (
           <Fact key={one.number} term={w.deposit(one.number)}>
             <time datetime={one.at.toISOString()}>{formatInstant(one.at, lang)}</time>
-            <br />
-            <code class="hash">sha256:{one.sha256}</code>
+            <Fingerprint lang={visit.lang} sha256={one.sha256} />
           </Fact>
         ))}
       </dl>

@@ -4,6 +4,7 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { FinalReport, TeamReply, VisitPhoto, VisitReport } from '../model/site-visit.rules.ts';
 import { visitWords } from './messages.ts';
@@ -35,9 +36,7 @@ export function VisitPhotos({ visit, path, photos, removal }: PhotosProps) {
         <figcaption>
           <p lang={spoken}>{caption}</p>
           <p class="muted">{w.takenOn(formatPartialDate(photo.takenOn, lang))}</p>
-          <p>
-            <code class="hash">sha256:{photo.sha256}</code>
-          </p>
+          <Fingerprint lang={visit.lang} sha256={photo.sha256} />
           {removal?.(photo, caption)}
         </figcaption>
       </figure>

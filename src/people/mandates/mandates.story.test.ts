@@ -168,7 +168,7 @@ story('the last administrator cannot leave the instance without one', async (wor
   await grant(administrator, {
     'Adresse électronique': 'releve@exemple.invalid',
     'Prénom et nom': 'Administrateur 2 (fictif)',
-    Organisation: exampleId('organisation/instance'),
+    Structure: exampleId('organisation/instance'),
     Rôle: 'administrator',
   });
   assert.match((await administrator.post(address, { day: '2026-11-24' })).text, /24 novembre 2026/);

@@ -1,5 +1,6 @@
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang } from '#kit/base/i18n.ts';
 import { present, refuse } from '#kit/base/result.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { eachMandate, type Mandate, may } from '#kit/context/viewer.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
@@ -30,14 +31,26 @@ const urlLengthMax = 1000;
 /** The answer to such a form is the page with the secret, and Turbo only follows redirects. */
 const showsSecret = { turbo: 'false' };
 
-function endpointQuestions(lang: Lang, mandates: readonly Mandate[], hint?: string): Question[] {
+function endpointQuestions(
+  { ctx, lang }: Pick<Visit, 'ctx' | 'lang'>,
+  mandates: readonly Mandate[],
+  hint?: string,
+): Question[] {
   const w = inLang(webhookWords, lang);
   const choices = resources
     .filter((one) => mandates.some(({ role }) => resourcesOf(role).includes(one)))
+    .filter((one) => isOffered(ctx, { path: `/api/v1/${one}s` }))
     .map((value) => ({ value, label: resourceNames[value][lang] }));
   return [
     { kind: 'url', name: 'url', label: w.url, hint: w.urlHint, maxlength: urlLengthMax },
-    { kind: 'ticks', name: 'resources', label: w.resources, choices, ...(hint && { hint }) },
+    {
+      kind: 'ticks',
+      name: 'resources',
+      label: w.resources,
+      choices,
+      keepsOthers: true,
+      ...(hint && { hint }),
+    },
   ];
 }
 
@@ -98,7 +111,8 @@ export function newEndpointForm(sources: WebhookSources): ActScreens {
       ),
       isDemo: await isPublicDemoVisitor(visit),
     }),
-    page: ({ lang }, { mandates, isDemo }) => {
+    page: (visit, { mandates, isDemo }) => {
+      const { lang } = visit;
       const w = inLang(webhookWords, lang);
       const choices = mandates.map((one) => ({ value: one.id, label: mandateName(one, lang) }));
       const role: Question = { kind: 'radio', name: 'mandate', label: w.role, hint: w.roleHint, choices };
@@ -106,7 +120,7 @@ export function newEndpointForm(sources: WebhookSources): ActScreens {
         title: w.add,
         crumbs: crumbsOf(lang),
         closed: isDemo ? w.demo : null,
-        questions: [...endpointQuestions(lang, mandates), ...(mandates.length > 1 ? [role] : [])],
+        questions: [...endpointQuestions(visit, mandates), ...(mandates.length > 1 ? [role] : [])],
         values: { mandate: mandates[0]?.id },
         button: w.addButton,
         data: showsSecret,
@@ -136,10 +150,10 @@ export function newEndpointForm(sources: WebhookSources): ActScreens {
 export function editEndpointForm(sources: WebhookSources): ActScreens {
   return actScreens({
     load: askedEndpoint,
-    page: ({ lang }, endpoint) => ({
+    page: ({ ctx, lang }, endpoint) => ({
       title: webhookWords.editTitle[lang],
       crumbs: crumbsOf(lang, endpoint),
-      questions: endpointQuestions(lang, [endpoint.mandate], webhookWords.editHint[lang]),
+      questions: endpointQuestions({ ctx, lang }, [endpoint.mandate], webhookWords.editHint[lang]),
       saved: { url: endpoint.url, resources: followed(endpoint) },
       button: webhookWords.save[lang],
     }),

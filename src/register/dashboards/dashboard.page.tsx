@@ -14,7 +14,14 @@ import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
 import { DashboardCards } from './cards.component.tsx';
 import { type Board, type BoardNotice, readBoard, totalOf, yearsOfBoard } from './dashboard.queries.ts';
-import { type BoardLine, boardFile, epciLines, facetLines, shareSaid } from './dashboard.rules.ts';
+import {
+  type BoardLine,
+  boardFile,
+  epciLines,
+  facetLines,
+  shareSaid,
+  usesLayers,
+} from './dashboard.rules.ts';
 import { behindAddress, dashboardSketch } from './drawing.component.tsx';
 import { DashboardForm } from './form.component.tsx';
 import { dashboardWords } from './messages.ts';
@@ -132,7 +139,7 @@ export function GroupTables({ visit, board }: DashboardTablesProps) {
     facetLines(name, groups[name], board.filters);
   const tables = [
     { id: 'kind', title: w.byKind, note: null, lines: facet('kind') },
-    { id: 'layer', title: w.byLayer, note: null, lines: facet('layer') },
+    ...(usesLayers(groups) ? [{ id: 'layer', title: w.byLayer, note: null, lines: facet('layer') }] : []),
     { id: 'domain', title: w.byDomain, note: w.several, lines: facet('domain') },
     { id: 'epci', title: w.byEpci, note: null, lines: epciLines(groups.commune, board.filters) },
     { id: 'commune', title: w.byCommune, note: null, lines: facet('commune') },

@@ -34,6 +34,11 @@ export function facetLines(facet: Facet, counts: readonly Counted[], filters: Ac
   }));
 }
 
+/** Most territories give no organisation a layer: they are spared its table and its chart. */
+export function usesLayers({ layer }: { readonly layer: readonly Counted[] }): boolean {
+  return layer.some((one) => one.value !== unknownValue);
+}
+
 /** The same organisations by EPCI, the most numerous first; a commune outside any EPCI, and an unknown one, last. */
 export function epciLines(communes: readonly Counted[], filters: ActorFilters): BoardLine[] {
   const groups = new Map<string, { label: Said; count: number; codes: string[] }>();

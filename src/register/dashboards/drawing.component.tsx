@@ -9,7 +9,7 @@ import { addressOf } from '../model/filters.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
 import { type Board, totalOf } from './dashboard.queries.ts';
-import { type BoardLine, epciLines, facetLines, firstLines } from './dashboard.rules.ts';
+import { type BoardLine, epciLines, facetLines, firstLines, usesLayers } from './dashboard.rules.ts';
 import { dashboardWords } from './messages.ts';
 import { dashboardExtra } from './request.rules.ts';
 
@@ -227,7 +227,7 @@ export function dashboardSketch({ board, lang, href }: Props): Sketch | null {
       { title: w.byCommune, note: '', bars: communes },
     ],
     [
-      { title: w.byLayer, note: '', bars: facet('layer') },
+      ...(usesLayers(numbers.groups) ? [{ title: w.byLayer, note: '', bars: facet('layer') }] : []),
       { title: w.byDomain, note: w.several, bars: facet('domain') },
     ],
   ];

@@ -6,6 +6,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { choiceWords } from '#kit/imports/messages.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { formatSiret } from '#sirene/public.ts';
 import { ActorLink } from '../core/actor-link.component.tsx';
@@ -36,7 +37,7 @@ export function ImportSource({ visit, one }: { visit: Visit; one: ImportNow }) {
       </Fact>
       <Fact term={w.colFile}>
         <bdi>{one.fileName}</bdi> <small class="muted">{formatBytes(one.fileBytes, lang)}</small>{' '}
-        <code class="hash">{one.fileSha256.slice(0, 16)}</code>
+        <Fingerprint lang={lang} sha256={one.fileSha256} />
       </Fact>
       {filtered && (
         <Fact term={importStepsWords.filtered[lang]}>

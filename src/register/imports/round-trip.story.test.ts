@@ -131,7 +131,7 @@ onPeople('the public CSV can be edited by code or by name, and wins over a later
   says(rival, importStepsWords.confirm.fr(0, 0, ['0', '0']));
   assert.deepEqual(changes(rival), []);
   await confirmImport(lead, rival);
-  assert.deepEqual(cells(await rowsOf(lead), 'Type d’organisation', 'Domaines', 'Commune'), [
+  assert.deepEqual(cells(await rowsOf(lead), 'Type d’acteur', 'Domaines', 'Commune'), [
     'PME / Énergie / Agde',
     'PME / Santé / Sète',
     'Start-up / Énergie / Mèze',

@@ -39,7 +39,7 @@ function composedLabels(): string[] {
 }
 
 onEmpty('the four guides open from the workspace in both languages and quote real labels', async (world) => {
-  const anna = await setUpWith(world, { 'Un territoire': true });
+  const anna = await setUpWith(world, { 'Un territoire': true, 'Un programme': true, 'Un conseil': true });
   const titles = textsOf(anna, guideLinks);
   assert.equal(titles.length, 4);
   const quoted: string[] = [];

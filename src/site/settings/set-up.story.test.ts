@@ -43,7 +43,7 @@ onEmpty('one form sets up a site, its organisations and a checklist that ticks i
   const image = await visitor.get(anna.root.querySelector('.brand-logo')?.getAttribute('src') ?? '');
   assert.equal(image.body, logo.bytes.toString());
   for (const step of [
-    'Importer vos premiers',
+    'Importer vos premières',
     'Publier un premier chiffre',
     'Publier un premier appel',
     'Inviter vos',
