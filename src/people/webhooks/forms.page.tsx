@@ -1,4 +1,4 @@
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { present, refuse } from '#kit/base/result.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import { eachMandate, type Mandate, may } from '#kit/context/viewer.ts';
