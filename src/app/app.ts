@@ -33,6 +33,7 @@ import { unavailableAnswer } from '#kit/ui/unavailable-page.tsx';
 import { isLocalRequest } from '#people/core/demo.rules.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
 import { findViewers } from '#people/public.ts';
+import { teamViews } from '#register/saved-views/list-views.page.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
 import { createApi, isApiRequest } from './api/v1/server.ts';
 import { createScopeCache, type DispatchParts, dispatch } from './dispatch.ts';
@@ -315,6 +316,7 @@ function visitWith(
     example: parts.example,
     publicUrl: parts.publicUrl,
     PageForms,
+    listViews: teamViews,
     styleHref: parts.assets.styleHref,
     scriptHref: parts.assets.scriptHref,
     fontHref: parts.assets.fontHref,

@@ -46,6 +46,7 @@ import { credentialLink } from '#proof/credentials/card-link.component.tsx';
 import { proofRoutes } from '#proof/routes.ts';
 import { threadRoutes } from '#proof/thread/routes.ts';
 import { registerRoutes, withActorChecks } from '#register/routes.ts';
+import { listViewRoutes } from '#register/saved-views/routes.ts';
 import { recordSentMail } from '#register/writes.ts';
 import { reportFiles } from '#reports/editing/overview.page.tsx';
 import { reportRoutes } from '#reports/routes.ts';
@@ -100,7 +101,11 @@ export function routesWith(
       ruleSetsUsing,
     ),
   ];
-  const all = withPasskeys([...declared, ...mailingRoutes(declared, recordSentMail)]);
+  const all = withPasskeys([
+    ...declared,
+    ...listViewRoutes(declared),
+    ...mailingRoutes(declared, recordSentMail),
+  ]);
   const pages = new Set(all.flatMap((one) => (one.method === 'GET' ? [one.path] : [])));
   return all
     .map((one) => (one.method === 'POST' ? { ...one, hasPage: pages.has(one.path) } : one))

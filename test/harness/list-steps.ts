@@ -43,7 +43,7 @@ export function openMail(
   const form = page.form('Écrire à la sélection');
   const query = new URLSearchParams(form.fields);
   const boxes = page.root.querySelectorAll('input[name=ligne]');
-  if (typeof selection === 'string') query.set('selection', selection);
+  if (typeof selection === 'string') query.append('selection', selection);
   else for (const rank of selection) query.append('ligne', boxes[rank]?.attributes['value'] ?? '');
   return reader.get(`${form.action}?${query}`);
 }

@@ -131,7 +131,7 @@ export const showMembers: Screen = async (visit) => {
         <MembersFigures visit={visit} members={members} />
         <section class="stack">
           <h2 id="sitting">{w.sitting}</h2>
-          {await listView(visit, membersList(visit, members))}
+          {await listView(visit, membersList(visit, members), { isSection: true })}
         </section>
         <VacantSeats visit={visit} members={members} keeps={mayKeep(visit, assembly)} />
         <Past visit={visit} members={members} />

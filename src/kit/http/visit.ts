@@ -31,6 +31,14 @@ export interface NavLink {
   readonly also?: readonly string[];
 }
 
+/** A saved view of a working list. */
+export interface ListView {
+  readonly id: string;
+  readonly name: string;
+  /** Its filters, order, groups and columns, as in an address. */
+  readonly query: string;
+}
+
 /** What frames every page: composed by `app.ts`, which alone knows the whole site map. */
 export interface SiteFrame {
   readonly nav: readonly NavLink[];
@@ -58,6 +66,11 @@ export interface SiteFrame {
   readonly publicUrl: string;
   /** Wraps a page's body, for the forms in it. They are a layer above the page. */
   readonly PageForms: (props: { visit: Visit; children: ComponentChildren }) => VNode;
+  /** The reader's team and its saved views of the list at this path; null for a reader without a team. */
+  readonly listViews?: (
+    visit: Visit,
+    path: string,
+  ) => Promise<{ readonly id: string; readonly views: readonly ListView[] } | null>;
   readonly styleHref: string;
   readonly scriptHref: string;
   /** Fetched with the style sheet, so that the text does not move when the font arrives. */

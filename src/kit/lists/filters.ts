@@ -88,6 +88,9 @@ function readChoices<Row>(
   const namesEmpty = (values: ReadonlySet<string>): boolean =>
     filter.emptyValue !== undefined && values.has(filter.emptyValue);
   const empty = namesEmpty(wanted) ? true : namesEmpty(unwanted) ? false : base.empty;
+  // A form without scripts cannot rename its tick boxes: it says that they exclude.
+  if (parameters.get(`${filter.id}-operateur`) === 'sauf')
+    return { ...base, noneOf: known(new Set([...wanted, ...unwanted])), empty: empty ? false : null };
   return { ...base, oneOf: known(wanted), noneOf: known(unwanted), empty };
 }
 

@@ -1,74 +1,117 @@
 import type { VNode } from 'preact';
-import { inLang, type Lang } from '../base/i18n.ts';
-import { formatNumber } from '../base/numbers.ts';
+import { inLang } from '../base/i18n.ts';
 import type { Visit } from '../http/visit.ts';
-import { type Column, DataTable } from '../ui/data-table.tsx';
+import { listLead, setListPart } from '../ui/list-page.tsx';
 import { Notice } from '../ui/notice.tsx';
-import { askedPage, pageLinks } from '../ui/paged.tsx';
-import { ColumnsForm, FilterForm, HiddenFields } from './filter-form.tsx';
-import { type BulkAction, type List, mailPath } from './list.ts';
+import { FilterEditor } from './filter-editor.tsx';
+import { lastViewAddress, lastViewCookie } from './last-view.ts';
+import type { List } from './list.ts';
 import { listWords } from './messages.ts';
-import {
-  filterParameters,
-  isShown,
-  type ListQuery,
-  queryParameters,
-  readQuery,
-  withParameters,
-} from './query.ts';
-import { pageSizeOf, type ShownSection, shownSections } from './rows.ts';
-import { writtenValue } from './values.ts';
+import { editorFrame, panelFrame } from './names.ts';
+import { panelView } from './panel.tsx';
+import { addressWith, type ListProps } from './props.ts';
+import { filterParameters, queryParameters, readQuery, withParameters } from './query.ts';
+import { shownSections } from './rows.ts';
+import { viewParts } from './saved-views.tsx';
+import { SelectionBar } from './selection-bar.tsx';
+import { hasSections, pageNumbers, SectionPages, SectionTable, type TableProps } from './table.tsx';
+import { SearchForm, Toolbar } from './toolbar.tsx';
 
-const selectionForm = 'list-selection';
-
-interface Props<Row> {
-  readonly visit: Visit;
-  readonly list: List<Row>;
-  readonly query: ListQuery<Row>;
-  readonly sections: readonly ShownSection<Row>[];
+interface Options {
+  /** The list is one section of a longer page: it keeps its search, and has neither saved views nor a remembered one. */
+  readonly isSection?: boolean;
 }
 
-/** The whole list, for the body of its page: filters, exports, bulk actions, tables and page links. One a page. */
-export async function listView<Row>(visit: Visit, list: List<Row>): Promise<VNode> {
-  const w = inLang(listWords, visit.lang);
-  const query = readQuery(list, visit.url.searchParams);
-  const sections = (await shownSections(visit, list, query)).filter((one) => one.total > 0);
-  const props = { visit, list, query, sections };
-  const isFiltered = filterParameters(query).length > 0;
-  const clear = {
-    path: withParameters(list.path, queryParameters({ ...query, search: '', conditions: [], any: false })),
-    label: w.clear,
-  };
-  const sent = /^[1-9]\d{0,3}$/.exec(visit.url.searchParams.get('envoyes') ?? '');
-  const changed = /^\d{1,6}$/.exec(visit.url.searchParams.get('modifiees') ?? '');
+/**
+ * The whole list, for the body of its page. One a page. `page()` then draws the one-line heading with the views and the search,
+ * or answers with the frame or the redirection that the request calls for.
+ */
+export async function listView<Row>(
+  visit: Visit,
+  list: List<Row>,
+  { isSection }: Options = {},
+): Promise<VNode | null> {
+  const asked = { visit, list, query: readQuery(list, visit.url.searchParams) };
+  if (!isSection && (await answersInPlaceOfPage(asked))) return null;
+  const [all, views, panel] = await Promise.all([
+    shownSections(visit, list, asked.query),
+    isSection ? null : viewParts(asked),
+    list.panel && panelView(asked),
+  ]);
+  const query = { ...asked.query, view: views?.current ?? null };
+  const props = { visit, list, query, sections: all.filter((one) => one.total > 0) };
+  const total = all.reduce((sum, one) => sum + one.total, 0);
   // A database may hold rows that only a filter shows, such as closed ones.
-  const hasFilters = sections.length > 0 || isFiltered || typeof list.rows === 'function';
+  const hasTools = total > 0 || filterParameters(query).length > 0 || typeof list.rows === 'function';
+  const search = hasTools ? <SearchForm {...props} /> : null;
+  if (views) {
+    const addView = hasTools ? views.addView : null;
+    setListPart(visit, { head: { ...views, addView, search, cookie: lastViewCookie(props) } });
+  }
+  const [only] = hasSections(props) ? [] : props.sections;
   return (
-    <div class="list">
-      {sent && <Notice kind="success" text={w.queued(Number(sent[0]))} />}
-      {changed && <Notice kind="success" text={w.changed(Number(changed[0]))} />}
-      {hasFilters && <FilterForm visit={visit} list={list} query={query} />}
-      {sections.length === 0 ? (
-        <Empty
-          visit={visit}
-          empty={isFiltered ? { title: w.noMatch, text: w.noMatchHint, action: clear } : list.empty}
-        />
-      ) : (
-        <>
-          <Summary {...props} clear={isFiltered ? clear : null} />
-          <div class="list-rows">
-            <SelectionForm {...props} />
-            {sections.map((section) => (
-              <SectionTable key={section.id} {...props} section={section} />
-            ))}
-          </div>
-        </>
-      )}
+    <div
+      id="list"
+      class="list"
+      data-address={addressWith(props, {}, ...pageNumbers(props))}
+      data-turbo-prefetch="false"
+    >
+      <DoneNotices visit={visit} />
+      {hasTools && <Toolbar {...props} total={total} search={isSection && search} viewLinks={views?.links} />}
+      {total === 0 ? <Empty {...props} /> : <Rows {...props} total={total} />}
+      <div class="list-footer">
+        <listLead.Consumer>{(lead) => lead && <p class="lead">{lead}</p>}</listLead.Consumer>
+        {only && <SectionPages {...props} section={only} />}
+      </div>
+      {panel}
     </div>
   );
 }
 
-function Empty({ visit, empty }: { visit: Visit; empty: List<never>['empty'] }): VNode {
+/** A frame is drawn without the rows, and the remembered view is an address of its own. */
+async function answersInPlaceOfPage<Row>(props: ListProps<Row>): Promise<boolean> {
+  const { visit } = props;
+  const frame = visit.viewer.personId === null ? null : visit.request.headers.get('turbo-frame');
+  const redirect = lastViewAddress(props);
+  if (frame === editorFrame) setListPart(visit, { listFrame: <FilterEditor {...props} /> });
+  else if (frame === panelFrame) setListPart(visit, { listFrame: await panelView(props) });
+  else if (redirect) setListPart(visit, { redirect });
+  else return false;
+  return true;
+}
+
+function DoneNotices({ visit }: { visit: Visit }): VNode {
+  const w = inLang(listWords, visit.lang);
+  const sent = /^[1-9]\d{0,3}$/.exec(visit.url.searchParams.get('envoyes') ?? '');
+  const changed = /^\d{1,6}$/.exec(visit.url.searchParams.get('modifiees') ?? '');
+  return (
+    <>
+      {sent && <Notice kind="success" text={w.queued(Number(sent[0]))} />}
+      {changed && <Notice kind="success" text={w.changed(Number(changed[0]))} />}
+    </>
+  );
+}
+
+function Rows<Row>(props: TableProps<Row> & { total: number }): VNode {
+  return (
+    <div id="list-rows" class="list-rows" data-sections={hasSections(props) ? '' : undefined}>
+      {props.sections.map((section) => (
+        <>
+          <SectionTable key={section.id} {...props} section={section} />
+          {hasSections(props) && <SectionPages {...props} section={section} />}
+        </>
+      ))}
+      <SelectionBar {...props} pages={pageNumbers(props)} />
+    </div>
+  );
+}
+
+function Empty<Row>({ visit, list, query }: ListProps<Row>): VNode {
+  const w = inLang(listWords, visit.lang);
+  const unfiltered = queryParameters({ ...query, search: '', conditions: [], any: false });
+  const action = { path: withParameters(list.path, unfiltered), label: w.clear };
+  const empty =
+    filterParameters(query).length > 0 ? { title: w.noMatch, text: w.noMatchHint, action } : list.empty;
   return (
     <div class="empty">
       <h2>{empty.title}</h2>
@@ -82,151 +125,4 @@ function Empty({ visit, empty }: { visit: Visit; empty: List<never>['empty'] }):
       )}
     </div>
   );
-}
-
-function totalOf<Row>(sections: readonly ShownSection<Row>[]): number {
-  return sections.reduce((sum, one) => sum + one.total, 0);
-}
-
-function Summary<Row>({
-  visit,
-  list,
-  query,
-  sections,
-  clear,
-}: Props<Row> & { clear: BulkAction | null }): VNode {
-  const w = inLang(listWords, visit.lang);
-  const file = (format: string): string =>
-    visit.href(withParameters(`${list.path}.${format}`, queryParameters(query)));
-  return (
-    <div class="list-summary">
-      <p class="results-count" role="status">
-        {list.count(totalOf(sections))}
-      </p>
-      {clear && (
-        <a class="no-print" href={visit.href(clear.path)}>
-          {clear.label}
-        </a>
-      )}
-      <ColumnsForm visit={visit} list={list} query={query} />
-      <p class="list-exports no-print">
-        <a href={file('xlsx')} data-turbo="false" rel="nofollow">
-          {w.exportXlsx}
-        </a>{' '}
-        <a href={file('csv')} data-turbo="false" rel="nofollow">
-          {w.exportCsv}
-        </a>
-      </p>
-    </div>
-  );
-}
-
-function bulkActions<Row>(list: List<Row>, lang: Lang): BulkAction[] {
-  const mail = list.recipients ? [{ path: mailPath(list.path), label: listWords.write[lang] }] : [];
-  return [...mail, ...(list.actions ?? [])];
-}
-
-/** The query with the page number of each table. */
-function pageParameters<Row>({ visit, query, sections }: Props<Row>): [string, string][] {
-  const pages = sections.map((one): [string, string] => [one.id, visit.url.searchParams.get(one.id) ?? '']);
-  return [...queryParameters(query), ...pages.filter(([id]) => askedPage(visit, id) > 1)];
-}
-
-/** The rows' checkboxes belong to this form, so Enter on one of them opens the first action. */
-function SelectionForm<Row>(props: Props<Row>): VNode | null {
-  const { visit, list, sections } = props;
-  const w = inLang(listWords, visit.lang);
-  const actions = bulkActions(list, visit.lang);
-  if (!actions[0]) return null;
-  const total = totalOf(sections);
-  const shown = sections.reduce((sum, one) => sum + one.rows.length, 0);
-  return (
-    <form
-      id={selectionForm}
-      class="list-selection no-print"
-      method="get"
-      action={visit.href(actions[0].path)}
-    >
-      <HiddenFields parameters={pageParameters(props)} />
-      <label for="list-scope">{w.selection}</label>
-      <select id="list-scope" name="selection">
-        <option value="lignes">{w.ticked}</option>
-        {shown < total && <option value="page">{w.thisPage(formatNumber(shown, visit.lang))}</option>}
-        <option value="tout">{w.allRows(formatNumber(total, visit.lang))}</option>
-      </select>
-      {actions.map(({ path, label }) => (
-        <button key={path} class="button" data-kind="secondary" type="submit" formaction={visit.href(path)}>
-          {label}
-        </button>
-      ))}
-      <button
-        class="button"
-        data-kind="quiet"
-        type="submit"
-        formaction={visit.href(`${list.path}.xlsx`)}
-        data-turbo="false"
-      >
-        {w.exportSelection}
-      </button>
-    </form>
-  );
-}
-
-function SectionTable<Row>({ section, ...props }: Props<Row> & { section: ShownSection<Row> }): VNode {
-  const { visit, list } = props;
-  const w = inLang(listWords, visit.lang);
-  const id = list.sections ? section.id : 'liste';
-  const url = new URL(withParameters(visit.url.pathname, pageParameters(props)), visit.url);
-  const checkbox = (row: Row): VNode => (
-    <input
-      type="checkbox"
-      form={selectionForm}
-      name="ligne"
-      value={list.key(row)}
-      aria-label={w.select(list.name(row))}
-    />
-  );
-  const paging = { label: section.caption, parameter: section.id, anchor: id, size: pageSizeOf(list) };
-  return (
-    <>
-      <DataTable
-        id={id}
-        caption={section.caption}
-        hideCaption={!list.sections}
-        note={section.note}
-        rows={section.rows}
-        columns={tableColumns(props, section.rows, id)}
-        selection={bulkActions(list, visit.lang).length > 0 && { head: w.selection, cell: checkbox }}
-      />
-      {pageLinks({ ...visit, url }, section.total, paging)}
-    </>
-  );
-}
-
-function tableColumns<Row>(
-  { visit, list, query }: Props<Row>,
-  rows: readonly Row[],
-  anchor: string,
-): Column<Row>[] {
-  const current = query.sort ?? { id: list.sortedBy, descending: false };
-  return list.columns.flatMap((column): Column<Row>[] => {
-    if (column === false) return [];
-    if (column.type === 'links') return rows.some((row) => column.cell(row)) ? [column] : [];
-    if (!isShown(column, query)) return [];
-    const isCurrent = current.id === column.id;
-    const next = { id: column.id, descending: isCurrent && !current.descending };
-    const address = withParameters(list.path, queryParameters({ ...query, sort: next }));
-    const direction = current.descending ? 'descending' : 'ascending';
-    return [
-      {
-        head: column.head,
-        cell: column.cell ?? writtenValue(column, visit.lang),
-        num: column.type === 'number' || column.type === 'money',
-        sort: column.sortable !== false && {
-          href: `${visit.href(address)}#${anchor}`,
-          direction: isCurrent ? direction : undefined,
-        },
-      },
-    ];
-  });
 }

@@ -1,4 +1,5 @@
 // What an address asks of a list, and the addresses that ask it.
+import { isId } from '../base/ids.ts';
 import { type Condition, conditionParameters, type Filter, filtersOf, readCondition } from './filters.ts';
 import { type DataColumn, dataColumns, type List, type Sort } from './list.ts';
 
@@ -16,6 +17,8 @@ export interface ListQuery<Row> {
   /** The ids of the columns that the reader chose; null for the usual ones. */
   readonly columns: readonly string[] | null;
   readonly kept: readonly [string, string][];
+  /** The id of the saved view that the reader started from. */
+  readonly view: string | null;
 }
 
 /** An unknown choice, order or group is ignored. */
@@ -36,6 +39,7 @@ export function readQuery<Row>(list: List<Row>, parameters: URLSearchParams): Li
     group,
     collapsed: group ? [...new Set(parameters.getAll('replie'))] : [],
     columns: chosenColumns(list, parameters.getAll('colonne')),
+    view: isId(text('onglet')) ? text('onglet') : null,
     kept: (list.keptParameters ?? []).flatMap((name): [string, string][] => {
       const value = parameters.get(name);
       return value === null ? [] : [[name, value]];
@@ -76,7 +80,7 @@ export function filterParameters<Row>({ search, conditions, any }: ListQuery<Row
 
 /** The whole query, without page numbers. */
 export function queryParameters<Row>(query: ListQuery<Row>): [string, string][] {
-  const { kept, sort, group, collapsed, columns } = query;
+  const { kept, sort, group, collapsed, columns, view } = query;
   const each = (name: string, values: readonly string[]): [string, string][] =>
     values.map((value) => [name, value]);
   return [
@@ -86,6 +90,7 @@ export function queryParameters<Row>(query: ListQuery<Row>): [string, string][] 
     ...each('groupe', group ? [group.id] : []),
     ...each('replie', group ? collapsed : []),
     ...each('colonne', columns ?? []),
+    ...each('onglet', view ? [view] : []),
   ];
 }
 

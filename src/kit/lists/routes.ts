@@ -1,4 +1,5 @@
 import { assert, present } from '../base/result.ts';
+import type { Viewer } from '../context/viewer.ts';
 import type { Gate, Route } from '../http/route.ts';
 import { at } from '../http/route-line.ts';
 import { Stop } from '../http/stop.ts';
@@ -35,6 +36,8 @@ interface Options<Row> {
 
 interface ListRoute extends Route {
   readonly mailed?: MailedList;
+  /** The path of the list that it exports. */
+  readonly listPath?: string;
 }
 
 /** `<path>.xlsx` and `<path>.csv`. With `writers`, the application also mounts the form that writes to a selection. */
@@ -56,7 +59,8 @@ export function listRoutes<Row>(path: string, { readers, writers, load }: Option
     const route = at('GET', `${path}.${format}`, readers, async (visit) =>
       exportList(visit, await load(visit), format),
     );
-    return writers && rank === 0 ? { ...route, mailed: { path, writers, audience } } : route;
+    if (rank > 0) return route;
+    return { ...route, listPath: path, ...(writers && { mailed: { path, writers, audience } }) };
   });
 }
 
@@ -80,4 +84,14 @@ function mergeFields<Row>(
 
 export function mailedLists(routes: readonly ListRoute[]): MailedList[] {
   return routes.flatMap((one) => one.mailed ?? []);
+}
+
+/** Whether `path` is that of a list among these routes, and its gate admits the viewer. */
+export function mayReadList(routes: readonly ListRoute[], viewer: Viewer, path: string): boolean {
+  return routes.some(
+    ({ listPath, gate }) =>
+      listPath !== undefined &&
+      new RegExp(`^${listPath.replace(/:[^/]+/g, '[\\w-]{1,60}')}$`).test(path) &&
+      (gate.kind !== 'permission' || gate.admits(viewer)),
+  );
 }

@@ -154,8 +154,7 @@ export async function matchingRows<Row>(visit: Visit, list: List<Row>): Promise<
 
 /** What the address selects: `selection=tout`, `selection=page`, or the keys in `ligne`. A key outside the list selects nothing. */
 export async function selectedRows<Row>(visit: Visit, list: List<Row>): Promise<readonly Row[]> {
-  const { searchParams } = visit.url;
-  const scope = searchParams.get('selection');
+  const scope = selectionScope(visit);
   if (scope === 'tout') return matchingRows(visit, list);
   if (scope === 'page')
     return (await shownSections(visit, list, checkedQuery(visit, list))).flatMap((one) => one.rows);
@@ -164,6 +163,12 @@ export async function selectedRows<Row>(visit: Visit, list: List<Row>): Promise<
   if (!list.batches) return (await matchingRows(visit, list)).filter((row) => keys.has(list.key(row)));
   checkedQuery(visit, list);
   return rowsWithKeys(list, keys);
+}
+
+/** The form sends one value for each box that is ticked: the widest counts. */
+function selectionScope({ url }: Visit): string | undefined {
+  const asked = url.searchParams.getAll('selection');
+  return ['tout', 'page'].find((scope) => asked.includes(scope)) ?? asked[0];
 }
 
 /** A script may join numeric keys with `_`, to keep the address short. */
@@ -177,7 +182,7 @@ export async function exportedRows<Row>(
   visit: Visit,
   list: List<Row>,
 ): Promise<AsyncIterable<readonly Row[]> | Iterable<readonly Row[]>> {
-  const scope = visit.url.searchParams.get('selection') ?? 'tout';
+  const scope = selectionScope(visit) ?? 'tout';
   checkedQuery(visit, list);
   if (scope === 'tout' && list.batches) return list.batches(null);
   const rows = await (scope === 'tout' ? matchingRows(visit, list) : selectedRows(visit, list));

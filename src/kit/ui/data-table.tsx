@@ -29,8 +29,10 @@ interface Props<Row> {
   /** The first one names the row. `false` leaves a column out. */
   readonly columns: readonly (Column<Row> | false)[];
   readonly rows: readonly Row[];
-  /** A checkbox before each row. */
-  readonly selection?: Column<Row> | false;
+  /** The same rows in groups, each under its own `tr`. */
+  readonly groups?: readonly { readonly heading: JSX.Element; readonly rows: readonly Row[] }[] | undefined;
+  /** A checkbox before each row, and a `control` above them. */
+  readonly selection?: (Column<Row> & { readonly control?: ComponentChildren }) | false;
   readonly rowAttributes?: (row: Row) => Attributes;
   readonly total?: Row;
   /** Said in place of a table without rows; nothing is, without it. */
@@ -43,7 +45,7 @@ interface Props<Row> {
 /** A table that turns into small sheets on a phone. */
 export function DataTable<Row>(props: Props<Row>): JSX.Element | null {
   const { caption, note, rows, total, empty, id, selection } = props;
-  if (rows.length === 0) return empty ? <p class="muted">{empty}</p> : null;
+  if (rows.length === 0 && !props.groups?.length) return empty ? <p class="muted">{empty}</p> : null;
   const columns = props.columns.filter((column) => column !== false);
   const header = columns.find((column) => column.rowHeader) ?? columns[0];
   const line = (row: Row, index: number): JSX.Element => (
@@ -82,6 +84,7 @@ export function DataTable<Row>(props: Props<Row>): JSX.Element | null {
             {selection && (
               <th scope="col" class="table-select">
                 <span class="visually-hidden">{selection.head}</span>
+                {selection.control}
               </th>
             )}
             {columns.map(({ head, num, sort }) => (
@@ -102,7 +105,12 @@ export function DataTable<Row>(props: Props<Row>): JSX.Element | null {
             ))}
           </tr>
         </thead>
-        <tbody>{rows.map(line)}</tbody>
+        {(props.groups ?? [{ heading: null, rows }]).map((group, rank) => (
+          <tbody key={rank}>
+            {group.heading}
+            {group.rows.map(line)}
+          </tbody>
+        ))}
         {total !== undefined && <tfoot>{line(total, rows.length)}</tfoot>}
       </table>
     </section>

@@ -73,7 +73,7 @@ export function PageHead({ visit, title, heading, actions }: HeadProps): VNode {
   );
 }
 
-function isLink(action: ActionLink | VNode): action is ActionLink {
+export function isLink(action: ActionLink | VNode): action is ActionLink {
   return !isValidElement(action);
 }
 

@@ -11,8 +11,10 @@ import { frameWords } from '../http/messages.ts';
 import { drawnVersion, isAnnounced } from '../http/stream.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
 import type { NavLink, Visit } from '../http/visit.ts';
+import { mainOnlyHeader } from '../lists/names.ts';
 import { hasConfirmation, withConfirmationFocused, withErrorsFocused } from './form-outcome.ts';
 import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from './frame-parts.tsx';
+import { type ListHead, ListPageHead, leadsFromTop, listLead, takeListPart } from './list-page.tsx';
 import { Notice, type NoticeProps } from './notice.tsx';
 import { type Heading, type PageAction, PageHead, type Tab, Tabs } from './page-head.tsx';
 import { SharingTags } from './sharing-tags.tsx';
@@ -73,7 +75,11 @@ export interface PageOptions {
 }
 
 /** A whole page: the only place that writes the frame around what a screen shows. */
-export function page(visit: Visit, options: PageOptions): Response {
+export function page(visit: Visit, given: PageOptions): Response {
+  const list = takeListPart(visit);
+  if (list && 'redirect' in list)
+    return new Response(null, { status: 303, headers: { location: list.redirect } });
+  const options: DrawnOptions = { ...given, ...list };
   const confirmation = confirmationOf(visit);
   const markup = markupOf(visit, options, confirmation);
   const spaced = visit.lang === 'fr' ? frenchSpaces(markup) : withFrenchMarked(visit, markup);
@@ -87,11 +93,12 @@ export function page(visit: Visit, options: PageOptions): Response {
     },
   });
   if (confirmation) response.headers.append('set-cookie', savedCookieRemoval(visit));
+  if (options.head?.cookie) response.headers.append('set-cookie', options.head.cookie);
   return response;
 }
 
 /** After a form, the focus is on its errors or on its confirmation: the page's own, or else a general one. */
-function markupOf(visit: Visit, options: PageOptions, confirmation: Confirmation | null): string {
+function markupOf(visit: Visit, options: DrawnOptions, confirmation: Confirmation | null): string {
   const { lang, request } = visit;
   const { status = 200, live } = options;
   const draw = (confirmed?: Confirmed): string =>
@@ -116,7 +123,12 @@ interface Confirmed {
   readonly isShown: boolean;
 }
 
-type DrawnOptions = PageOptions & { readonly confirmed?: Confirmed | undefined };
+interface DrawnOptions extends PageOptions {
+  readonly confirmed?: Confirmed | undefined;
+  /** What the page's list asks for: its heading, or one of its frames alone. */
+  readonly head?: ListHead;
+  readonly listFrame?: VNode;
+}
 
 function withFrenchMarked({ site, url }: Visit, markup: string): string {
   return site.frenchTexts
@@ -126,6 +138,7 @@ function withFrenchMarked({ site, url }: Visit, markup: string): string {
 
 function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
   const { site, lang } = visit;
+  if (options.listFrame) return <site.PageForms visit={visit}>{options.listFrame}</site.PageForms>;
   const w = inLang(frameWords, lang);
   const { name, logo, palette } = site.identity;
   // On the body, which Turbo replaces: a style in the head would follow the reader to another territory.
@@ -174,6 +187,10 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
             <Content visit={visit} options={options} />
           </main>
         </body>
+      ) : options.head && site.menu && visit.request.headers.has(mainOnlyHeader) ? (
+        <body data-main-only="">
+          <Main visit={visit} options={options} />
+        </body>
       ) : (
         <body class={site.menu && 'shell'} {...brand} {...liveOf(visit, options)}>
           <a class="skip" href="#main">
@@ -181,14 +198,36 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
           </a>
           {site.menu ? <ShellHeader visit={visit} menu={site.menu} /> : <Header visit={visit} />}
           {site.menu && <SectionTabs visit={visit} menu={site.menu} />}
-          <main class={options.layout ?? 'page'} id="main" tabindex={-1}>
-            {options.crumbs && <Breadcrumb visit={visit} crumbs={options.crumbs} title={options.title} />}
-            <Content visit={visit} options={options} />
-          </main>
+          <Main visit={visit} options={options} />
           <Footer visit={visit} />
         </body>
       )}
     </html>
+  );
+}
+
+function Main({ visit, options }: { visit: Visit; options: DrawnOptions }): VNode {
+  const { title, heading = {}, actions = [], tabs = [], crumbs, notice, body, head } = options;
+  const breadcrumb = crumbs && <Breadcrumb visit={visit} crumbs={crumbs} title={title} />;
+  if (!head)
+    return (
+      <main class={options.layout ?? 'page'} id="main" tabindex={-1}>
+        {breadcrumb}
+        <Content visit={visit} options={options} />
+      </main>
+    );
+  return (
+    <main class="page list-page" id="main" tabindex={-1}>
+      <ListPageHead
+        {...{ visit, title, heading, actions, tabs, head }}
+        breadcrumb={crumbs?.length ? breadcrumb : null}
+      />
+      {options.confirmed?.isShown && <Notice kind="success" text={options.confirmed.text} />}
+      {notice && <Notice {...notice} />}
+      <listLead.Provider value={leadsFromTop(heading, head) ? null : heading.lead}>
+        <visit.site.PageForms visit={visit}>{body}</visit.site.PageForms>
+      </listLead.Provider>
+    </main>
   );
 }
 

@@ -4,7 +4,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { HiddenFields } from '#kit/lists/filter-form.tsx';
+import { HiddenFields } from '#kit/lists/hidden-fields.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { survivorOf } from '../actors/lookup.queries.ts';
 import { datePhrase } from '../core/date-phrase.rules.ts';

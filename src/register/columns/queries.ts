@@ -33,7 +33,8 @@ export interface ColumnUse {
 export async function viewsUsing(ctx: Reader, key: string): Promise<ColumnUse[]> {
   const { rows } = await sql<ColumnUse>`select jsonb_build_object('fr', name_fr, 'en', name_en) as name,
       case picture when 'table' then '/territoire/acteurs?' || query else '/vues/' || slug end as path
-    from register.saved_view as v where ${owned(ctx)} and query ~ ${`${key}(\\D|$)`}
+    from register.saved_view as v where ${owned(ctx)} and coalesce(list_path, '/territoire/acteurs') = '/territoire/acteurs'
+      and query ~ ${`${key}(\\D|$)`}
       and not exists (select from register.saved_view_withdrawal as w where w.view_id = v.id) order by name_fr`.execute(
     ctx.db,
   );

@@ -6,6 +6,17 @@ export const registerPermissions = {
   'register.configure': ['territory_lead', 'territory_editor'],
   'territory.download': ['territory_lead'],
   'view.save': ['territory_lead', 'territory_editor'],
+  'list_view.save': [
+    'territory_lead',
+    'territory_editor',
+    'programme_office',
+    'deciding_authority',
+    'operator',
+    'fund_manager',
+    'auditor',
+    'council_secretariat',
+    'administrator',
+  ],
 } as const satisfies PermissionTable;
 
 /** The territory's team says what it counts, and enters, corrects and withdraws figures; anybody reads them. */

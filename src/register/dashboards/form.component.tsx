@@ -1,7 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { HiddenFields } from '#kit/lists/filter-form.tsx';
+import { HiddenFields } from '#kit/lists/hidden-fields.tsx';
 import { filterParameters } from '../model/filters.rules.ts';
 import { picturePaths } from '../model/pictures.rules.ts';
 import type { Board } from './dashboard.queries.ts';

@@ -5,6 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Fault } from '#kit/http/form.ts';
+import type { Gate } from '#kit/http/route.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { registerPermissions } from '../core/permissions.ts';
@@ -69,10 +70,14 @@ export async function saveView(
 }
 
 /** Withdraws a saved view: its address goes on answering, to say so. */
-export async function withdrawView(ctx: Ctx, viewId: string): Promise<Result<null, 'ALREADY_DONE'>> {
+export async function withdrawView(
+  ctx: Ctx,
+  viewId: string,
+  allowed: Gate = those(registerPermissions, 'view.save'),
+): Promise<Result<null, 'ALREADY_DONE'>> {
   const at = ctx.now();
   return runAction<null, 'ALREADY_DONE'>(ctx, {
-    allowed: those(registerPermissions, 'view.save'),
+    allowed,
     once: null,
     events: { event: 'view.withdrawn', subject: `register/view/${viewId}` },
     work: async (tx) => {

@@ -49,3 +49,33 @@ export const viewRefusals = {
     en: 'This name has already been used for a view. Choose another one.',
   },
 } as const;
+
+/** The saved views of a working list. */
+export const listViewWords = {
+  list: { fr: 'Liste', en: 'List' },
+  lead: {
+    fr: 'Une vue garde les filtres, le tri, les groupes et les colonnes. Seule l’équipe la voit.',
+    en: 'A view saves the filters, sort order, groups and columns. Only the team sees it.',
+  },
+  updateLead: {
+    fr: 'Les filtres, le tri, les groupes et les colonnes affichés remplacent ceux de la vue, pour toute l’équipe.',
+    en: 'The current filters, sort order, groups and columns replace those of the view, for the whole team.',
+  },
+  name: { fr: 'Nom de la vue', en: 'Name of the view' },
+  nameHint: {
+    fr: 'Si une vue porte déjà ce nom, elle est remplacée.',
+    en: 'If a view already has this name, it is replaced.',
+  },
+  delete: { fr: 'Supprimer la vue', en: 'Delete view' },
+} as const;
+
+export const listViewRefusals = {
+  VIEW_TOO_LONG: {
+    fr: 'Cette vue a trop de filtres ou de colonnes pour être enregistrée.',
+    en: 'This view has too many filters or columns to be saved.',
+  },
+  VIEW_NAME_TAKEN: {
+    fr: 'Une autre vue porte ce nom. Choisissez-en un autre.',
+    en: 'Another view has this name. Choose a different one.',
+  },
+} as const;

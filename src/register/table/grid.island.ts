@@ -17,6 +17,7 @@ import {
   TextEditorModule,
   themeQuartz,
 } from 'ag-grid-community';
+import { setSelection } from '#kit/lists/selection.island.ts';
 import { button, element } from './element.island.ts';
 import { faultList } from './faults.island.ts';
 import type { GridAnswer, GridBlock } from './grid.rules.ts';
@@ -160,7 +161,7 @@ class ActorGrid {
         if (focused) api.ensureIndexVisible(focused.rowIndex);
       },
       onBodyScroll: ({ api }) => void sheet.load(api.getLastDisplayedRowIndex() + 50),
-      onSelectionChanged: ({ api }) => showSelection(root, api, sheet, words),
+      onSelectionChanged: ({ api }) => showSelection(api, sheet),
     };
     const api = createGrid(box, options, { modules });
     api.setGridAriaProperty('label', words.label);
@@ -229,22 +230,17 @@ class ActorGrid {
 /** Takes the list's count from the server, with its bulk actions if it was empty. */
 async function refreshCount(root: HTMLElement): Promise<void> {
   const page = new DOMParser().parseFromString(await (await fetch(location.href)).text(), 'text/html');
-  for (const selector of ['.results-count', '#list-scope [value=tout]'])
+  for (const selector of ['.results-count', '.list-selection > label > span'])
     root.querySelector(selector)?.replaceChildren(page.querySelector(selector)?.textContent ?? '');
   if (root.querySelector('.list-rows')) return;
-  root.querySelector('.grid-frame')?.before(...page.querySelectorAll('.list-summary'));
+  root.querySelector('.grid-frame')?.before(...page.querySelectorAll('.list-toolbar'));
   root.querySelector('.grid-frame')?.after(...page.querySelectorAll('.list-rows'));
 }
 
 /** Puts the ticked rows in the list's own form, whose buttons open the bulk actions. */
-function showSelection(root: HTMLElement, api: GridApi<SheetRow>, sheet: Sheet, words: GridWords): void {
-  const scope = root.querySelector<HTMLSelectElement>('#list-scope');
-  if (!scope?.options[0]) return;
+function showSelection(api: GridApi<SheetRow>, sheet: Sheet): void {
   const keys = api.getSelectedRows().flatMap((row) => row.saved?.key ?? []);
   const isAll = keys.length > 1 && keys.length === sheet.rows.filter((row) => row.saved).length;
   // With every row ticked, those that are not loaded yet are meant too.
-  scope.value = isAll && !sheet.isComplete ? 'tout' : 'lignes';
-  scope.options[0].text = `${words.selected} (${keys.length})`;
-  scope.form?.querySelector('[name=ligne]')?.remove();
-  scope.form?.append(element('input', { type: 'hidden', name: 'ligne', value: keys.join('_') }));
+  setSelection(keys, isAll && !sheet.isComplete);
 }

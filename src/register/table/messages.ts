@@ -5,7 +5,6 @@ import type { Counts, Effect } from '../fields/change.rules.ts';
 
 export const tableWords = {
   title: { fr: 'Organisations', en: 'Organisations' },
-  all: { fr: 'Toutes', en: 'All' },
   id: { fr: 'Identifiant de la fiche', en: 'Profile ID' },
   add: { fr: 'Ajouter', en: 'Add' },
   addColumn: { fr: 'Nouvelle colonne', en: 'New column' },
@@ -17,17 +16,6 @@ export const tableWords = {
     fr: 'Importez votre tableur, ou ajoutez une première organisation.',
     en: 'Import your spreadsheet, or add a first organisation.',
   },
-  saveView: { fr: 'Enregistrer la vue', en: 'Save view' },
-  saveViewLead: {
-    fr: 'Une vue garde les filtres, le tri et les colonnes. Seule l’équipe la voit.',
-    en: 'A view saves the filters, sort order and columns. Only the team sees it.',
-  },
-  viewName: { fr: 'Nom de la vue', en: 'Name of the view' },
-  viewNameHint: {
-    fr: 'Si une vue porte déjà ce nom, elle est remplacée.',
-    en: 'If a view already has this name, it is replaced.',
-  },
-  deleteView: { fr: 'Supprimer la vue', en: 'Delete view' },
 
   setValue: { fr: 'Modifier', en: 'Edit' },
   confirm: { fr: 'Confirmer à jour', en: 'Mark as up to date' },
@@ -187,9 +175,5 @@ export const tableRefusals = {
   SELECTION_CHANGED: {
     fr: 'La sélection a été modifiée entre-temps. Vérifiez-la, puis validez à nouveau.',
     en: 'The selection was changed in the meantime. Check it, then submit again.',
-  },
-  VIEW_TOO_LONG: {
-    fr: 'Cette vue a trop de filtres ou de colonnes pour être enregistrée.',
-    en: 'This view has too many filters or columns to be saved.',
   },
 } as const;

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { record } from '#journal/record.ts';
+import { listWords } from '#kit/lists/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { askLink } from '../../../test/harness/claim-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
@@ -13,6 +14,7 @@ import { findActor } from '../actors/actor.queries.ts';
 import { editWords } from '../editing/messages.ts';
 import { createColumn } from '../fields/create.actions.ts';
 import { versionHeading } from '../fields/version.rules.ts';
+import { listViewWords } from '../saved-views/messages.ts';
 import { cellFaults, tableRefusals, tableWords as words } from './messages.ts';
 
 const table = '/territoire/acteurs';
@@ -168,8 +170,8 @@ onPeople('without scripts: filters, columns, views, exports, bulk actions and th
   assert.deepEqual(await names('tri=-commune'), ['Bioxa', 'Algolab', 'Cobalt']);
 
   const query = 'col_1-min=10&colonne=name&colonne=col_1';
-  const view = await lead.submit(await lead.get(`${table}/vues/nouvelle?${query}`), words.saveView.fr, {
-    [words.viewName.fr]: 'Gros cotisants',
+  const view = await lead.submit(await lead.get(`${table}/vues/nouvelle?${query}`), listWords.saveView.fr, {
+    [listViewWords.name.fr]: 'Gros cotisants',
   });
   assert.equal(view.root.querySelector('.view-tabs [aria-current]')?.text, 'Gros cotisants');
   for (const format of ['xlsx', 'csv'] as const)
@@ -179,7 +181,9 @@ onPeople('without scripts: filters, columns, views, exports, bulk actions and th
     );
   assert.doesNotMatch((await world.visitor().get('/vues')).text, /cotisants/);
   assert.doesNotMatch(JSON.stringify(await sqlOn(world, 'select data from journal.entry')), /cotisants|-min/);
-  assert.doesNotMatch((await lead.submit(view, `${words.deleteView.fr}, Gros cotisants`)).text, /cotisants/);
+  const tab = view.root.querySelector('.view-tabs [aria-current]')?.attributes['href'] ?? '';
+  const left = await lead.post(`${table}/vues/suppression`, { view: tab.split('onglet=')[1] ?? '' });
+  assert.deepEqual([left.status, left.root.querySelectorAll('.view-tabs a').length], [200, 1]);
 
   const open = (action: string, more = '') =>
     lead.get(`${table}/selection/${action}?selection=lignes&ligne=${algolab?.key}_${cobalt?.key}${more}`);

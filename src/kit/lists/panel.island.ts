@@ -1,0 +1,78 @@
+// The side panel loads in its frame: the address and the focus follow it.
+import { panelFrame } from './names.ts';
+
+/** The link that loaded the panel, and what had the focus before it opened. */
+let trigger = '';
+let opener: HTMLElement | null = null;
+
+export function startPanel(): void {
+  document.addEventListener('click', onClick, true);
+  // On the window, so that a menu or a cell being edited takes Escape first.
+  addEventListener('keydown', (event) => {
+    const isTyping =
+      (event.target as Element).matches('.list-panel :is(textarea, input[type=text])') &&
+      (event.target as HTMLInputElement).value !== '';
+    if (event.key === 'Escape' && !event.defaultPrevented && !isTyping) close();
+  });
+  document.addEventListener('turbo:frame-load', ({ target }) => {
+    if ((target as Element).id !== panelFrame) return;
+    const key = openKey();
+    showKey(key);
+    if (key !== undefined)
+      (document.getElementById(trigger) ?? document.getElementById('list-panel-title'))?.focus();
+    trigger = '';
+  });
+  document.addEventListener('turbo:load', () => markRow(openKey()));
+}
+
+function onClick(event: MouseEvent): void {
+  const target = event.target as HTMLElement;
+  const link = target.closest<HTMLElement>(`a[data-turbo-frame=${panelFrame}]`);
+  if (target.closest('.list-panel-head [data-closes]')) {
+    event.preventDefault();
+    close();
+  } else if (link?.closest('.list-panel')) trigger = link.id;
+  else if (link) opener = document.activeElement as HTMLElement | null;
+  else if (!target.closest('a, button, input, label, summary, .table-select') && getSelection()?.isCollapsed)
+    target.closest('.list-rows tbody tr')?.querySelector<HTMLElement>('[data-panel-key]')?.click();
+}
+
+function openKey(): string | undefined {
+  return document.querySelector<HTMLElement>('.list-panel')?.dataset['key'];
+}
+
+function rowLink(key: string): HTMLElement | undefined {
+  const links = document.querySelectorAll<HTMLElement>(`[data-panel-key="${CSS.escape(key)}"]`);
+  return [...links].find((link) => link.offsetParent !== null);
+}
+
+function markRow(key: string | undefined): void {
+  for (const link of document.querySelectorAll('[data-panel-key][aria-current]'))
+    link.removeAttribute('aria-current');
+  const link = key === undefined ? undefined : rowLink(key);
+  link?.setAttribute('aria-current', 'true');
+  link?.scrollIntoView({ block: 'nearest' });
+}
+
+function showKey(key: string | undefined): void {
+  const url = new URL(location.href);
+  if (key === undefined) url.searchParams.delete('fiche');
+  else url.searchParams.set('fiche', key);
+  history.replaceState(history.state, '', url);
+  markRow(key);
+}
+
+/** A grid, whose rows may not be in the page, cancels `list:panel-closed` and moves the focus itself. */
+function close(): void {
+  const [frame, key] = [document.getElementById(panelFrame), openKey()];
+  if (!frame || key === undefined) return;
+  frame.removeAttribute('src');
+  frame.replaceChildren();
+  showKey(undefined);
+  const closed = new CustomEvent('list:panel-closed', { detail: { key }, cancelable: true });
+  if (!document.dispatchEvent(closed)) return;
+  const fallback = opener?.isConnected
+    ? opener
+    : document.querySelector<HTMLElement>('.list-rows .table-scroll');
+  (rowLink(key) ?? fallback)?.focus();
+}

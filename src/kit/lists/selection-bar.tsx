@@ -1,0 +1,57 @@
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '../base/i18n.ts';
+import { formatNumber } from '../base/numbers.ts';
+import { Icon } from '../ui/menu.tsx';
+import { HiddenFields } from './hidden-fields.tsx';
+import { type BulkAction, type List, mailPath } from './list.ts';
+import { listWords } from './messages.ts';
+import { selectionForm } from './names.ts';
+import type { ListProps } from './props.ts';
+import { queryParameters } from './query.ts';
+
+export function bulkActions<Row>(list: List<Row>, lang: Lang): BulkAction[] {
+  const mail = list.recipients ? [{ path: mailPath(list.path), label: listWords.write[lang] }] : [];
+  return [...mail, ...(list.actions ?? [])];
+}
+
+interface Props<Row> extends ListProps<Row> {
+  readonly total: number;
+  readonly pages: readonly [string, string][];
+}
+
+/** The style sheet shows it once a box is ticked. The boxes belong to this form, so Enter on one opens the first action. */
+export function SelectionBar<Row>({ visit, list, query, total, pages }: Props<Row>): VNode | null {
+  const w = inLang(listWords, visit.lang);
+  const actions = bulkActions(list, visit.lang);
+  if (!actions[0]) return null;
+  return (
+    <form
+      id={selectionForm}
+      class="list-selection no-print"
+      method="get"
+      action={visit.href(actions[0].path)}
+      aria-label={w.selection}
+      data-total={total}
+    >
+      <p class="list-selected">
+        {w.selected} <b id="list-selected-count" data-total={formatNumber(total, visit.lang)} />
+      </p>
+      <label>
+        <input id="list-all" type="checkbox" name="selection" value="tout" />
+        <span>{w.selectAll(formatNumber(total, visit.lang))}</span>
+      </label>
+      {actions.map(({ path, label }) => (
+        <button key={path} class="tool" type="submit" formaction={visit.href(path)}>
+          {label}
+        </button>
+      ))}
+      <button class="tool" type="submit" formaction={visit.href(`${list.path}.xlsx`)} data-turbo="false">
+        {w.exportSelection}
+      </button>
+      <button class="tool" type="reset" aria-label={w.clearSelection}>
+        <Icon name="close" />
+      </button>
+      <HiddenFields parameters={[...queryParameters(query), ...pages, ['selection', 'lignes']]} />
+    </form>
+  );
+}

@@ -1,0 +1,127 @@
+// What a working list hands to the page around it, and the one-line heading of such a page.
+import { type ComponentChildren, createContext, type VNode } from 'preact';
+import type { Said } from '../base/i18n.ts';
+import { frameWords } from '../http/messages.ts';
+import type { Visit } from '../http/visit.ts';
+import { Menu } from './menu.tsx';
+import { Count, type Heading, isLink, type PageAction, type Tab } from './page-head.tsx';
+
+export interface ListHead {
+  /** The tab of the whole list, for a page without tabs of its own. */
+  readonly all: Tab;
+  readonly views: readonly Tab[];
+  /** The link that saves a view. */
+  readonly addView: VNode | null;
+  /** Null for a list that holds nothing yet. */
+  readonly search: VNode | null;
+  /** A `set-cookie` value. */
+  readonly cookie: string | null;
+}
+
+/** The heading's parts; or the one frame that was asked for; or the address to go to instead. */
+export type ListPart =
+  | { readonly head: ListHead }
+  | { readonly listFrame: VNode }
+  | { readonly redirect: string };
+
+const listParts = new WeakMap<Request, ListPart>();
+
+export function setListPart({ request }: Visit, part: ListPart): void {
+  listParts.set(request, part);
+}
+
+/** Given once, so that an error page drawn afterwards does not get it. */
+export function takeListPart({ request }: Visit): ListPart | undefined {
+  const part = listParts.get(request);
+  listParts.delete(request);
+  return part;
+}
+
+/** The page's lead, which the list shows under its rows. */
+export const listLead = createContext<ComponentChildren>(null);
+
+/** A lead stays under the title while there are no rows, or with the details that it introduces. */
+export function leadsFromTop(heading: Heading, head: ListHead): boolean {
+  return Boolean(heading.details) || head.search === null;
+}
+
+const moreActions: Said = { fr: 'Autres actions', en: 'More actions' };
+
+interface Props {
+  readonly visit: Visit;
+  readonly title: string;
+  readonly heading: Heading;
+  readonly actions: readonly PageAction[];
+  readonly tabs: readonly Tab[];
+  readonly head: ListHead;
+  readonly breadcrumb: ComponentChildren;
+}
+
+export function ListPageHead({ visit, title, heading, actions, tabs, head, breadcrumb }: Props): VNode {
+  const isInView = head.views.some((one) => one.current);
+  const own = tabs.map((one) => (isInView ? { ...one, current: false } : one));
+  const hasAll = tabs.length === 0 && (head.addView !== null || head.views.length > 0);
+  const all = [...(hasAll ? [head.all] : own), ...head.views];
+  return (
+    <header id="list-head" class="list-head" data-turbo-prefetch="false">
+      <div class="list-title">
+        {breadcrumb}
+        {heading.kicker && <p class="page-kicker">{heading.kicker}</p>}
+        <h1>{heading.text ?? title}</h1>
+      </div>
+      {all.length > 0 && (
+        <nav class="list-views no-print" aria-label={frameWords.tabs[visit.lang]}>
+          <ul class="view-tabs">
+            {all.map(({ path, label, count, current = path === visit.path }) => (
+              <li key={path}>
+                <a href={visit.href(path)} aria-current={current ? 'page' : undefined}>
+                  {label}
+                  <Count count={count ?? 0} />
+                </a>
+              </li>
+            ))}
+          </ul>
+          {head.addView}
+        </nav>
+      )}
+      {head.search}
+      <Actions visit={visit} actions={actions} isFolded={head.search !== null} />
+      {leadsFromTop(heading, head) && (heading.lead || heading.details) && (
+        <div class="list-about">
+          {heading.lead && <p class="lead">{heading.lead}</p>}
+          {heading.details}
+        </div>
+      )}
+    </header>
+  );
+}
+
+/** The main button, and the others in a menu once there are rows to make room for. */
+function Actions(props: Pick<Props, 'visit' | 'actions'> & { isFolded: boolean }): VNode | null {
+  const { visit } = props;
+  const shown = props.actions.filter((one) => !!one);
+  if (shown.length === 0) return null;
+  const main = shown.find((one) => isLink(one) && one.main);
+  const folded = props.isFolded && shown.length > 1 ? shown.filter((one) => one !== main) : [];
+  const draw = (one: (typeof shown)[number]): VNode => {
+    if (!isLink(one)) return one;
+    const look = folded.includes(one)
+      ? {}
+      : { class: 'button', 'data-kind': one === main ? undefined : 'secondary' };
+    return (
+      <a key={one.path} {...look} href={visit.href(one.path)}>
+        {one.label}
+      </a>
+    );
+  };
+  return (
+    <div class="page-actions no-print">
+      {shown.filter((one) => !folded.includes(one)).map(draw)}
+      {folded.length > 0 && (
+        <Menu id="page-menu" icon="more" label={moreActions[visit.lang]}>
+          {folded.map(draw)}
+        </Menu>
+      )}
+    </div>
+  );
+}
