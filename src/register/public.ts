@@ -4,7 +4,7 @@ export { isOrdered, meets } from '#kit/fields/condition.ts';
 export type { CellValue } from '#kit/fields/field.ts';
 export { type ActorProfile, findActor, findActors } from './actors/actor.queries.ts';
 export { actorAddresses, countActorAddresses } from './actors/addresses.queries.ts';
-export { summaryIn } from './actors/display.rules.ts';
+export { kindOf, sectorsOf, summaryIn } from './actors/display.rules.ts';
 export { namedActors } from './actors/finder.queries.ts';
 export { actorNames, actorSirens, survivorOf } from './actors/lookup.queries.ts';
 export { slugInLink } from './actors/name-index.rules.ts';
@@ -33,6 +33,7 @@ export {
 } from './core/vocabulary.rules.ts';
 export { websiteStanding } from './core/website.rules.ts';
 export { figureTotals, latestTotals } from './dashboards/numbers.queries.ts';
+export { listedTerms } from './dashboards/terms.queries.ts';
 export { type RegisterTotal, type RegisterYear, registerYear } from './dashboards/year.queries.ts';
 export { confidentialColumns } from './fields/confidential-answers.queries.ts';
 export { shippedField } from './fields/describe.rules.ts';
@@ -57,7 +58,6 @@ export { latestTotal, sumSaid, sumShort, sumText } from './figures/totals.rules.
 export { actorLogos, logoBytes } from './logos/queries.ts';
 export { monogramOf, type StoredLogo } from './logos/rules.ts';
 export { membershipFields, membershipYear } from './memberships/queries.ts';
-export { facetLabel, inReadingOrder } from './model/facet-label.rules.ts';
 export { figureSaid } from './model/figure.rules.ts';
 export { type ActorFilters, type ActorRequest, addressOf, everyActor } from './model/filters.rules.ts';
 export { periodSaid } from './model/indicator.rules.ts';

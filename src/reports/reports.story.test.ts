@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
+import { domains } from '#register/public.ts';
+import { taxonomyWords } from '#register/settings/taxonomy.messages.ts';
+import { settingsWords } from '#site/settings/messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';
 import { publishEvent } from '../../test/harness/community-steps.ts';
@@ -11,9 +14,11 @@ import { answerSurvey, createSurvey, downloadLinks } from '../../test/harness/su
 import { territoryLead } from '../../test/harness/territories.ts';
 import type { Visitor } from '../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../test/harness/world.ts';
-import { measureWords } from './content/messages.ts';
+import { measureNames, measureWords } from './content/messages.ts';
 import { sectionTitles } from './core/messages.ts';
+import type { Content } from './core/rules.ts';
 import { editRefusals, editWords as w } from './editing/messages.ts';
+import { readingWords } from './reading/messages.ts';
 
 const team = '/territoire/rapports';
 const inAll = measureWords.inAll.fr(measureWords.jobs.fr);
@@ -43,7 +48,8 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
     reportCard(stale, 'Emplois'),
     /30 pour 2 organisations, chiffres de 2025 2024 : 8 \(pour 1 organisation, chiffres de 2024, recalculé\).*2 sur 6/,
   );
-  assert.match(reportCard(stale, 'Chiffre d’affaires'), /^Chiffre d’affaires non connu/);
+  stale.lacks(readingWords.unknown);
+  stale.notice('info').shows('Chiffre d’affaires', measureNames.sectors.fr[0], w.noData);
   assert.equal(stale.root.querySelector('#funding, #members, #survey'), null);
   assert.ok(stale.text.includes(w.whyLeftOut.fr.events) && !stale.text.includes(w.whyLeftOut.fr.jobs));
   assert.equal((await draftReport(lead, 2025)).status, 422);
@@ -164,7 +170,8 @@ onPeople('a report counts members, events, survey answers and the cohort', async
   const report = await draftReport(lead, 2025);
   assert.match(report.text, /Grandes \(objectif : 2 en 2030\) 1 /);
   assert.match(reportCard(report, 'Entreprises'), /création est connue : 1 sur 7/);
-  assert.doesNotMatch(report.text, /Entreprises créées/);
+  assert.throws(() => reportCard(report, 'Entreprises créées'));
+  report.notice('info').shows('Entreprises créées');
   assert.match(
     reportCard(report, 'Exportez-vous'),
     /2 réponses.*Oui 1 \(50 %\).*Non 1 \(50 %\).*secret statistique/,
@@ -173,8 +180,8 @@ onPeople('a report counts members, events, survey answers and the cohort', async
   assert.match(reportCard(report, 'Taux de réponse'), /83 %/);
   assert.match(reportCard(report, sectionTitles.members.fr), /1 0 à jour de cotisation, 1 sans paiement/);
   for (const label of [sectionTitles.events.fr, 'Champions'])
-    assert.ok(reportCard(report, label).startsWith(`${label} 1 2024 : non connu`), label);
-  assert.doesNotMatch(report.text, /Présences|Inscriptions/);
+    assert.ok(reportCard(report, label).startsWith(`${label} 1 ${readingWords.openNote.fr}`), label);
+  assert.doesNotMatch(report.root.querySelector('#events')?.text ?? '', /Présences|Inscriptions/);
   for (const format of ['pdf', 'docx']) await checksum(lead, `${team}/2025/rapport.${format}`);
   assert.match(report.text, /Entrées Alpha/);
   assert.doesNotMatch(report.text, /zqtext|Remarques/);
@@ -197,4 +204,39 @@ onPeople('a report counts members, events, survey answers and the cohort', async
   const next = await draftReport(lead, 2026);
   assert.match(reportCard(next, 'Sorties'), /^Sorties 1 /);
   assert.match(next.text, /Entrées Beta Sorties Alpha/);
+});
+
+onPeople('a report has the territory’s own sectors, kinds and colour, and nothing unknown', async (world) => {
+  world.at('2027-01-15T10:00:00Z');
+  const lead = await world.enter('mandate/territory-lead');
+  const identity = (await lead.get('/territoire/identite')).form(settingsWords.save);
+  assert.equal((await lead.send(identity, { name: 'Tech Littoral', colour: '#7a1f5c' })).status, 200);
+  await saveForm(lead, '/territoire/taxonomie/types/nouveau', { nameFr: 'Deeptech', kind: 'startup' });
+  const sector = (await lead.get('/territoire/taxonomie')).form(taxonomyWords.save);
+  await lead.post(sector.action, {
+    ...sector.fields,
+    domain: 'finance',
+    nameFr: 'FinTech',
+    nameEn: 'FinTech',
+  });
+  const list =
+    'Nom;Type;Secteur\nAlpha;Deeptech;FinTech\nBeta;PME;FinTech\nGamma;PME;Santé\nDelta;Start-up;\n';
+  await confirmImport(lead, await judgeList(lead, list));
+  await importFacts(lead, 'Nom;Effectif 2026\nAlpha;12\n');
+  const preview = await draftReport(lead, 2026);
+  assert.match(reportCard(preview, measureNames.sectors.fr[0]), /3 sur 4 FinTech 2 Santé 1 /);
+  assert.match(reportCard(preview, measureNames.kinds.fr[0]), /PME 2 .*Deeptech 1 /);
+  preview.lacks(readingWords.unknown, domains.finance);
+  const table = await lead.follow(preview.notice('info'), w.remedies.fr.table);
+  assert.equal(table.status, 200);
+  await publishReport(lead, preview);
+  const { rows } = await sql<{ content: Content }>`select content from reports.edition`.execute(world.ctx.db);
+  assert.equal(rows[0]?.content.colour, '#7a1f5c');
+  const reader = world.visitor();
+  for (const path of ['/rapports-annuels/2026', '/acteurs/tableau', '/territoire/presse']) {
+    const shown = await reader.get(path);
+    shown.shows('FinTech', 'Deeptech');
+    for (const part of shown.root.querySelectorAll('main table, .report-bars'))
+      assert.ok(!part.text.includes(domains.finance.fr), path);
+  }
 });

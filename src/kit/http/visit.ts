@@ -18,6 +18,8 @@ export interface SiteIdentity {
   readonly signature?: string | undefined;
   /** The address of its logo. */
   readonly logo?: string | undefined;
+  /** `#rrggbb`, for its documents. */
+  readonly colour?: string | undefined;
   /** The CSS variables of its colour. */
   readonly palette?: Readonly<Record<string, string>> | undefined;
 }

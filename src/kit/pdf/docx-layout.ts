@@ -24,6 +24,7 @@ import {
 } from 'docx';
 import type { Lang } from '../base/i18n.ts';
 import { type MarkdownNode, type MarkdownRun, markdownTree } from '../formats/markdown-tree.ts';
+import { type DocumentColours, documentColours } from './document-colours.ts';
 import {
   barLengths,
   barText,
@@ -45,20 +46,26 @@ const margin = 1360;
 const textWidth = 11_906 - 2 * margin;
 const headings = ['Heading1', 'Heading2', 'Heading3'] as const;
 const small = { size: 17, color: '41545D' } as const;
-const deep = '1C4450';
-const stratum = '55838F';
 const stamp = { bold: true, allCaps: true, color: 'A8330F' } as const;
 const tight = { spacing: { after: 0 } } as const;
 
+/** Word writes a colour without its `#`. */
+function wordColours({ colour }: PdfDocument): DocumentColours {
+  const { deep, bar, wash, accent } = documentColours(colour);
+  const bare = (one: string): string => one.slice(1).toUpperCase();
+  return { deep: bare(deep), bar: bare(bar), wash: bare(wash), accent: bare(accent) };
+}
+
 export async function packDocx(document: PdfDocument, letterhead: Letterhead | null): Promise<Uint8Array> {
   const numberings: Numberings = [];
+  const colours = wordColours(document);
   const children = [
-    ...(document.cover ? coverParts(document) : titleParts(document)),
-    ...contentsParts(document),
+    ...(document.cover ? coverParts(document, colours) : titleParts(document)),
+    ...contentsParts(document, colours),
     ...document.blocks.flatMap((block, rank) =>
       document.contents !== undefined && isChapter(block)
-        ? chapterHeading(block.text, rank)
-        : partsOf(block, numberings),
+        ? chapterHeading(block.text, rank, colours)
+        : partsOf(block, numberings, colours),
     ),
   ];
   const running = [
@@ -69,7 +76,7 @@ export async function packDocx(document: PdfDocument, letterhead: Letterhead | n
   const file = new Document({
     title: clean(document.title),
     creator: clean(letterhead?.name ?? ''),
-    styles: stylesIn(document.lang === 'fr' ? 'fr-FR' : 'en-GB', document.cover ? deep : '12232B'),
+    styles: stylesIn(document.lang === 'fr' ? 'fr-FR' : 'en-GB', document.cover ? colours.deep : '12232B'),
     numbering: { config: numberings },
     sections: [
       {
@@ -103,7 +110,10 @@ function titleParts({ title, subtitle, subtitleLang, centered, meta }: PdfDocume
   ];
 }
 
-function coverParts({ title, subtitle = '', status = '', meta, contents }: PdfDocument): Part[] {
+function coverParts(
+  { title, subtitle = '', status = '', meta, contents }: PdfDocument,
+  { deep }: DocumentColours,
+): Part[] {
   const band = new TableCell({
     shading: { fill: deep },
     margins: { top: 800, bottom: 800, left: 500, right: 500 },
@@ -125,17 +135,20 @@ function isChapter(block: PdfBlock): block is Extract<PdfBlock, { kind: 'heading
   return block.kind === 'heading' && block.level === 1;
 }
 
-function chapterHeading(text: string, rank: number): Paragraph {
+function chapterHeading(text: string, rank: number, colours: DocumentColours): Paragraph {
   return new Paragraph({
     heading: 'Heading1',
     spacing: { before: 480, after: 160 },
-    border: { bottom: { style: 'single', size: 8, color: stratum, space: 4 } },
+    border: { bottom: { style: 'single', size: 8, color: colours.bar, space: 4 } },
     children: [new Bookmark({ id: `chapter${rank}`, children: runs(text) })],
   });
 }
 
 /** Each line links to its heading. The word processor fills in the page numbers. */
-function contentsParts({ contents, cover = false, blocks }: PdfDocument): Paragraph[] {
+function contentsParts(
+  { contents, cover = false, blocks }: PdfDocument,
+  { deep }: DocumentColours,
+): Paragraph[] {
   if (contents === undefined) return [];
   const line = (text: string, rank: number): Paragraph =>
     new Paragraph({
@@ -249,14 +262,17 @@ function fixedTable(rows: readonly TableCell[][], widths: readonly number[]): Ta
 
 const gap = { style: 'single', size: 36, color: 'FFFFFF' } as const;
 
-function figureCards({ items }: Extract<PdfBlock, { kind: 'figures' }>): Part[] {
+function figureCards(
+  { items }: Extract<PdfBlock, { kind: 'figures' }>,
+  { deep, wash }: DocumentColours,
+): Part[] {
   if (items.length === 0) return [];
   const columns = items.length === 4 ? 2 : Math.min(3, items.length);
   const size = items.length > 2 && items.some(({ value }) => value.length > 16) ? 26 : 34;
   const cards = items.map(
     ({ value, label, note }) =>
       new TableCell({
-        shading: { fill: 'E7EEEE' },
+        shading: { fill: wash },
         borders: { top: gap, bottom: gap, left: gap, right: gap },
         margins: { top: 140, bottom: 140, left: 180, right: 180 },
         children: [
@@ -276,7 +292,7 @@ const barSteps = 50;
 const barStepWidth = 78;
 
 /** A table in which each bar is a shaded cell, so that the labels and values stay editable text. */
-function barChart({ caption, bars }: Extract<PdfBlock, { kind: 'chart' }>): Part[] {
+function barChart({ caption, bars }: Extract<PdfBlock, { kind: 'chart' }>, colours: DocumentColours): Part[] {
   if (bars.length === 0) return [];
   const cell = (text: string, options: Partial<ITableCellOptions>, isLabel = false): TableCell =>
     new TableCell({
@@ -297,7 +313,7 @@ function barChart({ caption, bars }: Extract<PdfBlock, { kind: 'chart' }>): Part
     const steps = Math.ceil((lengths[rank] ?? 0) * barSteps);
     return [
       cell(bar.label, {}, true),
-      ...(steps === 0 ? [] : [cell('', { columnSpan: steps, shading: { fill: stratum } })]),
+      ...(steps === 0 ? [] : [cell('', { columnSpan: steps, shading: { fill: colours.bar } })]),
       cell(barText(bar), { columnSpan: barSteps - steps + 1 }),
     ];
   });
@@ -317,7 +333,7 @@ function facts(rows: readonly PdfFact[]): Paragraph[] {
   );
 }
 
-function partsOf(block: PdfBlock, numberings: Numberings): Part[] {
+function partsOf(block: PdfBlock, numberings: Numberings, colours: DocumentColours): Part[] {
   switch (block.kind) {
     case 'heading':
       return [
@@ -330,14 +346,14 @@ function partsOf(block: PdfBlock, numberings: Numberings): Part[] {
           paragraph(text, {}, { ...(block.muted && { ...small, size: 19 }), ...inLanguage(block.lang) }),
         );
     case 'figures':
-      return figureCards(block);
+      return figureCards(block, colours);
     case 'chart':
-      return barChart(block);
+      return barChart(block, colours);
     case 'note':
       return [
         paragraph(
           block.text,
-          { shading: { fill: 'E7EEEE' }, spacing: { before: 160, after: 160 } },
+          { shading: { fill: colours.wash }, spacing: { before: 160, after: 160 } },
           { size: 19 },
         ),
       ];
@@ -363,7 +379,7 @@ function partsOf(block: PdfBlock, numberings: Numberings): Part[] {
     case 'table':
       return [
         paragraph(block.caption, { keepNext: true }, { italics: true }),
-        dataTable(block),
+        dataTable(block, colours),
         paragraph(''),
       ];
     case 'signatures': {
@@ -380,7 +396,7 @@ function partsOf(block: PdfBlock, numberings: Numberings): Part[] {
   }
 }
 
-function dataTable({ head, rows }: Extract<PdfBlock, { kind: 'table' }>): Table {
+function dataTable({ head, rows }: Extract<PdfBlock, { kind: 'table' }>, { wash }: DocumentColours): Table {
   const weights = head.map((title, column) =>
     columnWeight(
       title,
@@ -394,7 +410,7 @@ function dataTable({ head, rows }: Extract<PdfBlock, { kind: 'table' }>): Table 
       children: head.map(
         (_, column) =>
           new TableCell({
-            ...(isHead && { shading: { fill: 'E7EEEE' } }),
+            ...(isHead && { shading: { fill: wash } }),
             children: [paragraph(cells[column] ?? '', tight, { size: 19, bold: isHead })],
           }),
       ),

@@ -72,6 +72,8 @@ export interface PdfDocument {
   readonly subtitleLang?: Lang | undefined;
   /** Gives the letterhead, the title and `meta` a page of their own, and colours the headings. */
   readonly cover?: boolean;
+  /** The issuer's colour, `#rrggbb`, for the cover, the headings and the charts. Totem's without it. */
+  readonly colour?: string | undefined;
   /** A few words such as "Draft", on the cover and at the top of the other pages. */
   readonly status?: string | undefined;
   /** Centres the title and the subtitle, as on an official act. */

@@ -1,5 +1,6 @@
 import { renderSVG } from 'uqr';
 import { type MarkdownNode, markdownTree } from '../formats/markdown-tree.ts';
+import { documentColours } from './document-colours.ts';
 import {
   barLengths,
   columnWeight,
@@ -30,6 +31,7 @@ export function pageData(document: PdfDocument, head: PageHead, settle: (text: s
     subtitleLang: document.subtitleLang,
     letterhead: head === 'legacy' ? undefined : letterheadData(head, set),
     cover: document.cover,
+    colours: documentColours(document.colour),
     status: document.status && set(document.status),
     centered: document.centered,
     logo: document.logo,

@@ -17,7 +17,7 @@ import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { placeSaid } from '#label/public.ts';
 import { actorSuggestions } from '#register/parts.tsx';
-import { kinds } from '#register/public.ts';
+import { kindOf } from '#register/public.ts';
 import { mayWrite, missionPath, writes } from '../core/access.rules.ts';
 import { cohortsByActor } from '../core/cohorts.queries.ts';
 import {
@@ -85,7 +85,7 @@ export const showMission: Screen = async (visit) => {
             },
             {
               head: pressWords.kind[lang],
-              cell: ({ actor }) => (actor ? kinds[actor.kind][lang] : w.noProfile),
+              cell: ({ actor }) => (actor ? kindOf(actor).name[lang] : w.noProfile),
             },
             places.size > 0 && {
               head: w.cohorts,

@@ -20,12 +20,11 @@ import { paged } from '#kit/ui/paged.tsx';
 import { letterheadOf, programmeLetterhead } from '#people/public.ts';
 import {
   ageDetail,
-  codesOf,
-  domains,
   figureSaid,
-  kinds,
+  kindOf,
   latestWords,
   periodSaid,
+  sectorsOf,
   summaryIn,
   sumSaid,
 } from '#register/public.ts';
@@ -97,6 +96,7 @@ export function pressDocument(visit: Visit, known: PressFacts, territoryName?: s
     standard: 'ua-1',
     lang,
     at,
+    colour: visit.site.identity.colour,
     title: w.title,
     subtitle: subtitle[lang],
     subtitleLang: untranslated(subtitle, lang),
@@ -136,16 +136,18 @@ export function pressDocument(visit: Visit, known: PressFacts, territoryName?: s
   };
 }
 
-function territoryBlocks({ counts, totals }: PressFacts, day: string, lang: Lang, name?: string): PdfBlock[] {
+function territoryBlocks(
+  { counts, kindCounts, totals }: PressFacts,
+  day: string,
+  lang: Lang,
+  name?: string,
+): PdfBlock[] {
   const w = inLang(all, lang);
   const listed = formatNumber(counts.total, lang);
   const communes = counts.facets.commune
     .toSorted((a, b) => b.count - a.count)
     .flatMap(({ label, count }) => (label ? [`${label[lang]} (${formatNumber(count, lang)})`] : []));
-  const rows = codesOf(kinds).flatMap((kind) => {
-    const count = counts.facets.kind.find((one) => one.value === kind)?.count;
-    return count ? [[kinds[kind][lang], formatNumber(count, lang)]] : [];
-  });
+  const rows = kindCounts.map(({ name, count }) => [name[lang], formatNumber(count, lang)]);
   return [
     heading(1, w.figures),
     ...(name ? [facts([[w.perimeter, name]])] : []),
@@ -199,8 +201,13 @@ function portraitBlocks(
     heading(2, actor.name),
     ...withFallback(actor.summary, lang),
     facts([
-      [w.kind, [kinds[actor.kind][lang], actor.commune].filter(Boolean).join(', ')],
-      [w.domains, actor.domains.map((one) => domains[one][lang]).join(', ')],
+      [w.kind, [kindOf(actor).name[lang], actor.commune].filter(Boolean).join(', ')],
+      [
+        w.domains,
+        sectorsOf(actor)
+          .map((one) => one.name[lang])
+          .join(', '),
+      ],
       [w.cohorts, cohorts.map((one) => one.title[lang]).join(', ')],
       [w.raised, rounds.length > 0 ? `${raisedText(rounds, lang)} — ${roundSources.join(', ')}` : null],
       [w.until, actor.activeUntil && formatPartialDate(actor.activeUntil, lang)],

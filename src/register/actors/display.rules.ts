@@ -63,3 +63,16 @@ export function fieldsInOrder(actor: Pick<Actor, 'domains' | 'subdomains'>): Own
 export function kindText({ kind, ownKind }: Pick<Actor, 'kind' | 'ownKind'>, lang: Lang): string {
   return ownKind ? `${kinds[kind][lang]} · ${ownKind.name[lang]}` : kinds[kind][lang];
 }
+
+/** The sectors as the territory names them: its own where the actor has some, in place of the shipped one above them. */
+export function sectorsOf(actor: Pick<Actor, 'domains' | 'subdomains'>): OwnField[] {
+  return actor.domains.flatMap((domain) => {
+    const own = actor.subdomains.filter((one) => domainOfOwn(one.code) === domain);
+    return own.length > 0 ? own : [{ code: domain, name: domains[domain] }];
+  });
+}
+
+/** The kind as the territory names it: its own if the actor has one. */
+export function kindOf({ kind, ownKind }: Pick<Actor, 'kind' | 'ownKind'>): OwnField {
+  return ownKind ?? { code: kind, name: kinds[kind] };
+}

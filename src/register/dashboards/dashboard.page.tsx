@@ -21,6 +21,7 @@ import {
   facetLines,
   shareSaid,
   usesLayers,
+  withOwnTerms,
 } from './dashboard.rules.ts';
 import { behindAddress, dashboardSketch } from './drawing.component.tsx';
 import { DashboardForm } from './form.component.tsx';
@@ -134,13 +135,18 @@ function TotalCell({
 /** The organisations of the perimeter by kind, layer, field, EPCI and commune: every count leads to its list. */
 export function GroupTables({ visit, board }: DashboardTablesProps) {
   const w = inLang(dashboardWords, visit.lang);
-  const { groups } = board.numbers;
+  const { groups, terms } = board.numbers;
   const facet = (name: 'kind' | 'layer' | 'domain' | 'commune') =>
     facetLines(name, groups[name], board.filters);
   const tables = [
-    { id: 'kind', title: w.byKind, note: null, lines: facet('kind') },
+    { id: 'kind', title: w.byKind, note: null, lines: withOwnTerms('kind', facet('kind'), terms) },
     ...(usesLayers(groups) ? [{ id: 'layer', title: w.byLayer, note: null, lines: facet('layer') }] : []),
-    { id: 'domain', title: w.byDomain, note: w.several, lines: facet('domain') },
+    {
+      id: 'domain',
+      title: w.byDomain,
+      note: w.several,
+      lines: withOwnTerms('domain', facet('domain'), terms),
+    },
     { id: 'epci', title: w.byEpci, note: null, lines: epciLines(groups.commune, board.filters) },
     { id: 'commune', title: w.byCommune, note: null, lines: facet('commune') },
   ];

@@ -39,6 +39,47 @@ export function usesLayers({ layer }: { readonly layer: readonly Counted[] }): b
   return layer.some((one) => one.value !== unknownValue);
 }
 
+export interface TermCount {
+  /** That of an own kind or sector is the shipped one's, a dot and a name. */
+  readonly code: string;
+  readonly name: Said;
+  readonly isOwn: boolean;
+  readonly count: number;
+}
+
+export type TermCounts = Readonly<Record<'kind' | 'domain', readonly TermCount[]>>;
+
+/** The lines of kinds or sectors with the territory's own: in place of the shipped one if they cover it, else after it. */
+export function withOwnTerms(
+  facet: keyof TermCounts,
+  lines: readonly BoardLine[],
+  terms: TermCounts | null,
+): BoardLine[] {
+  if (terms === null) return [...lines];
+  return lines.flatMap((line) => {
+    const own = terms[facet].filter((one) => one.code.startsWith(`${line.key}.`));
+    const isCovered = own.length > 0 && !terms[facet].some((one) => one.code === line.key);
+    const { filters } = line;
+    const ownLines = own.map(
+      ({ code, name, count }): BoardLine => ({
+        key: code,
+        label: isCovered ? name : { fr: `dont ${name.fr}`, en: `including ${name.en}` },
+        count,
+        filters:
+          filters &&
+          (facet === 'domain'
+            ? { ...filters, domain: [code] }
+            : {
+                ...filters,
+                own: [...(filters.own ?? []).filter(([key]) => key !== 'ownKind'), ['ownKind', code]],
+              }),
+        unknown: false,
+      }),
+    );
+    return isCovered ? ownLines : [line, ...ownLines];
+  });
+}
+
 /** The same organisations by EPCI, the most numerous first; a commune outside any EPCI, and an unknown one, last. */
 export function epciLines(communes: readonly Counted[], filters: ActorFilters): BoardLine[] {
   const groups = new Map<string, { label: Said; count: number; codes: string[] }>();

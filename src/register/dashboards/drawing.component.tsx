@@ -9,7 +9,14 @@ import { addressOf } from '../model/filters.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
 import { type Board, totalOf } from './dashboard.queries.ts';
-import { type BoardLine, epciLines, facetLines, firstLines, usesLayers } from './dashboard.rules.ts';
+import {
+  type BoardLine,
+  epciLines,
+  facetLines,
+  firstLines,
+  usesLayers,
+  withOwnTerms,
+} from './dashboard.rules.ts';
 import { dashboardWords } from './messages.ts';
 import { dashboardExtra } from './request.rules.ts';
 
@@ -213,6 +220,8 @@ export function dashboardSketch({ board, lang, href }: Props): Sketch | null {
   const { numbers, filters } = board;
   const bars = (lines: readonly BoardLine[]) => lines.map((line) => barOf(line, lang, href));
   const facet = (name: keyof typeof numbers.groups) => bars(facetLines(name, numbers.groups[name], filters));
+  const terms = (name: 'kind' | 'domain') =>
+    bars(withOwnTerms(name, facetLines(name, numbers.groups[name], filters), numbers.terms));
   const others = (count: number) => ({
     fr: dashboardWords.others.fr(String(count)),
     en: dashboardWords.others.en(String(count)),
@@ -222,13 +231,13 @@ export function dashboardSketch({ board, lang, href }: Props): Sketch | null {
   );
   const sides = [
     [
-      { title: w.byKind, note: '', bars: facet('kind') },
+      { title: w.byKind, note: '', bars: terms('kind') },
       { title: w.byEpci, note: '', bars: bars(epciLines(numbers.groups.commune, filters)) },
       { title: w.byCommune, note: '', bars: communes },
     ],
     [
       ...(usesLayers(numbers.groups) ? [{ title: w.byLayer, note: '', bars: facet('layer') }] : []),
-      { title: w.byDomain, note: w.several, bars: facet('domain') },
+      { title: w.byDomain, note: w.several, bars: terms('domain') },
     ],
   ];
   const placed = sides.map((blocks, side) => {

@@ -21,6 +21,8 @@ import {
   type Facet as FacetOfList,
 } from '../model/filters.rules.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
+import type { TermCounts } from './dashboard.rules.ts';
+import { countTerms, hasOwnTerms } from './terms.queries.ts';
 
 /** What a dashboard groups by: why an actor is listed is the matter of the page of the perimeter. */
 type Facet = Exclude<FacetOfList, 'inclusion'>;
@@ -36,6 +38,8 @@ export interface GroupCount {
 export interface DashboardNumbers {
   readonly total: number;
   readonly groups: Readonly<Record<Facet, readonly GroupCount[]>>;
+  /** Kinds and sectors with the territory's own. Null while it has none. */
+  readonly terms: TermCounts | null;
   readonly spans: readonly Span[];
   /** By indicator and year; what is not here is not known. */
   readonly totals: readonly FigureTotal[];
@@ -45,7 +49,8 @@ export const dashboardNumbers = keptByArguments(readNumbers);
 
 async function readNumbers(ctx: Reader, filters: ActorFilters): Promise<DashboardNumbers> {
   const [rows, totals] = await Promise.all([passingRows(ctx, filters), figureTotals(ctx, filters)]);
-  return { ...countsOf(rows), totals };
+  const terms = (await hasOwnTerms(ctx)) ? await countTerms(ctx, rows) : null;
+  return { ...countsOf(rows), terms, totals };
 }
 
 const kinds = rowCounter<ListedRow>(byName, (row) => [row.kind]);
@@ -57,7 +62,7 @@ const spans = rowCounter<ListedRow>(byName, (row) => [
   `${row.activeFrom?.slice(0, 4) ?? ''}/${row.activeUntil?.slice(0, 4) ?? ''}`,
 ]);
 
-const countsOf = memoize((rows: readonly ListedRow[]): Omit<DashboardNumbers, 'totals'> => {
+const countsOf = memoize((rows: readonly ListedRow[]): Omit<DashboardNumbers, 'terms' | 'totals'> => {
   const groupsOf = (counts: ReadonlyMap<string, number>): GroupCount[] =>
     [...counts].map(([value, count]) => ({ value, label: null, count }));
   const commune = [...communeCounts(rows)].map(([code, { name, count }]) => ({

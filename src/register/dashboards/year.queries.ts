@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
-import { countIn, type ListedRow, listedRows } from '../core/listed.queries.ts';
+import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { publicFigureRows } from '../figure-data/cache.queries.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
@@ -12,7 +12,9 @@ import { type LatestTotal, latestKnown } from '../figures/latest.rules.ts';
 import { compareYears, type YearComparison, yearQuantity } from '../figures/totals.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
+import type { TermCounts } from './dashboard.rules.ts';
 import { latestTotals } from './numbers.queries.ts';
+import { countTerms } from './terms.queries.ts';
 
 export interface RegisterTotal {
   readonly type: TotalledType;
@@ -32,8 +34,7 @@ export interface RegisterTotal {
 /** Counts of companies, without those known to have started after the year or closed before it. */
 interface YearCompanies {
   readonly total: number;
-  readonly byKind: ReadonlyMap<string, number>;
-  readonly byDomain: ReadonlyMap<string, number>;
+  readonly terms: TermCounts;
   readonly withDomain: number;
   /** Those that have a founding date. */
   readonly dated: number;
@@ -48,10 +49,11 @@ export interface RegisterYear {
 
 const companyKinds = ['startup', 'sme', 'large_company'];
 
-function countCompanies(rows: readonly ListedRow[], year: number): YearCompanies {
+async function countCompanies(ctx: Reader, rows: readonly ListedRow[], year: number): Promise<YearCompanies> {
   const counts = { total: 0, withDomain: 0, dated: 0, created: 0 };
-  const [byKind, byDomain] = [new Map<string, number>(), new Map<string, number>()];
-  for (const { kind, domains, activeFrom, activeUntil } of rows) {
+  const companies: ListedRow[] = [];
+  for (const row of rows) {
+    const { kind, domains, activeFrom, activeUntil } = row;
     if (!companyKinds.includes(kind)) continue;
     const from = activeFrom === null ? null : Number.parseInt(activeFrom, 10);
     if (from === year) counts.created += 1;
@@ -59,10 +61,9 @@ function countCompanies(rows: readonly ListedRow[], year: number): YearCompanies
     counts.total += 1;
     if (from !== null) counts.dated += 1;
     if (domains.length > 0) counts.withDomain += 1;
-    countIn(byKind, kind);
-    for (const domain of domains) countIn(byDomain, domain);
+    companies.push(row);
   }
-  return { ...counts, byKind, byDomain };
+  return { ...counts, terms: await countTerms(ctx, companies) };
 }
 
 /** A year of the register. It holds confidential values: the caller applies the secrecy rules. */
@@ -85,7 +86,7 @@ async function readYear(ctx: Reader, year: number): Promise<RegisterYear> {
     );
   return {
     listed: rows.length,
-    companies: countCompanies(rows, year),
+    companies: await countCompanies(ctx, rows, year),
     totals: (await totalledIndicators(ctx)).flatMap((indicator): RegisterTotal | [] => {
       const { type, code } = indicator;
       if (type === null) return [];

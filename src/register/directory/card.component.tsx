@@ -2,10 +2,9 @@ import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { fieldsInOrder, legalFormName, summaryIn } from '../actors/display.rules.ts';
+import { fieldsInOrder, kindOf, legalFormName, summaryIn } from '../actors/display.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { listWords } from '../core/messages.ts';
-import { kinds } from '../core/vocabulary.rules.ts';
 import { type FactsByType, roundKinds } from '../figure-data/fact.rules.ts';
 import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import { stageOf } from '../figure-data/stage.rules.ts';
@@ -32,7 +31,7 @@ export function ActorCard({ visit, actor, logo, namesake, facts, memberIn }: Car
   const summary = summaryIn(actor, lang);
   const stage = facts && stageOf(facts);
   const about = [
-    (actor.ownKind?.name ?? kinds[actor.kind])[lang],
+    kindOf(actor).name[lang],
     actor.commune,
     namesake !== undefined && legalFormName(namesake)[lang],
   ];

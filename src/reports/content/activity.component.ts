@@ -16,10 +16,10 @@ export function memberMeasures({ members, today }: YearData): Measure[] {
     coverage: w.allRecorded,
     day: today,
   });
-  const categories = members.byCategory.map(({ category, count }) => ({
-    label: both((lang) => category ?? w.notProvided[lang]),
-    value: count,
-  }));
+  const categories = members.byCategory.flatMap(({ category, count }) =>
+    category === null ? [] : { label: both(() => category), value: count },
+  );
+  const withCategory = categories.reduce((sum, one) => sum + one.value, 0);
   const { count, unpaid } = members;
   return [
     {
@@ -32,7 +32,17 @@ export function memberMeasures({ members, today }: YearData): Measure[] {
     ...(['joined', 'notRenewed'] as const)
       .filter((key) => members[key] !== null)
       .map((key) => measure(key, figure(members[key]))),
-    measure('categories', countChart(categories.length > 1 ? categories : [])),
+    ...(categories.length === 1 && withCategory === count
+      ? []
+      : [
+          {
+            ...measure('categories', countChart(categories)),
+            basis:
+              withCategory < count
+                ? both((lang) => w.categoryShare[lang](w.outOf[lang](withCategory, count)))
+                : undefined,
+          },
+        ]),
   ];
 }
 
@@ -62,7 +72,11 @@ export function cohortMeasures({ cohort, earlierCohort: earlier, today }: YearDa
   const measure = measuresFrom('cohort', {
     perimeter: both((lang) => w.examined[lang](cohort.examined, formatPartialDate(cohort.asOf, lang))),
     source: both((lang) => [cohort, earlier].flatMap((one) => one?.title[lang] ?? []).join(', ')),
-    coverage: both((lang) => w.undecided[lang](cohort.undecided)),
+    coverage: both((lang) =>
+      [w.undecided[lang](cohort.undecided), cohort.handPicked > 0 && w.handPicked[lang](cohort.handPicked)]
+        .filter(Boolean)
+        .join(' '),
+    ),
     day: today,
   });
   const without = (all: readonly CohortMember[], others: readonly CohortMember[]): CohortMember[] =>
@@ -117,14 +131,16 @@ export function commitmentMeasures(data: YearData, withExternal: boolean): Measu
   const kept = commitments.filter((one) => one.standing === 'kept').length;
   const standing = commitments.filter((one) => one.standing !== 'void').length;
   return [
-    measure('kept', { kind: 'figure', text: both((lang) => w.outOf[lang](kept, standing)) }),
+    ...(standing === 0
+      ? []
+      : [measure('kept', { kind: 'figure', text: both((lang) => w.outOf[lang](kept, standing)) })]),
     measure('commitments', {
       kind: 'table',
       head: w.commitmentHead.fr.map((_, rank) => both((lang) => w.commitmentHead[lang][rank] ?? '')),
       rows: commitments.map((one) => [
         both((lang) => one.wording[lang] ?? one.wording.fr),
-        both((lang) => formatAmount(one.amountCents, lang)),
-        both((lang) => formatPartialDate(one.due, lang)),
+        both((lang) => (one.amountCents === null ? '' : formatAmount(one.amountCents, lang))),
+        both((lang) => (one.due === null ? '' : formatPartialDate(one.due, lang))),
         both((lang) => w.standings[lang][one.standing]),
       ]),
     }),

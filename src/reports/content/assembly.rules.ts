@@ -1,6 +1,9 @@
 import type { Said } from '#kit/base/i18n.ts';
 import {
   type Content,
+  type DataSection,
+  type Display,
+  dataSections,
   type Entry,
   entriesOf,
   type Measure,
@@ -54,28 +57,56 @@ function previousOf(measure: Measure, { published, computed }: Material): Entry[
   return read ? { ...read, isComputed: true } : null;
 }
 
-const minorKeys = ['created', 'registered', 'attended'];
-
-/** An unknown figure is shown as such, except a minor one that last year lacks too. */
-function isWorthShowing(measure: Measure, material: Material): boolean {
-  if (measure.display.kind !== 'figure') return isKnown(measure);
-  return isKnown(measure) || !minorKeys.includes(measure.key) || previousOf(measure, material) !== null;
+/** The measures of a section that the team did not hide. */
+function chosenIn(key: SectionKey, { settings, measures }: Material): Measure[] {
+  if (settings.hiddenSections.includes(key)) return [];
+  return measures.filter((one) => one.section === key && !settings.hiddenQuestions.includes(one.key));
 }
 
-/** The sections that the team kept and that have a text or a known value, with their notes numbered. */
+function withoutEmptyColumns(display: Display): Display {
+  if (display.kind !== 'table') return display;
+  const isFilled = (_: Said, column: number): boolean => display.rows.some((row) => row[column]?.fr);
+  return {
+    ...display,
+    head: display.head.filter(isFilled),
+    rows: display.rows.map((row) => row.filter(isFilled)),
+  };
+}
+
+/** The sections that the team kept and that have a text or a known value, with their notes numbered. What is unknown is left out. */
 export function sectionsOf(material: Material): Section[] {
-  const { settings, measures, titles } = material;
+  const { settings, titles } = material;
   let number = 0;
   return sectionKeys.flatMap((key) => {
     const { fr = '', en = '' } = settings.texts[key] ?? {};
-    const own = measures.filter((one) => one.section === key && !settings.hiddenQuestions.includes(one.key));
-    const hasValues = own.some((one) => isKnown(one) || one.remark);
-    if (settings.hiddenSections.includes(key) || !(hasValues || fr || en)) return [];
-    const entries = own
-      .filter((one) => hasValues && isWorthShowing(one, material))
+    const known = chosenIn(key, material).filter(isKnown);
+    if (settings.hiddenSections.includes(key) || !(known.length > 0 || fr || en)) return [];
+    const entries = known
       .toSorted((a, b) => Number(a.display.kind !== 'figure') - Number(b.display.kind !== 'figure'))
-      .map((one) => ({ ...one, number: ++number, previous: previousOf(one, material) }));
+      .map((one) => ({
+        ...one,
+        display: withoutEmptyColumns(one.display),
+        number: ++number,
+        previous: previousOf(one, material),
+      }));
     return [{ key, title: titles[key], text: { fr: fr || en, en: en || fr }, entries }];
+  });
+}
+
+/** What a report would show if it were known: a whole section, or one of its measures. */
+export interface Omission {
+  readonly section: DataSection;
+  readonly measure: Pick<Measure, 'key' | 'label' | 'remark'> | null;
+}
+
+export function omissionsOf(material: Material): Omission[] {
+  return dataSections.flatMap((section): Omission[] => {
+    if (material.settings.hiddenSections.includes(section)) return [];
+    const chosen = chosenIn(section, material);
+    if (!chosen.some((one) => isKnown(one) || one.remark)) return [{ section, measure: null }];
+    return chosen
+      .filter((one) => !isKnown(one))
+      .map(({ key, label, remark }) => ({ section, measure: { key, label, remark } }));
   });
 }
 

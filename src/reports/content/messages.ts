@@ -122,7 +122,6 @@ export const measureWords = {
     fr: (part: number, whole: number) => outOf(part, whole, 'fr'),
     en: (part: number, whole: number) => outOf(part, whole, 'en'),
   },
-  notProvided: { fr: 'Non renseigné', en: 'Not provided' },
   directory: { fr: 'Annuaire tenu par l’équipe', en: 'The team’s directory' },
   companyKinds: {
     fr: 'Start-up, PME, ETI et grandes entreprises de l’annuaire.',
@@ -135,6 +134,14 @@ export const measureWords = {
   datedShare: {
     fr: (share: string) => `date de création connue pour ${share}`,
     en: (share: string) => `founding date known for ${share}`,
+  },
+  sectorShare: {
+    fr: (share: string) => `secteur connu pour ${share}`,
+    en: (share: string) => `sector known for ${share}`,
+  },
+  categoryShare: {
+    fr: (share: string) => `catégorie connue pour ${share}`,
+    en: (share: string) => `category known for ${share}`,
   },
   otherCoverage: {
     fr: 'Les deux totaux ne portent pas sur les mêmes organisations.',
@@ -259,6 +266,10 @@ export const measureWords = {
   undecided: {
     fr: (count: number) => `Cas indécis : ${count}.`,
     en: (count: number) => `Undecided cases: ${count}.`,
+  },
+  handPicked: {
+    fr: (count: number) => `Entreprises choisies par l’équipe : ${count}.`,
+    en: (count: number) => `Companies picked by the team: ${count}.`,
   },
   group: { fr: 'Situation', en: 'Status' },
   stayed: { fr: 'Déjà présentes', en: 'Already in the cohort' },

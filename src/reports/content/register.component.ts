@@ -1,16 +1,7 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
-import {
-  ageDetail,
-  ageText,
-  domains,
-  kinds,
-  latestWords,
-  type RegisterTotal,
-  sumShort,
-  sumText,
-} from '#register/public.ts';
+import { ageDetail, ageText, latestWords, type RegisterTotal, sumShort, sumText } from '#register/public.ts';
 import { both, type Measure } from '../core/rules.ts';
 import { countChart, type Fingerprints, figure, measuresFrom, remarkOf } from './measure.component.ts';
 import { measureWords as w } from './messages.ts';
@@ -19,7 +10,7 @@ import { releaseSum, sumOf } from './secrecy.rules.ts';
 
 /** For last year's column, a directory that is mostly undated cannot tell which companies existed. */
 export function companyMeasures({ register, today }: YearData, isLastYear: boolean): Measure[] {
-  const { total, dated, created, byKind: ofKind, byDomain, withDomain } = register.companies;
+  const { total, dated, created, terms, withDomain } = register.companies;
   const isMostlyUndated = dated * 2 < total;
   if (total === 0 || (isLastYear && isMostlyUndated)) return [];
   const measure = measuresFrom('companies', {
@@ -28,14 +19,11 @@ export function companyMeasures({ register, today }: YearData, isLastYear: boole
     coverage: both((lang) => w.dated[lang](w.outOf[lang](dated, total))),
     day: today,
   });
-  const byKind = Object.entries(kinds).map(([code, label]) => ({
-    label,
-    value: ofKind.get(code) ?? 0,
-  }));
-  const bySector = Object.entries(domains).map(([code, label]) => ({
-    label,
-    value: byDomain.get(code) ?? 0,
-  }));
+  const chart = (key: 'kinds' | 'sectors', counts: typeof terms.kind, coverage?: Said): Measure => ({
+    ...measure(key, countChart(counts.map(({ name, count }) => ({ label: name, value: count }))), coverage),
+    // Earlier editions counted own terms under the shipped ones, so their bars do not compare with these.
+    key: counts.some((one) => one.isOwn) ? `${key}-own` : key,
+  });
   const isCreatedKnown = created > 0 || !isMostlyUndated;
   const datedShare = both((lang) => w.datedShare[lang](w.outOf[lang](dated, total)));
   return [
@@ -44,12 +32,18 @@ export function companyMeasures({ register, today }: YearData, isLastYear: boole
       ...measure('created', figure(isCreatedKnown ? created : null)),
       basis: isCreatedKnown && dated < total ? datedShare : undefined,
     },
-    measure('kinds', countChart(byKind)),
-    measure(
-      'sectors',
-      countChart(bySector),
-      both((lang) => w.withSector[lang](w.outOf[lang](withDomain, total))),
-    ),
+    chart('kinds', terms.kind),
+    {
+      ...chart(
+        'sectors',
+        terms.domain,
+        both((lang) => w.withSector[lang](w.outOf[lang](withDomain, total))),
+      ),
+      basis:
+        withDomain < total
+          ? both((lang) => w.sectorShare[lang](w.outOf[lang](withDomain, total)))
+          : undefined,
+    },
   ];
 }
 

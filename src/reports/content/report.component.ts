@@ -1,6 +1,6 @@
-import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { findOrganisation } from '#people/public.ts';
 import { sectionTitles } from '../core/messages.ts';
 import {
@@ -18,13 +18,17 @@ import {
   goalMeasures,
   memberMeasures,
 } from './activity.component.ts';
-import { publishedFingerprints, sectionsOf } from './assembly.rules.ts';
+import { type Omission, omissionsOf, publishedFingerprints, sectionsOf } from './assembly.rules.ts';
 import { yearReader } from './queries.ts';
 import { companyMeasures, totalMeasures } from './register.component.ts';
 import { surveyMeasures } from './survey.component.ts';
 
 /** What this draft says today. `editions` are all the territory's: a withdrawn one may have been read too. */
-export async function draftContent(ctx: Ctx, draft: Draft, editions: readonly Edition[]): Promise<Content> {
+export async function draftContent(
+  { ctx, site }: Visit,
+  draft: Draft,
+  editions: readonly Edition[],
+): Promise<{ content: Content; omissions: Omission[] }> {
   const { year, settings } = draft;
   const territory = found(await findOrganisation(ctx, found(ctx.territory).slug));
   const reports = editions.map((one) => one.content);
@@ -44,12 +48,20 @@ export async function draftContent(ctx: Ctx, draft: Draft, editions: readonly Ed
     ];
   };
   const lastYear = currentEdition(editions, year - 1);
-  const sections = sectionsOf({
+  const material = {
     settings,
     titles: sectionTitles,
     measures: await measuresOf(year),
     published: lastYear ? entriesOf(lastYear.content) : [],
     computed: await measuresOf(year - 1),
-  });
-  return { year, territory: territory.name, day: civilDay(ctx.now()), sections };
+  };
+  const { colour } = site.identity;
+  const content = {
+    year,
+    territory: territory.name,
+    colour,
+    day: civilDay(ctx.now()),
+    sections: sectionsOf(material),
+  };
+  return { content, omissions: omissionsOf(material) };
 }

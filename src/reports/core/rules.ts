@@ -15,6 +15,7 @@ export const dataSections = [
   'cohort',
   'goals',
 ] as const;
+export type DataSection = (typeof dataSections)[number];
 export const sectionKeys = ['introduction', ...dataSections, 'outlook'] as const;
 export type SectionKey = (typeof sectionKeys)[number];
 
@@ -52,7 +53,7 @@ export interface Bar {
 }
 
 export type Display =
-  /** A null text is an unknown value. */
+  /** A null text is an unknown value, which only older editions show. */
   | { readonly kind: 'figure'; readonly text: Said | null }
   | { readonly kind: 'chart'; readonly bars: readonly Bar[] }
   | { readonly kind: 'table'; readonly head: readonly Said[]; readonly rows: readonly (readonly Said[])[] };
@@ -92,6 +93,8 @@ export interface Section {
 export interface Content {
   readonly year: number;
   readonly territory: string;
+  /** The territory's colour on that day, if it had one. */
+  readonly colour?: string | undefined;
   /** The day on which its figures were read. */
   readonly day: string;
   readonly sections: readonly Section[];

@@ -32,7 +32,34 @@ export const editWords = {
     fr: 'Seule votre équipe voit ce brouillon. Après la publication, ses textes et ses chiffres ne peuvent plus changer.',
     en: 'Only your team can see this draft. Once published, its text and figures can no longer change.',
   },
-  leftOut: { fr: 'Parties cochées qui n’apparaissent pas', en: 'Selected sections that will not appear' },
+  leftOut: { fr: 'Absent du rapport, faute de données', en: 'Left out of the report for lack of data' },
+  noData: { fr: 'les données manquent pour cette année.', en: 'there is not enough data for this year.' },
+  onlyConfidential: {
+    fr: 'les seules données sont confidentielles, et le secret statistique empêche de les publier.',
+    en: 'the only data is confidential, and statistical confidentiality prevents its publication.',
+  },
+  remedies: {
+    fr: {
+      table: 'Compléter dans le tableau',
+      importList: 'Importer des organisations',
+      importFigures: 'Importer des chiffres',
+      survey: 'Les demander par une enquête',
+      members: 'Ouvrir les adhérents',
+      events: 'Ouvrir les événements',
+      surveys: 'Ouvrir les enquêtes',
+      champions: 'Ouvrir les champions',
+    },
+    en: {
+      table: 'Fill in the table',
+      importList: 'Import organisations',
+      importFigures: 'Import figures',
+      survey: 'Ask for them in a survey',
+      members: 'Open the members',
+      events: 'Open the events',
+      surveys: 'Open the surveys',
+      champions: 'Open the champions',
+    },
+  },
   whyLeftOut: {
     fr: {
       companies: 'l’annuaire n’a aucune entreprise pour cette année.',

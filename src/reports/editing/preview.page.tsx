@@ -1,5 +1,4 @@
-import type { VNode } from 'preact';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { refuse } from '#kit/base/result.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
@@ -8,22 +7,23 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import { download, redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import type { Omission } from '../content/assembly.rules.ts';
 import { draftContent } from '../content/report.component.ts';
-import { reportWords, sectionTitles } from '../core/messages.ts';
-import { type Draft, dataSections, type Format, formats, type Printed, teamPath } from '../core/rules.ts';
+import { reportWords } from '../core/messages.ts';
+import { type Draft, type Format, formats, type Printed, teamPath } from '../core/rules.ts';
 import { ReportBody } from '../reading/body.component.tsx';
 import { fileName, renderReport } from '../reading/document.component.ts';
-import { readingWords } from '../reading/messages.ts';
 import { queued } from '../reading/report.page.tsx';
 import { readOnText } from '../reading/wording.component.ts';
 import { teamReports } from './access.page.ts';
 import { publishReport } from './actions.ts';
 import { editRefusals, editWords } from './messages.ts';
+import { Omissions } from './omissions.component.tsx';
 
 interface Preview extends Printed, Draft {
   readonly editionsSeen: number;
+  readonly omissions: readonly Omission[];
 }
 
 /** Null once the draft is published: a second click on the button then leads back to the list. */
@@ -35,7 +35,7 @@ async function loadPreview(visit: Visit): Promise<Preview | null> {
   }
   return {
     ...draft,
-    content: await draftContent(visit.ctx, draft, editions),
+    ...(await draftContent(visit, draft, editions)),
     number: (lastEdition?.number ?? 0) + 1,
     reason: '',
     publishedAt: null,
@@ -81,25 +81,6 @@ export const publicationForm = declareForm({
   back: () => `${teamPath}?fait=publication`,
 });
 
-/** Tells the team why a section that it ticked is missing. */
-function LeftOut({ preview, lang }: { readonly preview: Preview; readonly lang: Lang }): VNode | null {
-  const w = inLang(editWords, lang);
-  const { settings, content } = preview;
-  const keys = dataSections.filter(
-    (key) => !settings.hiddenSections.includes(key) && !content.sections.some((one) => one.key === key),
-  );
-  if (keys.length === 0) return null;
-  return (
-    <Notice kind="info" title={w.leftOut}>
-      <ul>
-        {keys.map((key) => (
-          <li key={key}>{sectionTitles[key][lang] + readingWords.colon[lang] + w.whyLeftOut[key]}</li>
-        ))}
-      </ul>
-    </Notice>
-  );
-}
-
 /** GET /territoire/rapports/:year: the draft as it would be published. */
 export const showPreview: Screen = async (visit) => {
   const { lang } = visit;
@@ -118,7 +99,7 @@ export const showPreview: Screen = async (visit) => {
     body: (
       <>
         <div class="panel no-print">
-          <LeftOut preview={preview} lang={lang} />
+          <Omissions visit={visit} year={preview.year} omissions={preview.omissions} />
           <publicationForm.Form
             visit={visit}
             thing={preview}

@@ -58,18 +58,19 @@ function Card(props: EntryProps): VNode {
         </span>{' '}
         {entry.basis && <span class="figure-label">{entry.basis[lang]}</span>}
       </p>
-      <p class="figure-perimeter">{previousText(entry, year, lang)}</p>
+      {entry.previous && <p class="figure-perimeter">{previousText(entry, year, lang)}</p>}
       <Note {...props} />
     </li>
   );
 }
 
 function Bars({ bars, entry, year, lang }: EntryProps & { readonly bars: readonly Bar[] }): VNode {
+  const basis = basisText(entry, year, lang);
   const longest = Math.max(1, ...bars.map((bar) => bar.value));
   return (
     <>
       <h3>{entry.label[lang]}</h3>
-      <p class="figure-label">{basisText(entry, year, lang)}</p>
+      {basis && <p class="figure-label">{basis}</p>}
       <ul class="report-bars">
         {bars.map((bar) => (
           <li key={bar.label.fr}>
@@ -157,13 +158,13 @@ export function ReportBody({ visit, content }: { readonly visit: Visit; readonly
         </nav>
       )}
       {first.length > 0 && (
-        <section>
+        <section class="report-section">
           <h2>{w.headlines}</h2>
           <Entries entries={first} year={year} lang={lang} />
         </section>
       )}
       {sections.map(({ key, title, text, entries }) => (
-        <section key={key} id={key}>
+        <section key={key} id={key} class="report-section">
           <h2>{title[lang]}</h2>
           {text[lang] && (
             <div
@@ -176,7 +177,7 @@ export function ReportBody({ visit, content }: { readonly visit: Visit; readonly
         </section>
       ))}
       {entriesOf(content).length > 0 && (
-        <section class="prose">
+        <section class="prose report-section">
           <h2>{w.method}</h2>
           {w.methodText.map((text) => (
             <p key={text}>{text}</p>

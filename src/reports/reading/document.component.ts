@@ -76,6 +76,7 @@ function reportDocument(printed: Printed, lang: Lang, now: Date): PdfDocument {
     title: reportWords.title[lang](year),
     subtitle: content.territory,
     cover: true,
+    colour: content.colour,
     status: publishedAt ? undefined : reportWords.draft[lang],
     meta: [
       { label: w.publication, value: editionText(printed, lang) },

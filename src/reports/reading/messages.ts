@@ -30,12 +30,12 @@ export const readingWords = {
   notOver: { fr: 'L’année n’était pas terminée.', en: 'The year had not yet ended.' },
   methodText: {
     fr: [
-      'Une valeur non connue n’est pas comptée comme zéro. Un total peut varier parce que le nombre d’organisations comptées a changé : ce nombre est indiqué pour chaque année.',
+      'Une valeur manquante n’est pas comptée comme zéro. Un total peut varier parce que le nombre d’organisations comptées a changé : ce nombre est indiqué pour chaque année.',
       'Les valeurs de l’année précédente sont celles de son rapport publié. À défaut, elles portent la mention «\u00a0recalculé\u00a0» et viennent des données actuelles.',
       'Secret statistique : les données confidentielles ne sont additionnées que si elles viennent d’au moins trois entreprises et qu’aucune n’en représente plus de 85 %. Sinon, seules les données publiques sont comptées.',
     ],
     en: [
-      'A value that is not known is not counted as zero. A total may change because the number of organisations counted has changed: that number is given for each year.',
+      'A missing value is not counted as zero. A total may change because the number of organisations counted has changed: that number is given for each year.',
       'The previous year’s values come from that year’s published report. If they are not available there, they come from the current data and are marked "recalculated".',
       'Statistical confidentiality: confidential data is added up only if it comes from at least three companies and none makes up more than 85% of it. Otherwise only public data is counted.',
     ],

@@ -23,11 +23,11 @@ export function valueText({ display }: Measure, lang: Lang): string | null {
   return display.kind === 'figure' ? (display.text?.[lang] ?? null) : null;
 }
 
-/** Last year's value of a figure. For a chart, what last year's bars rest on. */
-export function previousText({ previous, display }: Entry, year: number, lang: Lang): string {
+/** Last year's value of a figure, if it is known. For a chart, what last year's bars rest on. */
+export function previousText({ previous }: Entry, year: number, lang: Lang): string {
   const w = inLang(readingWords, lang);
   const start = `${year - 1}${w.colon}`;
-  if (!previous) return display.kind === 'table' ? '' : start + w.unknown;
+  if (!previous) return '';
   const details = [previous.basis?.[lang], previous.isComputed && w.computed].filter(Boolean).join(', ');
   const value = valueText(previous, lang);
   if (value === null) return details && start + details;

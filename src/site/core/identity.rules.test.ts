@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { contrast, logoFault, paletteOf } from './identity.rules.ts';
+import { contrast } from '#kit/base/colour.ts';
+import { logoFault, paletteOf } from './identity.rules.ts';
 
 test('#767676 is the lightest grey that can be read on white', () => {
   assert.deepEqual(

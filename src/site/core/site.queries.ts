@@ -180,7 +180,7 @@ export function siteFrame(state: SiteState, visit: Visit): SiteFrame {
 }
 
 function siteLinks(state: SiteState, territory: Scope | undefined, lang: Lang): SiteLinks {
-  const { name, signature, logo, palette } = identityOf(state, territory);
+  const { name, signature, logo, colour, palette } = identityOf(state, territory);
   const sections = siteSections(state, territory);
   const linkTo = (entry: MenuEntry): NavLink => ({
     ...entry,
@@ -191,6 +191,7 @@ function siteLinks(state: SiteState, territory: Scope | undefined, lang: Lang): 
     areasOff: state.areasOff,
     identity: {
       name,
+      colour,
       palette,
       home: sitePath(state, territory, '/'),
       signature: signature?.[lang],

@@ -9,7 +9,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { listCalls } from '#label/public.ts';
 import { functionNames, listFunctions, listOrganisations, listPublicRoles } from '#people/public.ts';
-import { countActors, everyActor, facetLabel, inReadingOrder, territoryPerimeter } from '#register/public.ts';
+import { listedTerms, territoryPerimeter } from '#register/public.ts';
 import type { HighlightKind, Section, SectionKind } from '../core/page.rules.ts';
 import { neededOrganisations } from '../core/settings.rules.ts';
 import { siteSections, siteState } from '../core/site.queries.ts';
@@ -42,10 +42,11 @@ const timeline: Body = async (visit) => {
 
 const actors: Body = async (visit) => {
   const w = inLang(pageWords, visit.lang);
-  const { total, facets } = await countActors(visit.ctx, everyActor);
-  const rows = inReadingOrder('kind', facets.kind).map(({ value, count }) => ({
-    name: facetLabel('kind', value)[visit.lang],
-    address: `/acteurs?kind=${value}`,
+  const counts = (await listedTerms(visit.ctx)).kind;
+  const total = counts.reduce((sum, one) => sum + one.count, 0);
+  const rows = counts.map(({ code, name, isOwn, count }) => ({
+    name: name[visit.lang],
+    address: `/acteurs?${isOwn ? 'ownKind' : 'kind'}=${encodeURIComponent(code)}`,
     count,
   }));
   return (

@@ -1,0 +1,76 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { isOffered } from '#kit/context/areas.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import type { Omission } from '../content/assembly.rules.ts';
+import { sectionTitles } from '../core/messages.ts';
+import type { DataSection } from '../core/rules.ts';
+import { readingWords } from '../reading/messages.ts';
+import { editWords } from './messages.ts';
+
+type Remedy = readonly [label: keyof typeof editWords.remedies.fr, path: string];
+
+const emptyCells = (column: string): Remedy => [
+  'table',
+  `/territoire/acteurs?colonne=name&colonne=${column}&${column}-vide=oui`,
+];
+const figures: readonly Remedy[] = [
+  ['importFigures', '/acteurs/faits-entreprises/import'],
+  ['survey', '/territoire/enquetes/nouvelle'],
+];
+
+function remediesFor({ section, measure }: Omission, year: number): readonly Remedy[] {
+  if (measure?.key === 'created') return [emptyCells('active_from')];
+  if (measure?.key === 'sectors') return [emptyCells('domains')];
+  const bySection: Readonly<Record<DataSection, readonly Remedy[]>> = {
+    companies: [['importList', '/acteurs/imports/nouveau']],
+    jobs: figures,
+    funding: figures,
+    members: [['members', `/territoire/adherents?annee=${year}`]],
+    events: [['events', '/territoire/evenements']],
+    survey: [['surveys', '/territoire/enquetes']],
+    cohort: [['champions', '/champions/selections']],
+    goals: [['champions', '/champions/selections']],
+  };
+  return bySection[section];
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly year: number;
+  readonly omissions: readonly Omission[];
+}
+
+/** Tells the team what the report leaves out, and where to enter it. */
+export function Omissions({ visit, year, omissions }: Props): VNode | null {
+  const { lang } = visit;
+  const w = inLang(editWords, lang);
+  const remedies = (one: Omission): Remedy[] =>
+    remediesFor(one, year).filter(([, path]) => isOffered(visit.ctx, { path }));
+  // Without a remedy, it belongs to an area that this instance switched off.
+  const fillable = omissions.filter((one) => remedies(one).length > 0);
+  if (fillable.length === 0) return null;
+  const colon = readingWords.colon[lang];
+  const why = ({ section, measure }: Omission): string =>
+    measure
+      ? measure.label[lang] + colon + (measure.remark ? w.onlyConfidential : w.noData)
+      : sectionTitles[section][lang] + colon + w.whyLeftOut[section];
+  return (
+    <Notice kind="info" title={w.leftOut}>
+      <ul>
+        {fillable.map((one) => (
+          <li key={one.measure?.key ?? one.section}>
+            {why(one)}
+            {remedies(one).map(([label, path], rank) => (
+              <span key={path}>
+                {rank === 0 ? ' ' : ' · '}
+                <a href={visit.href(path)}>{w.remedies[label]}</a>
+              </span>
+            ))}
+          </li>
+        ))}
+      </ul>
+    </Notice>
+  );
+}
