@@ -11,6 +11,7 @@ import { showCohorts, showTool } from './overview/overview.page.tsx';
 import { showEdition, showEditions } from './rule-sets/editions.page.tsx';
 import { creationForm, eligibilityForm, headingForm, trackForm } from './rule-sets/forms.page.ts';
 import { assessmentForm } from './selection/assessment.page.ts';
+import { handDecisionForm, withExports } from './selection/companies.page.tsx';
 import { showSelection } from './selection/selection.page.tsx';
 import { sirenChoiceForm } from './selection/shared-sirens.page.tsx';
 import { showWhatIf } from './selection/what-if.page.tsx';
@@ -39,7 +40,8 @@ export const championsRoutes: readonly Route[] = [
       ...form(`${toolPaths[kind]}/editions/:edition`, gate, creationForm),
     ];
   }),
-  at('GET', ruleSet, owners, showSelection),
+  at('GET', ruleSet, owners, withExports(showSelection)),
+  ...form(`${ruleSet}/decision`, owners, handDecisionForm),
   at('GET', `${ruleSet}/simulation`, owners, showWhatIf),
   at('GET', `${ruleSet}/entreprises/:slug`, owners, showCompany),
   ...form(`${ruleSet}/entreprises/:slug/appreciation`, owners, assessmentForm),

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { journalHead } from '#journal/public.ts';
+import { invitationWords } from '#register/survey/messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { criteriaFields, follow, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';
 import { confirmClaimant, openLink } from '../../test/harness/claim-steps.ts';
@@ -9,9 +10,13 @@ import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
 import { openDraft, territoryLead } from '../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../test/harness/visitor.ts';
+import { filled } from '../../test/harness/wording.ts';
 import { onPeople, story, type World } from '../../test/harness/world.ts';
 import { cohortHash } from './cohorts/snapshot.rules.ts';
+import { type CohortMember, handTrack } from './core/cohort.rules.ts';
 import { findCohort, listCohorts } from './public.ts';
+import { handNames, selectionWords, verdictNames } from './selection/messages.ts';
+import { missingWords } from './selection/missing-facts.messages.ts';
 
 const byTurnover = { ...criteriaFields('turnover >= 5 M€'), 'rank-fact': 'turnover', places: '2' };
 
@@ -31,9 +36,14 @@ async function leadWithCompanies(world: World): Promise<Visitor> {
 }
 
 function rowsOf(page: SeenPage, id = 'page'): string[] {
-  return page.root.querySelectorAll(`section[aria-labelledby=${id}] tbody tr`).map((row) =>
+  const list = id === 'page' ? page.root.querySelector('.list') : null;
+  const rows =
+    list?.querySelectorAll('tbody tr') ??
+    page.root.querySelectorAll(`section[aria-labelledby=${id}] tbody tr`);
+  return rows.map((row) =>
     row
       .querySelectorAll('th,td')
+      .filter((cell) => !cell.querySelector('input[type=checkbox]'))
       .map((cell) => cell.text)
       .join(' | ')
       .replace(/\s+/g, ' '),
@@ -438,3 +448,71 @@ story(
     assert.equal((await lead.get(link)).form('Enregistrer').fields['figure'], cohort?.figureId);
   },
 );
+
+onPeople('the team sees what is missing, then picks and sets aside by hand', async (world) => {
+  const [lead, reader] = [await leadWithCompanies(world), world.visitor()];
+  const w = selectionWords;
+  const rules = await writeRules(lead, 'Promotion', byTurnover);
+  const missing = rules.row(missingWords.title, '2025');
+  missing.cell(missingWords.settles).is('1');
+  (await lead.follow(missing, missingWords.survey)).shows(filled(invitationWords.counts, 0, 1));
+  assert.equal((await lead.follow(missing, missingWords.import)).status, 200);
+  assert.equal(rowsOf(await lead.get(`${rules.path}?manque=turnover`)).length, 1);
+
+  const formFor = (query: string): Promise<SeenPage> => lead.get(`${rules.path}/decision?${query}`);
+  const decide = async (query: string, decision: string, reason: string): Promise<SeenPage> =>
+    lead.send((await formFor(query)).form(w.save), { decision, reason });
+  assert.equal((await decide('selection=tout&resultat=undecided', 'in', ' ')).status, 422);
+  await decide('selection=lignes&ligne=alpha&ligne=delta&ligne=beta', 'in', 'Avis du jury');
+  await decide('selection=lignes&ligne=zeta', 'out', 'zqrachetée');
+  await decide('selection=lignes&ligne=delta', 'rules', '');
+  const again = await lead.follow(await lead.get(`${rules.path}/entreprises/alpha`), w.decide);
+  assert.deepEqual(again.field(w.reason).values, ['Avis du jury']);
+  await lead.send(again.form(w.save), { reason: 'Prix <b>2025</b>' });
+  const exported: string[][] = parse((await lead.get(`${rules.path}.csv`)).body, { bom: true, from: 2 });
+  assert.deepEqual(
+    exported.map(([name, result, , decision]) => [name, result, decision]),
+    [
+      ['Alpha', verdictNames.in.fr, handNames.in.fr],
+      ['Beta', verdictNames.in.fr, w.byRules.fr],
+      ['Gamma', verdictNames.in.fr, w.byRules.fr],
+      ['Delta', verdictNames.out.fr, w.byRules.fr],
+      ['Zeta', verdictNames.out.fr, handNames.out.fr],
+    ],
+  );
+  const neighbour = await territoryLead(world, 'Armor', 'lead@armor.invalid');
+  for (const rest of ['.csv', '/decision?selection=tout'])
+    assert.equal((await neighbour.get(rules.path + rest)).status, 404);
+
+  const { path } = await publishCohort(lead, await lead.get(rules.path));
+  await decide('selection=tout', 'rules', '');
+  (await reader.get(`${path}/verification`)).notice('success');
+  for (const address of [path, '/champions'])
+    (await reader.get(address)).shows(handNames.in, 'Prix <b>2025</b>');
+  for (const address of [
+    path,
+    '/champions.csv',
+    '/champions/cohortes.csv',
+    '/champions/cohortes.json',
+    '/api/v1/cohorts',
+  ]) {
+    const { body } = await reader.get(address);
+    assert.ok(body.includes('Prix ') && !body.includes('zqrachetée'), address);
+  }
+  const [cohort] = JSON.parse((await reader.get('/champions/cohortes.json')).body).cohorts;
+  assert.partialDeepStrictEqual(cohort, {
+    selected: 3,
+    handPicked: 1,
+    setAside: 1,
+    undecided: 0,
+    examined: 5,
+  });
+  assert.deepEqual(
+    cohort.members.map((one: CohortMember) => [one.slug, one.track.id === handTrack.id, one.handPick]),
+    [
+      ['alpha', true, { reason: 'Prix <b>2025</b>' }],
+      ['beta', false, undefined],
+      ['gamma', false, undefined],
+    ],
+  );
+});

@@ -11,7 +11,7 @@ import { recordForm, type Saved } from '../core/actions.ts';
 import { type Cohort, cohortPath } from '../core/cohort.rules.ts';
 import type { Refusal } from '../core/messages.ts';
 import type { RuleSet } from '../rule-sets/rule-set.rules.ts';
-import { admissionsOf, type Run, withVerdict } from '../selection/run.rules.ts';
+import { admissionsOf, handDecisionsOf, type Run, withVerdict } from '../selection/run.rules.ts';
 import { championsIndicator, figureTexts } from './messages.ts';
 import { cohortHash, resultKey, snapshotText } from './snapshot.rules.ts';
 
@@ -34,6 +34,7 @@ export function publishCohort(
   if (frozen.admissions.length === 0) read.object(null, 'NOBODY_SELECTED');
   else if (sent.form.text('result') !== resultKey(ruleVersion, run)) read.object(null, 'RESULT_CHANGED');
   if (rules.asOf > today) read.object(null, 'DATE_TO_COME', { day: rules.asOf });
+  const byHand = handDecisionsOf(run);
   const cohort: Cohort = {
     id: newId(at),
     slug: slugOf(title.fr),
@@ -47,6 +48,8 @@ export function publishCohort(
     selected: frozen.admissions.length,
     undecided: withVerdict(run, 'undecided').length,
     examined: run.decisions.length,
+    handPicked: byHand.filter((one) => one.verdict === 'in').length,
+    setAside: byHand.filter((one) => one.verdict === 'out').length,
     hash: cohortHash(frozen),
     figureId: newId(at),
     withdrawn: null,
@@ -65,6 +68,11 @@ export function publishCohort(
     await sql`insert into champions.cohort_company (cohort_id, actor_id, track)
       select ${id}::uuid, (one ->> 0)::uuid, one ->> 1
       from jsonb_array_elements(${JSON.stringify(frozen.admissions)}::jsonb) as one`.execute(tx);
+    await sql`insert into champions.cohort_hand_decision (cohort_id, actor_id, verdict, reason)
+      select ${id}::uuid, one.id, one.verdict, one.reason
+      from jsonb_to_recordset(${JSON.stringify(byHand)}::jsonb) as one (id uuid, verdict text, reason text)`.execute(
+      tx,
+    );
   });
 }
 

@@ -21,7 +21,7 @@ import { publicRules } from '../rule-sets/queries.ts';
 import { RulesSection } from '../rule-sets/rules.component.tsx';
 import { verdictCounts } from '../selection/messages.ts';
 import { cohortsCsv, cohortsJson } from './export.rules.ts';
-import { ChangesSection, MemberLink } from './members.component.tsx';
+import { ChangesSection, HandPick, MemberLink } from './members.component.tsx';
 import { cohortWords } from './messages.ts';
 import { cohortChanges, findCohortEvenWithdrawn, listCohorts, membersOf, withSirens } from './queries.ts';
 import { recompute } from './snapshot.queries.ts';
@@ -61,6 +61,8 @@ export const showCohort: Screen = async (visit) => {
       <>
         <dl class="facts">
           <Fact term={w.members}>{formatNumber(cohort.selected, lang)}</Fact>
+          {cohort.handPicked > 0 && <Fact term={w.handPicked}>{formatNumber(cohort.handPicked, lang)}</Fact>}
+          {cohort.setAside > 0 && <Fact term={w.setAsideCount}>{formatNumber(cohort.setAside, lang)}</Fact>}
           <Fact term={verdictCounts.undecided[lang]}>{formatNumber(cohort.undecided, lang)}</Fact>
           <Fact term={w.companies}>{formatNumber(cohort.examined, lang)}</Fact>
           <Fact term={w.asOf}>{formatPartialDate(cohort.asOf, lang)}</Fact>
@@ -90,7 +92,11 @@ export const showCohort: Screen = async (visit) => {
           rows={members}
           columns={[
             { head: w.company, cell: (one) => <MemberLink visit={visit} member={one} /> },
-            { head: w.track, cell: (one) => one.track.title[lang] },
+            {
+              head: w.track,
+              cell: ({ name, track, handPick }) =>
+                handPick ? <HandPick lang={lang} name={name} {...handPick} /> : track.title[lang],
+            },
           ]}
         />
         <ChangesSection visit={visit} changes={await cohortChanges(ctx, cohort)} />

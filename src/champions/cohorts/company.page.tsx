@@ -7,6 +7,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { actorNames, actorOwner, findClaim, isClaimConfirmed } from '#register/public.ts';
 import { type Cohort, cohortPath } from '../core/cohort.rules.ts';
+import { handDecisionPath } from '../core/paths.rules.ts';
 import { ruleSetCrumbs } from '../rule-sets/forms.page.ts';
 import { loadExamined } from '../selection/assessment.page.ts';
 import { TraceView } from '../selection/trace.component.tsx';
@@ -33,6 +34,7 @@ export const showCompany: Screen = async (visit) => {
       cohort
         ? { path, label: w.currentResult, main: true }
         : assessed.length > 0 && { path: `${path}/appreciation`, label: w.assess, main: true },
+      !cohort && { path: `${handDecisionPath(ruleSet)}?selection=lignes&ligne=${slug}`, label: w.decide },
       { path: `/acteurs/${slug}`, label: w.profile },
     ],
     body: (

@@ -20,12 +20,23 @@ export const cohortsShape = z.object({
       selected: z.int(),
       undecided: z.int(),
       examined: z.int(),
+      handPicked: z.int().optional().describe('How many of the selected were picked by hand. Absent if none'),
+      setAside: z
+        .int()
+        .optional()
+        .describe('How many of the examined were set aside by hand. Absent if none'),
       members: z.array(
         z.object({
           slug: z.string(),
           name: z.string(),
           status: z.enum(memberStatuses),
           track: z.object({ id: z.string(), title: said }),
+          handPick: z
+            .object({ reason: z.string().nullable() })
+            .optional()
+            .describe(
+              'Set for a company picked by hand, whose track is `hand-picked`. An unnamed one has no reason',
+            ),
         }),
       ),
     }),
@@ -38,7 +49,8 @@ export function cohortsJson(
 ): z.infer<typeof cohortsShape> {
   return {
     cohorts: cohorts.map((cohort) => {
-      const { slug, title, asOf, ruleVersion, hash, selected, undecided, examined } = cohort;
+      const { slug, title, asOf, ruleVersion, hash, selected, undecided, examined, handPicked, setAside } =
+        cohort;
       return {
         slug,
         url: publicUrl + cohortPath(cohort),
@@ -52,7 +64,15 @@ export function cohortsJson(
         selected,
         undecided,
         examined,
-        members: cohort.members.map(({ slug, name, status, track }) => ({ slug, name, status, track })),
+        ...(handPicked > 0 && { handPicked }),
+        ...(setAside > 0 && { setAside }),
+        members: cohort.members.map(({ slug, name, status, track, handPick }) => ({
+          slug,
+          name,
+          status,
+          track,
+          ...(handPick && { handPick }),
+        })),
       };
     }),
   };
@@ -70,6 +90,8 @@ const columns = [
   'siren',
   'voie',
   'statut',
+  'choix_equipe',
+  'motif_choix',
 ];
 
 export interface CohortWithSirens extends CohortWithMembers {
@@ -93,6 +115,8 @@ export function cohortsCsv(cohorts: AsyncIterable<CohortWithSirens>): AsyncGener
         sirens.get(one.slug) ?? null,
         one.track.title.fr,
         one.status,
+        String(one.handPick !== undefined),
+        one.handPick?.reason ?? null,
       ]);
   }
   return csvChunks(columns, rows(), (cells) => cells);

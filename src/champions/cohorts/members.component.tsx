@@ -1,8 +1,14 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
-import { type CohortChanges, type CohortMember, cohortPath, memberName } from '../core/cohort.rules.ts';
+import {
+  type CohortChanges,
+  type CohortMember,
+  cohortPath,
+  handTrack,
+  memberName,
+} from '../core/cohort.rules.ts';
 import { cohortWords } from './messages.ts';
 
 /** A link to its profile, or a mark where it has none. */
@@ -12,6 +18,20 @@ export function MemberLink({ visit, member }: { visit: Visit; member: CohortMemb
     <span>
       {memberName(member, visit.lang)} <span class="tag">{cohortWords.archived[visit.lang]}</span>
     </span>
+  );
+}
+
+/** Says that a company was picked by hand, and unfolds to the reason. */
+export function HandPick({ lang, name, reason }: { lang: Lang; name: string; reason: string | null }): VNode {
+  if (reason === null) return <span>{handTrack.title[lang]}</span>;
+  return (
+    <details class="hand-pick">
+      <summary>
+        {handTrack.title[lang]}
+        <span class="visually-hidden">, {name}</span>
+      </summary>
+      <p>{reason}</p>
+    </details>
   );
 }
 

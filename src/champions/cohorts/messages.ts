@@ -14,7 +14,15 @@ export const championsIndicator = {
 } as const;
 
 /** The perimeter and the note of a cohort's count. */
-export function figureTexts({ title, owner, ruleVersion, examined, undecided }: Cohort): {
+export function figureTexts({
+  title,
+  owner,
+  ruleVersion,
+  examined,
+  undecided,
+  handPicked,
+  setAside,
+}: Cohort): {
   perimeter: Said;
   note: Said;
 } {
@@ -22,14 +30,21 @@ export function figureTexts({ title, owner, ruleVersion, examined, undecided }: 
     owner.kind === 'territory'
       ? { fr: `annuaire ${de(owner.name)}`, en: `register of ${owner.name}` }
       : { fr: 'annuaires de tous les territoires', en: 'registers of all territories' };
+  const byHand: Said =
+    handPicked + setAside === 0
+      ? { fr: '', en: '' }
+      : {
+          fr: ` Choisies par l’équipe, comptées : ${formatNumber(handPicked, 'fr')}. Écartées par l’équipe : ${formatNumber(setAside, 'fr')}.`,
+          en: ` Picked by the team, counted: ${formatNumber(handPicked, 'en')}. Set aside by the team: ${formatNumber(setAside, 'en')}.`,
+        };
   return {
     perimeter: {
       fr: `${title.fr}, règles en version ${ruleVersion}, ${scope.fr}`,
       en: `${title.en}, rules version ${ruleVersion}, ${scope.en}`,
     },
     note: {
-      fr: `Entreprises examinées : ${formatNumber(examined, 'fr')}. Indécises, non comptées : ${formatNumber(undecided, 'fr')}.`,
-      en: `Companies examined: ${formatNumber(examined, 'en')}. Undecided, not counted: ${formatNumber(undecided, 'en')}.`,
+      fr: `Entreprises examinées : ${formatNumber(examined, 'fr')}. Indécises, non comptées : ${formatNumber(undecided, 'fr')}.${byHand.fr}`,
+      en: `Companies examined: ${formatNumber(examined, 'en')}. Undecided, not counted: ${formatNumber(undecided, 'en')}.${byHand.en}`,
     },
   };
 }

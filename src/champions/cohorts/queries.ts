@@ -14,6 +14,7 @@ import {
   type CohortChanges,
   type CohortMember,
   type CohortWithMembers,
+  handTrack,
   type Owner,
   unnamedCompany,
 } from '../core/cohort.rules.ts';
@@ -27,6 +28,8 @@ async function cohortsWhere({ db }: Reader, condition: RawBuilder<boolean>): Pro
       c.published_at as "publishedAt",
       c.rule_set_id as "ruleSetId", c.version as "ruleVersion", c.selected, c.undecided, c.examined, c.hash,
       c.figure_id as "figureId", w.reason as withdrawn,
+      (select count(*)::int from champions.cohort_hand_decision where cohort_id = c.id and verdict = 'in') as "handPicked",
+      (select count(*)::int from champions.cohort_hand_decision where cohort_id = c.id and verdict = 'out') as "setAside",
       jsonb_build_object('id', o.id, 'slug', o.slug, 'name', o.name,
         'kind', case o.kind when 'territory' then 'territory' else 'programme' end) as owner
     from champions.cohort as c
@@ -82,8 +85,10 @@ export async function findCohortEvenWithdrawn(ctx: Reader, slug: string): Promis
 
 /** With the real name and slug of an unnamed member. */
 async function readMembers({ db }: Reader, cohort: Cohort): Promise<CohortMember[]> {
-  const { rows } = await sql<Omit<CohortMember, 'track'> & { track: string; title: Said }>`
-    select distinct on (a.sort_name collate "C", a.slug) a.id as "actorId", a.slug, a.name, m.track, t.track -> 'title' as title,
+  const { rows } = await sql<
+    Omit<CohortMember, 'track'> & { track: string; title: Said; reason: string | null }
+  >`
+    select distinct on (a.sort_name collate "C", a.slug) a.id as "actorId", a.slug, a.name, m.track, t.track -> 'title' as title, h.reason,
       case when a.state = 'listed' then 'listed'
         when a.id in (select actor_id from register.actor_left)
           or (select diffusion from sirene.legal_unit where siren = a.siren) = 'partial' then 'unnamed'
@@ -91,11 +96,16 @@ async function readMembers({ db }: Reader, cohort: Cohort): Promise<CohortMember
     from champions.cohort_company as m
     join register.actor as chosen on chosen.id = m.actor_id
     join register.actor as a on a.id = coalesce(chosen.survivor_id, chosen.id)
-    join (select jsonb_array_elements(content -> 'tracks') as track from champions.rule_version
+    left join champions.cohort_hand_decision as h on h.cohort_id = m.cohort_id and h.actor_id = m.actor_id
+    left join (select jsonb_array_elements(content -> 'tracks') as track from champions.rule_version
       where rule_set_id = ${cohort.ruleSetId} and version = ${cohort.ruleVersion}) as t on t.track ->> 'id' = m.track
     where m.cohort_id = ${cohort.id}
-    order by a.sort_name collate "C", a.slug, m.track`.execute(db);
-  return rows.map(({ track, title, ...actor }) => ({ ...actor, track: { id: track, title } }));
+    order by a.sort_name collate "C", a.slug, h.reason is not null, m.track`.execute(db);
+  return rows.map(({ track, title, reason, ...actor }) =>
+    reason === null
+      ? { ...actor, track: { id: track, title } }
+      : { ...actor, track: handTrack, handPick: { reason: actor.status === 'unnamed' ? null : reason } },
+  );
 }
 
 /** Unnamed members come last, since their place would hint at their name. No profile's slug has an underscore. */

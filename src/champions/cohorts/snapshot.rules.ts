@@ -6,6 +6,7 @@ import type { RuleContent } from '../rule-sets/rule-set.rules.ts';
 import {
   type Admission,
   admissionsOf,
+  handDecisionsOf,
   type Measured,
   type Run,
   withVerdict,
@@ -38,5 +39,8 @@ export function cohortHash({ salt, ruleVersion, rules, snapshot, admissions }: F
 
 /** Identifies what the publication form showed. It depends on no figure. */
 export function resultKey(ruleVersion: number, run: Run): string {
-  return sha256(canonicalJson([ruleVersion, admissionsOf(run), withVerdict(run, 'undecided').length]));
+  const byHand = handDecisionsOf(run).map(({ id, verdict, reason }) => [id, verdict, reason]);
+  return sha256(
+    canonicalJson([ruleVersion, admissionsOf(run), withVerdict(run, 'undecided').length, ...byHand]),
+  );
 }

@@ -26,6 +26,9 @@ export interface Cohort {
   readonly selected: number;
   readonly undecided: number;
   readonly examined: number;
+  /** Of those examined, how many the owner picked, and set aside, by hand. */
+  readonly handPicked: number;
+  readonly setAside: number;
   /** Salted SHA-256 of the rules, the facts and the members. */
   readonly hash: string;
   /** The count of champions, as a figure of `evidence`. */
@@ -45,9 +48,17 @@ export interface CohortMember {
   readonly slug: string;
   readonly name: string;
   readonly status: (typeof memberStatuses)[number];
-  /** The track that admitted it. */
+  /** The track that admitted it, or `handTrack`. */
   readonly track: { readonly id: string; readonly title: Said };
+  /** Set when the owner picked it by hand. An unnamed member has no reason, which could name it. */
+  readonly handPick?: { readonly reason: string | null };
 }
+
+/** Stands for a track where a company was picked by hand. */
+export const handTrack = {
+  id: 'hand-picked',
+  title: { fr: 'Choix de l’équipe', en: 'Picked by the team' },
+} as const;
 
 export interface CohortWithMembers extends Cohort {
   /** By name, never by rank. Merged profiles appear once. */

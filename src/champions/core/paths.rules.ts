@@ -13,3 +13,8 @@ export const goalsPath = '/champions/objectifs';
 export function ruleSetPath({ id }: { readonly id: string }): string {
   return `/champions/selections/${id}`;
 }
+
+/** The form that picks or sets aside a selection of its companies. */
+export function handDecisionPath(ruleSet: { readonly id: string }): string {
+  return `${ruleSetPath(ruleSet)}/decision`;
+}

@@ -133,10 +133,15 @@ export function readsFact(
   { year }: Reference,
   { type, date }: Pick<CompanyFact, 'type' | 'date'>,
 ): boolean {
+  if (!inputs[splitFact(fact).key]?.includes(type)) return false;
+  return !isYearly(type) || yearsRead(fact, year).includes(Number(date));
+}
+
+/** The years whose accounts or headcount this fact reads, when `year` is the last closed one. */
+export function yearsRead(fact: FactName, year: number): number[] {
   const { key, period } = splitFact(fact);
-  if (!inputs[key]?.includes(type)) return false;
-  if (!isYearly(type)) return true;
-  return (key === 'previous_turnover' ? [year - 1] : yearsOf(period, year)).includes(Number(date));
+  if (!inputs[key]?.some(isYearly)) return [];
+  return key === 'previous_turnover' ? [year - 1] : yearsOf(period, year);
 }
 
 function startOf(period: number | null, asOf: string): string {

@@ -9,7 +9,12 @@ import type { Cohort, Owner } from '../core/cohort.rules.ts';
 import { listGoals } from '../goals/queries.ts';
 import { withFieldLabels } from '../rule-sets/field-criteria.rules.ts';
 import { listRuleSets, rulesOfCohort, testableFields } from '../rule-sets/queries.ts';
-import { assessmentColumns, assessmentRows } from './download.queries.ts';
+import {
+  assessmentColumns,
+  assessmentRows,
+  handDecisionColumns,
+  handDecisionRows,
+} from './download.queries.ts';
 
 function file(name: string, content: ZipEntry['content']): ZipEntry {
   return { path: ['champions', name], content };
@@ -35,6 +40,8 @@ export async function* championFiles(visit: Visit): AsyncGenerator<ZipEntry> {
     'appreciations.csv',
     spreadsheetText(toCsv(assessmentColumns, await assessmentRows(ctx, owner))),
   );
+  const byHand = await handDecisionRows(ctx, owner);
+  if (byHand.length > 0) yield file('decisions.csv', spreadsheetText(toCsv(handDecisionColumns, byHand)));
   const inForce: Cohort[] = [];
   for (const cohort of await cohortsOfOwner(ctx, owner)) {
     const whole = { ...cohort, members: await membersOf(ctx, cohort) };

@@ -44,3 +44,23 @@ export function chooseSirenHolder(
       values (${owner.id}, ${siren}, ${among}::uuid[], ${counted}::uuid[], ${ctx.now()})`.execute(tx),
   );
 }
+
+/** Picks these companies, sets them aside, or leaves them to the rules again. Answers their number. */
+export function decideByHand(
+  ctx: Ctx,
+  ruleSetId: string,
+  actorIds: readonly string[],
+  sent: Sent,
+): Saved<number> {
+  const read = new FormReader<Refusal>(sent.form);
+  const choice = read.choice('decision', ['in', 'out', 'rules']);
+  const [verdict, reason] = choice === 'rules' ? [null, ''] : [choice, read.text('reason', 500)];
+  // The journal is public: it names neither the companies nor the decision.
+  const event = { event: 'companies.decided_by_hand', subject: `champions/hand-decisions/${ruleSetId}` };
+  return recordForm(ctx, 'champions.select', { sent, read, value: actorIds.length }, event, (tx) =>
+    sql`insert into champions.hand_decision (rule_set_id, actor_id, verdict, reason, decided_at)
+      select ${ruleSetId}::uuid, unnest(${actorIds}::uuid[]), ${verdict}::text, ${reason}::text, ${ctx.now()}::timestamptz`.execute(
+      tx,
+    ),
+  );
+}

@@ -15,19 +15,12 @@ interface Props {
   readonly rows: readonly Decision[];
   readonly id: string;
   readonly caption: string;
-  readonly note?: string;
-  readonly empty?: string;
-  /** The rule set's page, below which each company has its own. */
-  readonly path?: string;
 }
 
-export function DecisionTable({ visit, run, path, ...table }: Props): VNode {
+export function DecisionTable({ visit, run, ...table }: Props): VNode {
   const { lang } = visit;
   const w = inLang(selectionWords, lang);
-  const company = (one: Decision): VNode => {
-    const { slug, name } = run.actors.get(one.company.id) ?? {};
-    return path ? <a href={visit.href(`${path}/entreprises/${slug}`)}>{name}</a> : <bdi>{name}</bdi>;
-  };
+  const company = (one: Decision): VNode => <bdi>{run.actors.get(one.company.id)?.name}</bdi>;
   return (
     <PagedTable<Decision>
       {...table}

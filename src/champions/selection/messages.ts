@@ -1,4 +1,5 @@
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { handTrack } from '../core/cohort.rules.ts';
 import type { Reason, Standing, Verdict } from '../evaluator/select.rules.ts';
 import { type FactName, metricOf } from '../metrics/catalogue.rules.ts';
 import { factText, gapText, valueText } from '../metrics/messages.ts';
@@ -41,9 +42,27 @@ export const selectionWords = {
   entrants: { fr: 'Entreprises ajoutées', en: 'Added' },
   leavers: { fr: 'Entreprises retirées', en: 'Removed' },
   unchanged: { fr: 'Restent retenues', en: 'Still selected' },
-  search: { fr: 'Nom de l’entreprise', en: 'Company name' },
-  filter: { fr: 'Filtrer', en: 'Filter' },
-  all: { fr: 'Tous', en: 'All' },
+  decidedBy: { fr: 'Décision', en: 'Decision' },
+  byRules: { fr: 'Selon les règles', en: 'By the rules' },
+  decide: { fr: 'Retenir ou écarter', en: 'Pick or set aside' },
+  decideLead: {
+    fr: 'Votre décision l’emporte sur les règles de cette sélection. Vous pouvez la modifier à tout moment ; une promotion déjà publiée ne change pas.',
+    en: 'Your decision overrides the rules of this selection. You can change it at any time; a cohort that is already published does not change.',
+  },
+  pick: { fr: 'Retenir', en: 'Pick' },
+  pickHint: {
+    fr: 'En plus des places prévues. Le motif sera public, avec la promotion.',
+    en: 'In addition to the places in the rules. The reason will be public, with the cohort.',
+  },
+  setAside: { fr: 'Écarter', en: 'Set aside' },
+  setAsideHint: {
+    fr: 'Sa place revient à la suivante. Le motif n’est pas public, mais l’entreprise pourra le lire après la publication.',
+    en: 'Its place goes to the next company. The reason is not public, but the company can read it after publication.',
+  },
+  followRules: { fr: 'Laisser les règles décider', en: 'Let the rules decide' },
+  followRulesHint: { fr: 'Annule votre décision précédente.', en: 'Cancels your earlier decision.' },
+  handPicked: { fr: 'Dont choisies par l’équipe', en: 'Of which picked by the team' },
+  setAsideCount: { fr: 'Écartées par l’équipe', en: 'Set aside by the team' },
   promotions: { fr: 'Effet du minimum par région', en: 'Effect of the regional minimum' },
   promoted: { fr: 'Entreprise repêchée', en: 'Company added' },
   displaced: { fr: 'À la place de', en: 'In place of' },
@@ -91,6 +110,11 @@ export const verdictCounts: Readonly<Record<Verdict, Said>> = {
   in: { fr: 'Retenues', en: 'Selected' },
   undecided: { fr: 'Indécises', en: 'Undecided' },
   out: { fr: 'Non retenues', en: 'Not selected' },
+};
+
+export const handNames: Readonly<Record<'in' | 'out', Said>> = {
+  in: handTrack.title,
+  out: { fr: 'Écartée par l’équipe', en: 'Set aside by the team' },
 };
 
 const reasons: Readonly<Record<Reason, Said>> = {
@@ -142,6 +166,7 @@ export function distanceText(fact: FactName, distance: string | null, lang: Lang
 
 /** The main reason, with the missing facts or the distances. */
 export function reasonText(trace: Trace, lang: Lang): string {
+  if (trace.hand) return handNames[trace.hand.verdict][lang] + selectionWords.colon[lang] + trace.hand.reason;
   const details = [...new Set(reasonDetails(trace, lang))];
   const colon = details.length > 0 ? selectionWords.colon[lang] : '';
   return `${reasons[trace.reason][lang]}${colon}${details.join(lang === 'fr' ? ' ; ' : '; ')}.`;

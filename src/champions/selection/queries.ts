@@ -20,7 +20,7 @@ import { isActiveOn, type Measure, measurerOf } from '../metrics/measure.rules.t
 import { measureField, testedField, withFieldLabels } from '../rule-sets/field-criteria.rules.ts';
 import { testableFields } from '../rule-sets/queries.ts';
 import { everyCriterion, factsNamed, type RuleSet } from '../rule-sets/rule-set.rules.ts';
-import { contendersOf, type Measured, type Run, runSelection } from './run.rules.ts';
+import { contendersOf, type HandDecision, type Measured, type Run, runSelection } from './run.rules.ts';
 import { leftOutHolders, type SharedSiren, type SirenChoice, sharedSirensOf } from './shared-sirens.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
@@ -33,7 +33,7 @@ export interface CurrentRun extends Run {
   readonly sharedSirens: readonly SharedSiren[];
 }
 
-/** A rule set applied to the register as it stands. Kept until the register, an assessment or a choice changes. */
+/** A rule set applied to the register as it stands. Kept until the register, an assessment, a choice or a decision changes. */
 export const currentRun: (ctx: Reader, ruleSet: RuleSet) => Promise<CurrentRun> = cached({
   dependsOn: ['register', 'champions'],
   key: (_ctx, { id, version }) => `${id} ${version}`,
@@ -41,7 +41,7 @@ export const currentRun: (ctx: Reader, ruleSet: RuleSet) => Promise<CurrentRun> 
   load: computeRun,
 });
 
-async function computeRun(ctx: Reader, { owner, content }: RuleSet): Promise<CurrentRun> {
+async function computeRun(ctx: Reader, { id, owner, content }: RuleSet): Promise<CurrentRun> {
   const listed = inOrder(owner, await companiesOf(ctx, owner));
   const sharedSirens = await readSharedSirens(ctx, owner);
   const leftOut = new Set(sharedSirens.flatMap(leftOutHolders).map((one) => one.id));
@@ -61,7 +61,12 @@ async function computeRun(ctx: Reader, { owner, content }: RuleSet): Promise<Cur
     return { ...own, measures: { ...own.measures, ...Object.fromEntries(named) } };
   });
   const actors = new Map(companies.map((one) => [one.id, one]));
-  const run = runSelection(withFieldLabels(content, fields), measured);
+  const byHand = await readHandDecisions(ctx, id);
+  const decided = measured.map((one) => {
+    const hand = byHand.get(one.id);
+    return hand ? { ...one, hand } : one;
+  });
+  const run = runSelection(withFieldLabels(content, fields), decided);
   return { ...run, contenders: contendersOf(run), actors, sharedSirens };
 }
 
@@ -159,4 +164,21 @@ async function readAssessments({ db }: Reader, owner: Owner): Promise<Map<string
     if (answer !== null)
       answers.set(id, { ...answers.get(id), [criterion]: { value: answer ? '1' : '0', sources: [basis] } });
   return answers;
+}
+
+/** The owner's decisions in force in a rule set, by actor id. */
+async function readHandDecisions({ db }: Reader, ruleSetId: string): Promise<Map<string, HandDecision>> {
+  const { rows } = await sql<{ id: string; verdict: HandDecision['verdict'] | null; reason: string }>`
+    select distinct on (1) coalesce(a.survivor_id, a.id) as id, h.verdict, h.reason
+    from champions.hand_decision as h join register.actor as a on a.id = h.actor_id
+    where h.rule_set_id = ${ruleSetId} order by 1, h.seq desc`.execute(db);
+  return new Map(rows.flatMap(({ id, verdict, reason }) => (verdict ? [[id, { verdict, reason }]] : [])));
+}
+
+/** By actor id, the key of its row in the team's table. */
+export async function tableKeys({ db }: Reader, ids: readonly string[]): Promise<Map<string, number>> {
+  if (ids.length === 0) return new Map();
+  const { rows } = await sql<{ id: string; rank: number }>`
+    select id, rank from register.actor where id = any(${ids}::uuid[])`.execute(db);
+  return new Map(rows.map(({ id, rank }) => [id, rank]));
 }

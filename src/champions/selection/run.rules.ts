@@ -1,10 +1,18 @@
 // One selection: measured companies, and the decision on each.
+
 import { memoize } from '#kit/base/memoize.ts';
-import { factOf, mayHold } from '../evaluator/condition.rules.ts';
+import { handTrack } from '../core/cohort.rules.ts';
+import { evaluate, factOf, mayHold } from '../evaluator/condition.rules.ts';
 import { type Company, type Decision, type Rules, select, type Verdict } from '../evaluator/select.rules.ts';
 import type { FactName } from '../metrics/catalogue.rules.ts';
 import type { Measure } from '../metrics/measure.rules.ts';
 import { type Criteria, compile, sortFacts } from '../rule-sets/rule-set.rules.ts';
+
+/** The owner's own decision on a company. */
+export interface HandDecision {
+  readonly verdict: 'in' | 'out';
+  readonly reason: string;
+}
 
 /** What a snapshot keeps of a company. It holds confidential values. */
 export interface Measured {
@@ -13,6 +21,7 @@ export interface Measured {
   /** The code of its region, when a rule needs it. */
   readonly region: string | null;
   readonly measures: Readonly<Partial<Record<FactName, Measure>>>;
+  readonly hand?: HandDecision;
 }
 
 export interface Run {
@@ -32,15 +41,16 @@ export function runSelection(criteria: Criteria, companies: readonly Measured[])
   );
 }
 
-/** The decisions on companies that other thresholds could admit. The others lack a fact, so they compete for no place. */
-export function contendersOf({ rules, decisions }: Run): Decision[] {
+/** The decisions on companies that other thresholds could admit, or that were picked. The others lack a fact, so they compete for no place. */
+export function contendersOf({ rules, decisions, measured }: Run): Decision[] {
   return decisions.filter(
-    ({ company: { facts } }) =>
-      mayHold(rules.eligibility, facts) &&
-      rules.tracks.some(
-        ({ requires, ranking }) =>
-          mayHold(requires, facts) && (!ranking || factOf(facts, ranking.by) !== null),
-      ),
+    ({ company: { id, facts } }) =>
+      measured.get(id)?.hand?.verdict === 'in' ||
+      (mayHold(rules.eligibility, facts) &&
+        rules.tracks.some(
+          ({ requires, ranking }) =>
+            mayHold(requires, facts) && (!ranking || factOf(facts, ranking.by) !== null),
+        )),
   );
 }
 
@@ -52,7 +62,7 @@ export function runAgain({ measured }: Run, some: readonly Decision[], criteria:
 
 function decide(criteria: Criteria, measured: Run['measured'], companies: readonly Company[]): Run {
   const rules = compile(criteria);
-  const decisions = select(rules, companies);
+  const decisions = selectWithHand(rules, companies, measured);
   const secret = criteria.tracks.filter((track) => {
     const facts = sortFacts(track);
     return (
@@ -65,6 +75,44 @@ function decide(criteria: Criteria, measured: Run['measured'], companies: readon
     );
   });
   return { criteria, rules, measured, decisions, secretRankings: new Set(secret.map((one) => one.id)) };
+}
+
+/**
+ * A company that is set aside competes for no place, so the next one takes it. One that is picked competes like any other, and is added
+ * beyond the places if no track admits it.
+ */
+function selectWithHand(rules: Rules, companies: readonly Company[], measured: Run['measured']): Decision[] {
+  const wanted = ({ id }: Company): Verdict | undefined => measured.get(id)?.hand?.verdict;
+  if (!companies.some(wanted)) return select(rules, companies);
+  const competing = companies.filter((one) => wanted(one) !== 'out');
+  const byRules = new Map(select(rules, competing).map((one) => [one.company, one]));
+  return companies.map((company): Decision => {
+    const decision = byRules.get(company);
+    if (!decision)
+      return {
+        company,
+        verdict: 'out',
+        track: null,
+        eligible: evaluate(rules.eligibility, company.facts),
+        standings: [],
+      };
+    const isAdded = wanted(company) === 'in' && decision.verdict !== 'in';
+    return isAdded ? { ...decision, verdict: 'in', track: handTrack.id } : decision;
+  });
+}
+
+/** The owner's decision, where it gives this result. Null for a picked company that a track admits anyway. */
+export function handOf({ measured }: Run, { company, track }: Decision): HandDecision | null {
+  const hand = measured.get(company.id)?.hand;
+  return hand && (hand.verdict === 'out' || track === handTrack.id) ? hand : null;
+}
+
+/** Every such decision, with its company's id. */
+export function handDecisionsOf(run: Run): (HandDecision & { readonly id: string })[] {
+  return run.decisions.flatMap((one) => {
+    const hand = handOf(run, one);
+    return hand ? { id: one.company.id, ...hand } : [];
+  });
 }
 
 const companyOf = memoize(({ id, region, measures }: Measured): Company => {

@@ -1,12 +1,9 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import { plainWords } from '#kit/base/text.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { SelectField, TextField } from '#kit/forms/fields.tsx';
-import { choicesOf } from '#kit/forms/questions.tsx';
-import { formOf } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { listView } from '#kit/lists/list-view.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -16,17 +13,17 @@ import { editionsPath, ruleSetPath } from '../core/paths.rules.ts';
 import { withFieldLabels } from '../rule-sets/field-criteria.rules.ts';
 import { loadRuleSet } from '../rule-sets/forms.page.ts';
 import { findEdition, testableFields } from '../rule-sets/queries.ts';
-import { isIncomplete } from '../rule-sets/rule-set.rules.ts';
+import { isIncomplete, type RuleSet } from '../rule-sets/rule-set.rules.ts';
 import { RulesSection } from '../rule-sets/rules.component.tsx';
-import { DecisionTable, SameSirenNotice } from './decisions.component.tsx';
+import { companyList, verdicts } from './companies.page.tsx';
+import { SameSirenNotice } from './decisions.component.tsx';
 import { selectionWords, verdictCounts } from './messages.ts';
-import { type CurrentRun, currentRun } from './queries.ts';
+import { missingFactsTable } from './missing-facts.component.tsx';
+import { currentRun } from './queries.ts';
 import { withVerdict } from './run.rules.ts';
 import { SharedSirenNotice, SharedSirenTable } from './shared-sirens.component.tsx';
 
-const verdicts = ['in', 'undecided', 'out'] as const;
-
-/** GET /champions/selections/:id?resultat=undecided&nom=… */
+/** GET /champions/selections/:id?resultat=undecided&q=… */
 export const showSelection: Screen = async (visit) => {
   const { lang } = visit;
   const w = inLang(selectionWords, lang);
@@ -72,47 +69,29 @@ export const showSelection: Screen = async (visit) => {
             </Fact>
           )}
         </dl>
+        {run && (await missingFactsTable(visit, ruleSet, run, fields))}
         <RulesSection visit={visit} rules={withFieldLabels(content, fields)} editPath={path} />
-        {run && <Results visit={visit} run={run} path={path} />}
+        {run && (await results(visit, ruleSet))}
         {run && <SharedSirenTable visit={visit} shared={run.sharedSirens} path={path} />}
       </>
     ),
   });
 };
 
-function Results({ visit, run, path }: { visit: Visit; run: CurrentRun; path: string }): VNode {
-  const { lang } = visit;
-  const w = inLang(selectionWords, lang);
-  const asked = formOf(visit.url.searchParams);
-  const field = { state: { values: asked.values, faults: [] }, sentences: {} };
+/** The list, where `nom` is the released name of its search. */
+async function results(visit: Visit, ruleSet: RuleSet): Promise<VNode> {
+  const w = inLang(selectionWords, visit.lang);
+  const url = new URL(visit.url);
+  const name = url.searchParams.get('nom');
+  if (name && !url.searchParams.has('q')) url.searchParams.set('q', name);
+  const list = await companyList(visit, ruleSet);
+  const { run } = list;
   const nameOf = (id = ''): string | undefined => run.actors.get(id)?.name;
-  const [only, words] = [
-    verdicts.find((one) => one === asked.text('resultat')),
-    plainWords(asked.text('nom')),
-  ];
-  const rows = (only ? [only] : verdicts)
-    .flatMap((verdict) => withVerdict(run, verdict))
-    .filter((one) => words === '' || plainWords(nameOf(one.company.id) ?? '').includes(words));
-  const choices = [{ value: '', label: w.all }, ...choicesOf(inLang(verdictCounts, lang))];
   return (
     <section aria-labelledby="resultat">
       <h2 id="resultat">{w.result}</h2>
-      <form class="form" method="get" action={visit.href(`${path}#resultat`)}>
-        <TextField {...field} name="nom" label={w.search} />
-        <SelectField {...field} name="resultat" label={w.result} choices={choices} />
-        <div class="form-actions">
-          <button class="button" data-kind="secondary" type="submit">
-            {w.filter}
-          </button>
-        </div>
-      </form>
-      <DecisionTable
-        {...{ visit, run, rows, path }}
-        id="page"
-        caption={w.companies}
-        note={w.companiesNote}
-        empty={w.noCompany}
-      />
+      <p class="muted">{w.companiesNote}</p>
+      {await listView({ ...visit, url }, list)}
       <PagedTable
         visit={visit}
         id="regions"

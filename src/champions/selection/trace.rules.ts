@@ -12,7 +12,7 @@ import {
   everyCriterion,
   type TrackRules,
 } from '../rule-sets/rule-set.rules.ts';
-import type { Run } from './run.rules.ts';
+import { type HandDecision, handOf, type Run } from './run.rules.ts';
 
 /** A confidential measure has no value, gap or source. */
 export interface Shown {
@@ -44,6 +44,8 @@ export interface TrackTrace {
 export interface Trace {
   readonly verdict: Verdict;
   readonly reason: Reason;
+  /** The owner's decision, which then stands in place of `reason`. */
+  readonly hand: HandDecision | null;
   readonly missing: readonly Shown[];
   readonly eligibility: readonly Check[];
   /** Those it went through, in order. */
@@ -94,6 +96,7 @@ export function traceOf(run: Run, decision: Decision): Trace {
   return {
     verdict: decision.verdict,
     reason,
+    hand: handOf(run, decision),
     missing: missing.map((fact) => {
       const label = everyCriterion(run.criteria).find((one) => one.fact === fact)?.label;
       return { ...shown(fact as FactName), ...(label && { label }) };

@@ -5,14 +5,15 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Logo, SourceLink } from '#register/parts.tsx';
 import {
   countryName,
-  domains,
   factText,
   factTypes,
   type Headline,
   headlineText,
   headlineTypes,
+  sectorsOf,
   summaryIn,
 } from '#register/public.ts';
+import { HandPick } from '../cohorts/members.component.tsx';
 import { cohortWords } from '../cohorts/messages.ts';
 import { showcaseWords } from './messages.ts';
 import { type Champion, sheetPath, shortened } from './rules.ts';
@@ -62,9 +63,9 @@ export function ChampionCard({ visit, champion, isNew, children }: CardProps): V
             {w.fictitious}
           </li>
         )}
-        {actor.domains.map((code) => (
+        {sectorsOf(actor).map(({ code, name }) => (
           <li key={code} class="tag">
-            {domains[code][lang]}
+            {name[lang]}
           </li>
         ))}
       </ul>
@@ -93,6 +94,7 @@ export function ChampionCard({ visit, champion, isNew, children }: CardProps): V
           </a>
         )}
         {!archived && children}
+        {champion.handPick && <HandPick lang={lang} name={name} {...champion.handPick} />}
         <CardSources lang={lang} champion={champion} />
       </div>
     </li>

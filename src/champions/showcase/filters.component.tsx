@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { countryName, domains, headlineWords } from '#register/public.ts';
+import { countryName, headlineWords, sectorsOf } from '#register/public.ts';
 import { showcaseWords } from './messages.ts';
 import { type Champion, type Filters, isFiltered, sorts } from './rules.ts';
 
@@ -25,12 +25,15 @@ export function FilterForm({ visit, cohort, champions, filters }: FormProps): VN
     [...new Set(champions.flatMap(of))]
       .map((value): Option => [value, label(value)])
       .sort((a, b) => a[1].localeCompare(b[1], lang));
+  const sectors = new Map(
+    champions.flatMap(({ actor }) => sectorsOf(actor)).map((one) => [one.code, one.name[lang]]),
+  );
   const facets = [
     [
       'domain',
       offered(
-        ({ actor }) => actor.domains,
-        (code) => domains[code][lang],
+        ({ actor }) => sectorsOf(actor).map((one) => one.code),
+        (code) => sectors.get(code) ?? code,
       ),
     ],
     [

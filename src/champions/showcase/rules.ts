@@ -16,6 +16,7 @@ import {
   type YearTotal,
   yearTotals,
 } from '#register/public.ts';
+import type { CohortMember } from '../core/cohort.rules.ts';
 
 /** A member of a cohort as the public may see it. The track that admitted it is left out: it would bound a confidential figure. */
 export interface Champion {
@@ -25,6 +26,7 @@ export interface Champion {
   readonly fictitious: boolean;
   /** It left the directory: it has no profile, PDF or credential to link to. */
   readonly archived?: boolean;
+  readonly handPick?: CohortMember['handPick'];
   readonly logo: StoredLogo | undefined;
   readonly facts: FactsByType;
   readonly headlines: Readonly<Record<HeadlineType, Headline>>;
@@ -107,7 +109,7 @@ export function filtered(
   const kept = champions.filter(
     ({ actor, countries, searched }) =>
       words.every((word) => searched.includes(word)) &&
-      (domain === '' || actor.domains.some((one) => one === domain)) &&
+      (domain === '' || [...actor.domains, ...actor.subdomains.map((one) => one.code)].includes(domain)) &&
       (commune === '' || actor.commune === commune) &&
       (country === '' || countries.includes(country)),
   );

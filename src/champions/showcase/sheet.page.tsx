@@ -12,7 +12,6 @@ import { letterheadOf } from '#people/public.ts';
 import { YearChart, yearChartSize } from '#register/parts.tsx';
 import {
   countryName,
-  domains,
   factKinds,
   factText,
   headlineText,
@@ -20,14 +19,15 @@ import {
   headlineWords,
   logoBytes,
   monogramOf,
+  sectorsOf,
   summaryIn,
   survivorOf,
   websiteStanding,
   yearText,
   yearTotals,
 } from '#register/public.ts';
-import { cohortsOfActor } from '../cohorts/queries.ts';
-import type { Cohort } from '../core/cohort.rules.ts';
+import { cohortsOfActor, membersOf } from '../cohorts/queries.ts';
+import { type Cohort, handTrack } from '../core/cohort.rules.ts';
 import { showcaseWords } from './messages.ts';
 import { readChampions } from './queries.ts';
 import { type Champion, shortened, sourcesOf } from './rules.ts';
@@ -42,8 +42,9 @@ export const downloadSheet: Screen = async (visit) => {
   const champion = found((await readChampions(ctx, [slug], day))[0] ?? null);
   const logo = champion.logo ? await logoBytes(ctx, champion.logo.sha256) : null;
   const url = visit.site.publicUrl + visit.href(`/acteurs/${slug}`);
+  const { handPick } = (await membersOf(ctx, cohort)).find((one) => one.slug === slug) ?? {};
   const pdf = await renderPdf(
-    sheetDocument({ champion, cohort, logo, day, url, lang }),
+    sheetDocument({ champion: { ...champion, handPick }, cohort, logo, day, url, lang }),
     await letterheadOf(ctx, cohort.owner.id),
   );
   return download(pdf, `${slug}.pdf`, 'application/pdf');
@@ -82,13 +83,14 @@ export function sheetDocument(sheet: Sheet): PdfDocument {
   };
 }
 
-function factsOf({ champion: { actor, headlines, countries }, cohort, lang }: Sheet): PdfFact[] {
+function factsOf({ champion: { actor, headlines, countries, handPick }, cohort, lang }: Sheet): PdfFact[] {
   const w = inLang(showcaseWords, lang);
   const figures = headlineTypes.map((type): [string, string | null] => {
     const { label, value, growth, note } = headlineText(headlines[type], lang);
     return [label, value && `${value} (${note})${growth ? `, ${growth} ${w.yearOnYear}` : ''}`];
   });
   const optional: [string, string | null][] = [
+    [handTrack.title[lang], handPick?.reason ?? null],
     [w.until, actor.activeUntil && formatPartialDate(actor.activeUntil, lang)],
     [w.abroad, countries.map((code) => countryName(code, lang)).join(', ')],
     [w.website, actor.website && websiteStanding(actor.website) === 'linked' ? actor.website : null],
@@ -98,7 +100,12 @@ function factsOf({ champion: { actor, headlines, countries }, cohort, lang }: Sh
       w.memberOf,
       `${cohort.owner.name}, ${cohort.title[lang]}, ${w.assessed(formatPartialDate(cohort.asOf, lang))}`,
     ],
-    [w.domain, actor.domains.map((code) => domains[code][lang]).join(', ')],
+    [
+      w.domain,
+      sectorsOf(actor)
+        .map((one) => one.name[lang])
+        .join(', '),
+    ],
     [w.commune, actor.commune],
     [w.since, actor.activeFrom && formatPartialDate(actor.activeFrom, lang)],
     ...figures,

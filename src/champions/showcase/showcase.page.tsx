@@ -299,7 +299,7 @@ export const showShowcaseFrame: Screen = async (visit) => {
 };
 
 const csvColumns =
-  'company,name,fact,date,amount,currency,amount_eur,headcount,country,disputed,source,publisher,source_url,read_on'.split(
+  'company,name,fact,date,amount,currency,amount_eur,headcount,country,disputed,source,publisher,source_url,read_on,hand_pick_reason'.split(
     ',',
   );
 
@@ -311,7 +311,7 @@ function padded<Cell>(cells: readonly Cell[]): (Cell | null)[] {
 export const downloadShowcaseCsv: Screen = async (visit) => {
   const view = await viewOf(visit, await listCohorts(visit.ctx));
   const amount = (cents: bigint | null): string | null => (cents === null ? null : decimalEuros(cents));
-  const rows = (view?.matching ?? []).flatMap(({ actor: { slug, name }, facts, offices }) => {
+  const rows = (view?.matching ?? []).flatMap(({ actor: { slug, name }, facts, offices, handPick }) => {
     const own = [...headlineTypes.flatMap((type) => facts[type]), ...offices].map((one) => [
       ...[slug, name, one.type, one.date, amount(one.cents), one.currency, amount(one.euroCents), one.number],
       ...[
@@ -323,7 +323,9 @@ export const downloadShowcaseCsv: Screen = async (visit) => {
         one.readOn,
       ],
     ]);
-    return own.length > 0 ? own : [padded([slug, name])];
+    return (own.length > 0 ? own : [[slug, name]]).map((cells) =>
+      padded(cells).with(-1, handPick?.reason ?? null),
+    );
   });
   // An unnamed member keeps what the totals need, without its sources and exact dates.
   const unnamed = (view && !isFiltered(view.filters) ? view.showcase.unnamed : []).flatMap(

@@ -14,6 +14,7 @@ export const championsSamples: Readonly<Record<string, string | null>> = {
   '/champions/selections/editions/:edition': '/champions/selections/editions/2023-next40-120',
   '/champions/programme/editions/:edition': '/champions/programme/editions/2023-next40-120',
   '/champions/selections/:id': rules,
+  '/champions/selections/:id/decision': `${rules}/decision?selection=page`,
   '/champions/selections/:id/simulation': `${rules}/simulation?places-track-5=1`,
   '/champions/selections/:id/modification': `${rules}/modification`,
   '/champions/selections/:id/eligibilite': `${rules}/eligibilite`,
