@@ -1,4 +1,5 @@
 import { apiRoutes } from '#app/api/routes.ts';
+import { historySources } from '#app/history-sources.ts';
 import { openDataFiles } from '#app/open-data/files.ts';
 import { withPasskeys } from '#app/passkey-routes.ts';
 import { webhookSources } from '#app/webhook-sources.ts';
@@ -99,6 +100,7 @@ export function routesWith(
       [inArea('champions', championSection), inArea('funding', acceleratorSection)],
       [applicationFiles, fundingFiles, eventFiles, reportFiles, championFiles],
       ruleSetsUsing,
+      historySources,
     ),
   ];
   const all = withPasskeys([

@@ -31,6 +31,8 @@ const unsealed: Readonly<Record<string, string>> = {
     'people.webhook_endpoint people.webhook_subscription people.webhook_record people.outbox_webhook',
   'a setting that a migration writes; the deletions that it causes are sealed': 'people.retention',
   'verifying the books recomputes it': 'funding.account funding.move funding.balance funding.turnover',
+  'a copy, by organisation, of the cells of a sealed change; an undo reads the change itself':
+    'register.actor_change',
   'an index that triggers derive from sealed rows': 'register.moved_link register.standing_unit_decision',
   'a lock, or a counter for caches': 'register.match_lease register.actor.changed_in council.sitting.version',
   'a job’s progress, and its copy of public registers; what the team accepts is sealed':

@@ -1,5 +1,6 @@
 export { mapOverview } from './charts/map-overview.component.tsx';
 export { Logo } from './logos/logo.component.tsx';
+export type { HistorySource } from './panel/record.component.ts';
 export { YearChart, yearChartSize } from './profile/year-chart.component.tsx';
 export { actorSuggestions } from './search/suggestions.component.ts';
 export { SourceLine, SourceLink } from './sources/citation.component.tsx';

@@ -61,6 +61,7 @@ export { membershipFields, membershipYear } from './memberships/queries.ts';
 export { figureSaid } from './model/figure.rules.ts';
 export { type ActorFilters, type ActorRequest, addressOf, everyActor } from './model/filters.rules.ts';
 export { periodSaid } from './model/indicator.rules.ts';
+export type { HistorySubject } from './panel/history.rules.ts';
 export { departmentOf, outlinesCredit } from './places/outlines.rules.ts';
 export { territoryPerimeter } from './places/perimeter.queries.ts';
 export {

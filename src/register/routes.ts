@@ -6,7 +6,6 @@ import type { FindRuleSets } from './columns/column.page.tsx';
 import { columnRoutes } from './columns/routes.ts';
 import { companyFactsRoutes } from './company-facts/routes.ts';
 import { contactRoutes } from './contacts/routes.ts';
-import { contactsSection } from './contacts/section.page.tsx';
 import { dashboardsRoutes } from './dashboards/routes.ts';
 import { directoryRoutes } from './directory/routes.ts';
 import { discoveryRoutes } from './discovery/routes.ts';
@@ -22,6 +21,8 @@ import { logoRoutes } from './logos/routes.ts';
 import { registerMatchRoutes } from './matching/routes.ts';
 import { membershipRoutes } from './memberships/routes.ts';
 import { openDataRoutes } from './open-data/routes.ts';
+import type { HistorySource } from './panel/record.component.ts';
+import { panelRoutes } from './panel/routes.ts';
 import type { ProfileSection } from './profile/profile.page.tsx';
 import { profileRoutes } from './profile/routes.ts';
 import { reconciliationRoutes } from './reconciliation/routes.ts';
@@ -35,12 +36,13 @@ import { tableRoutes } from './table/routes.ts';
 import { registerLivingRoutes } from './updates/routes.ts';
 import { checkOwner } from './workspace/owner-guard.page.ts';
 
-/** `online` is the register that matching may ask about legal units; null for none. `profileSections` are what higher modules add to an actor's page. */
+/** `online` is the register that matching may ask about legal units; null for none. `profileSections` are what higher modules add to an actor's page, and `historySources` to its history. */
 export function registerRoutes(
   online: OnlineRegister | null,
   profileSections: readonly ProfileSection[] = [],
   territoryFiles: readonly TerritoryFiles[] = [],
   findRuleSets: FindRuleSets = async () => [],
+  historySources: readonly HistorySource[] = [],
 ): Route[] {
   return withActorChecks([
     ...editingRoutes(changeNotice),
@@ -60,7 +62,8 @@ export function registerRoutes(
     ...submissionRoutes,
     ...discoveryRoutes(online),
     ...introductionRoutes,
-    ...profileRoutes([contactsSection, ...profileSections]),
+    ...profileRoutes({ sections: profileSections, historySources }),
+    ...panelRoutes(historySources),
     ...searchRoutes,
     ...directoryRoutes.map(allowingTiles),
     ...chartsRoutes,

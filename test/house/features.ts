@@ -88,6 +88,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'submissions',
     'discovery',
     'introductions',
+    'panel',
     'profile',
     'download',
     'api',

@@ -51,6 +51,21 @@ export async function findApplication(hand: ActionContext, id = ''): Promise<App
   return one ?? null;
 }
 
+/** Of these legal units: the awards, and the applications that this person filed or oversees. */
+export async function readableApplicationsOf(
+  hand: ActionContext,
+  sirens: readonly string[],
+): Promise<Application[]> {
+  if (sirens.length === 0) return [];
+  const ids = await idsOfUnits(hand.ctx, new Set(sirens), sql`true`);
+  if (ids.length === 0) return [];
+  const found = await readApplications(
+    hand.ctx,
+    (calls) => sql`${among('id', ids)} and (${awarded} or ${theirs(hand, calls)})`,
+  );
+  return found.filter((one) => sirens.includes(legalUnitOf(one)));
+}
+
 /** Checks no right: for an act that has. */
 export async function applicationsById(ctx: Db, ids: readonly string[]): Promise<Application[]> {
   return ids.length === 0 ? [] : readApplications(ctx, () => among('id', ids));

@@ -98,6 +98,19 @@ export async function listMissions(ctx: Ctx, options?: { withdrawn: true }) {
   return standing.sort((a, b) => b.startsOn.localeCompare(a.startsOn));
 }
 
+/** The missions whose delegation holds one of these profiles or SIRENs. An odd turn joins, an even one leaves. */
+export async function missionsJoinedBy(
+  ctx: Ctx,
+  { slugs, sirens }: { readonly slugs: readonly string[]; readonly sirens: readonly string[] },
+): ReturnType<typeof listMissions> {
+  const { rows } = await sql<{ mission: string }>`
+    select mission from outreach.delegate_turn where actor = any(${slugs}::text[]) group by mission, actor having max(turn) % 2 = 1
+    union select mission from outreach.company_turn where siren = any(${sirens}::text[])
+      group by mission, siren having max(turn) % 2 = 1`.execute(ctx.db);
+  if (rows.length === 0) return [];
+  return (await listMissions(ctx)).filter(({ slug }) => rows.some((row) => row.mission === slug));
+}
+
 export async function findMission(
   ctx: Ctx,
   slug = '',

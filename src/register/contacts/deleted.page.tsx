@@ -136,7 +136,7 @@ export const undoForm: DeclaredForm<Deletion> = declareForm({
   },
   refusals: contactRefusals,
   back: (_, { slug }) =>
-    slug ? `/acteurs/${slug}?suppression=annulee#contacts-notes` : `${contactsPath}?suppression=annulee`,
+    slug ? `/acteurs/${slug}?suppression=annulee` : `${contactsPath}?suppression=annulee`,
 });
 
 /** Says what the deletion in the address did, and offers to undo it. */

@@ -4,13 +4,14 @@ import { sha256 } from '#kit/base/ids.ts';
 import { refuse } from '#kit/base/result.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { Stop } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { fieldColumns } from '#kit/lists/field-column.ts';
 import type { List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { page } from '#kit/ui/page.tsx';
+import { type OpenPanel, withPanel } from '../core/panel.page.ts';
 import { deleteRows } from './actions.ts';
 import { deletedPath, deletionNotice } from './deleted.page.tsx';
 import { contactFields } from './fields.rules.ts';
@@ -20,7 +21,9 @@ import { type Contact, contactName, readContacts } from './queries.ts';
 
 const path = '/territoire/contacts';
 
-export async function contactList(visit: Visit): Promise<List<Contact>> {
+export async function contactList(
+  visit: Visit,
+): Promise<List<Contact> & { readonly rows: readonly Contact[] }> {
   if (!isTeam(visit)) throw new Stop('NOT_FOUND');
   const w = inLang(contactWords, visit.lang);
   const { name, main, ...others } = fieldColumns(contactFields, visit.lang);
@@ -66,7 +69,7 @@ export async function contactList(visit: Visit): Promise<List<Contact>> {
 }
 
 /** GET /territoire/contacts */
-export const showContacts: Screen = async (visit) =>
+export const showContacts = async (visit: Visit, open?: OpenPanel): Promise<Response> =>
   page(visit, {
     title: contactWords.title[visit.lang],
     heading: { lead: contactWords.private[visit.lang] },
@@ -74,7 +77,7 @@ export const showContacts: Screen = async (visit) =>
     body: (
       <>
         {await deletionNotice(visit)}
-        {await listView(visit, await contactList(visit))}
+        {await listView(visit, withPanel(await contactList(visit), open))}
       </>
     ),
   });

@@ -5,7 +5,6 @@ import { contactFields } from './fields.rules.ts';
 export const contactWords = {
   title: { fr: 'Contacts', en: 'Contacts' },
   notes: { fr: 'Notes', en: 'Notes' },
-  section: { fr: 'Contacts et notes', en: 'Contacts and notes' },
   private: { fr: 'Visible par votre équipe seulement.', en: 'Visible to your team only.' },
   add: { fr: 'Ajouter un contact', en: 'Add a contact' },
   editContact: { fr: 'Modifier le contact', en: 'Edit the contact' },

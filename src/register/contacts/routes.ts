@@ -9,10 +9,14 @@ import { contactList, deletionForm, showContacts } from './list.page.tsx';
 const edit = those(registerPermissions, 'actor.edit');
 
 export const contactRoutes: readonly Route[] = [
-  at('GET', '/territoire/contacts', edit, showContacts),
   ...listRoutes('/territoire/contacts', { readers: edit, writers: edit, load: contactList }),
   ...form('/territoire/contacts/selection/suppression', edit, deletionForm),
-  at('POST', '/territoire/contacts/annulation', edit, undoForm.postOn(showContacts)),
+  at(
+    'POST',
+    '/territoire/contacts/annulation',
+    edit,
+    undoForm.postOn((visit) => showContacts(visit)),
+  ),
   at('GET', deletedPath, edit, showDeleted),
   ...listRoutes(deletedPath, { readers: edit, load: deletedList }),
   ...form(`${deletedPath}/selection/restauration`, edit, deletedSelectionForm('restore')),

@@ -21,9 +21,15 @@ export async function storeChange(
   id: string = newId(at),
 ): Promise<string | null> {
   if (cells.length === 0) return null;
-  await sql`${prepared} insert into register.change (id, territory_id, at, mandate_id, cells, counts)
-    values (${id}, ${territoryOf({ territory })}, ${at}, ${acting.id}, ${JSON.stringify(cells)}::jsonb,
-      ${JSON.stringify(countsOf(cells))}::jsonb)`.execute(tx);
+  await sql`${prepared} with stored as (
+      insert into register.change (id, territory_id, at, mandate_id, cells, counts)
+      values (${id}, ${territoryOf({ territory })}, ${at}, ${acting.id}, ${JSON.stringify(cells)}::jsonb,
+        ${JSON.stringify(countsOf(cells))}::jsonb) returning id, cells
+    )
+    insert into register.actor_change (change_id, actor_id, cells)
+    select id, (cell ->> 'actorId')::uuid, jsonb_agg(cell) from stored, jsonb_array_elements(cells) as cell group by 1, 2`.execute(
+    tx,
+  );
   return id;
 }
 

@@ -10,7 +10,12 @@ import { type ImportHistory, type Membership, type MembershipYear, type Terms, y
 
 /** Every year's memberships, by name, of the whole territory or of some organisations. */
 export function readMemberships(ctx: Reader, actorIds?: readonly string[]): Promise<Membership[]> {
-  return membershipsWhere(ctx, actorIds ? sql`a.id = any(${actorIds}::uuid[])` : sql`true`);
+  return membershipsWhere(
+    ctx,
+    actorIds
+      ? sql`m.actor_id = any(${actorIds}::uuid[] || array(select id from register.actor where survivor_id = any(${actorIds}::uuid[])))`
+      : sql`true`,
+  );
 }
 
 export async function findMembership(ctx: Reader, id: string): Promise<Membership | null> {

@@ -4,7 +4,13 @@ import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import type { ActorFigure } from '../model/figure.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
-import { headlineOf, headlineText, headlineTypes } from './company-figures.rules.ts';
+import {
+  type HeadlineType,
+  headlineOf,
+  headlineText,
+  headlineTypes,
+  yearTotals,
+} from './company-figures.rules.ts';
 
 export interface KeyFigure {
   readonly label: string;
@@ -15,6 +21,8 @@ export interface KeyFigure {
   readonly note: string;
   /** Where its source is given, from the actor's address. */
   readonly source: string;
+  /** The last years' values as shares of the largest, null where unknown. Empty unless two years are known. */
+  readonly trend: readonly (number | null)[];
 }
 
 interface IndicatorYears {
@@ -24,6 +32,15 @@ interface IndicatorYears {
 }
 
 const keyFiguresMax = 4;
+
+function trendOf(facts: FactsByType, type: HeadlineType, day: string): KeyFigure['trend'] {
+  const totals = yearTotals([facts], type, day).map(({ total }) => (total === null ? null : Number(total)));
+  const known = totals.filter((total) => total !== null);
+  const largest = Math.max(0, ...known);
+  return known.length < 2 || largest === 0
+    ? []
+    : totals.map((total) => (total === null ? null : total / largest));
+}
 
 /** What is known of a company's rounds, turnover and headcount, then the latest values of the territory's own indicators. */
 export function keyFigures(
@@ -37,7 +54,14 @@ export function keyFigures(
     const { label, value, growth, note } = headlineText(one, lang);
     return value === null
       ? []
-      : { label, value, detail: growth, note, source: `/faits#fait-${one.facts.at(-1)?.id}` };
+      : {
+          label,
+          value,
+          detail: growth,
+          note,
+          source: `/faits#fait-${one.facts.at(-1)?.id}`,
+          trend: trendOf(facts, one.type, day),
+        };
   });
   // Some indicators are also read as company facts.
   const used = new Set(
@@ -51,6 +75,7 @@ export function keyFigures(
       label: indicator.name[lang],
       note: periodSaid(indicator.kind, shown.period, lang),
       source: '/chiffres',
+      trend: [],
     };
     if (content.is === 'money') return { ...told, value: shortAmount(content.cents, lang), detail: null };
     if (content.is !== 'number') return [];

@@ -5,8 +5,8 @@ export const overviewWords = {
   sources: { fr: 'Voir les sources', en: 'See the sources' },
   provenance: { fr: 'Sources et provenance', en: 'Sources and provenance' },
   provenanceHint: {
-    fr: 'Les sources des informations et des liens, l’unité légale (SIREN) et le motif d’inclusion dans l’annuaire',
-    en: 'Sources of the information and links, the legal unit (SIREN), and why the organisation is listed',
+    fr: 'D’où viennent les informations et les liens, valeurs divergentes, SIREN',
+    en: 'Where the information and links come from, differing values, SIREN',
   },
   rounds: { fr: 'Levées de fonds', en: 'Funding rounds' },
   investors: { fr: 'Investisseurs', en: 'Investors' },
@@ -20,7 +20,11 @@ export const overviewWords = {
   network: { fr: 'Réseau', en: 'Network' },
   networkSources: { fr: 'Dates et sources des liens', en: 'Dates and sources of the links' },
   more: { fr: (count: number) => `et ${count} de plus`, en: (count: number) => `and ${count} more` },
-  ownValues: { fr: 'Informations complémentaires', en: 'More information' },
-  private: { fr: 'privé', en: 'private' },
-  about: { fr: 'À propos de cette page', en: 'About this page' },
+  figureDetails: { fr: 'Chiffres année par année', en: 'Figures year by year' },
+  figureDetailsHint: { fr: 'Évolution, définitions et sources', en: 'Trends, definitions and sources' },
+  allFacts: { fr: 'Voir tous les chiffres et leurs sources', en: 'See all figures and their sources' },
+  teamOnly: {
+    fr: 'Les contacts, les cotisations et l’historique sont visibles par votre équipe seulement.',
+    en: 'Contacts, dues and history are visible to your team only.',
+  },
 } as const;

@@ -4,12 +4,14 @@ import type { Visit } from '#kit/http/visit.ts';
 import { fieldsInOrder, kindText, summaryIn } from '../actors/display.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { websiteStanding } from '../core/website.rules.ts';
+import { editWords } from '../editing/messages.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { introductionWords } from '../introductions/messages.ts';
 import { Logo } from '../logos/logo.component.tsx';
 import type { StoredLogo } from '../logos/rules.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
+import { RecordMenu } from '../panel/menu.component.tsx';
 import { headlineTypes, yearTotals } from './company-figures.rules.ts';
 import type { KeyFigure } from './key-figures.rules.ts';
 import { overviewWords } from './messages.ts';
@@ -26,7 +28,7 @@ interface OverviewProps {
   readonly isTeam: boolean;
 }
 
-/** The top of a profile. It shows what is known; the provenance below also lists what is not. */
+/** The top of a profile. It shows only what is known. */
 export function ProfileOverview({ visit, actor, logo, figures, memberIn, isTeam }: OverviewProps): VNode {
   const { lang } = visit;
   const summary = summaryIn(actor, lang);
@@ -49,16 +51,27 @@ export function ProfileOverview({ visit, actor, logo, figures, memberIn, isTeam 
           )}
           <Details visit={visit} actor={actor} />
         </div>
-        <ContactLinks visit={visit} actor={actor} isTeam={isTeam} />
+        <div class="profile-side no-print">
+          {isTeam && (
+            <div class="record-actions">
+              <a class="button" href={visit.href(`/acteurs/${actor.slug}/modifier`)}>
+                {editWords.edit[lang]}
+              </a>
+              <RecordMenu visit={visit} actor={{ ...actor, isActive: actor.activeUntil === null }} />
+            </div>
+          )}
+          <ContactLinks visit={visit} actor={actor} isTeam={isTeam} />
+        </div>
       </div>
       {figures.length > 0 && (
         <ul class="key-figures" aria-label={overviewWords.keyFigures[lang]}>
-          {figures.map(({ label, value, detail, note, source }) => (
+          {figures.map(({ label, value, detail, note, source, trend }) => (
             <li key={label}>
               <span>{label}</span>{' '}
               <span>
                 <strong>{value}</strong> {detail}
               </span>{' '}
+              <Trend shares={trend} />
               <a
                 href={visit.href(`/acteurs/${actor.slug}${source}`)}
                 aria-label={`${note}, source (${label})`}
@@ -73,17 +86,27 @@ export function ProfileOverview({ visit, actor, logo, figures, memberIn, isTeam 
   );
 }
 
+/** Bars without numbers: the years' values are in the details. */
+function Trend({ shares }: { shares: KeyFigure['trend'] }): VNode | null {
+  if (shares.length === 0) return null;
+  return (
+    <svg class="key-trend" viewBox={`0 0 ${shares.length * 10} 30`} aria-hidden="true">
+      {shares.map((share, rank) => {
+        const height = Math.max(1, Math.round((share ?? 0) * 30));
+        return (
+          share !== null && <rect key={rank} x={rank * 10} y={30 - height} width={7} height={height} rx={1} />
+        );
+      })}
+    </svg>
+  );
+}
+
 function ContactLinks({ visit, actor, isTeam }: Pick<OverviewProps, 'visit' | 'actor' | 'isTeam'>): VNode {
   const { website, slug, activeUntil } = actor;
   return (
-    <p class="profile-contact no-print">
-      {activeUntil === null && (
-        <a
-          class="button"
-          data-kind={isTeam ? 'secondary' : undefined}
-          href={visit.href(`/acteurs/${slug}/mise-en-relation`)}
-          rel="nofollow"
-        >
+    <p class="profile-contact">
+      {activeUntil === null && !isTeam && (
+        <a class="button" href={visit.href(`/acteurs/${slug}/mise-en-relation`)} rel="nofollow">
           {introductionWords.ask[visit.lang]}
         </a>
       )}

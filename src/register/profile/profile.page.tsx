@@ -22,32 +22,31 @@ import {
 import { sameSiren, type WithdrawalCause, whyWithdrawn, withdrawnAt } from '../actors/lookup.queries.ts';
 import { valueWords } from '../actors/values.messages.ts';
 import { actorValues } from '../actors/values.queries.ts';
-import { CompanyFacts } from '../company-facts/facts.component.tsx';
-import { factWords } from '../company-facts/messages.ts';
+import { CompanyFacts, hasFacts } from '../company-facts/facts.component.tsx';
+import { deletionNotice } from '../contacts/deleted.page.tsx';
 import type { Actor, ActorName } from '../core/actor.rules.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
-import {
-  figurePermissions,
-  linkPermissions,
-  mergePermissions,
-  registerPermissions,
-} from '../core/permissions.ts';
+import { mergePermissions, registerPermissions } from '../core/permissions.ts';
 import { profileWords } from '../core/profile.messages.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { MergeHistory, MergeNotice } from '../duplicates/history.component.tsx';
-import { mergeActWords } from '../duplicates/merge.messages.ts';
 import { mergeHistory } from '../duplicates/merges.queries.ts';
 import { editWords } from '../editing/messages.ts';
-import { companyKinds } from '../figure-data/fact.rules.ts';
+import { ownFields, storedActors } from '../fields/queries.ts';
+import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { type FileFigure, figuresDocument } from '../figures/export.rules.ts';
 import { actorFigures, type FiguresOfIndicator, profileFigures } from '../figures/figures.queries.ts';
 import { actorSites } from '../links/sites.queries.ts';
-import { logoWords } from '../logos/messages.ts';
 import { actorLogos } from '../logos/queries.ts';
 import { logoPath } from '../logos/rules.ts';
 import { ActorUnitsSection, unitsJson } from '../matching/units.component.tsx';
 import { actorUnits } from '../matching/units.queries.ts';
 import { memberBadges } from '../memberships/queries.ts';
+import { FieldsBlock } from '../panel/fields.page.tsx';
+import { panelWords } from '../panel/messages.ts';
+import { RecordNotice } from '../panel/notice.page.tsx';
+import { findTeamRecord, teamBlocks } from '../panel/panel.page.tsx';
+import type { HistorySource, TeamRecord } from '../panel/record.component.ts';
 import { actorInclusion } from '../settings/inclusion.queries.ts';
 import { changeNotice } from '../table/history.page.tsx';
 import { correctionWords } from '../updates/corrections.messages.ts';
@@ -56,7 +55,6 @@ import { NetworkSection, OfficesSection, RoundsSection } from './highlights.comp
 import { keyFigures } from './key-figures.rules.ts';
 import { overviewWords } from './messages.ts';
 import { CompanyCharts, ProfileOverview } from './overview.component.tsx';
-import { ownValuesSection } from './own-values.component.tsx';
 import { PortfolioSection, readPortfolio } from './portfolio.component.tsx';
 import {
   ActorFacts,
@@ -87,11 +85,7 @@ async function wholeProfile(visit: Visit, { actor }: ActorProfile) {
       confirmedOn: await lastConfirmed(ctx, slug),
       activities: siren === null ? [] : await activitiesOf(ctx, slug),
     },
-    may: {
-      keepLinks: may(viewer, linkPermissions, 'link.keep'),
-      enterFigures: may(viewer, figurePermissions, 'figure.enter'),
-      merge: may(viewer, mergePermissions, 'actors.merge'),
-    },
+    mayMerge: may(viewer, mergePermissions, 'actors.merge'),
   };
 }
 
@@ -125,8 +119,14 @@ function filed({ slug, name }: ActorName, { indicator, years }: FiguresOfIndicat
 /** A section that a higher module adds to an actor's page, through `registerRoutes`; null where it has nothing to say. */
 export type ProfileSection = (visit: Visit, actor: Actor) => Promise<ComponentChildren>;
 
+/** What the modules above the register add to an actor's page. */
+export interface ProfileAdditions {
+  readonly sections: readonly ProfileSection[];
+  readonly historySources: readonly HistorySource[];
+}
+
 /** GET /acteurs/:slug and /acteurs/:slug.json: one actor, its facts, its links, and where each was read. */
-export async function showActor(visit: Visit, sections: readonly ProfileSection[]): Promise<Response> {
+export async function showActor(visit: Visit, added: ProfileAdditions): Promise<Response> {
   const asked = visit.params['slug'] ?? '';
   const slug = asked.replace(/\.json$/, '');
   const listed = await findActor(visit.ctx, slug);
@@ -137,13 +137,13 @@ export async function showActor(visit: Visit, sections: readonly ProfileSection[
       : withdrawnPage(visit, gone, await whyWithdrawn(visit.ctx, slug));
   const profile = found(listed);
   if (asked.endsWith('.json')) return json(await profileJson(visit, profile));
-  return drawProfile(visit, profile, sections);
+  return drawProfile(visit, profile, added);
 }
 
 async function drawProfile(
   visit: Visit,
   profile: ActorProfile,
-  sections: readonly ProfileSection[],
+  { sections, historySources }: ProfileAdditions,
 ): Promise<Response> {
   const { lang } = visit;
   const { actor, relations } = profile;
@@ -157,10 +157,8 @@ async function drawProfile(
   ]);
   const logo = logos.get(slug);
   const memberIn = (await memberBadges(visit.ctx, [slug])).get(slug);
-  const ownValues = await ownValuesSection(visit, slug);
+  const record = await findTeamRecord(visit, { slug });
   const added = await Promise.all(sections.map((section) => section(visit, actor)));
-  const mayEdit = may(visit.viewer, registerPermissions, 'actor.edit', visit.ctx.territory?.id);
-  const notice = mayEdit && (await changeNotice(visit, { slug }));
   const today = civilDay(visit.ctx.now());
   const figures = keyFigures(facts, whole.figures, today, lang);
   const logoUrl = logo && visit.site.publicUrl + logoPath(logo.sha256);
@@ -171,50 +169,118 @@ async function drawProfile(
     body: (
       <>
         <JsonLd data={{ ...jsonLd(actor, territoryUrl(visit), lang), logo: logoUrl }} />
-        {notice}
-        <ProfileOverview
-          visit={visit}
-          actor={actor}
-          logo={logo}
-          figures={figures}
-          memberIn={memberIn}
-          isTeam={mayEdit}
-        />
-        {whole.may.merge && <TeamActions visit={visit} actor={actor} />}
+        {record && (await teamNotices(visit, record))}
         <MergeNotice visit={visit} merges={whole.merges} />
-        <CompanyCharts lang={lang} facts={facts} today={today} />
-        <div class="with-aside profile-body">
+        <div class="profile">
+          <ProfileOverview
+            visit={visit}
+            actor={actor}
+            logo={logo}
+            figures={figures}
+            memberIn={memberIn}
+            isTeam={record !== null}
+          />
+          {record && (await teamSection(visit, record, historySources))}
           <div class="profile-sections">
-            <RoundsSection visit={visit} slug={slug} facts={facts} today={today} />
-            <PortfolioSection visit={visit} actor={actor} portfolio={portfolio} logos={logos} />
-            <OfficesSection visit={visit} facts={facts} sites={whole.sites} today={today} />
-            {ownValues}
             {added}
-            <ProfileFigures visit={visit} slug={slug} told={whole.figures} enters={whole.may.enterFigures} />
+            <RoundsSection visit={visit} slug={slug} facts={facts} today={today} />
+            <OtherFacts visit={visit} slug={slug} facts={facts} />
+            <OfficesSection visit={visit} facts={facts} sites={whole.sites} today={today} />
+            {!record && (await publicColumns(visit, slug))}
             <NetworkSection visit={visit} slug={slug} relations={relations} logos={logos} />
-            <Provenance visit={visit} profile={profile} whole={whole} />
-            <MergeHistory visit={visit} merges={whole.merges} undoes={whole.may.merge ? 'yes' : 'no'} />
+            <PortfolioSection visit={visit} actor={actor} portfolio={portfolio} logos={logos} />
           </div>
-          <ProfileAside visit={visit} profile={profile} whole={whole} />
+          <FigureDetails visit={visit} profile={profile} whole={whole} />
+          <Provenance visit={visit} profile={profile} whole={whole} />
+          <ProfileLife visit={visit} actor={actor} confirmedOn={whole.life.confirmedOn} />
         </div>
       </>
     ),
   });
 }
 
-function ProfileAside({ visit, profile: { actor }, whole }: ProvenanceProps): VNode {
-  const { lang } = visit;
+async function teamNotices(visit: Visit, record: TeamRecord): Promise<VNode> {
   return (
-    <aside class="profile-aside">
-      <CompanyFacts visit={visit} facts={{ ...whole.facts, office: [] }} slug={actor.slug} />
-      <div class="profile-about">
-        <h2>{overviewWords.about[lang]}</h2>
-        <ProfileLife visit={visit} actor={actor} confirmedOn={whole.life.confirmedOn} />
-        <p>
-          <a href={visit.href(`/acteurs/${actor.slug}.json`)}>{profileWords.data[lang]}</a>
-        </p>
+    <>
+      {await changeNotice(visit, { slug: record.slug })}
+      {await deletionNotice(visit, record.slug)}
+      <RecordNotice visit={visit} record={record} />
+    </>
+  );
+}
+
+/** The panel's blocks, without the fields that the top of the page shows. */
+async function teamSection(
+  visit: Visit,
+  record: TeamRecord,
+  sources: readonly HistorySource[],
+): Promise<VNode> {
+  const shown = {
+    title: panelWords.ownColumns[visit.lang],
+    fields: record.fields.filter((field) => field.own),
+  };
+  const { details, history } = await teamBlocks({ visit, record, level: 'h2' }, shown, sources);
+  return (
+    <div class="profile-team">
+      <div class="record">{details}</div>
+      <div class="record">
+        {history}
+        <p class="record-details">{overviewWords.teamOnly[visit.lang]}</p>
       </div>
-    </aside>
+    </div>
+  );
+}
+
+/** The values of the territory's public columns. */
+async function publicColumns(visit: Visit, slug: string): Promise<VNode | null> {
+  const fields = (await ownFields(visit.ctx)).filter((field) => field.public);
+  const [stored] = fields.length === 0 ? [] : await storedActors(visit.ctx, { slugs: [slug] });
+  if (!stored) return null;
+  const title = panelWords.ownColumns[visit.lang];
+  return (
+    <FieldsBlock visit={visit} title={title} level="h2" stored={stored} fields={fields} isEditable={false} />
+  );
+}
+
+/** The company facts that neither the key figures nor another section show. */
+function OtherFacts({
+  visit,
+  slug,
+  facts,
+}: {
+  visit: Visit;
+  slug: string;
+  facts: FactsByType;
+}): VNode | null {
+  if ([facts.grant, facts.debt, facts.valuation, facts.exit].every((some) => some.length === 0)) return null;
+  const others = { ...facts, round: [], turnover: [], headcount: [], office: [] };
+  return <CompanyFacts visit={visit} facts={others} slug={slug} />;
+}
+
+/** Earlier years, definitions and sources of the key figures. */
+function FigureDetails({
+  visit,
+  profile: { actor },
+  whole: { facts, figures },
+}: ProvenanceProps): VNode | null {
+  const { lang } = visit;
+  if (!hasFacts(facts) && figures.length === 0) return null;
+  return (
+    <details class="provenance">
+      <summary>
+        <strong>{overviewWords.figureDetails[lang]}</strong>{' '}
+        <small>{overviewWords.figureDetailsHint[lang]}</small>
+      </summary>
+      <div class="stack">
+        <CompanyCharts lang={lang} facts={facts} today={civilDay(visit.ctx.now())} />
+        {hasFacts(facts) && (
+          <p>
+            <a href={visit.href(`/acteurs/${actor.slug}/faits`)}>{overviewWords.allFacts[lang]}</a>
+          </p>
+        )}
+        <ProfileFigures visit={visit} slug={actor.slug} told={figures} />
+      </div>
+    </details>
   );
 }
 
@@ -224,11 +290,11 @@ type ProvenanceProps = {
   whole: Awaited<ReturnType<typeof wholeProfile>>;
 };
 
-/** Folded for visitors, open for the team, who work on these values. */
+/** Where each value and link was read, and the values that differ. */
 function Provenance({ visit, profile: { actor, relations }, whole }: ProvenanceProps) {
   const { lang } = visit;
   return (
-    <details class="provenance" open={whole.may.merge}>
+    <details class="provenance">
       <summary>
         <strong>{overviewWords.provenance[lang]}</strong> <small>{overviewWords.provenanceHint[lang]}</small>
       </summary>
@@ -250,46 +316,19 @@ function Provenance({ visit, profile: { actor, relations }, whole }: ProvenanceP
           <ProfileActivities visit={visit} activities={whole.life.activities} />
         </section>
         <ActorUnitsSection visit={visit} actor={actor} units={whole.units} />
-        <ProfileLinks visit={visit} slug={actor.slug} relations={relations} mayKeep={whole.may.keepLinks} />
-        <ProfileSites
-          visit={visit}
-          slug={actor.slug}
-          sites={whole.sites}
-          headSiret={whole.headSiret}
-          mayKeep={whole.may.keepLinks}
-        />
+        <ProfileLinks visit={visit} slug={actor.slug} relations={relations} />
+        <ProfileSites visit={visit} sites={whole.sites} headSiret={whole.headSiret} />
         <WhyHere visit={visit} reasons={whole.reasons} />
+        <MergeHistory visit={visit} merges={whole.merges} undoes={whole.mayMerge ? 'yes' : 'no'} />
+        <p>
+          <a href={visit.href(`/acteurs/${actor.slug}.json`)}>{profileWords.data[lang]}</a>
+        </p>
         <details>
           <summary>{profileWords.marks[lang]}</summary>
           <MarksKey visit={visit} />
         </details>
       </div>
     </details>
-  );
-}
-
-function TeamActions({ visit, actor: { slug, kind } }: { visit: Visit; actor: Actor }) {
-  const { lang } = visit;
-  return (
-    <div class="page-actions">
-      <a class="button" href={visit.href(`/acteurs/${slug}/modifier`)}>
-        {editWords.edit[lang]}
-      </a>
-      <a class="button" data-kind="secondary" href={visit.href(`/acteurs/${slug}/logo`)}>
-        {logoWords.change[lang]}
-      </a>
-      {companyKinds.includes(kind) && (
-        <a class="button" data-kind="secondary" href={visit.href(`/acteurs/${slug}/faits/gestion`)}>
-          {factWords.manage[lang]}
-        </a>
-      )}
-      <a class="button" data-kind="secondary" href={visit.href(`/acteurs/${slug}/archiver`)}>
-        {editWords.archive[lang]}
-      </a>
-      <a class="button" data-kind="secondary" href={visit.href(`/acteurs/${slug}/fusion`)}>
-        {mergeActWords.mergeWith[lang]}
-      </a>
-    </div>
   );
 }
 

@@ -20,11 +20,10 @@ story('somebody opens a profile, reads its source and follows a link to another 
   assert.match(back.text, /Est devenu.*Minalogic, le 2 avril 2015/);
 });
 
-story('each unknown is said at its place', async (world) => {
+story('unknown values are not listed', async (world) => {
   const page = await world.visitor().get('/acteurs/la-turbine-coop');
   const unknown = page.root.querySelectorAll('.facts .unknown').map((one) => one.text);
-  // Other names, SIREN, town, layer, fields, beginning, end, website.
-  assert.equal(unknown.length, 8);
+  assert.deepEqual(unknown, []);
   assert.doesNotMatch(page.text, /null|undefined/);
 });
 

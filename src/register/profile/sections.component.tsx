@@ -1,7 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { Mark } from '#evidence/parts.tsx';
 import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
-import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -9,11 +8,11 @@ import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { Activity } from '#sirene/parts.tsx';
 import { formatSiren } from '#sirene/public.ts';
 import { fieldsInOrder, kindText } from '../actors/display.rules.ts';
+import { actorFieldNames } from '../actors/fields.messages.ts';
 import { FieldValues } from '../actors/values.component.tsx';
 import { valueWords } from '../actors/values.messages.ts';
 import type { FieldTold } from '../actors/values.queries.ts';
 import type { Actor, ActorName, ActorRelation } from '../core/actor.rules.ts';
-import { livingPermissions } from '../core/permissions.ts';
 import { type PlainField, plainFields } from '../core/plain-fields.rules.ts';
 import { inclusionWords, profileWords } from '../core/profile.messages.ts';
 import { layers } from '../core/vocabulary.rules.ts';
@@ -22,7 +21,7 @@ import type { FiguresOfIndicator, FiguresOfYear } from '../figures/figures.queri
 import { figureWords } from '../figures/messages.ts';
 import { definitionText, FigureCell } from '../figures/table.component.tsx';
 import { RelationGroups, SiteList } from '../links/lists.component.tsx';
-import { linkWords, siteWords } from '../links/messages.ts';
+import { siteWords } from '../links/messages.ts';
 import type { ToldSite } from '../links/sites.queries.ts';
 import type { ActorField } from '../model/actor-fields.rules.ts';
 import { inclusionText, isIncluded } from '../model/inclusion.rules.ts';
@@ -49,53 +48,60 @@ interface FactsProps {
   readonly unitState: MatchState;
 }
 
-/** Every fact of a profile; what is not known says so at its place, so that nothing is missing silently. */
+/** The facts that are known. An unknown one is listed only if sources disagree about it. */
 export function ActorFacts({ visit, actor, unitHref, told, sharing, supervised, unitState }: FactsProps) {
   const { lang } = visit;
   const w = inLang(profileWords, lang);
   const values = (field: ActorField) => (
     <FieldValues visit={visit} slug={actor.slug} told={told} field={field} />
   );
-  const named = actor.otherNames.length > 0 ? actor.otherNames.join(', ') : <Unknown text={w.none} />;
+  const isDisputed = (field: ActorField): boolean =>
+    told.some((one) => one.field === field && one.values.length > 1);
+  const fact = (field: ActorField, term: string, value: ComponentChildren, unknown: string = w.unknown) =>
+    (value || isDisputed(field)) && (
+      <Fact key={field} term={term}>
+        {value || <Unknown text={unknown} />} {values(field)}
+      </Fact>
+    );
   const fields = fieldsInOrder(actor)
     .map((field) => field.name[lang])
     .join(', ');
+  const hasSiren = actor.siren !== null || supervised || unitState === 'not_a_unit' || isDisputed('siren');
+  const commune = actor.commune !== null && (
+    <>
+      {actor.commune}
+      {actor.communeCode !== null && <small class="muted"> ({w.insee(actor.communeCode)})</small>}
+    </>
+  );
   return (
     <dl class="facts">
-      <Fact term={w.otherNames}>
-        {named} {values('name')} {values('other_names')}
-      </Fact>
-      <Fact term={w.kind}>
-        {kindText(actor, lang)} {values('kind')}
-      </Fact>
-      <Fact term={w.siren}>
-        <SirenFact
-          actor={actor}
-          unitHref={unitHref}
-          supervised={supervised}
-          unitState={unitState}
-          lang={lang}
-        />{' '}
-        {values('siren')}
-        <SharedSiren visit={visit} sharing={sharing} />
-      </Fact>
-      <Fact term={w.commune}>
-        {actor.commune === null ? <Unknown text={w.unknownPlace} /> : actor.commune}
-        {actor.communeCode !== null && <small class="muted"> ({w.insee(actor.communeCode)})</small>}{' '}
-        {values('commune')}
-      </Fact>
-      <Fact term={w.layer}>
-        {actor.layer === null ? <Unknown text={w.unknownPlace} /> : layers[actor.layer][lang]}{' '}
-        {values('layer')}
-      </Fact>
-      <Fact term={w.domains}>
-        {fields === '' ? <Unknown text={w.unknownPlural} /> : fields} {values('domains')}
-      </Fact>
-      {plainFields.map(({ key, label, type, property }) => (
-        <Fact key={key} term={label[lang]}>
-          <PlainFact type={type} value={actor[property]} lang={lang} /> {values(key)}
+      {isDisputed('name') && fact('name', actorFieldNames.name[lang], actor.name)}
+      {fact('other_names', w.otherNames, actor.otherNames.join(', '), w.none)}
+      {fact('kind', w.kind, kindText(actor, lang))}
+      {hasSiren && (
+        <Fact term={w.siren}>
+          <SirenFact
+            actor={actor}
+            unitHref={unitHref}
+            supervised={supervised}
+            unitState={unitState}
+            lang={lang}
+          />{' '}
+          {values('siren')}
+          <SharedSiren visit={visit} sharing={sharing} />
         </Fact>
-      ))}
+      )}
+      {fact('commune', w.commune, commune, w.unknownPlace)}
+      {fact('layer', w.layer, actor.layer && layers[actor.layer][lang], w.unknownPlace)}
+      {fact('domains', w.domains, fields, w.unknownPlural)}
+      {plainFields.map(({ key, label, type, property }) =>
+        fact(
+          key,
+          label[lang],
+          plainFact(type, actor[property], lang),
+          type === 'date' ? w.unknownPlace : w.unknown,
+        ),
+      )}
       <Fact term={w.source}>
         <Mark visit={{ lang }} mark={actor.mark} /> <SourceLine source={actor.source} lang={lang} />
       </Fact>
@@ -139,25 +145,15 @@ function SharedSiren({ visit, sharing }: Pick<FactsProps, 'visit' | 'sharing'>) 
   );
 }
 
-/** A website in clear HTTP comes from an old list: printed as that list writes it, never linked. */
-function PlainFact({
-  type,
-  value,
-  lang,
-}: {
-  type: PlainField['type'];
-  value: string | null;
-  lang: Lang;
-}): ComponentChildren {
+function plainFact(type: PlainField['type'], value: string | null, lang: Lang): ComponentChildren {
+  if (value === null) return null;
   if (type === 'link') return <WebsiteFact website={value} lang={lang} />;
-  if (value === null)
-    return <Unknown text={profileWords[type === 'date' ? 'unknownPlace' : 'unknown'][lang]} />;
   return type === 'date' ? formatPartialDate(value, lang) : value;
 }
 
-function WebsiteFact({ website, lang }: { website: string | null; lang: Lang }) {
+/** A website in clear HTTP comes from an old list: printed as that list writes it, never linked. */
+function WebsiteFact({ website, lang }: { website: string; lang: Lang }) {
   const w = inLang(profileWords, lang);
-  if (website === null) return <Unknown text={w.unknown} />;
   if (websiteStanding(website) === 'linked') {
     return (
       <a href={website} rel="external">
@@ -210,84 +206,70 @@ export function WhyHere({ visit, reasons }: { visit: Visit; reasons: readonly To
 
 type SitesProps = {
   visit: Visit;
-  slug: string;
   sites: readonly ToldSite[];
   headSiret: string | null;
-  mayKeep: boolean;
 };
 
-/** Where the actor is established; its team may add to it. */
-export function ProfileSites({ visit, slug, sites, headSiret, mayKeep }: SitesProps) {
-  if (sites.length === 0 && !mayKeep) return null;
+/** Where the actor is established. */
+export function ProfileSites({ visit, sites, headSiret }: SitesProps) {
+  if (sites.length === 0) return null;
   return (
     <section class="stack" aria-labelledby="places">
       <h2 id="places">{siteWords.title[visit.lang]}</h2>
       <SiteList visit={visit} sites={sites} headSiret={headSiret} />
-      {mayKeep && (
-        <p>
-          <a href={visit.href(`/acteurs/${slug}/implantations`)}>{siteWords.keep[visit.lang]}</a>
-        </p>
-      )}
     </section>
   );
 }
 
-type LinksProps = { visit: Visit; slug: string; relations: readonly ActorRelation[]; mayKeep: boolean };
+type LinksProps = { visit: Visit; slug: string; relations: readonly ActorRelation[] };
 
-/** The links of the actor with their sources; its team may add one. */
-export function ProfileLinks({ visit, slug, relations, mayKeep }: LinksProps) {
-  if (relations.length === 0 && !mayKeep) return null;
+/** The links of the actor with their sources. */
+export function ProfileLinks({ visit, slug, relations }: LinksProps) {
+  if (relations.length === 0) return null;
   return (
     <section class="stack" aria-labelledby="relations">
       <h2 id="relations">{profileWords.relations[visit.lang]}</h2>
       <RelationGroups visit={visit} slug={slug} relations={relations} />
-      {mayKeep && (
-        <p>
-          <a href={visit.href(`/acteurs/${slug}/liens`)}>{linkWords.keep[visit.lang]}</a>
-        </p>
-      )}
     </section>
   );
 }
 
-type Props = { visit: Visit; slug: string; told: readonly FiguresOfIndicator[]; enters: boolean };
+type Props = { visit: Visit; slug: string; told: readonly FiguresOfIndicator[] };
 
 const yearsMax = 5;
 
 /** The figures of an actor on its profile: the last years of each, those that rivals contest said; the rest is one page further. */
-export function ProfileFigures({ visit, slug, told, enters }: Props) {
+export function ProfileFigures({ visit, slug, told }: Props) {
   const { lang } = visit;
   const w = inLang(figureWords, lang);
   // What was entered only as company facts has its own section.
   const standing = told.filter(({ years }) =>
     years.some(({ figures }) => figures.some((one) => one.code !== null)),
   );
-  if (standing.length === 0 && !enters) return null;
+  if (standing.length === 0) return null;
   return (
     <section class="stack" data-gap="small" aria-labelledby="figures">
       <h2 id="figures">{w.short}</h2>
-      {standing.length > 0 && (
-        <dl class="facts">
-          {standing.map(({ indicator, years }) => (
-            <Fact key={indicator.code} term={indicator.name[lang]}>
-              <ul>
-                {years.slice(0, yearsMax).map((year) => (
-                  <li key={year.year}>
-                    {periodSaid(indicator.kind, year.figures[0]?.period ?? String(year.year), lang)}
-                    {lang === 'fr' ? ' : ' : ': '}
-                    <ShownValue visit={visit} indicator={indicator} year={year} />
-                  </li>
-                ))}
-              </ul>
-              <small class="muted" lang={untranslated(indicator.definition, lang)}>
-                {definitionText(indicator, visit)}
-              </small>
-            </Fact>
-          ))}
-        </dl>
-      )}
+      <dl class="facts">
+        {standing.map(({ indicator, years }) => (
+          <Fact key={indicator.code} term={indicator.name[lang]}>
+            <ul>
+              {years.slice(0, yearsMax).map((year) => (
+                <li key={year.year}>
+                  {periodSaid(indicator.kind, year.figures[0]?.period ?? String(year.year), lang)}
+                  {lang === 'fr' ? ' : ' : ': '}
+                  <ShownValue visit={visit} indicator={indicator} year={year} />
+                </li>
+              ))}
+            </ul>
+            <small class="muted" lang={untranslated(indicator.definition, lang)}>
+              {definitionText(indicator, visit)}
+            </small>
+          </Fact>
+        ))}
+      </dl>
       <p>
-        <a href={visit.href(`/acteurs/${slug}/chiffres`)}>{standing.length > 0 ? w.all : w.enter}</a>
+        <a href={visit.href(`/acteurs/${slug}/chiffres`)}>{w.all}</a>
       </p>
     </section>
   );
@@ -356,7 +338,7 @@ export function ProfileLife({ visit, actor, confirmedOn }: LifeProps) {
   const w = inLang(reviewWords, lang);
   const old = freshnessOf(confirmedOn, actor.kind, civilDay(visit.ctx.now())) === 'to review';
   return (
-    <>
+    <div class="profile-about">
       <p>
         {confirmedOn === null ? w.neverConfirmed : w.confirmed(formatPartialDate(confirmedOn, lang))}{' '}
         {old && (
@@ -370,13 +352,7 @@ export function ProfileLife({ visit, actor, confirmedOn }: LifeProps) {
       </p>
       <p>
         <a href={visit.href(`/acteurs/${actor.slug}/revendication`)}>{w.claim}</a>
-        {may(visit.viewer, livingPermissions, 'actor.confirm') && (
-          <>
-            {' · '}
-            <a href={visit.href(`/acteurs/${actor.slug}/confirmation`)}>{w.confirmShort}</a>
-          </>
-        )}
       </p>
-    </>
+    </div>
   );
 }

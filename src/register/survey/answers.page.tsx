@@ -13,6 +13,7 @@ import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { contactRefusals, contactWords } from '../contacts/messages.ts';
+import { type OpenPanel, withPanel } from '../core/panel.page.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { actorFields } from '../fields/queries.ts';
 import { campaignFrame, loadCampaign } from './campaign.page.tsx';
@@ -163,7 +164,7 @@ async function decisionNotice(visit: Visit, campaign: Campaign, id: string | nul
 }
 
 /** GET /territoire/enquetes/:id/reponses */
-export const showAnswers: Screen = async (visit) => {
+export const showAnswers = async (visit: Visit, open?: OpenPanel): Promise<Response> => {
   const w = inLang(answerWords, visit.lang);
   const campaign = await loadCampaign(visit);
   const list = await answerList(visit, campaign);
@@ -188,7 +189,7 @@ export const showAnswers: Screen = async (visit) => {
     body: (
       <>
         {await decisionNotice(visit, campaign, visit.url.searchParams.get('decision'))}
-        {await listView(visit, list)}
+        {await listView(visit, withPanel(list, open))}
       </>
     ),
   });

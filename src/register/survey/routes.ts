@@ -26,11 +26,15 @@ export const surveyRoutes: readonly Route[] = [
   ...form(`${invitations}/relance`, edit, reminderForm),
   ...form(`${invitations}/nouveau-lien/:invitation`, edit, reissueForm),
   ...form(`${invitations}/desactivation`, edit, revocationForm),
-  at('GET', answers, edit, showAnswers),
   ...listRoutes(answers, { readers: edit, load: loadAnswerList }),
   at('GET', `${answers}/detail/:answer`, edit, showAnswer),
   ...form(`${answers}/correction/:answer`, edit, correctionForm),
   ...form(`${answers}/decision`, edit, decisionForm),
-  at('POST', `${answers}/annulation`, edit, undoForm.postOn(showAnswers)),
+  at(
+    'POST',
+    `${answers}/annulation`,
+    edit,
+    undoForm.postOn((visit) => showAnswers(visit)),
+  ),
   ...form('/territoire/questionnaire/:token', everybody(), questionnaireForm),
 ];

@@ -12,7 +12,6 @@ import { showTable, viewDeletion, viewForm } from './table.page.tsx';
 const edit = those(registerPermissions, 'actor.edit');
 
 export const tableRoutes: readonly Route[] = [
-  at('GET', '/territoire/acteurs', edit, showTable),
   ...listRoutes('/territoire/acteurs', { readers: edit, writers: edit, load: actorTable }),
   at('GET', '/territoire/acteurs/lignes.json', edit, readGridRows),
   at('POST', '/territoire/acteurs/cellules.json', edit, saveGridCells),
@@ -25,5 +24,10 @@ export const tableRoutes: readonly Route[] = [
   ...form('/territoire/acteurs/selection/archivage', edit, archiveForm),
   ...form('/territoire/archives/selection/restauration', edit, restorationForm),
   ...form('/territoire/acteurs/vues/nouvelle', edit, viewForm),
-  at('POST', '/territoire/acteurs/vues/suppression', edit, viewDeletion.postOn(showTable)),
+  at(
+    'POST',
+    '/territoire/acteurs/vues/suppression',
+    edit,
+    viewDeletion.postOn((visit) => showTable(visit)),
+  ),
 ];

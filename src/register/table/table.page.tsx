@@ -3,10 +3,11 @@ import { refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { withSelection } from '#kit/lists/rows.ts';
 import { page } from '#kit/ui/page.tsx';
+import type { OpenPanel } from '../core/panel.page.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { withdrawView } from '../saved-views/actions.ts';
 import { listViewForm } from '../saved-views/list-views.page.ts';
@@ -19,9 +20,10 @@ import { actorTable } from './list.page.tsx';
 import { tableWords } from './messages.ts';
 
 /** GET /territoire/acteurs */
-export const showTable: Screen = async (visit) => {
+export const showTable = async (visit: Visit, open?: OpenPanel): Promise<Response> => {
   const w = inLang(tableWords, visit.lang);
   const table = await actorTable(visit);
+  const panel = async (key: string) => (open && /^\d{1,9}$/.test(key) ? open({ rank: Number(key) }) : null);
   const search = table.address.slice(tablePath.length);
   return page(visit, {
     title: w.title,
@@ -40,7 +42,7 @@ export const showTable: Screen = async (visit) => {
         data-save={visit.href(`${tablePath}/cellules.json`)}
       >
         {await changeNotice(visit, { query: search.slice(1) })}
-        {await listView(visit, table)}
+        {await listView(visit, { ...table, ...(open && { panel }) })}
       </div>
     ),
   });

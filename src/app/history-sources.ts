@@ -1,0 +1,13 @@
+import { championHistory } from '#champions/showcase/history.component.ts';
+import { eventHistory } from '#events/registrations/history.component.ts';
+import { fundingHistory } from '#funding/overview/history.component.ts';
+import { missionHistory } from '#outreach/missions/history.component.ts';
+import type { HistorySource } from '#register/parts.tsx';
+
+/** What the modules above the register add to an organisation's history. */
+export const historySources: readonly HistorySource[] = [
+  eventHistory,
+  fundingHistory,
+  championHistory,
+  missionHistory,
+];

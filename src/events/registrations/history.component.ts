@@ -1,0 +1,15 @@
+import type { HistorySource } from '#register/parts.tsx';
+import { registrationsPath } from '../core/rules.ts';
+import { participationWords } from './history.messages.ts';
+import { participationsOf } from './history.queries.ts';
+
+/** For an organisation's history: the territory's events that its people came to. */
+export const eventHistory: HistorySource = async ({ ctx, lang }, subject, limit) =>
+  (await participationsOf(ctx, subject, limit)).map((event) => ({
+    kind: 'event',
+    when: event.startsAt,
+    label: participationWords[event.state][lang],
+    title: event.title,
+    path: registrationsPath(event),
+    details: [event.people.join(', '), event.isCancelled ? participationWords.cancelled[lang] : null],
+  }));

@@ -1,0 +1,74 @@
+import type { VNode } from 'preact';
+import { contactHref } from '#kit/base/contact-link.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { contactWords } from '../contacts/messages.ts';
+import { type Contact, contactName } from '../contacts/queries.ts';
+import { Block, type BlockProps } from './block.component.tsx';
+import { contactForm } from './forms.page.ts';
+import { panelWords } from './messages.ts';
+
+export function ContactsBlock({ visit, record, level }: BlockProps): VNode {
+  const w = inLang(contactWords, visit.lang);
+  const { contacts } = record;
+  return (
+    <Block id="record-contacts" title={w.title} level={level}>
+      {contacts.length > 0 && (
+        <ul class="record-rows">
+          {contacts.map((contact) => (
+            <li key={contact.id}>
+              <ContactLines visit={visit} contact={contact} isMarked={contact.main && contacts.length > 1} />
+              <contactForm.Form
+                visit={visit}
+                thing={{ actor: record, contact, isFirst: false }}
+                folded={panelWords.edit[visit.lang]}
+                about={contactName(contact)}
+              />
+            </li>
+          ))}
+        </ul>
+      )}
+      <div class="record-add">
+        <contactForm.Form
+          visit={visit}
+          thing={{ actor: record, contact: null, isFirst: contacts.length === 0 }}
+          folded={w.add}
+        />
+      </div>
+    </Block>
+  );
+}
+
+function ContactLines({
+  visit,
+  contact,
+  isMarked,
+}: {
+  visit: Visit;
+  contact: Contact;
+  isMarked: boolean;
+}): VNode {
+  const { name, jobTitle, email, phone } = contact;
+  const call = phone && contactHref('phone', phone);
+  return (
+    <div>
+      {(name || jobTitle || isMarked) && (
+        <p>
+          {name && (
+            <strong>
+              <bdi>{name}</bdi>
+            </strong>
+          )}{' '}
+          {jobTitle && <bdi class="muted">{jobTitle}</bdi>}{' '}
+          {isMarked && <span class="record-mark">{panelWords.main[visit.lang]}</span>}
+        </p>
+      )}
+      {(email || phone) && (
+        <p class="record-links">
+          {email && <a href={contactHref('email', email) ?? undefined}>{email}</a>}{' '}
+          {call ? <a href={call}>{phone}</a> : phone}
+        </p>
+      )}
+    </div>
+  );
+}

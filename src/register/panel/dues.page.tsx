@@ -1,0 +1,85 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { hasArea } from '#kit/context/areas.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
+import { lastReminders } from '../contacts/sent-mail.queries.ts';
+import { memberWords } from '../memberships/messages.ts';
+import { readMemberships } from '../memberships/queries.ts';
+import { type Membership, membersPath } from '../memberships/rules.ts';
+import { Block, type BlockProps } from './block.component.tsx';
+import { duesForm, paymentForm } from './forms.page.ts';
+import { panelWords } from './messages.ts';
+import { hasMemberships } from './queries.ts';
+
+const yearsShown = 2;
+
+/** Null in a territory that records no members. */
+export async function duesBlock(props: BlockProps): Promise<VNode | null> {
+  const { visit, record, level } = props;
+  const { ctx, lang } = visit;
+  const w = inLang(panelWords, lang);
+  if (!hasArea(ctx, 'members')) return null;
+  const memberships = (await readMemberships(ctx, [record.id])).toSorted((a, b) => b.year - a.year);
+  if (memberships.length === 0 && !(await hasMemberships(ctx))) return null;
+  const reminder = (await lastReminders(ctx, [record.id])).get(record.id);
+  return (
+    <Block id="record-dues" title={w.dues} level={level}>
+      {memberships.length > 0 && <Memberships {...props} rows={memberships.slice(0, yearsShown)} />}
+      {memberships.length > yearsShown && (
+        <details class="record-more" open={hasRefusedForm(visit)}>
+          <summary>{w.earlierYears}</summary>
+          <Memberships {...props} rows={memberships.slice(yearsShown)} />
+        </details>
+      )}
+      {reminder && <p class="muted">{w.lastReminder(formatPartialDate(reminder, lang))}</p>}
+      <div class="record-add">
+        <duesForm.Form
+          visit={visit}
+          thing={{ actor: record, membership: null, latest: memberships[0] }}
+          folded={memberWords.add[lang]}
+        />
+      </div>
+    </Block>
+  );
+}
+
+function Memberships({ visit, record, rows }: BlockProps & { rows: readonly Membership[] }): VNode {
+  const { lang } = visit;
+  const w = inLang(memberWords, lang);
+  return (
+    <ul class="record-rows">
+      {rows.map((membership) => {
+        const { id, year, category, duesCents, paid } = membership;
+        const thing = { actor: record, membership };
+        const about = `${w.dues} ${year}`;
+        return (
+          <li key={id}>
+            <div class="record-dues">
+              <strong>{year}</strong>{' '}
+              <span class="badge" data-tone={paid ? 'success' : 'warning'}>
+                {paid ? w.paid : w.unpaid}
+              </span>{' '}
+              <span>
+                {[duesCents !== null && formatAmount(duesCents, lang), category].filter(Boolean).join(' · ')}
+              </span>
+              {!paid && <paymentForm.Form visit={visit} thing={thing} about={about} />}
+            </div>
+            <duesForm.Form
+              visit={visit}
+              thing={thing}
+              folded={panelWords.edit[lang]}
+              about={about}
+              beside={
+                <a href={visit.href(`${membersPath}/selection/suppression?annee=${year}&ligne=${id}`)}>
+                  {w.delete}
+                </a>
+              }
+            />
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

@@ -1,0 +1,277 @@
+// The forms of the panel and of an organisation's page. Each is sent to the address that shows it, so that it comes back to the same view.
+import { inLang } from '#kit/base/i18n.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { hasArea } from '#kit/context/areas.ts';
+import { isChoice } from '#kit/fields/field.ts';
+import { fieldQuestion, formValue, readAnswer } from '#kit/fields/form.ts';
+import { fieldForm } from '#kit/fields/record-form.ts';
+import { byField, type DeclaredForm, declareForm, type Sent } from '#kit/forms/declare-form.tsx';
+import type { FormRefusal } from '#kit/forms/faults.ts';
+import type { FieldRefusal } from '#kit/forms/form-reader.ts';
+import type { Button, FormSpec } from '#kit/forms/form-spec.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { deleteRows, restoreRows, saveContact } from '../contacts/actions.ts';
+import { contactFields } from '../contacts/fields.rules.ts';
+import { isTeam, type NoteOnActor, noteContent, readNoteOn, submitNote } from '../contacts/forms.page.tsx';
+import { contactRefusals, contactWords } from '../contacts/messages.ts';
+import { type Contact, readContacts, readDeleted } from '../contacts/queries.ts';
+import type { Field, StoredActor } from '../fields/field.rules.ts';
+import { saveMembership } from '../memberships/actions.ts';
+import { memberFields } from '../memberships/fields.rules.ts';
+import { refusals as memberRefusals } from '../memberships/forms.page.tsx';
+import { readMemberships } from '../memberships/queries.ts';
+import type { Membership } from '../memberships/rules.ts';
+import { saveCells } from '../table/cells.actions.ts';
+import { currentYear, readActors, readTableFields } from '../table/rows.queries.ts';
+import { undoChange } from '../table/undo.actions.ts';
+import { sameView } from './address.rules.ts';
+import { panelWords } from './messages.ts';
+import { findProfiles, type Profiles } from './queries.ts';
+
+interface OnActor {
+  readonly actor: Pick<Profiles, 'id' | 'slug' | 'name'>;
+}
+
+/** The organisation that a form names, and the id of its row; null in a form that adds one. */
+async function posted(visit: Visit): Promise<OnActor & { readonly id: string | null }> {
+  const form = await visit.form();
+  const slug = visit.params['slug'] ?? form.text('actor');
+  return {
+    actor: found(isTeam(visit) ? await findProfiles(visit.ctx, { slug }) : null),
+    id: form.text('id') || null,
+  };
+}
+
+function rowWithId<Row extends { readonly id: string }>(rows: readonly Row[], id: string | null): Row | null {
+  return id === null ? null : found(rows.find((one) => one.id === id));
+}
+
+function sentTo(
+  visit: Visit,
+  form: string,
+  { actor }: OnActor,
+  id = '',
+): Pick<FormSpec, 'path' | 'hidden' | 'data'> {
+  // The whole page is drawn again, since the list beside the panel may show what changed.
+  return {
+    path: sameView(visit),
+    hidden: { form, actor: actor.slug, id },
+    data: { 'turbo-frame': '_top', 'turbo-action': 'replace' },
+  };
+}
+
+function saveOrDelete({ lang }: Visit, canDelete: boolean): Button[] {
+  const w = inLang(contactWords, lang);
+  const deletion = { label: w.delete, kind: 'quiet', name: 'act', value: 'delete' } as const;
+  return [{ label: w.save, kind: 'secondary' }, ...(canDelete ? [deletion] : [])];
+}
+
+function afterSave(visit: Visit): string {
+  return sameView(visit, { enregistre: 'oui' });
+}
+
+function afterSaveOrDeletion(deletionId: string | null, visit: Visit): string {
+  return deletionId ? sameView(visit, { supprime: deletionId }) : afterSave(visit);
+}
+
+interface ContactOnActor extends OnActor {
+  readonly contact: Contact | null;
+  readonly isFirst: boolean;
+}
+
+export const contactForm: DeclaredForm<ContactOnActor> = fieldForm({
+  fields: contactFields,
+  load: async (visit): Promise<ContactOnActor> => {
+    const { actor, id } = await posted(visit);
+    const contacts = await readContacts(visit.ctx, [actor.id]);
+    return { actor, contact: rowWithId(contacts, id), isFirst: contacts.length === 0 };
+  },
+  form: (visit, thing) => ({
+    ...sentTo(visit, 'contact', thing, thing.contact?.id),
+    values: { main: thing.isFirst },
+    saved: thing.contact,
+    button: saveOrDelete(visit, thing.contact !== null),
+  }),
+  act: async ({ ctx }, { actor, contact }, { form, changes, once }) => {
+    if (contact && form.text('act') === 'delete') return deleteRows(ctx, 'contact', [contact.id], once);
+    const saved = await saveContact(ctx, { id: contact?.id ?? null, actorId: actor.id }, changes, once);
+    return saved.ok ? ok<string | null>(null) : saved;
+  },
+  refusals: contactRefusals,
+  next: afterSaveOrDeletion,
+  back: afterSave,
+});
+
+export const noteForm: DeclaredForm<NoteOnActor> = declareForm({
+  load: async (visit): Promise<NoteOnActor> => {
+    const { actor, id } = await posted(visit);
+    return readNoteOn(visit, actor, id);
+  },
+  form: (visit, thing) => {
+    const { questions, ...content } = noteContent(visit, thing);
+    const label = panelWords.noteOptions[visit.lang];
+    return {
+      ...content,
+      ...sentTo(visit, 'note', thing, thing.note?.id),
+      questions: [
+        ...questions.slice(0, 1),
+        { kind: 'group', name: 'options', label, folded: 'always', questions: questions.slice(1) },
+      ],
+      button: saveOrDelete(visit, thing.note !== null),
+    };
+  },
+  act: submitNote,
+  refusals: contactRefusals,
+  next: afterSaveOrDeletion,
+  back: afterSave,
+});
+
+interface DuesOnActor extends OnActor {
+  readonly membership: Membership | null;
+  /** Its terms are suggested for a new one. */
+  readonly latest?: Membership | undefined;
+}
+
+async function loadDues(visit: Visit): Promise<DuesOnActor> {
+  if (!hasArea(visit.ctx, 'members')) throw new Stop('NOT_FOUND');
+  const { actor, id } = await posted(visit);
+  return { actor, membership: rowWithId(await readMemberships(visit.ctx, [actor.id]), id) };
+}
+
+const { year, category, duesCents, paid } = memberFields;
+
+export const duesForm: DeclaredForm<DuesOnActor> = fieldForm({
+  fields: { year, category, duesCents, paid },
+  load: loadDues,
+  form: (visit, thing) => ({
+    ...sentTo(visit, 'dues', thing, thing.membership?.id),
+    values: {
+      year: Math.max(currentYear(visit.ctx), (thing.latest?.year ?? 0) + 1),
+      category: thing.latest?.category ?? null,
+      duesCents: thing.latest?.duesCents ?? null,
+    },
+    saved: thing.membership,
+    button: saveOrDelete(visit, false),
+  }),
+  act: ({ ctx }, { actor, membership }, { changes, once }) =>
+    saveMembership(ctx, { id: membership?.id ?? null, profile: actor }, changes, once),
+  refusals: memberRefusals,
+  back: afterSave,
+});
+
+export const paymentForm: DeclaredForm<DuesOnActor> = fieldForm({
+  fields: {},
+  load: loadDues,
+  form: (visit, thing) => ({
+    ...sentTo(visit, 'payment', thing, thing.membership?.id),
+    button: { label: panelWords.markPaid[visit.lang], kind: 'secondary' },
+  }),
+  act: ({ ctx }, { actor, membership }, { once }) =>
+    saveMembership(
+      ctx,
+      { id: found(membership).id, profile: actor },
+      { values: { paid: true }, faults: [] },
+      once,
+    ),
+  refusals: memberRefusals,
+  back: afterSave,
+});
+
+interface CellOnActor extends OnActor {
+  readonly field: Field;
+  readonly stored: StoredActor;
+}
+
+/** Saves one value as a cell of the table does, and answers the change's id. */
+async function saveCell(
+  visit: Visit,
+  { actor, field }: CellOnActor,
+  { form, once }: Sent,
+): Promise<Result<string | null, FormRefusal<FieldRefusal>>> {
+  const { lang } = visit;
+  const fault = (sentence: string) => refuse({ code: 'INVALID', field: field.key, sentence });
+  const chosen = isChoice(field) ? readAnswer(field, form, lang) : null;
+  if (chosen && !chosen.ok) return fault(chosen.refusals.map((one) => one.message[lang]).join(' '));
+  const text = chosen ? field.show(chosen.value, lang) : form.text(field.key);
+  const done = await saveCells(visit, {
+    rows: [{ id: actor.id, cells: [{ column: field.key, text }] }],
+    lang,
+    once,
+  });
+  if (!done.ok) return done;
+  const sentence = done.value.detail[0]?.faults.get(field.key);
+  return sentence === undefined ? ok(done.value.changeId) : fault(sentence);
+}
+
+export const cellForm: DeclaredForm<CellOnActor> = declareForm({
+  load: async (visit): Promise<CellOnActor> => {
+    const { actor, id } = await posted(visit);
+    const field = found((await readTableFields(visit.ctx)).find((one) => one.key === id && one.editable));
+    const [stored] = await readActors(visit.ctx, { ids: [actor.id] }, [field.key]);
+    return { actor, field, stored: found(stored) };
+  },
+  form: (visit, thing) => {
+    const { field, stored } = thing;
+    return {
+      ...sentTo(visit, 'cell', thing, field.key),
+      questions: [fieldQuestion(field, visit.lang)],
+      saved: { [field.key]: formValue(field, field.read(stored), visit.lang) },
+      button: saveOrDelete(visit, false),
+    };
+  },
+  act: saveCell,
+  refusals: {},
+  next: (changeId: string | null, visit) => sameView(visit, { enregistre: changeId ?? 'rien' }),
+  back: afterSave,
+});
+
+interface Undoing extends OnActor {
+  /** A changed value, or a deleted contact or note. */
+  readonly what: 'change' | 'deletion';
+  readonly id: string;
+}
+
+/** Answers whether anything was put back. */
+async function undo(
+  visit: Visit,
+  { what, id }: Undoing,
+  { once }: Sent,
+): Promise<Result<boolean, FormRefusal<keyof typeof contactRefusals | FieldRefusal>>> {
+  if (what === 'change') {
+    const undone = await undoChange(visit, id);
+    return undone.ok ? ok(undone.value.length > 0) : undone;
+  }
+  const ids = (await readDeleted(visit.ctx)).filter((row) => row.deletionId === id).map((row) => row.id);
+  const restored = await restoreRows(visit.ctx, ids, once);
+  return restored.ok ? ok(true) : restored;
+}
+
+export const undoForm: DeclaredForm<Undoing> = declareForm({
+  load: async (visit): Promise<Undoing> => {
+    const { actor, id } = await posted(visit);
+    const what = (await visit.form()).text('form') === 'undo-change' ? 'change' : 'deletion';
+    return { actor, what, id: found(id) };
+  },
+  form: (visit, thing) => ({
+    ...sentTo(visit, `undo-${thing.what}`, thing, thing.id),
+    button: { label: panelWords.undo[visit.lang], kind: 'secondary' },
+  }),
+  act: undo,
+  refusals: contactRefusals,
+  next: (isUndone: boolean, visit) => sameView(visit, { enregistre: isUndone ? 'annule' : 'conserve' }),
+  back: (visit) => sameView(visit, { enregistre: 'annule' }),
+});
+
+/** The POST handler of a page that shows an organisation. A refusal draws `page` again. */
+export function recordForms(page: Screen): Screen {
+  return byField('form', {
+    contact: contactForm.postOn(page),
+    note: noteForm.postOn(page),
+    dues: duesForm.postOn(page),
+    payment: paymentForm.postOn(page),
+    cell: cellForm.postOn(page),
+    'undo-change': undoForm.postOn(page),
+    'undo-deletion': undoForm.postOn(page),
+  });
+}

@@ -1,0 +1,122 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { offered } from '#kit/context/areas.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { TypedText } from '#kit/ui/typed-text.tsx';
+import { contactsOffered } from '../contacts/forms.page.tsx';
+import { contactWords } from '../contacts/messages.ts';
+import { type Contact, contactName, type Note, readNotes } from '../contacts/queries.ts';
+import { sameView } from './address.rules.ts';
+import { Block, type BlockProps } from './block.component.tsx';
+import { noteForm } from './forms.page.ts';
+import { askedEntries, type HistoryEntry, newestFirst, withOlderEntries } from './history.rules.ts';
+import { historyWords, panelWords } from './messages.ts';
+import { teamNames } from './queries.ts';
+import type { HistorySource } from './record.component.ts';
+import { registerSources } from './sources.component.ts';
+
+interface Entry extends HistoryEntry {
+  /** A note is corrected in place. */
+  readonly edited?: { readonly note: Note; readonly contacts: readonly Contact[] };
+}
+
+async function noteEntries({ visit, record }: BlockProps, limit: number): Promise<Entry[]> {
+  const entries: Entry[] = [];
+  for (const note of (await readNotes(visit.ctx, [record.id])).slice(0, limit)) {
+    const contacts = await contactsOffered(visit, record.contacts, note);
+    entries.push({
+      kind: 'note',
+      when: note.notedOn,
+      label: historyWords.note[visit.lang],
+      details: contacts.filter((one) => one.id === note.contactId).map(contactName),
+      mandateId: note.mandateId,
+      edited: { note, contacts },
+    });
+  }
+  return entries;
+}
+
+/** Notes, mail, answers, changes and what the other modules know, the newest first. `?historique=` says how many. */
+export async function historyBlock(props: BlockProps, sources: readonly HistorySource[]): Promise<VNode> {
+  const { visit, record, level } = props;
+  const w = inLang(historyWords, visit.lang);
+  const count = askedEntries(visit.url.searchParams.get('historique'));
+  const read = await Promise.all([
+    noteEntries(props, count + 1),
+    ...[...sources, ...registerSources].map((source) => source(visit, record, count + 1)),
+  ]);
+  const all = newestFirst<Entry>(offered(visit.ctx, read.flat()), civilDay);
+  const entries = all.slice(0, count);
+  const authors = await teamNames(visit.ctx, [...new Set(entries.flatMap((one) => one.mandateId ?? []))]);
+  const older = sameView(visit, { historique: String(withOlderEntries(count)) });
+  return (
+    <Block id="record-history" title={w.title} level={level}>
+      <div class="record-add">
+        <noteForm.Form
+          visit={visit}
+          thing={{ actor: record, contacts: record.contacts, note: null }}
+          folded={contactWords.addNote[visit.lang]}
+        />
+      </div>
+      {entries.length > 0 && (
+        <ol class="record-rows" data-kind="history">
+          {entries.map((entry, rank) => (
+            <EntryRow
+              key={rank}
+              {...props}
+              entry={entry}
+              rank={rank}
+              author={authors.get(entry.mandateId ?? '')}
+            />
+          ))}
+        </ol>
+      )}
+      {all.length > count && (
+        <p class="record-links">
+          <a href={`${visit.href(older)}#entree-${count}`}>{w.older}</a>
+        </p>
+      )}
+    </Block>
+  );
+}
+
+interface RowProps extends BlockProps {
+  readonly entry: Entry;
+  readonly rank: number;
+  readonly author: string | undefined;
+}
+
+function EntryRow({ visit, record, entry, rank, author }: RowProps): VNode {
+  const { lang } = visit;
+  const { kind, when, label, title, path, lines = [], details = [], edited } = entry;
+  const day = typeof when === 'string' ? when : civilDay(when);
+  const date = formatPartialDate(day, lang);
+  const facts = [...details, author && historyWords.by[lang](author)].filter(Boolean);
+  return (
+    <li id={`entree-${rank}`} data-kind={kind}>
+      <div>
+        <p>
+          <strong>{label}</strong>{' '}
+          <time class="muted" datetime={day}>
+            {date}
+          </time>
+        </p>
+        {title && <p>{path ? <a href={visit.href(path)}>{title}</a> : <bdi>{title}</bdi>}</p>}
+        {lines.map((line, at) => (
+          <p key={at}>{line}</p>
+        ))}
+        {edited && <TypedText text={edited.note.body} />}
+        {facts.length > 0 && <p class="record-details">{facts.join(' · ')}</p>}
+      </div>
+      {edited && (
+        <noteForm.Form
+          visit={visit}
+          thing={{ actor: record, ...edited }}
+          folded={panelWords.edit[lang]}
+          about={`${label}, ${date}`}
+        />
+      )}
+    </li>
+  );
+}

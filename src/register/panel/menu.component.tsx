@@ -1,0 +1,61 @@
+import type { VNode } from 'preact';
+import type { Said } from '#kit/base/i18n.ts';
+import { may } from '#kit/context/viewer.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { factWords } from '../company-facts/messages.ts';
+import {
+  figurePermissions,
+  linkPermissions,
+  livingPermissions,
+  mergePermissions,
+} from '../core/permissions.ts';
+import { mergeActWords } from '../duplicates/merge.messages.ts';
+import { editWords } from '../editing/messages.ts';
+import { companyKinds } from '../figure-data/fact.rules.ts';
+import { figureWords } from '../figures/messages.ts';
+import { introductionWords } from '../introductions/messages.ts';
+import { linkWords, siteWords } from '../links/messages.ts';
+import { logoWords } from '../logos/messages.ts';
+import { reviewWords } from '../updates/review.messages.ts';
+import { panelWords } from './messages.ts';
+import type { Profiles } from './queries.ts';
+
+/** What the team does less often to an organisation. */
+export function RecordMenu({
+  visit,
+  actor,
+}: {
+  visit: Visit;
+  actor: Pick<Profiles, 'slug' | 'kind' | 'isActive'>;
+}): VNode {
+  const { lang, viewer } = visit;
+  const keepsLinks = may(viewer, linkPermissions, 'link.keep');
+  const actions: readonly [path: string, label: Said, isOffered: boolean][] = [
+    ['logo', logoWords.change, true],
+    ['faits/gestion', factWords.manage, companyKinds.some((kind) => kind === actor.kind)],
+    ['chiffres', figureWords.enter, may(viewer, figurePermissions, 'figure.enter')],
+    ['liens', linkWords.keep, keepsLinks],
+    ['implantations', siteWords.keep, keepsLinks],
+    ['confirmation', reviewWords.confirmShort, may(viewer, livingPermissions, 'actor.confirm')],
+    ['mise-en-relation', introductionWords.ask, actor.isActive],
+    ['fusion', mergeActWords.mergeWith, may(viewer, mergePermissions, 'actors.merge')],
+    ['archiver', editWords.archive, true],
+  ];
+  return (
+    <details class="record-menu">
+      <summary class="button" data-kind="secondary">
+        {panelWords.actions[lang]}
+      </summary>
+      <ul>
+        {actions.map(
+          ([path, label, isOffered]) =>
+            isOffered && (
+              <li key={path}>
+                <a href={visit.href(`/acteurs/${actor.slug}/${path}`)}>{label[lang]}</a>
+              </li>
+            ),
+        )}
+      </ul>
+    </details>
+  );
+}

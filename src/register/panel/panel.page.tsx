@@ -1,0 +1,89 @@
+// An organisation beside a list, and the same blocks for its own page.
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { Panel } from '#kit/lists/list.ts';
+import { isTeam } from '../contacts/forms.page.tsx';
+import { editWords } from '../editing/messages.ts';
+import type { Field } from '../fields/field.rules.ts';
+import { currentYear, readActors } from '../table/rows.queries.ts';
+import type { BlockProps } from './block.component.tsx';
+import { ContactsBlock } from './contacts.page.tsx';
+import { duesBlock } from './dues.page.tsx';
+import { FieldsBlock } from './fields.page.tsx';
+import { historyBlock } from './history.page.tsx';
+import { RecordMenu } from './menu.component.tsx';
+import { panelWords } from './messages.ts';
+import { RecordNotice } from './notice.page.tsx';
+import { findProfiles, type Which } from './queries.ts';
+import { type HistorySource, readTeamRecord, type TeamRecord } from './record.component.ts';
+
+export type HistorySources = readonly HistorySource[];
+
+/** Null for anybody outside the territory's team, and for an organisation that it does not list. */
+export async function findTeamRecord(visit: Visit, which: Which): Promise<TeamRecord | null> {
+  const profiles = visit.ctx.territory && isTeam(visit) ? await findProfiles(visit.ctx, which) : null;
+  return profiles ? readTeamRecord(visit, profiles) : null;
+}
+
+interface Blocks {
+  /** Contacts, dues and values. */
+  readonly details: VNode;
+  readonly history: VNode;
+}
+
+export async function teamBlocks(
+  props: BlockProps,
+  shown: { readonly title: string; readonly fields: readonly Field[] },
+  sources: HistorySources,
+): Promise<Blocks> {
+  const { visit, record, level } = props;
+  const keys = shown.fields.map((field) => field.key);
+  const [[stored], dues, history] = await Promise.all([
+    readActors(visit.ctx, { ids: [record.id] }, keys),
+    duesBlock(props),
+    historyBlock(props, sources),
+  ]);
+  const details = (
+    <>
+      <ContactsBlock {...props} />
+      {dues}
+      <FieldsBlock {...shown} visit={visit} level={level} stored={found(stored)} isEditable />
+    </>
+  );
+  return { details, history };
+}
+
+/** The territory's own columns, then the main shipped fields. */
+function panelFields({ ctx }: Visit, fields: readonly Field[]): Field[] {
+  const main = ['kind', 'domains', 'commune', `headcount_${currentYear(ctx) - 1}`, 'website', 'siren'];
+  return [
+    ...fields.filter((field) => field.own),
+    ...main.flatMap((key) => fields.filter((one) => one.key === key)),
+  ];
+}
+
+/** The content of a list's side panel. */
+export async function actorPanel(visit: Visit, which: Which, sources: HistorySources): Promise<Panel | null> {
+  const record = await findTeamRecord(visit, which);
+  if (!record) return null;
+  const path = `/acteurs/${record.slug}`;
+  const w = inLang(panelWords, visit.lang);
+  const shown = { title: w.fields, fields: panelFields(visit, record.fields) };
+  const { details, history } = await teamBlocks({ visit, record, level: 'h3' }, shown, sources);
+  const body = (
+    <div class="record">
+      <div class="record-actions">
+        <a class="button" data-kind="secondary" href={visit.href(`${path}/modifier`)}>
+          {editWords.edit[visit.lang]}
+        </a>
+        <RecordMenu visit={visit} actor={record} />
+      </div>
+      <RecordNotice visit={visit} record={record} />
+      {details}
+      {history}
+    </div>
+  );
+  return { title: record.name, path, body };
+}

@@ -1,0 +1,31 @@
+// One organisation as its territory's team sees it, in the panel and on its page.
+import type { Visit } from '#kit/http/visit.ts';
+import { type Contact, readContacts } from '../contacts/queries.ts';
+import type { Field } from '../fields/field.rules.ts';
+import { actorFields } from '../fields/queries.ts';
+import { tableFields } from '../table/columns.rules.ts';
+import { currentYear } from '../table/rows.queries.ts';
+import type { HistoryEntry, HistorySubject } from './history.rules.ts';
+import type { Profiles } from './queries.ts';
+
+export interface TeamRecord extends HistorySubject, Profiles {
+  readonly contacts: readonly Contact[];
+  /** The table's columns. */
+  readonly fields: readonly Field[];
+}
+
+/**
+ * What a module knows of an organisation's past: its latest `limit` entries at least, in any order. It is asked for the territory's team
+ * only, and must itself leave out what this reader may not see. `app/` passes the sources of the modules above this one.
+ */
+export type HistorySource = (
+  visit: Visit,
+  subject: HistorySubject,
+  limit: number,
+) => Promise<readonly HistoryEntry[]>;
+
+export async function readTeamRecord({ ctx }: Visit, profiles: Profiles): Promise<TeamRecord> {
+  const [contacts, declared] = await Promise.all([readContacts(ctx, [profiles.id]), actorFields(ctx)]);
+  const fields = tableFields(declared, currentYear(ctx));
+  return { ...profiles, contacts, fields, addresses: contacts.flatMap((one) => one.email ?? []) };
+}

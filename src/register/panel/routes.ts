@@ -1,0 +1,29 @@
+import type { Route } from '#kit/http/route.ts';
+import { at, those } from '#kit/http/route-line.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { showContacts } from '../contacts/list.page.tsx';
+import type { OpenPanel } from '../core/panel.page.ts';
+import { registerPermissions } from '../core/permissions.ts';
+import { showAnswers } from '../survey/answers.page.tsx';
+import { surveysPath } from '../survey/campaign.rules.ts';
+import { tablePath } from '../table/change.rules.ts';
+import { showTable } from '../table/table.page.tsx';
+import { recordForms } from './forms.page.ts';
+import { actorPanel, type HistorySources } from './panel.page.tsx';
+
+const edit = those(registerPermissions, 'actor.edit');
+
+/** The lists whose rows open an organisation's panel. */
+const lists: Readonly<Record<string, (visit: Visit, open: OpenPanel) => Promise<Response>>> = {
+  [tablePath]: showTable,
+  '/territoire/contacts': showContacts,
+  [`${surveysPath}/:id/reponses`]: showAnswers,
+};
+
+/** Each list's page, and the panel's forms, which are sent to it. */
+export function panelRoutes(sources: HistorySources): Route[] {
+  return Object.entries(lists).flatMap(([path, showList]) => {
+    const show: Screen = (visit) => showList(visit, (which) => actorPanel(visit, which, sources));
+    return [at('GET', path, edit, show), at('POST', path, edit, recordForms(show))];
+  });
+}

@@ -1,0 +1,130 @@
+// The register's own entries of an organisation's history, apart from notes.
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import type { CellValue } from '#kit/fields/field.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { contactWords } from '../contacts/messages.ts';
+import { contactName } from '../contacts/queries.ts';
+import { mergeHistory } from '../duplicates/merges.queries.ts';
+import { type ChangedCell, effectOf } from '../fields/change.rules.ts';
+import type { Field } from '../fields/field.rules.ts';
+import { memberWords } from '../memberships/messages.ts';
+import { membersPath } from '../memberships/rules.ts';
+import { surveysPath } from '../survey/campaign.rules.ts';
+import { answerStates } from '../survey/messages.ts';
+import { tablePath } from '../table/change.rules.ts';
+import { fieldsByKey } from '../table/columns.rules.ts';
+import type { HistoryEntry } from './history.rules.ts';
+import { historyWords } from './messages.ts';
+import {
+  readAnswersOf,
+  readChangesOf,
+  readEnteredValues,
+  readIntroductionsOf,
+  readSentMail,
+} from './queries.ts';
+import type { TeamRecord } from './record.component.ts';
+
+type Source = (visit: Visit, record: TeamRecord, limit: number) => Promise<HistoryEntry[]>;
+
+const listNames: Readonly<Record<string, Said>> = {
+  [tablePath]: historyWords.table,
+  [membersPath]: memberWords.title,
+  [surveysPath]: historyWords.surveys,
+  '/territoire/contacts': contactWords.title,
+};
+
+const mail: Source = async ({ ctx, lang }, record, limit) => {
+  const w = inLang(historyWords, lang);
+  const names = new Map(record.contacts.map((one) => [one.email, contactName(one)]));
+  return (await readSentMail(ctx, record, limit)).map((sent) => {
+    const recipients = sent.recipients.map((address) => names.get(address.toLowerCase()) ?? address);
+    const origin = sent.view ?? listNames[sent.list ?? '']?.[lang];
+    return {
+      kind: 'mail',
+      when: sent.at,
+      label: sent.hasFailed ? w.failedMail : sent.isReminder ? w.reminder : w.mail,
+      title: sent.subject,
+      details: [
+        recipients.length > 0 ? w.to(recipients.join(', ')) : w.erasedMail,
+        origin ? w.from(origin) : null,
+      ],
+      mandateId: sent.mandateId,
+    };
+  });
+};
+
+const introductions: Source = async ({ ctx, lang }, record, limit) =>
+  (await readIntroductionsOf(ctx, record, limit)).map(({ at, name, organisation }) => ({
+    kind: 'mail',
+    when: at,
+    label: historyWords.introduction[lang],
+    title: [name, organisation].filter(Boolean).join(', '),
+  }));
+
+const surveyAnswers: Source = async ({ ctx, lang }, record, limit) =>
+  (await readAnswersOf(ctx, record, limit)).map(({ id, at, name, state, campaignId, title }) => ({
+    kind: 'survey',
+    when: at,
+    label: historyWords.answer[lang],
+    title,
+    path: `${surveysPath}/${campaignId}/reponses/detail/${id}`,
+    details: [answerStates[state][lang], name && historyWords.by[lang](name)],
+  }));
+
+const valueLengthMax = 80;
+
+/** « Commune : Sète → Mèze ». Nothing for a column that was removed since. */
+function cellLines(cell: ChangedCell, fields: readonly Field[], lang: Lang): string[] {
+  const field = fieldsByKey(fields, [cell.key]).get(cell.key);
+  if (!field) return [];
+  const text = (value: CellValue): string => {
+    const shown = field.show(value, lang) || historyWords.blank[lang];
+    return shown.length > valueLengthMax ? `${shown.slice(0, valueLengthMax).toWellFormed()}…` : shown;
+  };
+  const values = cell.before === null ? text(cell.value) : `${text(cell.before)} → ${text(cell.value)}`;
+  return [`${field.label[lang]}${lang === 'fr' ? ' :' : ':'} ${values}`];
+}
+
+const changes: Source = async ({ ctx, lang }, record, limit) =>
+  (await readChangesOf(ctx, record, limit)).map(({ at, mandateId, cells, isUndone }) => {
+    const effect = cells.map(effectOf).find((one) => one !== 'edited') ?? 'edited';
+    return {
+      kind: 'change',
+      when: at,
+      label: historyWords[effect][lang],
+      lines: effect === 'added' ? [] : cells.flatMap((cell) => cellLines(cell, record.fields, lang)),
+      details: [isUndone ? historyWords.undone[lang] : null],
+      mandateId,
+    };
+  });
+
+const enteredValues: Source = async ({ ctx, lang }, record, limit) =>
+  (await readEnteredValues(ctx, record, limit)).map(({ at, mandateId, isImport, keys }) => ({
+    kind: 'change',
+    when: at,
+    label: historyWords[isImport ? 'imported' : 'edited'][lang],
+    title: record.fields
+      .filter((field) => keys.includes(field.key))
+      .map((field) => field.label[lang])
+      .join(', '),
+    path: `/acteurs/${record.slug}/valeurs`,
+    mandateId,
+  }));
+
+const merges: Source = async ({ ctx, lang }, record) =>
+  (await mergeHistory(ctx, record.slug)).flatMap(({ absorbed, survivor, at, undone }): HistoryEntry[] => {
+    const merge = { kind: 'change', title: `${absorbed.name} → ${survivor.name}` } as const;
+    return [
+      ...(undone ? [{ ...merge, when: undone.at, label: historyWords.separated[lang] }] : []),
+      { ...merge, when: at, label: historyWords.merged[lang] },
+    ];
+  });
+
+export const registerSources: readonly Source[] = [
+  mail,
+  introductions,
+  surveyAnswers,
+  merges,
+  changes,
+  enteredValues,
+];
