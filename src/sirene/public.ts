@@ -49,6 +49,7 @@ export type {
 } from './online/api.rules.ts';
 export { type LookedUp, type LookUpQuery, lookUp } from './online/queries.ts';
 export type { OnlineCandidate } from './online/score.rules.ts';
+export { unitFacts } from './units/facts.command.ts';
 export {
   findKnownUnits,
   findUnit,

@@ -18,6 +18,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'api',
     'lists',
     'imports',
+    'questionnaire',
   ],
 
   journal: ['checkpoints'],

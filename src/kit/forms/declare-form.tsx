@@ -14,7 +14,7 @@ import { codeOf, conflictFaults, type FormRefusal, faultsOf, retryAtOf } from '.
 import { beginEdit, EditedMeanwhile } from './form-edits.ts';
 import type { FieldRefusal } from './form-reader.ts';
 import { asTexts, type FormLook, type FormSpec } from './form-spec.ts';
-import { conflictOf, versionField } from './form-version.ts';
+import { conflictOf, versionField, versionOf } from './form-version.ts';
 import { FormView } from './form-view.tsx';
 import { hasUnreportedChange, isConflictCode } from './hidden-version.ts';
 import { idempotencyKey } from './idempotency-key.tsx';
@@ -30,6 +30,13 @@ export interface Sent {
   readonly form: Form;
   readonly files: readonly IncomingFile[];
   readonly once: string;
+}
+
+/** A posted form with other answers or more fields, such as a row that was asked for. */
+export interface Revision {
+  readonly form: Form;
+  /** It comes back as it is, without faults, and its action does not run. */
+  readonly isRedrawn: boolean;
 }
 
 /** What happens when a form is sent. */
@@ -54,6 +61,8 @@ export interface FormHandling<Thing, Code extends string, Done> {
   readonly reloads?: boolean;
   /** The action compares a hidden version under its own lock. `saved` then only merges a refused form, and a save costs no query. */
   readonly checksVersion?: boolean;
+  /** Replaces the posted form before anything else reads it. Not for an upload. */
+  revise?(thing: Thing): Revision | null;
   /** What the file question takes. Its route is then an `upload`. */
   readonly files?: FileFields[string];
   /** The name of the file question; `files` unless said. */
@@ -93,6 +102,8 @@ export function declareForm<Thing, Code extends string, Done>(
     postOn: (page) => async (visit) => {
       const thing = await declaration.load(visit);
       const submission = { declaration, page, visit, thing };
+      const revision = declaration.revise?.(thing);
+      if (revision) return answerRevised({ ...submission, posted: await visit.form() }, revision);
       if (!files) return answer({ ...submission, posted: await visit.form() }, []);
       const texts = new URLSearchParams();
       const read = await readUpload(visit.request, { [fileField]: files }, texts);
@@ -119,6 +130,33 @@ interface Submission<Thing, Done> {
   readonly visit: Visit;
   readonly thing: Thing;
   readonly posted: Form;
+}
+
+function answerRevised<Thing, Done>(
+  original: Submission<Thing, Done>,
+  { form, isRedrawn }: Revision,
+): Promise<Response> {
+  const { declaration, visit, thing, posted } = original;
+  const spec = declaration.form(visit, thing);
+  const fields = fieldsOf(spec.questions, visit.lang);
+  // The version must know a new field as blank, or what is typed in it would look like undoing somebody's change.
+  const added = fields
+    .map((one) => one.name)
+    .filter((name) => name in form.values && !(name in posted.values));
+  const version = posted.text(versionField);
+  const revised =
+    version && added.length > 0 ? withField(form, versionField, `${version}.${versionOf(added, {})}`) : form;
+  const submission = { ...original, posted: revised };
+  if (!isRedrawn) return answer(submission, []);
+  return drawAgain(submission, spec, { values: typedTexts(revised, fields), faults: [] }, 200);
+}
+
+function withField(form: Form, name: string, text: string): Form {
+  return {
+    values: { ...form.values, [name]: text },
+    text: (asked) => (asked === name ? text : form.text(asked)),
+    all: (asked) => (asked === name ? [text] : form.all(asked)),
+  };
 }
 
 async function answer<Thing, Done>(

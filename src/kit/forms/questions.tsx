@@ -54,7 +54,19 @@ export type Question = {
   | { readonly kind: 'group' | 'section'; readonly questions: readonly Question[] }
   /** Repeats its questions, as `<name>-<rank>-<their name>`. */
   | { readonly kind: 'rows'; readonly questions: readonly Question[]; readonly more: string }
+  /** Lays out its own fields. `questions` lists them, for the faults, the dates and the version check. */
+  | {
+      readonly kind: 'custom';
+      readonly questions: readonly Question[];
+      readonly draw: (drawing: Drawing) => VNode;
+    }
 );
+
+/** What a `custom` question is drawn with. */
+export interface Drawing {
+  readonly state: FormState;
+  readonly ask: (question: Question) => VNode;
+}
 
 /** The code of each fault of `state` is already its sentence. */
 interface Props<Q = Question> {
@@ -108,6 +120,8 @@ function Part(props: Props): VNode {
   switch (question.kind) {
     case 'note':
       return <>{question.content ?? <p>{label}</p>}</>;
+    case 'custom':
+      return question.draw({ state, ask: (one) => <Asked key={one.name} {...props} question={one} /> });
     case 'said':
       return <>{each(bothLanguages(question, lang))}</>;
     case 'group':

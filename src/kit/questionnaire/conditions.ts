@@ -1,0 +1,119 @@
+// Conditions on earlier answers: whether they are met, what they say, and which ones cannot work.
+import { inLang, type Lang, type Said } from '../base/i18n.ts';
+import { isOrdered, meets } from '../fields/condition.ts';
+import type { CellValue, Field } from '../fields/field.ts';
+import {
+  type Condition,
+  fieldOf,
+  type Item,
+  isFile,
+  type Questionnaire,
+  type Test,
+  type UnitFact,
+} from './definition.ts';
+import { conditionWords, dayOperatorNames, operatorNames } from './messages.ts';
+
+/** A field of the owner's own form, such as the amount requested. Its key is its name in the form. */
+export interface OwnField extends Field {
+  readonly prefill?: { readonly from: string; readonly fact: UnitFact };
+}
+
+/** The answers so far, by key. A hidden, blank or unreadable one is not there. */
+export type Known = ReadonlyMap<string, { readonly field: Field; readonly value: CellValue }>;
+
+/** A test on an absent answer is not met, whatever its operator. */
+export function isMet({ match, tests }: Condition, known: Known): boolean {
+  const passes = ({ key, op, value = '' }: Test): boolean => {
+    const answer = known.get(key);
+    if (!answer || answer.value === null) return false;
+    if (op === 'answered') return true;
+    if (op === '!=') return meets(answer.field, answer.value, { op: '=', value }) === false;
+    return meets(answer.field, answer.value, { op, value }) === true;
+  };
+  return match === 'all' ? tests.every(passes) : tests.some(passes);
+}
+
+/** What a condition may refer to: the owner's fields, then these items' questions. Files and tables are left out. */
+export function testableFields(items: readonly Item[], ownFields: readonly Field[]): Field[] {
+  return [
+    ...ownFields,
+    ...items.flatMap((one) => (one.kind === 'question' && !isFile(one) ? [fieldOf(one)] : [])),
+  ];
+}
+
+export function operatorsOf(field: Field): Test['op'][] {
+  if (field.type === 'boolean') return ['='];
+  if (isOrdered(field)) return ['<', '<=', '=', '>=', '>', 'answered'];
+  return field.long ? ['answered'] : ['=', '!=', 'answered'];
+}
+
+export function operatorName(field: Field, op: Test['op'], lang: Lang): string {
+  if (field.many && (op === '=' || op === '!='))
+    return conditionWords[op === '=' ? 'includes' : 'excludes'][lang];
+  return (field.type === 'day' ? dayOperatorNames : operatorNames)[op][lang];
+}
+
+/** « “Effectif” est au moins 10 et “Secteur” est Santé » */
+export function conditionText({ match, tests }: Condition, fields: readonly Field[], lang: Lang): string {
+  const w = inLang(conditionWords, lang);
+  const sentence = (test: Test): string => {
+    const field = fields.find((one) => one.key === test.key);
+    if (!field) return w.removedQuestion;
+    const value = test.value !== undefined && fits(field, test) ? field.show(test.value, lang) : '';
+    return `${w.quoted(field.label[lang])} ${operatorName(field, test.op, lang)} ${value}`.trim();
+  };
+  return tests.map(sentence).join(` ${match === 'all' ? w.and : w.or} `);
+}
+
+function fits(field: Field, { op, value }: Test): boolean {
+  if (!operatorsOf(field).includes(op)) return false;
+  if (op === 'answered') return true;
+  if (value === undefined) return false;
+  if (field.choices.length > 0) return field.choices.some((one) => one.code === value);
+  if (field.type === 'day') return /^\d{4}-\d\d-\d\d$/.test(value);
+  return !isOrdered(field) || (field.type === 'number' ? /^-?\d+(\.\d+)?$/ : /^\d+$/).test(value);
+}
+
+export interface ConditionProblem {
+  readonly code: 'REFERS_TO_ITSELF' | 'REFERS_TO_LATER' | 'REFERS_TO_REMOVED' | 'REFERS_TO_UNFIT';
+  /** The item or the rule that holds the reference. */
+  readonly key: string;
+  readonly label: Said;
+}
+
+/** The conditions and prefills that cannot work. */
+export function conditionProblems(
+  { items, rules }: Questionnaire,
+  ownFields: readonly Field[],
+): ConditionProblem[] {
+  const fields = new Map(testableFields(items, ownFields).map((one) => [one.key, one]));
+  const ranks = new Map(items.map((one, rank) => [one.key, rank]));
+  const codeOf = (test: Test, rank: number): ConditionProblem['code'] | null => {
+    const [field, at = -1] = [fields.get(test.key), ranks.get(test.key)];
+    if (at >= rank) return at === rank ? 'REFERS_TO_ITSELF' : 'REFERS_TO_LATER';
+    if (!field) return at < 0 ? 'REFERS_TO_REMOVED' : 'REFERS_TO_UNFIT';
+    return fits(field, test) ? null : 'REFERS_TO_UNFIT';
+  };
+  const prefillCode = (item: Item, rank: number): ConditionProblem['code'] | null => {
+    if (item.kind !== 'question' || !item.prefill) return null;
+    const { from } = item.prefill;
+    return (
+      codeOf({ key: from, op: 'answered' }, rank) ??
+      (fields.get(from)?.type === 'siret' ? null : 'REFERS_TO_UNFIT')
+    );
+  };
+  const holders = [
+    ...items.map((item, rank) => ({
+      ...item,
+      codes: [...(item.when?.tests ?? []).map((test) => codeOf(test, rank)), prefillCode(item, rank)],
+    })),
+    ...rules.map(({ key, when, message }) => ({
+      key,
+      label: message,
+      codes: when.tests.map((test) => codeOf(test, items.length)),
+    })),
+  ];
+  return holders.flatMap(({ key, label, codes }) =>
+    [...new Set(codes)].flatMap((code) => (code ? [{ code, key, label }] : [])),
+  );
+}

@@ -1,0 +1,146 @@
+// A questionnaire being answered, in its owner's form.
+import type { Lang } from '../base/i18n.ts';
+import type { Revision } from '../forms/declare-form.tsx';
+import type { Button } from '../forms/form-spec.ts';
+import { type Form, formOf } from '../http/form.ts';
+import type { Visit } from '../http/visit.ts';
+import {
+  addedLineKeys,
+  addedLinePrefix,
+  answerName,
+  namesOf,
+  rowKeys,
+  type Texts,
+  textsOf,
+} from './answers.ts';
+import type { OwnField } from './conditions.ts';
+import { budgetSides, limits, type Questionnaire } from './definition.ts';
+import { type Evaluation, evaluate } from './evaluate.ts';
+import { type Prefill, prefill, type SiretLookUp, type SiretSource, siretSources } from './prefill.ts';
+import { type Change, followVersion, formerKeys, formerName, itemChanges } from './versions.ts';
+
+/** The name of the buttons that ask for the form again: `refresh`, `add <key>`, `remove <key> <row>`. */
+export const redrawField = 'redraw';
+
+export interface FillingSetup {
+  readonly questionnaire: Questionnaire;
+  readonly ownFields?: readonly OwnField[];
+  /** The draft, or `answerTexts` of what was filed, with the owner's own fields. */
+  readonly stored?: Texts;
+  /** Shown where nothing is stored. */
+  readonly suggested?: Texts;
+  /** The versions under which the draft was saved and the posted form was drawn, if they may be earlier. */
+  readonly storedUnder?: Questionnaire;
+  readonly postedUnder?: Questionnaire;
+  /** What is stored was filed: only another SIRET fills anything in. */
+  readonly isFiled?: boolean;
+  readonly lookUp?: SiretLookUp;
+  /** The names of the files of a file question. Without it, no file is required. */
+  readonly files?: (key: string) => readonly string[];
+  /** Beside each file question: the owner's button that leads to its upload page, or a sentence. */
+  readonly attach?: (key: string) => Button | string;
+}
+
+export interface Filling extends FillingSetup {
+  readonly lang: Lang;
+  readonly ownFields: readonly OwnField[];
+  /** What the form holds now, the owner's fields included. */
+  readonly texts: Texts;
+  /** For the form's `values` and `saved`. */
+  readonly values: Texts;
+  readonly saved: Texts;
+  /** For the form's `revise`. */
+  readonly revision: Revision | null;
+  readonly changes: ReadonlyMap<string, Change>;
+  readonly sources: readonly SiretSource[];
+  readonly prefill: Prefill;
+}
+
+/** Call it in the form's `load`. It reads the posted form, which therefore cannot be an upload. */
+export async function openFilling(visit: Visit, setup: FillingSetup): Promise<Filling> {
+  const { lang } = visit;
+  const { questionnaire, ownFields = [], storedUnder = questionnaire, postedUnder = questionnaire } = setup;
+  const sources = siretSources(questionnaire, ownFields);
+  const followed = followVersion(storedUnder, questionnaire, setup.stored ?? {}, lang);
+  const used = setup.isFiled ? sources.map((one) => [one.usedName, followed[one.name] ?? '']) : [];
+  const stored: Texts = { ...followed, ...Object.fromEntries(used) };
+  const posted = visit.request.method === 'POST' ? await visit.form() : null;
+  const typed = posted
+    ? followVersion(postedUnder, questionnaire, textsOf(posted), lang)
+    : { ...setup.suggested, ...stored };
+  const found = setup.lookUp
+    ? await prefill(sources, typed, setup.lookUp, lang)
+    : { filled: {}, suggested: {}, unknown: [] };
+  const asked = posted?.text(redrawField) ?? '';
+  const texts = withRowChange(questionnaire, { ...typed, ...found.filled }, stored, asked);
+  return {
+    ...setup,
+    lang,
+    ownFields,
+    texts,
+    values: texts,
+    saved: posted
+      ? stored
+      : Object.fromEntries(Object.entries(stored).filter(([name]) => !(name in found.filled))),
+    // Nothing is filed that its author has not seen: only a form that comes back is prefilled.
+    revision: posted && { form: formWith(posted, asked ? texts : typed), isRedrawn: asked !== '' },
+    changes: itemChanges(posted && postedUnder !== questionnaire ? postedUnder : storedUnder, questionnaire),
+    sources,
+    prefill: found,
+  };
+}
+
+function formWith(posted: Form, texts: Texts): Form {
+  const fields = new URLSearchParams();
+  for (const [name, text] of Object.entries(texts)) {
+    const isUntouched = name in posted.values && !name.startsWith('reply') && posted.text(name) === text;
+    for (const one of isUntouched ? posted.all(name) : [text]) fields.append(name, one);
+  }
+  return formOf(fields);
+}
+
+function withRowChange({ items }: Questionnaire, texts: Texts, stored: Texts, asked: string): Texts {
+  const [verb, key, ...place] = asked.split(' ', 4);
+  const item = items.find((one) => one.key === key);
+  if (!item) return texts;
+  const withBlanks = (held: Texts): Texts => ({
+    ...Object.fromEntries(namesOf(item, held).map((name) => [name, ''])),
+    ...held,
+  });
+  if (verb === 'remove') {
+    const row = `${answerName(item.key, ...place)}.`;
+    return withBlanks(
+      Object.fromEntries(Object.entries(texts).filter(([name]) => !`${name}.`.startsWith(row))),
+    );
+  }
+  const side = budgetSides.find((one) => one === place[0]);
+  const keysIn = (held: Texts): string[] => {
+    if (item.kind === 'rows') return rowKeys(item, held);
+    return item.kind === 'budget' && side ? addedLineKeys(item, side, held) : [];
+  };
+  if (keysIn(texts).length >= limits.rows) return texts;
+  const next =
+    1 + Math.max(0, ...[...keysIn(texts), ...keysIn(stored)].map((one) => Number(one.replace(/\D/g, ''))));
+  const path = side ? [side, `${addedLinePrefix[side]}${next}`] : [String(next)];
+  return withBlanks({ ...withBlanks(texts), [answerName(item.key, ...path)]: '' });
+}
+
+/** `evaluate` on what the form holds, or on other texts. */
+export function evaluateFilling(filling: Filling, texts: Texts = filling.texts): Evaluation {
+  const { questionnaire, lang, ownFields, files } = filling;
+  return evaluate(questionnaire, texts, {
+    lang,
+    ownFields,
+    ...(files && { hasFile: (key) => files(key).length > 0 }),
+  });
+}
+
+/** What a draft keeps of the questionnaire, unchecked: hidden and former answers too. */
+export function draftTexts({ questionnaire, texts, sources }: Filling): Texts {
+  const names = [
+    ...questionnaire.items.flatMap((item) => namesOf(item, texts)),
+    ...formerKeys(texts).map(formerName),
+    ...sources.map((one) => one.usedName),
+  ];
+  return Object.fromEntries(names.flatMap((name) => (texts[name] ? [[name, texts[name]]] : [])));
+}

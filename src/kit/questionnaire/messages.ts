@@ -1,0 +1,197 @@
+import type { Said } from '../base/i18n.ts';
+import type { AnswerType, BudgetSide, Item, Test, UnitFact } from './definition.ts';
+
+export const typeNames = {
+  text: { fr: 'Texte court', en: 'Short text' },
+  long: { fr: 'Texte long', en: 'Long text' },
+  markdown: { fr: 'Texte mis en forme', en: 'Formatted text' },
+  integer: { fr: 'Nombre entier', en: 'Whole number' },
+  number: { fr: 'Nombre décimal', en: 'Decimal number' },
+  amount: { fr: 'Montant en euros', en: 'Amount in euros' },
+  day: { fr: 'Date', en: 'Date' },
+  boolean: { fr: 'Oui ou non', en: 'Yes or no' },
+  choice: { fr: 'Un seul choix', en: 'One choice' },
+  choices: { fr: 'Plusieurs choix', en: 'Several choices' },
+  email: { fr: 'Adresse électronique', en: 'E-mail address' },
+  phone: { fr: 'Téléphone', en: 'Phone number' },
+  link: { fr: 'Lien', en: 'Link' },
+  file: { fr: 'Document à joindre', en: 'Document to attach' },
+  siret: { fr: 'SIRET', en: 'SIRET' },
+} as const satisfies Record<AnswerType, Said>;
+
+export const kindNames = {
+  question: { fr: 'Question', en: 'Question' },
+  section: { fr: 'Section', en: 'Section' },
+  note: { fr: 'Texte d’explication', en: 'Explanatory text' },
+  rows: { fr: 'Tableau', en: 'Table' },
+  budget: { fr: 'Budget', en: 'Budget' },
+} as const satisfies Record<Item['kind'], Said>;
+
+export const factNames = {
+  name: { fr: 'Raison sociale', en: 'Legal name' },
+  address: { fr: 'Adresse', en: 'Address' },
+  town: { fr: 'Commune', en: 'Town' },
+  activity: { fr: 'Activité (code NAF)', en: 'Activity (NAF code)' },
+  createdOn: { fr: 'Date de création', en: 'Date of creation' },
+  headcount: { fr: 'Tranche d’effectif', en: 'Headcount bracket' },
+} as const satisfies Record<UnitFact, Said>;
+
+export const checkNames = {
+  balanced: { fr: 'Les dépenses sont égales aux ressources', en: 'Costs equal resources' },
+  cost: {
+    fr: 'Les dépenses sont égales au coût total du projet',
+    en: 'Costs equal the project’s total cost',
+  },
+  asked: { fr: 'Les dépenses atteignent le montant demandé', en: 'Costs are at least the amount requested' },
+} as const;
+
+export const operatorNames = {
+  '=': { fr: 'est', en: 'is' },
+  '!=': { fr: 'n’est pas', en: 'is not' },
+  '>': { fr: 'dépasse', en: 'is more than' },
+  '>=': { fr: 'est au moins', en: 'is at least' },
+  '<': { fr: 'est inférieur à', en: 'is less than' },
+  '<=': { fr: 'est au plus', en: 'is at most' },
+  answered: { fr: 'a une réponse', en: 'is answered' },
+} as const satisfies Record<Test['op'], Said>;
+
+export const dayOperatorNames = {
+  ...operatorNames,
+  '=': { fr: 'est le', en: 'is on' },
+  '>': { fr: 'est après le', en: 'is after' },
+  '>=': { fr: 'est au plus tôt le', en: 'is on or after' },
+  '<': { fr: 'est avant le', en: 'is before' },
+  '<=': { fr: 'est au plus tard le', en: 'is on or before' },
+} as const;
+
+export const conditionWords = {
+  and: { fr: 'et', en: 'and' },
+  or: { fr: 'ou', en: 'or' },
+  includes: { fr: 'comprend', en: 'includes' },
+  excludes: { fr: 'ne comprend pas', en: 'does not include' },
+  quoted: { fr: (text: string) => `« ${text} »`, en: (text: string) => `“${text}”` },
+  removedQuestion: { fr: '(question retirée)', en: '(removed question)' },
+} as const;
+
+export const summaryWords = {
+  required: { fr: 'obligatoire', en: 'required' },
+  optional: { fr: 'facultatif', en: 'optional' },
+  choices: { fr: 'Choix', en: 'Choices' },
+  prefilled: { fr: 'Prérempli d’après le SIRET', en: 'Filled in from the SIRET' },
+  openBudget: { fr: 'Des lignes peuvent être ajoutées.', en: 'Lines can be added.' },
+  order: { fr: 'Ordre des questions', en: 'Order of the questions' },
+  named: {
+    fr: (name: string, text: string) => `${name} : ${text}`,
+    en: (name: string, text: string) => `${name}: ${text}`,
+  },
+  atLeast: { fr: (bound: string) => `Au moins ${bound}.`, en: (bound: string) => `At least ${bound}.` },
+  atMost: { fr: (bound: string) => `Au plus ${bound}.`, en: (bound: string) => `At most ${bound}.` },
+  earliest: { fr: (day: string) => `Au plus tôt le ${day}.`, en: (day: string) => `On or after ${day}.` },
+  latest: { fr: (day: string) => `Au plus tard le ${day}.`, en: (day: string) => `On or before ${day}.` },
+  characters: {
+    fr: (count: number) => `${count} caractères au plus.`,
+    en: (count: number) => `Up to ${count} characters.`,
+  },
+  shownIf: { fr: (text: string) => `Affiché si ${text}`, en: (text: string) => `Shown if ${text}` },
+  ineligibleIf: {
+    fr: (text: string) => `Non éligible si ${text}`,
+    en: (text: string) => `Not eligible if ${text}`,
+  },
+} as const;
+
+export const fillingWords = {
+  questionnaire: { fr: 'Questionnaire', en: 'Questionnaire' },
+  eligibility: { fr: 'Éligibilité', en: 'Eligibility' },
+  ineligible: {
+    fr: 'D’après vos réponses, vous n’êtes pas éligible',
+    en: 'Your answers show that you are not eligible',
+  },
+  refresh: { fr: 'Mettre à jour le formulaire', en: 'Update the form' },
+  choose: { fr: 'Choisissez', en: 'Choose' },
+  noAnswer: { fr: 'Sans réponse', en: 'No answer' },
+  inEuros: { fr: 'En euros.', en: 'In euros.' },
+  noFile: { fr: 'Aucun fichier joint', en: 'No file attached' },
+  added: { fr: 'Nouvelle question', en: 'New question' },
+  changed: { fr: 'Question modifiée', en: 'Changed question' },
+  hasChanged: {
+    fr: 'Le questionnaire a changé depuis votre dernier enregistrement. Les questions nouvelles ou modifiées sont signalées.',
+    en: 'The questionnaire has changed since you last saved. New and changed questions are marked.',
+  },
+  formerAnswer: {
+    fr: 'Votre réponse avant la modification de la question',
+    en: 'Your answer before the question was changed',
+  },
+  removedQuestions: {
+    fr: 'Vos réponses à des questions retirées',
+    en: 'Your answers to questions that were removed',
+  },
+  removedQuestionsText: {
+    fr: 'Elles ne seront pas transmises. Copiez-les si vous en avez besoin.',
+    en: 'They will not be submitted. Copy them if you need them.',
+  },
+  prefilled: {
+    fr: 'Prérempli d’après le SIRET. Corrigez si besoin.',
+    en: 'Filled in from the SIRET. Correct it if needed.',
+  },
+  filledIn: {
+    fr: (names: string) => `Prérempli d’après ce SIRET : ${names}. Corrigez si besoin.`,
+    en: (names: string) => `Filled in from this SIRET: ${names}. Make any corrections needed.`,
+  },
+  unknownSiret: {
+    fr: 'Ce site n’a pas d’informations sur ce SIRET. Il est conservé : remplissez vous-même les autres champs.',
+    en: 'This site has no details for this SIRET. It will be kept. Fill in the other fields yourself.',
+  },
+  row: { fr: (rank: number) => `Ligne ${rank}`, en: (rank: number) => `Row ${rank}` },
+  addRow: { fr: 'Ajouter une ligne', en: 'Add a row' },
+  removeRow: { fr: 'Retirer', en: 'Remove' },
+  costs: { fr: 'Dépenses', en: 'Costs' },
+  resources: { fr: 'Ressources', en: 'Resources' },
+  side: { fr: 'Nature', en: 'Type' },
+  line: { fr: 'Poste', en: 'Item' },
+  rowNumber: { fr: 'Ligne', en: 'Row' },
+  amount: { fr: 'Montant', en: 'Amount' },
+  inEurosOf: { fr: (side: string) => `${side}, en euros`, en: (side: string) => `${side}, in euros` },
+  addLine: {
+    fr: (side: BudgetSide): string => (side === 'costs' ? 'Ajouter une dépense' : 'Ajouter une ressource'),
+    en: (side: BudgetSide): string => (side === 'costs' ? 'Add a cost' : 'Add a resource'),
+  },
+  addedLine: {
+    fr: (side: BudgetSide, rank: number) => `${side === 'costs' ? 'Dépense' : 'Ressource'} ${rank}`,
+    en: (side: BudgetSide, rank: number) => `${side === 'costs' ? 'Cost' : 'Resource'} ${rank}`,
+  },
+  lineLabel: { fr: (line: string) => `${line}, intitulé`, en: (line: string) => `${line}, description` },
+  lineAmount: { fr: (line: string) => `${line}, montant`, en: (line: string) => `${line}, amount` },
+  totalOf: {
+    fr: (side: BudgetSide): string => (side === 'costs' ? 'Total des dépenses' : 'Total des ressources'),
+    en: (side: BudgetSide): string => (side === 'costs' ? 'Total costs' : 'Total resources'),
+  },
+} as const;
+
+export const answerRefusals = {
+  DOCUMENT_MISSING: { fr: 'Il manque le document « {text} ».', en: 'The document “{text}” is missing.' },
+  ROW_REQUIRED: { fr: 'Remplissez au moins une ligne.', en: 'Fill in at least one row.' },
+  TOO_MANY_ROWS: { fr: 'Gardez {text} lignes au plus.', en: 'Keep no more than {text} rows.' },
+  BUDGET_REQUIRED: { fr: 'Saisissez au moins un montant.', en: 'Enter at least one amount.' },
+  DAY_TOO_EARLY: { fr: 'Saisissez le {text} ou une date ultérieure.', en: 'Enter {text} or a later date.' },
+  DAY_TOO_LATE: { fr: 'Saisissez le {text} ou une date antérieure.', en: 'Enter {text} or an earlier date.' },
+  COSTS_OVER_RESOURCES: {
+    fr: 'Le budget n’est pas équilibré : les dépenses dépassent les ressources ({limit}) de {amount}.',
+    en: 'The budget is not balanced: costs exceed resources ({limit}) by {amount}.',
+  },
+  COSTS_UNDER_RESOURCES: {
+    fr: 'Le budget n’est pas équilibré : les ressources ({limit}) dépassent les dépenses de {amount}.',
+    en: 'The budget is not balanced: resources ({limit}) exceed costs by {amount}.',
+  },
+  COSTS_OVER_COST: {
+    fr: 'Les dépenses dépassent le coût total du projet ({limit}) de {amount}.',
+    en: 'Costs exceed the project’s total cost ({limit}) by {amount}.',
+  },
+  COSTS_UNDER_COST: {
+    fr: 'Il manque {amount} de dépenses pour atteindre le coût total du projet ({limit}).',
+    en: 'Costs are {amount} short of the project’s total cost ({limit}).',
+  },
+  COSTS_UNDER_ASKED: {
+    fr: 'Il manque {amount} de dépenses pour atteindre le montant demandé ({limit}).',
+    en: 'Costs are {amount} short of the amount requested ({limit}).',
+  },
+} as const;
