@@ -164,9 +164,9 @@ export async function readReport(reader: User, year: number): Promise<Record<str
   reader.sees('Une année de rencontres.');
   assert.doesNotMatch(reader.text, /\b7 ?00[123]\b/);
   const cards = reader.root.querySelectorAll('li.figure').map((card) => {
-    const [label = '', ...values] = card.children
-      .slice(0, 3)
-      .map((one) => one.text.replace(/\s+/g, ' ').trim());
+    const [label = '', ...values] = ['.figure-label', '.figure-value', '.figure-perimeter'].map(
+      (part) => card.querySelector(part)?.text.replace(/\s+/g, ' ').trim() ?? '',
+    );
     return [label, values.join(' | ')];
   });
   return Object.fromEntries(cards);

@@ -104,7 +104,7 @@ test('a team surveys 200 companies and publishes a report, then compares the nex
   const first = await steps.readReport(visitor, 2026);
   assertFigures(first, {
     Entreprises: /^200 \|/,
-    Emplois: /^50 pour 5 organisations, chiffres de 2026 \| 2025 : non connu/,
+    Emplois: /^50 pour 5 organisations, chiffres de 2026 \| $/,
     [allJobs]: /^21 056 pour 8 organisations/,
     Adhérents: /^30 \d+ à jour de cotisation, \d+ sans paiement \|/,
     Présences: /^1 /,

@@ -46,6 +46,7 @@ export async function companyList(visit: Visit, given?: RuleSet): Promise<Compan
   const missing = missingFactsOf(run);
   const lacking = {
     id: 'manque',
+    filter: true,
     label: missingWords.fact[lang],
     choices: missing.map((one) => ({
       value: one.key,

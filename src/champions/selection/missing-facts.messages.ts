@@ -11,7 +11,7 @@ export const missingWords = {
   },
   fact: { fr: 'Donnée manquante', en: 'Missing data' },
   lacking: { fr: 'Indécises concernées', en: 'Undecided companies affected' },
-  settles: { fr: 'Dont il ne manque que cela', en: 'Of which lack nothing else' },
+  settles: { fr: 'Tranchées par cette seule donnée', en: 'Decided by this alone' },
   fill: { fr: 'Pour la compléter', en: 'To fill it in' },
   table: { fr: 'Saisir dans le tableau', en: 'Enter in the table' },
   survey: { fr: 'Envoyer une enquête', en: 'Send a survey' },

@@ -58,6 +58,12 @@ export const showcaseWords = {
       `Entreprises comptées dans les totaux, mais dont le nom n’est plus affiché : ${count}.`,
     en: (count: number) => `Companies included in the totals whose names are no longer shown: ${count}.`,
   },
+  byHand: {
+    fr: (picked: number, setAside: number) =>
+      `L’équipe a aussi décidé elle-même. Entreprises choisies hors des règles : ${picked}. Entreprises écartées : ${setAside}.`,
+    en: (picked: number, setAside: number) =>
+      `The team also made its own decisions. Companies picked outside the rules: ${picked}. Companies set aside: ${setAside}.`,
+  },
   isNew: { fr: 'Nouvelle entrée', en: 'New entry' },
   founded: { fr: (year: string) => `depuis ${year}`, en: (year: string) => `since ${year}` },
   closed: { fr: (year: string) => `activité terminée en ${year}`, en: (year: string) => `closed in ${year}` },

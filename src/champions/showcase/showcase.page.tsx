@@ -204,6 +204,7 @@ function Selection({ view: { visit, cohort }, rules }: { view: View; rules: Crit
         {w.method(cohort.owner.name, ...days, cohort.ruleVersion)}{' '}
         <a href={visit.href(cohortPath(cohort))}>{w.fullRule}</a>
       </p>
+      {cohort.handPicked + cohort.setAside > 0 && <p>{w.byHand(cohort.handPicked, cohort.setAside)}</p>}
       <RulesSection visit={visit} rules={rules} />
     </section>
   );

@@ -158,13 +158,13 @@ export function ReportBody({ visit, content }: { readonly visit: Visit; readonly
         </nav>
       )}
       {first.length > 0 && (
-        <section class="report-section">
+        <section data-report="">
           <h2>{w.headlines}</h2>
           <Entries entries={first} year={year} lang={lang} />
         </section>
       )}
       {sections.map(({ key, title, text, entries }) => (
-        <section key={key} id={key} class="report-section">
+        <section key={key} id={key} data-report="">
           <h2>{title[lang]}</h2>
           {text[lang] && (
             <div
@@ -177,7 +177,7 @@ export function ReportBody({ visit, content }: { readonly visit: Visit; readonly
         </section>
       ))}
       {entriesOf(content).length > 0 && (
-        <section class="prose report-section">
+        <section class="prose" data-report="">
           <h2>{w.method}</h2>
           {w.methodText.map((text) => (
             <p key={text}>{text}</p>
