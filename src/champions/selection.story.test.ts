@@ -467,7 +467,7 @@ onPeople('the team sees what is missing, then picks and sets aside by hand', asy
   await decide('selection=lignes&ligne=zeta', 'out', 'zqrachetée');
   await decide('selection=lignes&ligne=delta', 'rules', '');
   const again = await lead.follow(await lead.get(`${rules.path}/entreprises/alpha`), w.decide);
-  assert.deepEqual(again.field(w.reason).values, ['Avis du jury']);
+  assert.deepEqual(again.field('reason').values, ['Avis du jury']);
   await lead.send(again.form(w.save), { reason: 'Prix <b>2025</b>' });
   const exported: string[][] = parse((await lead.get(`${rules.path}.csv`)).body, { bom: true, from: 2 });
   assert.deepEqual(
