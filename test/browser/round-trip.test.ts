@@ -74,7 +74,9 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
   const anna = new User('Anna', chromiumWindow(page, app.url), []);
   const download = async (label: string) =>
     (
-      await page.request.get((await page.getByRole('link', { name: label }).getAttribute('href')) ?? '')
+      await page.request.get(
+        (await page.getByRole('link', { name: label, includeHidden: true }).getAttribute('href')) ?? '',
+      )
     ).body();
   const table = async (): Promise<Row[]> =>
     parse(await download(listWords.exportCsv.fr), { columns: true, bom: true });

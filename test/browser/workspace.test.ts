@@ -60,8 +60,8 @@ test('at 320 px, the table of organisations starts on the first screen, and its 
   await page.locator('[data-grid][data-state=ready]').waitFor();
   const top = (await page.locator('.grid-box').boundingBox())?.y;
   assert.ok(top !== undefined && top < 680, `${top} px`);
-  await page.locator('.list-filters summary').click();
-  assert.ok(await page.locator('#list-kind').isVisible());
+  await page.locator('#list-add summary').click();
+  assert.ok(await page.locator('#list-add [value=kind]').isVisible());
 });
 
 test('the open menu of a phone is accessible, and printing leaves the menus out', async () => {

@@ -25,7 +25,9 @@ export async function exported(reader: Visitor, page: SeenPage, format: 'xlsx' |
 
 /** What names each row on the page. */
 export function rowNames(page: SeenPage): string[] {
-  return page.root.querySelectorAll('.list tbody th').map((one) => (one.querySelector('a') ?? one).text);
+  return page.root
+    .querySelectorAll('.list tbody th[scope=row]')
+    .map((one) => (one.querySelector('a') ?? one).text);
 }
 
 /** The address of a column's heading. */

@@ -14,7 +14,7 @@ import { filterParameters, queryParameters, readQuery, withParameters } from './
 import { shownSections } from './rows.ts';
 import { viewParts } from './saved-views.tsx';
 import { SelectionBar } from './selection-bar.tsx';
-import { hasSections, pageNumbers, SectionPages, SectionTable, type TableProps } from './table.tsx';
+import { ListTable, pageNumbers, SectionPages, type TableProps } from './table.tsx';
 import { SearchForm, Toolbar } from './toolbar.tsx';
 
 interface Options {
@@ -48,7 +48,6 @@ export async function listView<Row>(
     const addView = hasTools ? views.addView : null;
     setListPart(visit, { head: { ...views, addView, search, cookie: lastViewCookie(props) } });
   }
-  const [only] = hasSections(props) ? [] : props.sections;
   return (
     <div
       id="list"
@@ -61,7 +60,9 @@ export async function listView<Row>(
       {total === 0 ? <Empty {...props} /> : <Rows {...props} total={total} />}
       <div class="list-footer">
         <listLead.Consumer>{(lead) => lead && <p class="lead">{lead}</p>}</listLead.Consumer>
-        {only && <SectionPages {...props} section={only} />}
+        {props.sections.map((section) => (
+          <SectionPages key={section.id} {...props} section={section} />
+        ))}
       </div>
       {panel}
     </div>
@@ -94,13 +95,8 @@ function DoneNotices({ visit }: { visit: Visit }): VNode {
 
 function Rows<Row>(props: TableProps<Row> & { total: number }): VNode {
   return (
-    <div id="list-rows" class="list-rows" data-sections={hasSections(props) ? '' : undefined}>
-      {props.sections.map((section) => (
-        <>
-          <SectionTable key={section.id} {...props} section={section} />
-          {hasSections(props) && <SectionPages {...props} section={section} />}
-        </>
-      ))}
+    <div id="list-rows" class="list-rows">
+      <ListTable {...props} />
       <SelectionBar {...props} pages={pageNumbers(props)} />
     </div>
   );

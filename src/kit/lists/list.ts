@@ -11,6 +11,8 @@ export const valueSeparator = ' ; ';
 export interface ListChoice extends Choice {
   /** A filter on that choice keeps the rows that have this one too. */
   readonly parent?: string | null;
+  /** Shown without a colour, as a town is. */
+  readonly plain?: boolean;
 }
 
 interface ColumnBase<Row> {
@@ -143,7 +145,7 @@ export type RowReader<Row> = (
   slice: Slice | null,
 ) => Promise<{ readonly rows: readonly Row[]; readonly total: number }>;
 
-/** One of several tables that share the list's search, filters and selection. */
+/** One of the parts in which a list shows its rows, unless the reader groups them. Each has its own pages. */
 export interface Section {
   /** Also the query parameter that holds its page number. */
   readonly id: string;

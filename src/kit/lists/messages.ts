@@ -25,6 +25,7 @@ export const listWords = {
   next: { fr: 'Ligne suivante', en: 'Next row' },
   columns: { fr: 'Colonnes', en: 'Columns' },
   showColumns: { fr: 'Afficher ces colonnes', en: 'Show these columns' },
+  clearShort: { fr: 'Effacer', en: 'Clear' },
   clear: { fr: 'Effacer les filtres', en: 'Clear filters' },
   unknownGroup: { fr: 'Non renseigné', en: 'Not provided' },
   covers: {

@@ -17,7 +17,6 @@ export interface TableProps<Row> extends ListProps<Row> {
   readonly sections: readonly ShownSection<Row>[];
 }
 
-type SectionProps<Row> = TableProps<Row> & { readonly section: ShownSection<Row> };
 type ShownColumn<Row> = Column<Row> & { readonly id?: string };
 
 /** A longer text wraps. Shorter ones keep their row on one line. */
@@ -30,69 +29,66 @@ export function pageNumbers<Row>({ visit, sections }: TableProps<Row>): [string,
     .map(({ id }) => [id, String(askedPage(visit, id))]);
 }
 
-export function hasSections<Row>({ list, query }: ListProps<Row>): boolean {
+function hasSections<Row>({ list, query }: ListProps<Row>): boolean {
   return list.sections !== undefined && query.group === null;
 }
 
-export function SectionTable<Row>(props: SectionProps<Row>): VNode {
-  const { visit, list, section } = props;
+/** One table: the list's own sections, like the reader's groups, are headings among its rows. */
+export function ListTable<Row>(props: TableProps<Row>): VNode {
+  const { visit, list, sections } = props;
   const w = inLang(listWords, visit.lang);
-  const columns = tableColumns(props);
+  const rows = sections.flatMap((one) => one.rows);
+  const columns = tableColumns(props, rows);
   const isSelectable = bulkActions(list, visit.lang).length > 0;
+  const box = { type: 'checkbox', form: selectionForm } as const;
   const checkbox = (row: Row): VNode => (
-    <input
-      type="checkbox"
-      form={selectionForm}
-      name="ligne"
-      value={list.key(row)}
-      aria-label={w.select(list.name(row))}
-    />
+    <input {...box} name="ligne" value={list.key(row)} aria-label={w.select(list.name(row))} />
   );
-  const pageBox = section === props.sections[0] && (
-    <input
-      id="list-page-box"
-      type="checkbox"
-      form={selectionForm}
-      name="selection"
-      value="page"
-      aria-label={w.selectPage}
-    />
+  const pageBox = (
+    <input {...box} id="list-page-box" name="selection" value="page" aria-label={w.selectPage} />
   );
+  const layout = { ...props, columns, isSelectable };
+  const groups = hasSections(props)
+    ? sections.map((one) => ({ heading: <SectionRow {...layout} section={one} />, rows: one.rows }))
+    : sections[0]?.grouped?.groups.map((one) => ({
+        heading: <GroupRow {...layout} group={one} />,
+        rows: one.rows,
+      }));
   return (
     <DataTable
-      id={hasSections(props) ? section.id : 'liste'}
-      caption={section.caption}
-      hideCaption={!hasSections(props)}
-      note={section.note}
+      id="liste"
+      caption={list.title}
+      hideCaption
       scroll
-      rows={section.rows}
-      groups={section.grouped?.groups.map((group) => ({
-        heading: <GroupRow {...props} group={group} columns={columns} isSelectable={isSelectable} />,
-        rows: group.rows,
-      }))}
+      rows={rows}
+      groups={groups}
       columns={columns}
       selection={isSelectable && { head: w.selection, cell: checkbox, control: pageBox }}
     />
   );
 }
 
-export function SectionPages<Row>(props: SectionProps<Row>): VNode | null {
+export function SectionPages<Row>(props: TableProps<Row> & { section: ShownSection<Row> }): VNode | null {
   const { visit, list, query, section } = props;
-  const url = new URL(
-    withParameters(visit.url.pathname, [...queryParameters(query), ...pageNumbers(props)]),
-    visit.url,
-  );
+  const address = withParameters(visit.url.pathname, [...queryParameters(query), ...pageNumbers(props)]);
   const paging = { label: section.caption, parameter: section.id, size: pageSizeOf(list) };
   const anchor = hasSections(props) ? section.id : 'liste';
-  return pageLinks({ ...visit, url }, section.grouped?.lines ?? section.total, { ...paging, anchor });
+  const lines = section.grouped?.lines ?? section.total;
+  const links = pageLinks({ ...visit, url: new URL(address, visit.url) }, lines, { ...paging, anchor });
+  if (!links || !hasSections(props)) return links;
+  return (
+    <div class="list-section-pages">
+      {section.caption} {links}
+    </div>
+  );
 }
 
-function tableColumns<Row>(props: SectionProps<Row>): ShownColumn<Row>[] {
-  const { visit, list, query, section } = props;
+function tableColumns<Row>(props: TableProps<Row>, rows: readonly Row[]): ShownColumn<Row>[] {
+  const { visit, list, query } = props;
   const current = query.sort ?? { id: list.sortedBy, descending: false };
   const [first, ...others] = list.columns.flatMap((column): ShownColumn<Row>[] => {
     if (column === false) return [];
-    if (column.type === 'links') return section.rows.some((row) => column.cell(row)) ? [column] : [];
+    if (column.type === 'links') return rows.some((row) => column.cell(row)) ? [column] : [];
     if (!isShown(column, query)) return [];
     const isCurrent = current.id === column.id;
     const address = addressWith(props, {
@@ -105,10 +101,9 @@ function tableColumns<Row>(props: SectionProps<Row>): ShownColumn<Row>[] {
         head: column.head,
         cell: column.cell ?? defaultCell(column, visit.lang),
         num: column.type === 'number' || column.type === 'money',
-        text:
-          column.type === 'text' && section.rows.some((row) => (column.value(row)?.length ?? 0) > oneLineMax),
+        text: column.type === 'text' && rows.some((row) => (column.value(row)?.length ?? 0) > oneLineMax),
         sort: column.sortable !== false && {
-          href: hasSections(props) ? `${address}#${section.id}` : address,
+          href: address,
           direction: isCurrent ? direction : undefined,
         },
       },
@@ -135,13 +130,27 @@ function tableColumns<Row>(props: SectionProps<Row>): ShownColumn<Row>[] {
   return [{ ...first, cell: named }, ...others];
 }
 
-interface GroupProps<Row> extends TableProps<Row> {
-  readonly group: ShownGroup<Row>;
+interface HeadingProps<Row> extends TableProps<Row> {
   readonly columns: readonly ShownColumn<Row>[];
   readonly isSelectable: boolean;
 }
 
-function GroupRow<Row>(props: GroupProps<Row>): VNode {
+function SectionRow<Row>(props: HeadingProps<Row> & { section: ShownSection<Row> }): VNode {
+  const { id, caption, note, total } = props.section;
+  return (
+    <tr class="table-group">
+      {props.isSelectable && <td class="table-select" />}
+      <th id={id} scope="rowgroup">
+        {caption} <span class="group-count">{formatNumber(total, props.visit.lang)}</span>
+      </th>
+      {props.columns.length > 1 && (
+        <td colspan={props.columns.length - 1}>{note && <small>{note}</small>}</td>
+      )}
+    </tr>
+  );
+}
+
+function GroupRow<Row>(props: HeadingProps<Row> & { group: ShownGroup<Row> }): VNode {
   const { visit, query, group, columns } = props;
   const w = inLang(listWords, visit.lang);
   const others = query.collapsed.filter((key) => key !== group.key);

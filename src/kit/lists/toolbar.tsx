@@ -50,7 +50,7 @@ export function Toolbar<Row>(props: Props<Row>): VNode {
         {suggested.map((filter) => (
           <span key={filter.id} id={`chip-${filter.id}`} class="chip no-print" data-state="unused">
             <EditorLink {...props} filter={filter}>
-              {filter.label}
+              <span>{filter.label}</span>
               <Icon name="down" />
             </EditorLink>
           </span>
@@ -61,9 +61,10 @@ export function Toolbar<Row>(props: Props<Row>): VNode {
             id="list-clear"
             class="tool no-print"
             href={addressWith(props, { search: '', conditions: [], any: false })}
+            aria-label={w.clear}
             rel="nofollow"
           >
-            {w.clear}
+            {w.clearShort}
           </a>
         )}
       </div>
@@ -139,6 +140,7 @@ function Chip<Row>(props: ListProps<Row> & { condition: Condition<Row>; rank: nu
   const w = inLang(chipWords, visit.lang);
   const { filter } = condition;
   const conditions = query.conditions.filter((one) => one !== condition);
+  const text = chipText(condition, visit.lang);
   const joint = query.any ? w.or : w.and;
   return (
     <>
@@ -154,11 +156,14 @@ function Chip<Row>(props: ListProps<Row> & { condition: Condition<Row>; rank: nu
           <span class="visually-hidden"> ({query.any ? w.toAll : w.toAny})</span>
         </a>
       )}
-      <span id={`chip-${filter.id}`} class="chip" data-state={isUnreadable(condition) ? 'error' : undefined}>
+      <span
+        id={`chip-${filter.id}`}
+        class="chip"
+        title={`${w.label(filter.label)} ${text}`}
+        data-state={isUnreadable(condition) ? 'error' : undefined}
+      >
         <EditorLink {...props} filter={filter}>
-          <span>
-            {w.label(filter.label)} <b>{chipText(condition, visit.lang)}</b>
-          </span>
+          <span>{w.label(filter.label)}</span> <b>{text}</b>
         </EditorLink>
         <a
           class="no-print"

@@ -6,13 +6,13 @@ import { formatPartialDate } from '../dates/partial-date.ts';
 import { type ChoiceColour, colourByRank } from '../fields/colours.ts';
 import { type DataColumn, type ListChoice, type NumberRange, valueSeparator } from './list.ts';
 
-/** Beyond so many choices, such as towns, colours would repeat too often to tell any apart. */
+/** Beyond so many choices, colours would repeat too often to tell any apart. */
 const colouredMax = 40;
 
 /** The colour of the choice at this place: its own, or one by rank. */
 export function colourOf({ choices }: { choices: readonly ListChoice[] }, rank: number): ChoiceColour | null {
   const choice = choices[rank];
-  if (!choice) return null;
+  if (!choice || choice.plain) return null;
   return choice.colour ?? (choices.length > colouredMax ? null : colourByRank(rank));
 }
 

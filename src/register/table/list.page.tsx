@@ -150,7 +150,7 @@ async function choiceFilters(
   const collator = new Intl.Collator(lang);
   const towns = [...counts.facets.commune.keys()]
     .filter((code) => code !== unknownValue)
-    .map((code) => ({ value: code, label: facetName('commune', code)?.[lang] ?? code }))
+    .map((code) => ({ value: code, label: facetName('commune', code)?.[lang] ?? code, plain: true }))
     .sort((a, b) => collator.compare(a.label, b.label));
   return fields.flatMap((field) => {
     const choices = field.key === 'commune' ? towns : choicesOf(field, lang);
