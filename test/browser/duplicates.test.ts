@@ -114,6 +114,8 @@ test('with the keyboard alone, a pair is found, said to be two, taken back, merg
   await keys.enters('button', 'Annuler cette décision');
   await walker.reads(/de nouveau à vérifier/);
   await walker.opens('/acteurs/zenvia-fictif');
+  await keys.tabTo(page.locator('.record-menu > summary'));
+  await page.keyboard.press('Enter');
   await keys.enters('link', 'Fusionner avec une autre organisation');
   await keys.tabTo(page.getByRole('searchbox', { name: 'Nom de l’autre organisation' }));
   await page.keyboard.type('zenvia dev');

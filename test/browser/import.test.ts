@@ -82,6 +82,7 @@ test('without scripts, a list is sent, checked, written, and undone', async () =
   const address = page.url();
   await walker.opens('/acteurs/corolle-fictif');
   await walker.heading('Corolle (fictif)');
+  await page.getByText('Sources et provenance').click();
   await walker.reads('901 979 211');
   await page.goto(address);
   await walker.presses('Annuler tout l’import');

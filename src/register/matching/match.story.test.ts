@@ -254,7 +254,7 @@ story(
     const undone = await lead.submit(decisions, button);
     assert.match(undone.text, /Décision annulée : le SIREN de cette organisation est de nouveau à vérifier/);
     assert.match(undone.text, /Minalogic .* annulée le 23 novembre 2026/);
-    assert.match((await world.visitor().get('/acteurs/minalogic')).text, /SIREN non connu/);
+    assert.equal(JSON.parse((await world.visitor().get('/acteurs/minalogic.json')).body).actor.siren, null);
     const twice = await lead.post(decisions.form(button).action, { once: 'une-autre-cle' });
     assert.equal(twice.status, 409);
     assert.match(twice.text, /Cette décision était déjà annulée/);

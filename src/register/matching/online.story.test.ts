@@ -99,7 +99,7 @@ story(
       'Annuler, Atelier d’Essai',
     );
     assert.match(undone.text, /le SIREN de cette organisation est de nouveau à vérifier/);
-    assert.match((await world.visitor().get(`/acteurs/${slug}`)).text, /SIREN non connu/);
+    assert.equal(JSON.parse((await world.visitor().get(`/acteurs/${slug}.json`)).body).actor.siren, null);
     assert.match((await lead.get(questionOf(slug))).text, /ce lien a déjà été annulé auparavant/);
     await server.close();
   },

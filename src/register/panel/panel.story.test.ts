@@ -19,7 +19,6 @@ import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
-import { contactRefusals } from '../contacts/messages.ts';
 import { lastReminders } from '../contacts/sent-mail.queries.ts';
 import { historyWords, panelWords } from './messages.ts';
 
@@ -67,7 +66,7 @@ onPeople(
     };
 
     let panel = await send(lead, await lead.get(view), ['contact'], { name: 'Zoé zqmark', email: 'zoe' });
-    assert.deepEqual(panel.refusals(contactRefusals), { email: 'ADDRESS_INVALID' });
+    assert.deepEqual(Object.keys(panel.refusals()), ['email']);
     panel = isBack(await send(lead, panel, ['contact'], { email, phone: '01 99 00 12 34' }));
     assert.deepEqual(
       [panel.link(email), panel.link('01 99 00 12 34')],

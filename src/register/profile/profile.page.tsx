@@ -189,6 +189,7 @@ async function drawProfile(
             {!record && (await publicColumns(visit, slug))}
             <NetworkSection visit={visit} slug={slug} relations={relations} logos={logos} />
             <PortfolioSection visit={visit} actor={actor} portfolio={portfolio} logos={logos} />
+            {whole.mayMerge && <MergeHistory visit={visit} merges={whole.merges} undoes="yes" />}
           </div>
           <FigureDetails visit={visit} profile={profile} whole={whole} />
           <Provenance visit={visit} profile={profile} whole={whole} />
@@ -319,7 +320,7 @@ function Provenance({ visit, profile: { actor, relations }, whole }: ProvenanceP
         <ProfileLinks visit={visit} slug={actor.slug} relations={relations} />
         <ProfileSites visit={visit} sites={whole.sites} headSiret={whole.headSiret} />
         <WhyHere visit={visit} reasons={whole.reasons} />
-        <MergeHistory visit={visit} merges={whole.merges} undoes={whole.mayMerge ? 'yes' : 'no'} />
+        {!whole.mayMerge && <MergeHistory visit={visit} merges={whole.merges} undoes="no" />}
         <p>
           <a href={visit.href(`/acteurs/${actor.slug}.json`)}>{profileWords.data[lang]}</a>
         </p>

@@ -161,7 +161,7 @@ story(
     );
     for (const slug of ['minalogic', 'la-turbine-coop']) {
       const { root } = await visitor.get(`/acteurs/${slug}`);
-      root.querySelector('.provenance:not([open])')?.remove();
+      for (const folded of root.querySelectorAll('.provenance:not([open])')) folded.remove();
       assert.doesNotMatch(root.querySelector('main')?.text ?? '', /non connue?s?\b|Aucune? /, slug);
     }
   },

@@ -48,7 +48,7 @@ interface FactsProps {
   readonly unitState: MatchState;
 }
 
-/** The facts that are known. An unknown one is listed only if sources disagree about it. */
+/** The facts that are known. An unknown one is listed only if a source gave a value for it, which another denies. */
 export function ActorFacts({ visit, actor, unitHref, told, sharing, supervised, unitState }: FactsProps) {
   const { lang } = visit;
   const w = inLang(profileWords, lang);
@@ -56,7 +56,7 @@ export function ActorFacts({ visit, actor, unitHref, told, sharing, supervised, 
     <FieldValues visit={visit} slug={actor.slug} told={told} field={field} />
   );
   const isDisputed = (field: ActorField): boolean =>
-    told.some((one) => one.field === field && one.values.length > 1);
+    told.some((one) => one.field === field && one.values.length > (field === 'name' ? 1 : 0));
   const fact = (field: ActorField, term: string, value: ComponentChildren, unknown: string = w.unknown) =>
     (value || isDisputed(field)) && (
       <Fact key={field} term={term}>

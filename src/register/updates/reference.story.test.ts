@@ -72,7 +72,7 @@ story(
     });
     const visitor = world.visitor();
     const before = await visitor.get('/acteurs/grenoble-alpes-metropole');
-    assert.match(before.text, /Fin d’activité non connue|Active jusqu’à|non connue/);
+    assert.doesNotMatch(before.text, /Fin d’activité|Activité terminée/);
     const editor = await team(world);
     const page = await editor.get(path);
     assert.match(page.text, /Cessées \(1\)/);
