@@ -15,7 +15,7 @@ export async function recordSentMail(tx: Tx, ctx: Ctx, { address, messages }: Se
   const [path = '', search] = address.split('?');
   const query = new URLSearchParams(search);
   const views = await sql<{ id: string; query: string }>`select id, query from register.saved_view
-    where picture = 'table' and ${path === '/territoire/acteurs'} and ${owned(ctx)}
+    where picture = 'table' and coalesce(list_path, '/territoire/acteurs') = ${path} and ${owned(ctx)}
       and id not in (select view_id from register.saved_view_withdrawal) order by saved_at desc`.execute(tx);
   const rows = messages.map((one) => ({ ...one, id: newId(at) }));
   await sql`insert into register.sent_mail (id, actor_id, message_id, at, mandate_id, list, view_id, is_reminder)

@@ -53,11 +53,11 @@ function sentTo(
   { actor }: OnActor,
   id = '',
 ): Pick<FormSpec, 'path' | 'hidden' | 'data'> {
-  // The whole page is drawn again, since the list beside the panel may show what changed.
+  // Turbo would merge the answer into a page of the same address, and leave the form unfolded.
   return {
     path: sameView(visit),
     hidden: { form, actor: actor.slug, id },
-    data: { 'turbo-frame': '_top', 'turbo-action': 'replace' },
+    data: { 'turbo-action': 'advance' },
   };
 }
 

@@ -14,7 +14,7 @@ import { duesBlock } from './dues.page.tsx';
 import { FieldsBlock } from './fields.page.tsx';
 import { historyBlock } from './history.page.tsx';
 import { RecordMenu } from './menu.component.tsx';
-import { panelWords } from './messages.ts';
+import { historyWords, panelWords } from './messages.ts';
 import { RecordNotice } from './notice.page.tsx';
 import { findProfiles, type Which } from './queries.ts';
 import { type HistorySource, readTeamRecord, type TeamRecord } from './record.component.ts';
@@ -79,6 +79,7 @@ export async function actorPanel(visit: Visit, which: Which, sources: HistorySou
           {editWords.edit[visit.lang]}
         </a>
         <RecordMenu visit={visit} actor={record} />
+        <a href="#record-history">{historyWords.title[visit.lang]}</a>
       </div>
       <RecordNotice visit={visit} record={record} />
       {details}
