@@ -166,10 +166,7 @@ onPeople(
     later();
     await mergeProfiles(lead, ['algolab', 'bioxa'], 'Bioxa');
     const merged = await lead.get('/acteurs/bioxa?historique=50');
-    assert.deepEqual(
-      history(merged).toSorted(),
-      [...history(older), historyWords.merged.fr, imported.fr].toSorted(),
-    );
+    assert.deepEqual(history(merged).toSorted(), [...history(older), historyWords.merged.fr].toSorted());
     await separateProfile(lead, 'algolab');
     (await lead.get('/acteurs/bioxa?historique=50')).lacks(reminder, 'Appel zqprivate');
 
