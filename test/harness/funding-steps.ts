@@ -34,7 +34,7 @@ export async function fills(
   bytes: Uint8Array = smallPdf(),
 ): Promise<SeenPage> {
   const page = await who.get(path);
-  const button = page.root.querySelector('main form button');
+  const button = page.root.querySelectorAll('main form button').find((one) => !one.closest('.questionnaire'));
   assert.ok(button, `${path}: ${page.text}`);
   const all = { ...page.form(button.text).fields, ...fields };
   if (!page.body.includes('multipart/form-data')) return who.post(path, all);

@@ -74,6 +74,11 @@ export class Visitor {
     this.#app = app;
   }
 
+  /** For a real browser that takes over this session. */
+  get cookies(): { name: string; value: string }[] {
+    return [...this.#cookies].map(([name, value]) => ({ name, value }));
+  }
+
   get(path: string): Promise<SeenPage> {
     return this.#go('GET', path);
   }

@@ -1,16 +1,20 @@
-// Funding's share of /api/v1/calls and /api/v1/applications. A record holds only what an award's public page shows.
+// Funding's share of /api/v1/calls and /api/v1/applications. A record holds only what its page shows to the same reader.
 import { z } from 'zod';
 import type { ApiRequest } from '#kit/api/resource.ts';
 import { saidShape } from '#kit/api/shapes.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { answersShape, apiAnswers } from '#kit/questionnaire/reading/api.ts';
 import { findApplication, ownApplications, readAwards } from '../applications/queries.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
 import { type Application, isImported } from '../model/application.rules.ts';
 import { applicationStates, stateOf } from '../model/application-state.rules.ts';
-import { callState, instruments, purposes } from '../model/call.rules.ts';
+import { type Call, callState, instruments, purposes } from '../model/call.rules.ts';
 import { standings } from '../model/envelope.rules.ts';
 import { applicationPath, callPath } from '../model/paths.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
+import { applicantMandates, oversees } from '../model/rights.rules.ts';
 
 export function contextOf({ ctx, viewer, publicUrl }: ApiRequest): ActionContext {
   return actionContextOf({ ctx, viewer, site: { publicUrl } });
@@ -88,7 +92,16 @@ export const fundingApplicationRecord = projectShape.extend({
   decidedOn: z.iso.date().nullable(),
   askedCents: z.int().nullable(),
   costCents: z.int().nullable(),
+  answers: answersShape
+    .nullable()
+    .describe(
+      'To the call’s questionnaire, without its documents. Null unless the reader applied or oversees the call',
+    ),
 });
+
+const answersOf = memoize(({ call, replies }: Application) =>
+  apiAnswers(questionnaireOf(call.rules), replies),
+);
 
 /** The awarded applications, which are public, and those that the viewer submitted or oversees. With an id, that one alone. */
 export async function fundingApplications(
@@ -100,6 +113,8 @@ export async function fundingApplications(
     id === undefined
       ? [...(await readAwards(request.ctx)), ...(await ownApplications(context))]
       : [(await findApplication(context, id)) ?? []].flat();
+  const own = new Set(applicantMandates(context.viewer).map((one) => one.organisationId));
+  const isOverseen = memoize((call: Call) => oversees(context, call.envelope));
   return [...new Map(all.map((one) => [one.id, one])).values()].map((one) => ({
     ...projectOf(one, request.publicUrl),
     kind: 'funding',
@@ -107,5 +122,6 @@ export async function fundingApplications(
     decidedOn: one.decision?.day ?? null,
     askedCents: isImported(one) ? null : Number(one.askedCents),
     costCents: isImported(one) ? null : Number(one.costCents),
+    answers: own.has(one.organisationId) || isOverseen(one.call) ? answersOf(one) : null,
   }));
 }

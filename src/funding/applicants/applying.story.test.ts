@@ -71,8 +71,8 @@ onEmpty('a start-up signs up, drafts with a colleague, submits, and answers the 
       'Montant demandé',
       'Moins de trois ans',
       'Qui sont vos clients ?',
-      'Aides de minimis reçues ailleurs',
       'Kbis',
+      'Aides de minimis reçues ailleurs',
     ],
   );
   assert.doesNotMatch((await manager.get('/financements/dossiers')).text, /Capteurs/);
@@ -141,7 +141,7 @@ onEmpty('a start-up signs up, drafts with a colleague, submits, and answers the 
   await asks({ reason: 'incorrect', said: 'Le titre' });
   says(await fills(lea, `${path}/correction`, { cost: '100' }), 422, 'au plus');
   says(
-    await fills(lea, `${path}/correction`, { title: 'Bouées', beneficiary: 'Ondine SAS', asked: '1' }),
+    await fills(lea, `${path}/correction`, { title: 'Bouées', beneficiary: 'Ondine SAS' }),
     200,
     'Capteurs marins',
     'Bouées',

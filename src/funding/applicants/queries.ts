@@ -51,6 +51,8 @@ export async function accountOf(
       and mandate.organisation_id in (
         select ${signUp.organisation_id}::uuid
         union select organisation_id from funding.application where left(siret, 9) = ${siren}
+        union select organisation_id from funding.application
+          where id in (select application_id from funding.application_version where content ->> 'legalUnit' = ${siren})
         union select organisation_id from funding.draft where left(replace(fields ->> 'siret', ' ', ''), 9) = ${siren})
     where person.email = ${signUp.email} order by mandate.id limit 1`.execute(ctx.db);
   return rows[0] ?? null;

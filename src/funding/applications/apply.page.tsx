@@ -7,25 +7,28 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import type { Button } from '#kit/forms/form-spec.ts';
 import { choicesOf, fieldsOf, type Question } from '#kit/forms/questions.tsx';
-import { type Objection, worded } from '#kit/http/objection.ts';
+import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { withMandate, withViewer } from '#kit/http/with-mandate.ts';
+import { draftTexts, type Filling, openFilling } from '#kit/questionnaire/filling.ts';
+import { FillingNotices, fillingQuestion, siretNote } from '#kit/questionnaire/filling-view.tsx';
 import { callCrumbs, Tracks } from '../calls/call.component.tsx';
 import { deMinimisOn } from '../calls/ceilings.rules.ts';
 import { callWords } from '../calls/messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import { fundingRefusals as refusals } from '../core/refusals.messages.ts';
 import { findCall } from '../ledger/envelopes.queries.ts';
-import type { Application } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
 import { applicationPath, applyPath, draftPath, teamPath } from '../model/paths.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { applicantMandates, fundingPermissions, isApplicant } from '../model/rights.rules.ts';
 import { identityQuestions } from './abroad.component.tsx';
 import { saveDraft } from './drafts.actions.ts';
-import { DocumentList, DraftSaved } from './drafts.component.tsx';
+import { DraftSaved, OtherDocuments } from './drafts.component.tsx';
 import { draftWords } from './drafts.messages.ts';
 import { attachedFiles, type Draft, deadlineFor, findDraft } from './drafts.queries.ts';
+import { draftSetup, fillingSetup } from './filling.component.ts';
 import { applicantKinds } from './forms.rules.ts';
 import { ownApplications } from './queries.ts';
 import { fileApplication } from './request.actions.ts';
@@ -35,7 +38,9 @@ interface Applying {
   /** The request under the mandate of the organisation that applies. */
   readonly applicant: Visit;
   readonly organisationId: string;
-  readonly last: Application | undefined;
+  readonly filling: Filling;
+  /** Under which the posted form was drawn. */
+  readonly version: number;
   readonly draft: Draft | null;
   readonly files: readonly Piece[];
   readonly deadline: string | null | false;
@@ -61,13 +66,31 @@ async function load(visit: Visit): Promise<Applying> {
   const { organisationId } = present(hand.viewer.acting, 'the gate asks for a mandate');
   const call = found(await findCall(visit.ctx, visit.params['slug']));
   const draft = await findDraft(visit.ctx, call, organisationId);
+  const files = await attachedFiles(visit.ctx, draft?.id);
+  const last = (await ownApplications(hand)).findLast((one) => isApplicant(hand, one));
+  const drawn = (isPost && call.versions[Number((await visit.form()).text('callVersion')) - 1]) || call;
+  const filling = await openFilling(visit, {
+    ...fillingSetup(visit, call, files),
+    ...(draft && draftSetup(call, draft)),
+    postedUnder: questionnaireOf(drawn.rules),
+    suggested: {
+      beneficiary: last?.beneficiary ?? applicant.viewer.acting?.organisationName ?? '',
+      siret: last?.siret ?? '',
+      country: last?.country ?? '',
+      registration: last?.registration ?? '',
+      territory: last?.territory ?? '',
+      organisation: organisationId,
+    },
+    attach: (key) => ({ label: draftWords.attachOne[visit.lang], name: 'act', value: `attach ${key}` }),
+  });
   return {
     call,
     applicant,
     organisationId,
-    last: (await ownApplications(hand)).findLast((one) => isApplicant(hand, one)),
+    filling,
+    version: drawn.version,
     draft,
-    files: await attachedFiles(visit.ctx, draft?.id),
+    files,
     deadline: await deadlineFor(hand, call, organisationId),
   };
 }
@@ -77,14 +100,10 @@ export const requestForm = actScreens<Applying, string, string>({
   refusals,
   load,
   reloads: true,
-  page: (visit, { call, applicant, organisationId, last, draft, files, deadline }) => {
+  revise: ({ filling }) => filling.revision,
+  page: (visit, { call, filling, draft, files, deadline }) => {
     const { lang, viewer } = visit;
     const w = inLang(draftWords, lang);
-    const {
-      beneficiary = applicant.viewer.acting?.organisationName ?? '',
-      siret = '',
-      territory = '',
-    } = last ?? {};
     const choices = applicantMandates(viewer).map((one) => ({
       value: one.organisationId,
       label: one.organisationName,
@@ -95,12 +114,12 @@ export const requestForm = actScreens<Applying, string, string>({
       label: callWords.onBehalf[lang],
       choices,
     };
-    const questions = applicationQuestions(lang, call, actionContextOf(visit).today);
+    const questions = filingQuestions(lang, call, actionContextOf(visit).today, filling);
     const documents: Question = {
       kind: 'note',
       name: 'documents',
       label: w.documents,
-      content: <DocumentList visit={visit} call={call} files={files} />,
+      content: <OtherDocuments visit={visit} filling={filling} call={call} files={files} />,
     };
     const save = (label: string, value: string): Button => ({ label, kind: 'secondary', name: 'act', value });
     return {
@@ -111,24 +130,23 @@ export const requestForm = actScreens<Applying, string, string>({
       before: (
         <>
           {draft && visit.url.searchParams.has('fait') && (
-            <DraftSaved visit={visit} call={call} draft={draft} files={files} questions={questions} />
+            <DraftSaved visit={visit} filling={filling} questions={questions} />
           )}
+          <FillingNotices filling={filling} />
           {deadline && <p>{worded(draftWords.deadline, { day: deadline }, lang)}</p>}
           <Tracks lang={lang} call={call} />
         </>
       ),
       closed: deadline === false ? refusals.CALL_NOT_OPEN[lang] : null,
       hidden: { callVersion: String(call.version) },
-      values: {
-        beneficiary,
-        siret,
-        country: last?.country,
-        registration: last?.registration,
-        territory,
-        organisation: organisationId,
-      },
-      saved: draft?.fields ?? {},
-      questions: [...(choices.length > 1 ? [onBehalf] : []), ...questions.toSpliced(-1, 0, documents)],
+      values: filling.values,
+      saved: filling.saved,
+      questions: [
+        ...(choices.length > 1 ? [onBehalf] : []),
+        ...questions,
+        documents,
+        { kind: 'tick', name: 'attests', label: callWords.attests[lang] },
+      ],
       button: [
         { label: callWords.apply[lang] },
         save(w.save, 'save'),
@@ -137,29 +155,27 @@ export const requestForm = actScreens<Applying, string, string>({
       ],
     };
   },
-  act: async (visit, { call, applicant, organisationId }, sent) => {
+  act: async (visit, { call, applicant, organisationId, filling, version }, sent) => {
     const { lang } = visit;
     if (!['', organisationId].includes(sent.form.text('organisation')))
       return refuse({ field: 'organisation', code: 'NOT_OFFERED' });
     const received = arrivalOf(visit);
     // `visit.ctx` carries the check against a colleague's save.
     const hand = { ...actionContextOf(withViewer(visit, applicant.viewer)), today: civilDay(received) };
-    const act = sent.form.text('act');
+    const [act = '', question] = sent.form.text('act').split(' ');
     if (!['save', 'attach', 'invite'].includes(act)) {
-      const filed = await fileApplication(hand, call, sent, undefined, received);
-      return filed.ok
-        ? ok(applicationPath(filed.value))
-        : refuse(...filed.refusals.map((one) => inReadersLanguage(one, call, lang)));
+      const filed = await fileApplication(hand, call, sent, undefined, received, lang);
+      return filed.ok ? ok(applicationPath(filed.value)) : filed;
     }
-    const names = fieldsOf(applicationQuestions(lang, call, hand.today), lang).map((one) => one.name);
-    const saved = await saveDraft(
-      hand,
-      call,
-      names.filter((name) => name !== 'attests'),
-      sent,
-    );
+    const own = fieldsOf(filingQuestions(lang, call, hand.today, null), lang).map(({ name }) => [
+      name,
+      filling.texts[name] ?? '',
+    ]);
+    const fields = { ...Object.fromEntries(own), ...draftTexts(filling), callVersion: String(version) };
+    const saved = await saveDraft(hand, call, fields, sent);
     if (!saved.ok) return saved;
-    if (act === 'attach') return ok(draftPath(saved.value));
+    if (act === 'attach')
+      return ok(`${draftPath(saved.value)}${question ? `?${new URLSearchParams({ question })}` : ''}`);
     return ok(
       act === 'invite' ? teamPath(call, organisationId) : `${applyPath(call, organisationId)}&fait=brouillon`,
     );
@@ -167,47 +183,43 @@ export const requestForm = actScreens<Applying, string, string>({
   next: (path) => path,
 });
 
-/** The action names a missing document in French. */
-function inReadersLanguage(fault: Objection, { rules }: Call, lang: Lang): Objection {
-  const named =
-    fault.code === 'DOCUMENT_MISSING' && rules.documents?.find((one) => one.text.fr === fault.text);
-  return named ? { ...fault, text: named.text[lang] } : fault;
-}
-
-export function applicationQuestions(lang: Lang, { rules, purpose }: Call, today: string): Question[] {
-  const [w, names] = [inLang(callWords, lang), inLang(fundingWords, lang)];
+/** A call for accelerators first asks what the applicant is. The answer is checked, and not stored. */
+function filingQuestions(lang: Lang, call: Call, today: string, filling: Filling | null): Question[] {
+  const w = inLang(callWords, lang);
   const kind: Question = {
     kind: 'choice',
     name: 'kind',
     label: w.kind,
     choices: choicesOf(w, applicantKinds),
   };
+  return [
+    ...(call.purpose === 'accelerator' ? [kind] : []),
+    ...applicationQuestions(lang, call, today, filling),
+  ];
+}
+
+/** What an application stores. Without `filling`, the call's questionnaire is left out. */
+export function applicationQuestions(
+  lang: Lang,
+  { rules }: Call,
+  today: string,
+  filling: Filling | null,
+): Question[] {
+  const [w, names] = [inLang(callWords, lang), inLang(fundingWords, lang)];
   const hint = worded(
     callWords.deMinimisHint,
     { ...deMinimisOn(today), day: deMinimisOn(today).since },
     lang,
   );
   const deMinimis: Question = { kind: 'amount', name: 'deMinimis', label: w.deMinimis, hint };
-  const replies: Question = {
-    kind: 'group',
-    name: 'replies',
-    label: w.questions,
-    questions: (rules.questions ?? []).map(({ key, text, optional }) => ({
-      kind: 'long',
-      name: `reply${key}`,
-      label: text[lang],
-      optional,
-    })),
-  };
   return [
     {
       kind: 'group',
       name: 'who',
       label: w.organisation,
       questions: [
+        ...identityQuestions(lang).toSpliced(1, 0, ...(filling ? [siretNote(filling, 'siret')] : [])),
         { kind: 'text', name: 'beneficiary', label: w.legalName },
-        ...identityQuestions(lang),
-        ...(purpose === 'accelerator' ? [kind] : []),
         { kind: 'text', name: 'territory', label: names.territory, hint: w.territoryHint },
       ],
     },
@@ -245,8 +257,7 @@ export function applicationQuestions(lang: Lang, { rules, purpose }: Call, today
         label: one[lang],
       })),
     },
-    ...(rules.questions ? [replies] : []),
+    ...(filling ? [fillingQuestion(filling)] : []),
     ...(rules.demands.includes('de_minimis') ? [deMinimis] : []),
-    { kind: 'tick', name: 'attests', label: w.attests },
   ];
 }

@@ -13,15 +13,16 @@ import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { FundingAnswer, FundingRefusal } from '../core/refusals.messages.ts';
 import { recordAct } from '../ledger/record.actions.ts';
-import { type Call, callState, documentSlots } from '../model/call.rules.ts';
+import { type Call, callState } from '../model/call.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
+import { documentSlots } from '../model/questionnaire.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { attachedFiles, type Draft } from './drafts.queries.ts';
 
 const filesMax = 40;
 
 /** Creates or replaces the organisation's draft on a call, and answers its id. */
-export async function storeDraft(tx: Tx, draft: Omit<Draft, 'id'>, at: Date): Promise<string> {
+export async function storeDraft(tx: Tx, draft: Omit<Draft, 'id' | 'savedAt'>, at: Date): Promise<string> {
   const { rows } = await sql<{ id: string }>`
     insert into funding.draft (id, call_id, organisation_id, fields, at)
     values (${newId(at)}, ${draft.callId}, ${draft.organisationId}, ${JSON.stringify(draft.fields)}::jsonb, ${at})
@@ -34,14 +35,14 @@ export async function storeDraft(tx: Tx, draft: Omit<Draft, 'id'>, at: Date): Pr
 export async function saveDraft(
   { ctx, viewer, today }: ActionContext,
   call: Call,
-  names: readonly string[],
+  fields: Draft['fields'],
   sent: Sent,
 ): Promise<Result<string, Objection<FundingRefusal>>> {
   if (callState(call, today) === 'to_come') return refuse({ field: null, code: 'CALL_NOT_OPEN' });
   const draft = {
     callId: call.id,
     organisationId: present(viewer.acting, 'an applicant has a mandate').organisationId,
-    fields: Object.fromEntries(names.map((name) => [name, sent.form.text(name)])),
+    fields,
   };
   return runAction<string, Objection<FundingRefusal>>(ctx, {
     allowed: those(fundingPermissions, 'funding.apply'),
@@ -68,23 +69,33 @@ function changeDraft(
   });
 }
 
+/** Why these files cannot join the draft or the application with this id, if they cannot. */
+export async function uploadFault(
+  { ctx }: ActionContext,
+  call: Call,
+  id: string,
+  sent: Sent,
+): Promise<Objection<FundingRefusal> | null> {
+  if (!documentSlots(call).some((one) => one.slot === sent.form.text('slot')))
+    return { field: 'slot', code: 'NOT_OFFERED' };
+  if (sent.files.length === 0) return { field: 'files', code: 'FILE_REQUIRED' };
+  const count = (await attachedFiles(ctx, id)).length + sent.files.length;
+  return count > filesMax ? { field: 'files', code: 'TOO_MANY_FILES' } : null;
+}
+
 export async function attachDocuments(
   hand: ActionContext,
   call: Call,
   draft: Draft,
   sent: Sent,
 ): FundingAnswer {
-  const slot = sent.form.text('slot');
-  if (!documentSlots(call).some((one) => one.slot === slot))
-    return refuse({ field: 'slot', code: 'NOT_OFFERED' });
-  if (sent.files.length === 0) return refuse({ field: 'files', code: 'FILE_REQUIRED' });
-  if ((await attachedFiles(hand.ctx, draft.id)).length + sent.files.length > filesMax)
-    return refuse({ field: 'files', code: 'TOO_MANY_FILES' });
+  const fault = await uploadFault(hand, call, draft.id, sent);
+  if (fault) return refuse(fault);
   await storeFiles(hand.ctx, sent.files);
   return changeDraft(hand, draft, sent, async (tx) => {
     await attachFiles(tx, sent.files, {
       subject: applicationSubject(draft.id),
-      slot,
+      slot: sent.form.text('slot'),
       at: hand.ctx.now(),
       addedBy: `person/${hand.viewer.personId}`,
     });

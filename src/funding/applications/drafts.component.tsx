@@ -4,41 +4,43 @@ import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { evaluateFilling, type Filling } from '#kit/questionnaire/filling.ts';
+import { stillToDo } from '#kit/questionnaire/filling-view.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { readCalls } from '../ledger/envelopes.queries.ts';
-import { type Call, documentSlots, missingDocuments } from '../model/call.rules.ts';
+import type { Call } from '../model/call.rules.ts';
 import { applyPath, draftPath } from '../model/paths.rules.ts';
+import { documentSlots, filesIn } from '../model/questionnaire.rules.ts';
 import { applicantMandates } from '../model/rights.rules.ts';
 import { draftWords } from './drafts.messages.ts';
-import { type Draft, deadlineFor, draftsOf } from './drafts.queries.ts';
+import { deadlineFor, draftsOf } from './drafts.queries.ts';
 
 interface Props {
   readonly visit: Visit;
-  readonly call: Call;
-  readonly draft: Draft;
-  readonly files: readonly Piece[];
-  readonly questions: readonly Question[];
+  readonly filling: Filling;
 }
 
 /** After a save: what the draft still lacks, each item linked to where it is filled in. */
-export function DraftSaved({ visit, call, draft, files, questions }: Props): VNode {
-  const { lang } = visit;
+export function DraftSaved({
+  visit: { lang },
+  filling,
+  questions,
+}: Props & { readonly questions: readonly Question[] }): VNode {
   const w = inLang(draftWords, lang);
-  const isAbroad = Boolean(draft.fields['country'] || draft.fields['registration']);
-  const missing = [
-    ...fieldsOf(questions, lang)
-      .filter((one) => !one.optional && one.kind !== 'tick' && !draft.fields[one.name])
-      // An organisation abroad gives its registration number instead.
-      .filter((one) => !(isAbroad ? ['siret'] : ['country', 'registration']).includes(one.name))
-      .map((one) => ({ label: one.label, href: `#f-${one.name}` })),
-    ...missingDocuments(call, files).map((one) => ({
-      label: one.text[lang],
-      href: visit.href(draftPath(draft.id)),
-    })),
-  ];
+  const { texts } = filling;
+  // An organisation abroad gives its registration number instead.
+  const unasked = texts['country'] || texts['registration'] ? ['siret'] : ['country', 'registration'];
+  const missing = questions.flatMap((question) =>
+    question.kind === 'custom'
+      ? stillToDo(filling)
+      : fieldsOf([question], lang)
+          .filter((one) => !one.optional && !texts[one.name] && !unasked.includes(one.name))
+          .map((one) => ({ label: one.label, href: `#f-${one.name}` })),
+  );
+  const isEligible = evaluateFilling(filling).brokenRules.length === 0;
   return (
-    <Notice kind="success" title={w.saved} text={missing.length > 0 ? w.stillMissing : w.ready}>
+    <Notice kind="success" title={w.saved} text={missing.length > 0 ? w.stillMissing : isEligible && w.ready}>
       {missing.length > 0 && (
         <ul>
           {missing.map(({ label, href }) => (
@@ -52,26 +54,23 @@ export function DraftSaved({ visit, call, draft, files, questions }: Props): VNo
   );
 }
 
-/** In the form: each document, with its files or a mark that it is missing. */
-export function DocumentList({ visit, call, files }: Omit<Props, 'draft' | 'questions'>): VNode | null {
-  const { lang } = visit;
-  const w = inLang(draftWords, lang);
-  const rows = documentSlots(call, files)
-    .map((one) => ({
-      ...one,
-      names: files.filter(({ slot }) => slot === one.slot).map((file) => file.filename),
-    }))
-    .filter((one) => !one.optional || one.names.length > 0);
+/** In the form: the files that will be submitted and that no question in view shows. */
+export function OtherDocuments(
+  props: Props & { readonly call: Call; readonly files: readonly Piece[] },
+): VNode | null {
+  const { visit, filling, call, files } = props;
+  const { shown } = evaluateFilling(filling);
+  const rows = documentSlots(call, files).filter(
+    ({ key, slot }) => !shown.has(key ?? '') && filesIn(files, slot).length > 0,
+  );
   if (rows.length === 0) return null;
   return (
     <dl class="facts">
-      {rows.map(({ slot, text, names }) => (
-        <Fact key={slot} term={text[lang]}>
-          {names.join(', ') || (
-            <span class="badge" data-tone="warning">
-              {w.toAttach}
-            </span>
-          )}
+      {rows.map(({ slot, text }) => (
+        <Fact key={slot} term={text[visit.lang]}>
+          {filesIn(files, slot)
+            .map((file) => file.filename)
+            .join(', ')}
         </Fact>
       ))}
     </dl>

@@ -15,6 +15,7 @@ export interface Draft {
   readonly callId: string;
   readonly organisationId: string;
   readonly fields: Readonly<Record<string, string>>;
+  readonly savedAt: Date;
 }
 
 export async function draftsOf(ctx: Db, organisationIds: readonly string[]): Promise<Draft[]> {
@@ -22,7 +23,7 @@ export async function draftsOf(ctx: Db, organisationIds: readonly string[]): Pro
   return ctx.db
     .withTables<FundingTables>()
     .selectFrom('funding.draft')
-    .select(['id', 'call_id as callId', 'organisation_id as organisationId', 'fields'])
+    .select(['id', 'call_id as callId', 'organisation_id as organisationId', 'fields', 'at as savedAt'])
     .where(among('organisation_id', organisationIds))
     .orderBy('id')
     .execute();

@@ -3,16 +3,23 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
-import { TypedText } from '#kit/ui/typed-text.tsx';
 import { hiddenFromDemo, invitedTeam } from '#people/public.ts';
 import { type Application, isImported } from '../model/application.rules.ts';
 import { takesRequests } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
-import { callCitation, documentSlots } from '../model/call.rules.ts';
+import { callCitation } from '../model/call.rules.ts';
 import { applicationPath, exchangesPath, teamPath, versionPath } from '../model/paths.rules.ts';
+import {
+  afterFiling,
+  documentSlots,
+  filesIn,
+  questionnaireOf,
+  slotOf,
+} from '../model/questionnaire.rules.ts';
 import { fundingPermissions, isApplicant, mayQuestion, withAnyMandate } from '../model/rights.rules.ts';
 import { filingWords } from './drafts.messages.ts';
 import { mayCorrect } from './forms.rules.ts';
@@ -76,52 +83,77 @@ export async function filingDetails(reading: Reading): Promise<VNode | null> {
   const team = (await invitedTeam(visit.ctx, organisationId)).filter(
     (one) => roles.includes(one.role) && !hidden.has(one.mandateId),
   );
-  const pieces = reading.pieces.filter((one) => !one.withdrawal);
   return (
-    <dl class="facts">
-      {call.rules.questions?.map(
-        ({ key, text }) =>
-          application.replies[key] && (
-            <Fact key={key} term={text[lang]}>
-              <TypedText text={application.replies[key]} />
-            </Fact>
-          ),
-      )}
-      {documentSlots(call, pieces)
-        .filter(({ slot }) => pieces.some((one) => one.slot === slot))
-        .map(({ slot, text }) => (
-          <Fact key={slot} term={text[lang]}>
-            <Pieces {...reading} pieces={pieces} slot={slot} />
-          </Fact>
-        ))}
-      <Fact term={w.contacts}>
-        {team.map(({ mandateId, name, email }) => (
-          <p key={mandateId}>
-            {name} {email && <a href={`mailto:${email}`}>{email}</a>}
-          </p>
-        ))}
-        {withAnyMandate(actionContextOf(visit), (one) => isApplicant(one, application)) && (
-          <a href={href(teamPath(call, organisationId))}>{w.team}</a>
-        )}
-      </Fact>
-      {!isImported(application) && (
-        <>
-          <Fact term={w.callVersion}>
-            <a href={href(versionPath(call, call.version))}>{callCitation(call, lang)}</a>
-          </Fact>
-          <Fact term={w.receipt}>
-            <p>
-              {w.received} {receivedSaid(application, lang)}
+    <>
+      <Replies {...reading} />
+      <dl class="facts">
+        <Fact term={w.contacts}>
+          {team.map(({ mandateId, name, email }) => (
+            <p key={mandateId}>
+              {name} {email && <a href={`mailto:${email}`}>{email}</a>}
             </p>
-            <a href={href(`${applicationPath(id)}/recepisse.pdf`)} data-turbo="false">
-              {w.downloadReceipt}
-            </a>
-          </Fact>
-        </>
+          ))}
+          {withAnyMandate(actionContextOf(visit), (one) => isApplicant(one, application)) && (
+            <a href={href(teamPath(call, organisationId))}>{w.team}</a>
+          )}
+        </Fact>
+        {!isImported(application) && (
+          <>
+            <Fact term={w.callVersion}>
+              <a href={href(versionPath(call, call.version))}>{callCitation(call, lang)}</a>
+            </Fact>
+            <Fact term={w.receipt}>
+              <p>
+                {w.received} {receivedSaid(application, lang)}
+              </p>
+              <a href={href(`${applicationPath(id)}/recepisse.pdf`)} data-turbo="false">
+                {w.downloadReceipt}
+              </a>
+            </Fact>
+          </>
+        )}
+        <Fact term={w.exchanges}>
+          <a href={href(exchangesPath(id))}>{application.version > 1 ? w.corrected : w.seeExchanges}</a>
+        </Fact>
+      </dl>
+    </>
+  );
+}
+
+/** The answers and the documents, under the questionnaire that they were filed with. Not for the public. */
+function Replies(reading: Reading): VNode | null {
+  const { lang } = reading.visit;
+  const { call, replies } = reading.application;
+  const pieces = reading.pieces.filter((one) => !one.withdrawal);
+  const slots = documentSlots(call, pieces).filter(({ slot }) => filesIn(pieces, slot).length > 0);
+  if (slots.length === 0 && Object.keys(replies).length === 0) return null;
+  const files = (slot: string): VNode | null =>
+    filesIn(pieces, slot).length === 0 ? null : (
+      <>
+        <Pieces {...reading} pieces={pieces} slot={slot} />
+        {pieces.some((one) => one.slot === slot + afterFiling) && <p>{filingWords.attachedLater[lang]}</p>}
+        <Pieces {...reading} pieces={pieces} slot={slot + afterFiling} />
+      </>
+    );
+  const others = slots.filter(({ key }) => key === null);
+  return (
+    <section id="reponses">
+      <h2>{filingWords.answers[lang]}</h2>
+      <AnswersView
+        lang={lang}
+        questionnaire={questionnaireOf(call.rules)}
+        answers={replies}
+        files={(key) => files(slotOf(key))}
+      />
+      {others.length > 0 && (
+        <dl class="facts">
+          {others.map(({ slot, text }) => (
+            <Fact key={slot} term={text[lang]}>
+              {files(slot)}
+            </Fact>
+          ))}
+        </dl>
       )}
-      <Fact term={w.exchanges}>
-        <a href={href(exchangesPath(id))}>{application.version > 1 ? w.corrected : w.seeExchanges}</a>
-      </Fact>
-    </dl>
+    </section>
   );
 }

@@ -9,9 +9,12 @@ export const termsColumns = `id, version, cents, stake, seat, pari_passu as "par
   ${all('select id, rank, cents, due_on as "dueOn", condition from funding.tranche where proposal_id = proposal.id order by rank')} as tranches`;
 
 const holderColumns = `organisation_id as "organisationId", beneficiary, siret, country, registration, de_minimis_cents as "deMinimisCents"`;
+const correctedIdentity = (name: string): string =>
+  `case when content -> 'legalUnit' is null then ${name} else content ->> '${name}' end as ${name}`;
 /** The applicant as its last correction, if any, states it. */
 const correctedApplicant = `(
-  select organisation_id, siret, country, registration, coalesce(content ->> 'beneficiary', beneficiary) as beneficiary,
+  select organisation_id, coalesce(content ->> 'beneficiary', beneficiary) as beneficiary,
+    ${['siret', 'country', 'registration'].map(correctedIdentity).join()},
     coalesce((content ->> 'deMinimisCents')::bigint, de_minimis_cents) as de_minimis_cents
   from funding.application left join funding.application_version on application_id = id
   where id = asked order by version desc limit 1) as corrected`;

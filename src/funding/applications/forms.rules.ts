@@ -1,22 +1,19 @@
 import { type Cents, sumCents } from '#kit/base/money.ts';
-import type { Result } from '#kit/base/result.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
-import type { Form } from '#kit/http/form.ts';
+import { type Form, formOf } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { textsOf } from '#kit/questionnaire/answers.ts';
+import { type AnswerContext, evaluate } from '#kit/questionnaire/evaluate.ts';
 import { type CeilingRefusal, ceilingsPassed, deMinimisOn, shareOf } from '../calls/ceilings.rules.ts';
 import { hundredthsText } from '../calls/form.rules.ts';
-import type {
-  Application,
-  Award,
-  Report,
-  Request,
-  Statements,
-  StoredStatements,
-} from '../model/application.rules.ts';
+import type { Application, Award, Report, Request, StoredStatements } from '../model/application.rules.ts';
+import { storedStatements } from '../model/application.rules.ts';
 import { acceptedReports, awardTotals, nextTranche } from '../model/application-state.rules.ts';
-import { type IdentityRefusal, readIdentity } from '../model/beneficiary.rules.ts';
+import { type IdentityRefusal, legalUnitOf, readIdentity } from '../model/beneficiary.rules.ts';
 import { type Call, callAt, callState, type Instrument } from '../model/call.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { type ReceiptRefusal, readForeignReceipts } from '../model/receipt.rules.ts';
 import { openClaim } from '../model/recovery.rules.ts';
 import { measures, measuresOf, type Results } from '../model/results.rules.ts';
@@ -84,9 +81,29 @@ type RequestRefusal =
 export const applicantKinds = ['company', 'fund', 'startup'] as const;
 
 /** An application from its form, held to the caps of its call with the amount and the rule named (FND-06). */
-export function readRequest(form: Form, call: Call, today: string) {
-  const { rules } = call;
+export function readRequest(
+  form: Form,
+  call: Call,
+  today: string,
+  context: AnswerContext,
+): Result<Request, Objection> {
   const read = new FormReader<RequestRefusal>(form);
+  if (call.purpose === 'accelerator' && read.choice('kind', applicantKinds) === 'startup')
+    read.object('kind', 'DIRECT_INVESTMENT');
+  const request = readStatements(read, form, call, today, context);
+  if (read.has('attests')) return request;
+  return refuse(...(request.ok ? [] : request.refusals), { field: 'attests', code: 'NOT_ATTESTED' });
+}
+
+function readStatements(
+  read: FormReader<RequestRefusal>,
+  form: Form,
+  call: Call,
+  today: string,
+  context: AnswerContext,
+): Result<Request, Objection> {
+  const { rules } = call;
+  const { answers: replies, faults } = evaluate(questionnaireOf(rules), textsOf(form), context);
   const request: Request = {
     beneficiary: read.text('beneficiary', 140),
     ...readIdentity(read),
@@ -98,21 +115,14 @@ export function readRequest(form: Form, call: Call, today: string) {
     costCents: read.amount('cost'),
     askedCents: read.amount('asked'),
     answers: rules.checklist.map((_, rank) => read.text(`answer${rank}`, 5000)),
-    replies: readReplies(read, call),
+    replies,
     deMinimisCents: rules.demands.includes('de_minimis') ? read.amountOrZero('deMinimis') : null,
   };
-  if (call.purpose === 'accelerator' && read.choice('kind', applicantKinds) === 'startup')
-    read.object('kind', 'DIRECT_INVESTMENT');
   if (read.sound('asked')) holdToCaps(read, request, call, today);
-  if (!read.has('attests')) read.object('attests', 'NOT_ATTESTED');
-  return read.result(request);
-}
-
-function readReplies(read: FormReader<RequestRefusal>, { rules }: Call): Record<string, string> {
-  const answered = (rules.questions ?? []).filter(
-    ({ key, optional }) => !optional || read.has(`reply${key}`),
-  );
-  return Object.fromEntries(answered.map(({ key }) => [key, read.text(`reply${key}`, 5000)]));
+  const own = read.result(request);
+  return own.ok && faults.length === 0
+    ? ok(request)
+    : { ok: false, refusals: [...(own.ok ? [] : own.refusals), ...faults] };
 }
 
 /** Before the decision: when the manager asks for it, or while the call is open and no terms are proposed. */
@@ -122,36 +132,51 @@ export function mayCorrect({ decision, proposal, openRequests, call }: Applicati
   return proposal === null && callState(callAt(call, call.versions.length), today) === 'open';
 }
 
-/** A correction from its form, held to the same caps as the application. */
+const identityNames = ['siret', 'country', 'registration'];
+
+/** A correction from its form, held to the same caps as the application. A form without its identity, track, instrument or amount keeps them. */
 export function readCorrection(
   form: Form,
   application: Application,
   today: string,
-): Result<Statements, Objection> {
-  const read = new FormReader<RequestRefusal>(form);
-  const statements: Statements = {
-    beneficiary: read.text('beneficiary', 140),
-    territory: read.text('territory', 100),
-    title: read.text('title'),
-    description: read.text('description', 5000),
-    costCents: read.amount('cost'),
-    answers: application.answers.map((_, rank) => read.text(`answer${rank}`, 5000)),
-    replies: readReplies(read, application.call),
-    deMinimisCents: application.deMinimisCents === null ? null : read.amountOrZero('deMinimis'),
-  };
-  holdToCaps(read, { ...application, ...statements }, application.call, today);
-  return read.result(statements);
+  context: AnswerContext,
+): Result<Request, Objection> {
+  const held = statementValues(storedStatements(application));
+  const isSent = (name: string): boolean => name in form.values;
+  const kept = [
+    ...['track', 'instrument', 'asked'].filter((name) => !isSent(name)),
+    ...(identityNames.some(isSent) ? [] : identityNames),
+  ];
+  const whole = formOf(
+    new URLSearchParams([
+      ...Object.keys(form.values).flatMap((name) => form.all(name).map((text) => [name, text])),
+      ...kept.map((name) => [name, held[name] ?? '']),
+    ]),
+  );
+  return readStatements(new FormReader(whole), whole, application.call, today, context);
 }
 
-/** The form that `readCorrection` reads as these statements. */
+/** Terms are proposed to one legal unit, for one amount, track and instrument. A correction of any of these ends them. */
+export function endsTerms(was: Request, now: Request): boolean {
+  const basis = (one: Request): string =>
+    [legalUnitOf(one), one.askedCents, one.track, one.instrument].join();
+  return basis(was) !== basis(now);
+}
+
+/** The fields that `readCorrection` reads as these statements, the questionnaire's aside. */
 export function statementValues(statements: StoredStatements): Record<string, string> {
-  const { answers, replies, costCents, deMinimisCents, ...texts } = statements;
+  const { beneficiary, territory, title, description, answers, costCents, deMinimisCents } = statements;
   return {
-    ...texts,
+    ...{ beneficiary, territory, title, description },
+    siret: statements.siret ?? '',
+    country: statements.country ?? '',
+    registration: statements.registration ?? '',
+    track: String(statements.track ?? ''),
+    instrument: statements.instrument ?? '',
+    asked: hundredthsText(statements.askedCents ?? null),
     cost: hundredthsText(costCents),
-    ...(deMinimisCents !== null && { deMinimis: hundredthsText(deMinimisCents) }),
+    deMinimis: hundredthsText(deMinimisCents),
     ...Object.fromEntries(answers.map((text, rank) => [`answer${rank}`, text])),
-    ...Object.fromEntries(Object.entries(replies).map(([key, text]) => [`reply${key}`, text])),
   };
 }
 

@@ -2,6 +2,7 @@ import { lateFilingWords } from '#intake/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
@@ -119,6 +120,7 @@ async function managerActions(visit: Visit, call: Call): Promise<Crumb[]> {
   const path = callPath(call);
   return [
     ...((await mayAddRules(visit.ctx, call)) ? [{ path: `${path}/reglement`, label: w.addRules }] : []),
+    { path: `${path}/questionnaire`, label: fillingWords.questionnaire[visit.lang] },
     { path: `${path}/modification`, label: w.correct },
     { path: `${path}/invitation`, label: w.invite },
     ...(call.closesOn === null

@@ -16,6 +16,7 @@ import { awardTotals, stateOf } from '../model/application-state.rules.ts';
 import { isKnownByName } from '../model/beneficiary.rules.ts';
 import { applicationPath, applicationsPath, awardsPath, bulkPaths, callsPath } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
+import { replyColumns } from './answer-columns.component.ts';
 import { draftList } from './drafts.component.tsx';
 import { draftWords } from './drafts.messages.ts';
 import { expectedNow, StateBadge, turnOf } from './list.component.tsx';
@@ -31,6 +32,11 @@ export async function applicationsList(visit: Visit): Promise<List<Application>>
   const w = inLang(applicationWords, lang);
   const hand = actionContextOf(visit);
   const rows = await ownApplications(hand);
+  const columns = columnsOf(visit, rows, 'applications');
+  const calls =
+    visit.url.searchParams.get('filtres') === 'ou'
+      ? []
+      : visit.url.searchParams.getAll('appel').filter(Boolean);
   const turns = ['late', 'manager', 'applicant', 'nobody'] as const;
   return {
     path: applicationsPath,
@@ -40,7 +46,15 @@ export async function applicationsList(visit: Visit): Promise<List<Application>>
     rows,
     key: (one) => one.id,
     name: (one) => one.title,
-    columns: columnsOf(visit, rows, 'applications'),
+    columns: [
+      ...columns,
+      ...replyColumns(
+        rows,
+        calls,
+        columns.map((one) => one.head),
+        lang,
+      ),
+    ],
     sections: {
       all: turns.map((turn) => ({ id: turnIds[turn], caption: w[turn] })),
       of: (one) => turnIds[turnOf(one, hand.today)],

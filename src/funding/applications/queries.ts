@@ -121,11 +121,11 @@ export async function applicationsOfUnits(
 ): Promise<Application[]> {
   const asked = new Set(units.map((one) => (/^\d/.test(one) ? one.slice(0, 9) : one)));
   const found = await applicationsById(ctx, await idsOfUnits(ctx, asked, where));
-  // An amendment may have moved an award to another holder.
+  // A correction or an amendment may have moved it to another legal unit.
   return found.filter((one) => asked.has(legalUnitOf(one)));
 }
 
-/** The applications that these legal units submitted, or that an amendment names them in. */
+/** The applications that these legal units submitted, or that a correction or an amendment names them in. */
 async function idsOfUnits(
   ctx: Db,
   units: ReadonlySet<string>,
@@ -138,6 +138,7 @@ async function idsOfUnits(
       then array(select id from funding.application where left(siret, 9) = unit and ${where}) end
       || array(select id from funding.application where country is not null and ${where}
         and country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C") = registered)
+      || array(select application_id from funding.application_version where content ->> 'legalUnit' = unit)
       || array(select application_id from funding.amendment
         where coalesce(left(siret, 9), country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C")) in (unit, registered))) as id
     from unnest((select string_to_array(${keys}, ','))) as unit, regexp_replace(unit, '^(?=[0-9])', 'FR-') as registered`.execute(

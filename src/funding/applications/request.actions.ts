@@ -1,3 +1,4 @@
+import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -7,12 +8,12 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { Stop } from '#kit/http/stop.ts';
+import { answerContext } from '../calls/own-fields.messages.ts';
 import { holdCall } from '../calls/versions.queries.ts';
 import { mailWords } from '../core/mail.messages.ts';
-import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import { decisionRound } from '../model/application.rules.ts';
-import { type Call, missingDocuments } from '../model/call.rules.ts';
+import type { Call } from '../model/call.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
@@ -31,11 +32,12 @@ export async function fileApplication(
   sent: Sent,
   freshId = newId(hand.ctx.now()),
   received = hand.ctx.now(),
+  lang: Lang = 'fr',
 ) {
   const organisationId = hand.viewer.acting?.organisationId;
   if (!organisationId || !may(hand.viewer, fundingPermissions, 'funding.apply')) throw new Stop('FORBIDDEN');
   let id = freshId;
-  const done = await recordAct<FundingRefusal>(hand, 'funding.apply', sent, async (tx) => {
+  const done = await recordAct<string>(hand, 'funding.apply', sent, async (tx) => {
     const isCurrent = await holdCall(tx, call, 'share');
     const draft = await tx
       .withTables<FundingTables>()
@@ -46,16 +48,15 @@ export async function fileApplication(
       .executeTakeFirst();
     id = draft?.id ?? freshId;
     const ctx = { db: readOnly(tx) };
-    const faults: Objection<FundingRefusal>[] = [];
+    const faults: Objection[] = [];
     if ((await deadlineFor({ ctx, today: hand.today }, call, organisationId)) === false)
       faults.push({ field: null, code: 'CALL_NOT_OPEN' });
     if (!isCurrent || !['', String(call.version)].includes(sent.form.text('callVersion')))
       faults.push({ field: null, code: 'CALL_CHANGED' });
-    const typed = readRequest(sent.form, call, hand.today);
-    if (!typed.ok) faults.push(...typed.refusals);
-    for (const { text } of missingDocuments(call, await attachedFiles(ctx, draft?.id)))
-      faults.push({ field: null, code: 'DOCUMENT_MISSING', text: text.fr });
-    if (!typed.ok || faults.length > 0) return refuse(...faults);
+    const files = await attachedFiles(ctx, draft?.id);
+    const typed = readRequest(sent.form, call, hand.today, answerContext(call.rules, files, lang));
+    if (!typed.ok) return { ok: false, refusals: [...faults, ...typed.refusals] };
+    if (faults.length > 0) return refuse(...faults);
     const { askedCents, costCents, deMinimisCents, answers, replies, ...said } = typed.value;
     await tx
       .withTables<FundingTables>()
@@ -94,7 +95,7 @@ export async function planTerms({ hand, form, application, awards, row }: StepSc
   if (!terms.ok) return terms;
   const { tranches, partners, pariPassu, finalReportOn, ...same } = terms.value;
   const id = newId(row.at);
-  const version = (application.proposal?.version ?? 0) + 1;
+  const version = (application.proposal?.version ?? application.lapsedTerms) + 1;
   const proposal = {
     ...row,
     ...same,

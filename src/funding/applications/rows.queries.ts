@@ -7,12 +7,12 @@ import { prepared } from '#kit/db/connection.ts';
 import { idArray } from '#kit/db/parameters.ts';
 import { readCalls } from '../ledger/envelopes.queries.ts';
 import { applyAmendments, type StoredAmendment } from '../model/amendment.rules.ts';
-import type {
-  Application,
-  Holder,
-  Proposal,
-  Statements,
-  StoredStatements,
+import {
+  type Application,
+  type Holder,
+  type Proposal,
+  revivedStatements,
+  type StoredCorrection,
 } from '../model/application.rules.ts';
 import { type Call, callAt } from '../model/call.rules.ts';
 import type { Approval } from '../model/order.rules.ts';
@@ -23,6 +23,7 @@ type Sequel = Pick<
   Application,
   | 'version'
   | 'proposal'
+  | 'lapsedTerms'
   | 'decision'
   | 'withdrawnRefusals'
   | 'agreedOn'
@@ -39,7 +40,8 @@ type Sequel = Pick<
   Partial<Holder>;
 
 /** As the database answers it. Each amendment brings the first holder. */
-type StoredSequel = Omit<Sequel, 'amendments'> & {
+type StoredSequel = Omit<Sequel, 'amendments' | 'version' | 'lapsedTerms'> & {
+  readonly corrected: readonly [version: number, lapsedTerms: number];
   readonly amendments: readonly (StoredAmendment & { readonly applicant: Holder })[];
 };
 
@@ -48,7 +50,8 @@ type SequelRow = StoredSequel & { readonly asked: string; readonly isPartial: bo
 const its = 'where application_id = asked';
 
 const columns = `
-  (select coalesce(max(version), 1) from funding.application_version ${its}) as version,
+  (select json_build_array(coalesce(max(version), 1), coalesce(max((content ->> 'lapsedTerms')::integer), 0))
+    from funding.application_version ${its}) as corrected,
   ${one(`select ${termsColumns} from funding.proposal ${its}
     and not exists (select from funding.amendment where proposal_id = proposal.id) order by version desc limit 1`)} as proposal,
   ${one(`select on_day as day, outcome, act, reasons, vote from funding.standing_decision ${its}`)} as decision,
@@ -103,7 +106,8 @@ export async function readSequels(
 
 /** JSON has neither big integers nor moments. An amount has fifteen digits at most, which a number holds exactly. */
 function revived({
-  proposal,
+  corrected: [version, lapsedTerms],
+  proposal: last,
   valuations,
   reports,
   entries,
@@ -112,6 +116,7 @@ function revived({
   deMinimisCheck,
   ...rest
 }: StoredSequel): Sequel {
+  const proposal = last && last.version > lapsedTerms ? last : null;
   const exact = (cents: bigint | null) => (cents === null ? null : BigInt(cents));
   const priced = <Row extends { cents: bigint | null }>(row: Row): Row => ({
     ...row,
@@ -135,6 +140,8 @@ function revived({
     );
   return {
     ...rest,
+    version,
+    lapsedTerms,
     deMinimisCheck: deMinimisCheck && {
       ...deMinimisCheck,
       highestCents: BigInt(deMinimisCheck.highestCents),
@@ -158,7 +165,7 @@ const organisationName = sql<string>`(select name from people.organisation where
 const departingTeam = sql<string[]>`to_json(array(
   select person_id from people.mandate where organisation_id = (select ${holderId}) and ends_on >= application.on_day))`;
 
-const lastCorrection = sql.raw<{ content: StoredStatements } | null>(
+const lastCorrection = sql.raw<{ content: StoredCorrection } | null>(
   one(
     'select content from funding.application_version where application_id = application.id order by version desc limit 1',
   ),
@@ -168,14 +175,6 @@ const openRequests = sql.raw<Application['openRequests']>(
     `select reason, state, due from funding.request where application_id = application.id and state <> 'resolved' order by number`,
   ),
 );
-
-function revivedStatements({ costCents, deMinimisCents, ...texts }: StoredStatements): Statements {
-  return {
-    ...texts,
-    costCents: BigInt(costCents),
-    deMinimisCents: deMinimisCents === null ? null : BigInt(deMinimisCents),
-  };
-}
 
 /** In the order they were filed. */
 export async function readApplications(

@@ -120,7 +120,9 @@ export const rowsChecks = [
         join funding.envelope on envelope.id = decision.envelope_id
         where application_id = award_id and outcome = 'awarded'
           and envelope.standing = given.standing and (siret = beneficiary_siret or exists (
-            select from funding.amendment where amendment.application_id = award_id and amendment.siret = beneficiary_siret))))
+            select from funding.amendment where amendment.application_id = award_id and amendment.siret = beneficiary_siret) or exists (
+            select from funding.application_version as correction
+            where correction.application_id = award_id and content ->> 'siret' = beneficiary_siret))))
     ) is not true order by subject`,
 
   ...(Object.keys(sealedTables) as SealedTable[]).map(earlierSealCheck),

@@ -1,4 +1,4 @@
-import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -6,15 +6,18 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { conditionText, testableFields } from '#kit/questionnaire/conditions.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { fundingCrumb } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
-import { type Call, type CallItem, callState, shareRules } from '../model/call.rules.ts';
+import { type Call, callState, shareRules } from '../model/call.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { callPath, callsPath, envelopePath } from '../model/paths.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { callWords, demandNames } from './messages.ts';
+import { ownFieldsOf } from './own-fields.messages.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -69,9 +72,12 @@ export function Tracks({ lang, call }: { readonly lang: Lang; readonly call: Cal
 export function callFacts({ rules }: Call, lang: Lang): { term: string; lines: string[] }[] {
   const w = inLang(callWords, lang);
   const threshold = `${formatAmount(BigInt(rules.threshold.cents), lang)}. ${w.operator} ${w[rules.threshold.operator]}.`;
+  const questionnaire = questionnaireOf(rules);
+  const fields = testableFields(questionnaire.items, ownFieldsOf(rules));
   return [
     { term: w.instruments, lines: rules.instruments.map((one) => instrumentNames[one][lang]) },
     { term: w.checklist, lines: rules.checklist.map((one) => one[lang]) },
+    { term: w.ineligibility, lines: questionnaire.rules.map((one) => conditionText(one.when, fields, lang)) },
     { term: w.demands, lines: rules.demands.map((one) => demandNames[one][lang]) },
     ...shareRules.map((name) => ({
       term: w[name],
@@ -85,16 +91,25 @@ export function callFacts({ rules }: Call, lang: Lang): { term: string; lines: s
 /** What an applicant needs at hand. */
 export function preparationOf({ rules }: Call, lang: Lang): string[] {
   const w = inLang(callWords, lang);
-  const lines = (sentence: Said, items: readonly CallItem[] = []): string[] =>
-    items.map(({ text, optional }) =>
-      worded(sentence, { text: optional ? `${text[lang]} ${formWords.optional[lang]}` : text[lang] }, lang),
+  const asked: string[] = [];
+  let isSectionConditional = false;
+  for (const item of questionnaireOf(rules).items) {
+    if (item.kind === 'section') isSectionConditional = item.when !== undefined;
+    if (item.kind === 'section' || item.kind === 'note') continue;
+    const sentence =
+      item.kind !== 'question' ? 'prepareTable' : item.type === 'file' ? 'prepareDocument' : 'prepareAnswer';
+    const note = item.required
+      ? (item.when || isSectionConditional) && w.prepareIfNeeded
+      : formWords.optional[lang];
+    asked.push(
+      worded(callWords[sentence], { text: note ? `${item.label[lang]} ${note}` : item.label[lang] }, lang),
     );
+  }
   return [
     w.prepareBasics,
     w.prepareChecks,
     ...(rules.demands.includes('de_minimis') ? [w.prepareDeMinimis] : []),
-    ...lines(callWords.prepareAnswer, rules.questions),
-    ...lines(callWords.prepareDocument, rules.documents),
+    ...asked,
   ];
 }
 

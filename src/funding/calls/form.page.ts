@@ -28,6 +28,7 @@ export const callForm = actScreens({
       threshold: String(legalThreshold.cents / 100),
       operator: legalThreshold.operator,
     },
+    intro: callWords.questionsNext[visit.lang],
     questions: callQuestions(visit.lang),
   }),
   act: (visit, envelope, sent) => publishCall(actionContextOf(visit), envelope, sent),

@@ -1,18 +1,44 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import { FormReader, rowsMax } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
+import type { Item, Questionnaire } from '#kit/questionnaire/definition.ts';
 import {
   type CallContent,
-  type CallItem,
   type CallRules,
   demands,
   instruments,
   purposes,
   shareRules,
 } from '../model/call.rules.ts';
+import { rowItem, rowKinds } from '../model/questionnaire.rules.ts';
+
+/** Sent by the call's form, which leaves the questions to the questionnaire's editor. */
+export const keepsQuestions = 'keepsQuestions';
+
+/**
+ * A program may still send the rows `question-<n>-…` and `document-<n>-…`. Each adds or rewords the question of that number.
+ * Without `keepsQuestions`, a number that is not sent is removed.
+ */
+function withRows(read: FormReader<string>, held: Questionnaire): Questionnaire {
+  const sent = rowKinds.flatMap((kind) =>
+    read.rows(kind).map((row) =>
+      rowItem(kind, {
+        key: row.slice(kind.length + 1, -1),
+        text: read.said(`${row}text`),
+        optional: read.has(`${row}optional`),
+      }),
+    ),
+  );
+  const kept = held.items.flatMap((item): Item[] => {
+    const row = sent.find(({ key }) => key === item.key);
+    if (row && item.kind === 'question') return [{ ...item, label: row.label, required: row.required }];
+    return read.has(keepsQuestions) || Number(item.key.replace(/^d/, '')) > rowsMax ? [item] : [];
+  });
+  return { ...held, items: [...kept, ...sent.filter(({ key }) => !kept.some((one) => one.key === key))] };
+}
 
 /** A call from its form, with everything that is wrong or contradictory in it (FND-01). */
-export function readCall(form: Form) {
+export function readCall(form: Form, held: Questionnaire = { items: [], rules: [], lastKey: rowsMax }) {
   const read = new FormReader<'NO_INSTRUMENT' | 'DAY_BEFORE' | 'CAP_UNDER_FLOOR'>(form);
   const title = read.said('title');
   const purpose = read.choice('purpose', purposes);
@@ -20,20 +46,12 @@ export function readCall(form: Form) {
   if (read.sound('opensOn') && closesOn !== null && closesOn < opensOn)
     read.object('closesOn', 'DAY_BEFORE', { day: opensOn });
   const bound = (field: string) => (read.has(field) ? Number(read.amount(field)) : null);
-  const items = (name: string): CallItem[] =>
-    read.rows(name).map((row) => ({
-      key: row.slice(name.length + 1, -1),
-      text: read.said(`${row}text`),
-      optional: read.has(`${row}optional`),
-    }));
-  const [questions, documents] = [items('question'), items('document')];
   const rules: CallRules = {
     ...((read.has('descriptionFr') || read.has('descriptionEn')) && {
       description: read.said('description', 10_000),
     }),
     ...(read.has('contact') && { contact: read.text('contact') }),
-    ...(questions.length > 0 && { questions }),
-    ...(documents.length > 0 && { documents }),
+    questionnaire: withRows(read, held),
     instruments: instruments.filter((one) => read.has(one)),
     checklist: read.rows('check', 1).map((row) => read.said(`${row}text`)),
     tracks: read.rows('track', 1).map((row) => {
@@ -61,7 +79,7 @@ export function hundredthsText(hundredths: number | null): string {
   return hundredths === null ? '' : (hundredths / 100).toFixed(2).replace(/\.00$/, '');
 }
 
-/** The form that `readCall` reads as this call. */
+/** The form that `readCall` reads as this call, its questionnaire aside. */
 export function callValues({
   title,
   purpose,
@@ -92,10 +110,5 @@ export function callValues({
     values[`track-${index + 1}-min`] = hundredthsText(track.minCents);
     values[`track-${index + 1}-max`] = hundredthsText(track.maxCents);
   }
-  for (const name of ['question', 'document'] as const)
-    for (const { key, text, optional } of rules[`${name}s`] ?? []) {
-      setText(`${name}-${key}-text`, text);
-      if (optional) values[`${name}-${key}-optional`] = 'yes';
-    }
   return values;
 }

@@ -22,13 +22,19 @@ export const callWords = {
     fr: 'L’adresse électronique ou le téléphone du service. Ce texte est public.',
     en: 'The department’s e-mail address or phone number. This text is public.',
   },
-  question: { fr: 'Question', en: 'Question' },
-  questions: { fr: 'Questions de l’appel', en: 'Questions for this call' },
-  moreQuestions: { fr: 'Ajouter une question', en: 'Add a question' },
-  document: { fr: 'Document demandé', en: 'Requested document' },
-  documentName: { fr: 'Nom du document', en: 'Name of the document' },
-  moreDocuments: { fr: 'Demander un document', en: 'Ask for a document' },
-  optional: { fr: 'Facultatif', en: 'Optional' },
+  questionsNext: {
+    fr: 'Vous ajouterez vos questions et les documents à fournir depuis la page de l’appel, avec le bouton « Questionnaire ». Pour que personne ne dépose avant, choisissez une date d’ouverture à venir.',
+    en: 'You will add your questions and required documents from the call’s page, with the “Questionnaire” button. To stop anyone applying before then, choose a future opening date.',
+  },
+  alreadyAsked: {
+    fr: 'Le formulaire demande déjà le SIRET, la raison sociale, le territoire, le titre et la description du projet, son coût, le montant demandé et une explication pour chaque condition d’éligibilité.',
+    en: 'The form already asks for the SIRET, legal name and territory, the project’s title, description and cost, the amount requested and an explanation for each eligibility condition.',
+  },
+  questionnaireLead: {
+    fr: 'La publication crée une version de l’appel, et les demandeurs en sont prévenus. Les brouillons passent au nouveau questionnaire ; les demandes déposées gardent le leur.',
+    en: 'Publishing creates a new version of the call, and applicants are notified. Drafts move to the new questionnaire. Submitted applications keep theirs.',
+  },
+  questionnaireReason: { fr: 'Mise à jour du questionnaire', en: 'Questionnaire updated' },
   closingRule: {
     fr: 'Les demandes sont acceptées jusqu’à 23 h 59 min 59 s le dernier jour, dans le fuseau horaire du site. L’heure de réception fait foi.',
     en: 'Applications must be received by 23:59:59 on the last day, in this site’s time zone.',
@@ -65,6 +71,9 @@ export const callWords = {
   },
   prepareAnswer: { fr: 'Une réponse à la question : {text}', en: 'An answer to the question: {text}' },
   prepareDocument: { fr: 'Un document : {text}', en: 'A document: {text}' },
+  prepareTable: { fr: 'Un tableau à remplir : {text}', en: 'A table to fill in: {text}' },
+  prepareIfNeeded: { fr: '(selon vos réponses)', en: '(depending on your answers)' },
+  ineligibility: { fr: 'Cas d’inéligibilité', en: 'Who cannot apply' },
   howToApply: {
     fr: 'Créez un compte, remplissez un brouillon seul ou avec des collègues, puis déposez-le. Vous recevez un récépissé.',
     en: 'Create an account, fill in a draft alone or with colleagues, then submit it. You will get a receipt.',
@@ -189,6 +198,10 @@ export const demandNames = {
 
 export const versionWords = {
   version: { fr: (number: number) => `version ${number}`, en: (number: number) => `version ${number}` },
+  changes: {
+    fr: (count: number) => `Voir les ${count} modifications`,
+    en: (count: number) => `See the ${count} changes`,
+  },
   versionOn: {
     fr: (number: number, day: string) => `Version ${number} du ${day}`,
     en: (number: number, day: string) => `Version ${number}, dated ${day}`,

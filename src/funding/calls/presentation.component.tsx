@@ -6,13 +6,16 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { questionnaireDifferences } from '#kit/questionnaire/summary.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { Call } from '../model/call.rules.ts';
 import { callPath, versionPath } from '../model/paths.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { CallBadge, lastDaySaid, preparationOf } from './call.component.tsx';
 import { callValues } from './form.rules.ts';
 import { callWords, versionWords } from './messages.ts';
+import { ownFieldsOf } from './own-fields.messages.ts';
 import { callQuestions } from './questions.component.ts';
 
 interface Props {
@@ -67,6 +70,9 @@ export function Preparation({ visit: { lang }, call }: Props): VNode {
   );
 }
 
+/** A new questionnaire makes more differences than a reader of the call wants to pass. */
+const unfoldedMax = 8;
+
 /** Each correction with its reason and what it changed, the latest first. */
 export function CallHistory({
   visit,
@@ -82,8 +88,22 @@ export function CallHistory({
       {call.versions.toReversed().map((one) => {
         const previous = call.versions[one.version - 2];
         const differences = previous
-          ? formDifferences(callQuestions(lang), callValues(previous), callValues(one), lang)
+          ? [
+              ...formDifferences(callQuestions(lang), callValues(previous), callValues(one), lang),
+              ...questionnaireDifferences(
+                questionnaireOf(previous.rules),
+                questionnaireOf(one.rules),
+                ownFieldsOf(one.rules),
+              ),
+            ]
           : [];
+        const table = (
+          <DifferenceTable
+            visit={visit}
+            title={versionWords.version[lang](one.version)}
+            differences={differences}
+          />
+        );
         return (
           <div key={one.version} class="stack" data-gap="small">
             <h3>
@@ -93,12 +113,13 @@ export function CallHistory({
             </h3>
             {one.reason && <TypedText text={one.reason} />}
             {previous && files.some((file) => file.slot === String(one.version)) && <p>{w.rulesReplaced}</p>}
-            {differences.length > 0 && (
-              <DifferenceTable
-                visit={visit}
-                title={versionWords.version[lang](one.version)}
-                differences={differences}
-              />
+            {differences.length > unfoldedMax ? (
+              <details>
+                <summary>{versionWords.changes[lang](differences.length)}</summary>
+                {table}
+              </details>
+            ) : (
+              table
             )}
           </div>
         );

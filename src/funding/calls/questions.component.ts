@@ -9,7 +9,6 @@ export function callQuestions(lang: Lang): Question[] {
   const w = inLang(callWords, lang);
   const ticks = (names: Readonly<Record<string, Said>>) =>
     Object.entries(names).map(([name, said]): Question => ({ kind: 'tick', name, label: said[lang] }));
-  const optional: Question = { kind: 'tick', name: 'optional', label: w.optional };
   return [
     { kind: 'said', name: 'title', label: w.title },
     { kind: 'said', name: 'description', label: w.presentation, lines: 5, markdown: true, optional: true },
@@ -36,22 +35,6 @@ export function callQuestions(lang: Lang): Question[] {
         { kind: 'amount', name: 'min', label: w.min, optional: true },
         { kind: 'amount', name: 'max', label: w.max, optional: true },
       ],
-    },
-    {
-      kind: 'rows',
-      name: 'question',
-      label: w.question,
-      more: w.moreQuestions,
-      optional: true,
-      questions: [{ kind: 'said', name: 'text', label: w.question }, optional],
-    },
-    {
-      kind: 'rows',
-      name: 'document',
-      label: w.document,
-      more: w.moreDocuments,
-      optional: true,
-      questions: [{ kind: 'said', name: 'text', label: w.documentName }, optional],
     },
     { kind: 'group', name: 'demands', label: w.demands, questions: ticks(demandNames) },
     ...shareRules.map(

@@ -7,13 +7,17 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { Stop } from '#kit/http/stop.ts';
+import { conditionProblems } from '#kit/questionnaire/conditions.ts';
+import { fingerprintOf } from '#kit/questionnaire/editor/owner.ts';
 import type { FundingAnswer, FundingRefusal } from '../core/refusals.messages.ts';
-import { recordAct } from '../ledger/record.actions.ts';
-import type { Call } from '../model/call.rules.ts';
+import { type Deed, recordAct } from '../ledger/record.actions.ts';
+import type { Call, CallContent } from '../model/call.rules.ts';
 import { callPath, callSubject } from '../model/paths.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { fundingPermissions, manages } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { callValues, readCall } from './form.rules.ts';
+import { ownFieldsOf } from './own-fields.messages.ts';
 import { holdCall, mayAddRules, waitingOrganisations } from './versions.queries.ts';
 
 /** Publishes the next version of a call, and tells those who are applying. Submitted applications keep their version. */
@@ -24,49 +28,65 @@ export async function correctCall(hand: ActionContext, call: Call, sent: Sent): 
     const read = new FormReader<FundingRefusal>(sent.form);
     const reason = read.text('reason', 2000);
     if (!(await holdCall(tx, call, 'no key update'))) read.object(null, 'CALL_CHANGED');
-    const typed = readCall(sent.form);
+    const typed = readCall(sent.form, questionnaireOf(call.rules));
     if (!typed.ok) {
       const own = read.result(null);
       return refuse(...(own.ok ? [] : own.refusals), ...typed.refusals);
     }
-    const { title, purpose, opensOn, closesOn, rules } = typed.value;
+    const { closesOn, rules } = typed.value;
     // Applications name their track by its rank, and its ceiling counts across versions.
     if (rules.tracks.length < call.rules.tracks.length) read.object(null, 'TRACK_REMOVED');
     if (closesOn !== call.closesOn && closesOn !== null && closesOn < hand.today)
       read.object('closesOn', 'DAY_BEFORE', { day: hand.today });
-    if (sent.files.length === 0 && isDeepStrictEqual(callValues(typed.value), callValues(call)))
-      read.object(null, 'NOTHING_CHANGED');
+    const [was, now] = [call, typed.value].map((one) => [
+      callValues(one),
+      fingerprintOf(questionnaireOf(one.rules)),
+    ]);
+    if (sent.files.length === 0 && isDeepStrictEqual(was, now)) read.object(null, 'NOTHING_CHANGED');
+    for (const { label } of conditionProblems(questionnaireOf(rules), ownFieldsOf(rules)))
+      read.object(null, 'CONDITION_BROKEN', { text: label.fr });
     const checked = read.result(null);
     if (!checked.ok) return checked;
-    const version = call.version + 1;
-    const at = hand.ctx.now();
-    await tx
-      .withTables<FundingTables>()
-      .insertInto('funding.call_version')
-      .values({
-        call_id: call.id,
-        version,
-        title: JSON.stringify(title),
-        purpose,
-        opens_on: opensOn,
-        closes_on: closesOn,
-        rules: JSON.stringify(rules),
-        reason,
-        at,
-      })
-      .execute();
-    await attachRules(tx, hand, { ...call, version }, sent);
-    const audience = {
-      organisationIds: await waitingOrganisations({ db: readOnly(tx) }, call),
-      roles: fundingPermissions['funding.apply'],
-      subject: title.fr,
-      path: callPath(call),
-      publicUrl: hand.publicUrl,
-    };
-    const change = { version, closedOn: call.closesOn, closesOn, reason: { fr: reason, en: reason } };
-    await mailTeams(tx, at, audience, versionMail(change));
-    return ok({ event: 'funding_call.corrected', subject: callSubject(call.id), data: { version } });
+    await attachRules(tx, hand, { ...call, version: call.version + 1 }, sent);
+    return ok(await addVersion(tx, hand, call, typed.value, reason));
   });
+}
+
+/** Stores the next version of a call that is held, and mails those who are applying. */
+export async function addVersion(
+  tx: Tx,
+  hand: ActionContext,
+  call: Call,
+  { title, purpose, opensOn, closesOn, rules }: CallContent,
+  reason: string,
+): Promise<Deed> {
+  const version = call.version + 1;
+  const at = hand.ctx.now();
+  await tx
+    .withTables<FundingTables>()
+    .insertInto('funding.call_version')
+    .values({
+      call_id: call.id,
+      version,
+      title: JSON.stringify(title),
+      purpose,
+      opens_on: opensOn,
+      closes_on: closesOn,
+      rules: JSON.stringify(rules),
+      reason,
+      at,
+    })
+    .execute();
+  const audience = {
+    organisationIds: await waitingOrganisations({ db: readOnly(tx) }, call),
+    roles: fundingPermissions['funding.apply'],
+    subject: title.fr,
+    path: callPath(call),
+    publicUrl: hand.publicUrl,
+  };
+  const change = { version, closedOn: call.closesOn, closesOn, reason: { fr: reason, en: reason } };
+  await mailTeams(tx, at, audience, versionMail(change));
+  return { event: 'funding_call.corrected', subject: callSubject(call.id), data: { version } };
 }
 
 /** Attaches the first rules document of a call. Replacing it takes a new version. */

@@ -18,7 +18,7 @@ import { managerOn } from '../model/envelope.rules.ts';
 import { callPath } from '../model/paths.rules.ts';
 import { manages } from '../model/rights.rules.ts';
 import { boundSaid, callCrumbs, callFacts, lastDaySaid, preparationOf } from './call.component.tsx';
-import { callValues } from './form.rules.ts';
+import { callValues, keepsQuestions } from './form.rules.ts';
 import { callWords, versionWords } from './messages.ts';
 import { callQuestions } from './questions.component.ts';
 import { addRulesFile, correctCall } from './versions.actions.ts';
@@ -53,6 +53,7 @@ export const correctionForm = actScreens({
       lead: w.correctLead,
       crumbs: callCrumbs(lang, call),
       before: MailNotice({ visit, forNews: true }),
+      hidden: { [keepsQuestions]: 'yes' },
       saved: callValues(call),
       questions: [
         { kind: 'long', name: 'reason', label: w.reason, hint: w.reasonHint, lines: 2 },

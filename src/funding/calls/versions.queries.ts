@@ -2,8 +2,10 @@ import { sql } from 'kysely';
 import { type Piece, piecesOf } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { type Questionnaire, questionnaireShape } from '#kit/questionnaire/definition.ts';
 import type { Call } from '../model/call.rules.ts';
 import { callSubject } from '../model/paths.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 
 type Db = Pick<Ctx, 'db'>;
 
@@ -42,4 +44,11 @@ export async function mayAddRules(ctx: Db, call: Call): Promise<boolean> {
     ctx.db,
   );
   return rows.length === 0 && (await rulesFile(ctx, call)) === null;
+}
+
+/** The questionnaire that the manager is preparing, or else the published one. */
+export async function workingCopy(ctx: Db, call: Call): Promise<Questionnaire> {
+  const { rows } = await sql<{ content: unknown }>`
+    select content from funding.questionnaire_copy where call_id = ${call.id}`.execute(ctx.db);
+  return rows[0] ? questionnaireShape.parse(rows[0].content) : questionnaireOf(call.rules);
 }

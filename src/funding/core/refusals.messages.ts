@@ -164,9 +164,9 @@ export const fundingRefusals = {
     en: 'This call already has a rules document or applications. Attach the new rules by publishing a new version.',
   },
   FILE_REQUIRED: { fr: 'Choisissez un fichier.', en: 'Choose a file.' },
-  DOCUMENT_MISSING: {
-    fr: 'Il manque le document « {text} ». Utilisez « Enregistrer et joindre des documents ».',
-    en: 'The document “{text}” is missing. Use “Save and attach documents”.',
+  CONDITION_BROKEN: {
+    fr: 'Dans le questionnaire, « {text} » dépend de ce que vous retirez. Modifiez d’abord sa condition.',
+    en: 'In the questionnaire, “{text}” depends on something that you are removing. Change its condition first.',
   },
   OVER_CAP: {
     fr: 'Le total de ce bénéficiaire atteindrait {amount}, mais le volet « {text} » est plafonné à {limit}.',

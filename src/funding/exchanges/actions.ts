@@ -7,6 +7,7 @@ import {
   saidMax,
 } from '#intake/public.ts';
 import { attachFiles, requestWrites, storeFiles } from '#intake/writes.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
@@ -14,14 +15,19 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import { mayCorrect, readCorrection } from '../applications/forms.rules.ts';
+import { uploadFault } from '../applications/drafts.actions.ts';
+import { attachedFiles } from '../applications/drafts.queries.ts';
+import { endsTerms, mayCorrect, readCorrection } from '../applications/forms.rules.ts';
 import { type News, tell } from '../applications/notify.actions.ts';
 import { applicationsById } from '../applications/queries.ts';
+import { answerContext } from '../calls/own-fields.messages.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import { type Application, storedStatements } from '../model/application.rules.ts';
 import { takesRequests } from '../model/application-state.rules.ts';
+import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
+import { afterFiling } from '../model/questionnaire.rules.ts';
 import { isApplicant, mayQuestion, stopIfInterested } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { exchangeMails } from './messages.ts';
@@ -154,14 +160,21 @@ export async function answerRequest(hand: ActionContext, seen: Application, sent
 }
 
 /** Adds a version of the application, which answers the open requests for a correction. */
-export function correctApplication(hand: ActionContext, seen: Application, sent: Sent): Answer {
+export function correctApplication(hand: ActionContext, seen: Application, sent: Sent, lang: Lang): Answer {
   return exchange(hand, 'applicant', seen, sent, async ({ tx, at, application, requests }) => {
     if (!mayCorrect(application, hand.today)) return refuse({ field: null, code: 'NO_CORRECTION_ASKED' });
-    const typed = readCorrection(sent.form, application, hand.today);
+    const files = await attachedFiles({ db: readOnly(tx) }, seen.id);
+    const typed = readCorrection(
+      sent.form,
+      application,
+      hand.today,
+      answerContext(application.call.rules, files, lang),
+    );
     if (!typed.ok) return typed;
     const [previous, content] = [storedStatements(application), storedStatements(typed.value)];
     if (isDeepStrictEqual(previous, content)) return refuse({ field: null, code: 'NOTHING_CHANGED' });
     const version = application.version + 1;
+    const lapsedTerms = endsTerms(application, typed.value) ? application.proposal?.version : undefined;
     await tx
       .withTables<FundingTables>()
       .insertInto('funding.application_version')
@@ -169,7 +182,7 @@ export function correctApplication(hand: ActionContext, seen: Application, sent:
         application_id: seen.id,
         version,
         previous: JSON.stringify(previous),
-        content: JSON.stringify(content),
+        content: JSON.stringify({ ...content, legalUnit: legalUnitOf(typed.value), lapsedTerms }),
         at,
       })
       .execute();
@@ -177,6 +190,22 @@ export function correctApplication(hand: ActionContext, seen: Application, sent:
       await addTurn(tx, at, hand.viewer, id, { kind: 'corrected', said: '', version });
       await turnRequest(tx, id, 'answered');
     }
-    return ok({ event: 'application.corrected', says: exchangeMails.corrected });
+    return ok({
+      event: 'application.corrected',
+      says: exchangeMails[lapsedTerms ? 'termsLapsed' : 'corrected'],
+    });
+  });
+}
+
+/** Attaches a document to an application that may be corrected. The files that were submitted stay. */
+export async function attachLater(hand: ActionContext, seen: Application, sent: Sent): Answer {
+  const fault = await uploadFault(hand, seen.call, seen.id, sent);
+  if (fault) return refuse(fault);
+  await storeFiles(hand.ctx, sent.files);
+  return exchange(hand, 'applicant', seen, sent, async ({ tx, at, application }) => {
+    if (!mayCorrect(application, hand.today)) return refuse({ field: null, code: 'NO_CORRECTION_ASKED' });
+    const [slot, addedBy] = [sent.form.text('slot') + afterFiling, `person/${hand.viewer.personId}`];
+    await attachFiles(tx, sent.files, { subject: applicationSubject(seen.id), slot, at, addedBy });
+    return ok({ event: 'piece.added', says: exchangeMails.attached });
   });
 }

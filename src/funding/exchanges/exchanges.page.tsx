@@ -15,8 +15,10 @@ import { declareForm } from '#kit/forms/declare-form.tsx';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
+import { applicationQuestions } from '../applications/apply.page.tsx';
 import { documentFiles } from '../applications/draft.page.tsx';
 import { draftWords, filingWords } from '../applications/drafts.messages.ts';
 import { mayCorrect, statementValues } from '../applications/forms.rules.ts';
@@ -27,6 +29,7 @@ import { versionWords } from '../calls/messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import { takesRequests } from '../model/application-state.rules.ts';
 import { applicationPath, exchangesPath } from '../model/paths.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { isApplicant, mayQuestion, withAnyMandate } from '../model/rights.rules.ts';
 import {
   answerRequest,
@@ -36,7 +39,6 @@ import {
   repeatRequest,
   stopUnlessSide,
 } from './actions.ts';
-import { correctableQuestions } from './correction.page.ts';
 import { exchangeWords, exchangeRefusals as refusals, wording } from './messages.ts';
 import { type Correction, correctionsOf, requestsOf } from './queries.ts';
 
@@ -215,21 +217,20 @@ function Corrections({
 }: Reading & { readonly corrections: readonly Correction[] }): VNode | null {
   if (corrections.length === 0) return null;
   const { lang } = visit;
-  const questions = correctableQuestions(application, lang);
+  const questions = applicationQuestions(lang, application.call, application.filedOn, null);
   return (
     <section class="stack">
       <h2>{exchangeWords.corrections[lang]}</h2>
       {corrections.toReversed().map(({ version, previous, content, at }) => {
         const title = versionWords.versionOn[lang](version, formatDay(at, lang));
-        const differences = formDifferences(
-          questions,
-          statementValues(previous),
-          statementValues(content),
-          lang,
-        );
+        const differences = [
+          ...formDifferences(questions, statementValues(previous), statementValues(content), lang),
+          ...answerDifferences(questionnaireOf(application.call.rules), previous.replies, content.replies),
+        ];
         return (
           <div key={version} id={`version-${version}`}>
             <h3>{title}</h3>
+            {content.lapsedTerms && <p>{exchangeWords.termsLapsed[lang]}</p>}
             <DifferenceTable visit={visit} title={title} differences={differences} />
           </div>
         );

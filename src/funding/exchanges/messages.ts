@@ -21,8 +21,24 @@ export const exchangeWords = {
   sent: { fr: 'Votre message est enregistré.', en: 'Your message is saved.' },
   corrected: { fr: 'La correction est enregistrée.', en: 'The correction is saved.' },
   correctionLead: {
-    fr: 'Le gestionnaire verra les changements. Pour changer le SIRET, le volet, l’instrument ou le montant demandé, retirez la demande et déposez-en une autre. Si l’appel est clos, demandez d’abord l’autorisation de déposer hors délai.',
-    en: 'The manager will see the changes. To change the SIRET, track, instrument or amount requested, withdraw the application and submit a new one. If the call has closed, first ask for permission to submit late.',
+    fr: 'Vous pouvez tout corriger. Les plafonds de l’appel sont vérifiés de nouveau, et le gestionnaire verra les changements.',
+    en: 'You can correct anything. The call’s limits are checked again, and the manager will see the changes.',
+  },
+  termsWouldLapse: {
+    fr: 'Si vous changez de structure, de volet, d’instrument ou de montant demandé, le gestionnaire devra réexaminer la demande.',
+    en: 'If you change the organisation, track, instrument or amount requested, the manager will have to review the application again.',
+  },
+  termsLapsed: {
+    fr: 'Cette correction a mis fin aux conditions proposées auparavant.',
+    en: 'This correction cancelled the terms proposed before it.',
+  },
+  attachBelow: {
+    fr: 'Pour joindre un fichier, utilisez « Ajouter un document » sous le formulaire.',
+    en: 'To attach a file, use “Add a document” below the form.',
+  },
+  attachFirst: {
+    fr: 'Joignez vos documents avant de modifier le formulaire : cet envoi ne l’enregistre pas.',
+    en: 'Attach your documents before editing the form, because attaching them does not save it.',
   },
   sendCorrection: { fr: 'Envoyer la correction', en: 'Send the correction' },
   corrections: { fr: 'Corrections de la demande', en: 'Corrections to the application' },
@@ -59,6 +75,14 @@ export const exchangeMails = {
   answered: {
     fr: 'Le demandeur a répondu à votre message.',
     en: 'The applicant has replied to your message.',
+  },
+  attached: {
+    fr: 'Le demandeur a joint un document à sa demande.',
+    en: 'The applicant has attached a document to the application.',
+  },
+  termsLapsed: {
+    fr: 'Le demandeur a changé de structure, de volet, d’instrument ou de montant demandé. Les conditions proposées ne valent plus : proposez-en de nouvelles.',
+    en: 'The applicant has changed the organisation, track, instrument or amount requested. The proposed terms no longer apply: propose new ones.',
   },
   corrected: { fr: 'Le demandeur a corrigé sa demande.', en: 'The applicant has corrected the application.' },
 } as const;

@@ -1,6 +1,6 @@
 import { type AskedRequest, listRequests, type RequestStore } from '#intake/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { StoredStatements } from '../model/application.rules.ts';
+import type { StoredCorrection, StoredStatements } from '../model/application.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 
 type Db = Pick<Ctx, 'db'>;
@@ -14,7 +14,7 @@ export function requestsOf(ctx: Db, applicationId: string): Promise<readonly Ask
 export interface Correction {
   readonly version: number;
   readonly previous: StoredStatements;
-  readonly content: StoredStatements;
+  readonly content: StoredCorrection;
   readonly at: Date;
 }
 

@@ -4,15 +4,17 @@ import { download } from '#kit/http/answers.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import { answerBlocks } from '#kit/questionnaire/reading/shown.ts';
 import { draftWords, filingWords } from '../applications/drafts.messages.ts';
 import { receivedSaid } from '../applications/filing.component.tsx';
 import { renderIssued } from '../applications/issued.queries.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { callWords } from '../calls/messages.ts';
 import { fundingWords } from '../core/messages.ts';
-import { isImported } from '../model/application.rules.ts';
+import { isImported, type Request, revivedStatements } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
-import { callCitation, documentSlots } from '../model/call.rules.ts';
+import { callCitation } from '../model/call.rules.ts';
+import { documentSlots, questionnaireOf } from '../model/questionnaire.rules.ts';
 import { privateReading } from './exchanges.page.tsx';
 import { correctionsOf } from './queries.ts';
 
@@ -28,7 +30,9 @@ export async function receiptPdf({ visit, application, pieces }: Reading): Promi
   const { ctx, lang } = visit;
   const w = inLang(filingWords, lang);
   const { id, call, filedAt } = application;
-  const { title, beneficiary } = (await correctionsOf(ctx, id))[0]?.previous ?? application;
+  const earlier = (await correctionsOf(ctx, id)).toReversed().map((one) => revivedStatements(one.previous));
+  const filed: Request = Object.assign({}, application, ...earlier);
+  const { title, beneficiary } = filed;
   const rows = documentSlots(call, pieces).flatMap(({ slot, text }) =>
     pieces
       .filter((one) => one.slot === slot && !one.withdrawal)
@@ -44,6 +48,8 @@ export async function receiptPdf({ visit, application, pieces }: Reading): Promi
       head: [draftWords.document[lang], draftWords.files[lang], w.checksum],
       rows,
     });
+  const answers = answerBlocks(questionnaireOf(call.rules), filed.replies, lang);
+  if (answers.length > 0) blocks.push({ kind: 'heading', level: 1, text: w.answers }, ...answers);
   const document: PdfDocument = {
     standard: 'ua-1',
     lang,
@@ -53,8 +59,8 @@ export async function receiptPdf({ visit, application, pieces }: Reading): Promi
     meta: [
       { label: w.reference, value: id },
       { label: w.received, value: receivedSaid(application, lang) },
-      { label: callWords.organisation[lang], value: `${beneficiary}, ${formatIdentity(application, lang)}` },
-      { label: callWords.asked[lang], value: formatAmount(application.askedCents, lang) },
+      { label: callWords.organisation[lang], value: `${beneficiary}, ${formatIdentity(filed, lang)}` },
+      { label: callWords.asked[lang], value: formatAmount(filed.askedCents, lang) },
       { label: w.callVersion, value: callCitation(call, lang) },
       ...(call.rules.contact ? [{ label: callWords.contact[lang], value: call.rules.contact }] : []),
     ],

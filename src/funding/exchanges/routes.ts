@@ -1,7 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
-import { correctionForm } from './correction.page.ts';
+import { correctionForm, postLaterDocuments } from './correction.page.tsx';
 import { postAnswer, postClosing, postRepetition, postRequest, showExchanges } from './exchanges.page.tsx';
 import { downloadReceipt } from './receipt.page.ts';
 
@@ -18,4 +18,5 @@ export const exchangeRoutes: readonly Route[] = [
   at('POST', `${base}/echanges/:request/cloture`, manager, postClosing),
   at('POST', `${base}/echanges/:request/reponse`, applicant, postAnswer, { upload: true }),
   ...form(`${base}/correction`, applicant, correctionForm),
+  at('POST', `${base}/correction/pieces`, applicant, postLaterDocuments, { upload: true }),
 ];

@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Cents } from '#kit/base/money.ts';
+import type { Answers } from '#kit/questionnaire/answers.ts';
 import type { BankAccount } from './bank-account.rules.ts';
 import type { Call, Instrument } from './call.rules.ts';
 import type { Entry } from './entry.rules.ts';
@@ -26,42 +27,49 @@ export interface Request {
   /** One for each line of the call's checklist. */
   readonly answers: readonly string[];
   /** Answers to the call's own questions, by key. */
-  readonly replies: Readonly<Record<string, string>>;
+  readonly replies: Answers;
   /** De minimis aid received elsewhere; null where the call asks for no declaration. */
   readonly deMinimisCents: Cents | null;
 }
 
-/** What an applicant may correct after submitting. */
-export type Statements = Pick<
-  Request,
-  | 'beneficiary'
-  | 'territory'
-  | 'title'
-  | 'description'
-  | 'costCents'
-  | 'answers'
-  | 'replies'
-  | 'deMinimisCents'
->;
+type Demand = Pick<Request, 'siret' | 'country' | 'registration' | 'track' | 'instrument'>;
 
-/** The same as JSON holds it. */
-export interface StoredStatements extends Omit<Statements, 'costCents' | 'deMinimisCents'> {
+/** A request as a correction stores it. Earlier corrections lack the optional fields, which they could not change. */
+export interface StoredStatements
+  extends Omit<Request, keyof Demand | 'askedCents' | 'costCents' | 'deMinimisCents'>,
+    Partial<Demand> {
+  readonly askedCents?: number;
   readonly costCents: number;
   readonly deMinimisCents: number | null;
 }
 
-export function storedStatements(statements: Statements): StoredStatements {
-  const { beneficiary, territory, title, description, answers, replies, costCents, deMinimisCents } =
-    statements;
+export interface StoredCorrection extends StoredStatements {
+  /** As `legalUnitOf` gives it, so that ceilings find the application. */
+  readonly legalUnit?: string;
+  /** The version of the proposed terms that this correction ended. */
+  readonly lapsedTerms?: number;
+}
+
+export function storedStatements(request: Request): Required<StoredStatements> {
+  const { beneficiary, siret, country, registration, territory, title, description } = request;
+  const { track, instrument, answers, replies, askedCents, costCents, deMinimisCents } = request;
   return {
-    beneficiary,
-    territory,
-    title,
-    description,
-    answers,
-    replies,
+    ...{ beneficiary, siret, country, registration, territory, title, description },
+    ...{ track, instrument, answers, replies },
+    askedCents: Number(askedCents),
     costCents: Number(costCents),
     deMinimisCents: deMinimisCents === null ? null : Number(deMinimisCents),
+  };
+}
+
+/** The fields of a request that these statements replace. */
+export function revivedStatements(stored: StoredCorrection): Partial<Request> {
+  const { askedCents, costCents, deMinimisCents, legalUnit: _, lapsedTerms: __, ...texts } = stored;
+  return {
+    ...texts,
+    ...(askedCents !== undefined && { askedCents: BigInt(askedCents) }),
+    costCents: BigInt(costCents),
+    deMinimisCents: deMinimisCents === null ? null : BigInt(deMinimisCents),
   };
 }
 
@@ -234,6 +242,8 @@ export interface Application extends Request {
   }[];
   /** The last version, which is the one decided on; then that of the last approved amendment, like the holder. */
   readonly proposal: Proposal | null;
+  /** The last version of the terms that a correction ended; 0 if none did. */
+  readonly lapsedTerms: number;
   /** Null again once a refusal is withdrawn. */
   readonly decision: Decision | null;
   readonly withdrawnRefusals: readonly WithdrawnRefusal[];

@@ -1,5 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
+import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import type { Envelope } from './envelope.rules.ts';
 
 export const instruments = ['grant', 'equity', 'loan', 'recoverable_advance', 'guarantee'] as const;
@@ -27,8 +28,8 @@ export interface Threshold {
   readonly operator: 'above' | 'from';
 }
 
-/** A question or a document that a call asks for. Its key, the row in the call's form, stays the same from one version to the next. */
-export interface CallItem {
+/** A question or a document of a version that has no `questionnaire`. Its key is its row in the call's form. */
+export interface CallRow {
   readonly key: string;
   readonly text: Said;
   readonly optional: boolean;
@@ -52,8 +53,10 @@ export interface CallRules {
   /** In Markdown. This field and those below are absent from a call that has none. */
   readonly description?: Said;
   readonly contact?: string;
-  readonly questions?: readonly CallItem[];
-  readonly documents?: readonly CallItem[];
+  /** Read these three with `questionnaireOf`. Rows are no longer written. */
+  readonly questionnaire?: Questionnaire;
+  readonly questions?: readonly CallRow[];
+  readonly documents?: readonly CallRow[];
 }
 
 /** What the manager enters. */
@@ -96,30 +99,6 @@ export function callAt(call: Call, version: number): Call {
 export function callCitation({ versions, version, title }: Call, lang: Lang): string {
   const name = (versions[version - 1]?.title ?? title)[lang];
   return lang === 'fr' ? `appel « ${name} », version ${version}` : `call “${name}”, version ${version}`;
-}
-
-export interface DocumentSlot extends Omit<CallItem, 'key'> {
-  readonly slot: string;
-}
-
-type Attached = readonly { readonly slot: string }[];
-
-/** The call's documents, then a slot for any other. Files attached for a document that a later version dropped keep theirs. */
-export function documentSlots({ rules }: Call, files: Attached = []): DocumentSlot[] {
-  const asked = (rules.documents ?? []).map(({ key, ...one }) => ({ ...one, slot: `document-${key}` }));
-  const others = new Set(['document-other', ...files.map((one) => one.slot)]);
-  return [
-    ...asked,
-    ...[...others]
-      .filter((slot) => slot.startsWith('document-') && !asked.some((one) => one.slot === slot))
-      .map((slot) => ({ slot, text: { fr: 'Autre document', en: 'Other document' }, optional: true })),
-  ];
-}
-
-export function missingDocuments(call: Call, files: Attached): DocumentSlot[] {
-  return documentSlots(call).filter(
-    ({ slot, optional }) => !optional && !files.some((one) => one.slot === slot),
-  );
 }
 
 export function callState({ opensOn, closesOn }: Call, today: string): 'to_come' | 'open' | 'closed' {

@@ -1,8 +1,9 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Defaulted } from '#kit/db/defaulted.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
+import type { Answers } from '#kit/questionnaire/answers.ts';
 import type { Account } from './accounts.rules.ts';
-import type { CitedVote, Decision, Report, StoredStatements } from './application.rules.ts';
+import type { CitedVote, Decision, Report, StoredCorrection, StoredStatements } from './application.rules.ts';
 import type { CallRules, Instrument, Purpose } from './call.rules.ts';
 import type { DocumentContent, DocumentKind } from './document.rules.ts';
 import type { EntryKind } from './entry.rules.ts';
@@ -75,12 +76,12 @@ export type FundingTables = {
     application_id: string;
     version: number;
     previous: Jsonb<StoredStatements>;
-    content: Jsonb<StoredStatements>;
+    content: Jsonb<StoredCorrection>;
     at: Date;
   };
   'funding.application': Dated & {
     call_version: Defaulted<number>;
-    replies: Jsonb<Record<string, string>>;
+    replies: Jsonb<Answers>;
     id: string;
     call_id: string;
     organisation_id: string;

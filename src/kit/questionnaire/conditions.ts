@@ -53,14 +53,15 @@ export function operatorName(field: Field, op: Test['op'], lang: Lang): string {
   return (field.type === 'day' ? dayOperatorNames : operatorNames)[op][lang];
 }
 
-/** « “Effectif” est au moins 10 et “Secteur” est Santé » */
+/** « “Effectif” est au moins 10 et “Secteur” est “Santé” » */
 export function conditionText({ match, tests }: Condition, fields: readonly Field[], lang: Lang): string {
   const w = inLang(conditionWords, lang);
   const sentence = (test: Test): string => {
     const field = fields.find((one) => one.key === test.key);
     if (!field) return w.removedQuestion;
     const value = test.value !== undefined && fits(field, test) ? field.show(test.value, lang) : '';
-    return `${w.quoted(field.label[lang])} ${operatorName(field, test.op, lang)} ${value}`.trim();
+    const shown = value === '' || isOrdered(field) ? value : w.quoted(value);
+    return `${w.quoted(field.label[lang])} ${operatorName(field, test.op, lang)} ${shown}`.trim();
   };
   return tests.map(sentence).join(` ${match === 'all' ? w.and : w.or} `);
 }

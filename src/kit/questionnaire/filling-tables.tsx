@@ -7,7 +7,7 @@ import type { Drawing } from '../forms/questions.tsx';
 import { answerName, budgetLines, budgetTotal, rowKeys } from './answers.ts';
 import { type BudgetItem, budgetSides, limits, type QuestionItem, type RowsItem } from './definition.ts';
 import type { Evaluation } from './evaluate.ts';
-import { redrawField } from './filling.ts';
+import { type Filling, redrawField } from './filling.ts';
 import { lineQuestions, questionOf } from './filling-fields.ts';
 import { fillingWords } from './messages.ts';
 
@@ -15,9 +15,11 @@ export interface ItemProps<Shown> extends Drawing {
   readonly item: Shown;
   readonly lang: Lang;
   readonly evaluation: Evaluation;
+  readonly filling: Filling;
 }
 
 interface ButtonProps {
+  readonly filling: Filling;
   readonly value: string;
   /** The key of the item at which the page opens again. */
   readonly at: string;
@@ -26,7 +28,7 @@ interface ButtonProps {
   readonly kind?: 'quiet';
 }
 
-export function RedrawButton({ value, at, label, about, kind }: ButtonProps): VNode {
+export function RedrawButton({ filling, value, at, label, about, kind }: ButtonProps): VNode {
   return (
     <button
       type="submit"
@@ -34,7 +36,7 @@ export function RedrawButton({ value, at, label, about, kind }: ButtonProps): VN
       data-kind={kind ?? 'secondary'}
       name={redrawField}
       value={value}
-      formaction={`#item-${at}`}
+      formaction={`${filling.address}#item-${at}`}
       formnovalidate
       data-turbo="false"
     >
@@ -86,6 +88,7 @@ export function Rows(props: ItemProps<RowsItem>): VNode {
           )}
           <p class="answer-row-end">
             <RedrawButton
+              filling={props.filling}
               value={`remove ${item.key} ${row}`}
               at={item.key}
               label={w.removeRow}
@@ -97,7 +100,13 @@ export function Rows(props: ItemProps<RowsItem>): VNode {
       ))}
       {keys.length < limits.rows && (
         <p>
-          <RedrawButton value={`add ${item.key}`} at={item.key} label={w.addRow} about={label} />
+          <RedrawButton
+            filling={props.filling}
+            value={`add ${item.key}`}
+            at={item.key}
+            label={w.addRow}
+            about={label}
+          />
         </p>
       )}
     </ItemFrame>
@@ -124,6 +133,7 @@ export function Budget(props: ItemProps<BudgetItem>): VNode {
                 {ask(amount)}
                 {label && (
                   <RedrawButton
+                    filling={props.filling}
                     value={`remove ${item.key} ${side} ${key}`}
                     at={item.key}
                     label={w.removeRow}
@@ -136,6 +146,7 @@ export function Budget(props: ItemProps<BudgetItem>): VNode {
             {item.open && (
               <p>
                 <RedrawButton
+                  filling={props.filling}
                   value={`add ${item.key} ${side}`}
                   at={item.key}
                   label={w.addLine(side)}

@@ -123,12 +123,12 @@ function FillingView({ filling, ...drawing }: Drawing & { readonly filling: Fill
   const kept = [...formerKeys(texts).map(formerName), ...sources.map((one) => one.usedName)];
   const hasButtons =
     tested.size > 0 || items.some((one) => one.kind === 'rows' || one.kind === 'budget' || isFile(one));
-  const isLive = hasButtons || sources.length > 0;
   return (
     <div
       class="form questionnaire"
       id="item-start"
-      data-questionnaire={isLive ? fingerprint(questionnaire) : undefined}
+      data-questionnaire={fingerprint(questionnaire)}
+      data-watched={watchedNames(filling, tested).join(' ')}
     >
       {/* Enter presses a form's first button, which must not be one that removes a row. */}
       {hasButtons && (
@@ -167,6 +167,19 @@ function FillingView({ filling, ...drawing }: Drawing & { readonly filling: Fill
   );
 }
 
+/** The fields, and the budgets, whose change may change something else on the page. */
+function watchedNames({ questionnaire, ownFields, sources }: Filling, tested: ReadonlySet<string>): string[] {
+  const budgets = questionnaire.items.filter((one) => one.kind === 'budget');
+  const compared = new Set<string>(budgets.flatMap((one) => one.checks));
+  return [
+    ...ownFields.map(({ key }) => key).filter((key) => tested.has(key) || compared.has(key)),
+    ...questionnaire.items
+      .filter((one) => tested.has(one.key) || one.kind === 'budget')
+      .map(({ key }) => answerName(key)),
+    ...sources.flatMap((one) => [one, ...one.targets]).map(({ name }) => name),
+  ];
+}
+
 function sectionsOf(items: readonly Item[]): { section: Item | null; own: Item[] }[] {
   const sections: { section: Item | null; own: Item[] }[] = [{ section: null, own: [] }];
   for (const item of items)
@@ -180,6 +193,7 @@ function Refresh({ filling, at, about }: { filling: Filling; at: string; about: 
   return (
     <p class="answer-refresh">
       <RedrawButton
+        filling={filling}
         value="refresh"
         at={at}
         label={fillingWords.refresh[filling.lang]}
@@ -200,7 +214,7 @@ function RuleNotice(props: { rule: EligibilityRule; filling: Filling; isBroken: 
   );
 }
 
-function ItemView(props: ItemProps<Item> & { readonly filling: Filling }): VNode {
+function ItemView(props: ItemProps<Item>): VNode {
   const { item, lang, state, ask, filling } = props;
   const w = inLang(fillingWords, lang);
   if (item.kind === 'note' || item.kind === 'section')
@@ -238,7 +252,7 @@ function ItemView(props: ItemProps<Item> & { readonly filling: Filling }): VNode
   );
 }
 
-function FileQuestion(props: ItemProps<QuestionItem> & { readonly filling: Filling }): VNode {
+function FileQuestion(props: ItemProps<QuestionItem>): VNode {
   const { item, lang, filling } = props;
   const [names = [], attach] = [filling.files?.(item.key), filling.attach?.(item.key)];
   return (

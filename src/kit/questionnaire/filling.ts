@@ -2,6 +2,7 @@
 import type { Lang } from '../base/i18n.ts';
 import type { Revision } from '../forms/declare-form.tsx';
 import type { Button } from '../forms/form-spec.ts';
+import { hasRefusedForm } from '../forms/page-forms.tsx';
 import { type Form, formOf } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
 import {
@@ -43,6 +44,8 @@ export interface FillingSetup {
 
 export interface Filling extends FillingSetup {
   readonly lang: Lang;
+  /** Where the form is sent. */
+  readonly address: string;
   readonly ownFields: readonly OwnField[];
   /** What the form holds now, the owner's fields included. */
   readonly texts: Texts;
@@ -64,7 +67,8 @@ export async function openFilling(visit: Visit, setup: FillingSetup): Promise<Fi
   const followed = followVersion(storedUnder, questionnaire, setup.stored ?? {}, lang);
   const used = setup.isFiled ? sources.map((one) => [one.usedName, followed[one.name] ?? '']) : [];
   const stored: Texts = { ...followed, ...Object.fromEntries(used) };
-  const posted = visit.request.method === 'POST' ? await visit.form() : null;
+  // Another form of the page may have been sent, and refused.
+  const posted = visit.request.method === 'POST' && !hasRefusedForm(visit) ? await visit.form() : null;
   const typed = posted
     ? followVersion(postedUnder, questionnaire, textsOf(posted), lang)
     : { ...setup.suggested, ...stored };
@@ -76,6 +80,7 @@ export async function openFilling(visit: Visit, setup: FillingSetup): Promise<Fi
   return {
     ...setup,
     lang,
+    address: visit.href(visit.path),
     ownFields,
     texts,
     values: texts,

@@ -10,8 +10,9 @@ let isPlainSubmit = false;
 
 export function startQuestionnaires(): void {
   const later = (delay: number) => (event: Event) => {
-    const { form } = event.target as Partial<Control>;
-    if (!form?.querySelector(marker) || form.ariaBusy) return;
+    const { form, name = '' } = event.target as Partial<Control>;
+    const watched = form?.querySelector<HTMLElement>(marker)?.dataset['watched']?.split(' ');
+    if (!form || form.ariaBusy || !name || !watched?.includes(name.split('.')[0] ?? '')) return;
     window.clearTimeout(timer);
     timer = window.setTimeout(() => void refresh(form, null), delay);
   };

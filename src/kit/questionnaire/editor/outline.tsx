@@ -38,6 +38,7 @@ export function Outline(props: OutlineProps): VNode {
   return (
     <section class="stack" aria-labelledby="questions">
       <h2 id="questions">{w.questions}</h2>
+      {thing.intro && <p class="muted">{thing.intro}</p>}
       {questionnaire.items.length === 0 ? (
         <p class="muted">{w.empty}</p>
       ) : (

@@ -18,6 +18,8 @@ export interface Editing {
   /** Of what the questionnaire belongs to. */
   readonly name: string;
   readonly crumbs: readonly Crumb[];
+  /** Above the questions, such as what the owner's form asks already. */
+  readonly intro?: string;
   /** The working copy. */
   readonly questionnaire: Questionnaire;
   /** What is being answered today, for an owner that has `publication`. */

@@ -1,0 +1,26 @@
+// A call's questionnaire in the application form and in a correction.
+import type { Piece } from '#evidence/public.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { FillingSetup } from '#kit/questionnaire/filling.ts';
+import { unitFacts } from '#sirene/public.ts';
+import { ownFieldsOf } from '../calls/own-fields.messages.ts';
+import type { Call } from '../model/call.rules.ts';
+import { filesIn, questionnaireOf, slotOf } from '../model/questionnaire.rules.ts';
+import type { Draft } from './drafts.queries.ts';
+
+export function fillingSetup({ ctx }: Visit, { rules }: Call, files: readonly Piece[]): FillingSetup {
+  return {
+    questionnaire: questionnaireOf(rules),
+    ownFields: ownFieldsOf(rules),
+    lookUp: (siret, lang) => unitFacts(ctx, siret, lang),
+    files: (key) => filesIn(files, slotOf(key)).map((one) => one.filename),
+  };
+}
+
+/** A draft that does not name its version is under the one in force when it was saved. */
+export function draftSetup({ versions }: Call, draft: Draft): Pick<FillingSetup, 'stored' | 'storedUnder'> {
+  const version =
+    versions[Number(draft.fields['callVersion']) - 1] ??
+    versions.findLast((one) => one.publishedAt <= draft.savedAt);
+  return { stored: draft.fields, storedUnder: version && questionnaireOf(version.rules) };
+}

@@ -1,0 +1,66 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { formOf } from '#kit/http/form.ts';
+import { evaluate } from '#kit/questionnaire/evaluate.ts';
+import type { Call, CallRules } from '../model/call.rules.ts';
+import { documentSlots, questionnaireOf } from '../model/questionnaire.rules.ts';
+import { readCall } from './form.rules.ts';
+
+const text = (fr: string) => ({ fr, en: fr });
+const stored = {
+  questions: [
+    { key: '1', text: text('Clients'), optional: false },
+    { key: '3', text: text('Marché'), optional: true },
+  ],
+  documents: [{ key: '1', text: text('Kbis'), optional: false }],
+} as unknown as CallRules;
+
+test('a call stored with rows keeps its keys, its field names and its slots', () => {
+  const { answers, faults } = evaluate(
+    questionnaireOf(stored),
+    { reply3: 'Les ports' },
+    { lang: 'fr', hasFile: () => false },
+  );
+  assert.deepEqual(answers, { 3: 'Les ports' });
+  assert.deepEqual(
+    faults.map((one) => one.code),
+    ['REQUIRED', 'DOCUMENT_MISSING'],
+  );
+  assert.deepEqual(
+    documentSlots({ rules: stored } as Call, [{ slot: 'document-7' }, { slot: 'document-1-later' }]).map(
+      (one) => one.slot,
+    ),
+    ['document-1', 'document-other', 'document-7'],
+  );
+});
+
+test('rows replace the numbered questions only, and the call’s own form keeps them all', () => {
+  const rows = questionnaireOf(stored);
+  const added = {
+    kind: 'question',
+    key: '13',
+    label: text('Effectif'),
+    type: 'integer',
+    required: true,
+  } as const;
+  const keysAfter = (fields: Record<string, string>): string[] => {
+    const call = {
+      titleFr: 'A',
+      purpose: 'project',
+      opensOn: '2026-01-01',
+      grant: 'yes',
+      threshold: '0',
+      operator: 'above',
+    };
+    const form = new URLSearchParams({ ...call, 'check-1-textFr': 'B', 'track-1-name': 'C', ...fields });
+    const read = readCall(formOf(form), { ...rows, items: [...rows.items, added], lastKey: 13 });
+    assert.ok(read.ok);
+    return questionnaireOf(read.value.rules).items.map(({ key, label }) => `${key} ${label.fr}`);
+  };
+  assert.deepEqual(keysAfter({ keepsQuestions: 'yes' }), ['1 Clients', '3 Marché', 'd1 Kbis', '13 Effectif']);
+  assert.deepEqual(keysAfter({ 'question-3-textFr': 'Pays', 'document-2-textFr': 'RIB' }), [
+    '3 Pays',
+    '13 Effectif',
+    'd2 RIB',
+  ]);
+});

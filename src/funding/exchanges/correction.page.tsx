@@ -1,0 +1,98 @@
+import type { Piece } from '#evidence/public.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { actScreens } from '#kit/forms/act-screens.tsx';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import { found } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { answerTexts } from '#kit/questionnaire/answers.ts';
+import { type Filling, openFilling } from '#kit/questionnaire/filling.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { applicationQuestions } from '../applications/apply.page.tsx';
+import { documentFiles, documentQuestions } from '../applications/draft.page.tsx';
+import { draftWords, filingWords } from '../applications/drafts.messages.ts';
+import { attachedFiles } from '../applications/drafts.queries.ts';
+import { fillingSetup } from '../applications/filling.component.ts';
+import { mayCorrect, statementValues } from '../applications/forms.rules.ts';
+import { findApplication } from '../applications/queries.ts';
+import { callCrumbs } from '../calls/call.component.tsx';
+import { type Application, storedStatements } from '../model/application.rules.ts';
+import { applicationPath, exchangesPath } from '../model/paths.rules.ts';
+import { attachLater, correctApplication, stopUnlessSide } from './actions.ts';
+import { exchangeWords, exchangeRefusals as refusals } from './messages.ts';
+
+async function ownApplication(visit: Visit): Promise<Application> {
+  const hand = actionContextOf(visit);
+  const application = found(await findApplication(hand, visit.params['id']));
+  stopUnlessSide(hand, application, 'applicant');
+  return application;
+}
+
+const upload = declareForm<Application, string, unknown>({
+  refusals,
+  files: documentFiles,
+  load: ownApplication,
+  form: ({ lang }, { id, call }) => ({
+    path: `${applicationPath(id)}/correction/pieces`,
+    folded: draftWords.addDocument[lang],
+    intro: exchangeWords.attachFirst[lang],
+    questions: documentQuestions(call, lang),
+    button: { label: draftWords.attach[lang], kind: 'secondary' },
+  }),
+  act: (visit, application, sent) => attachLater(actionContextOf(visit), application, sent),
+  back: (_, { id }) => `${applicationPath(id)}/correction?fait=ajout`,
+});
+
+interface Correcting {
+  readonly application: Application;
+  readonly filling: Filling;
+}
+
+async function load(visit: Visit): Promise<Correcting> {
+  const application = await ownApplication(visit);
+  const files: readonly Piece[] = await attachedFiles(visit.ctx, application.id);
+  const setup = fillingSetup(visit, application.call, files);
+  const filling = await openFilling(visit, {
+    ...setup,
+    stored: {
+      ...statementValues(storedStatements(application)),
+      ...answerTexts(setup.questionnaire, application.replies, visit.lang),
+    },
+    isFiled: true,
+    attach: () => exchangeWords.attachBelow[visit.lang],
+  });
+  return { application, filling };
+}
+
+/** /financements/dossiers/:id/correction */
+export const correctionForm = actScreens<Correcting, string, unknown>({
+  refusals,
+  load,
+  revise: ({ filling }) => filling.revision,
+  page: (visit, { application, filling }) => {
+    const { lang } = visit;
+    const w = inLang(exchangeWords, lang);
+    const isOpen = mayCorrect(application, actionContextOf(visit).today);
+    return {
+      title: filingWords.correct[lang],
+      lead: w.correctionLead,
+      crumbs: [
+        ...callCrumbs(lang, application.call),
+        { path: applicationPath(application.id), label: application.title },
+      ],
+      notice: visit.url.searchParams.has('fait') && { kind: 'success', text: draftWords.attached[lang] },
+      before: isOpen && application.proposal && <Notice kind="warning" text={w.termsWouldLapse} />,
+      closed: isOpen ? null : refusals.NO_CORRECTION_ASKED[lang],
+      saved: filling.saved,
+      questions: applicationQuestions(lang, application.call, application.filedOn, filling),
+      button: w.sendCorrection,
+      after: isOpen && <upload.Form visit={visit} thing={application} />,
+    };
+  },
+  act: (visit, { application }, sent) =>
+    correctApplication(actionContextOf(visit), application, sent, visit.lang),
+  next: (_, __, { application }) => `${exchangesPath(application.id)}?fait=correction`,
+});
+
+/** POST /financements/dossiers/:id/correction/pieces */
+export const postLaterDocuments: Screen = upload.postOn(correctionForm.show);
