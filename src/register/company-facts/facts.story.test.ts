@@ -97,7 +97,7 @@ Inconnue;2023;1;;;
     const preview = await sendFacts(lead, file, { asks: '' });
     assert.match(
       preview.text,
-      /Colonnes non importées : F Couleur.*Nouveau 5 Erreurs 1.*6 Inconnue Aucune fiche/,
+      /Colonnes non importées : F Couleur.*Nouveau 5 Erreurs 1.*6 Inconnue Aucune organisation/,
     );
     assert.match(preview.text, /2 Alpha Levée de fonds \(Série B\) 14 mars 2023 60 000 000 €/);
     assert.match(await publicText(world), /Aucune donnée/);

@@ -49,21 +49,21 @@ function rowWithId<Row extends { readonly id: string }>(rows: readonly Row[], id
 
 function sentTo(
   visit: Visit,
-  form: string,
+  act: string,
   { actor }: OnActor,
   id = '',
 ): Pick<FormSpec, 'path' | 'hidden' | 'data'> {
   // Turbo would merge the answer into a page of the same address, and leave the form unfolded.
   return {
     path: sameView(visit),
-    hidden: { form, actor: actor.slug, id },
+    hidden: { act, actor: actor.slug, id },
     data: { 'turbo-action': 'advance' },
   };
 }
 
 function saveOrDelete({ lang }: Visit, canDelete: boolean): Button[] {
   const w = inLang(contactWords, lang);
-  const deletion = { label: w.delete, kind: 'quiet', name: 'act', value: 'delete' } as const;
+  const deletion = { label: w.delete, kind: 'quiet', name: 'delete', value: 'yes' } as const;
   return [{ label: w.save, kind: 'secondary' }, ...(canDelete ? [deletion] : [])];
 }
 
@@ -94,7 +94,7 @@ export const contactForm: DeclaredForm<ContactOnActor> = fieldForm({
     button: saveOrDelete(visit, thing.contact !== null),
   }),
   act: async ({ ctx }, { actor, contact }, { form, changes, once }) => {
-    if (contact && form.text('act') === 'delete') return deleteRows(ctx, 'contact', [contact.id], once);
+    if (contact && form.text('delete') === 'yes') return deleteRows(ctx, 'contact', [contact.id], once);
     const saved = await saveContact(ctx, { id: contact?.id ?? null, actorId: actor.id }, changes, once);
     return saved.ok ? ok<string | null>(null) : saved;
   },
@@ -121,7 +121,10 @@ export const noteForm: DeclaredForm<NoteOnActor> = declareForm({
       button: saveOrDelete(visit, thing.note !== null),
     };
   },
-  act: submitNote,
+  act: (visit, thing, sent) =>
+    thing.note && sent.form.text('delete') === 'yes'
+      ? deleteRows(visit.ctx, 'note', [thing.note.id], sent.once)
+      : submitNote(visit, thing, sent),
   refusals: contactRefusals,
   next: afterSaveOrDeletion,
   back: afterSave,
@@ -250,7 +253,7 @@ async function undo(
 export const undoForm: DeclaredForm<Undoing> = declareForm({
   load: async (visit): Promise<Undoing> => {
     const { actor, id } = await posted(visit);
-    const what = (await visit.form()).text('form') === 'undo-change' ? 'change' : 'deletion';
+    const what = (await visit.form()).text('act') === 'undo-change' ? 'change' : 'deletion';
     return { actor, what, id: found(id) };
   },
   form: (visit, thing) => ({
@@ -265,7 +268,7 @@ export const undoForm: DeclaredForm<Undoing> = declareForm({
 
 /** The POST handler of a page that shows an organisation. A refusal draws `page` again. */
 export function recordForms(page: Screen): Screen {
-  return byField('form', {
+  return byField('act', {
     contact: contactForm.postOn(page),
     note: noteForm.postOn(page),
     dues: duesForm.postOn(page),

@@ -35,7 +35,7 @@ function send(
     .querySelectorAll('form')
     .find(
       (one) =>
-        one.querySelector('input[name=form]')?.getAttribute('value') === kind &&
+        one.querySelector('input[name=act]')?.getAttribute('value') === kind &&
         (one.querySelector('input[name=id]')?.getAttribute('value') ?? '') === id,
     );
   const button = form?.querySelector('button');
@@ -75,7 +75,7 @@ onPeople(
     const contactId = String(
       (await storedRow(world, 'register.contact', { name: 'Zoé zqmark', main: true }))['id'],
     );
-    panel = isBack(await send(lead, panel, ['contact', contactId], { act: 'delete' }));
+    panel = isBack(await send(lead, panel, ['contact', contactId], { delete: 'yes' }));
     panel.lacks(email);
     panel = isBack(await lead.send(panel.form(panelWords.undo), {}));
 
@@ -159,7 +159,7 @@ onPeople(
       ])
         assert.doesNotMatch(await (await reader.raw(path)).text(), /zqmark|zqprivate|record-history/, path);
       for (const path of [view, '/acteurs/algolab'])
-        await reader.post(path, { form: 'note', actor: 'algolab', body: 'Intrus', notedOn: '2026-01-05' });
+        await reader.post(path, { act: 'note', actor: 'algolab', body: 'Intrus', notedOn: '2026-01-05' });
     }
     assert.deepEqual(await storedRows(world, 'register.note', { body: 'Intrus' }), []);
 
