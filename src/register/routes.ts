@@ -21,7 +21,7 @@ import { logoRoutes } from './logos/routes.ts';
 import { registerMatchRoutes } from './matching/routes.ts';
 import { membershipRoutes } from './memberships/routes.ts';
 import { openDataRoutes } from './open-data/routes.ts';
-import type { HistorySource } from './panel/record.component.ts';
+import type { HistorySources } from './panel/panel.page.tsx';
 import { panelRoutes } from './panel/routes.ts';
 import type { ProfileSection } from './profile/profile.page.tsx';
 import { profileRoutes } from './profile/routes.ts';
@@ -42,7 +42,7 @@ export function registerRoutes(
   profileSections: readonly ProfileSection[] = [],
   territoryFiles: readonly TerritoryFiles[] = [],
   findRuleSets: FindRuleSets = async () => [],
-  historySources: readonly HistorySource[] = [],
+  historySources: HistorySources = [],
 ): Route[] {
   return withActorChecks([
     ...editingRoutes(changeNotice),

@@ -4,8 +4,6 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { NamedTerritory } from './places/territory-codes.rules.ts';
 
-export { recordSentMail } from './contacts/sent-mail.actions.ts';
-
 /** Replaces a territory's perimeter. The caller records the returned event, which keeps the history. */
 export async function storePerimeter(
   tx: Tx,

@@ -76,12 +76,10 @@ export function composeMailing(
   return ok({ messages: signed, gaps, missing: read.value.missing });
 }
 
-/** Keeps what was sent in the organisations' history, in the mailing's transaction. */
-export type MailingRecorder = (tx: Tx, ctx: Ctx, sent: SentMailing) => Promise<void>;
-
-interface Request {
+export interface MailingRequest {
   readonly audience: Pick<ListAudience, 'back' | 'recipients'>;
-  readonly recordMailing: MailingRecorder;
+  /** Keeps what was sent in the organisations' history, in the mailing's transaction. */
+  readonly recordMailing: (tx: Tx, ctx: Ctx, sent: SentMailing) => Promise<void>;
   readonly listPath: string;
   readonly writers: Gate;
   /** Computed by the list for this request, under the sender's rights. */
@@ -95,7 +93,7 @@ interface Request {
 /** Puts each message in the outbox, and answers how many. */
 export async function sendMailing(
   ctx: Ctx,
-  { audience, recordMailing, listPath, writers, mailing, obstacle, merged, bulk }: Request,
+  { audience, recordMailing, listPath, writers, mailing, obstacle, merged, bulk }: MailingRequest,
   { form, once }: Sent,
 ): Promise<Result<number, Refusal>> {
   const at = ctx.now();
@@ -141,7 +139,7 @@ export async function sendMailing(
 /** Sends the author what the first recipient of each version would get. Answers the address that it goes to. */
 export function sendTest(
   ctx: Ctx,
-  { listPath, writers, obstacle, merged }: Request,
+  { listPath, writers, obstacle, merged }: MailingRequest,
   recipient: string | null,
 ): Promise<Result<string, Refusal>> {
   const at = ctx.now();

@@ -14,7 +14,7 @@ import { addressesOf } from '../core/persons.queries.ts';
 import { findPause, type Pause } from './failures.queries.ts';
 import {
   composeMailing,
-  type MailingRecorder,
+  type MailingRequest,
   sendMailing,
   sendTest,
   subjectMax,
@@ -28,6 +28,8 @@ import { PauseNotice } from './pause.component.tsx';
 import { languagesOf } from './queries.ts';
 import { signatureOf } from './signature.component.ts';
 import { unsubscribedAmong } from './unsubscribe.queries.ts';
+
+export type MailingRecorder = MailingRequest['recordMailing'];
 
 interface Loaded {
   readonly audience: Audience;
