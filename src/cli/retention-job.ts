@@ -13,6 +13,7 @@ import { deleteExpiredAnswers } from '#people/tokens/requests.actions.ts';
 import { deleteExpiredWebhooks } from '#people/webhooks/delivery.actions.ts';
 import { eraseExpiredContacts } from '#register/contacts/actions.ts';
 import { expireHistory } from '#register/fields/history.actions.ts';
+import { expireDecisions } from '#register/inbox/actions.ts';
 import { eraseExpiredIntroductions } from '#register/introductions/actions.ts';
 import { eraseExpiredMembers } from '#register/memberships/actions.ts';
 import { eraseExpiredSubmissions } from '#register/submissions/actions.ts';
@@ -39,6 +40,7 @@ export async function applyRetention(
   await eraseExpiredIntroductions(ctx);
   await deleteExpiredSignUps(ctx);
   await expireHistory(ctx);
+  await expireDecisions(ctx);
   await deleteExpiredWebhooks(ctx);
   const before = expiredBefore(await findRetention(ctx), 'withdrawnFileDays', ctx.now());
   let files = 0;

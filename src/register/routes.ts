@@ -15,6 +15,7 @@ import { leadingOn, registerMergeRoutes } from './duplicates/routes.ts';
 import { editingRoutes } from './editing/routes.ts';
 import { figuresRoutes } from './figures/routes.ts';
 import { importsRoutes } from './imports/routes.ts';
+import { inboxRoutes } from './inbox/routes.ts';
 import { introductionRoutes } from './introductions/routes.ts';
 import { linksRoutes } from './links/routes.ts';
 import { logoRoutes } from './logos/routes.ts';
@@ -62,6 +63,7 @@ export function registerRoutes(
     ...submissionRoutes,
     ...discoveryRoutes(online),
     ...introductionRoutes,
+    ...inboxRoutes(online),
     ...profileRoutes({ sections: profileSections, historySources }),
     ...panelRoutes(historySources),
     ...searchRoutes,

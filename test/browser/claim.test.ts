@@ -113,19 +113,14 @@ test('an actor claims its page, corrects it by the link in the mail, the team ac
   const lead = await street.silently('territory-lead', { reducedMotion: 'reduce' });
   const keys = keyboardOf(lead.page);
   await lead.opens('/acteurs');
-  await keys.enters('link', /^Vérifications/);
-  await lead.page.waitForURL('**/acteurs/corrections');
-  await lead.page.getByRole('link', { name: 'Corrections 1 en attente', exact: true }).waitFor();
-  await lead.heading('Demandes de correction');
+  await keys.enters('link', /^À traiter/);
+  await lead.heading('À traiter');
   await look(lead.page);
-  await keys.enters('link', 'Minalogic');
-  await lead.heading('Demande sur l’organisation : Minalogic');
+  await keys.enters('link', /Minalogic, Correction/);
   await lead.reads('contact@minalogic.com');
   await look(lead.page);
-  await keys.tabTo(lead.page.getByRole('radio').first());
-  await lead.page.keyboard.press('Space');
-  await keys.enters('button', 'Envoyer la réponse');
-  await lead.reads('adresse effacée');
+  await keys.enters('button', 'Accepter');
+  await lead.reads(/Accepté\s: Minalogic/);
   await look(lead.page);
   await actor.opens('/acteurs/minalogic');
   await actor.page.getByText('Sources et provenance').click();
@@ -150,13 +145,13 @@ test('an actor denies a fact by a box, the team accepts, and what the others say
   const lead = await street.silently('territory-lead', { reducedMotion: 'reduce' });
   const keys = keyboardOf(lead.page);
   await lead.opens('/acteurs/corrections');
-  await keys.enters('link', 'Linksium');
+  await keys.enters('link', /Linksium, Correction/);
   await lead.reads('à retirer : la valeur « GIFT » est fausse ou périmée');
   await look(lead.page);
-  for (const one of await lead.page.getByRole('radio', { name: 'Accepter' }).all()) await one.check();
+  await lead.page.keyboard.press('m');
   await lead.page.getByLabel(/^Afficher les valeurs acceptées/).check();
-  await keys.enters('button', 'Envoyer la réponse');
-  await lead.reads('adresse effacée');
+  await keys.enters('button', 'Accepter avec ces modifications');
+  await lead.reads(/Modifié et accepté\s: Linksium/);
   await look(lead.page);
   await actor.opens('/acteurs/linksium');
   await actor.page.getByText('Sources et provenance').click();
@@ -199,26 +194,43 @@ async function lookingAt(page: Page): Promise<Page> {
 test('the reference says otherwise: read, accept by the keyboard, take back', async () => {
   const lead = await street.silently('territory-lead', { reducedMotion: 'reduce' });
   const keys = keyboardOf(lead.page);
-  await lead.opens('/acteurs');
-  await keys.enters('link', /^Vérifications/);
-  await lead.page.waitForURL('**/acteurs/corrections');
-  await keys.enters('link', /^Mises à jour Sirene/);
-  await lead.heading('Mises à jour Sirene');
-  await lead.reads('Cessées (1)', 'Déménagées (1)', 'Données Sirene à enregistrer pour 2 unités légales');
+  await lead.opens('/acteurs/propositions');
+  await lead.reads('Cessées', 'Déménagées', 'Données Sirene à enregistrer pour 2 unités légales');
   await look(lead.page);
   await keys.enters('button', 'Enregistrer les données actuelles');
   await lead.reads('Données Sirene enregistrées pour 2 unités légales.');
-  for (const box of await lead.page.locator('input[name=take]').all()) await box.uncheck();
-  await keys.ticks('checkbox', 'Cocher GRAIN');
-  await keys.enters('button', 'Accepter les lignes cochées');
-  await lead.reads('1 proposition acceptée.');
+  const { page } = lead;
+  const opened = (name: string) => page.locator('.list-panel h2', { hasText: name }).waitFor();
+  for (const [key, name] of [
+    ['j', 'GRAIN'],
+    ['j', 'Métropole'],
+    ['k', 'GRAIN'],
+  ] as const) {
+    await page.keyboard.press(key);
+    await opened(name);
+  }
+  // No key decides in a field, or once the shortcuts are turned off.
+  await page.keyboard.press('m');
+  await page.keyboard.press('r');
+  await page.getByLabel('Raccourcis clavier').uncheck();
+  await page.keyboard.press('r');
+  await page.getByLabel('Raccourcis clavier').check();
+  await page.keyboard.press('r');
+  await lead.reads(/Refusé\s: GRAIN/);
+  await opened('Métropole');
+  await page.keyboard.press('z');
+  await lead.reads(/Décision annulée\s: GRAIN/);
+  await opened('GRAIN');
+  await page.keyboard.press('a');
+  await lead.reads(/Accepté\s: GRAIN/);
   await look(lead.page);
   await lead.opens('/acteurs/grain-incubateur');
   await lead.reads('30 juin 2026', /62\.01Z/);
   await look(lead.page);
-  await lead.opens('/acteurs/propositions');
-  await keys.enters('button', /^Annuler cette réponse/);
-  await lead.reads('Réponse annulée.');
+  await lead.opens('/territoire/a-traiter?vue=traites&origine=sirene&etat=accepted');
+  await keys.enters('link', /GRAIN/);
+  await keys.enters('button', 'Annuler');
+  await lead.reads(/Décision annulée\s: GRAIN/);
   await lead.opens('/acteurs/grain-incubateur/confirmation');
   await look(lead.page);
   await lead.opens('/acteurs/a-revoir');

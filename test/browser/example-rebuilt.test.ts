@@ -194,12 +194,13 @@ async function matchesAndReviews(walker: Walker): Promise<void> {
 /** Three bodies that two lists name otherwise, each pair proposed with its reasons. */
 async function mergesDoubles(walker: Walker): Promise<void> {
   for (const [kept, pair] of [
-    ['Grenoble INP', /^Grenoble INP/],
-    ['4DViews', /^4D VIEW/],
-    ['Apix Technology', /^ANALYTICAL/],
+    ['Grenoble INP', /Grenoble INP.*, Doublon/],
+    ['4DViews', /4D VIEW.*, Doublon/],
+    ['Apix Technology', /ANALYTICAL.*, Doublon/],
   ] as const) {
     await walker.opens('/acteurs/doublons');
     await walker.follows(pair);
+    await walker.follows('Comparer en détail');
     await walker.heading('Comparer deux organisations');
     await walker.presses(`Fusionner en gardant « ${kept} »`);
     await walker.reads(/a été fusionné avec/);

@@ -26,6 +26,6 @@ export async function openLink(visitor: Visitor, slug: string, email: string): P
 
 /** The team says whether the holder of this address's newest link speaks for the actor. Answers the list of open links. */
 export async function confirmClaimant(lead: Visitor, email: string, answer = 'yes'): Promise<SeenPage> {
-  const list = await follow(lead, await lead.get('/acteurs/corrections'), 'Liens personnels ouverts');
+  const list = await lead.get('/territoire/liens-personnels');
   return saveForm(lead, (await follow(lead, list, email)).path, { answer });
 }

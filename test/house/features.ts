@@ -89,6 +89,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'submissions',
     'discovery',
     'introductions',
+    'inbox',
     'panel',
     'profile',
     'download',

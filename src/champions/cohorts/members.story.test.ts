@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
-import { criteriaFields, follow, publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
+import { criteriaFields, publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
 import { openLink } from '../../../test/harness/claim-steps.ts';
 import { importFacts } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { acceptCorrection } from '../../../test/harness/inbox-steps.ts';
 import { mergeProfiles } from '../../../test/harness/merge-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { cohortChanges, listCohorts, memberName } from '../public.ts';
@@ -36,9 +37,7 @@ onPeople('a published cohort keeps its count and totals, and says who entered an
     'Demander le retrait de l’annuaire',
     { Pourquoi: 'Non.' },
   );
-  const request = await follow(lead, await lead.get('/acteurs/corrections'), 'Gamma');
-  const { action, fields } = request.form('Envoyer la réponse');
-  await lead.post(action, { ...fields, 'answer-profile': 'accepted' });
+  await acceptCorrection(lead);
   assert.equal((await visitor.get('/acteurs/gamma')).status, 410);
 
   assert.equal(await totals(), before);

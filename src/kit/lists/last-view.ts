@@ -15,7 +15,12 @@ function cookieName({ viewer }: Visit): string {
 }
 
 function isRemembered<Row>({ visit, list }: ListProps<Row>): boolean {
-  return visit.viewer.personId !== null && visit.request.method === 'GET' && visit.path === list.path;
+  return (
+    !list.opensWhole &&
+    visit.viewer.personId !== null &&
+    visit.request.method === 'GET' &&
+    visit.path === list.path
+  );
 }
 
 /**

@@ -217,6 +217,8 @@ export interface List<Row> {
   readonly sortedBy?: string;
   /** For rows given as an array. */
   readonly sections?: { readonly all: readonly Section[]; readonly of: (row: Row) => string };
+  /** Its last view is not remembered: for a list whose menu entry counts its rows. */
+  readonly opensWhole?: boolean;
   /** 50 by default. */
   readonly pageSize?: number;
   /** The page's own query parameters, which the list's links and forms carry along. */

@@ -125,6 +125,8 @@ async function eraseEarlierValues(tx: Tx, { name, email }: Subject): Promise<voi
       where strpos(lower(concat(cell -> 'before', cell -> 'value', cell -> 'about')), lower(${asJson})) > 0)`.execute(
       tx,
     );
+    await sql`delete from register.inbox_decision
+      where strpos(lower(concat(reason, ' ', array_to_string(names, ' '))), lower(${text})) > 0`.execute(tx);
     await sql`delete from register.own_value as v using register.actor as a, register.own_column as c
       where a.id = v.actor_id and c.territory_id = a.territory_id and c.key = v.field and c.removed_at is not null
         and strpos(lower(v.value::text), lower(${asJson})) > 0`.execute(tx);

@@ -290,6 +290,7 @@ const publishing: readonly Reference[] = [
     'count',
     'import.started_by import.applied_by import.undone_by saved_view.author_id change.mandate_id change.undone_by',
   ),
+  ...kept('publishing', 'register', 'count', 'inbox_decision.mandate_id inbox_decision.undone_by'),
   ...kept(
     'publishing',
     'register',

@@ -45,7 +45,7 @@ async function save(
   input: object,
 ): Promise<Written> {
   const done = await saveContact(ctx, contact, api.changesOf(input), crypto.randomUUID());
-  return done.ok ? done : refuse(...faultsFrom(done.refusals, contactRefusals, lang, api.names));
+  return done.ok ? ok(done.value.id) : refuse(...faultsFrom(done.refusals, contactRefusals, lang, api.names));
 }
 
 async function create(request: ApiRequest, input: Partial<ContactInput>): Promise<Written> {

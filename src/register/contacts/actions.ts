@@ -18,8 +18,10 @@ import { holdValues } from '../actors/values.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { markUndone, storeOwnChange } from '../fields/history.actions.ts';
 import type { ContactValues } from './fields.rules.ts';
 import { changedContact, contactFields } from './fields.rules.ts';
+import { moveToBin, takeFromBin, withHistory } from './history.actions.ts';
 import { type Contact, type Note, readContacts } from './queries.ts';
 
 const deletedDays = 30;
@@ -60,14 +62,21 @@ export async function writeContact(tx: Tx, row: Row, isNew: boolean, edited = tr
     : updateRow(tx, 'register.contact', id, columns));
 }
 
-/** Adds a contact to an actor, or edits the one with this id. Answers its id. */
+export interface SavedRecord {
+  readonly id: string;
+  /** Its line in the history; null when nothing changed. */
+  readonly changeId: string | null;
+}
+
+/** Adds a contact to an actor, or edits the one with this id. */
 export async function saveContact(
   ctx: Ctx,
   { id: editedId, actorId }: { readonly id: string | null; readonly actorId: string },
   changes: Changes<ContactValues>,
   once: string,
-): Promise<Result<string, ContactRefusal>> {
+): Promise<Result<SavedRecord, ContactRefusal>> {
   const id = editedId ?? newId(ctx.now());
+  let changeId: string | null = null;
   const done = await change<ContactRefusal>(ctx, 'contact.saved', once, async (tx) => {
     const held = await readContacts({ db: tx, territory: ctx.territory }, [actorId]);
     const before = editedId === null ? null : found(held.find((one) => one.id === id));
@@ -76,21 +85,34 @@ export async function saveContact(
     const same = held.filter((one) => one.email !== null && one.email === changed.value.email);
     if (same.length > 0 && !same.some((one) => one.id === id))
       return { field: 'email', code: 'ADDRESS_TAKEN' };
-    await writeContact(tx, { ...changed.value, id, actorId }, before === null);
+    const replaced = held
+      .filter((one) => changed.value.main && one.main && one.id !== id)
+      .map((one) => one.id);
+    changeId = await withHistory(tx, ctx, { kind: 'contact', id, actorId, replaced }, () =>
+      writeContact(tx, { ...changed.value, id, actorId }, before === null),
+    );
     return null;
   });
-  return done.ok ? ok(id) : done;
+  return done.ok ? ok({ id, changeId }) : done;
 }
 
-export function saveNote(ctx: Ctx, note: Omit<Note, 'slug' | 'actorName'>, once: string): Done {
+export async function saveNote(
+  ctx: Ctx,
+  note: Omit<Note, 'slug' | 'actorName'>,
+  once: string,
+): Promise<Result<SavedRecord, Refusal>> {
   const { id, actorId, notedOn, body, contactId, mandateId } = note;
-  return change(ctx, 'note.saved', once, async (tx) => {
-    await sql`insert into register.note (id, actor_id, noted_on, body, contact_id, mandate_id)
+  let changeId: string | null = null;
+  const done = await change(ctx, 'note.saved', once, async (tx) => {
+    changeId = await withHistory(tx, ctx, { kind: 'note', id, actorId }, () =>
+      sql`insert into register.note (id, actor_id, noted_on, body, contact_id, mandate_id)
       values (${id}, ${actorId}, ${notedOn}, ${body}, (select id from register.contact where id = ${contactId}), ${mandateId})
       on conflict (id) do update
-      set noted_on = excluded.noted_on, body = excluded.body, contact_id = excluded.contact_id`.execute(tx);
+      set noted_on = excluded.noted_on, body = excluded.body, contact_id = excluded.contact_id`.execute(tx),
+    );
     return null;
   });
+  return done.ok ? ok({ id, changeId }) : done;
 }
 
 /**
@@ -105,9 +127,8 @@ export async function deleteRows(
 ): Promise<Result<string, Refusal>> {
   const deletionId = newId(ctx.now());
   const done = await change(ctx, `${kind}.deleted`, once, async (tx) => {
-    await sql`update ${sql.id('register', kind)} set deletion_id = ${deletionId}, deleted_at = ${ctx.now()}
-      where id = any(${ids}::uuid[]) and deleted_at is null`.execute(tx);
-    await sql`delete from register.survey_link where contact_id = any(${ids}::uuid[])`.execute(tx);
+    const cells = await moveToBin(tx, kind, ids, { deletionId, at: ctx.now() });
+    await storeOwnChange(tx, ctx, cells, deletionId);
     return null;
   });
   return done.ok ? ok(deletionId) : done;
@@ -116,16 +137,16 @@ export async function deleteRows(
 /** Restores deleted contacts and notes of the caller's territory. A main contact that was chosen meanwhile stays the main one. */
 export function restoreRows(ctx: Ctx, ids: readonly string[], once: string): Done {
   return change(ctx, 'contacts.restored', once, async (tx) => {
-    const chosen = sql`id = any(${ids}::uuid[]) and deleted_at is not null`;
-    const contacts = await sql`update register.contact as r set deletion_id = null, deleted_at = null,
-      main = main and not exists (select from register.contact
-        where actor_id = r.actor_id and main and (deleted_at is null or (${chosen} and id > r.id)))
-      where ${chosen} returning id`.execute(tx);
-    const notes =
-      await sql`update register.note set deletion_id = null, deleted_at = null where ${chosen} returning id`.execute(
-        tx,
-      );
-    return contacts.rows.length + notes.rows.length > 0 ? null : { field: null, code: 'NOT_IN_BIN' };
+    const inBin = sql`select id, deletion_id from register.contact where deletion_id is not null
+      union all select id, deletion_id from register.note where deletion_id is not null`;
+    const { rows: whole } = await sql<{ id: string }>`select deletion_id as id from (${inBin}) as bin
+      group by deletion_id having bool_and(bin.id = any(${ids}::uuid[]))`.execute(tx);
+    await markUndone(
+      tx,
+      ctx,
+      whole.map((row) => row.id),
+    );
+    return (await takeFromBin(tx, ids)).length > 0 ? null : { field: null, code: 'NOT_IN_BIN' };
   });
 }
 

@@ -149,7 +149,12 @@ onPeople('a deletion is undone, or restored from the bin, until it is made perma
   const author = { kind: 'system', id: 'test', mandateId: null } as const;
   world.at('2026-12-22T09:00:00Z');
   await eraseExpiredContacts({ ...world.ctx, author });
-  assert.deepEqual(await tablesWith(world, 'zqmark'), ['register.contact', 'register.note']);
+  assert.deepEqual(await tablesWith(world, 'zqmark'), [
+    'register.actor_change',
+    'register.change',
+    'register.contact',
+    'register.note',
+  ]);
   world.at('2026-12-24T09:00:00Z');
   await eraseExpiredContacts({ ...world.ctx, author });
   assert.deepEqual(await tablesWith(world, 'zqmark'), []);

@@ -14,7 +14,8 @@ import type { Visit } from '#kit/http/visit.ts';
 import { type ShownActor, shownActor } from '../actors/values.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { deleteRows, saveContact, saveNote } from './actions.ts';
+import { withChange } from '../fields/change.rules.ts';
+import { deleteRows, type SavedRecord, saveContact, saveNote } from './actions.ts';
 import { contactFields } from './fields.rules.ts';
 import { contactRefusals, contactWords } from './messages.ts';
 import { type Contact, contactName, type Note, readContacts, readNotes } from './queries.ts';
@@ -62,6 +63,7 @@ export const contactForm: ActScreens = fieldScreens({
   act: ({ ctx }, { actor, contact }, { changes, once }) =>
     saveContact(ctx, { id: contact?.id ?? null, actorId: actor.id }, changes, once),
   refusals: contactRefusals,
+  next: ({ changeId }, _, { actor }) => withChange(`/acteurs/${actor.slug}`, changeId),
 });
 
 export interface NoteOnActor {
@@ -126,7 +128,7 @@ export async function submitNote(
   { ctx, viewer }: Visit,
   { actor, contacts, note }: NoteOnActor,
   { form, once }: Sent,
-): Promise<Result<string | null, FormRefusal<FieldRefusal | keyof typeof contactRefusals>>> {
+): Promise<Result<string | SavedRecord, FormRefusal<FieldRefusal | keyof typeof contactRefusals>>> {
   if (note && form.text('act') === 'delete') return deleteRows(ctx, 'note', [note.id], once);
   const read = new FormReader(form);
   const contactIds = contacts.map((one) => one.id);
@@ -160,6 +162,8 @@ export const noteForm: ActScreens = actScreens({
   },
   act: submitNote,
   refusals: contactRefusals,
-  next: (deletionId, _, { actor }) =>
-    `/acteurs/${actor.slug}${deletionId ? `?suppression=${deletionId}` : ''}`,
+  next: (done, _, { actor }) =>
+    typeof done === 'string'
+      ? `/acteurs/${actor.slug}?suppression=${done}`
+      : withChange(`/acteurs/${actor.slug}`, done.changeId),
 });

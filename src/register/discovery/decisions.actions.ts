@@ -38,6 +38,8 @@ export interface Verdict {
   readonly seen: string;
   /** Of the companies added that have fewer than 250 employees. */
   readonly kind: Kind;
+  /** For one new company, in place of the name found. */
+  readonly name?: string | undefined;
   /** Of the notes. */
   readonly lang: Lang;
   readonly once: string;
@@ -57,13 +59,13 @@ type Author = Writer & { readonly source: ImportSource };
 async function addCompanies(
   author: Author,
   proposals: readonly Proposal[],
-  kind: Kind,
+  { kind, name }: Verdict,
   written: Written,
 ): Promise<void> {
   const rows = proposals.flatMap(({ id, finding }): (NewRow & { id: string })[] => {
     if (finding.kind !== 'company') return [];
     const values = new Map([
-      ['name', finding.name],
+      ['name', name ?? finding.name],
       ['kind', finding.size === 'large' ? 'large_company' : kind],
       ['siren', finding.siren],
       ['commune', communeValue(finding.commune)],
@@ -149,14 +151,14 @@ export type DecisionRefusal = 'SELECTION_CHANGED' | 'NOTHING_TO_DECIDE' | 'ALL_K
 export interface Decided {
   readonly id: string;
   readonly count: number;
-  readonly hasSkipped: boolean;
+  readonly skippedIds: readonly string[];
 }
 
 export function decideProposals(
   requester: Requester,
   verdict: Verdict,
 ): Promise<Result<Decided, DecisionRefusal | Repeated>> {
-  const { state, ids, seen, kind, lang, once } = verdict;
+  const { state, ids, seen, lang, once } = verdict;
   const decision = newId(requester.ctx.now());
   return runAction<Decided, DecisionRefusal>(requester.ctx, {
     allowed: editors,
@@ -177,7 +179,7 @@ export function decideProposals(
       );
       for (const [source, proposals] of bySource) {
         const author = { ...writer, source: JSON.parse(source) as ImportSource };
-        await addCompanies(author, proposals, kind, written);
+        await addCompanies(author, proposals, verdict, written);
         await addTurnovers(author, proposals, lang, written);
         await applyNotices(author, proposals, lang, written);
       }
@@ -199,7 +201,7 @@ export function decideProposals(
         from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as one (id uuid, undo jsonb) where f.id = one.id`.execute(
         tx,
       );
-      return ok({ id: decision, count: rows.length, hasSkipped: written.skipped.size > 0 });
+      return ok({ id: decision, count: rows.length, skippedIds: [...written.skipped] });
     },
   });
 }

@@ -4,6 +4,13 @@ import { sql } from 'kysely';
 import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import {
+  decideAll,
+  decide as decideItem,
+  openId,
+  openItem,
+  undo,
+} from '../../../test/harness/inbox-steps.ts';
+import {
   clientOf,
   naf2025Codes,
   nafRev2Codes,
@@ -17,6 +24,7 @@ import {
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World, worldOn } from '../../../test/harness/world.ts';
+import { inboxRefusals, originTasks } from '../inbox/messages.ts';
 import { activityName } from './activities.rules.ts';
 import { findingsPath as path } from './finding.rules.ts';
 import { advanceDiscovery } from './job.actions.ts';
@@ -28,7 +36,6 @@ import {
   nafWords,
   refusals,
   searchWords,
-  discoveryWords as w,
 } from './messages.ts';
 import { countMissing, readProposals, readSettings } from './queries.ts';
 
@@ -59,8 +66,8 @@ async function waiting({ ctx }: World, kind: string) {
   return (await readProposals(ctx)).filter((one) => one.state === 'waiting' && one.finding.kind === kind);
 }
 
-async function decide(lead: Visitor, query: string, button: string) {
-  return lead.submit(await lead.get(`${path}/selection/decision?${query}`), button);
+function decide(lead: Visitor, query: string, act: 'accept' | 'refuse') {
+  return decideAll(lead, `origine=donnees-ouvertes&${query}`, act);
 }
 
 async function withAlgolab(world: World) {
@@ -154,11 +161,11 @@ onPeople(
       JSON.stringify((await sql`table register.finding`.execute(world.ctx.db)).rows),
       /NE PAS GARDER|ESSAI [012]"/,
     );
-    assert.ok((await lead.get('/mon-espace')).text.includes(`${w.task.fr} (30)`));
+    assert.ok((await lead.get('/mon-espace')).text.includes(`${originTasks['donnees-ouvertes'].fr} (30)`));
 
-    await decide(lead, 'selection=tout&q=ESSAI+29', w.dismiss.fr);
-    const accepted = await decide(lead, 'selection=tout', w.accept.fr);
-    assert.ok(accepted.text.includes(w.skipped.fr));
+    await decide(lead, 'selection=tout&q=ESSAI+29', 'refuse');
+    const accepted = await decide(lead, 'selection=tout', 'accept');
+    assert.match(accepted.text, /1 élément non traité.*ALGOLAB/);
     assert.equal((await listedNames(lead)).length, 26);
     assert.match((await lead.get('/acteurs/essai-4')).text, /API Recherche d’entreprises/);
     const written = [/123\s456\s€/, /Jugement de clôture/, /2 juin 2026/];
@@ -167,10 +174,10 @@ onPeople(
       return written.map((one) => one.test(page.text));
     };
     assert.deepEqual(await profile(), [true, true, true]);
-    await lead.submit(accepted, w.undo.fr);
+    await undo(lead, accepted);
     assert.deepEqual([await listedNames(lead), await profile()], [['Algolab'], [false, false, false]]);
 
-    await decide(lead, 'selection=tout&type=closure', w.accept.fr);
+    await decide(lead, 'selection=tout&type=closure', 'accept');
     notices.push(notice(3, { typeavis: 'annulation', ...cancelling(1) }));
     notices.push(notice(4, { typeavis: 'rectificatif', familleavis: 'collective', ...cancelling(2) }));
     units[4] = { ...onlineResult({}), ...units[4], statut_diffusion: 'P' };
@@ -178,7 +185,7 @@ onPeople(
     lead = await world.enter('mandate/territory-lead');
     assert.equal((await waiting(world, 'company')).length, 25);
     assert.match(JSON.stringify(await waiting(world, 'insolvency')), /^(?!.*A20260012).*A20260014/);
-    await decide(lead, 'selection=tout&type=cancellation', w.accept.fr);
+    await decide(lead, 'selection=tout&type=cancellation', 'accept');
     assert.equal((await readProposals(world.ctx)).find((one) => one.company)?.company?.activeUntil, null);
     assert.deepEqual(await waiting(world, 'closure'), []);
 
@@ -225,8 +232,8 @@ onPeople(
       world.ctx.db,
     );
     assert.deepEqual(await run('2026-12-21', service), [60, 0]);
-    await decide(lead, `selection=tout&q=${service.units[59]?.siren}`, w.accept.fr);
-    await decide(lead, `selection=tout&q=${service.units[58]?.siren}`, w.dismiss.fr);
+    await decide(lead, `selection=tout&q=${service.units[59]?.siren}`, 'accept');
+    await decide(lead, `selection=tout&q=${service.units[58]?.siren}`, 'refuse');
 
     // The companies are recoded, but the service still accepts only the old codes.
     const units = [...searchedUnits(10, '71.12Y'), ...searchedUnits(60, '62.10Y').slice(10)];
@@ -313,19 +320,16 @@ onPeople(
     const file = `siren;date_cloture_exercice;Chiffre_d_affaires\n${listed};2025-12-31;5000\nx;y;z\n`;
     assert.equal(await send(`${file}"`), 422);
     assert.ok(String(await send(file)).includes(fileWords.done.fr(2, 1, 1)));
-    const page = await lead.get(path);
-    const stale = await lead.get(`${path}/selection/decision?selection=tout`);
-    const buttonOf = (seen: typeof page, label: string) =>
-      seen.root
-        .querySelectorAll('table button')
-        .find((one) => one.text.startsWith(label))
-        ?.text.replace(/\s+/g, ' ')
-        .trim() ?? label;
-    await lead.submit(page, buttonOf(page, w.dismiss.fr));
-    assert.ok((await lead.submit(stale, w.accept.fr)).text.includes(refusals.SELECTION_CHANGED.fr));
+    const page = await openItem(lead, 'donnees-ouvertes');
+    const stale = await lead.get('/territoire/a-traiter/selection?selection=tout');
+    const released = await lead.post(path, { proposal: openId(page), act: 'dismiss' });
+    assert.deepEqual(await waiting(world, 'turnover'), []);
+    await lead.post(`${path}/annulation`, { decision: /decision=([\w-]+)/.exec(released.path)?.[1] ?? '' });
+    assert.equal((await waiting(world, 'turnover')).length, 1);
+    await lead.post(`${path}/selection/decision`, { list: 'selection=tout', act: 'dismiss' });
+    (await decideItem(lead, stale, 'accept')).shows(inboxRefusals.SELECTION_CHANGED);
     assert.ok(String(await send(file)).includes(fileWords.done.fr(2, 0, 1)));
-    const dismissed = await lead.get(`${path}?ecartees=oui`);
-    await lead.submit(dismissed, buttonOf(dismissed, w.accept.fr));
+    await decideItem(lead, await openItem(lead, 'donnees-ouvertes', 'vue=de-cote'), 'accept');
     assert.match((await world.visitor().get('/acteurs/algolab')).text, /5\s000\s€/);
   },
 );

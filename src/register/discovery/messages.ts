@@ -11,7 +11,6 @@ export const discoveryWords = {
     fr: 'Les entreprises, chiffres d’affaires et annonces légales trouvés dans les données publiques. L’annuaire ne change que si vous acceptez une proposition.',
     en: 'Companies, turnover figures and legal notices found in open data. The directory only changes when you accept a proposal.',
   },
-  task: { fr: 'Examiner les propositions', en: 'Review proposals' },
   count: {
     fr: (n: number): string => counted(n, 'fr', 'proposition'),
     en: (n: number): string => counted(n, 'en', 'proposal'),
@@ -35,8 +34,6 @@ export const discoveryWords = {
   source: { fr: 'Source', en: 'Source' },
   readOn: { fr: 'Date de consultation', en: 'Date retrieved' },
   state: { fr: 'État', en: 'Status' },
-  decision: { fr: 'Décision', en: 'Decision' },
-  decide: { fr: 'Accepter ou écarter', en: 'Accept or dismiss' },
   decideLead: {
     fr: 'Si vous acceptez, chaque nouvelle entreprise est ajoutée à l’annuaire. Les chiffres d’affaires et les fermetures sont ajoutés à l’organisation existante. Les décisions de justice sont enregistrées dans une note privée.',
     en: 'New companies are added to the directory. Turnover figures and closures are added to the existing organisation. Court decisions are saved as a private note.',
@@ -45,25 +42,6 @@ export const discoveryWords = {
   newKindHint: {
     fr: 'Pour les entreprises de moins de 250 salariés.',
     en: 'For companies with fewer than 250 employees.',
-  },
-  accept: { fr: 'Accepter', en: 'Accept' },
-  dismiss: { fr: 'Écarter', en: 'Dismiss' },
-  undo: { fr: 'Annuler', en: 'Undo' },
-  accepted: {
-    fr: (n: number): string => `${counted(n, 'fr', 'proposition acceptée', 'propositions acceptées')}.`,
-    en: (n: number): string => `${counted(n, 'en', 'proposal')} accepted.`,
-  },
-  dismissed: {
-    fr: (n: number): string => `${counted(n, 'fr', 'proposition écartée', 'propositions écartées')}.`,
-    en: (n: number): string => `${counted(n, 'en', 'proposal')} dismissed.`,
-  },
-  undone: {
-    fr: 'La décision est annulée. Les modifications faites depuis sont conservées.',
-    en: 'The decision has been undone. Any later edits have been kept.',
-  },
-  skipped: {
-    fr: 'Certaines entreprises n’ont pas été ajoutées : une organisation porte déjà leur nom. Ajoutez le SIREN à cette organisation, ou écartez la proposition.',
-    en: 'Some companies were not added because organisations with the same names already exist. For each one, add the SIREN to the existing organisation, or dismiss the proposal.',
   },
 } as const;
 

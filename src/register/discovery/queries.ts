@@ -96,13 +96,16 @@ export async function readProposals(ctx: Reader): Promise<Proposal[]> {
   });
 }
 
-export const countWaitingFindings = cached({
+export const cachedProposals = cached({
   dependsOn: ['register'],
   limit: territoriesCached,
   key: (ctx: Reader): string => cacheKey(ctx),
-  load: async (ctx: Reader): Promise<number> =>
-    (await readProposals(ctx)).filter((one) => one.state === 'waiting').length,
+  load: readProposals,
 });
+
+export async function countWaitingFindings(ctx: Reader): Promise<number> {
+  return (await cachedProposals(ctx)).filter((one) => one.state === 'waiting').length;
+}
 
 /** What a decision wrote for one finding. */
 export interface Undo {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { decideAll, itemKeys } from '../../../test/harness/inbox-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
@@ -29,26 +30,17 @@ story(
     const { lead } = await withDouble(world);
     const before = await lead.get('/acteurs/doublons');
     const said = await lead.submit(await lead.get(path), 'Ce sont deux organisations différentes');
-    assert.match(
-      said.text,
-      /Minalogic et Minalogic Partenaires : marquées comme distinctes\. Revoir cette paire/,
-    );
-    const [, count] = /À vérifier \((\d+)\)/.exec(before.text) ?? [];
-    assert.match(
-      said.text,
-      new RegExp(`À vérifier \\(${Number(count) - 1}\\).*Organisations distinctes \\(1\\)`),
-    );
-    assert.match(
-      (await lead.get('/acteurs/doublons?voir=distinctes')).text,
-      /Minalogic et Minalogic Partenaires décidé le 24 novembre 2026/,
-    );
+    assert.match(said.text, /que ce sont deux organisations/);
+    assert.equal(itemKeys(await lead.get('/acteurs/doublons')).length, itemKeys(before).length - 1);
+    const aside = async () => itemKeys(await lead.get('/acteurs/doublons?voir=distinctes'));
+    assert.deepEqual(await aside(), ['doublons.minalogic.minalogic-partenaires']);
     const pair = await lead.get(path);
     assert.match(pair.text, /L’équipe a indiqué le 24 novembre 2026 que ce sont deux organisations/);
 
     await lead.submit(pair, 'Annuler cette décision');
-    const later = await lead.submit(await lead.get(path), 'Plus tard');
-    assert.match(later.text, /remises à plus tard\./);
-    assert.match(later.text, /Remises à plus tard \(1\) Organisations distinctes \(0\)/);
+    assert.deepEqual(await aside(), []);
+    await lead.submit(await lead.get(path), 'Plus tard');
+    assert.equal((await aside()).length, 1);
     await lead.submit(await lead.get(path), 'Ce sont deux organisations différentes');
     const other = 'Nom;Autres noms\nMinalogic Partenaires;Minalogic\n';
     await confirmImport(lead, await judgeList(lead, other, { source: { title: 'Autre liste' } }));
@@ -62,23 +54,10 @@ story(
 
 story('no double, and the page teaches what it is for', async (world) => {
   const lead = await world.enter('mandate/territory-editor');
-  const pair = /href="(\/acteurs\/doublons\/[^"?]+)"/;
-  for (
-    let page = await lead.get('/acteurs/doublons');
-    pair.test(page.body);
-    page = await lead.get('/acteurs/doublons')
-  )
-    await lead.submit(
-      await lead.get(pair.exec(page.body)?.[1] ?? ''),
-      'Ce sont deux organisations différentes',
-    );
-  const empty = await lead.get('/acteurs/doublons');
-  assert.match(empty.text, /Aucun doublon à vérifier Organisations comparées \(.*\) : 159/);
-  assert.match(empty.text, /s’affichent ici après un import/);
-  assert.match(
-    (await lead.get('/en/acteurs/doublons')).text,
-    /No duplicates to review Profiles compared \(.*\): 159/,
-  );
+  const empty = await decideAll(lead, 'origine=doublons', 'refuse');
+  assert.deepEqual(itemKeys(empty), []);
+  assert.match(empty.text, /Organisations comparées \(.*\) : 159/);
+  assert.match((await lead.get('/en/acteurs/doublons')).text, /compared \(.*\): 159/);
 });
 
 story('what cannot be merged is refused by name, and nothing is done', async (world) => {
@@ -168,7 +147,7 @@ story(
     const blocked = await lead.get('/acteurs/minalogic-partenaires/separation');
     assert.match(
       blocked.text,
-      /Annulez-les d’abord\..*Import n° \d+ : un import plus récent utilise l’ancien nom de la fiche/,
+      /Annulez-les d’abord\..*Import n° \d+ : un import plus récent utilise l’ancien nom de l’organisation/,
     );
     const forced = await lead.post('/acteurs/minalogic-partenaires/separation', { once: 'une-cle-de-force' });
     assert.equal(forced.status, 422);

@@ -27,11 +27,6 @@ export const mergeActWords = {
     fr: (day: string) => `Décision reportée le ${day}.`,
     en: (day: string) => `Decision postponed on ${day}.`,
   },
-  didApart: { fr: 'marquées comme distinctes.', en: 'marked as different.' },
-  didLater: { fr: 'remises à plus tard.', en: 'postponed.' },
-  didOpen: { fr: 'de nouveau à vérifier.', en: 'to be reviewed again.' },
-  seePair: { fr: 'Revoir cette paire', en: 'See this pair again' },
-
   mergedNotice: {
     fr: (absorbed: string, survivor: string, day: string) =>
       `${absorbed} a été fusionné avec ${survivor} le ${day}`,

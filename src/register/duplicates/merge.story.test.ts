@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import { exampleId } from '#kit/base/ids.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { openItem } from '../../../test/harness/inbox-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
@@ -36,13 +37,12 @@ story(
   'a double is proposed with its reasons, merged, found by both names, and its old address leads on',
   async (world) => {
     const lead = await withDouble(world);
-    const doubles = await lead.get('/acteurs/doublons');
-    assert.match(doubles.text, /À vérifier \(\d+\)/);
+    const doubles = await openItem(lead, 'doublons', 'q=partenaires');
     assert.match(
       doubles.text,
       /Si l’annuaire compte 20 000 organisations au plus, les noms proches sont aussi comparés/,
     );
-    assert.match(doubles.text, /Minalogic et Minalogic Partenaires très probable/);
+    assert.match(doubles.text, /Minalogic et Minalogic Partenaires Doublon très probable/);
     assert.match(
       doubles.text,
       /mots communs \(minalogic\).*même site : minalogic\.com même commune : Grenoble/,
@@ -55,7 +55,7 @@ story(
     assert.equal(page.path, '/acteurs/minalogic?de=minalogic-partenaires');
     assert.match(
       page.text,
-      /Minalogic Partenaires a été fusionné avec Minalogic le 24 novembre 2026 par responsable de la candidature, Digital Grenoble/,
+      /Minalogic Partenaires a été fusionné avec Minalogic le 24 novembre 2026 par responsable de l’équipe, Digital Grenoble/,
     );
 
     const moved = await world.visitor().raw('/acteurs/minalogic-partenaires');
@@ -148,7 +148,7 @@ story(
     assert.deepEqual(await rows(), beforeRows);
     assert.match(
       page.text,
-      /Minalogic a été fusionné avec Minalogic Partenaires le 24 novembre 2026 par .*Minalogic a été séparé de Minalogic Partenaires le 24 novembre 2026 par responsable de la candidature/,
+      /Minalogic a été fusionné avec Minalogic Partenaires le 24 novembre 2026 par .*Minalogic a été séparé de Minalogic Partenaires le 24 novembre 2026 par responsable de l’équipe/,
     );
     const journal = await world
       .visitor()

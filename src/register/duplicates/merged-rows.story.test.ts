@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { openLink } from '../../../test/harness/claim-steps.ts';
+import { acceptCorrection } from '../../../test/harness/inbox-steps.ts';
 import { readReference, sirenOf, someReference } from '../../../test/harness/match-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
@@ -87,26 +88,13 @@ story(
   },
 );
 
-const answering = 'Envoyer la réponse';
-
-async function answersAccepted(lead: Visitor): Promise<ReturnType<Visitor['post']>> {
-  const list = await lead.get('/acteurs/corrections');
-  const page = await lead.get(list.root.querySelector('main tbody a')?.getAttribute('href') ?? '');
-  const form = page.form(answering);
-  const fields = page.root.querySelectorAll('input[name^="answer-"]').map((one) => one.getAttribute('name'));
-  return lead.post(form.action, {
-    ...form.fields,
-    ...Object.fromEntries(fields.map((name) => [name ?? '', 'accepted'])),
-  });
-}
-
 story('who was merged since it asked is answered on the profile that stands for it', async (world) => {
   const visitor = world.visitor();
   const form = await openLink(visitor, 'minalogic', 'contact@minalogic.com');
   await visitor.submit(form, 'Envoyer ces corrections', { 'Autres noms': 'MNL' });
   const lead = await world.enter('mandate/territory-lead');
   await mergeProfiles(lead, ['minalogic', 'minatec'], 'Minatec');
-  const done = await answersAccepted(lead);
+  const done = await acceptCorrection(lead);
   assert.equal(done.status, 200, done.text.slice(0, 400));
   assert.match((await visitor.get('/acteurs?q=mnl')).text, /1 organisation.* Minatec/);
 });
@@ -119,10 +107,10 @@ story('who stands for others does not leave the list before they are separated',
   await visitor.submit(form, button);
   const lead = await world.enter('mandate/territory-lead');
   await mergeProfiles(lead, ['minalogic', 'minatec'], 'Minalogic');
-  const refused = await answersAccepted(lead);
+  const refused = await acceptCorrection(lead);
   assert.equal(refused.status, 422);
   assert.match(refused.text, /Annulez d’abord la fusion/);
   await separateProfile(lead, 'minatec');
-  await answersAccepted(lead);
+  await acceptCorrection(lead);
   assert.equal((await visitor.raw('/acteurs/minalogic')).status, 410);
 });

@@ -5,50 +5,15 @@ import type { Certainty, DuplicateReason } from '../model/pair.rules.ts';
 /** What is said where doubles are listed and compared. */
 export const mergeWords = {
   title: { fr: 'Doublons possibles', en: 'Possible duplicates' },
-  lead: {
-    fr: 'Ces organisations sont peut-être des doublons. Comparez-les, puis décidez de les fusionner ou non. Aucune fusion n’est automatique, et chacune peut être annulée.',
-    en: 'These organisations may be duplicates. Compare them and decide whether to merge them. Nothing is merged automatically, and every merge can be undone.',
-  },
-  order: {
-    fr: 'Classement par probabilité, puis par nombre de liens et de sources.',
-    en: 'Sorted by likelihood, then by number of links and sources.',
-  },
-  open: { fr: (count: number) => `À vérifier (${count})`, en: (count: number) => `To review (${count})` },
-  later: {
-    fr: (count: number) => `Remises à plus tard (${count})`,
-    en: (count: number) => `Postponed (${count})`,
-  },
-  apart: {
-    fr: (count: number) => `Organisations distinctes (${count})`,
-    en: (count: number) => `Not duplicates (${count})`,
-  },
-  caption: { fr: 'Paires d’organisations', en: 'Pairs of organisations' },
-  pair: { fr: 'Organisations', en: 'Organisations' },
-  certainty: { fr: 'Probabilité', en: 'Likelihood' },
   why: { fr: 'Pourquoi', en: 'Why' },
   whyNot: { fr: 'Indice contraire', en: 'Evidence against' },
-  consequence: { fr: 'Données concernées', en: 'Data affected' },
-  consequenceOf: {
-    fr: (links: number, sources: number) =>
-      `${counted(links, 'fr', 'lien')}, ${counted(sources, 'fr', 'source')}`,
-    en: (links: number, sources: number) =>
-      `${counted(links, 'en', 'link')}, ${counted(sources, 'en', 'source')}`,
-  },
   score: { fr: (text: string) => `score ${text} sur 1`, en: (text: string) => `score ${text} out of 1` },
-  and: { fr: 'et', en: 'and' },
-  saidOn: { fr: (day: string) => `décidé le ${day}`, en: (day: string) => `decided on ${day}` },
-  emptyTitle: { fr: 'Aucun doublon à vérifier', en: 'No duplicates to review' },
   emptyWhy: {
     fr: (count: string) =>
       `Organisations comparées (noms, sigles, sites, SIREN, communes) : ${count}. Aucun nouveau doublon n’a été trouvé.`,
     en: (count: string) =>
       `Organisations compared (names, acronyms, websites, SIREN, towns): ${count}. No new duplicate was found.`,
   },
-  emptyWhen: {
-    fr: 'Les doublons possibles s’affichent ici après un import. Vous pouvez aussi ouvrir une organisation et choisir « Fusionner avec une autre organisation ».',
-    en: 'Possible duplicates appear here after an import. You can also open an organisation and choose "Merge with another organisation".',
-  },
-  emptyOther: { fr: 'Aucune paire d’organisations à afficher.', en: 'No pairs of organisations to show.' },
   tooMany: {
     fr: (count: string, most: string) =>
       `L’annuaire compte ${count} organisations. La recherche des doublons n’est pas disponible au-delà de ${most} organisations.`,

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import { routes } from '#app/routes.ts';
 import { newestLink, openLink } from '../../../test/harness/claim-steps.ts';
+import { openItem } from '../../../test/harness/inbox-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 
@@ -91,8 +92,7 @@ story('a personal link asked for before a merge goes on serving, once, for who a
   assert.match(sent.text, /Votre demande a été envoyée/);
   assert.match((await visitor.get(link)).text, /Votre demande a été envoyée/, 'once');
   assert.equal((await visitor.get(link.replace('minalogic', 'kalray'))).status, 404, 'of nobody else');
-  const list = await lead.get('/acteurs/corrections');
-  const asked = await lead.get(list.root.querySelector('main tbody a')?.getAttribute('href') ?? '');
+  const asked = await openItem(lead, 'corrections');
   assert.match(
     asked.text,
     /Le lien a été demandé pour « Minalogic », fusionnée depuis avec cette organisation/,

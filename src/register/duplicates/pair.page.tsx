@@ -98,7 +98,7 @@ function FactLine({ visit, pair, field }: PairTableProps & { field: ActorField }
 }
 
 /** What a profile shows of a field, as one text; null where it is not known. */
-function shownText(told: FieldTold | undefined, { lang }: Visit): string | null {
+export function shownText(told: FieldTold | undefined, { lang }: Visit): string | null {
   const values = told === undefined ? [] : shownOf(told);
   if (values.length === 0) return null;
   return values.map((one) => contentText(one.field, one.content, lang)).join(', ');
@@ -202,7 +202,7 @@ const verdictForm = declareForm({
     return decidePair(visit.ctx, visit.viewer, { a, b, verdict, read, once });
   },
   refusals: mergeRefusals,
-  back: (visit, { verdict }) => `${doublesPath}?dit=${verdict}&paire=${slugsOf(visit).join('+')}`,
+  back: pathOf,
 });
 
 function PairForms({ visit, pair: { read, sides, verdict } }: PairTableProps): VNode {

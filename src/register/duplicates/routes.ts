@@ -1,7 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, those } from '#kit/http/route-line.ts';
 import { mergePermissions } from '../core/permissions.ts';
-import { showDuplicates, showMergeWith } from './list.page.tsx';
+import { showMergeWith } from './list.page.tsx';
 import { postMerge, postVerdict, showPair } from './pair.page.tsx';
 import { leadOn } from './redirect.page.tsx';
 import { postSeparation, showSeparation } from './unmerge.page.tsx';
@@ -10,7 +10,6 @@ const merge = those(mergePermissions, 'actors.merge');
 
 /** The addresses where the team says which profiles are one. */
 export const registerMergeRoutes: readonly Route[] = [
-  at('GET', '/acteurs/doublons', merge, showDuplicates),
   at('GET', '/acteurs/doublons/:a/:b', merge, showPair),
   at('POST', '/acteurs/doublons/:a/:b/fusion', merge, postMerge),
   at('POST', '/acteurs/doublons/:a/:b/decision', merge, postVerdict),

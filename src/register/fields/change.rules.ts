@@ -3,7 +3,7 @@ import type { Field, StoredActor } from './field.rules.ts';
 
 /**
  * One cell of a change. Three keys are not columns: `added`; `archived`, whose value is the reason, or null once restored;
- * and `confirmed`, whose value is the confirmation's id.
+ * and `confirmed`, whose value is the confirmation's id. Nor are the `recordKeys`.
  */
 export interface ChangedCell {
   readonly actorId: string;
@@ -12,6 +12,8 @@ export interface ChangedCell {
   readonly value: CellValue;
   /** For a headcount: the facts and figures that it replaced. */
   readonly replaced?: readonly string[] | undefined;
+  /** With one of the `recordKeys`: the contact, the note or the membership. */
+  readonly recordId?: string;
   /** For a membership: it was not typed, but follows from another cell of the row. */
   readonly isImplied?: true;
   /** For a contact: its addresses, by which an erasure finds the change. */
@@ -20,12 +22,27 @@ export interface ChangedCell {
 
 export type CellPlace = Pick<ChangedCell, 'actorId' | 'key'>;
 
-export type Effect = 'edited' | 'added' | 'archived' | 'restored' | 'confirmed';
+/** The cell of a saved contact or note holds its values as JSON; that of a deleted one, the deletion's id. */
+const recordKeys = [
+  'contactAdded',
+  'contactEdited',
+  'contactDeleted',
+  'noteAdded',
+  'noteEdited',
+  'noteDeleted',
+  'membershipChanged',
+] as const;
+
+export type Effect = 'edited' | 'added' | 'archived' | 'restored' | 'confirmed' | (typeof recordKeys)[number];
 export type Counts = Partial<Record<Effect, number>>;
+
+export function isRecordKey(key: string): key is (typeof recordKeys)[number] {
+  return recordKeys.some((one) => one === key);
+}
 
 export function effectOf({ key, value }: ChangedCell): Effect {
   if (key === 'archived') return value === null ? 'restored' : 'archived';
-  return key === 'added' || key === 'confirmed' ? key : 'edited';
+  return key === 'added' || key === 'confirmed' || isRecordKey(key) ? key : 'edited';
 }
 
 export function addedActors(cells: readonly ChangedCell[]): Set<string> {

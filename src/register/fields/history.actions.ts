@@ -17,7 +17,7 @@ export async function storeChange(
   tx: Tx,
   { territory }: Pick<Reader, 'territory'>,
   cells: readonly ChangedCell[],
-  { acting, at }: FieldAuthor,
+  { acting, at }: { readonly acting: Pick<FieldAuthor['acting'], 'id'>; readonly at: Date },
   id: string = newId(at),
 ): Promise<string | null> {
   if (cells.length === 0) return null;
@@ -31,6 +31,27 @@ export async function storeChange(
     tx,
   );
   return id;
+}
+
+/** The same for an action that has only its context. A job or a command has no mandate, and adds no line. */
+export async function storeOwnChange(
+  tx: Tx,
+  ctx: Ctx,
+  cells: readonly ChangedCell[],
+  id?: string,
+): Promise<string | null> {
+  const { mandateId } = ctx.author;
+  return mandateId === null
+    ? null
+    : storeChange(tx, ctx, cells, { acting: { id: mandateId }, at: ctx.now() }, id);
+}
+
+/** For changes that were undone from the page of their own records. */
+export async function markUndone(tx: Tx, ctx: Ctx, ids: readonly string[]): Promise<void> {
+  const { mandateId } = ctx.author;
+  if (mandateId === null) return;
+  await sql`update register.change set undone_at = ${ctx.now()}, undone_by = ${mandateId}
+    where id = any(${ids}::uuid[]) and undone_at is null`.execute(tx);
 }
 
 /** In every territory, deletes the changes, and the values and choices of the removed columns, that are older than `undoDays`. */

@@ -7,13 +7,14 @@ import { issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { follow } from '../../../test/harness/champions-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { decideAll, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { replyAddresses } from '../../../test/harness/reply-addresses.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { inboxWords, originTasks } from '../inbox/messages.ts';
 import { submissionWords } from '../submissions/messages.ts';
-import { answerWords } from '../survey/messages.ts';
 import { eraseExpiredIntroductions } from './actions.ts';
 import { mailWords, introductionWords as w } from './messages.ts';
 import { readIntroductions } from './queries.ts';
@@ -49,17 +50,16 @@ onPeople(
     assert.ok((await ask('algolab')).text.includes(submissionWords.sent.en));
     await ask('bioxa');
     assert.deepEqual(await mails(), []);
-    assert.ok((await lead.get('/mon-espace')).text.includes(`${w.task.fr} (2)`));
+    assert.ok((await lead.get('/mon-espace')).text.includes(`${originTasks['mises-en-relation'].fr} (2)`));
     const queue = '/territoire/mises-en-relation';
     const other = await territoryLead(world, 'Littoral', 'littoral@example.org');
     assert.doesNotMatch((await other.get(`/territoires/littoral${queue}`)).text, /fund\.example/);
     assert.doesNotMatch((await visitor.get('/journal')).text, /fund\.example/);
 
-    const decide = async (button: string) =>
-      lead.submit(await lead.get(`${queue}/selection/decision?selection=tout`), button);
+    const origin = 'origine=mises-en-relation';
     const states = async () =>
       (await readIntroductions(world.ctx)).map((one) => `${one.slug} ${one.state}`).sort();
-    assert.ok((await decide(w.forward.fr)).text.includes(w.skipped.fr));
+    assert.match((await decideAll(lead, origin, 'accept')).notice('warning').content, /non traité.*Bioxa/);
     assert.deepEqual(await states(), ['algolab forwarded', 'bioxa waiting']);
     const [reply, forwarded] = await mails();
     assert.deepEqual([reply?.recipient, forwarded?.recipient], ['ann@fund.example', 'zoe@algolab.example']);
@@ -68,9 +68,16 @@ onPeople(
     assert.deepEqual(await replyAddresses(world, forwarded?.recipient ?? ''), ['ann@fund.example']);
     assert.deepEqual(await replyAddresses(world, 'ann@fund.example'), ['territory-lead@exemple.invalid']);
     assert.ok(!forwarded?.body.includes('territory-lead@') && reply?.body.includes('territory-lead@'));
-    const declined = await decide(w.decline.fr);
+    const declined = await decideAll(lead, origin, 'refuse');
     assert.deepEqual(await states(), ['algolab forwarded', 'bioxa declined']);
-    await lead.submit(declined, answerWords.undo.fr);
+    await undo(lead, declined);
+    const released = await lead.post(`${queue}/selection/decision`, {
+      list: 'selection=tout',
+      act: 'decline',
+      silent: 'yes',
+    });
+    assert.deepEqual(await states(), ['algolab forwarded', 'bioxa declined']);
+    await lead.post(`${queue}/annulation`, { decision: /decision=([\w-]+)/.exec(released.path)?.[1] ?? '' });
     assert.deepEqual(await states(), ['algolab forwarded', 'bioxa waiting']);
     assert.match((await lead.get(`${queue}.csv`)).body, /May we talk/);
 
@@ -91,14 +98,9 @@ onPeople(
     );
     await saveForm(lead, '/acteurs/bioxa/contacts/nouveau', { email: 'leo@bioxa.example' });
     const queued = await mails();
-    const unsent = await team.submit(
-      await team.get(`${queue}/selection/decision?selection=tout`),
-      w.forward.fr,
-    );
-    for (const { text } of [unsent, await follow(team, await team.get(queue), 'Bioxa')]) {
-      assert.match(text, /Aucun courriel n’est parti.*May we talk.*leo@bioxa\.example/s);
-      assert.doesNotMatch(text, /\d demandes? transmises?/);
-    }
+    (await decideAll(team, origin, 'accept')).notice('warning').shows(inboxWords.notMailed);
+    const { text } = await openItem(team, 'mises-en-relation', 'vue=traites&q=bioxa');
+    assert.match(text, /Aucun courriel n’est parti.*Message (May we talk|[A-D]).*leo@bioxa\.example/s);
     assert.deepEqual(await mails(), queued);
     assert.doesNotMatch((await visitor.get('/journal')).text, /(fund|bioxa)\.example|May we talk|Ann \(/);
 

@@ -1,4 +1,4 @@
-import { counted, de } from '#kit/base/grammar.ts';
+import { de } from '#kit/base/grammar.ts';
 
 export const introductionWords = {
   ask: { fr: 'Demander une mise en relation', en: 'Request an introduction' },
@@ -22,18 +22,12 @@ export const introductionWords = {
   },
   closed: { fr: 'Cette organisation a cessé son activité.', en: 'This organisation has closed.' },
   title: { fr: 'Mises en relation', en: 'Introductions' },
-  queueLead: {
-    fr: 'Les demandes des visiteurs qui souhaitent contacter une organisation de l’annuaire.',
-    en: 'Requests from visitors who would like to contact an organisation in the directory.',
-  },
   empty: {
     fr: 'Les demandes envoyées depuis la page d’une organisation avec « Demander une mise en relation » s’afficheront ici.',
     en: 'Requests sent from an organisation’s page with “Request an introduction” will appear here.',
   },
-  task: { fr: 'Répondre aux demandes de mise en relation', en: 'Reply to introduction requests' },
   authorOrganisation: { fr: 'Organisation du demandeur', en: 'Their organisation' },
   message: { fr: 'Message', en: 'Message' },
-  decide: { fr: 'Transmettre ou refuser', en: 'Forward or decline' },
   decideLead: {
     fr: 'Le contact reçoit le message et l’adresse du demandeur. Le demandeur est prévenu, sans recevoir l’adresse du contact.',
     en: 'The contact receives the requester’s message and email address. The requester is notified but does not see the contact’s address.',
@@ -42,33 +36,14 @@ export const introductionWords = {
   addContact: { fr: 'Ajouter un contact avec une adresse', en: 'Add a contact with an email address' },
   notListed: { fr: 'N’est plus dans l’annuaire', en: 'No longer in the directory' },
   silent: { fr: 'Ne pas écrire au demandeur', en: 'Do not email the requester' },
-  forward: { fr: 'Transmettre', en: 'Forward' },
-  decline: { fr: 'Refuser', en: 'Decline' },
-  forwarded: {
-    fr: (count: number) => `${counted(count, 'fr', 'demande transmise', 'demandes transmises')}.`,
-    en: (count: number) => `${counted(count, 'en', 'request')} forwarded.`,
-  },
-  noMail: {
-    fr: 'Ce site n’envoie pas de courriel. Écrivez vous-même au destinataire et au demandeur.',
-    en: 'This site does not send email. Write to the recipient and the requester yourself.',
-  },
   notSent: {
     fr: 'Aucun courriel n’est parti : ce site n’en envoie pas. Transmettez vous-même chaque message ci-dessous à son destinataire.',
     en: 'No email was sent because this site does not send email. Forward each message below to its recipient yourself.',
   },
   acceptedNotSent: { fr: 'Acceptée, sans envoi', en: 'Accepted, not sent' },
-  undoneNoMail: { fr: 'Les demandes sont de nouveau en attente.', en: 'The requests are pending again.' },
-  declined: {
-    fr: (count: number) => `${counted(count, 'fr', 'demande refusée', 'demandes refusées')}.`,
-    en: (count: number) => `${counted(count, 'en', 'request')} declined.`,
-  },
   skipped: {
     fr: 'Les demandes sans destinataire restent en attente. Ajoutez un contact à l’organisation, ou refusez-les.',
     en: 'Requests without a recipient are still waiting. Add a contact to the organisation, or decline them.',
-  },
-  undone: {
-    fr: 'Les demandes sont de nouveau en attente. Les courriels déjà envoyés ne peuvent pas être annulés.',
-    en: 'The requests are pending again. Emails already sent cannot be recalled.',
   },
 } as const;
 

@@ -5,11 +5,12 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { requireLogoEditor } from './actions.ts';
 import { moveBatch, startBatch } from './batch.actions.ts';
 import { findBatch, namedActors } from './batch.queries.ts';
 import { matchFiles } from './file-names.rules.ts';
-import { batchRefusals, batchWords, logoWords } from './messages.ts';
+import { batchRefusals, batchWords } from './messages.ts';
 import { batchFilesMax, logoLimits, pngAddress, type StoredLogo } from './rules.ts';
 
 /** /territoire/logos/import */
@@ -20,7 +21,7 @@ export const batchUploadForm: ActScreens = actScreens({
     return {
       title: w.title,
       lead: w.lead,
-      crumbs: [{ path: '/territoire/logos', label: logoWords.queue[lang] }],
+      crumbs: directoryCrumbs(lang),
       questions: [{ kind: 'files', name: 'files', label: w.files, multiple: true }],
       button: w.preview,
     };
@@ -40,7 +41,7 @@ export const batchForm: ActScreens = actScreens({
   },
   page: ({ lang }, { batch, actors }) => {
     const w = inLang(batchWords, lang);
-    const frame = { title: w.title, crumbs: [{ path: '/territoire/logos', label: logoWords.queue[lang] }] };
+    const frame = { title: w.title, crumbs: directoryCrumbs(lang) };
     if (batch.state !== 'draft')
       return {
         ...frame,

@@ -1,21 +1,25 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
-import { formatDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
-import { choicesOf } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
-import type { Screen } from '#kit/http/visit.ts';
-import { page } from '#kit/ui/page.tsx';
-import { PagedTable } from '#kit/ui/paged-table.tsx';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { shownActor } from '../actors/values.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { behindOpenLink, claimOf, claimPath } from '../updates/claim-link.page.ts';
 import { answerLogo, proposeLogo, requireLogoEditor, setLogo, storeLogo } from './actions.ts';
 import { Logo } from './logo.component.tsx';
-import { batchWords, logoRefusals, logoWords } from './messages.ts';
-import { actorLogos, isShownLogo, logoBytes, proposalState, waitingLogos } from './queries.ts';
-import { logoLimits, pngAddress } from './rules.ts';
+import { logoRefusals, logoWords } from './messages.ts';
+import {
+  actorLogos,
+  isShownLogo,
+  type LogoProposal,
+  logoBytes,
+  proposalState,
+  waitingLogos,
+} from './queries.ts';
+import { logoLimits } from './rules.ts';
 
 const accept = '.png,.jpg,.jpeg,.webp,.gif,.svg';
 const queuePath = '/territoire/logos';
@@ -96,72 +100,19 @@ const proposalForm = actScreens({
 /** /acteurs/:slug/correction/:token/logo */
 export const logoProposalForm: ActScreens = behindOpenLink(proposalForm);
 
-/** GET /territoire/logos */
-export const showWaitingLogos: Screen = async (visit) => {
-  const { ctx, lang } = visit;
-  const w = inLang(logoWords, lang);
-  requireLogoEditor(ctx, visit.viewer);
-  return page(visit, {
-    title: w.queue,
-    heading: { lead: w.queueLead },
-    actions: [{ path: `${queuePath}/import`, label: batchWords.title[lang], main: true }],
-    crumbs: directoryCrumbs(visit.lang),
-    body: (
-      <PagedTable
-        visit={visit}
-        id="logos"
-        caption={w.queue}
-        empty={w.queueEmpty}
-        rows={await waitingLogos(ctx)}
-        columns={[
-          {
-            head: w.actor,
-            cell: ({ id, name }) => (
-              <a href={visit.href(`${queuePath}/${id}`)}>
-                <bdi>{name}</bdi>
-              </a>
-            ),
-          },
-          { head: w.receivedOn, cell: ({ at }) => formatDay(at, lang) },
-        ]}
-      />
-    ),
-  });
-};
-
-/** /territoire/logos/:id */
-export const logoAnswerForm: ActScreens = actScreens({
-  load: async ({ ctx, viewer, params }) => {
+/** POST /territoire/logos/:id */
+export const logoAnswerForm: DeclaredForm<LogoProposal> = declareForm({
+  load: async ({ ctx, viewer, params }: Visit) => {
     requireLogoEditor(ctx, viewer);
-    const proposal = found((await waitingLogos(ctx)).find((one) => one.id === params['id']));
-    const current = (await actorLogos(ctx, [proposal.slug])).get(proposal.slug);
-    // Inlined, because a proposed logo has no public address.
-    const preview = (await logoBytes(ctx, proposal.sha256))?.toString('base64') ?? proposal.icon;
-    return { proposal, current, preview };
+    return found((await waitingLogos(ctx)).find((one) => one.id === params['id']));
   },
-  page: ({ lang }, { proposal, current, preview }) => {
-    const w = inLang(logoWords, lang);
-    const choices = choicesOf({ accepted: w.accept, refused: w.refuse });
-    return {
-      kicker: proposal.name,
-      title: w.review,
-      lead: w[proposal.proof],
-      crumbs: [{ path: queuePath, label: w.queue }],
-      before: (
-        <div class="columns">
-          <p class="row">
-            <img class="logo" data-size="large" src={pngAddress(preview)} alt="" /> {w.proposed}
-          </p>
-          <p class="row">
-            <Logo name={proposal.name} logo={current} size="large" /> {w.current}
-          </p>
-        </div>
-      ),
-      questions: [{ kind: 'choice', name: 'answer', label: w.answer, choices }],
-      button: w.save,
-    };
-  },
-  act: async ({ ctx, viewer }, { proposal }, { form }) => {
+  form: ({ lang }, { id }) => ({
+    path: `${queuePath}/${id}`,
+    questions: [{ kind: 'text', name: 'answer', label: logoWords.answer[lang] }],
+    button: [],
+  }),
+  back: () => queuePath,
+  act: async ({ ctx, viewer }, proposal, { form }) => {
     const read = new FormReader(form);
     const answer = read.result(read.choice('answer', ['accepted', 'refused'] as const));
     return answer.ok ? answerLogo(ctx, viewer, proposal, answer.value) : answer;

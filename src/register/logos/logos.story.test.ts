@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openLink } from '../../../test/harness/claim-steps.ts';
+import { decide, itemKeys, openId, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
 import { monogramOf } from './rules.ts';
@@ -70,13 +71,17 @@ story('a logo proposed through a personal link is public only once accepted', as
     assert.equal((await send(visitor, form, disc('navy'))).status, 303);
     assert.match((await visitor.get(form)).text, /L’équipe va l’examiner/);
     assert.equal(await shownLogo(visitor, '/acteurs/minalogic'), undefined);
-    assert.match((await lead.get('/mon-espace')).text, /Logos proposés \(1\)/);
-    const link = (await lead.get('/territoire/logos')).root.querySelector('main table a');
-    const review = await lead.get(link?.getAttribute('href') ?? '');
-    assert.match(
-      (await lead.submit(review, 'Enregistrer', { Réponse: answer })).text,
-      /Aucun logo à examiner/,
+    assert.match((await lead.get('/mon-espace')).text, /logos proposés \(1\)/);
+    const decided = await decide(
+      lead,
+      await openItem(lead, 'logos'),
+      answer === 'refused' ? 'refuse' : 'accept',
     );
+    assert.match((await visitor.get(form)).text, said);
+    const reopened = await undo(lead, decided);
+    assert.match((await visitor.get(form)).text, /L’équipe va l’examiner/);
+    assert.equal(await shownLogo(visitor, '/acteurs/minalogic'), undefined);
+    assert.deepEqual(itemKeys(await lead.post(`/territoire/logos/${openId(reopened)}`, { answer })), []);
     assert.match((await visitor.get(form)).text, said);
   }
   assert.equal((await visitor.raw((await shownLogo(visitor, '/acteurs/minalogic')) ?? '')).status, 200);

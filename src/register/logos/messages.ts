@@ -30,15 +30,6 @@ export const logoWords = {
     fr: 'L’équipe n’a pas retenu ce logo. Demandez un nouveau lien pour en proposer un autre.',
     en: 'The team declined this logo. Ask for a new link to propose another.',
   },
-  queue: { fr: 'Logos proposés', en: 'Proposed logos' },
-  queueLead: {
-    fr: 'Les logos que des organisations ont envoyés par leur lien personnel. Aucun n’est public avant votre accord.',
-    en: 'Logos that organisations sent through their personal link. None is public until you accept it.',
-  },
-  queueEmpty: { fr: 'Aucun logo à examiner.', en: 'No logos are awaiting review.' },
-  actor: { fr: 'Organisation', en: 'Organisation' },
-  receivedOn: { fr: 'Reçu le', en: 'Received on' },
-  review: { fr: 'Examiner le logo proposé', en: 'Review the proposed logo' },
   proposed: { fr: 'Logo proposé', en: 'Proposed logo' },
   own_domain: {
     fr: 'Envoyé depuis une adresse électronique du même domaine que le site de l’organisation.',
@@ -49,8 +40,6 @@ export const logoWords = {
     en: 'The sender’s address does not prove that they represent the organisation.',
   },
   answer: { fr: 'Réponse', en: 'Answer' },
-  accept: { fr: 'Publier ce logo', en: 'Publish this logo' },
-  refuse: { fr: 'Refuser ce logo', en: 'Decline this logo' },
 } as const;
 
 export const logoRefusals = {

@@ -51,16 +51,24 @@ export interface LogoProposal extends StoredLogo {
   readonly at: Date;
 }
 
+function waiting(ctx: Reader): RawBuilder<unknown> {
+  return sql`register.logo_proposal as p join register.claim as c on c.id = p.claim_id
+    join register.actor as a on a.id = register.survivor(c.actor_id)
+    where a.state = 'listed' and ${owned(ctx, 'a')}
+      and not exists (select from register.logo_answer where claim_id = p.claim_id)`;
+}
+
 /** The proposals that the territory's team has not answered, oldest first. */
 export async function waitingLogos(ctx: Reader): Promise<LogoProposal[]> {
   const { rows } = await sql<LogoProposal>`
     select p.claim_id as id, a.id as "actorId", a.slug, a.name, c.proof, p.sha256, p.icon, p.at
-    from register.logo_proposal as p join register.claim as c on c.id = p.claim_id
-    join register.actor as a on a.id = register.survivor(c.actor_id)
-    where a.state = 'listed' and ${owned(ctx, 'a')}
-      and not exists (select from register.logo_answer where claim_id = p.claim_id)
-    order by p.at, p.claim_id`.execute(ctx.db);
+    from ${waiting(ctx)} order by p.at, p.claim_id`.execute(ctx.db);
   return rows;
+}
+
+/** An SQL value. */
+export function waitingLogoCount(ctx: Reader): RawBuilder<number> {
+  return sql`(select count(*)::int from ${waiting(ctx)})`;
 }
 
 /** What became of the logo sent through this claim; null when none was sent. */
@@ -69,7 +77,10 @@ export async function proposalState(
   claimId: string,
 ): Promise<'waiting' | 'accepted' | 'refused' | null> {
   const { rows } = await sql<{ state: 'waiting' | 'accepted' | 'refused' }>`
-    select coalesce(answer, 'waiting') as state from register.logo_proposal left join register.logo_answer using (claim_id)
-    where claim_id = ${claimId}::uuid`.execute(ctx.db);
+    with recursive copies (claim_id, turn) as (
+      select ${claimId}::uuid, 0 union all select c.id, turn + 1 from register.claim as c join copies on c.reopens = claim_id
+    )
+    select coalesce(answer, 'waiting') as state from copies join register.logo_proposal using (claim_id)
+    left join register.logo_answer using (claim_id) order by turn desc limit 1`.execute(ctx.db);
   return rows[0]?.state ?? null;
 }

@@ -2,13 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { batchForm, batchUploadForm } from './batch.page.tsx';
-import {
-  logoAnswerForm,
-  logoForm,
-  logoProposalForm,
-  showActorLogo,
-  showWaitingLogos,
-} from './logos.page.tsx';
+import { logoForm, logoProposalForm, showActorLogo } from './logos.page.tsx';
 
 const edit = those(registerPermissions, 'actor.edit');
 
@@ -16,8 +10,6 @@ export const logoRoutes: readonly Route[] = [
   at('GET', '/logos/acteurs/:hash', everybody(), showActorLogo),
   ...form('/acteurs/:slug/logo', edit, logoForm),
   ...form('/acteurs/:slug/correction/:token/logo', everybody(), logoProposalForm),
-  at('GET', '/territoire/logos', edit, showWaitingLogos),
   ...form('/territoire/logos/import', edit, batchUploadForm),
   ...form('/territoire/logos/import/:id', edit, batchForm),
-  ...form('/territoire/logos/:id', edit, logoAnswerForm),
 ];

@@ -30,8 +30,7 @@ function showLegend(): void {
 
 function press(event: KeyboardEvent): void {
   const form = document.querySelector<HTMLFormElement>('form[data-match-keys]');
-  if (form === null || event.defaultPrevented || event.repeat || !areOn()) return;
-  if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;
+  if (form === null || !isShortcut(event)) return;
   const key = event.key.toLowerCase();
   const candidate = /^[1-9b-j]$/.test(key)
     ? form.querySelector<HTMLInputElement>(`input[data-rank="${key}"]:enabled`)
@@ -50,6 +49,12 @@ function press(event: KeyboardEvent): void {
   if (button === null) return;
   event.preventDefault();
   form.requestSubmit(button);
+}
+
+/** Whether this key may be taken as a shortcut. The inbox shares the rule and its switch. */
+export function isShortcut(event: KeyboardEvent): boolean {
+  if (event.defaultPrevented || event.repeat || !areOn()) return false;
+  return !(event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target));
 }
 
 function isTyping(target: EventTarget | null): boolean {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
+import { decideAll, itemKeys, undo as undoInInbox } from '../../../test/harness/inbox-steps.ts';
 import { questionOf, readReference, runMatching, someReference } from '../../../test/harness/match-steps.ts';
 import { keyed } from '../../../test/harness/stock-files.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
-import { proposalWords } from '../updates/proposals.messages.ts';
 import { matchingWords } from './messages.ts';
 import { selectionRefusals, selectionWords } from './selection.messages.ts';
 
@@ -83,12 +83,10 @@ story('a page of Sirene updates is accepted in one action, and undone in one', a
   const editor = await world.enter('mandate/territory-editor');
   const profile = async () => (await world.visitor().get('/acteurs/grain-incubateur')).text;
   const page = await editor.get('/acteurs/propositions');
-  assert.ok(ticked(page).length >= 2);
-  const accepted = await press(editor, page, proposalWords.acceptTicked.fr);
-  assert.deepEqual(ticked(accepted), []);
+  assert.ok(itemKeys(page).length >= 2);
+  const accepted = await decideAll(editor, 'origine=sirene', 'accept');
+  assert.deepEqual(itemKeys(accepted), []);
   assert.match(await profile(), /30 juin 2026/);
-  const undone = await editor.submit(accepted, proposalWords.undoAll.fr);
-  assert.ok(undone.text.includes(proposalWords.undoneAll.fr));
-  assert.equal(ticked(undone).length, ticked(page).length);
+  assert.deepEqual(itemKeys(await undoInInbox(editor, accepted)), itemKeys(page));
   assert.doesNotMatch(await profile(), /30 juin 2026/);
 });

@@ -21,6 +21,7 @@ import { actorFinder } from '../actors/finder.queries.ts';
 import { describeNamesakes } from '../actors/lookup.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
+import { markUndone, storeOwnChange } from '../fields/history.actions.ts';
 import { type MemberValues, memberFields } from './fields.rules.ts';
 import { memberWords } from './messages.ts';
 import { readMemberships } from './queries.ts';
@@ -164,7 +165,12 @@ export async function storeMemberships(
 export function changeMemberships(ctx: Ctx, plan: Plan, once: string): Done<string> {
   return change(ctx, 'memberships.changed', once, async (tx, all) => {
     const changeId = newId(ctx.now());
-    await storeMemberships(tx, ctx, plan(all), changeId);
+    const rows = plan(all);
+    await storeMemberships(tx, ctx, rows, changeId);
+    const cells = rows.flatMap(({ id, actorId, year }) =>
+      actorId ? [{ actorId, key: 'membershipChanged', recordId: id, before: null, value: String(year) }] : [],
+    );
+    await storeOwnChange(tx, ctx, cells, changeId);
     return ok(changeId);
   });
 }
@@ -181,34 +187,46 @@ export function importMemberships(ctx: Ctx, { once, work }: ImportWrite<never>):
   });
 }
 
-/** Rows that were changed again since are left as they are. */
 export function undoChange(ctx: Ctx, changeId: string, once: string): Done<null> {
+  return change(ctx, 'memberships.undone', once, async (tx) => {
+    const done = await revertMemberships(tx, ctx, changeId);
+    if (!done.ok) return done;
+    if (done.value.size === 0) throw new Stop('NOT_FOUND', memberWords.noChange);
+    await markUndone(tx, ctx, [changeId]);
+    return ok(null);
+  });
+}
+
+/** Answers the rows put back: those that were changed again since are left as they are. The caller must undo a refusal's writes. */
+export async function revertMemberships(
+  tx: Tx,
+  ctx: Pick<Ctx, 'territory'>,
+  changeId: string,
+): Promise<Result<ReadonlySet<string>, 'ALREADY_MEMBER'>> {
   const changed = sql`${owned(ctx)} and change_id = ${isId(changeId) ? changeId : null}`;
-  return change(ctx, 'memberships.undone', once, async (tx, all) => {
-    const known = await sql`select id from register.membership where ${changed} limit 1`.execute(tx);
-    if (known.rows.length === 0) throw new Stop('NOT_FOUND', memberWords.noChange);
-    await forgetChoices(tx, changeId);
-    await sql`delete from register.membership where ${changed} and earlier is null`.execute(tx);
-    const { rows } = await sql<{
-      id: string;
-    }>`update register.membership set category = earlier ->> 'category',
+  const known = await sql<{ id: string }>`select id from register.membership where ${changed}`.execute(tx);
+  if (known.rows.length === 0) return ok(new Set());
+  const all = await readMemberships({ db: tx, territory: ctx.territory });
+  await forgetChoices(tx, changeId);
+  await sql`delete from register.membership where ${changed} and earlier is null`.execute(tx);
+  const { rows } = await sql<{
+    id: string;
+  }>`update register.membership set category = earlier ->> 'category',
       dues_cents = (earlier ->> 'dues')::bigint, paid = (earlier ->> 'paid')::boolean, deleted_at = null,
       imported = nullif(earlier -> 'imported', 'null'),
       change_id = (earlier ->> 'change')::uuid, earlier = nullif(earlier -> 'earlier', 'null') where ${changed} returning id`.execute(
-      tx,
-    );
-    // A deleted membership may have been entered again since.
-    const restored = new Set(rows.map((row) => row.id));
-    for (const row of all) restored.delete(row.id);
-    const index = new MemberIndex(all);
-    const after = await readMemberships({ db: tx, territory: ctx.territory });
-    const isTwice = after.some(
-      (row) =>
-        restored.has(row.id) &&
-        index.find(row).some((other) => other.year === row.year && other.id > changeId),
-    );
-    return isTwice ? refuse('ALREADY_MEMBER') : ok(null);
-  });
+    tx,
+  );
+  // A deleted membership may have been entered again since.
+  const restored = new Set(rows.map((row) => row.id));
+  for (const row of all) restored.delete(row.id);
+  const index = new MemberIndex(all);
+  const after = await readMemberships({ db: tx, territory: ctx.territory });
+  const isTwice = after.some(
+    (row) =>
+      restored.has(row.id) && index.find(row).some((other) => other.year === row.year && other.id > changeId),
+  );
+  return isTwice ? refuse('ALREADY_MEMBER') : ok(new Set(known.rows.map((row) => row.id)));
 }
 
 export function setPublicYear(ctx: Ctx, year: number | null, once: string): Done<null> {

@@ -11,7 +11,7 @@ import type { FieldRefusal } from '#kit/forms/form-reader.ts';
 import type { Button, FormSpec } from '#kit/forms/form-spec.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { deleteRows, restoreRows, saveContact } from '../contacts/actions.ts';
+import { deleteRows, restoreRows, type SavedRecord, saveContact } from '../contacts/actions.ts';
 import { contactFields } from '../contacts/fields.rules.ts';
 import { isTeam, type NoteOnActor, noteContent, readNoteOn, submitNote } from '../contacts/forms.page.tsx';
 import { contactRefusals, contactWords } from '../contacts/messages.ts';
@@ -71,8 +71,12 @@ function afterSave(visit: Visit): string {
   return sameView(visit, { enregistre: 'oui' });
 }
 
-function afterSaveOrDeletion(deletionId: string | null, visit: Visit): string {
-  return deletionId ? sameView(visit, { supprime: deletionId }) : afterSave(visit);
+/** A text is a deletion's id. */
+function afterSaveOrDeletion(done: string | SavedRecord, visit: Visit): string {
+  return sameView(
+    visit,
+    typeof done === 'string' ? { supprime: done } : { enregistre: done.changeId ?? 'rien' },
+  );
 }
 
 interface ContactOnActor extends OnActor {
@@ -96,7 +100,7 @@ export const contactForm: DeclaredForm<ContactOnActor> = fieldForm({
   act: async ({ ctx }, { actor, contact }, { form, changes, once }) => {
     if (contact && form.text('delete') === 'yes') return deleteRows(ctx, 'contact', [contact.id], once);
     const saved = await saveContact(ctx, { id: contact?.id ?? null, actorId: actor.id }, changes, once);
-    return saved.ok ? ok<string | null>(null) : saved;
+    return saved.ok ? ok<string | SavedRecord>(saved.value) : saved;
   },
   refusals: contactRefusals,
   next: afterSaveOrDeletion,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { openLink } from '../../../test/harness/claim-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { acceptCorrection } from '../../../test/harness/inbox-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
@@ -168,10 +169,7 @@ story('a merge, its undoing, and whoever leaves the list are seen at once', asyn
 
   const form = await openLink(world.visitor(), 'minalogic', 'contact@minalogic.com');
   await world.visitor().submit(form, 'Demander le retrait de l’annuaire', { Pourquoi: 'Fin.' });
-  const asked = (await lead.get('/acteurs/corrections')).root.querySelector('main tbody a');
-  const page = await lead.get(asked?.getAttribute('href') ?? '');
-  const answer = page.form('Envoyer la réponse');
-  await lead.post(answer.action, { ...answer.fields, 'answer-profile': 'accepted' });
+  await acceptCorrection(lead);
   const facet = await agreed(world);
   assert.ok((facet['member_of'] ?? 0) < (before['member_of'] ?? 0), 'its members are no longer so by it');
   assert.ok((facet['unknown'] ?? 0) > (before['unknown'] ?? 0));

@@ -4,6 +4,7 @@ import { nobody } from '#kit/context/viewer.ts';
 import { mainOrganisation } from '#people/public.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { openLink } from '../../../test/harness/claim-steps.ts';
+import { openItem } from '../../../test/harness/inbox-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
 import { readDescription } from '../core/description.queries.ts';
@@ -79,7 +80,7 @@ story(
     ]);
     const demo = await world.enter('mandate/territory-lead');
     const list = await demo.get('/acteurs/corrections');
-    const page = await demo.get(list.root.querySelector('main tbody a')?.getAttribute('href') ?? '');
+    const page = await openItem(demo, 'corrections');
     assert.match(page.text, /adresse masquée en démonstration/);
     assert.doesNotMatch(list.body + page.body, /contact@/);
   },

@@ -122,7 +122,7 @@ type Refusal = 'SELECTION_CHANGED' | 'NOTHING_TO_DECIDE' | 'ALL_KNOWN';
 
 interface Decided {
   readonly id: string;
-  readonly hasSkipped: boolean;
+  readonly skippedIds: readonly string[];
 }
 
 export function decideSubmissions(
@@ -160,7 +160,8 @@ export function decideSubmissions(
         tx,
         outcomes.map((one) => ({ ...reply(one, given), at: writer.at })),
       );
-      return ok({ id, hasSkipped: outcomes.length < waiting.length });
+      const decided = new Set(rows.map((row) => row.id));
+      return ok({ id, skippedIds: waiting.map((one) => one.id).filter((one) => !decided.has(one)) });
     },
   });
 }

@@ -1,6 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { type Act, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
@@ -16,7 +16,7 @@ import { authorSection, profileQuestion, sirenFaults } from '../survey/questionn
 import { actingOf } from '../table/change.actions.ts';
 import { correctSubmission, submitCompany } from './actions.ts';
 import { submissionRefusals, submissionWords } from './messages.ts';
-import { likelyDuplicates, readSubmissions, submissionFields } from './queries.ts';
+import { likelyDuplicates, readSubmissions, type Submission, submissionFields } from './queries.ts';
 
 export const publicPath = '/territoire/ajouter-mon-entreprise';
 export const queuePath = '/territoire/demandes';
@@ -66,8 +66,14 @@ export const submissionForm: ActScreens = actScreens<readonly Field[], keyof typ
   next: () => `${publicPath}?envoi`,
 });
 
-/** /territoire/demandes/:id */
-export const correctionForm: ActScreens = actScreens({
+interface Correction {
+  readonly submission: Submission;
+  /** Those that it may be attached to. */
+  readonly profiles: readonly NonNullable<Submission['actor']>[];
+  readonly fields: readonly Field[];
+}
+
+export const correction: Act<Correction, keyof typeof refusals, null> = {
   load: async (visit: Visit) => {
     const { ctx, params } = visit;
     actingOf(visit);
@@ -123,4 +129,7 @@ export const correctionForm: ActScreens = actScreens({
   },
   refusals,
   next: (_done, _visit, { submission }) => `${queuePath}/selection/decision?ligne=${submission.id}`,
-});
+};
+
+/** POST /territoire/demandes/:id */
+export const correctionForm: ActScreens = actScreens(correction);

@@ -16,10 +16,6 @@ export const submissionWords = {
     en: 'Your request is saved. The team will reply by email.',
   },
   title: { fr: 'Demandes d’ajout', en: 'Requests to be listed' },
-  queueLead: {
-    fr: 'Les entreprises qui demandent à figurer dans l’annuaire.',
-    en: 'Companies that have asked to be listed in the directory.',
-  },
   count: {
     fr: (count: number) => counted(count, 'fr', 'demande'),
     en: (count: number) => counted(count, 'en', 'request'),
@@ -30,7 +26,6 @@ export const submissionWords = {
     en: 'Requests sent with the public “Add my company” form will appear here.',
   },
   openForm: { fr: 'Voir le formulaire public', en: 'View the public form' },
-  task: { fr: 'Examiner les demandes d’ajout à l’annuaire', en: 'Review requests to be listed' },
   author: { fr: 'Demandeur', en: 'Requested by' },
   duplicates: { fr: 'Doublons possibles', en: 'Possible duplicates' },
   otherRequest: { fr: 'une autre demande', en: 'another request' },
@@ -46,26 +41,10 @@ export const submissionWords = {
     fr: 'Si vous acceptez, l’organisation est ajoutée à l’annuaire et le demandeur est ajouté à vos contacts. Il est prévenu par courriel, même en cas de refus.',
     en: 'Accepting lists the organisation and adds the requester to your contacts. They are notified by email, whatever you decide.',
   },
-  noMail: {
-    fr: 'Ce site n’envoie pas de courriel : prévenez vous-même les demandeurs.',
-    en: 'This site does not send email. Notify the requesters yourself.',
-  },
   reason: { fr: 'Message au demandeur', en: 'Message to the requester' },
-  accepted: {
-    fr: (count: number) => `Demandes acceptées : ${count}.`,
-    en: (count: number) => `Requests accepted: ${count}.`,
-  },
-  refused: {
-    fr: (count: number) => `Demandes refusées : ${count}.`,
-    en: (count: number) => `Requests refused: ${count}.`,
-  },
   skipped: {
     fr: 'Les demandes dont le nom ou le SIREN est déjà connu restent en attente. Corrigez-les, rattachez-les à une organisation ou refusez-les.',
     en: 'Requests with a name or SIREN that already exists are still pending. Correct them, attach them to an organisation or refuse them.',
-  },
-  undone: {
-    fr: 'La décision est annulée. Les organisations modifiées entre-temps restent dans l’annuaire. Les courriels déjà envoyés ne peuvent pas être annulés.',
-    en: 'The decision has been undone. Any organisation edited since then stays in the directory, and emails already sent cannot be recalled.',
   },
 } as const;
 

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
-import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
+import { listedNames } from '../../../test/harness/actor-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { decide, decideAll, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { mailedTo } from '../../../test/harness/list-steps.ts';
 import { askToBeListed, respondent } from '../../../test/harness/survey-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { editWords } from '../editing/messages.ts';
-import { answerWords } from '../survey/messages.ts';
+import { originTasks } from '../inbox/messages.ts';
 import { eraseExpiredSubmissions } from './actions.ts';
 import { replyWords, submissionWords as w } from './messages.ts';
 import { readSubmissions } from './queries.ts';
@@ -26,24 +27,30 @@ onPeople(
     assert.ok((await askToBeListed(visitor, { name: 'Bioxa', commune: 'Sète' })).text.includes(w.sent.fr));
     await askToBeListed(visitor, { name: 'ALGOLAB SAS' });
     assert.deepEqual(await listedNames(visitor), ['Algolab']);
-    assert.ok((await lead.get('/mon-espace')).text.includes(`${w.task.fr} (2)`));
-    const decide = async (button: string) =>
-      lead.submit(await lead.get('/territoire/demandes/selection/decision?selection=tout'), button);
+    assert.ok((await lead.get('/mon-espace')).text.includes(`${originTasks.ajouts.fr} (2)`));
     const contacts = async () => (await readContacts(world.ctx, 'all')).map((one) => one.actorName);
-    const accepted = await decide(answerWords.accept.fr);
-    assert.ok(accepted.text.includes(w.skipped.fr));
+    const accepted = await decideAll(lead, 'origine=ajouts', 'accept');
+    assert.match(accepted.notice('warning').content, /1 élément non traité.*ALGOLAB SAS/);
     assert.deepEqual([await listedNames(visitor), await contacts()], [['Algolab', 'Bioxa'], ['Bioxa']]);
     assert.match((await visitor.get('/acteurs/bioxa')).text, /Sète/);
     assert.deepEqual(await mailedTo(world, replyWords.subject.fr('Bioxa')), [respondent['email']]);
-    await lead.submit(accepted, answerWords.undo.fr);
+    await undo(lead, accepted);
     assert.deepEqual([await listedNames(visitor), await contacts()], [['Algolab'], []]);
 
-    const path = `/territoire/demandes/${(await readSubmissions(world.ctx)).find((one) => one.company !== 'Bioxa')?.id}`;
+    const known = await openItem(lead, 'ajouts', 'q=algolab');
     const actor =
-      (await lead.get(path)).root.querySelectorAll('#f-actor option')[1]?.attributes['value'] ??
-      assert.fail();
-    await lead.submit(await saveForm(lead, path, { actor }), answerWords.accept.fr);
-    await decide(answerWords.refuse.fr);
+      known.root.querySelectorAll('select[name=actor] option')[1]?.attributes['value'] ?? assert.fail();
+    await decide(lead, known, 'amend', { actor });
+
+    // The released forms.
+    const { id } = (await readSubmissions(world.ctx)).find((one) => one.state === 'waiting') ?? assert.fail();
+    const corrected = { name: 'Bioxa 2', kind: 'sme', author: 'Ann (fictive)', email: 'ann@bioxa.example' };
+    (await lead.post(`/territoire/demandes/${id}`, corrected)).shows('Bioxa 2');
+    const refuse = () =>
+      lead.post('/territoire/demandes/selection/decision', { list: 'selection=tout', act: 'refuse' });
+    const decision = /decision=([\w-]+)/.exec((await refuse()).path)?.[1] ?? '';
+    (await lead.post('/territoire/demandes/annulation', { decision })).shows('Bioxa 2');
+    await refuse();
     assert.deepEqual([await listedNames(visitor), await contacts()], [['Algolab'], ['Algolab']]);
     const statuses = [];
     for (const name of 'ABCDEF')

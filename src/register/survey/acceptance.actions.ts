@@ -208,8 +208,18 @@ async function followConfidentiality(
   );
 }
 
+/** A figure or a logo that changed again after it was accepted. */
+export interface KeptAnswer {
+  readonly actorId: string;
+  readonly key: YearlyType | 'raised' | 'logo';
+}
+
 /** Puts back what `writeAnswers` replaced, except where it has changed again since. */
-export async function revertAnswers(writer: Writer, campaign: Campaign, written: Written): Promise<void> {
+export async function revertAnswers(
+  writer: Writer,
+  campaign: Campaign,
+  written: Written,
+): Promise<KeptAnswer[]> {
   const { db, at, acting } = writer;
   if (written.changeId !== null) await revertChange(writer, written.changeId);
   const { totals = [] } = written;
@@ -250,4 +260,14 @@ export async function revertAnswers(writer: Writer, campaign: Campaign, written:
   );
   for (const { actorId, slug, sha256, before } of written.logos)
     if (shown.get(slug)?.sha256 === sha256) await insertLogo(db, actorId, before, at);
+  const restored = new Set(unchanged);
+  return [
+    ...written.figures
+      .filter((one) => byActor.get(one.actorId)?.values[one.type] !== one.value)
+      .map(({ actorId, type }) => ({ actorId, key: type })),
+    ...totals.filter((one) => !restored.has(one)).map(({ actorId }) => ({ actorId, key: 'raised' as const })),
+    ...written.logos
+      .filter((one) => shown.get(one.slug)?.sha256 !== one.sha256)
+      .map(({ actorId }) => ({ actorId, key: 'logo' as const })),
+  ];
 }

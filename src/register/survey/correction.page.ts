@@ -1,7 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { sameValue } from '#kit/fields/field.ts';
-import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { type Act, type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -83,8 +83,7 @@ function correctionPage({ lang }: Visit, { campaign, answer, profile, shown, mar
 
 const refusals = { ...contactRefusals, ...surveyRefusals };
 
-/** /territoire/enquetes/:id/reponses/correction/:answer */
-export const correctionForm: ActScreens = actScreens<Correction, keyof typeof refusals, string[]>({
+export const correction: Act<Correction, keyof typeof refusals, string[]> = {
   load,
   page: correctionPage,
   act: async (visit, { campaign, answer, profile, held, shown, marked }, { form }) => {
@@ -105,4 +104,7 @@ export const correctionForm: ActScreens = actScreens<Correction, keyof typeof re
     return correctAnswer(visit, campaign.id, answer, { ...sorted, answers });
   },
   refusals,
-});
+};
+
+/** /territoire/enquetes/:id/reponses/correction/:answer */
+export const correctionForm: ActScreens = actScreens(correction);

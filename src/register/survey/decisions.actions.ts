@@ -4,7 +4,7 @@ import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { found } from '#kit/http/stop.ts';
 import { editors, openWriter, type Requester } from '../table/change.actions.ts';
-import { revertAnswers, type Written, writeAnswers } from './acceptance.actions.ts';
+import { type KeptAnswer, revertAnswers, type Written, writeAnswers } from './acceptance.actions.ts';
 import { lockCampaign } from './campaign.actions.ts';
 import { type Answer, type AnswerState, type Decision, findDecision, readAnswers } from './queries.ts';
 
@@ -101,9 +101,9 @@ export function undoDecision(
   requester: Requester,
   campaignId: string,
   id: string,
-): Promise<Result<null, 'ALREADY_DONE' | 'DECIDED_SINCE' | Repeated>> {
+): Promise<Result<KeptAnswer[], 'ALREADY_DONE' | 'DECIDED_SINCE' | Repeated>> {
   const { ctx } = requester;
-  return runAction<null, 'ALREADY_DONE' | 'DECIDED_SINCE'>(ctx, {
+  return runAction<KeptAnswer[], 'ALREADY_DONE' | 'DECIDED_SINCE'>(ctx, {
     allowed: editors,
     once: null,
     events: {
@@ -121,12 +121,12 @@ export function undoDecision(
       const later = await sql`select from register.survey_answer
         where id = any(${before.map((one) => one.id)}::uuid[]) and decision_id <> ${id}`.execute(tx);
       if (later.rows.length > 0) return refuse('DECIDED_SINCE');
-      if (written) await revertAnswers(writer, campaign, written);
+      const kept = written ? await revertAnswers(writer, campaign, written) : [];
       await sql`update register.survey_answer as r set state = one.state, decision_id = one.decision
         from jsonb_to_recordset(${JSON.stringify(before)}::jsonb) as one (id uuid, state text, decision uuid)
         where r.id = one.id and r.decision_id = ${id}`.execute(tx);
       await sql`update register.survey_link set decision_id = null where decision_id = ${id}`.execute(tx);
-      return ok(null);
+      return ok(kept);
     },
   });
 }

@@ -130,7 +130,12 @@ export async function countWaitingAnswers(ctx: Reader): Promise<Map<string, numb
   return new Map(rows.map(({ id, count }) => [id, count]));
 }
 
-export function waitingAnswerCounts(ctx: Reader): RawBuilder<{ id: string; count: number }> {
+/** An SQL value. */
+export function waitingAnswerCount(ctx: Reader): RawBuilder<number> {
+  return sql`(select coalesce(sum(count), 0)::int from (${waitingAnswerCounts(ctx)}) as campaign)`;
+}
+
+function waitingAnswerCounts(ctx: Reader): RawBuilder<{ id: string; count: number }> {
   return sql`select i.campaign_id as id, count(distinct a.id)::int
     from register.survey_answer as r join register.survey_invitation as i on i.id = r.invitation_id ${withProfile}
     where r.state = 'waiting' and a.state = 'listed' and ${owned(ctx, 'a')} group by 1`;
@@ -167,6 +172,8 @@ export interface Decision {
   readonly verdict: 'accepted' | 'refused';
   readonly count: number;
   readonly isUndone: boolean;
+  /** The change that holds the cells it wrote. */
+  readonly changeId: string | null;
 }
 
 /** Null once it is too old to be undone. */
@@ -176,7 +183,8 @@ export async function findDecision(
   id: string,
 ): Promise<Decision | null> {
   const { rows } = await sql<Decision>`
-    select id, verdict, (undo -> 'count')::int as count, undone_at is not null as "isUndone" from register.survey_decision
+    select id, verdict, (undo -> 'count')::int as count, undone_at is not null as "isUndone",
+      undo #>> '{written,changeId}' as "changeId" from register.survey_decision
     where id = ${isId(id) ? id : null}::uuid and campaign_id = ${campaignId}
       and at > ${ctx.now()}::timestamptz - make_interval(days => ${undoDays})`.execute(ctx.db);
   return rows[0] ?? null;

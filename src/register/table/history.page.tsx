@@ -87,7 +87,11 @@ export async function changeNotice(
           </p>
           <undoForm.Form
             visit={visit}
-            thing={{ id: change.id, query, slug: change.counts.edited ? slug : '' }}
+            thing={{
+              id: change.id,
+              query,
+              slug: change.counts.edited || change.cells[0]?.recordId ? slug : '',
+            }}
           />
         </div>
       </Notice>

@@ -113,6 +113,19 @@ const effectNouns: Readonly<Record<Effect, Said<readonly [string, string]>>> = {
     fr: ['organisation confirmée à jour', 'organisations confirmées à jour'],
     en: ['organisation marked as up to date', 'organisations marked as up to date'],
   },
+  contactAdded: { fr: ['contact ajouté', 'contacts ajoutés'], en: ['contact added', 'contacts added'] },
+  noteAdded: { fr: ['note ajoutée', 'notes ajoutées'], en: ['note added', 'notes added'] },
+  contactEdited: { fr: ['contact modifié', 'contacts modifiés'], en: ['contact edited', 'contacts edited'] },
+  noteEdited: { fr: ['note modifiée', 'notes modifiées'], en: ['note edited', 'notes edited'] },
+  contactDeleted: {
+    fr: ['contact supprimé', 'contacts supprimés'],
+    en: ['contact deleted', 'contacts deleted'],
+  },
+  noteDeleted: { fr: ['note supprimée', 'notes supprimées'], en: ['note deleted', 'notes deleted'] },
+  membershipChanged: {
+    fr: ['adhésion d’organisation modifiée', 'adhésions d’organisations modifiées'],
+    en: ['organisation membership changed', 'organisation memberships changed'],
+  },
 };
 
 /** « 3 cellules modifiées, 1 organisation ajoutée. » */

@@ -2,14 +2,17 @@ import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { violatedConstraint } from '#kit/db/database-error.ts';
 import { type CellValue, sameValue } from '#kit/fields/field.ts';
 import { found } from '#kit/http/stop.ts';
 import { enterAgain, showValues, withdrawActors, withdrawValues } from '../actors/values.actions.ts';
+import { undoRecords } from '../contacts/history.actions.ts';
 import { owned } from '../core/territory.queries.ts';
 import { storeArchived } from '../fields/archive.actions.ts';
 import { addedActors, type CellPlace, effectOf } from '../fields/change.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { writeFields } from '../fields/values.actions.ts';
+import { lockMemberships, revertMemberships } from '../memberships/actions.ts';
 import { editors, openWriter, type Requester, type Writer, writeCells } from './change.actions.ts';
 import type { ChangedCell } from './change.rules.ts';
 import { fieldsByKey } from './columns.rules.ts';
@@ -29,7 +32,15 @@ export function undoChange(
   return runAction<readonly ChangedCell[], Repeated>(requester.ctx, {
     allowed: editors,
     once: null,
-    events: { event: 'change.undone', subject: `register/change/${id}` },
+    events: (cells) => [
+      ...(cells.some((cell) => cell.key === 'membershipChanged')
+        ? [{ event: 'memberships.undone', subject: 'register/memberships' }]
+        : []),
+      ...(cells.some((cell) => /^(contact|note)[A-Z]/.test(cell.key))
+        ? [{ event: 'contacts.undone', subject: 'register/contacts' }]
+        : []),
+      { event: 'change.undone', subject: `register/change/${id}` },
+    ],
     work: async (tx) => {
       const undone = found(await revertChange(await openWriter(tx, requester), id));
       return undone === 'undone' ? refuse({ field: null, code: 'ALREADY_DONE' }) : ok(undone);
@@ -44,7 +55,12 @@ export async function revertChange(writer: Writer, id: string): Promise<ChangedC
     where id = ${isId(id) ? id : null}::uuid and ${owned(writer)}`.execute(writer.db);
   const [change] = rows;
   if (!change || change.isUndone) return change ? 'undone' : null;
-  const undone = new Set([...(await undoCells(writer, change)), ...(await undoStates(writer, change))]);
+  const undone = new Set([
+    ...(await undoCells(writer, change)),
+    ...(await undoStates(writer, change)),
+    ...(await undoRecords(writer.db, change.cells, writer.at)),
+    ...(await undoMemberships(writer, id, change)),
+  ]);
   const added = addedActors(change.cells);
   const skipped = change.cells
     .filter((cell) => !undone.has(cell) && (cell.key === 'added' || !added.has(cell.actorId)))
@@ -147,4 +163,19 @@ async function undoStates(writer: Writer, { cells }: StoredChange): Promise<Chan
   );
   const ids = new Set(changed.map((cell) => cell.actorId));
   return [...confirmed, ...archived.filter((cell) => ids.has(cell.actorId))];
+}
+
+/** If a deleted membership was entered again since, all are left as they are. */
+async function undoMemberships(writer: Writer, id: string, { cells }: StoredChange): Promise<ChangedCell[]> {
+  const { db: tx } = writer;
+  if (!cells.some((cell) => cell.key === 'membershipChanged')) return [];
+  await lockMemberships(tx, writer);
+  await sql`savepoint memberships`.execute(tx);
+  const done = await revertMemberships(tx, writer, id).catch((error: unknown) => {
+    if (violatedConstraint(error) === 'membership_once') return null;
+    throw error;
+  });
+  if (done?.ok) return cells.filter((cell) => done.value.has(cell.recordId ?? ''));
+  await sql`rollback to savepoint memberships`.execute(tx);
+  return [];
 }

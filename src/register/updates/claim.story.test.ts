@@ -4,6 +4,7 @@ import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { askLink, newestLink, openLink } from '../../../test/harness/claim-steps.ts';
 import { judgeList } from '../../../test/harness/import-steps.ts';
 import { importStockText } from '../../../test/harness/import-stock-text.ts';
+import { decide, itemKeys, openId, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { stockCsv, unitColumns, unitRow } from '../../../test/harness/stock-files.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
@@ -20,10 +21,8 @@ async function contacts(world: World): Promise<number> {
   return rows[0]?.count ?? -1;
 }
 
-async function openFirst(lead: Visitor): Promise<SeenPage> {
-  const list = await lead.get('/acteurs/corrections');
-  const link = list.root.querySelector('main tbody a')?.getAttribute('href') ?? '';
-  return lead.get(link);
+function openFirst(lead: Visitor): Promise<SeenPage> {
+  return openItem(lead, 'corrections');
 }
 
 /** The files of the register that hold a profile of this address. */
@@ -36,10 +35,9 @@ async function filesWith(world: World, slug: string): Promise<string[]> {
   return held;
 }
 
-/** Answers with these radios and reasons, by the names of the form. */
+/** Answers by the released form. */
 function answers(lead: Visitor, page: SeenPage, fields: Record<string, string>): Promise<SeenPage> {
-  const form = page.form('Envoyer la réponse');
-  return lead.post(form.action, { ...form.fields, ...fields });
+  return lead.post(`/acteurs/corrections/${openId(page)}`, fields);
 }
 
 story(
@@ -68,14 +66,10 @@ story(
     );
 
     const lead = await team(world);
-    assert.match((await lead.get('/acteurs')).text, /Vérifications \d+ en attente/);
-    assert.match((await lead.get('/acteurs/doublons')).text, /Corrections 1 en attente/);
+    assert.match((await lead.get('/mon-espace')).text, /corrections demandées \(1\)/);
     const asked = await openFirst(lead);
     assert.match(asked.text, /contact@minalogic\.com/);
-    assert.match(
-      asked.text,
-      /Valeur au moment de la demande Grenoble \(38185\) Valeur demandée Meylan \(38229\)/,
-    );
+    assert.match(asked.text, /Commune Grenoble \(38185\) Meylan \(38229\)/);
     const incomplete = await answers(lead, asked, {
       'answer-commune': 'refused',
       'answer-website': 'accepted',
@@ -83,14 +77,13 @@ story(
     assert.equal(incomplete.status, 422);
     assert.match(incomplete.text, /Saisissez le motif du refus/);
     assert.match(incomplete.text, /Choisissez « Accepter » ou « Refuser »/, 'all faults at once');
-    const done = await answers(lead, incomplete, {
+    const done = await answers(lead, asked, {
       'answer-website': 'accepted',
       'answer-other_names': 'accepted',
       'answer-commune': 'refused',
       'reason-commune': 'Le siège est resté à Grenoble.',
     });
-    assert.match(done.text, /Site https:\/\/minalogic\.eu accepté/);
-    assert.match(done.text, /adresse effacée/);
+    assert.deepEqual(itemKeys(done), []);
     assert.equal(await contacts(world), 0);
 
     const values = await visitor.get(`${profile}/valeurs`);
@@ -105,8 +98,7 @@ story(
     assert.match(box.text, /Site : accepté\..*|Autres noms : accepté/);
     assert.match(box.text, /Commune : refusé\. Motif : Le siège est resté à Grenoble\./);
 
-    const undone = await lead.submit(done, 'Annuler les modifications acceptées');
-    assert.match(undone.text, /Les modifications acceptées ont été annulées le 24 novembre 2026/);
+    await lead.post(`/acteurs/corrections/${openId(asked)}/annulation`, {});
     assert.match((await visitor.get(profile)).text, /Site https:\/\/www\.minalogic\.com/);
   },
 );
@@ -283,10 +275,10 @@ story('« tout est exact », accepted, dates the profile; taken back, no longer'
   assert.match((await visitor.get(profile)).text, /à revoir/);
   await visitor.submit(await openLink(visitor, 'minalogic', claimer), 'Confirmer que tout est exact');
   const lead = await team(world);
-  const done = await answers(lead, await openFirst(lead), { 'answer-profile': 'accepted' });
+  const done = await decide(lead, await openFirst(lead), 'accept');
   assert.match((await visitor.get(profile)).text, /mise à jour ou confirmation le 20 décembre 2028/);
   assert.doesNotMatch((await visitor.get(profile)).text, /à revoir/);
-  await lead.submit(done, 'Annuler les modifications acceptées');
+  await undo(lead, done);
   assert.match((await visitor.get(profile)).text, /à revoir/);
 });
 
@@ -302,7 +294,7 @@ story(
     assert.equal((await visitor.get(profile)).status, 200);
     const lead = await team(world);
     const asked = await openFirst(lead);
-    const done = await answers(lead, asked, { 'answer-profile': 'accepted' });
+    const done = await decide(lead, asked, 'accept');
     const gone = await visitor.get(profile);
     assert.equal(gone.status, 410);
     assert.match(gone.text, /a été retirée de l’annuaire le 23 novembre 2026, à sa demande/);
@@ -318,7 +310,7 @@ story(
     const aside = await lead.get(`${checked.path}?voir=alert`);
     assert.match(aside.text, /a demandé à quitter l’annuaire : elle ne peut plus être importée/);
 
-    await lead.submit(done, 'Annuler les modifications acceptées');
+    await undo(lead, done);
     assert.equal((await visitor.get(profile)).status, 200);
     assert.match(
       (await judgeList(lead, 'Nom;Site\nMinalogic;https://autre.invalid\n')).text,
@@ -390,11 +382,11 @@ story(
       });
     // The same day as the source that stands: the first entered goes on being shown.
     await ask('https://minalogic.eu');
-    const done = await answers(lead, await openFirst(lead), { 'answer-website': 'accepted' });
-    assert.match(done.text, /La page affiche encore « https:\/\/www\.minalogic\.com »/);
+    const done = await decide(lead, await openFirst(lead), 'accept');
+    assert.match(done.text, /Une autre source reste affichée pour : Minalogic \(Site\)/);
     world.at('2026-11-23T10:00:00Z');
     await ask('https://minalogic.org');
-    await answers(lead, await openFirst(lead), { 'answer-website': 'accepted', show: 'chosen' });
+    await decide(lead, await openFirst(lead), 'amend', { show: true });
     assert.match((await visitor.get(profile)).text, /Site https:\/\/minalogic\.org/);
   },
 );

@@ -20,7 +20,7 @@ export interface Claimant {
 }
 
 const state = sql`coalesce(
-  (select case when n.confirmed then 'by_team' else 'refused' end from register.claim_confirmation as n
+  (select case n.confirmed when true then 'by_team' when false then 'refused' end from register.claim_confirmation as n
     where n.claim_id = c.id order by n.seq desc limit 1),
   case c.proof when 'own_domain' then 'by_domain' else 'unconfirmed' end)`;
 

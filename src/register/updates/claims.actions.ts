@@ -126,7 +126,7 @@ export async function requestClaim(
 async function countLinks(tx: Tx, actorId: string, at: Date): Promise<number> {
   await sql`select id from register.actor where id = ${actorId}::uuid for update`.execute(tx);
   const { rows } = await sql<{ count: number }>`
-    select count(*)::int from register.claim where actor_id = ${actorId}::uuid and at > ${dayBefore(at)}`.execute(
+    select count(*)::int from register.claim where actor_id = ${actorId}::uuid and reopens is null and at > ${dayBefore(at)}`.execute(
     tx,
   );
   return rows[0]?.count ?? 0;

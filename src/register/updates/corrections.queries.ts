@@ -1,4 +1,4 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
 import { isId, sha256 } from '#kit/base/ids.ts';
 import type { ReadDb } from '#kit/db/database.ts';
@@ -135,31 +135,20 @@ export async function findCorrection(ctx: Reader, id: string): Promise<Correctio
   return { ...row, fields, answers };
 }
 
-export interface CorrectionLine extends Row {
-  readonly state: 'waiting' | 'answered' | 'undone';
-}
+export type WaitingCorrection = Omit<CorrectionFound, 'answers'>;
 
-const linesMax = 200;
+const isUnanswered = sql`not exists (select from register.correction_answer as n where n.correction_id = k.id)`;
 
-/** What actors asked: those that wait first, the oldest first; then those answered, the newest first. */
-export async function listCorrections(ctx: Reader): Promise<CorrectionLine[]> {
-  const { rows } = await sql<CorrectionLine>`
-    select * from (select ${columns}, case when u.correction_id is not null then 'undone'
-        when exists (select from register.correction_answer as n where n.correction_id = k.id) then 'answered'
-        else 'waiting' end as state
-      from ${tables} where ${owned(ctx, 'a')}) as one
-    order by state = 'waiting' desc, case when state = 'waiting' then at end, at desc limit ${linesMax}`.execute(
-    ctx.db,
-  );
+/** The oldest first. */
+export async function waitingCorrections(ctx: Reader): Promise<WaitingCorrection[]> {
+  const { rows } = await sql<WaitingCorrection>`
+    select ${columns}, (select coalesce(jsonb_agg(to_jsonb(f) - 'correction_id' order by f.field, f.item), '[]')
+      from register.correction_field as f where f.correction_id = k.id) as fields
+    from ${tables} where ${owned(ctx, 'a')} and ${isUnanswered} order by k.at, k.rank`.execute(ctx.db);
   return rows;
 }
 
-/** How many wait for an answer. */
-export async function countWaiting(ctx: Reader): Promise<number> {
-  const { rows } = await sql<{ count: number }>`select count(*)::int as count from register.correction as k
-    where ${ownedActor(ctx, 'k.actor_id')}
-      and not exists (select from register.correction_answer as n where n.correction_id = k.id)`.execute(
-    ctx.db,
-  );
-  return rows[0]?.count ?? 0;
+/** An SQL value. */
+export function waitingCorrectionCount(ctx: Reader): RawBuilder<number> {
+  return sql`(select count(*)::int from register.correction as k where ${ownedActor(ctx, 'k.actor_id')} and ${isUnanswered})`;
 }

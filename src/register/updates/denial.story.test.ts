@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { openLink } from '../../../test/harness/claim-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { decide, openId, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { SeenPage, type Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 
@@ -21,14 +22,12 @@ async function ask(
   return new SeenPage(answer.status, form.action, await answer.text(), answer.headers);
 }
 
-async function openFirst(lead: Visitor): Promise<SeenPage> {
-  const list = await lead.get('/acteurs/corrections');
-  return lead.get(list.root.querySelector('main tbody a')?.getAttribute('href') ?? '');
+function openFirst(lead: Visitor): Promise<SeenPage> {
+  return openItem(lead, 'corrections');
 }
 
 function answers(lead: Visitor, page: SeenPage, fields: Record<string, string>): Promise<SeenPage> {
-  const form = page.form('Envoyer la réponse');
-  return lead.post(form.action, { ...form.fields, ...fields });
+  return lead.post(`/acteurs/corrections/${openId(page)}`, fields);
 }
 
 async function json(visitor: Visitor, slug: string): Promise<Record<string, unknown>> {
@@ -52,10 +51,10 @@ story(
     const asked = await openFirst(lead);
     assert.match(
       asked.text,
-      /Valeur au moment de la demande https:\/\/www\.minalogic\.com Valeur demandée aucune valeur : cette information est fausse ou périmée/,
+      /Site https:\/\/www\.minalogic\.com aucune valeur : cette information est fausse ou périmée/,
     );
-    const done = await answers(lead, asked, { 'answer-website': 'accepted' });
-    assert.doesNotMatch(done.text, /La page affiche encore/);
+    const done = await decide(lead, asked, 'accept');
+    assert.doesNotMatch(done.text, /Une autre source reste affichée/);
     assert.match((await visitor.get('/boite-locale')).text, /Site, retirer ce qui est affiché : accepté/);
 
     assert.match((await visitor.get('/acteurs/minalogic')).text, /Site non connu/);
@@ -74,7 +73,7 @@ story(
       /no value: this information is wrong/,
     );
 
-    await lead.submit(done, 'Annuler les modifications acceptées');
+    await undo(lead, done);
     assert.match((await visitor.get('/acteurs/minalogic')).text, /Site https:\/\/www\.minalogic\.com/);
   },
 );
@@ -118,13 +117,11 @@ story('of several other names one goes and one comes, each answered apart', asyn
   const lead = await team(world);
   const asked = await openFirst(lead);
   assert.match(asked.text, /à retirer : la valeur « GIFT » est fausse ou périmée/);
-  const done = await answers(lead, asked, {
-    'answer-other_names': 'accepted',
-    'answer-other_names-2': 'refused',
-    'reason-other_names-2': 'Nom d’usage interne.',
-  });
-  assert.match(done.text, /la valeur « GIFT » est fausse ou périmée accepté/);
-  assert.match(done.text, /Linksium Alpes refusé Nom d’usage interne\./);
+  const done = await decide(lead, asked, 'amend', { take: ['other_names'], reason: 'Nom d’usage interne.' });
+  assert.match(
+    (await visitor.get('/boite-locale')).text,
+    /Autres noms : refusé\. Motif : Nom d’usage interne\./,
+  );
   assert.match((await visitor.get('/boite-locale')).text, /Autres noms, retirer « GIFT » : accepté/);
   assert.deepEqual((await json(visitor, 'linksium'))['otherNames'], ['SATT Linksium Grenoble Alpes']);
   assert.equal((await visitor.get('/acteurs?q=GIFT')).root.querySelectorAll('.card-title a').length, 0);
@@ -134,7 +131,7 @@ story('of several other names one goes and one comes, each answered apart', asyn
   // Lists go on writing it: they still mean this actor.
   const checked = await judgeList(lead, 'Nom;Commune\nGIFT;Grenoble\n');
   assert.doesNotMatch(checked.text, /Organisations créées \([1-9]/);
-  await lead.submit(done, 'Annuler les modifications acceptées');
+  await undo(lead, done);
   assert.match((await visitor.get('/acteurs?q=GIFT')).text, /Linksium/);
 });
 

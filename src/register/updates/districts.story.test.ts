@@ -5,6 +5,7 @@ import { record } from '#journal/record.ts';
 import { exampleId, newId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { importStockText } from '../../../test/harness/import-stock-text.ts';
+import { decideAll, itemKeys } from '../../../test/harness/inbox-steps.ts';
 import {
   establishmentColumns,
   establishmentRow,
@@ -13,6 +14,7 @@ import {
   unitColumns,
   unitRow,
 } from '../../../test/harness/stock-files.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { foldStoredDistricts } from '../actors/districts.actions.ts';
 import { enterFacts } from '../actors/values.actions.ts';
@@ -93,12 +95,10 @@ story('a move to a district enters its commune, and another district of it is no
     [3, '13202', '13216', 'Marseille', '13055', '200054807'],
   ] as const) {
     await headOfficeIn(world, district, `${town.toUpperCase()} 2`, `2026-0${month}-01`);
-    await editor.submit(await editor.get(path), `Accepter : ${name}`, {
-      'Afficher les valeurs acceptées': 'chosen',
-    });
+    await decideAll(editor, 'origine=sirene', 'accept', { show: true });
     assert.deepEqual(await storedCommune(world), [town, code]);
     await headOfficeIn(world, next, `${town.toUpperCase()} 1`, `2026-0${month}-15`);
-    assert.match((await editor.get(path)).text, /Aucune mise à jour à traiter/, town);
+    assert.deepEqual(itemKeys(await editor.get(path)), [], town);
     for (const asked of [code, district]) {
       const list = await editor.get(`/acteurs?commune=${asked}`);
       assert.ok(list.root.querySelector(`.card-title a[href="${profile}"]`), asked);
@@ -136,13 +136,14 @@ story(
 
     const editor = await team(world);
     const page = await editor.get(path);
-    assert.match(page.text, /Aucune mise à jour à traiter/);
-    await editor.submit(page, `Annuler cette réponse, ${name}`);
+    assert.deepEqual(itemKeys(page), []);
+    const { id } = await storedRow(world, 'register.reference_decision', {});
+    await editor.post(`${path}/${id}/annulation`, {});
     assert.deepEqual(await storedCommune(world), ['Grenoble', '38185'], 'the answer can still be undone');
   },
 );
 
 story('a move to a district that was refused under the last release stays refused', async (world) => {
   await answerAsReleased(world, 'refused');
-  assert.match((await (await team(world)).get(path)).text, /Aucune mise à jour à traiter/);
+  assert.deepEqual(itemKeys(await (await team(world)).get(path)), []);
 });

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { importStockText } from '../../../test/harness/import-stock-text.ts';
+import { decide, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
 import { stockCsv, type UnitCells, unitColumns, unitRow } from '../../../test/harness/stock-files.ts';
-import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { keptProposals, listProposals } from './proposals.queries.ts';
 
@@ -23,14 +23,6 @@ async function edition(world: World, units: readonly UnitCells[], on: string): P
   assert.ok((await importStockText(world.ctx, file, { publishedOn: on })).result.ok);
 }
 
-/** The words of the first button that says this. */
-function buttonOf(page: SeenPage, says: RegExp): string {
-  const texts = page.root
-    .querySelectorAll('main button')
-    .map((one) => one.text.replace(/[\s\u00a0\u202f]+/g, ' ').trim());
-  return texts.find((one) => says.test(one)) ?? 'none';
-}
-
 /** What is kept is what everybody’s look says now; answers how many proposals there are. */
 async function same(world: World, after: string): Promise<number> {
   const kept = await keptProposals(world.ctx);
@@ -44,10 +36,9 @@ story('what is kept of the proposals is what a whole look would say, whatever ha
   const both = await same(world, 'an edition');
   assert.ok(both >= 2);
   const lead = await world.enter('mandate/territory-lead');
-  const page = await lead.get(path);
-  const done = await lead.submit(page, buttonOf(page, /^Accepter/));
+  const done = await decide(lead, await openItem(lead, 'sirene'), 'accept');
   assert.ok((await same(world, 'an answer')) < both);
-  await lead.submit(done, buttonOf(done, /^Annuler cette réponse/));
+  await undo(lead, done);
   assert.equal(await same(world, 'an answer taken back'), both);
   await lead.submit(await lead.get(path), 'Enregistrer les données actuelles');
   await same(world, 'a first reading');

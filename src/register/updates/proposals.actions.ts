@@ -9,7 +9,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { enterAgain, enterFacts, showValues, withdrawValues } from '../actors/values.actions.ts';
-import { holdValues, standingValues } from '../actors/values.queries.ts';
+import { type EnteredValue, holdValues, standingValues } from '../actors/values.queries.ts';
 import { batchIds, type DecisionBatch, storedBatch } from '../core/decision-batch.queries.ts';
 import { livingPermissions } from '../core/permissions.ts';
 import type { Reader } from '../core/territory.queries.ts';
@@ -140,6 +140,8 @@ export type DecideRefusal = Repeated | 'NOTHING_TICKED' | 'PROPOSAL_MOVED' | 'EN
 interface Answered {
   readonly proposals: readonly Proposal[];
   readonly batch: DecisionBatch;
+  /** The values that accepting entered, with their organisation's name. */
+  readonly entered: readonly (EnteredValue & { readonly name: string })[];
 }
 
 export interface GivenDecision {
@@ -173,9 +175,12 @@ export async function decideProposals(
       if (!asked.ok) return asked;
       const proposals = asked.value;
       if (given.answer === 'accepted' && !proposals.every(mayAccept)) return refuse('END_UNKNOWN');
-      await write(tx, proposals, given, { mandateId: acting.id, at });
+      const decisions = await write(tx, proposals, given, { mandateId: acting.id, at });
+      const entered = decisions.flatMap(({ proposal: { actorId, name, enters }, valueId }) =>
+        enters && valueId ? [{ actorId, name, field: enters.field, valueId }] : [],
+      );
       const batch = await storedBatch(tx, 'register.reference_decision', acting.id, proposals.length);
-      return ok({ proposals, batch });
+      return ok({ proposals, batch, entered });
     },
     constraints: { reference_decision_turn: 'PROPOSAL_MOVED' },
   });
@@ -204,7 +209,7 @@ async function write(
   proposals: readonly Proposal[],
   { answer, shown }: GivenDecision,
   by: { readonly mandateId: string; readonly at: Date },
-): Promise<void> {
+): Promise<NewDecision[]> {
   const accepted = answer === 'accepted';
   const decisions = proposals.map((proposal) => ({
     id: newId(by.at),
@@ -227,9 +232,10 @@ async function write(
     await enterFacts(tx, facts, { ...by, shown });
   }
   await storeDecisions(tx, decisions, answer, by);
-  if (!accepted) return;
+  if (!accepted) return decisions;
   for (const { id, proposal } of decisions)
     if (proposal.kind === 'reopened' || proposal.kind === 'masked') await takeOff(tx, id, proposal, by);
+  return decisions;
 }
 
 /** The end of who works again; of who opposed, the names that the reference itself had given and that are not its legal name. */

@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { Answer, ProposalKind } from '../model/updates.rules.ts';
+import type { ProposalKind } from '../model/updates.rules.ts';
 
 /** What each kind of news is called, and why it matters to a profile. */
 export const proposalKindWords: Readonly<Record<ProposalKind | 'later', { name: Said; why: Said }>> = {
@@ -61,18 +61,7 @@ export const proposalKindWords: Readonly<Record<ProposalKind | 'later', { name: 
   },
 };
 
-export const answerWords: Readonly<Record<Answer, Said>> = {
-  accepted: { fr: 'acceptée', en: 'accepted' },
-  refused: { fr: 'refusée', en: 'refused' },
-  later: { fr: 'remise à plus tard', en: 'postponed' },
-};
-
 export const proposalWords = {
-  title: { fr: 'Mises à jour Sirene', en: 'Sirene updates' },
-  lead: {
-    fr: 'Fermetures, déménagements, changements de nom ou d’activité relevés dans le répertoire Sirene. Une organisation ne change que si vous acceptez.',
-    en: 'Closures, moves and changes of name or activity found in the Sirene business register. An organisation changes only if you accept.',
-  },
   emptyNoUnit: {
     fr: 'Aucune organisation n’a de SIREN présent dans le répertoire importé',
     en: 'No organisation’s SIREN appears in the imported Sirene data',
@@ -80,13 +69,6 @@ export const proposalWords = {
   emptyNoUnitHow: {
     fr: 'Les propositions viennent de la comparaison avec les fichiers de l’INSEE. Importez-les d’abord : totem register import --legal-units FICHIER --establishments FICHIER.',
     en: 'Proposals come from a comparison with INSEE’s files. Import them first: totem register import --legal-units FILE --establishments FILE.',
-  },
-  emptyTitle: { fr: 'Aucune mise à jour à traiter', en: 'No updates to review' },
-  emptyWhy: {
-    fr: (count: string) =>
-      `Organisations comparées au répertoire Sirene : ${count}. Il ne reste aucune différence à traiter. Revenez après la prochaine édition.`,
-    en: (count: string) =>
-      `Organisations compared with Sirene: ${count}. No differences are left to review. Check again after the next edition.`,
   },
   unreadTitle: {
     fr: (count: number, text: string) =>
@@ -103,13 +85,6 @@ export const proposalWords = {
     en: 'Record the current Sirene data so that later changes of legal name, activity or confidentiality can be detected. No organisation will change.',
   },
   read: { fr: 'Enregistrer les données actuelles', en: 'Record the current data' },
-  colActor: { fr: 'Organisation', en: 'Organisation' },
-  colKnown: { fr: 'Dans l’annuaire', en: 'In the directory' },
-  colSaid: { fr: 'Dans Sirene', en: 'In Sirene' },
-  colSource: { fr: 'Édition', en: 'Edition' },
-  colDecide: { fr: 'Décision', en: 'Decision' },
-  colTick: { fr: 'Cocher', en: 'Select' },
-  tick: { fr: (name: string) => `Cocher ${name}`, en: (name: string) => `Select ${name}` },
   active: { fr: 'active', en: 'active' },
   ceasedOn: { fr: (day: string) => `cessée le ${day}`, en: (day: string) => `closed on ${day}` },
   ceasedUnknown: {
@@ -130,16 +105,6 @@ export const proposalWords = {
     en: (text: string) =>
       `The page would still show "${text}", which has a more recent or more reliable source.`,
   },
-  accept: { fr: 'Accepter', en: 'Accept' },
-  refuse: { fr: 'Refuser', en: 'Refuse' },
-  later: { fr: 'Plus tard', en: 'Later' },
-  forOne: { fr: (name: string) => ` : ${name}`, en: (name: string) => `: ${name}` },
-  acceptTicked: { fr: 'Accepter les lignes cochées', en: 'Accept selected rows' },
-  refuseTicked: { fr: 'Refuser les lignes cochées', en: 'Refuse selected rows' },
-  acceptAll: {
-    fr: (text: string) => `Accepter tous les changements de nomenclature (${text})`,
-    en: (text: string) => `Accept all changes of classification (${text})`,
-  },
   show: {
     fr: 'Afficher les valeurs acceptées même si une autre source est prioritaire',
     en: 'Show the accepted values even if another source has priority',
@@ -148,37 +113,10 @@ export const proposalWords = {
     fr: 'Vous pourrez modifier ce choix depuis la page de chaque organisation.',
     en: 'You can change this later on each organisation’s page.',
   },
-  wholeGroup: {
-    fr: (text: string) => `Voir les ${text} propositions`,
-    en: (text: string) => `See all ${text} proposals`,
-  },
-  allGroups: { fr: 'Voir tous les groupes', en: 'See all groups' },
-  recent: { fr: 'Réponses récentes', en: 'Recent answers' },
-  recentLine: {
-    fr: (kind: string, answer: string, day: string) => `${kind}, ${answer} le ${day}`,
-    en: (kind: string, answer: string, day: string) => `${kind}, ${answer} on ${day}`,
-  },
   instead: {
     fr: (text: string) => `La page affiche encore « ${text} ».`,
     en: (text: string) => `The page still shows "${text}".`,
   },
-  choose: { fr: 'Choisir la valeur affichée', en: 'Choose the value shown' },
-  undoAll: { fr: 'Annuler ces réponses', en: 'Undo these answers' },
-  undo: { fr: 'Annuler cette réponse', en: 'Undo this answer' },
-  done: {
-    fr: (count: number, text: string, answer: string) =>
-      count === 1 ? `1 proposition ${answer}.` : `${text} propositions ${answer}s.`,
-    en: (count: number, text: string, answer: string) =>
-      count === 1 ? `1 proposal ${answer}.` : `${text} proposals ${answer}.`,
-  },
-  donePutOff: {
-    fr: (count: number, text: string) =>
-      count === 1 ? '1 proposition remise à plus tard.' : `${text} propositions remises à plus tard.`,
-    en: (count: number, text: string) =>
-      count === 1 ? '1 proposal postponed.' : `${text} proposals postponed.`,
-  },
-  undoneAll: { fr: 'Réponses annulées.', en: 'Answers undone.' },
-  undone: { fr: 'Réponse annulée.', en: 'Answer undone.' },
   taken: {
     fr: (count: number, text: string) =>
       count === 1

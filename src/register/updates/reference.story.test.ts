@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import { importStockText } from '../../../test/harness/import-stock-text.ts';
+import { decide, decideAll, itemKeys, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import {
   type EstablishmentCells,
   establishmentColumns,
@@ -11,8 +12,9 @@ import {
   unitColumns,
   unitRow,
 } from '../../../test/harness/stock-files.ts';
-import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
+import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { fingerprintOf, keptProposals } from './proposals.queries.ts';
 
 // SIREN of actors of the example; what is said of them here is invented.
 const metro = '200040715';
@@ -30,34 +32,14 @@ async function edition(world: World, { units, shops = [], on }: Edition): Promis
   assert.ok((await importStockText(world.ctx, other, { publishedOn: on })).result.ok);
 }
 
-/** Presses the button of one line, by its whole label. */
-async function answer(visitor: Visitor, page: SeenPage, label: string): Promise<SeenPage> {
-  return visitor.submit(page, label);
-}
-
-async function tick(
-  visitor: Visitor,
-  page: SeenPage,
-  names: readonly string[],
-  button: string,
-): Promise<SeenPage> {
-  const form = page.form(button);
-  const body = new URLSearchParams(form.fields);
-  body.delete('take');
-  for (const name of names) {
-    const box = page.root.querySelector(`input[name=take][aria-label="Cocher ${name}"]`);
-    body.append('take', box?.getAttribute('value') ?? '');
-  }
-  const sent = await visitor.raw(form.action, { method: 'POST', body });
-  return visitor.get(sent.headers.get('location') ?? path);
-}
+const open = (visitor: Visitor, query = '') => openItem(visitor, 'sirene', query);
 
 story('without a reference the page says what to import; it is the team’s alone', async (world) => {
   const editor = await team(world);
   const page = await editor.get(path);
   assert.match(page.text, /Aucune organisation n’a de SIREN présent dans le répertoire importé/);
   assert.match(page.text, /totem register import --legal-units/);
-  assert.match((await editor.get(`/en${path}`)).text, /Sirene updates/);
+  assert.match((await editor.get(`/en${path}`)).text, /Sirene update/);
   assert.match((await world.visitor().get(path)).path, /^\/connexion/);
   const member = await world.enter('mandate/expert');
   assert.equal((await member.get(path)).status, 403);
@@ -74,22 +56,22 @@ story(
     const before = await visitor.get('/acteurs/grenoble-alpes-metropole');
     assert.doesNotMatch(before.text, /Fin d’activité|Activité terminée/);
     const editor = await team(world);
-    const page = await editor.get(path);
-    assert.match(page.text, /Cessées \(1\)/);
+    const page = await open(editor);
+    assert.match(page.text, /Cessées/);
     assert.match(page.text, /cessée le 30 juin 2026/);
     assert.match(page.text, /Base Sirene, StockUniteLegale, 1er novembre 2026/);
     assert.doesNotMatch((await visitor.get('/acteurs/grenoble-alpes-metropole')).text, /30 juin 2026/);
 
-    const done = await answer(editor, page, 'Accepter : Grenoble-Alpes Métropole');
-    assert.match(done.text, /1 proposition acceptée/);
+    const done = await decide(editor, page, 'accept');
+    assert.match(done.text, /Accepté : Grenoble-Alpes Métropole/);
     assert.match((await visitor.get('/acteurs/grenoble-alpes-metropole')).text, /30 juin 2026/);
     const values = await visitor.get('/acteurs/grenoble-alpes-metropole/valeurs');
     assert.match(values.text, /30 juin 2026 .*S.* Base Sirene, StockUniteLegale, INSEE, 1er novembre 2026/);
-    assert.doesNotMatch(done.text, /Cessées \(1\)/);
+    assert.deepEqual(itemKeys(done), []);
 
-    const undone = await answer(editor, done, 'Annuler cette réponse, Grenoble-Alpes Métropole');
-    assert.match(undone.text, /Réponse annulée/);
-    assert.match(undone.text, /Cessées \(1\)/, 'the reference still says so: it comes back');
+    const undone = await undo(editor, done);
+    assert.match(undone.text, /Décision annulée/);
+    assert.match(undone.text, /Cessées/, 'the reference still says so: it comes back');
     assert.doesNotMatch((await visitor.get('/acteurs/grenoble-alpes-metropole')).text, /30 juin 2026/);
     const { rows } = await sql<{
       count: number;
@@ -104,20 +86,26 @@ story(
     const closed = (on: string) => [{ siren: metro, etatAdministratifUniteLegale: 'C', dateDebut: on }];
     await edition(world, { units: closed('2026-06-30'), on: '2026-11-01' });
     const editor = await team(world);
-    const off = await answer(editor, await editor.get(path), 'Plus tard : Grenoble-Alpes Métropole');
-    assert.match(off.text, /Remises à plus tard \(1\)/);
-    const refused = await answer(editor, off, 'Refuser : Grenoble-Alpes Métropole');
-    assert.match(refused.text, /Aucune mise à jour à traiter/);
+    const key = (await keptProposals(world.ctx)).proposals[0]?.key;
+    const off = await editor.post(path, { one: `later ${key}` });
+    assert.deepEqual(itemKeys(off), []);
+    const refused = await decide(editor, await open(editor, 'vue=de-cote'), 'refuse');
+    assert.deepEqual(itemKeys(refused), []);
     await edition(world, {
       units: closed('2026-06-30').map((one) => ({ ...one, sigleUniteLegale: 'X' })),
       on: '2026-12-01',
     });
-    assert.match((await editor.get(path)).text, /Aucune mise à jour à traiter/);
+    assert.deepEqual(itemKeys(await editor.get(path)), []);
     await edition(world, { units: closed('2026-09-30'), on: '2027-01-01' });
-    const again = await editor.get(path);
+    const again = await open(editor);
     assert.match(again.text, /cessée le 30 septembre 2026/);
-    const back = await answer(editor, again, 'Annuler cette réponse, Grenoble-Alpes Métropole');
-    assert.match(back.text, /Réponse annulée/);
+    assert.match((await undo(editor, refused)).text, /Décision annulée/);
+    await undo(editor, await decide(editor, await open(editor), 'amend', { active_until: '15/09/2026' }));
+    assert.equal(
+      (await keptProposals(world.ctx)).proposals[0]?.to,
+      '2026-09-30',
+      'both dates were withdrawn',
+    );
   },
 );
 
@@ -131,7 +119,7 @@ story(
     const editor = await team(world);
     const first = await editor.get(path);
     assert.match(first.text, /Données Sirene à enregistrer pour 1 unité légale/);
-    assert.match(first.text, /Aucune mise à jour à traiter/);
+    assert.deepEqual(itemKeys(first), []);
     const read = await editor.submit(first, 'Enregistrer les données actuelles');
     assert.match(read.text, /Données Sirene enregistrées pour 1 unité légale/);
     assert.doesNotMatch(read.text, /Données Sirene à enregistrer/);
@@ -139,11 +127,11 @@ story(
       units: [{ siren: grain, denominationUniteLegale: 'LINKSIUM ALPES' }],
       on: '2026-12-01',
     });
-    const page = await editor.get(path);
-    assert.match(page.text, /Renommées \(1\)/);
+    const page = await open(editor);
+    assert.match(page.text, /Renommées/);
     assert.match(page.text, /GRAVIT INNOVATION/);
     assert.match(page.text, /LINKSIUM ALPES \(serait ajouté aux autres noms\)/);
-    await answer(editor, page, 'Accepter : GRAIN');
+    await decide(editor, page, 'accept');
     const found = await world.visitor().get('/acteurs?q=linksium alpes');
     assert.match(found.text, /1 /);
     assert.ok(
@@ -167,14 +155,12 @@ story('a move that the rule of values would not show says so, and the team may c
     on: '2020-11-01',
   });
   const editor = await team(world);
-  const page = await editor.get(path);
-  assert.match(page.text, /Déménagées \(1\).*Saint-Martin-d['’]Hères/);
+  const page = await open(editor);
+  assert.match(page.text, /Déménagées.*Saint-Martin-d['’]Hères/);
   assert.match(page.text, /La page afficherait encore « Grenoble \(38185\) »/);
-  const done = await tick(editor, page, ['Grenoble-Alpes Métropole'], 'Accepter les lignes cochées');
-  assert.match(done.text, /La page affiche encore « Grenoble \(38185\) »\. Choisir la valeur affichée/);
-  const undone = await answer(editor, done, 'Annuler cette réponse, Grenoble-Alpes Métropole');
-  const form = undone.form('Accepter : Grenoble-Alpes Métropole');
-  await editor.post(form.action, { ...form.fields, show: 'chosen' });
+  const done = await decide(editor, page, 'accept');
+  assert.match(done.text, /Une autre source reste affichée pour : Grenoble-Alpes Métropole \(Commune\)/);
+  await decide(editor, await undo(editor, done), 'amend', { show: true });
   assert.match(
     (await world.visitor().get('/acteurs/grenoble-alpes-metropole')).text,
     /Saint-Martin-d['’]Hères/,
@@ -193,13 +179,13 @@ story(
     );
     await edition(world, { units: [{ siren: metro }], on: '2026-11-01' });
     const editor = await team(world);
-    const page = await editor.get(path);
-    assert.match(page.text, /De nouveau actives \(1\)/);
-    const done = await answer(editor, page, 'Accepter : Grenoble-Alpes Métropole');
+    const page = await open(editor);
+    assert.match(page.text, /De nouveau actives/);
+    const done = await decide(editor, page, 'accept');
     assert.doesNotMatch((await world.visitor().get('/acteurs/grenoble-alpes-metropole')).text, /2019/);
-    const undone = await answer(editor, done, 'Annuler cette réponse, Grenoble-Alpes Métropole');
+    const undone = await undo(editor, done);
     assert.match((await world.visitor().get('/acteurs/grenoble-alpes-metropole')).text, /2019/);
-    assert.match(undone.text, /De nouveau actives \(1\)/);
+    assert.match(undone.text, /De nouveau actives/);
   },
 );
 
@@ -249,10 +235,14 @@ story(
     world.at('2027-01-15T09:00:00Z');
     await edition(world, { units: switched, on: '2027-01-01' });
     const later = await team(world);
-    const page = await later.get(path);
-    assert.match(page.text, /Passage à une autre nomenclature \(2\)/);
+    const page = await open(later);
+    assert.match(page.text, /Passage à une autre nomenclature/);
     assert.match(page.text, /62\.01Z NAF rév\. 2/);
-    const done = await later.submit(page, 'Accepter tous les changements de nomenclature (2)');
+    const recoded = fingerprintOf((await keptProposals(world.ctx)).proposals);
+    const released = await later.post(path, { answer: 'recoded', recoded });
+    assert.deepEqual(itemKeys(released), []);
+    await later.post(`${path}/${/lot=([\w-]+)/.exec(released.path)?.[1]}/annulation`, { n: '2' });
+    const done = await decideAll(later, 'origine=sirene&type=recoded', 'accept');
     const both = await later.get('/acteurs/grenoble-alpes-metropole');
     assert.match(both.text, /62\.10Y NAF 2025.*62\.01Z NAF rév\. 2/, 'both codes are readable');
     const switchedTo = await world.visitor().get('/acteurs/activites?section=J');
@@ -266,14 +256,9 @@ story(
     const before = await world.visitor().get('/acteurs/activites?nomenclature=NAFRev2&section=J');
     assert.match(before.text, /J · .*GRAIN 62\.01Z/);
     assert.doesNotMatch(before.text, /62\.10Y/);
-    assert.match(done.text, /2 propositions acceptées/);
-    assert.match(done.text, /Aucune mise à jour à traiter/);
-    const stale = await later.submit(page, 'Accepter tous les changements de nomenclature (2)');
-    assert.doesNotMatch(stale.text, /acceptées/, 'the same form twice is one act');
-    const forced = await later.post(path, {
-      ...page.form('Accepter tous les changements de nomenclature (2)').fields,
-      once: 'une-autre-cle',
-    });
+    assert.match(done.text, /Accepté : 2 éléments/);
+    assert.deepEqual(itemKeys(done), []);
+    const forced = await later.post(path, { answer: 'recoded', recoded, once: 'une-autre-cle' });
     assert.equal(forced.status, 422);
     assert.match(forced.text, /Une de ces propositions a changé/);
   },
@@ -287,10 +272,10 @@ story('a unit that opposes leaves a trace without what is masked', async (world)
     units: [{ siren: metro, statutDiffusionUniteLegale: 'P', sigleUniteLegale: 'GAMSECRET' }],
     on: '2026-12-01',
   });
-  const page = await editor.get(path);
-  assert.match(page.text, /Passées en diffusion partielle \(1\)/);
-  const done = await answer(editor, page, 'Accepter : Grenoble-Alpes Métropole');
-  assert.match(done.text, /Passées en diffusion partielle, acceptée/);
+  const page = await open(editor);
+  assert.match(page.text, /Passées en diffusion partielle/);
+  const done = await decide(editor, page, 'accept');
+  assert.match(done.text, /Accepté : Grenoble-Alpes Métropole/);
   const { rows } = await sql<{
     all: string;
   }>`select (select jsonb_agg(d)::text from register.reference_decision d)
@@ -307,16 +292,14 @@ story('two people who answer at once answer once; nothing ticked is told', async
   });
   const editor = await team(world);
   const lead = await world.enter('mandate/territory-lead');
-  const page = await editor.get(path);
-  const other = await lead.get(path);
-  await answer(editor, page, 'Refuser : Grenoble-Alpes Métropole');
-  const late = await lead.submit(other, 'Accepter : Grenoble-Alpes Métropole');
-  assert.equal(late.status, 422);
-  assert.match(late.text, /quelqu’un y a répondu.*Rien n’a été enregistré/);
+  const page = await open(editor);
+  const other = await open(lead);
+  await decide(editor, page, 'refuse');
+  const late = await decide(lead, other, 'accept');
+  assert.equal(late.status, 409);
+  assert.match(late.text, /a déjà traité cet élément.*n’a pas été enregistrée/);
   assert.doesNotMatch((await world.visitor().get('/acteurs/grenoble-alpes-metropole')).text, /30 juin 2026/);
-  const form = other.form('Accepter les lignes cochées');
-  const { take: _preselected, ...unticked } = form.fields;
-  const none = await lead.post(path, { ...unticked, once: 'une-cle-de-plus' });
+  const none = await lead.post(path, { answer: 'accepted', once: 'une-cle-de-plus' });
   assert.equal(none.status, 422);
   assert.match(none.text, /Aucune ligne n’est cochée/);
 });

@@ -3,25 +3,14 @@ import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { livingPermissions } from '../core/permissions.ts';
 import { claimantForm, claimantsPath, showClaimants } from './claimants.page.tsx';
 import { claimForm, postCorrection, showClaimSent, showCorrection } from './claims.page.tsx';
-import { answersForm, correctionUndo, showCorrectionAsked, showCorrections } from './corrections.page.tsx';
-import { decisionUndo, proposalsForm, readingForm, showProposals } from './proposals.page.tsx';
 import { confirmationForm, confirmationUndo, showStale } from './review.page.tsx';
 
-const decide = those(livingPermissions, 'reference.decide');
 const answer = those(livingPermissions, 'correction.answer');
 const confirm = those(livingPermissions, 'actor.confirm');
 
 /** The addresses of the living register. */
 export const registerLivingRoutes: readonly Route[] = [
-  at('GET', '/acteurs/propositions', decide, showProposals),
-  at('POST', '/acteurs/propositions', decide, proposalsForm.postOn(showProposals)),
-  at('POST', '/acteurs/propositions/releve', decide, readingForm.postOn(showProposals)),
-  at('POST', '/acteurs/propositions/:id/annulation', decide, decisionUndo.postOn(showProposals)),
   at('GET', '/acteurs/a-revoir', confirm, showStale),
-  at('GET', '/acteurs/corrections', answer, showCorrections),
-  at('GET', '/acteurs/corrections/:id', answer, showCorrectionAsked),
-  at('POST', '/acteurs/corrections/:id', answer, answersForm.postOn(showCorrectionAsked)),
-  at('POST', '/acteurs/corrections/:id/annulation', answer, correctionUndo.postOn(showCorrectionAsked)),
   at('GET', claimantsPath, answer, showClaimants),
   ...form(`${claimantsPath}/:id`, answer, claimantForm),
   at('GET', '/acteurs/:slug/revendication', everybody(), claimForm.show),

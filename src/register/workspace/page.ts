@@ -18,49 +18,41 @@ import { overviewWords } from '../company-facts/messages.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { settingsWords } from '../core/settings.messages.ts';
 import { findingsPath } from '../discovery/finding.rules.ts';
-import { discoveryWords } from '../discovery/messages.ts';
+import { searchWords } from '../discovery/messages.ts';
 import { downloadWords } from '../download/messages.ts';
 import { editWords } from '../editing/messages.ts';
-import { introductionWords } from '../introductions/messages.ts';
-import { logoWords } from '../logos/messages.ts';
+import { inboxPath } from '../inbox/decision.rules.ts';
+import { inboxWords } from '../inbox/messages.ts';
+import { inboxTasks } from '../inbox/origins.page.ts';
 import { countMatchStates } from '../matching/queue.queries.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { mapSettingsWords } from '../settings/map.messages.ts';
 import { taxonomyWords } from '../settings/taxonomy.messages.ts';
-import { submissionWords } from '../submissions/messages.ts';
-import { campaignPath } from '../survey/campaign.rules.ts';
 import { campaignWords } from '../survey/messages.ts';
-import { claimantWords } from '../updates/claimants.messages.ts';
-import { keptProposals } from '../updates/proposals.queries.ts';
 import { countStale } from '../updates/review.queries.ts';
-import { countInbox, countListed, countRequests, draftImports, listedName } from './queries.ts';
+import { countFactRequests, countListed, draftImports, listedName } from './queries.ts';
 
 const tools: readonly Tool[] = [
   shortcut('/acteurs/nouveau', editWords.add),
   shortcut('/acteurs/imports/nouveau', editWords.importSpreadsheet),
+  tab('inbox', inboxPath, inboxWords.title),
   tab('directory', '/territoire/acteurs', { fr: 'Tableau', en: 'Table' }),
   tab('directory', '/acteurs', { fr: 'Annuaire public', en: 'Public directory' }, ['/acteurs']),
   tab('directory', '/territoire/contacts', { fr: 'Contacts', en: 'Contacts' }),
   tab('directory', '/acteurs/faits-entreprises', { fr: 'Levées et comptes', en: 'Funding and accounts' }),
   ...tabGroup({ fr: 'Vérifications', en: 'Checks' }, [
-    tab('directory', '/acteurs/corrections', { fr: 'Corrections', en: 'Corrections' }),
     tab('directory', '/territoire/liens-personnels', { fr: 'Liens personnels', en: 'Personal links' }),
     tab('directory', '/acteurs/a-revoir', { fr: 'À revoir', en: 'To review' }),
-    tab('directory', '/acteurs/doublons', { fr: 'Doublons', en: 'Duplicates' }),
     tab('directory', '/acteurs/rapprochements', { fr: 'SIREN à retrouver', en: 'Find SIRENs' }),
-    tab('directory', '/acteurs/propositions', { fr: 'Mises à jour Sirene', en: 'Sirene updates' }),
-    tab('directory', findingsPath, discoveryWords.title),
   ]),
   ...tabGroup({ fr: 'Imports et logos', en: 'Imports and logos' }, [
     tab('directory', '/acteurs/imports', { fr: 'Imports', en: 'Imports' }),
-    tab('directory', '/territoire/logos', { fr: 'Logos', en: 'Logos' }),
+    tab('directory', '/territoire/logos/import', { fr: 'Logos', en: 'Logos' }),
   ]),
   tab('directory', '/territoire/archives', { fr: 'Archives', en: 'Archive' }),
   tab('community', '/territoire/adherents', memberWords.title),
   tab('surveys', '/territoire/enquetes', campaignWords.title),
-  tab('community', '/territoire/demandes', submissionWords.title),
-  tab('community', '/territoire/mises-en-relation', introductionWords.title),
   tab('figures', '/acteurs/tableau', { fr: 'Tableau de bord', en: 'Dashboard' }, [
     '/acteurs/tableau',
     '/acteurs/comparaison',
@@ -73,6 +65,10 @@ const tools: readonly Tool[] = [
   setting('/territoire/registre', settingsWords.describe, {
     fr: 'L’introduction de l’annuaire et ses notes de méthode.',
     en: 'The directory’s introduction and methodology notes.',
+  }),
+  setting(`${findingsPath}/reglages`, searchWords.title, {
+    fr: 'Les entreprises, comptes et annonces légales à chercher dans les données ouvertes.',
+    en: 'The companies, accounts and legal notices to look for in open data.',
   }),
   setting('/territoire/colonnes', columnWords.title, {
     fr: 'Ajoutez vos propres colonnes aux organisations, privées ou publiques.',
@@ -165,15 +161,13 @@ export const workspace: WorkspaceSource = {
   tasks: async (ctx, viewer) => {
     if (!ctx.territory || !may(viewer, registerPermissions, 'actor.edit')) return [];
     // Asked at once, so that the caches share one look at the journal.
-    const [drafts, requests, news, staleByKind, matches, inbox] = await Promise.all([
+    const [drafts, facts, staleByKind, matches, inbox] = await Promise.all([
       draftImports(ctx, ctx.territory.id),
-      countRequests(ctx),
-      keptProposals(ctx),
+      countFactRequests(ctx),
       countStale(ctx, civilDay(ctx.now())),
       countMatchStates(ctx),
-      countInbox(ctx, ctx.now()),
+      inboxTasks(ctx),
     ]);
-    const proposals = news.proposals.filter((one) => one.state !== 'later');
     const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
     return [
       ...drafts.map(({ id, title }) => ({
@@ -181,27 +175,12 @@ export const workspace: WorkspaceSource = {
         label: { fr: `Terminer l’import « ${title} »`, en: `Finish importing “${title}”` },
         due: null,
       })),
-      ...queue('/acteurs/corrections', requests.corrections, {
-        fr: 'Répondre aux corrections demandées',
-        en: 'Reply to correction requests',
-      }),
-      ...queue('/territoire/liens-personnels', inbox.claimants, claimantWords.task),
-      ...queue('/territoire/demandes', inbox.submissions, submissionWords.task),
-      ...queue('/territoire/mises-en-relation', inbox.introductions, introductionWords.task),
-      ...inbox.answers.flatMap(({ id, count }) =>
-        queue(campaignPath({ id }, 'reponses'), count, campaignWords.task),
-      ),
-      ...queue('/territoire/logos', requests.logos, logoWords.queue),
-      ...queue('/acteurs/faits-entreprises', requests.facts, overviewWords.task),
+      ...inbox,
+      ...queue('/acteurs/faits-entreprises', facts, overviewWords.task),
       ...queue('/acteurs/rapprochements', matches.get('to_review') ?? 0, {
         fr: 'Vérifier les SIREN proposés',
         en: 'Check proposed SIRENs',
       }),
-      ...queue('/acteurs/propositions', proposals.length, {
-        fr: 'Examiner les changements du répertoire Sirene',
-        en: 'Review changes in the Sirene register',
-      }),
-      ...queue(findingsPath, inbox.findings, discoveryWords.task),
       ...queue('/acteurs/a-revoir', stale, {
         fr: 'Revoir les informations anciennes',
         en: 'Review old information',

@@ -34,6 +34,8 @@ export const registerSamples: Readonly<Record<string, string | null>> = {
   '/territoire/enquetes/:id/reponses/decision': null,
   '/territoire/questionnaire/:token': null,
   '/territoire/demandes/:id': null,
+  '/territoire/a-traiter.xlsx': null,
+  '/territoire/a-traiter.csv': null,
   '/territoire/demandes.xlsx': null,
   '/territoire/demandes.csv': null,
   '/territoire/propositions.xlsx': null,

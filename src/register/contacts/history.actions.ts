@@ -1,0 +1,134 @@
+// The lines that contacts and notes add to the history of changes, and their undo.
+import { sql } from 'kysely';
+import { newId } from '#kit/base/ids.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
+import type { ChangedCell } from '../fields/change.rules.ts';
+import { storeOwnChange } from '../fields/history.actions.ts';
+
+export type RecordKind = 'contact' | 'note';
+
+const savedColumns = {
+  contact: ['name', 'job_title', 'email', 'phone', 'main'],
+  note: ['noted_on', 'body', 'contact_id'],
+} as const;
+
+/** What a form can change of a contact or a note, as JSON. Null if it does not exist, or is in the bin. */
+async function storedValues(tx: Tx, kind: RecordKind, id: string): Promise<string | null> {
+  const { rows } = await sql<{ text: string }>`select to_jsonb(saved)::text as text from (
+    select ${sql.join(savedColumns[kind].map((name) => sql.id(name)))} from ${sql.id('register', kind)}
+    where id = ${id} and deleted_at is null) as saved`.execute(tx);
+  return rows[0]?.text ?? null;
+}
+
+interface Saving {
+  readonly kind: RecordKind;
+  readonly id: string;
+  readonly actorId: string;
+  /** For a contact that becomes the main one: the one that was. */
+  readonly replaced?: readonly string[];
+}
+
+/** Runs `write`, and keeps what it changed. Answers the change's id; null when nothing changed. */
+export async function withHistory(
+  tx: Tx,
+  ctx: Ctx,
+  { kind, id, actorId, replaced }: Saving,
+  write: () => Promise<unknown>,
+): Promise<string | null> {
+  const before = await storedValues(tx, kind, id);
+  await write();
+  const value = await storedValues(tx, kind, id);
+  const key = `${kind}${before === null ? 'Added' : 'Edited'}`;
+  return storeOwnChange(
+    tx,
+    ctx,
+    before === value ? [] : [{ actorId, key, recordId: id, before, value, replaced }],
+  );
+}
+
+/** Puts rows in the bin, and answers those that were not there yet. */
+export async function moveToBin(
+  tx: Tx,
+  kind: RecordKind,
+  ids: readonly string[],
+  { deletionId, at }: { readonly deletionId: string; readonly at: Date },
+): Promise<ChangedCell[]> {
+  const { rows } = await sql<{ recordId: string; actorId: string }>`
+    update ${sql.id('register', kind)} set deletion_id = ${deletionId}, deleted_at = ${at}
+    where id = any(${ids}::uuid[]) and deleted_at is null returning id as "recordId", actor_id as "actorId"`.execute(
+    tx,
+  );
+  await sql`delete from register.survey_link where contact_id = any(${ids}::uuid[])`.execute(tx);
+  return rows.map((row) => ({ ...row, key: `${kind}Deleted`, before: null, value: deletionId }));
+}
+
+/** Answers the ids restored. A main contact that was chosen meanwhile stays the main one. */
+export async function takeFromBin(tx: Tx, ids: readonly string[]): Promise<string[]> {
+  const chosen = sql`id = any(${ids}::uuid[]) and deleted_at is not null`;
+  const contacts = await sql<{
+    id: string;
+  }>`update register.contact as r set deletion_id = null, deleted_at = null,
+    main = main and not exists (select from register.contact
+      where actor_id = r.actor_id and main and (deleted_at is null or (${chosen} and id > r.id)))
+    where ${chosen} returning id`.execute(tx);
+  const notes = await sql<{ id: string }>`
+    update register.note set deletion_id = null, deleted_at = null where ${chosen} returning id`.execute(tx);
+  return [...contacts.rows, ...notes.rows].map((row) => row.id);
+}
+
+/** Undoes the cells that are about contacts and notes, and answers them, apart from those that changed again since. */
+export async function undoRecords(tx: Tx, cells: readonly ChangedCell[], at: Date): Promise<ChangedCell[]> {
+  const deleted = cells.filter((cell) => /^(contact|note)Deleted$/.test(cell.key));
+  const restored = await undoDeletion(tx, deleted);
+  const [saved] = cells.filter((cell) => /^(contact|note)(Added|Edited)$/.test(cell.key));
+  return saved && (await undoSave(tx, saved, at))
+    ? [saved]
+    : deleted.filter((cell) => restored.has(cell.recordId ?? ''));
+}
+
+/** A contact whose address was entered again since stays in the bin. */
+async function undoDeletion(tx: Tx, [cell]: readonly ChangedCell[]): Promise<Set<string>> {
+  if (!cell) return new Set();
+  const { rows } = await sql<{ id: string }>`select id from register.note where deletion_id = ${cell.value}
+    union all select id from register.contact as r where deletion_id = ${cell.value} and not exists (
+      select from register.contact where actor_id = r.actor_id and email = r.email and deleted_at is null)`.execute(
+    tx,
+  );
+  return new Set(
+    await takeFromBin(
+      tx,
+      rows.map((row) => row.id),
+    ),
+  );
+}
+
+/** An added row goes to the bin; an edited one gets its earlier values. */
+async function undoSave(
+  tx: Tx,
+  { key, recordId: id = '', before, value, replaced = [] }: ChangedCell,
+  at: Date,
+): Promise<boolean> {
+  const kind = key.startsWith('note') ? 'note' : 'contact';
+  if ((await storedValues(tx, kind, id)) !== value) return false;
+  const earlier = sql`jsonb_populate_record(null::${sql.id('register', kind)}, ${before}::text::jsonb) as earlier`;
+  const others = sql`select from register.contact where actor_id = r.actor_id and id <> r.id and deleted_at is null`;
+  if (before === null) await moveToBin(tx, kind, [id], { deletionId: newId(at), at });
+  else if (kind === 'note')
+    await sql`update register.note as r set noted_on = earlier.noted_on, body = earlier.body,
+      contact_id = (select id from register.contact where id = earlier.contact_id) from ${earlier} where r.id = ${id}`.execute(
+      tx,
+    );
+  else {
+    const { numAffectedRows } =
+      await sql`update register.contact as r set name = earlier.name, job_title = earlier.job_title,
+        email = earlier.email, phone = earlier.phone, main = earlier.main and not exists (${others} and main)
+      from ${earlier} where r.id = ${id} and not exists (${others} and email = earlier.email)`.execute(tx);
+    if (!numAffectedRows) return false;
+  }
+  await sql`update register.contact as r set main = true
+    where id = any(${replaced}::uuid[]) and deleted_at is null and not exists (${others} and main)`.execute(
+    tx,
+  );
+  return true;
+}

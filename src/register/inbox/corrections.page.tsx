@@ -1,0 +1,188 @@
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { mayInvite } from '#people/public.ts';
+import { actorFieldNames } from '../actors/fields.messages.ts';
+import { contentText } from '../actors/values.component.tsx';
+import { addsUp } from '../actors/values.rules.ts';
+import { territoryUrl } from '../core/territory.page.ts';
+import { websiteStanding } from '../core/website.rules.ts';
+import { isDenial } from '../model/actor-fields.rules.ts';
+import { claimantWords } from '../updates/claimants.messages.ts';
+import { claimantsPath } from '../updates/claimants.page.tsx';
+import { answerCorrection, undoCorrection } from '../updates/corrections.actions.ts';
+import { correctionKindWords, correctionWords } from '../updates/corrections.messages.ts';
+import {
+  answerName,
+  type CorrectionFound,
+  changeAnswered,
+  findCorrection,
+  type WaitingCorrection,
+  waitingCorrectionCount,
+  waitingCorrections,
+} from '../updates/corrections.queries.ts';
+import { type AskedChange, looksLikePerson } from '../updates/corrections.rules.ts';
+import type { Decided, Done } from './actions.ts';
+import { inboxRefusals, inboxWords } from './messages.ts';
+import {
+  type AcceptedValue,
+  type Choice,
+  type Origin,
+  type ProposedValue,
+  replacedSince,
+  saveCorrected,
+  unlessRepeated,
+  valueForm,
+} from './origin.page.ts';
+import { reopenCorrection } from './reopen.actions.ts';
+
+interface Receipt {
+  readonly id: string;
+  readonly shown: readonly AcceptedValue[];
+}
+
+function isRemoval({ after }: AskedChange): boolean {
+  return typeof after !== 'string' && isDenial(after);
+}
+
+/** The values that can be typed again: not a removal, a position or one of several. */
+function proposedValues(changes: readonly AskedChange[], lang: Lang): ProposedValue[] {
+  return changes
+    .filter((one) => !isRemoval(one) && !addsUp(one.field) && one.field !== 'position')
+    .map(({ field, after }) => ({
+      key: field,
+      label: actorFieldNames[field][lang],
+      text: contentText(field, after, lang),
+    }));
+}
+
+function warningsOf(change: AskedChange, lang: Lang): (string | false)[] {
+  const w = inLang(correctionWords, lang);
+  const { field, after } = change;
+  const isName = (field === 'name' || field === 'other_names') && typeof after === 'string';
+  return [
+    isName && looksLikePerson(after) && inboxWords.done[lang](after, w.looksLikePerson),
+    isRemoval(change) &&
+      inboxWords.done[lang](
+        actorFieldNames[field][lang],
+        (addsUp(field) ? w.denialOfOne : w.denialAsked).slice(0, -1),
+      ),
+    isRemoval(change) && field === 'siren' && w.denialOfSiren,
+  ];
+}
+
+function acceptedValues(asked: CorrectionFound): AcceptedValue[] {
+  return asked.answers.flatMap(({ valueId, ...of }) => {
+    const field = changeAnswered(asked, of)?.field;
+    return valueId && field ? [{ actorId: asked.actorId, name: asked.name, field, valueId }] : [];
+  });
+}
+
+async function answer(
+  visit: Visit,
+  { id, actorId, lang, fields }: WaitingCorrection,
+  isTaken: (field: string) => boolean,
+  choice: Choice,
+): Done<Decided<Receipt>> {
+  const { amended, reason, once } = choice;
+  const done = await answerCorrection(visit.ctx, visit.viewer, {
+    id,
+    answerOf: (field) => (isTaken(field) ? 'accepted' : 'refused'),
+    reasonOf: (field) => (isTaken(field) ? '' : reason || inboxWords.noReason[lang]),
+    shown: amended?.text('show') === 'chosen' ? 'chosen' : 'by rule',
+    profileHref: (slug) => `${territoryUrl(visit)}/acteurs/${slug}`,
+    once,
+  });
+  if (!done.ok) return done;
+  const accepted = acceptedValues(found(await findCorrection(visit.ctx, id)));
+  const proposed = proposedValues(
+    fields.filter((one) => isTaken(answerName(one))),
+    visit.lang,
+  );
+  const saved = await saveCorrected(visit, { actorId, proposed, accepted }, choice);
+  return saved.ok ? ok({ ...saved.value, receipt: { id, shown: saved.value.shown } }) : saved;
+}
+
+const { ANSWERED_SINCE, STANDS_FOR_OTHERS, TEXT_TOO_LONG } = correctionWords;
+
+export const corrections: Origin<WaitingCorrection, Receipt> = {
+  id: 'corrections',
+  mails: true,
+  refusals: { ...inboxRefusals, ANSWERED_SINCE, STANDS_FOR_OTHERS, TEXT_TOO_LONG },
+  count: waitingCorrectionCount,
+  rows: waitingCorrections,
+  item: ({ id, name, kind, fields, at }, lang) => ({
+    id,
+    name,
+    subject:
+      [...new Set(fields.map((one) => actorFieldNames[one.field][lang]))].join(', ') ||
+      correctionKindWords[kind][lang],
+    from: inboxWords.personalLink[lang],
+    day: civilDay(at),
+  }),
+  version: (row) => row.id,
+  links: [{ path: claimantsPath, label: claimantWords.title }],
+  show: async (visit, asked) => {
+    const { lang } = visit;
+    const w = inLang(correctionWords, lang);
+    const { email, proof, website, askedFor, fields } = asked;
+    const isHidden = email !== null && !(await mayInvite(visit, email.toLowerCase()));
+    const isUnchecked = website !== null && websiteStanding(website) === 'unchecked';
+    return {
+      slug: asked.listed === 'listed' ? asked.slug : undefined,
+      effect: asked.kind === 'corrects' ? undefined : w[asked.kind],
+      warnings: [
+        proof === 'none' ? w.proofNone : isUnchecked && w.proofUnchecked,
+        askedFor && w.askedFor(askedFor),
+        ...fields.flatMap((one) => warningsOf(one, lang)),
+      ],
+      heads: [w.before, w.after],
+      lines: fields.map(({ field, before, after }) => ({
+        label: actorFieldNames[field][lang],
+        held: before && contentText(field, before, lang),
+        proposed: contentText(field, after, lang),
+      })),
+      facts: [
+        [w.from, isHidden ? w.hiddenInDemo : (email ?? w.erased)],
+        [w.proof, proof === 'own_domain' && w.proofOwn],
+        [w.reason, asked.reason],
+      ],
+    };
+  },
+  amend: async ({ lang }, { fields }) => {
+    if (fields.length === 0) return null;
+    const { questions, values } = valueForm(proposedValues(fields, lang));
+    const choices = fields.map((one) => ({
+      value: answerName(one),
+      label: `${actorFieldNames[one.field][lang]} · ${contentText(one.field, one.after, lang).slice(0, 80)}`,
+    }));
+    return {
+      questions: [
+        { kind: 'ticks', name: 'take', label: inboxWords.take[lang], choices },
+        ...questions,
+        { kind: 'tick', name: 'show', value: 'chosen', label: correctionWords.show[lang], optional: true },
+      ],
+      values: { ...values, take: choices.map((one) => one.value) },
+    };
+  },
+  accept: async (visit, [row], choice) => {
+    const ticked = choice.amended && row.fields.length > 0 ? new Set(choice.amended.all('take')) : null;
+    const taken = row.fields.filter((one) => ticked?.has(answerName(one)));
+    if (ticked && taken.length === 0) return refuse({ field: 'take', code: 'NOTHING_TAKEN' });
+    return answer(visit, row, (field) => ticked?.has(field) ?? true, choice);
+  },
+  refuse: (visit, [row], choice) => answer(visit, row, () => false, choice),
+  undo: async (visit, { id, shown }, once) => {
+    const { ctx, viewer } = visit;
+    const asked = found(await findCorrection(ctx, id));
+    const kept = await replacedSince(visit, shown);
+    if (asked.answers.some((one) => one.answer === 'accepted')) {
+      const done = unlessRepeated(await undoCorrection(ctx, viewer, { id, once }));
+      if (!done.ok) return done;
+    }
+    const copy = await reopenCorrection(ctx, asked);
+    return copy.ok ? ok({ kept, id: copy.value }) : copy;
+  },
+};

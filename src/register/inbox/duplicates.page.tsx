@@ -1,0 +1,149 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { ok } from '#kit/base/result.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { actorFieldNames } from '../actors/fields.messages.ts';
+import { profilesNow, profilesPrint } from '../actors/lookup.queries.ts';
+import { decidePair, mergeActors, unmergeActors } from '../duplicates/actions.ts';
+import { doublesPath } from '../duplicates/list.page.tsx';
+import { mergeRefusals } from '../duplicates/merge.messages.ts';
+import { certaintyNames, mergeWords } from '../duplicates/messages.ts';
+import { shownText } from '../duplicates/pair.page.tsx';
+import { keyBearersMax } from '../duplicates/pair-index.rules.ts';
+import {
+  actorsMax,
+  type ListedPair,
+  listDuplicates,
+  nearMax,
+  pairPrint,
+  tellPair,
+} from '../duplicates/pairs.queries.ts';
+import { DuplicateReasons } from '../duplicates/reasons.component.tsx';
+import type { DuplicateActor } from '../model/pair.rules.ts';
+import { inboxWords } from './messages.ts';
+import { type Origin, unlessRepeated } from './origin.page.ts';
+
+/** What tells two organisations apart at a glance. Their own page compares everything. */
+const comparedFields = [
+  'name',
+  'other_names',
+  'kind',
+  'siren',
+  'commune',
+  'website',
+  'active_from',
+  'active_until',
+] as const;
+
+type Receipt = { readonly absorbed: string } | { readonly a: string; readonly b: string };
+
+/** The one with the most links and sources is kept, unless the team chooses the other. */
+function keptFirst({ a, b }: ListedPair, chosen?: string): readonly [DuplicateActor, DuplicateActor] {
+  const keepsB = chosen ? chosen === b.slug : b.links + b.sources > a.links + a.sources;
+  return keepsB ? [b, a] : [a, b];
+}
+
+async function printOf({ ctx }: Visit, slugs: readonly string[]): Promise<string> {
+  const profiles = await profilesNow(ctx, slugs);
+  return profilesPrint(
+    ctx.db,
+    slugs.flatMap((slug) => profiles.get(slug)?.id ?? []),
+  );
+}
+
+export const duplicates: Origin<ListedPair, Receipt> = {
+  id: 'doublons',
+  refusals: mergeRefusals,
+  count: async (ctx) => (await listDuplicates(ctx)).byVerdict.open.length,
+  rows: async (ctx) => {
+    const { open, later, apart } = (await listDuplicates(ctx)).byVerdict;
+    return [...open, ...later, ...apart];
+  },
+  item: ({ a, b, certainty, saidAt }, lang) => ({
+    id: `${a.slug}.${b.slug}`,
+    name: mergeWords.pairNamed[lang](a.name, b.name),
+    subject: certaintyNames[certainty][lang],
+    from: inboxWords.duplicateSearch[lang],
+    day: saidAt ? civilDay(saidAt) : null,
+    isAside: saidAt !== undefined,
+  }),
+  version: ({ a, b }) => pairPrint([a, b]),
+  status: async ({ ctx, lang }) => {
+    const w = inLang(mergeWords, lang);
+    const { actors } = await listDuplicates(ctx);
+    const count = (value: number): string => formatNumber(value, lang);
+    if (actors > actorsMax)
+      return <Notice kind="warning" text={w.tooMany(count(actors), count(actorsMax))} />;
+    return (
+      <details>
+        <summary>{w.limitsTitle}</summary>
+        <p>{w.emptyWhy(count(actors))}</p>
+        <p>{w.limits}</p>
+        <p>
+          {actors > nearMax
+            ? w.sameKeysOnly(count(actors), count(nearMax), count(keyBearersMax))
+            : w.nearUpTo(count(nearMax), count(actorsMax))}
+        </p>
+      </details>
+    );
+  },
+  show: async (visit, pair) => {
+    const { ctx, lang, href } = visit;
+    const [kept, other] = keptFirst(pair);
+    const sides = (await tellPair(ctx, [kept.slug, other.slug]))?.sides ?? [];
+    const lines = comparedFields.flatMap((field) => {
+      const [held, proposed] = sides.map(({ told }) =>
+        shownText(
+          told.find((one) => one.field === field),
+          visit,
+        ),
+      );
+      return held || proposed ? [{ label: actorFieldNames[field][lang], held, proposed }] : [];
+    });
+    return {
+      slug: kept.slug,
+      effect: inboxWords.mergeEffect[lang](kept.name),
+      heads: [kept.name, other.name],
+      lines,
+      facts: [[mergeWords.why[lang], <DuplicateReasons key="why" visit={visit} reasons={pair.reasons} />]],
+      more: (
+        <p>
+          <a href={href(`${doublesPath}/${pair.a.slug}/${pair.b.slug}`)}>{inboxWords.compare[lang]}</a>
+        </p>
+      ),
+    };
+  },
+  amend: async ({ lang }, pair) => {
+    const sides = keptFirst(pair);
+    const isNamesake = pair.a.name === pair.b.name;
+    const choices = sides.map(({ slug, name }) => ({
+      value: slug,
+      label: isNamesake ? `${name} (${slug})` : name,
+    }));
+    return {
+      questions: [{ kind: 'radio', name: 'keep', label: inboxWords.keep[lang], choices }],
+      values: { keep: sides[0].slug },
+    };
+  },
+  accept: async (visit, [pair], { amended, once }) => {
+    const [{ slug: survivor }, { slug: absorbed }] = keptFirst(pair, amended?.text('keep'));
+    const read = await printOf(visit, [survivor, absorbed]);
+    const done = await mergeActors(visit.ctx, visit.viewer, { survivor, absorbed, read, once });
+    return done.ok ? ok({ receipt: { absorbed } }) : done;
+  },
+  refuse: async (visit, [pair], { once }) => {
+    const [a, b] = [pair.a.slug, pair.b.slug];
+    const read = await printOf(visit, [a, b]);
+    const done = await decidePair(visit.ctx, visit.viewer, { a, b, verdict: 'apart', read, once });
+    return done.ok ? ok({ receipt: { a, b } }) : done;
+  },
+  undo: async (visit, receipt, once) => {
+    const { ctx, viewer } = visit;
+    if ('absorbed' in receipt)
+      return unlessRepeated(await unmergeActors(ctx, viewer, { slug: receipt.absorbed, once }));
+    const read = await printOf(visit, [receipt.a, receipt.b]);
+    return unlessRepeated(await decidePair(ctx, viewer, { ...receipt, verdict: 'open', read, once }));
+  },
+};

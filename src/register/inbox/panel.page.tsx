@@ -1,0 +1,141 @@
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatInstant } from '#kit/dates/instant.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { Panel } from '#kit/lists/list.ts';
+import { matchingRows } from '#kit/lists/rows.ts';
+import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { TypedText } from '#kit/ui/typed-text.tsx';
+import { namesOfAuthors } from './decide.page.ts';
+import { type Decision, itemKey, keyAfter } from './decision.rules.ts';
+import { amendForm, placeOf, undoForm, verdictForm } from './forms.page.tsx';
+import { decidedText, type InboxList } from './lists.page.tsx';
+import { inboxWords, originNames, verdictNames } from './messages.ts';
+import type { Detail } from './origin.page.ts';
+import { type Entry, origins } from './origins.page.ts';
+
+function Comparison({ lang, detail: { lines = [], heads } }: { lang: Lang; detail: Detail }): VNode | null {
+  const w = inLang(inboxWords, lang);
+  if (lines.length === 0) return null;
+  const blank = <span class="muted">{w.blank}</span>;
+  const hasHeld = lines.some((line) => line.held !== undefined);
+  return (
+    <table class="inbox-comparison">
+      <caption class="visually-hidden">{w.comparison}</caption>
+      <thead>
+        <tr>
+          <th scope="col">{w.field}</th>
+          {hasHeld && <th scope="col">{heads?.[0] ?? w.held}</th>}
+          <th scope="col">{heads?.[1] ?? w.proposed}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {lines.map(({ label, held, proposed }, rank) => (
+          <tr key={rank}>
+            <th scope="row">{label}</th>
+            {hasHeld && <td>{held || blank}</td>}
+            <td data-differs={hasHeld && held !== proposed ? '' : undefined}>{proposed || blank}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function DetailView({ lang, detail }: { lang: Lang; detail: Detail }): VNode {
+  const facts = detail.facts?.filter(([, value]) => value) ?? [];
+  return (
+    <>
+      {detail.warnings?.map((text) => text && <Notice key={text} kind="warning" text={text} />)}
+      <Comparison lang={lang} detail={detail} />
+      {facts.length > 0 && (
+        <dl class="facts">
+          {facts.map(([term, value]) => (
+            <Fact key={term} term={term}>
+              {value}
+            </Fact>
+          ))}
+        </dl>
+      )}
+      {detail.more}
+      {detail.effect && <p class="muted">{detail.effect}</p>}
+    </>
+  );
+}
+
+export async function entryPanel(visit: Visit, list: InboxList<Entry>, key: string): Promise<Panel | null> {
+  const { lang } = visit;
+  const entry = list.rows.find((one) => one.key === key);
+  if (!entry) return null;
+  const { origin, row } = entry;
+  const detail = await origin.show(visit, row);
+  const next = keyAfter((await matchingRows(visit, list)).map(list.key), key) ?? '';
+  const hidden = { item: key, seen: origin.version(row), list: placeOf(visit.url.search), next };
+  const thing = { hidden, entry, amend: (await origin.amend?.(visit, row)) ?? null };
+  const isUnsent = origin.mails && visit.site.mail === 'none';
+  return {
+    title: entry.name,
+    path: detail.slug && `/acteurs/${detail.slug}`,
+    body: (
+      <div class="inbox-item">
+        <p>
+          <strong>{originNames[origin.id][lang]}</strong> · {entry.kind?.label ?? entry.subject}
+        </p>
+        <DetailView lang={lang} detail={detail} />
+        {isUnsent && <p class="muted">{inboxWords.noMail[lang]}</p>}
+        {thing.amend && <amendForm.Form visit={visit} thing={thing} />}
+        <verdictForm.Form visit={visit} thing={thing} />
+      </div>
+    ),
+  };
+}
+
+export function keptText(decisions: readonly Decision[], lang: Lang): string {
+  const kept = decisions.flatMap((one) => one.kept.map((place) => place[lang]));
+  return kept.length === 0
+    ? ''
+    : inboxWords[decisions[0]?.undoneAt ? 'kept' : 'notShown'][lang](
+        kept.slice(0, 20).join(', ') + (kept.length > 20 ? '…' : ''),
+      );
+}
+
+export async function decisionPanel(
+  visit: Visit,
+  list: InboxList<Decision>,
+  id: string,
+): Promise<Panel | null> {
+  const { lang } = visit;
+  const w = inLang(inboxWords, lang);
+  const decision = list.rows.find((one) => one.id === id);
+  if (!decision) return null;
+  const { origin, verdict, reason, count, names, at, undoneAt, firstKey } = decision;
+  const who = (await namesOfAuthors(visit, [decision]))(decision);
+  const own = await origins[origin].showHandled?.(visit, firstKey.slice(itemKey(origin, '').length));
+  const detail: Detail = {
+    warnings: [keptText([decision], lang), ...(own?.warnings ?? [])],
+    facts: [
+      [w.decision, `${verdictNames[verdict][lang]}, ${formatInstant(at, lang)}`],
+      [w.decidedBy, who],
+      [w.reason, reason && <TypedText key="reason" text={reason} />],
+      [w.organisation, count > 1 && names.join(', ') + (names.length < count ? '…' : '')],
+      [verdictNames.undone[lang], undoneAt && formatInstant(undoneAt, lang)],
+      ...(own?.facts ?? []),
+    ],
+  };
+  return {
+    title: decidedText([decision], lang),
+    body: (
+      <div class="inbox-item">
+        <p>
+          <strong>{originNames[origin][lang]}</strong> ·{' '}
+          {count === 1 ? decision.subject[lang] : w.count(count)}
+        </p>
+        <DetailView lang={lang} detail={detail} />
+        {!undoneAt && (
+          <undoForm.Form visit={visit} thing={{ decision: id, list: placeOf(visit.url.search) }} />
+        )}
+      </div>
+    ),
+  };
+}

@@ -1,0 +1,100 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { ok } from '#kit/base/result.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { signatureOf } from '#people/parts.tsx';
+import { nameKey } from '../actors/name-index.rules.ts';
+import { territoryUrl } from '../core/territory.page.ts';
+import { decideSubmissions, undoSubmissions, versionOf } from '../submissions/decisions.actions.ts';
+import { correction, publicPath, refusals } from '../submissions/form.page.tsx';
+import { submissionWords } from '../submissions/messages.ts';
+import {
+  likelyDuplicates,
+  readSubmissions,
+  type Submission,
+  submissionFields,
+  waitingSubmissionCount,
+} from '../submissions/queries.ts';
+import type { Decided, Done } from './actions.ts';
+import { inboxWords } from './messages.ts';
+import { type Choice, keptCells, type Origin, unlessRepeated } from './origin.page.ts';
+
+async function decide(
+  visit: Visit,
+  rows: readonly Submission[],
+  verdict: 'accepted' | 'refused',
+  { reason, once }: Choice,
+): Done<Decided<string>> {
+  const done = await decideSubmissions(visit, {
+    verdict,
+    ids: new Set(rows.map((row) => row.id)),
+    seen: versionOf(rows),
+    message: reason,
+    signature: await signatureOf(visit),
+    territoryUrl: territoryUrl(visit),
+    once,
+  });
+  return done.ok ? ok({ receipt: done.value.id, leftIds: done.value.skippedIds }) : done;
+}
+
+/** « Ajouter mon entreprise ». The receipt is the id of the submissions' own decision. */
+export const submissions: Origin<Submission, string> = {
+  id: 'ajouts',
+  mails: true,
+  refusals,
+  count: waitingSubmissionCount,
+  rows: async (ctx) => (await readSubmissions(ctx)).filter((one) => one.state === 'waiting').reverse(),
+  item: ({ id, company, name, at, actor }, lang) => ({
+    id,
+    name: company,
+    subject: actor ? submissionWords.attached[lang](actor.name) : inboxWords.newOrganisation[lang],
+    from: name,
+    day: civilDay(at),
+  }),
+  version: (row) => versionOf([row]),
+  groupOf: () => '',
+  links: [{ path: publicPath, label: submissionWords.openForm }],
+  show: async ({ ctx, lang, href }, row) => {
+    const w = inLang(submissionWords, lang);
+    const likely = (await likelyDuplicates(ctx, [row])).get(row.id) ?? [];
+    const links = likely.map(({ id, slug, name, state }) => (
+      <a key={id} href={href(state === 'listed' ? `/acteurs/${slug}` : '/territoire/archives')}>
+        {name}
+      </a>
+    ));
+    const isRepeated = (await submissions.rows(ctx)).some(
+      (one) => one.id !== row.id && nameKey(one.company) === nameKey(row.company),
+    );
+    const others = isRepeated ? [...links, w.otherRequest] : links;
+    const lines = (await submissionFields(ctx)).map((field) => ({
+      label: field.label[lang],
+      proposed: field.show(row.profile[field.key] ?? null, lang),
+    }));
+    return {
+      slug: row.actor?.slug,
+      effect: row.actor ? w.existingHint : w.decideLead,
+      lines: lines.filter((line) => line.proposed),
+      facts: [
+        [w.author, `${row.name} (${row.email})`],
+        [w.duplicates, others.length > 0 && others.flatMap((one, rank) => (rank > 0 ? [', ', one] : [one]))],
+      ],
+    };
+  },
+  amend: async (visit, { id }) => {
+    const { questions, saved } = correction.page(visit, await correction.load({ ...visit, params: { id } }));
+    return { questions, values: saved };
+  },
+  accept: async (visit, rows, choice) => {
+    const { amended: form, once } = choice;
+    if (!form) return decide(visit, rows, 'accepted', choice);
+    const load = async () => correction.load({ ...visit, params: { id: rows[0].id } });
+    const corrected = await correction.act(visit, await load(), { form, files: [], once });
+    return corrected.ok ? decide(visit, [(await load()).submission], 'accepted', choice) : corrected;
+  },
+  refuse: (visit, rows, choice) => decide(visit, rows, 'refused', choice),
+  undo: async (visit, id) => {
+    const decided = (await readSubmissions(visit.ctx)).find((one) => one.undo?.decision === id);
+    const done = unlessRepeated(await undoSubmissions(visit, id));
+    return done.ok ? ok({ kept: await keptCells(visit, decided?.undo?.changeId) }) : done;
+  },
+};
