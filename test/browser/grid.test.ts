@@ -1,17 +1,27 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
+import { sql } from 'kysely';
 import type { Page } from 'playwright-core';
+import { contextOf } from '#app/app.ts';
 import { exampleId } from '#kit/base/ids.ts';
+import { nobody } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { choiceWords } from '#kit/imports/messages.ts';
-import { gridWords } from '#register/table/grid-words.rules.ts';
+import { listWords } from '#kit/lists/messages.ts';
+import { columnWords } from '#register/columns/messages.ts';
+import { memberWords } from '#register/memberships/messages.ts';
+import { panelWords } from '#register/panel/messages.ts';
+import { fill, gridWords } from '#register/table/grid-words.rules.ts';
 import { cellFaults, tableWords } from '#register/table/messages.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
+import { startScreenReader } from './screen-reader.ts';
 import { startPeople } from './start-people.ts';
 
 const app = await startPeople();
 const browser = await launchChromium();
 after(() => browser.close().then(app.stop));
 const errors: string[] = [];
+const year = civilDay(app.parts.now()).slice(0, 4);
 
 async function opened(mandate: string, prefix = ''): Promise<Page> {
   const viewport = { width: 1440, height: 900 };
@@ -106,7 +116,7 @@ test('by keyboard: edit, tick choices, copy and clear a range, undo, leave', asy
   await says(page, '1 cellule modifiée.');
   assert.equal(await textOf(page, 1, 'headcount'), '9');
   await press(page, 'Tab');
-  assert.equal(await page.locator('#list-scope:focus').count(), 1);
+  assert.equal(await page.locator('.grid-bar button:focus').count(), 1);
 });
 
 test('keys and the mouse act on the cell that has the focus, even on a busy machine', async () => {
@@ -202,10 +212,10 @@ test('the second person to change a cell is told, in their language, and may ins
 });
 
 test('a heading sorts, and ticked rows go to a bulk action that can be undone', async () => {
-  await page.locator('.ag-header-cell[col-id=commune]').click();
+  await page.locator('.ag-header-cell[col-id=commune]').getByText('Commune').click();
   await page.waitForURL('**/acteurs?tri=commune');
   await cell(page, 0, 'commune').getByText('Nantes').waitFor();
-  for (const row of [0, 2]) await cell(page, row, 'ag-Grid-Selection').getByRole('checkbox').check();
+  for (const row of [0, 2]) await cell(page, row, 'tick').getByRole('checkbox').check();
   await page.getByRole('button', { name: tableWords.archive.fr }).click();
   await page.getByText('Algo <img src=x>, Cobalt').waitFor();
   await page.getByRole('button', { name: tableWords.archive.fr }).click();
@@ -263,5 +273,210 @@ test('a doubtful pasted date is asked about; quotes and line breaks stay in thei
     [await textOf(page, 1, 'col_2'), await textOf(page, 2, 'col_2')],
     ['"À voir', 'Écran 27"'],
   );
+  assert.deepEqual(errors, []);
+});
+
+const heading = (column: string) => page.locator(`.ag-header-cell[col-id="${column}"]`);
+const saved = (row: number, column: string, text: string) =>
+  cell(page, row, column).and(page.locator(':not(.grid-unsaved, .grid-wrong)')).getByText(text).waitFor();
+
+test('the first rows come with the page; a column and a choice are added, moved and hidden in place', async () => {
+  const asked: string[] = [];
+  page.on('request', (request) => asked.push(request.url()));
+  await page.goto(`${app.url}/territoire/acteurs?colonne=name&colonne=kind&colonne=commune`);
+  await cell(page, 0, 'name').waitFor();
+  const last = await cell(page, 19, 'name').boundingBox();
+  const box = await page.locator('.grid-box').boundingBox();
+  assert.ok(last && box && last.y + last.height <= Math.min(900, box.y + box.height), '20 rows are in view');
+  assert.deepEqual(
+    asked.filter((url) => url.includes('lignes.json')),
+    [],
+  );
+  await page.locator('.grid-box').evaluate((grid) => grid.setAttribute('data-first', ''));
+
+  await page.getByRole('button', { name: gridWords.addColumn.fr }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.locator('[name=nameFr]').fill('Stade');
+  await dialog.locator('[name=type]').selectOption('choice');
+  await dialog.getByRole('button', { name: columnWords.save.fr }).click();
+  await dialog.locator('.error-summary:focus').waitFor();
+  assert.match(errors.splice(0).join(), /^[^,]*status of 422[^,]*$/);
+  await dialog.locator('[name=choices]').fill('Amorçage');
+  await dialog.getByRole('button', { name: columnWords.save.fr }).click();
+  await cell(page, 0, 'col_3').dblclick();
+  await page.keyboard.type('Série A');
+  await page.getByRole('option', { name: fill(gridWords.createChoice.fr, { name: 'Série A' }) }).click();
+  await cell(page, 0, 'col_3').locator('.choice-tag[data-colour=green]').waitFor();
+  await cell(page, 1, 'col_3').click();
+  await press(page, 'Enter');
+  assert.deepEqual(await axeViolations(page), []);
+  await press(page, 'a', 'm', 'Enter');
+  await saved(1, 'col_3', 'Amorçage');
+
+  const choose = async (column: string, item: string) => {
+    await heading(column).getByRole('button').click();
+    await page.getByRole('menuitem', { name: item }).click();
+  };
+  await choose('col_3', gridWords.editChoices.fr);
+  await dialog.locator('[name=choice_2_colour]').selectOption('pink');
+  await dialog.getByRole('button', { name: columnWords.save.fr }).click();
+  await cell(page, 0, 'col_3').locator('[data-colour=pink]').waitFor();
+  await choose('col_3', gridWords.moveLeft.fr);
+  await choose('kind', gridWords.hide.fr);
+  await heading('kind').waitFor({ state: 'detached' });
+  assert.equal(await page.locator('.grid-box[data-first]').count(), 1, 'the same grid took the new columns');
+  await page.reload();
+  await cell(page, 0, 'name').waitFor();
+  await cell(page, 0, 'name').click();
+  await press(page, 'ArrowRight');
+  assert.equal(await page.locator('.ag-cell:focus').getAttribute('col-id'), 'col_3');
+  assert.deepEqual(errors, []);
+});
+
+test('a screen reader hears the row, the range, what is read-only and each outcome', async () => {
+  await page.goto(
+    `${app.url}/territoire/acteurs?colonne=name&colonne=commune&colonne=col_2&colonne=turnover`,
+  );
+  await cell(page, 0, 'name').waitFor();
+  const reader = await startScreenReader(page);
+  await cell(page, 2, 'name').locator('bdi').click();
+  await reader.says(/^rowheader, Cobalt/);
+  await press(page, 'ArrowLeft', 'Space');
+  await reader.says(
+    fill(gridWords.tick.fr, { name: 'Cobalt' }),
+    fill(gridWords.ticked.fr, { name: 'Cobalt' }),
+  );
+  await press(page, 'Space', 'ArrowRight', 'ArrowRight', 'Shift+ArrowRight', 'Shift+ArrowUp');
+  const corners = { from: 'Bioxa "Lab", Commune', to: 'Cobalt, text' };
+  await reader.says(`polite: ${fill(gridWords.range.fr, { cells: 4, rows: 2, columns: 2, ...corners })}`);
+  await press(page, 'Delete');
+  await reader.says('polite: 4 cellules modifiées.');
+  await press(page, 'ArrowRight');
+  await reader.says(/^gridcell, .*read only/);
+  await press(page, '5');
+  await reader.says(`polite: ${gridWords.cannotEdit.fr}`);
+  await type(page, 2, 'commune', 'Nulle part');
+  await reader.says(/^assertive: .*Cobalt, Commune/);
+  await page.getByRole('button', { name: gridWords.discard.fr }).click();
+});
+
+test('groups have counts and sums, and collapse; the panel and the grid show each other’s edits', async () => {
+  await page.goto(`${app.url}/territoire/acteurs?groupe=kind`);
+  const group = page.locator('.ag-row').getByRole('button', { name: /^PME 261/ });
+  await cell(page, 0, 'name').waitFor();
+  await group.click();
+  await page.waitForURL(/replie=/);
+  await page.locator('.ag-row').getByText('Zone 1000').waitFor({ state: 'detached' });
+  const link = page
+    .locator('.ag-row')
+    .getByRole('link', { name: fill(gridWords.open.fr, { name: 'Cobalt' }) });
+  await link.click();
+  const panel = page.locator('.list-panel');
+  await panel.getByRole('heading', { name: 'Cobalt' }).waitFor();
+  const row = Number(await page.locator('.ag-row.grid-open').first().getAttribute('row-index'));
+  await type(page, row, 'headcount', '40');
+  await page.locator('.grid-sum', { hasText: /Total 49$/ }).waitFor();
+  await type(page, row, 'headcount', '10-19');
+  await panel.getByText('10 à 19').first().waitFor();
+  await page.locator('.grid-sum', { hasText: /Total 9$/ }).waitFor();
+  const form = panel.locator('details:has(form [name=id][value^=headcount])').last();
+  await form.locator('summary').click();
+  await form.getByRole('textbox').fill('14');
+  await press(page, 'Enter');
+  await saved(row, 'headcount', '14');
+  await press(page, 'Escape');
+  await page.locator(`.ag-row[row-index="${row}"] .ag-cell:focus`).waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test('start-ups of Lille or Roubaix that have not paid each get a personal reminder, in ten clicks', async () => {
+  const companies = [
+    ['Lezia', 'Start-up', 'Lille', 'Inès Morel', '120', 'non'],
+    ['Nordal', 'Start-up', 'Roubaix', 'Paul Vasseur', '80', 'non'],
+    ['Opale', 'Start-up', 'Lille', 'Aya Benali', '120', 'oui'],
+    ['Quartz', 'PME', 'Lille', 'Léo Garnier', '300', 'non'],
+    ['Rivage', 'Start-up', 'Dunkerque', 'Zoé Caron', '80', 'non'],
+  ];
+  const columns = [
+    'name',
+    'kind',
+    'commune',
+    'contact',
+    `dues_${year}`,
+    `dues_paid_${year}`,
+    'contact_email',
+  ];
+  const rows = companies.map((texts) => ({
+    id: null,
+    cells: [...texts, `contact@${texts[0]}.invalid`].map((text, rank) => ({ column: columns[rank], text })),
+  }));
+  await page.request.post(`${app.url}/territoire/acteurs/cellules.json`, {
+    form: { rows: JSON.stringify(rows) },
+  });
+  await page.request.post(`${app.url}/territoire/adherents/nouvelle`, { form: { name: 'Sam Fictif', year } });
+  await page.goto(`${app.url}/territoire/acteurs`);
+  await cell(page, 0, 'name').waitFor();
+
+  let clicks = 0;
+  await page.exposeFunction('countClick', () => clicks++);
+  await page.evaluate("addEventListener('pointerdown', () => countClick(), true)");
+  const filter = async (id: string, count: number, ...choices: string[]) => {
+    await page.locator(`#edit-${id}`).click();
+    for (const name of choices)
+      await page.locator('.list-editor').getByRole('checkbox', { name, exact: true }).click();
+    await page.locator('#list-count', { hasText: new RegExp(`^${count} `) }).waitFor();
+  };
+  await filter('kind', 6, 'Start-up');
+  await filter('commune', 3, 'Lille', 'Roubaix');
+  await filter('membership', 2, memberWords.filterChoices.fr.unpaid);
+  await page.getByRole('checkbox', { name: gridWords.tickAll.fr }).click();
+  await page.getByRole('button', { name: listWords.write.fr }).click();
+  await page.locator('main [name=subject]').fill(`Cotisation de {nom}`);
+  await page
+    .locator('main [name=text]')
+    .fill(`Bonjour {nom_du_destinataire}, il reste {dues_${year}} à régler.`);
+  await page.getByRole('button', { name: /^Envoyer/ }).click();
+  await page.getByText(listWords.queued.fr(2)).first().waitFor();
+  assert.ok(clicks > 0 && clicks <= 10, `${clicks} clicks`);
+
+  const mail = await sql<{ recipient: string; subject: string; body: string }>`
+    select recipient, subject, body from people.outbox_message where subject like 'Cotisation%' order by recipient`.execute(
+    contextOf(app.parts, nobody).db,
+  );
+  assert.deepEqual(
+    mail.rows.map(({ recipient, subject, body }) => [
+      recipient,
+      subject,
+      /Bonjour (.*), il reste (\d+)/.exec(body)?.slice(1),
+    ]),
+    [
+      ['contact@lezia.invalid', 'Cotisation de Lezia', ['Inès Morel', '120']],
+      ['contact@nordal.invalid', 'Cotisation de Nordal', ['Paul Vasseur', '80']],
+    ],
+  );
+  await page.getByRole('link', { name: memberWords.title.fr }).click();
+  await cell(page, 5, 'name').getByText('Sam Fictif').waitFor();
+  const today = civilDay(app.parts.now()).split('-').reverse().join('/');
+  const reminders = await page.locator('.ag-row [col-id=last_reminder] bdi').allTextContents();
+  assert.deepEqual(reminders, [today, today, '', '', '', '']);
+});
+
+test('members are edited in place, people too, and the totals follow', async () => {
+  const totals = (amount: number) =>
+    page.locator('#member-totals', { hasText: new RegExp(`: ${amount}\\s€`) }).waitFor();
+  await totals(120);
+  await type(page, 5, `dues_${year}`, '20');
+  await cell(page, 5, 'dues_paid').dblclick();
+  await page.getByRole('option', { name: memberWords.paid.fr, exact: true }).click();
+  await totals(140);
+  await press(page, 'Control+z');
+  await totals(120);
+  assert.deepEqual(await axeViolations(page), []);
+  await cell(page, 0, 'name').locator('bdi').click();
+  await press(page, 'Alt+Enter');
+  await page.locator('.list-panel').getByRole('button', { name: panelWords.markPaid.fr }).click();
+  await saved(0, 'dues_paid', memberWords.paid.fr);
+  await totals(240);
+  assert.equal(await cell(page, 5, 'name').getAttribute('aria-readonly'), 'true');
   assert.deepEqual(errors, []);
 });

@@ -51,7 +51,8 @@ export async function importCompanies(team: User): Promise<void> {
 }
 
 export async function importMembers(team: User, members: readonly string[]): Promise<void> {
-  await team.goTo(bold('Communauté'), bold('Adhérents'));
+  await team.goTo(bold('Organisations'));
+  await team.follow(bold('Adhérents'));
   await team.follow(bold('Importer des adhésions'));
   await team.submit(bold('Continuer'), {
     Fichier: csv(['Organisation;Cotisation;Payé', ...members.map((name) => `${name};150;oui`)]),

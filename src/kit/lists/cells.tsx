@@ -1,4 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
+import { contactHref } from '../base/contact-link.ts';
 import type { Lang } from '../base/i18n.ts';
 import type { ChoiceColour } from '../fields/colours.ts';
 import { type DataColumn, valueSeparator } from './list.ts';
@@ -29,19 +30,7 @@ export function defaultCell<Row>(column: DataColumn<Row>, lang: Lang): (row: Row
   if (column.type !== 'text' || !column.link) return writtenValue(column, lang);
   return (row) => {
     const text = column.value(row);
-    const href = text && (column.link === 'email' ? mailAddress(text) : phoneAddress(text));
+    const href = text && column.link && contactHref(column.link, text);
     return href ? <a href={href}>{text}</a> : text;
   };
-}
-
-function mailAddress(text: string): string | null {
-  return /^[^\s@]+@[^\s@]+$/.test(text)
-    ? `mailto:${text.toWellFormed().split('@').map(encodeURIComponent).join('@')}`
-    : null;
-}
-
-/** Null for a text that is more than one number, such as a number and its extension. */
-function phoneAddress(text: string): string | null {
-  const number = text.replace(/\(0\)|[\s.()-]/g, '');
-  return /^\+?\d{4,15}$/.test(number) ? `tel:${number}` : null;
 }

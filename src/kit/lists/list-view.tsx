@@ -20,6 +20,8 @@ import { SearchForm, Toolbar } from './toolbar.tsx';
 interface Options {
   /** The list is one section of a longer page: it keeps its search, and has neither saved views nor a remembered one. */
   readonly isSection?: boolean;
+  /** Drawn between the toolbar and the rows, such as a grid that takes their place. Not called for a frame or a redirection. */
+  readonly aboveRows?: () => Promise<VNode>;
 }
 
 /**
@@ -29,14 +31,15 @@ interface Options {
 export async function listView<Row>(
   visit: Visit,
   list: List<Row>,
-  { isSection }: Options = {},
+  { isSection, aboveRows }: Options = {},
 ): Promise<VNode | null> {
   const asked = { visit, list, query: readQuery(list, visit.url.searchParams) };
   if (!isSection && (await answersInPlaceOfPage(asked))) return null;
-  const [all, views, panel] = await Promise.all([
+  const [all, views, panel, above] = await Promise.all([
     shownSections(visit, list, asked.query),
     isSection ? null : viewParts(asked),
     list.panel && panelView(asked),
+    aboveRows?.(),
   ]);
   const query = { ...asked.query, view: views?.current ?? null };
   const props = { visit, list, query, sections: all.filter((one) => one.total > 0) };
@@ -57,6 +60,7 @@ export async function listView<Row>(
     >
       <DoneNotices visit={visit} />
       {hasTools && <Toolbar {...props} total={total} search={isSection && search} viewLinks={views?.links} />}
+      {above}
       {total === 0 ? <Empty {...props} /> : <Rows {...props} total={total} />}
       <div class="list-footer">
         <listLead.Consumer>{(lead) => lead && <p class="lead">{lead}</p>}</listLead.Consumer>

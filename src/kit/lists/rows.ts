@@ -235,3 +235,17 @@ function searchFor<Row>(list: List<Row>, search: string): (row: Row) => boolean 
     return words.every((word) => whole.includes(word));
   };
 }
+
+/** Some of the filtered rows, group after group, with all the groups. */
+export async function readSlice<Row>(
+  list: List<Row>,
+  query: ListQuery<Row>,
+  lang: Lang,
+  slice: Slice,
+): Promise<{ readonly rows: readonly Row[]; readonly total: number; readonly groups: readonly Group[] }> {
+  if (typeof list.rows === 'function' && (list.groups || !query.group))
+    return { ...(await list.rows(slice)), groups: (await list.groups?.()) ?? [] };
+  const rows = await orderedRows(list, query, lang);
+  const groups = groupsOf(list, rows, query, lang);
+  return { rows: rows.slice(slice.offset, slice.offset + slice.limit), total: rows.length, groups };
+}

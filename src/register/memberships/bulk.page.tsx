@@ -5,11 +5,12 @@ import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import type { List } from '#kit/lists/list.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import { changeMemberships, type Plan } from './actions.ts';
-import { askedYear, memberList, memberName, yearPath } from './list.page.tsx';
+import { askedYear, memberName, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
 import { additions, MemberIndex, type Membership } from './rules.ts';
 
@@ -21,7 +22,10 @@ const changes = {
 } satisfies Record<string, Plan>;
 
 /** /territoire/adherents/selection/… */
-export function bulkForm(action: 'markPaid' | 'renew' | 'delete'): ActScreens {
+export function bulkForm<Row extends Membership>(
+  action: 'markPaid' | 'renew' | 'delete',
+  memberList: (visit: Visit) => Promise<List<Row>>,
+): ActScreens {
   return actScreens({
     load: async (request: Visit) => {
       const visit = await withSelection(request);

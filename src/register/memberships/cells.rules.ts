@@ -55,7 +55,7 @@ export function membershipColumns(year: number): Field[] {
     },
     {
       ...tableField(keys.paid, dated('Paiement', 'Payment'), 'boolean'),
-      choices: paid.choices.map((one) => ({ ...one, colour: one.code === 'yes' ? 'green' : 'orange' })),
+      choices: paid.choices,
       parse: paid.parse,
       show: paid.show,
     },

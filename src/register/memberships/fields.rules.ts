@@ -88,7 +88,10 @@ export const memberFields = declareFields({
     type: 'boolean',
     label: { fr: 'La cotisation est payée', en: 'The dues are paid' },
     blank: false,
-    choices: { yes: { fr: 'Payée', en: 'Paid' }, no: { fr: 'Non payée', en: 'Not paid' } },
+    choices: [
+      { code: 'yes', label: { fr: 'Payée', en: 'Paid' }, parent: null, colour: 'green' },
+      { code: 'no', label: { fr: 'Non payée', en: 'Not paid' }, parent: null, colour: 'orange' },
+    ],
     names: { list: 'paiement', heading: { fr: 'Paiement', en: 'Payment' } },
   },
 });

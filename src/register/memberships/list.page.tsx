@@ -1,28 +1,18 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { formatAmount } from '#kit/base/money.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { Stop } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { fieldColumns } from '#kit/lists/field-column.ts';
 import type { List, ListColumn, Recipient } from '#kit/lists/list.ts';
-import { listView } from '#kit/lists/list-view.tsx';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
-import { page } from '#kit/ui/page.tsx';
 import { isTeam } from '../contacts/forms.page.tsx';
 import { readContacts } from '../contacts/queries.ts';
 import { undoChange } from './actions.ts';
 import { memberFields } from './fields.rules.ts';
 import { memberRefusals, memberWords } from './messages.ts';
-import { countChanged, readMemberships } from './queries.ts';
-import {
-  isYear,
-  type Membership,
-  type MembershipYear,
-  membersOfYear,
-  membersPath,
-  yearTotals,
-} from './rules.ts';
+import { countChanged } from './queries.ts';
+import { isYear, type Membership, membersOfYear, membersPath } from './rules.ts';
 
 export function thisYear({ ctx }: Visit): number {
   return Number(civilDay(ctx.now()).slice(0, 4));
@@ -57,25 +47,15 @@ function columns(visit: Visit, rows: readonly Membership[]): ListColumn<Membersh
       cell: (row) => <a href={visit.href(`${membersPath}/${row.id}`)}>{memberName(row, lang)}</a>,
     },
     ...[year, organisation, name].map((column) => ({ ...column, exportOnly: true })),
-    email,
+    { ...email, exportOnly: rows.every((row) => row.email === null) },
     {
       ...category,
       type: 'choice',
-      filter: true,
+      cell: (row) => row.category,
       choices: categories.map((one) => ({ value: one, label: one })),
       value: (row) => row.category,
     },
     ...Object.values(others),
-    {
-      type: 'links',
-      head: w.profile,
-      cell: (row) =>
-        row.slug ? (
-          <a href={visit.href(`/acteurs/${row.slug}`)}>{w.openProfile}</a>
-        ) : (
-          row.organisation && w.unlisted
-        ),
-    },
   ];
 }
 
@@ -102,11 +82,11 @@ async function recipientsOf({ ctx, lang }: Visit, rows: readonly Membership[]): 
   });
 }
 
-function isLapsedView({ url }: Visit): boolean {
+export function isLapsedView({ url }: Visit): boolean {
   return url.searchParams.get('vue') === 'non-renouvelees';
 }
 
-export function listOf(visit: Visit, rows: readonly Membership[]): List<Membership> {
+export function listOf<Row extends Membership>(visit: Visit, rows: readonly Row[]): List<Row> {
   const w = inLang(memberWords, visit.lang);
   return {
     path: membersPath,
@@ -130,13 +110,9 @@ export function listOf(visit: Visit, rows: readonly Membership[]): List<Membersh
   };
 }
 
-function askedRows(visit: Visit, all: readonly Membership[]): readonly Membership[] {
+export function askedRows(visit: Visit, all: readonly Membership[]): readonly Membership[] {
   const year = askedYear(visit);
   return isLapsedView(visit) ? membersOfYear(all, year).notRenewed : all.filter((row) => row.year === year);
-}
-
-export async function memberList(visit: Visit): Promise<List<Membership>> {
-  return listOf(visit, askedRows(visit, await readMemberships(visit.ctx)));
 }
 
 export const undoForm: DeclaredForm<{ year: number; changeId: string }> = declareForm({
@@ -151,7 +127,7 @@ export const undoForm: DeclaredForm<{ year: number; changeId: string }> = declar
   back: (_, { year }) => `${yearPath(year)}&fait=annulation`,
 });
 
-async function noticeOf(visit: Visit, year: number): Promise<NoticeProps | null> {
+export async function noticeOf(visit: Visit, year: number): Promise<NoticeProps | null> {
   const w = inLang(memberWords, visit.lang);
   const [done, changeId] = ['fait', 'modification'].map((name) => visit.url.searchParams.get(name));
   if (done) return { kind: 'success', text: done === 'annulation' ? w.undone : w.done };
@@ -164,53 +140,3 @@ async function noticeOf(visit: Visit, year: number): Promise<NoticeProps | null>
     children: <undoForm.Form visit={visit} thing={{ year, changeId }} />,
   };
 }
-
-function summary(
-  { count, unpaid, joined, duesPaidCents, paidWithoutAmount }: MembershipYear,
-  lang: Lang,
-): string {
-  const w = inLang(memberWords, lang);
-  return [
-    w.members(count),
-    w.paidAndUnpaid(count - unpaid, unpaid),
-    joined !== null && w.joined(joined),
-    w.duesPaid(formatAmount(duesPaidCents, lang)),
-    paidWithoutAmount > 0 && w.withoutAmount(paidWithoutAmount),
-  ]
-    .filter(Boolean)
-    .join(' · ');
-}
-
-/** GET /territoire/adherents?annee=&vue=non-renouvelees */
-export const showMembers: Screen = async (visit) => {
-  const w = inLang(memberWords, visit.lang);
-  const year = askedYear(visit);
-  const all = await readMemberships(visit.ctx);
-  const totals = yearTotals(all, year);
-  const years = [...new Set([year, thisYear(visit), ...all.map((row) => row.year)])].sort((a, b) => b - a);
-  const isLapsed = isLapsedView(visit);
-  return page(visit, {
-    title: `${w.title} ${year}`,
-    heading: { lead: totals.count > 0 && summary(totals, visit.lang) },
-    actions: [
-      { path: `${membersPath}/nouvelle?annee=${year}`, label: w.add, main: true },
-      { path: `${membersPath}/import?annee=${year}`, label: w.import },
-      { path: `${membersPath}/affichage`, label: w.display },
-    ],
-    tabs: [
-      ...years.map((one) => ({
-        path: yearPath(one),
-        label: String(one),
-        current: one === year && !isLapsed,
-      })),
-      {
-        path: `${yearPath(year)}&vue=non-renouvelees`,
-        label: w.notRenewed(year),
-        count: totals.notRenewed ?? 0,
-        current: isLapsed,
-      },
-    ],
-    notice: await noticeOf(visit, year),
-    body: await listView(visit, listOf(visit, askedRows(visit, all))),
-  });
-};

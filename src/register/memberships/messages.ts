@@ -20,8 +20,6 @@ export const memberWords = {
   isPaid: memberFields.paid.label,
   paid: { fr: 'Payée', en: 'Paid' },
   unpaid: { fr: 'Non payée', en: 'Not paid' },
-  profile: { fr: 'Page', en: 'Page' },
-  openProfile: { fr: 'Voir l’organisation', en: 'View organisation' },
   unlisted: { fr: 'Absente de l’annuaire', en: 'Not in the directory' },
   add: { fr: 'Ajouter une adhésion', en: 'Add a membership' },
   edit: { fr: 'Modifier l’adhésion', en: 'Edit the membership' },

@@ -116,7 +116,12 @@ onPeople(
       ok(await addMessage(tx, { recipient: email, subject: 'Expertise', body: 'b', from }, world.ctx.now())),
     );
     const answer = await storedRow(world, 'register.survey_answer', { email });
-    const others = [`/territoire/contacts?fiche=${contactId}`, `${survey}/reponses?fiche=${answer['id']}`];
+    const member = await storedRow(world, 'register.membership', {});
+    const others = [
+      `/territoire/adherents?fiche=${member['id']}`,
+      `/territoire/contacts?fiche=${contactId}`,
+      `${survey}/reponses?fiche=${answer['id']}`,
+    ];
     for (const path of [...others, '/acteurs/algolab']) {
       const noted = await send(lead, await lead.get(path), ['note'], {
         body: 'Appel zqprivate',

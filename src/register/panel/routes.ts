@@ -4,9 +4,11 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { showContacts } from '../contacts/list.page.tsx';
 import type { OpenPanel } from '../core/panel.page.ts';
 import { registerPermissions } from '../core/permissions.ts';
+import { membersPath } from '../memberships/rules.ts';
 import { showAnswers } from '../survey/answers.page.tsx';
 import { surveysPath } from '../survey/campaign.rules.ts';
 import { tablePath } from '../table/change.rules.ts';
+import { showMembers } from '../table/members.page.tsx';
 import { showTable } from '../table/table.page.tsx';
 import { recordForms } from './forms.page.ts';
 import { actorPanel, type HistorySources } from './panel.page.tsx';
@@ -16,6 +18,7 @@ const edit = those(registerPermissions, 'actor.edit');
 /** The lists whose rows open an organisation's panel. */
 const lists: Readonly<Record<string, (visit: Visit, open: OpenPanel) => Promise<Response>>> = {
   [tablePath]: showTable,
+  [membersPath]: showMembers,
   '/territoire/contacts': showContacts,
   [`${surveysPath}/:id/reponses`]: showAnswers,
 };

@@ -20,8 +20,9 @@ import { archiveActors, confirmActors } from './bulk.actions.ts';
 import { saveCells } from './cells.actions.ts';
 import { actingOf, refuseStaleSelection, type Saved } from './change.actions.ts';
 import { tablePath } from './change.rules.ts';
+import { listChoices } from './columns.rules.ts';
 import { listSeparator } from './grid.rules.ts';
-import { actorTable, choicesOf, nameOf } from './list.page.tsx';
+import { actorTable, nameOf } from './list.page.tsx';
 import { countsText, tableRefusals, tableWords } from './messages.ts';
 
 interface Selection {
@@ -212,7 +213,7 @@ export const valueForm: ActScreens = bulkForm<ValueSelection>({
 
 function valueQuestion(field: Field, lang: Lang): Question {
   const base = { name: 'value', label: field.label[lang], optional: !field.required };
-  const choices = choicesOf(field, lang);
+  const choices = listChoices(field, lang);
   if (field.type === 'choices') return { ...base, kind: 'ticks', choices };
   const hint = field.required ? '' : tableWords.emptyClears[lang];
   if (choices.length > 0) return { ...base, kind: 'choice', hint, choices };

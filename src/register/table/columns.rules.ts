@@ -2,8 +2,9 @@
 
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import type { ChoiceColour } from '#kit/fields/colours.ts';
 import { valueList } from '#kit/fields/field.ts';
-import type { DataColumn, NumberRange } from '#kit/lists/list.ts';
+import type { DataColumn, ListChoice, NumberRange } from '#kit/lists/list.ts';
 import { contactColumns, isContactKey } from '../contacts/cells.rules.ts';
 import { tableField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
@@ -81,6 +82,17 @@ export function isEditable(field: Field, row: StoredActor | null): boolean {
 
 export function cellText(field: Field, actor: StoredActor, lang: Lang): string {
   return field.show(field.read(actor), lang) || (field.standIn?.(actor, lang) ?? '');
+}
+
+const yesNoColours: Readonly<Record<string, ChoiceColour>> = { yes: 'green', no: 'grey' };
+
+export function listChoices(field: Field, lang: Lang): ListChoice[] {
+  return field.choices.map(({ code, label, parent, colour }) => ({
+    value: code,
+    label: label[lang],
+    parent,
+    colour: colour ?? (field.type === 'boolean' ? yesNoColours[code] : undefined),
+  }));
 }
 
 export function listColumn(field: Field, lang: Lang, year: number): DataColumn<StoredActor> {

@@ -14,3 +14,20 @@ export function button(label: string, onclick: () => void, kind = 'quiet'): HTML
   created.dataset['kind'] = kind;
   return created;
 }
+
+export function choiceTag({
+  label,
+  colour,
+}: {
+  readonly label: string;
+  readonly colour: string | null;
+}): HTMLElement {
+  const tag = element('span', { className: colour ? 'choice-tag' : '' }, label);
+  if (colour) tag.dataset['colour'] = colour;
+  return tag;
+}
+
+export function parsePage(html: string): Document {
+  // The page's policy forbids inline styles, even in a document that is only parsed.
+  return new DOMParser().parseFromString(html.replace(/<style[^>]*>[^<]*<\/style>/g, ''), 'text/html');
+}

@@ -38,7 +38,7 @@ export function faultList(
   );
   const notice = element(
     'div',
-    { className: 'notice', role: 'alert' },
+    { className: 'notice' },
     element(
       'p',
       { className: 'row' },

@@ -1,77 +1,146 @@
 // How the grid draws and edits each column.
 import type { ColDef, ICellRendererParams } from 'ag-grid-community';
-import { type ChoiceParams, OneChoice, SeveralChoices, SeveralLines } from './editors.island.ts';
-import { element } from './element.island.ts';
+import { contactHref } from '#kit/base/contact-link.ts';
+import { panelFrame } from '#kit/lists/names.ts';
+import { type EditorParams, OneChoice, SeveralChoices, SeveralLines } from './editors.island.ts';
+import { choiceTag, element } from './element.island.ts';
 import type { GridColumn } from './grid.rules.ts';
-import type { GridWords } from './grid-words.rules.ts';
-import { type Sheet, type SheetRow, textAt } from './sheet.island.ts';
+import { fill, type GridWords } from './grid-words.rules.ts';
+import type { Section } from './sections.rules.ts';
+import { canEdit, labelsOf, type Sheet, type SheetRow, textAt } from './sheet.island.ts';
 
-export function columnDefinition(
-  column: GridColumn,
-  words: GridWords,
-  sheet: Sheet,
-  isInRange: (row: number, column: string) => boolean,
-): ColDef<SheetRow, string> {
-  const { id, head, choices } = column;
-  const sort = new URLSearchParams(location.search).get('tri');
-  const headerName = column.isPrivate ? `${head} (${words.private})` : head;
-  const params: ChoiceParams = { choices: choices ?? [], label: head, done: words.done };
-  const isPhone = innerWidth < 768;
-  const isWide = id === 'name' || column.isMultiple;
+/** What the cells need of the grid. */
+export interface CellContext {
+  readonly sheet: Sheet;
+  readonly words: GridWords;
+  isInRange(row: number, column: string): boolean;
+  toggleGroup(section: Section<SheetRow>): void;
+  /** The address that opens this row in the side panel. */
+  panelAddress(key: string): string;
+}
+
+export function headText({ head, isPrivate, isEditable }: GridColumn, words: GridWords): string {
+  const notes = [isPrivate && words.private, !isEditable && words.readOnly].filter(Boolean);
+  return notes.length === 0 ? head : `${head} (${notes.join(', ')})`;
+}
+
+export function usualWidth({ id, head, isMultiple, isNumber, link }: GridColumn): number {
+  const forCells = id === 'name' ? 240 : isMultiple || link === 'email' ? 220 : isNumber ? 110 : 140;
+  return Math.max(forCells, Math.min(260, head.length * 7 + 56));
+}
+
+export function columnDefinition(column: GridColumn, context: CellContext): ColDef<SheetRow, string> {
+  const { id, choices } = column;
+  const { sheet, words } = context;
+  // A new choice does not make the definitions again, which would close an open editor.
+  const latest = (): GridColumn => sheet.page.columns.find((one) => one.id === id) ?? column;
+  const isName = id === 'name';
   return {
     colId: id,
-    headerName,
-    minWidth: 80,
-    initialWidth: Math.max(
-      isWide ? 210 : column.isNumber ? 110 : 140,
-      Math.min(260, headerName.length * 8 + 44),
-    ),
+    headerName: headText(column, words),
+    minWidth: 64,
+    ...(isName && { cellAriaRole: 'rowheader', lockPosition: 'left' }),
     // On a phone, a pinned name would leave no room for the other columns.
-    pinned: id === 'name' && !isPhone,
+    pinned: isName && innerWidth >= 768 && 'left',
+    lockPinned: true,
     type: column.isNumber ? 'rightAligned' : [],
-    initialSort: sort === id ? 'asc' : sort === `-${id}` ? 'desc' : null,
     // The server sorts.
     comparator: () => 0,
-    editable: column.isEditable,
+    editable: ({ data }) => canEdit(data, column),
     valueGetter: ({ data }) => (data ? textAt(data, id) : ''),
     // Called at once, unlike the grid's events: an undo typed next comes after this edit.
     valueSetter: ({ data, newValue }) => {
+      sheet.addChoices(latest(), newValue ?? '');
       sheet.save([{ row: data, column: id, text: newValue ?? '' }]);
       return false;
     },
-    cellRenderer: ({ data }: ICellRendererParams<SheetRow>) => (data ? cellContent(data, id, words) : ''),
+    cellRenderer: ({ data, eGridCell }: ICellRendererParams<SheetRow>) => {
+      eGridCell.ariaReadOnly = canEdit(data, column) ? null : 'true';
+      if (data?.heads) return groupContent(data.heads, column, context);
+      return data ? cellContent(data, latest(), context) : '';
+    },
     cellClassRules: {
-      'grid-range': ({ rowIndex }) => isInRange(rowIndex, id),
+      'grid-range': ({ rowIndex, data }) => !data?.heads && context.isInRange(rowIndex, id),
       'grid-wrong': ({ data }) => Boolean(data?.entries.get(id)?.fault),
       'grid-unsaved': ({ data }) => data?.entries.get(id)?.fault === null,
-      'grid-read-only': () => !column.isEditable,
+      'grid-read-only': ({ data }) => !data?.heads && !canEdit(data, column),
     },
-    cellEditorSelector: ({ data }) =>
-      !choices && textAt(data, id).includes('\n')
-        ? { component: SeveralLines, params, popup: true }
-        : undefined,
-    ...(choices && {
-      cellEditor: column.isMultiple ? SeveralChoices : OneChoice,
-      cellEditorPopup: column.isMultiple,
-      cellEditorParams: params,
-    }),
+    cellEditorSelector: ({ data }) => {
+      const params: EditorParams = { gridColumn: latest(), words };
+      const popup = { params, popup: true, popupPosition: 'under' } as const;
+      if (choices) return { ...popup, component: column.isMultiple ? SeveralChoices : OneChoice };
+      return textAt(data, id).includes('\n') ? { params, popup: true, component: SeveralLines } : undefined;
+    },
   };
 }
 
-function cellContent(row: SheetRow, column: string, words: GridWords): HTMLElement {
-  const text = textAt(row, column);
-  const fault = row.entries.get(column)?.fault;
-  const shown = fault ? text : text.replace(/^https?:\/\/(www\.)?/, '');
+function hiddenText(text: string): HTMLElement {
+  return element('span', { className: 'visually-hidden' }, text);
+}
+
+function shownText(text: string, column: GridColumn): (Node | string)[] {
+  if (!column.choices) return [text.replace(/^https?:\/\/(www\.)?/, '')];
+  return labelsOf(column, text).flatMap((label, rank) => {
+    const tag = choiceTag(column.choices?.find((one) => one.label === label) ?? { label, colour: null });
+    return rank === 0 ? [tag] : [hiddenText(' ; '), tag];
+  });
+}
+
+/** At the end of the cell, so that a click on its text still selects it. */
+function cellLink(href: string, label: string, kind: string): HTMLElement {
+  const link = element('a', { href, tabIndex: -1, title: label, ariaLabel: label, className: 'grid-link' });
+  link.dataset['kind'] = kind;
+  if (kind === 'panel') link.dataset['turboFrame'] = panelFrame;
+  return kind === 'link' ? Object.assign(link, { target: '_blank', rel: 'noreferrer' }) : link;
+}
+
+function cellContent(row: SheetRow, column: GridColumn, { words, panelAddress }: CellContext): HTMLElement {
+  const { id, link } = column;
+  const [text, entry] = [textAt(row, id), row.entries.get(id)];
   const content = element(
     'span',
-    { className: 'grid-cell', title: fault ?? text },
-    element('bdi', {}, shown),
+    { className: 'grid-cell', title: entry?.fault ?? text },
+    element('bdi', {}, ...(entry?.fault ? [text] : shownText(text, column))),
   );
-  if (fault) content.append(element('span', { className: 'visually-hidden' }, ` ${fault}`));
-  if (column !== 'name') return content;
-  if (row.saved) {
-    const link = { href: row.saved.href, tabIndex: -1, title: words.open, ariaLabel: words.open };
-    content.append(element('a', link));
-  } else if (text === '') content.prepend(element('i', {}, words.newRow));
+  if (entry?.fault) content.append(hiddenText(` ${entry.fault}`));
+  if (id === 'name' && row.saved)
+    content.append(cellLink(panelAddress(row.saved.key), fill(words.open, { name: text }), 'panel'));
+  else if (id === 'name' && text === '') content.prepend(element('i', {}, words.newRow));
+  else if (link && text !== '' && !entry) {
+    const href = link === 'link' ? /^https?:\/\/.*/.exec(text)?.[0] : contactHref(link, text);
+    if (href) content.append(cellLink(href, fill(words[link], { name: text }), link));
+  }
   return content;
+}
+
+function groupContent(
+  section: Section<SheetRow>,
+  { id }: GridColumn,
+  context: CellContext,
+): HTMLElement | '' {
+  const { group, isFolded } = section;
+  const sum = group?.sums[id];
+  if (group && id === 'name')
+    return element(
+      'button',
+      {
+        type: 'button',
+        className: 'grid-group',
+        tabIndex: -1,
+        ariaExpanded: String(!isFolded),
+        onclick: () => context.toggleGroup(section),
+      },
+      group.colour ? choiceTag(group) : element('bdi', {}, group.label),
+      ' ',
+      element('small', {}, group.count.toLocaleString(document.documentElement.lang)),
+    );
+  if (!sum?.text) return '';
+  const coverage = sum.coverage ? [element('small', {}, `(${sum.coverage})`), ' '] : [];
+  return element(
+    'span',
+    { className: 'grid-sum' },
+    ...coverage,
+    hiddenText(`${context.words.sum} `),
+    sum.text,
+  );
 }

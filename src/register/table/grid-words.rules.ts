@@ -7,7 +7,7 @@ export const gridWords = {
   },
   addRow: { fr: 'Ajouter une ligne', en: 'Add a row' },
   newRow: { fr: 'Nouvelle organisation…', en: 'New organisation…' },
-  open: { fr: 'Ouvrir l’organisation', en: 'Open the organisation' },
+  open: { fr: 'Ouvrir {name}', en: 'Open {name}' },
   private: { fr: 'privé', en: 'private' },
   saving: { fr: 'Enregistrement…', en: 'Saving…' },
   copied: { fr: 'Cellules copiées.', en: 'Cells copied.' },
@@ -28,6 +28,10 @@ export const gridWords = {
     fr: 'Les cellules copiées dépassent la dernière colonne : rien n’a été collé. Affichez d’autres colonnes, ou copiez-en moins.',
     en: 'The copied cells go past the last column, so nothing was pasted. Show more columns, or copy fewer.',
   },
+  tooLong: {
+    fr: 'Les cellules copiées dépassent la dernière ligne : rien n’a été collé.',
+    en: 'The copied cells go past the last row, so nothing was pasted.',
+  },
   tooLarge: {
     fr: 'Il y a trop de cellules à coller. Collez-les en plusieurs fois, ou importez le fichier.',
     en: 'There are too many cells to paste at once. Paste them in smaller batches, or import the file.',
@@ -40,18 +44,52 @@ export const gridWords = {
     fr: 'Le serveur n’a pas répondu. Vérifiez votre connexion, puis réessayez.',
     en: 'The server did not answer. Check your connection, then try again.',
   },
-  selected: { fr: 'Lignes cochées', en: 'Ticked rows' },
-  // The keys below are AG Grid's.
-  ariaRowSelect: { fr: 'Espace pour cocher cette ligne', en: 'Press Space to tick this row' },
-  ariaRowDeselect: { fr: 'Espace pour décocher cette ligne', en: 'Press Space to untick this row' },
-  ariaRowToggleSelection: { fr: 'Cocher la ligne', en: 'Tick the row' },
-  ariaRowSelectAll: { fr: 'Cocher toutes les lignes', en: 'Tick all rows' },
-  ariaRowSelectionDisabled: { fr: 'Ligne non enregistrée', en: 'Row not saved' },
-  ariaHeaderSelection: { fr: 'Sélection', en: 'Selection' },
-  ariaChecked: { fr: 'cochée', en: 'ticked' },
-  ariaUnchecked: { fr: 'non cochée', en: 'not ticked' },
-  ariaIndeterminate: { fr: 'partiellement cochée', en: 'partly ticked' },
-  ariaSortableColumn: { fr: 'Entrée pour trier', en: 'Press Enter to sort' },
+  tick: { fr: 'Sélectionner {name}', en: 'Select {name}' },
+  tickAll: { fr: 'Sélectionner toutes les lignes', en: 'Select all rows' },
+  ticked: { fr: '{name} : ligne sélectionnée.', en: '{name}: row selected.' },
+  unticked: { fr: '{name} : ligne désélectionnée.', en: '{name}: row no longer selected.' },
+  folded: { fr: '{name} : groupe replié.', en: '{name}: group collapsed.' },
+  unfolded: { fr: '{name} : groupe déplié.', en: '{name}: group expanded.' },
+  selection: { fr: 'Sélection', en: 'Selection' },
+  range: {
+    fr: '{cells} cellules sélectionnées ({rows} × {columns}), de {from} à {to}.',
+    en: '{cells} cells selected ({rows} × {columns}), from {from} to {to}.',
+  },
+  sum: { fr: 'Total', en: 'Total' },
+  readOnly: { fr: 'lecture seule', en: 'read-only' },
+  cannotEdit: { fr: 'Cette cellule est en lecture seule.', en: 'This cell is read-only.' },
+  alreadyEmpty: { fr: 'Il n’y a rien à effacer.', en: 'There is nothing to clear.' },
+  link: { fr: 'Ouvrir {name}', en: 'Open {name}' },
+  email: { fr: 'Écrire à {name}', en: 'Write to {name}' },
+  phone: { fr: 'Appeler le {name}', en: 'Call {name}' },
+  findChoice: { fr: 'Chercher un choix', en: 'Find a choice' },
+  findOrAddChoice: { fr: 'Chercher ou créer un choix', en: 'Find or create a choice' },
+  createChoice: { fr: 'Créer « {name} »', en: 'Create “{name}”' },
+  noChoice: { fr: 'Aucun choix ne correspond.', en: 'No choice matches.' },
+  clear: { fr: 'Vider la cellule', en: 'Clear the cell' },
+  addColumn: { fr: 'Ajouter une colonne', en: 'Add a column' },
+  columnMenu: { fr: 'Menu de la colonne {name}', en: 'Menu of column {name}' },
+  sortUp: { fr: 'Trier par ordre croissant', en: 'Sort ascending' },
+  sortDown: { fr: 'Trier par ordre décroissant', en: 'Sort descending' },
+  rename: { fr: 'Renommer', en: 'Rename' },
+  editChoices: { fr: 'Renommer, modifier les choix', en: 'Rename, edit the choices' },
+  moveLeft: { fr: 'Déplacer à gauche', en: 'Move left' },
+  moveRight: { fr: 'Déplacer à droite', en: 'Move right' },
+  widen: { fr: 'Élargir', en: 'Widen' },
+  narrow: { fr: 'Rétrécir', en: 'Narrow' },
+  hide: { fr: 'Masquer la colonne', en: 'Hide the column' },
+  cancel: { fr: 'Fermer', en: 'Close' },
+  // AG Grid's keys.
+  ariaInputEditor: { fr: 'Valeur', en: 'Value' },
+  ariaSortableColumn: {
+    fr: 'Entrée pour trier, Alt et flèche bas pour le menu',
+    en: 'Press Enter to sort, Alt and Down for the menu',
+  },
 } as const;
 
 export type GridWords = Readonly<Record<keyof typeof gridWords, string>>;
+
+/** A text with its `{placeholders}` filled. */
+export function fill(text: string, values: Readonly<Record<string, string | number>>): string {
+  return text.replace(/\{(\w+)\}/g, (_, name: string) => String(values[name]));
+}

@@ -12,19 +12,31 @@ import {
   LocaleModule,
   RenderApiModule,
   RowApiModule,
-  RowSelectionModule,
+  RowStyleModule,
   ScrollApiModule,
   TextEditorModule,
   themeQuartz,
 } from 'ag-grid-community';
+import { selectionForm } from '#kit/lists/names.ts';
 import { setSelection } from '#kit/lists/selection.island.ts';
 import { button, element } from './element.island.ts';
 import { faultList } from './faults.island.ts';
-import type { GridAnswer, GridBlock } from './grid.rules.ts';
-import { columnDefinition } from './grid-columns.island.ts';
-import type { GridWords } from './grid-words.rules.ts';
+import type { GridAnswer, GridPage } from './grid.rules.ts';
+import { GridHeadings } from './grid-headings.island.ts';
+import { fill, type GridWords } from './grid-words.rules.ts';
+import {
+  fetchPageAgain,
+  foldedGroups,
+  openKey,
+  readPage,
+  tableWidths,
+  viewWith,
+  visit,
+} from './page.island.ts';
 import { CellRange } from './range.island.ts';
-import { fetchBlock, Sheet, type SheetRow } from './sheet.island.ts';
+import type { Section } from './sections.rules.ts';
+import { Sheet, type SheetRow, textAt } from './sheet.island.ts';
+import { Ticks, tickColumn } from './ticks.island.ts';
 
 const modules = [
   CellStyleModule,
@@ -36,7 +48,7 @@ const modules = [
   LocaleModule,
   RenderApiModule,
   RowApiModule,
-  RowSelectionModule,
+  RowStyleModule,
   ScrollApiModule,
   TextEditorModule,
 ];
@@ -45,148 +57,333 @@ const theme = themeQuartz.withParams({
   accentColor: 'var(--focus)',
   backgroundColor: 'var(--sheet)',
   foregroundColor: 'var(--ink)',
-  borderColor: 'var(--line)',
-  headerBackgroundColor: 'var(--sunk)',
-  checkboxUncheckedBorderColor: 'var(--line-strong)',
+  borderColor: 'color-mix(in srgb, var(--line) 65%, var(--sheet))',
+  headerBackgroundColor: 'var(--paper)',
+  headerColumnBorder: true,
+  headerColumnResizeHandleColor: 'transparent',
+  rowHoverColor: 'color-mix(in srgb, var(--ink) 4%, transparent)',
   browserColorScheme: 'inherit',
   fontFamily: 'inherit',
-  fontSize: 15,
-  headerFontWeight: 700,
-  cellHorizontalPadding: 10,
+  fontSize: 14,
+  headerFontWeight: 600,
+  cellHorizontalPadding: 8,
   columnBorder: true,
   wrapperBorderRadius: 6,
 });
-
-/** Sorting opens another address; the focus then returns to that column's heading. */
-let sortedColumn: string | null = null;
-
-function visit(address: string): void {
-  const link = element('a', { href: address, hidden: true });
-  document.body.append(link);
-  link.click();
-  link.remove();
-}
 
 const settings: GridOptions<SheetRow> = {
   theme,
   getRowId: ({ data }) => data.localId,
   defaultColDef: { cellDataType: false },
-  rowHeight: 34,
-  headerHeight: 38,
+  rowHeight: 32,
+  headerHeight: 32,
   animateRows: false,
   ensureDomOrder: true,
-  suppressMovableColumns: true,
+  suppressDragLeaveHidesColumns: true,
   suppressMultiSort: true,
   suppressScrollOnNewData: true,
-  rowSelection: { mode: 'multiRow', isRowSelectable: ({ data }) => Boolean(data?.saved) },
-  selectionColumnDef: { pinned: 'left', width: 40 },
+  suppressNoRowsOverlay: true,
   stopEditingWhenCellsLoseFocus: true,
   enterNavigatesVerticallyAfterEdit: true,
   // Tab goes to the next cell while one is being edited, and otherwise leaves the grid.
   tabToNextCell: ({ editing, nextCellPosition }) => (editing && nextCellPosition) || false,
   tabToNextHeader: () => false,
-  onSortChanged: ({ api }) => {
-    const sorted = api.getColumnState().find((one) => one.sort);
-    const url = new URL(location.href);
-    for (const name of ['tri', 'page', 'modification']) url.searchParams.delete(name);
-    if (sorted) url.searchParams.set('tri', `${sorted.sort === 'desc' ? '-' : ''}${sorted.colId}`);
-    sortedColumn = sorted?.colId ?? 'name';
-    visit(url.href);
-  },
-  onFirstDataRendered: ({ api }) => {
-    if (sortedColumn) api.setFocusedHeader(sortedColumn);
-    sortedColumn = null;
-  },
 };
 
-export async function mountGrid(root: HTMLElement): Promise<void> {
-  const first = await fetchBlock(root.dataset['grid'] ?? '', 0);
-  if (root.isConnected) new ActorGrid(root, first).watchPage();
+let current: ActorGrid | null = null;
+
+/** Called each time the page is drawn. The grid of the same list stays, and takes the new rows. */
+export function showGrid(root: HTMLElement | null): void {
+  const page = root && readPage(root);
+  const listOf = (one: GridPage<GridWords>): string =>
+    `${one.addresses.save} ${one.addresses.view.split('?')[0]}`;
+  if (root && page && current && listOf(current.sheet.page) === listOf(page)) {
+    current.follow(root, page);
+    return;
+  }
+  current?.close();
+  current = root && page && new ActorGrid(root, page);
 }
 
 class ActorGrid {
-  readonly #root: HTMLElement;
-  readonly #first: GridBlock<GridWords>;
-  readonly #sheet: Sheet;
+  readonly sheet: Sheet;
+  readonly words: GridWords;
+  #root: HTMLElement;
   readonly #api: GridApi<SheetRow>;
   readonly #range: CellRange | undefined;
+  readonly #headings: GridHeadings;
+  readonly #ticks: Ticks;
   readonly #undo: HTMLButtonElement;
   readonly #status = element('p', { role: 'status' });
-  readonly #frame = element('div', { className: 'grid-frame' });
-  readonly #faults = element('div', { className: 'grid-faults' });
+  readonly #box = element('div', { className: 'grid-box' });
+  readonly #frame = element('div', { id: 'grid-frame', className: 'grid-frame' });
+  readonly #faults = element('div', { className: 'grid-faults', role: 'alert' });
   readonly #closing = new AbortController();
+  /** Puts the scroll and the focus back, once the frame is in the page that replaced its own. */
+  #restore: (() => void) | null = null;
+  /** What is above the grid may take more lines, as when the panel opens. The grid still ends with the window. */
+  readonly #sizes = new ResizeObserver(() =>
+    requestAnimationFrame(() => {
+      const top = Math.round(this.#frame.getBoundingClientRect().top + scrollY);
+      this.#frame.style.setProperty('--grid-top', `${top}px`);
+    }),
+  );
+  #openKey: string | null = null;
+  #followTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(root: HTMLElement, first: GridBlock<GridWords>) {
-    const { words, columns } = first;
-    const sheet = new Sheet(root, first, this);
+  constructor(root: HTMLElement, page: GridPage<GridWords>) {
+    const { words } = page;
+    const sheet = new Sheet(page, foldedGroups(), this);
     this.#root = root;
-    this.#first = first;
-    this.#sheet = sheet;
-    const shownChange = root.querySelector<HTMLElement>('[data-change]')?.dataset['change'];
-    if (shownChange) sheet.undos.push(shownChange);
+    this.sheet = sheet;
+    this.words = words;
+    this.#headings = new GridHeadings(this, () => this.#api);
+    this.#ticks = new Ticks(sheet, () => this.#drawTicks());
     this.#undo = button(words.undo, () => {
       sheet.undo();
       this.#focus(this.#api.getFocusedCell()?.rowIndex ?? 0, 'name');
     });
-    const add = button(words.addRow, () => {
-      if (!sheet.isComplete) sheet.insert(0, 1);
-      this.changed([]);
-      this.#focus(sheet.isComplete ? sheet.rows.length - 1 : 0, 'name');
-    });
-    const box = element('div', { className: 'grid-box' });
+    const add = page.canAddRows ? [button(words.addRow, () => this.#addRow())] : [];
+    const bar = element('div', { className: 'grid-bar' }, ...add, this.#status, this.#undo);
+    this.#frame.append(this.#box, this.#faults, bar);
     this.say(words.hint);
-    this.#frame.append(
-      element('div', { className: 'grid-bar' }, this.#status, this.#undo, add),
-      box,
-      this.#faults,
-    );
-    root.querySelector('.list-rows, .empty')?.before(this.#frame);
-    root.dataset['state'] = 'ready';
-    // The grid fills the window, and leaves room for the bulk actions below it.
-    const room = innerHeight - this.#frame.getBoundingClientRect().top - scrollY - 76;
-    this.#frame.style.blockSize = `${Math.max(460, room)}px`;
-    const isInRange = (row: number, column: string): boolean => this.#range?.has(row, column) ?? false;
-    const options: GridOptions<SheetRow> = {
-      ...settings,
-      localeText: words,
-      rowData: sheet.rows,
-      columnDefs: columns.map((one) => columnDefinition(one, words, sheet, isInRange)),
+    this.#takeUndo();
+    const columnDefs = [
+      this.#ticks.definition(words),
+      ...this.#headings.definitions(tableWidths(root, page)),
+    ];
+    this.#place();
+    const api = createGrid(this.#box, { ...settings, ...this.#events(), columnDefs }, { modules });
+    api.setGridAriaProperty('label', words.label);
+    this.#api = api;
+    this.#box.addEventListener('keydown', (event) => this.#press(event), true);
+    const parts = { api, box: this.#box, sheet, words, columns: () => this.#headings.columns };
+    this.#range = new CellRange({ ...parts, say: (message) => this.say(message) }, this.#closing.signal);
+    this.#watchPage();
+    this.#watchList();
+  }
+
+  #events(): GridOptions<SheetRow> {
+    const ready = (): void => {
+      this.#root.dataset['state'] = 'ready';
+      this.#showOpenRow();
+      void this.sheet.load(this.#api.getLastDisplayedRowIndex() + 5);
+    };
+    return {
+      localeText: this.words,
+      rowData: this.sheet.rows,
+      rowClassRules: {
+        'grid-group-row': ({ data }) => data?.heads !== undefined,
+        'grid-open': ({ data }) => data?.saved?.key === openKey(),
+        'grid-ticked': ({ data }) => this.#ticks.has(data),
+      },
+      // The page's own table stays until these rows are drawn over it.
+      onFirstDataRendered: ready,
+      onGridReady: () => this.sheet.rows.length === 0 && ready(),
       onCellEditingStarted: ({ colDef }) =>
-        box
+        this.#box
           .querySelector('.ag-cell-inline-editing input')
           ?.setAttribute('aria-label', colDef.headerName ?? ''),
       // The list of faults takes room from the rows, and must not hide the focus.
       onGridSizeChanged: ({ api }) => {
-        const focused = box.contains(document.activeElement) && api.getFocusedCell();
+        const focused = document.activeElement?.matches('.ag-cell') && api.getFocusedCell();
         if (focused) api.ensureIndexVisible(focused.rowIndex);
       },
-      onBodyScroll: ({ api }) => void sheet.load(api.getLastDisplayedRowIndex() + 50),
-      onSelectionChanged: ({ api }) => showSelection(api, sheet),
+      onBodyScroll: ({ api }) => void this.sheet.load(api.getLastDisplayedRowIndex() + 25),
+      onColumnResized: ({ finished, source, columns }) => {
+        if (finished && source.startsWith('ui'))
+          this.#headings.remember(columns?.map((one) => one.getColId()));
+      },
+      onColumnMoved: ({ finished, source }) =>
+        finished && source.startsWith('ui') && this.#headings.remember(),
     };
-    const api = createGrid(box, options, { modules });
-    api.setGridAriaProperty('label', words.label);
-    this.#api = api;
-    const say = (message: string): void => this.say(message);
-    this.#range = new CellRange({ api, box, sheet, columns, words, say }, this.#closing.signal);
   }
 
-  /** Asks before unsaved cells are left, and takes the grid out of the page that Turbo keeps. */
-  watchPage(): void {
+  /** Asks before unsaved cells are left, and notes where the reader was before the page is drawn again. */
+  #watchPage(): void {
     const { signal } = this.#closing;
+    const viewOf = (address: string): string => viewWith({ fiche: [] }, address);
     const guard = (event: Event): void => {
-      if (this.#sheet.unsaved().length === 0) return;
-      if (event.type === 'beforeunload' || !confirm(this.#first.words.leave)) event.preventDefault();
+      const { url } = (event as CustomEvent<{ url?: string } | undefined>).detail ?? {};
+      if (this.sheet.unsaved().length === 0 || (url && viewOf(url) === viewOf(location.href))) return;
+      if (event.type === 'beforeunload' || !confirm(this.words.leave)) event.preventDefault();
     };
-    const close = (): void => {
-      this.#closing.abort();
-      this.#api.destroy();
-      this.#frame.remove();
-      delete this.#root.dataset['state'];
+    const notePlace = (): void => {
+      const focused = this.#frame.contains(document.activeElement) ? document.activeElement : null;
+      const scrolled = [...this.#box.querySelectorAll('[class*=viewport]')].map(
+        (one) => [one, one.scrollLeft, one.scrollTop] as const,
+      );
+      this.#restore = () => {
+        for (const [one, left, top] of scrolled) one.scrollTo(left, top);
+        if (focused instanceof HTMLElement && document.activeElement === document.body)
+          focused.focus({ preventScroll: true });
+      };
     };
     addEventListener('beforeunload', guard, { signal });
     document.addEventListener('turbo:before-visit', guard, { signal });
-    for (const event of ['turbo:before-cache', 'turbo:before-render'])
-      document.addEventListener(event, close, { signal });
+    document.addEventListener('turbo:before-render', notePlace, { signal });
+    this.#frame.addEventListener('turbo:before-morph-element', (event) => event.preventDefault());
+  }
+
+  /** Follows the side panel, and the selection bar's own controls. */
+  #watchList(): void {
+    const { signal } = this.#closing;
+    const onBar = ({ type, target }: Event): void => {
+      const control = target as HTMLInputElement;
+      if (control.id === 'list-all') this.#ticks.setAll(control.checked);
+      if (type !== 'reset' || control.id !== selectionForm) return;
+      this.#ticks.setAll(false);
+      this.#focus(this.#api.getFocusedCell()?.rowIndex ?? 0, tickColumn);
+    };
+    const onClosed = (event: Event): void => {
+      const rank = this.#rankOf((event as CustomEvent<{ key: string }>).detail.key);
+      event.preventDefault();
+      this.#markRows();
+      this.#focus(Math.max(0, rank), this.#api.getFocusedCell()?.column.getColId() ?? 'name');
+    };
+    for (const name of ['change', 'reset']) document.addEventListener(name, onBar, { signal });
+    document.addEventListener('list:panel-closed', onClosed, { signal });
+    document.addEventListener('turbo:frame-load', () => this.#showOpenRow(), { signal });
+  }
+
+  #rankOf(key: string | null): number {
+    return this.sheet.rows.findIndex((row) => row.saved?.key === key);
+  }
+
+  #showOpenRow(): void {
+    const [key, before] = [openKey(), this.#openKey];
+    this.#openKey = key;
+    this.#markRows();
+    if (key !== before && this.#rankOf(key) >= 0) this.#api.ensureIndexVisible(this.#rankOf(key));
+  }
+
+  #place(): void {
+    const slot = this.#root.querySelector('#grid-frame');
+    if (slot !== this.#frame) slot?.replaceWith(this.#frame);
+    this.#sizes.disconnect();
+    this.#sizes.observe(document.body);
+  }
+
+  close(): void {
+    this.#closing.abort();
+    this.#sizes.disconnect();
+    clearTimeout(this.#followTimer);
+    this.#api.destroy();
+    this.#frame.remove();
+  }
+
+  /** Takes the rows that came with the page just drawn. */
+  follow(root: HTMLElement, page: GridPage<GridWords>): void {
+    const [api, before] = [this.#api, this.sheet.page];
+    this.#root = root;
+    root.dataset['state'] = 'ready';
+    this.#place();
+    this.#restore?.();
+    this.#restore = null;
+    const hasUndo = this.#takeUndo();
+    const isSameView = page.addresses.rows === before.addresses.rows;
+    const shapeOf = ({ total, columns }: GridPage<GridWords>): string =>
+      `${total} ${columns.map((one) => one.id)}`;
+    if (isSameView && shapeOf(page) === shapeOf(before)) {
+      this.sheet.update(page);
+      if (hasUndo || /[?&](?:modification|fait)=/.test(location.search)) this.sheet.readAgain();
+    } else {
+      api.stopEditing(true);
+      this.sheet.reset(page, foldedGroups());
+      this.#ticks.setAll(false);
+      this.#range?.clear();
+      this.say(this.words.hint);
+      this.changed(this.sheet.rows);
+      if (!isSameView && this.sheet.rows.length > 0) api.ensureIndexVisible(0);
+    }
+    if (!isSameView || JSON.stringify(page.columns) !== JSON.stringify(before.columns)) this.#drawColumns();
+    const added = page.columns.filter(({ id }) => !before.columns.some((one) => one.id === id));
+    if (added.length === 1) api.ensureColumnVisible(added[0]?.id ?? '');
+    this.#drawTicks();
+    this.#showOpenRow();
+    void this.sheet.load(api.getLastDisplayedRowIndex() + 5);
+  }
+
+  #drawColumns(): void {
+    const heading = document.activeElement?.closest('.ag-header-cell')?.getAttribute('col-id');
+    this.#api.setGridOption('columnDefs', [
+      this.#ticks.definition(this.words),
+      ...this.#headings.definitions(new Map()),
+    ]);
+    if (heading) this.#api.setFocusedHeader(this.#api.getColumn(heading) ? heading : 'name');
+  }
+
+  /** Ctrl+Z also undoes the change that the page's notice names. */
+  #takeUndo(): boolean {
+    const address = this.#root.querySelector<HTMLElement>('[data-change]')?.dataset['change'];
+    const isNew = address !== undefined && !this.sheet.undos.includes(address);
+    if (isNew) this.sheet.undos.push(address);
+    return isNew;
+  }
+
+  #press(event: KeyboardEvent): void {
+    const { key, altKey, shiftKey } = event;
+    const cell = (event.target as Element).closest('.ag-cell');
+    const row = this.sheet.rows[this.#api.getFocusedCell()?.rowIndex ?? -1];
+    if (!cell || !row || this.#api.getEditingCells().length > 0) return;
+    const link = key === 'Enter' && altKey && cell.querySelector('a');
+    if (row.heads && (key === 'Enter' || key === ' ')) this.toggleGroup(row.heads);
+    else if (link) link.click();
+    else if (row.saved && ((key === 'Enter' && altKey) || (key === ' ' && shiftKey)))
+      visit(this.panelAddress(row.saved.key), 'panel');
+    else if (row.saved && (key === ' ' || (key === 'Enter' && cell.getAttribute('col-id') === tickColumn))) {
+      this.#ticks.toggle(row);
+      this.say(
+        fill(this.#ticks.has(row) ? this.words.ticked : this.words.unticked, { name: textAt(row, 'name') }),
+      );
+    } else return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  }
+
+  #addRow(): void {
+    const { sheet } = this;
+    const isAtEnd = sheet.isComplete;
+    if (!isAtEnd) sheet.insert(0, 1);
+    this.changed([]);
+    this.#focus(
+      isAtEnd ? sheet.rows.length - 1 : sheet.rows.findIndex((row) => !row.saved && !row.heads),
+      'name',
+    );
+  }
+
+  /** The grid reads the rows' classes again only when it is given the rows. */
+  #markRows(): void {
+    for (const node of this.#api.getRenderedNodes()) if (node.data) node.updateData(node.data);
+  }
+
+  #drawTicks(): void {
+    const { keys, isAll } = this.#ticks;
+    this.#ticks.drawIn(this.#box);
+    this.#markRows();
+    setSelection(isAll ? [] : keys, isAll);
+  }
+
+  isInRange(row: number, column: string): boolean {
+    return this.#range?.has(row, column) ?? false;
+  }
+
+  panelAddress(key: string): string {
+    return viewWith({ fiche: [key] });
+  }
+
+  toggleGroup(section: Section<SheetRow>): void {
+    history.replaceState(history.state, '', viewWith({ replie: this.sheet.toggle(section) }));
+    this.#range?.clear();
+    if (section.group)
+      this.say(
+        fill(section.isFolded ? this.words.folded : this.words.unfolded, { name: section.group.label }),
+      );
+    this.#focus(
+      this.sheet.rows.findIndex((row) => row.heads === section),
+      'name',
+    );
+    void this.sheet.load(this.#api.getLastDisplayedRowIndex() + 40);
   }
 
   say(message: string, canUndo = false): void {
@@ -197,19 +394,15 @@ class ActorGrid {
   changed(rows: readonly SheetRow[]): void {
     const api = this.#api;
     if (api.isDestroyed()) return;
-    if (api.getGridOption('rowData') !== this.#sheet.rows) api.setGridOption('rowData', this.#sheet.rows);
+    if (api.getGridOption('rowData') !== this.sheet.rows) api.setGridOption('rowData', this.sheet.rows);
     const rowNodes = [...new Set(rows)].flatMap((row) => api.getRowNode(row.localId) ?? []);
-    // A row that was just added can now be ticked.
-    const added = rowNodes.flatMap(({ data, selectable }) => (data?.saved && !selectable ? [data] : []));
-    if (added.length > 0) {
-      api.applyTransaction({ update: added });
-      void refreshCount(this.#root);
-    }
     if (rowNodes.length > 0) api.refreshCells({ rowNodes, force: true });
-    const { columns, words } = this.#first;
-    this.#faults.replaceChildren(
-      ...faultList(this.#sheet, columns, words, (row, id) => this.#focus(row, id)),
+    const faults = faultList(this.sheet, this.sheet.page.columns, this.words, (row, id) =>
+      this.#focus(row, id),
     );
+    // An alert that is drawn again is read out again.
+    if (faults.map((one) => one.textContent).join('') !== this.#faults.textContent)
+      this.#faults.replaceChildren(...faults);
   }
 
   answered(answer: GridAnswer): void {
@@ -217,30 +410,42 @@ class ActorGrid {
     this.say(answer.message, answer.undo !== null);
     this.#root.querySelector('[data-change]')?.remove();
     if (answer.needsReload) visit(location.href);
-    else if (answer.removed?.length) void refreshCount(this.#root);
+    const { total, groups } = this.sheet.page;
+    const isCountOff =
+      answer.removed?.length || this.sheet.loaded.some((row) => row.saved && !row.localId.startsWith('row '));
+    if (
+      isCountOff ||
+      total === 0 ||
+      openKey() !== null ||
+      groups.length > 0 ||
+      this.#root.querySelector('#member-totals')
+    )
+      this.#followServer();
+  }
+
+  choicesAdded(): void {
+    this.#followServer();
+  }
+
+  /** After an edit, takes from the server what depends on it: the count, the sums, the choices and the side panel. */
+  #followServer(): void {
+    clearTimeout(this.#followTimer);
+    this.#followTimer = setTimeout(async () => {
+      const before = this.sheet.page;
+      const page = await fetchPageAgain(this.#root, () => this.sheet.page === before);
+      if (!page || this.#api.isDestroyed()) return;
+      // Its cells may be older than an edit made meanwhile.
+      this.sheet.update(page, { withCells: false });
+      if (JSON.stringify(page.columns) !== JSON.stringify(before.columns))
+        this.#api.refreshCells({ force: true });
+      this.#drawTicks();
+    }, 100);
   }
 
   #focus(row: number, column: string): void {
+    if (row < 0) return;
     this.#api.ensureIndexVisible(row);
     this.#api.ensureColumnVisible(column);
     this.#api.setFocusedCell(row, column);
   }
-}
-
-/** Takes the list's count from the server, with its bulk actions if it was empty. */
-async function refreshCount(root: HTMLElement): Promise<void> {
-  const page = new DOMParser().parseFromString(await (await fetch(location.href)).text(), 'text/html');
-  for (const selector of ['.results-count', '.list-selection > label > span'])
-    root.querySelector(selector)?.replaceChildren(page.querySelector(selector)?.textContent ?? '');
-  if (root.querySelector('.list-rows')) return;
-  root.querySelector('.grid-frame')?.before(...page.querySelectorAll('.list-toolbar'));
-  root.querySelector('.grid-frame')?.after(...page.querySelectorAll('.list-rows'));
-}
-
-/** Puts the ticked rows in the list's own form, whose buttons open the bulk actions. */
-function showSelection(api: GridApi<SheetRow>, sheet: Sheet): void {
-  const keys = api.getSelectedRows().flatMap((row) => row.saved?.key ?? []);
-  const isAll = keys.length > 1 && keys.length === sheet.rows.filter((row) => row.saved).length;
-  // With every row ticked, those that are not loaded yet are meant too.
-  setSelection(keys, isAll && !sheet.isComplete);
 }

@@ -6,62 +6,56 @@ import { idempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { isFromProgram, Questions } from '#kit/imports/questions.ts';
-import { isShown, offeredColumns } from '#kit/lists/query.ts';
-import { addedActors, effectOf } from '../fields/change.rules.ts';
-import type { Field, StoredActor } from '../fields/field.rules.ts';
+import { addedActors, type CellPlace, effectOf } from '../fields/change.rules.ts';
 import { saveCells } from './cells.actions.ts';
 import { namesOf, readChanges } from './changes.queries.ts';
-import { cellText } from './columns.rules.ts';
+import { fieldsByKey, linkedKeys } from './columns.rules.ts';
 import type { GridAnswer, GridBlock, GridQuestion, GridRow, TypedRow } from './grid.rules.ts';
+import { gridBlock, gridRow, rowWith } from './grid-data.component.tsx';
 import { type GridWords, gridWords } from './grid-words.rules.ts';
 import { skippedText, undoAddress } from './history.page.tsx';
-import { actorTable } from './list.page.tsx';
+import { actorTable, tableSource } from './list.page.tsx';
+import { memberTable } from './members.page.tsx';
 import { countsText, tableWords } from './messages.ts';
-import { readActors, readTableFields } from './rows.queries.ts';
+import { readEditedRows, readTableFields } from './rows.queries.ts';
 import { undoChange } from './undo.actions.ts';
 
 const blockSize = 250;
 
-function privateJson(body: GridAnswer | GridBlock<GridWords>): Response {
+function privateJson(body: GridAnswer | (GridBlock & { readonly words: GridWords })): Response {
   return Response.json(body, { headers: { 'cache-control': 'private, no-store' } });
 }
 
-function gridRow(
-  visit: Visit,
-  { id, slug, rank }: Omit<StoredActor, 'values'>,
-  cells: Iterable<readonly [string, string]>,
-): GridRow {
-  return { id, key: String(rank), href: visit.href(`/acteurs/${slug}`), cells: Object.fromEntries(cells) };
-}
-
-function rowWith(visit: Visit, actor: StoredActor, fields: readonly Field[]): GridRow {
-  const cells = fields.map((field) => [field.key, cellText(field, actor, visit.lang)] as const);
-  return gridRow(visit, actor, cells);
-}
-
-/** GET /territoire/acteurs/lignes.json: the rows from `debut` on, under the list's own parameters. */
+/** GET /territoire/acteurs/lignes.json: the rows from `debut` on, under the list's own parameters. `liste=adherents` reads the members. */
 export const readGridRows: Screen = async (visit) => {
-  const { lang, url } = visit;
-  const table = await actorTable(visit);
-  const shown = offeredColumns(table).filter((column) => isShown(column, table.query));
-  const fields = table.fields.filter((field) => shown.some((column) => column.id === field.key));
-  const offset = Number(/^\d{1,9}$/.exec(url.searchParams.get('debut') ?? '')?.[0] ?? 0);
-  const { rows, total } = await table.rows({ offset, limit: blockSize });
-  return privateJson({
-    total,
-    rows: rows.map((actor) => rowWith(visit, actor, fields)),
-    columns: fields.map((field) => ({
-      id: field.key,
-      head: field.label[lang],
-      isEditable: field.editable,
-      isNumber: field.type === 'number',
-      isPrivate: !field.public,
-      choices: field.choices.length > 0 ? field.choices.map((one) => one.label[lang]) : null,
-      isMultiple: field.type === 'choices',
-    })),
-    words: inLang(gridWords, lang),
-  });
+  const { searchParams } = visit.url;
+  const slice = {
+    offset: Number(/^\d{1,9}$/.exec(searchParams.get('debut') ?? '')?.[0] ?? 0),
+    limit: blockSize,
+  };
+  const block =
+    searchParams.get('liste') === 'adherents'
+      ? await gridBlock(visit, await memberTable(visit), slice)
+      : await gridBlock(visit, tableSource(visit, await actorTable(visit)), slice);
+  return privateJson({ ...block, words: inLang(gridWords, visit.lang) });
 };
+
+/** These rows' cells in these columns and in those that change with them, by id. */
+async function latestRows(visit: Visit, edits: readonly CellPlace[]): Promise<Map<string, GridRow>> {
+  if (edits.length === 0) return new Map();
+  const keysOf = (some: readonly CellPlace[]): string[] => [
+    ...new Set(some.flatMap(({ key }) => [key, ...linkedKeys(key)])),
+  ];
+  const [byRow, keys] = [Map.groupBy(edits, (one) => one.actorId), keysOf(edits)];
+  const fields = fieldsByKey(await readTableFields(visit.ctx), keys);
+  const actors = await readEditedRows(visit.ctx, [...byRow.keys()], keys, { withArchived: true });
+  return new Map(
+    [...actors].map(([id, actor]) => {
+      const own = keysOf(byRow.get(id) ?? []).flatMap((key) => fields.get(key) ?? []);
+      return [id, rowWith(visit, actor, own)];
+    }),
+  );
+}
 
 const typedCell = z.object({
   column: z.string().max(60),
@@ -99,6 +93,14 @@ export const saveGridCells: Screen = async (visit) => {
   if (!done.ok) return privateJson({ message: countsText({}, lang), undo: null, rows: [] });
   const { changeId, counts, detail: rows } = done.value;
   const wrong = rows.reduce((sum, row) => sum + row.faults.size, 0);
+  const linked = await latestRows(
+    visit,
+    rows.flatMap(({ actor, shown }) =>
+      [...shown.keys()].flatMap((key) =>
+        actor && linkedKeys(key).length > 0 ? { actorId: actor.id, key } : [],
+      ),
+    ),
+  );
   const sentences = [
     (changeId !== null || wrong === 0) && countsText(counts, lang),
     wrong > 0 && tableWords.notSaved[lang](wrong),
@@ -107,7 +109,7 @@ export const saveGridCells: Screen = async (visit) => {
     message: sentences.filter(Boolean).join(' '),
     undo: changeId && undoAddress(visit, changeId),
     rows: rows.map(({ actor, shown, faults }) => ({
-      row: actor && gridRow(visit, actor, shown),
+      row: actor && gridRow(visit, actor, [...shown, ...Object.entries(linked.get(actor.id)?.cells ?? {})]),
       faults: Object.fromEntries(faults),
     })),
     ...(ask && { questions: openQuestions(questions, lang) }),
@@ -122,21 +124,16 @@ export const undoInGrid: Screen = async (visit) => {
   const cells = done.ok ? done.value : [];
   const change = found((await readChanges(ctx, id))[0]);
   const fields = await readTableFields(ctx);
-  const edited = Map.groupBy(
+  const edited = await latestRows(
+    visit,
     cells.filter((cell) => effectOf(cell) === 'edited'),
-    (cell) => cell.actorId,
   );
-  const keys = cells.map((cell) => cell.key);
-  const actors = await readActors(ctx, { ids: [...edited.keys()] }, keys);
   const skipped = skippedText(change, { lang, fields, names: await namesOf(ctx, [change]) });
   return privateJson({
     message: `${tableWords.undone[lang]} ${skipped}`.trim(),
     undo: null,
-    rows: actors.map((actor) => {
-      const own = fields.filter((field) => edited.get(actor.id)?.some((cell) => cell.key === field.key));
-      return { row: rowWith(visit, actor, own), faults: {} };
-    }),
+    rows: [...edited.values()].map((row) => ({ row, faults: {} })),
     removed: [...addedActors(cells)],
-    needsReload: keys.includes('archived'),
+    needsReload: cells.some((cell) => cell.key === 'archived'),
   });
 };

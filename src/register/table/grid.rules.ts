@@ -1,15 +1,26 @@
 // What the grid and the server send each other. Every cell is a text in the reader's language.
 
+export interface GridChoice {
+  readonly label: string;
+  readonly colour: string | null;
+}
+
 export interface GridColumn {
   readonly id: string;
+  /** Its name in the address, in `tri` and `colonne`. */
+  readonly listId: string;
   readonly head: string;
   readonly isEditable: boolean;
   readonly isNumber: boolean;
   readonly isPrivate: boolean;
-  /** The labels to choose from; null where any text is typed. */
-  readonly choices: readonly string[] | null;
+  /** Null where any text is typed. */
+  readonly choices: readonly GridChoice[] | null;
   /** Several choices may be ticked. */
   readonly isMultiple: boolean;
+  readonly link: 'link' | 'email' | 'phone' | null;
+  /** The address of the form that renames it and takes new choices; null unless it is an own column that the reader may configure. */
+  readonly settings: string | null;
+  readonly takesChoices: boolean;
 }
 
 /** Between the labels of a cell that holds several. */
@@ -21,13 +32,42 @@ export interface GridRow {
   readonly key: string;
   readonly href: string;
   readonly cells: Readonly<Record<string, string>>;
+  /** The only columns that can be edited, for a member outside the directory. */
+  readonly editable?: readonly string[];
+  /** The key of its group. */
+  readonly group?: string;
 }
 
-export interface GridBlock<Words> {
+export interface GridGroup {
+  readonly key: string;
+  readonly label: string;
+  readonly colour: string | null;
+  readonly count: number;
+  /** By column. */
+  readonly sums: Readonly<Record<string, { readonly text: string; readonly coverage: string | null }>>;
+}
+
+export interface GridBlock {
   readonly total: number;
   readonly rows: readonly GridRow[];
   readonly columns: readonly GridColumn[];
+  /** In the order of the rows. Empty unless the address asks for groups. */
+  readonly groups: readonly GridGroup[];
+}
+
+/** What comes with the page. */
+export interface GridPage<Words> extends GridBlock {
   readonly words: Words;
+  /** The view that a column's form returns to, where the next rows are read, and where cells are saved. */
+  readonly addresses: {
+    readonly view: string;
+    readonly rows: string;
+    readonly save: string;
+    readonly newColumn: string | null;
+  };
+  readonly canAddRows: boolean;
+  /** The row of the side panel, which may be further down than the first ones. */
+  readonly open: GridRow | null;
 }
 
 export interface TypedCell {

@@ -1,10 +1,10 @@
 // The table as a shared list: what the page without scripts, the grid, the exports and the bulk actions all start from.
 
 import { counted } from '#kit/base/grammar.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang } from '#kit/base/i18n.ts';
 import { valueList } from '#kit/fields/field.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { ChoiceFilter, Group, List, ListChoice, Panel, RowReader } from '#kit/lists/list.ts';
+import type { ChoiceFilter, Group, List, Panel, RowReader } from '#kit/lists/list.ts';
 import { type ListQuery, queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
 import { contactWords } from '../contacts/messages.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
@@ -17,7 +17,8 @@ import { everyActor } from '../model/filters.rules.ts';
 import { matchedActors } from '../search/filters.queries.ts';
 import { actingOf } from './change.actions.ts';
 import { tablePath } from './change.rules.ts';
-import { listColumn } from './columns.rules.ts';
+import { listChoices } from './columns.rules.ts';
+import { type GridSource, pageColumn } from './grid-data.component.tsx';
 import { type TableOrder, tableOrder } from './matching.queries.ts';
 import { tableWords } from './messages.ts';
 import {
@@ -42,15 +43,6 @@ export function nameOf(actor: StoredActor): string {
   return String(actor.values['name']);
 }
 
-export function choicesOf(field: Field, lang: Lang): ListChoice[] {
-  return field.choices.map(({ code, label, parent, colour }) => ({
-    value: code,
-    label: label[lang],
-    parent,
-    colour,
-  }));
-}
-
 export async function actorTable(visit: Visit): Promise<ActorTable> {
   const { ctx, lang } = visit;
   actingOf(visit);
@@ -65,12 +57,19 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
   };
   const ranks = async (): Promise<readonly number[]> => (await ordered()).ranks;
   const groups = async (): Promise<readonly Group[]> => (await ordered()).groups;
-  const rows: RowReader<StoredActor> = async (slice) => {
+  const read: RowReader<StoredActor> = async (slice) => {
     const all = await ranks();
     const wanted = slice ? all.slice(slice.offset, slice.offset + slice.limit) : all;
     const actors: StoredActor[] = [];
     for await (const batch of actorBatches(ctx, wanted, keys)) actors.push(...batch);
     return { rows: actors, total: all.length };
+  };
+  // The plain table and the grid both start with the same rows.
+  const slices = new Map<string, ReturnType<typeof read>>();
+  const rows: RowReader<StoredActor> = (slice) => {
+    const asked = slices.get(JSON.stringify(slice)) ?? read(slice);
+    slices.set(JSON.stringify(slice), asked);
+    return asked;
   };
   const link = (actor: StoredActor) => <a href={visit.href(`/acteurs/${actor.slug}`)}>{nameOf(actor)}</a>;
   const list: List<StoredActor> = {
@@ -91,7 +90,7 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
     columns: [
       { id: 'id', head: w.id, type: 'text', isId: true, sortable: false, value: (actor) => actor.slug },
       ...fields.map((field) => ({
-        ...listColumn(field, lang, year),
+        ...pageColumn(field, lang, year),
         ...(field.key === 'name' && { cell: link }),
       })),
       {
@@ -142,7 +141,7 @@ async function membershipFilters({ ctx, lang }: Visit): Promise<ChoiceFilter<Sto
   ];
 }
 
-async function choiceFilters(
+export async function choiceFilters(
   { ctx, lang }: Visit,
   fields: readonly Field[],
 ): Promise<ChoiceFilter<StoredActor>[]> {
@@ -153,7 +152,7 @@ async function choiceFilters(
     .map((code) => ({ value: code, label: facetName('commune', code)?.[lang] ?? code, plain: true }))
     .sort((a, b) => collator.compare(a.label, b.label));
   return fields.flatMap((field) => {
-    const choices = field.key === 'commune' ? towns : choicesOf(field, lang);
+    const choices = field.key === 'commune' ? towns : listChoices(field, lang);
     if (choices.length === 0 && field.key !== 'commune') return [];
     const held = (actor: StoredActor): readonly string[] => valueList(field.read(actor));
     return {
@@ -168,4 +167,16 @@ async function choiceFilters(
           : held,
     };
   });
+}
+
+export function tableSource({ ctx }: Visit, table: ActorTable): GridSource<StoredActor> {
+  const keys = table.fields.map((field) => field.key);
+  return {
+    list: table,
+    query: table.query,
+    fields: new Map(table.fields.map((field) => [field.key, field])),
+    edited: (actor) => actor,
+    find: async (key) =>
+      (/^\d{1,9}$/.test(key) ? await readActors(ctx, { ranks: [Number(key)] }, keys) : [])[0],
+  };
 }

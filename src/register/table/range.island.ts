@@ -2,8 +2,8 @@
 import type { GridApi } from 'ag-grid-community';
 import { clipboardText, readClipboard } from './clipboard.rules.ts';
 import type { GridColumn } from './grid.rules.ts';
-import type { GridWords } from './grid-words.rules.ts';
-import { type Paste, type Sheet, type SheetRow, textAt } from './sheet.island.ts';
+import { fill, type GridWords } from './grid-words.rules.ts';
+import { canEdit, type Paste, type Sheet, type SheetRow, textAt } from './sheet.island.ts';
 
 interface Place {
   readonly row: number;
@@ -16,7 +16,8 @@ interface Parts {
   readonly api: GridApi<SheetRow>;
   readonly box: HTMLElement;
   readonly sheet: Sheet;
-  readonly columns: readonly GridColumn[];
+  /** In the order shown. */
+  columns(): readonly GridColumn[];
   readonly words: GridWords;
   say(message: string): void;
 }
@@ -52,6 +53,7 @@ export class CellRange {
   /** Where the focus was when the range last followed it. */
   #focused: Place | null = null;
   #isExtending = false;
+  #isDescribed = false;
 
   constructor(parts: Parts, signal: AbortSignal) {
     this.#parts = parts;
@@ -74,7 +76,7 @@ export class CellRange {
   }
 
   #indexOf(column: string | undefined): number {
-    return this.#parts.columns.findIndex((one) => one.id === column);
+    return this.#parts.columns().findIndex((one) => one.id === column);
   }
 
   #bounds(): { top: number; left: number; height: number; width: number } {
@@ -97,6 +99,29 @@ export class CellRange {
     this.#corner = place;
     if (!extend || !this.#anchor) this.#anchor = place;
     this.#parts.api.refreshCells();
+    this.#describe();
+  }
+
+  /** Forgets the range, when other rows or columns take its place. */
+  clear(): void {
+    this.#focused = null;
+    this.#moveTo(null, false);
+  }
+
+  /** Says the range's size and corners, so that nobody clears it unawares. */
+  #describe(): void {
+    const { sheet, columns, words, say } = this.#parts;
+    const { top, left, height, width } = this.#bounds();
+    const rows = sheet.rows.slice(top, top + height).filter((row) => !row.heads);
+    const [first, last] = [rows[0], rows.at(-1)];
+    const wasRange = this.#isDescribed;
+    this.#isDescribed = rows.length * width > 1;
+    if (wasRange && !this.#isDescribed) say(words.hint);
+    if (!first || !last || !this.#isDescribed) return;
+    const corner = (row: SheetRow, column: number): string =>
+      `${textAt(row, 'name') || words.newRow}, ${columns()[column]?.head}`;
+    const corners = { from: corner(first, left), to: corner(last, left + width - 1) };
+    say(fill(words.range, { cells: rows.length * width, rows: rows.length, columns: width, ...corners }));
   }
 
   /**
@@ -144,38 +169,61 @@ export class CellRange {
     this.#followFocus();
     this.#isExtending = event.shiftKey && /^(Arrow|Page|Home|End)/.test(key);
     if (!this.#isOnCell()) return;
+    const isTyping = /^(?:\S|Enter|F2)$/.test(key) && !event.ctrlKey && !event.metaKey && !event.altKey;
+    if (
+      isTyping &&
+      document.activeElement?.ariaReadOnly === 'true' &&
+      document.activeElement.matches('.grid-read-only')
+    )
+      this.#parts.say(this.#parts.words.cannotEdit);
     if (key === 'Delete' || key === 'Backspace') this.#fill('');
-    else if (key === 'Enter' && event.altKey) document.activeElement?.querySelector('a')?.click();
     else if (key === 'z' && (event.ctrlKey || event.metaKey)) this.#parts.sheet.undo();
     else return;
     event.preventDefault();
     event.stopPropagation();
   }
 
+  /** Without the rows that head groups. */
+  #rowsIn(top: number, end?: number): SheetRow[] {
+    return this.#parts.sheet.rows.slice(top, end).filter((row) => !row.heads);
+  }
+
   #write(top: number, left: number, block: Block, paste?: Paste): void {
-    const { sheet, columns } = this.#parts;
+    const { sheet, say, words } = this.#parts;
+    const [rows, columns] = [this.#rowsIn(top), this.#parts.columns()];
     const edits = block.flatMap((line, y) =>
       line.flatMap((text, x) => {
-        const row = sheet.rows[top + y];
-        const column = columns[left + x];
-        return row && column?.isEditable ? [{ row, column: column.id, text, paste }] : [];
+        const [row, column] = [rows[y], columns[left + x]];
+        return row && column && canEdit(row, column) ? [{ row, column: column.id, text, paste }] : [];
       }),
     );
+    this.#isDescribed = false;
+    if (edits.length === 0) say(words.cannotEdit);
+    else if (edits.every(({ row, column, text }) => text + textAt(row, column) === ''))
+      say(words.alreadyEmpty);
     sheet.save(edits);
   }
 
   #fill(text: string, paste?: Paste): void {
     const { top, left, height, width } = this.#bounds();
-    this.#write(top, left, Array(height).fill(Array(width).fill(text)), paste);
+    if (height > 0)
+      this.#write(
+        top,
+        left,
+        Array(this.#rowsIn(top, top + height).length).fill(Array(width).fill(text)),
+        paste,
+      );
   }
 
   #copy(event: ClipboardEvent): void {
-    const { sheet, columns, say, words } = this.#parts;
+    const { columns, say, words } = this.#parts;
     this.#followFocus();
     const { top, left, height, width } = this.#bounds();
     if (height === 0 || !this.#isOnCell()) return;
-    const ids = columns.slice(left, left + width).map((one) => one.id);
-    const block = sheet.rows.slice(top, top + height).map((row) => ids.map((id) => textAt(row, id)));
+    const ids = columns()
+      .slice(left, left + width)
+      .map((one) => one.id);
+    const block = this.#rowsIn(top, top + height).map((row) => ids.map((id) => textAt(row, id)));
     event.clipboardData?.setData('text/plain', clipboardText(block));
     event.clipboardData?.setData(ownCopy, document.documentElement.lang);
     event.preventDefault();
@@ -184,7 +232,8 @@ export class CellRange {
   }
 
   async #paste(event: ClipboardEvent): Promise<void> {
-    const { api, sheet, columns, say, words } = this.#parts;
+    const { api, sheet, say, words } = this.#parts;
+    const columns = this.#parts.columns();
     this.#followFocus();
     const { top, left, height } = this.#bounds();
     const text = event.clipboardData?.getData('text/plain');
@@ -199,14 +248,17 @@ export class CellRange {
     if (block.length === 1 && first.length === 1) return this.#fill(first[0] ?? '', paste);
     if (block.some((line) => line.slice(columns.length - left).some((cell) => cell !== '')))
       return say(words.tooWide);
-    const isNew = sheet.rows[top]?.saved === null;
-    if (!isNew && !(await sheet.load(top + block.length))) return;
+    const isNew = this.#rowsIn(top)[0]?.saved === null;
+    if (!isNew && !(await sheet.load(top + block.length + sheet.page.groups.length))) return;
     // From a new row, every line is a new row: no organisation below is overwritten.
-    const next = isNew ? sheet.rows.findIndex((row, index) => index > top && row.saved !== null) : -1;
-    const end = next < 0 ? sheet.rows.length : next;
-    sheet.insert(end, Math.max(0, top + block.length - end));
+    const below = this.#rowsIn(top);
+    const next = isNew ? below.find((row) => row.saved !== null) : undefined;
+    const missing = block.length - (next ? below.indexOf(next) : below.length);
+    if (missing > 0 && !sheet.page.canAddRows) return say(words.tooLong);
+    if (missing > 0) sheet.insert(next ? sheet.rows.indexOf(next) : sheet.rows.length, missing);
+    const bottom = sheet.rows.indexOf(this.#rowsIn(top)[block.length - 1] as SheetRow);
     this.#anchor = { row: top, column: left };
-    this.#corner = { row: top + block.length - 1, column: Math.min(left + first.length, columns.length) - 1 };
+    this.#corner = { row: bottom, column: Math.min(left + first.length, columns.length) - 1 };
     this.#write(top, left, block, paste);
     api.refreshCells();
   }

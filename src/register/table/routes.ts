@@ -2,11 +2,14 @@ import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { organisationsForm } from '../memberships/bulk.page.tsx';
+import { bulkForm, organisationsForm } from '../memberships/bulk.page.tsx';
+import { undoForm as membersUndoForm } from '../memberships/list.page.tsx';
+import { membersPath } from '../memberships/rules.ts';
 import { archiveForm, confirmationForm, restorationForm, tableSelection, valueForm } from './bulk.page.tsx';
 import { readGridRows, saveGridCells, undoInGrid } from './grid.page.ts';
 import { showHistory, undoForm } from './history.page.tsx';
 import { actorTable } from './list.page.tsx';
+import { memberList, showMembers } from './members.page.tsx';
 import { showTable, viewDeletion, viewForm } from './table.page.tsx';
 
 const edit = those(registerPermissions, 'actor.edit');
@@ -29,5 +32,15 @@ export const tableRoutes: readonly Route[] = [
     '/territoire/acteurs/vues/suppression',
     edit,
     viewDeletion.postOn((visit) => showTable(visit)),
+  ),
+  ...listRoutes(membersPath, { readers: edit, writers: edit, load: memberList }),
+  ...form(`${membersPath}/selection/paiement`, edit, bulkForm('markPaid', memberList)),
+  ...form(`${membersPath}/selection/renouvellement`, edit, bulkForm('renew', memberList)),
+  ...form(`${membersPath}/selection/suppression`, edit, bulkForm('delete', memberList)),
+  at(
+    'POST',
+    `${membersPath}/annulation`,
+    edit,
+    membersUndoForm.postOn((visit) => showMembers(visit)),
   ),
 ];

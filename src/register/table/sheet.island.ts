@@ -1,6 +1,18 @@
 // The rows that the grid holds, and their exchanges with the server.
-import type { GridAnswer, GridBlock, GridQuestion, GridRow, TypedRow } from './grid.rules.ts';
+
+import { parsePage } from './element.island.ts';
+import type {
+  GridAnswer,
+  GridBlock,
+  GridColumn,
+  GridPage,
+  GridQuestion,
+  GridRow,
+  TypedRow,
+} from './grid.rules.ts';
+import { listSeparator } from './grid.rules.ts';
 import type { GridWords } from './grid-words.rules.ts';
+import { RowSections, randomKey, type Section } from './sections.rules.ts';
 
 /** Cells pasted together from another program, which are read in one way. */
 export interface Paste {
@@ -21,6 +33,8 @@ export interface SheetRow {
   saved: GridRow | null;
   /** What was typed and is not saved, by column. */
   readonly entries: Map<string, Entry>;
+  /** Set on the row that heads a group, which has no cells of its own. */
+  readonly heads?: Section<SheetRow>;
 }
 
 export interface Edit {
@@ -34,13 +48,28 @@ export interface SheetListener {
   changed(rows: readonly SheetRow[]): void;
   say(message: string, canUndo?: boolean): void;
   answered(answer: GridAnswer): void;
+  choicesAdded(): void;
 }
 
 export function textAt(row: SheetRow, column: string): string {
   return row.entries.get(column)?.text ?? row.saved?.cells[column] ?? '';
 }
 
-export async function fetchBlock(address: string, offset: number): Promise<GridBlock<GridWords>> {
+export function canEdit(row: SheetRow | undefined, column: GridColumn): boolean {
+  return (
+    row !== undefined && !row.heads && column.isEditable && (row.saved?.editable?.includes(column.id) ?? true)
+  );
+}
+
+export function labelsOf(column: GridColumn, text: string): string[] {
+  return text === '' ? [] : column.isMultiple ? text.split(listSeparator) : [text];
+}
+
+function newRow(saved: GridRow | null): SheetRow {
+  return { localId: saved ? `row ${saved.key}` : randomKey(), saved, entries: new Map() };
+}
+
+async function fetchBlock(address: string, offset: number): Promise<GridBlock> {
   const url = new URL(address, location.href);
   url.searchParams.set('debut', String(offset));
   return (await checked(fetch(url))).json();
@@ -55,49 +84,126 @@ async function checked(request: Promise<Response>): Promise<Response> {
   return response;
 }
 
-function randomKey(): string {
-  return crypto.getRandomValues(new Uint32Array(4)).join('-');
-}
+/** A block still brings new rows after a long paste. */
+const slackMax = 200;
 
 export class Sheet {
+  /** What the grid shows: the rows that head groups, and the rows of the open groups. */
   rows: SheetRow[] = [];
   /** The addresses that undo this page's changes, the latest last. */
   readonly undos: string[] = [];
-  readonly #addresses: { readonly rows: string; readonly save: string };
-  readonly #words: GridWords;
+  #page: GridPage<GridWords>;
+  #sections: RowSections<SheetRow>;
   readonly #listener: SheetListener;
-  /** Where the next block starts; null once the last one is here. */
-  #offset: number | null = 0;
   /** Edited rows may have left the filter or moved, so the next block starts that much earlier. */
   #edited = 0;
+  /** Why a new choice was refused. It says more than the fault of the cell that is saved next. */
+  #choiceRefusal: string | null = null;
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(root: HTMLElement, first: GridBlock<GridWords>, listener: SheetListener) {
-    this.#addresses = { rows: root.dataset['grid'] ?? '', save: root.dataset['save'] ?? '' };
-    this.#words = first.words;
+  constructor(page: GridPage<GridWords>, folded: readonly string[], listener: SheetListener) {
+    this.#page = page;
     this.#listener = listener;
-    this.#append(first, 0);
+    this.#sections = new RowSections(page, folded, newRow);
+    this.#arrange();
+  }
+
+  get page(): GridPage<GridWords> {
+    return this.#page;
+  }
+
+  get #words(): GridWords {
+    return this.#page.words;
   }
 
   get isComplete(): boolean {
-    return this.#offset === null;
+    return this.#sections.nextOffset === null;
   }
 
-  /** Inserts empty rows. */
+  /** Those of folded groups too. */
+  get loaded(): SheetRow[] {
+    return this.#sections.all.flatMap((section) => section.rows);
+  }
+
+  /** Starts again from another page's first rows. */
+  reset(page: GridPage<GridWords>, folded: readonly string[]): void {
+    this.#page = page;
+    this.#sections = new RowSections(page, folded, newRow);
+    this.#edited = 0;
+    this.#arrange();
+  }
+
+  /** Takes the newer cells and sums of the same view, and leaves each row where it is. */
+  update(page: GridPage<GridWords>, { withCells = true } = {}): void {
+    this.#page = page;
+    this.#sections.updateGroups(page.groups);
+    this.#takeCells(withCells ? [...page.rows, ...(page.open ? [page.open] : [])] : []);
+  }
+
+  /** The same for the rows that came after the page. */
+  readAgain(): void {
+    void this.#inTurn(async () => {
+      for (let offset = this.#page.rows.length; offset < this.#sections.lastLoaded; ) {
+        const { rows } = await fetchBlock(this.#page.addresses.rows, offset);
+        if (rows.length === 0) return;
+        this.#takeCells(rows);
+        offset += rows.length;
+      }
+    });
+  }
+
+  #takeCells(rows: readonly GridRow[]): void {
+    const latest = new Map(rows.map((row) => [row.id, row]));
+    const touched = this.loaded.filter((row) => row.saved && latest.has(row.saved.id));
+    for (const row of touched) this.#merge(row, latest.get(row.saved?.id ?? '') ?? null);
+    this.#listener.changed([...touched, ...this.rows.filter((row) => row.heads)]);
+  }
+
+  /** Folds or unfolds a group, and answers the keys of the folded ones. */
+  toggle(section: Section<SheetRow>): string[] {
+    section.isFolded = !section.isFolded;
+    this.#arrange();
+    this.#listener.changed(this.rows.filter((row) => row.heads));
+    return this.#sections.all.flatMap(({ group, isFolded }) => (group && isFolded ? [group.key] : []));
+  }
+
+  /** Inserts empty rows before the one at this place. */
   insert(index: number, count: number): void {
-    const rows = Array.from({ length: count }, () => this.#newRow(null));
-    this.rows = this.rows.toSpliced(index, 0, ...rows);
+    const rows = Array.from({ length: count }, () => newRow(null));
+    this.#sections.insert(
+      rows,
+      this.rows.slice(index).find((row) => !row.heads),
+    );
+    this.#arrange();
   }
 
   /** Reads blocks until there are that many rows, or no more. False if the server did not answer. */
   load(count: number): Promise<boolean> {
     return this.#inTurn(async () => {
-      const before = this.rows.length;
-      while (this.#offset !== null && this.rows.length < count) {
-        const offset = Math.max(0, this.#offset - this.#edited);
-        this.#append(await fetchBlock(this.#addresses.rows, offset), offset);
+      const [sections, before] = [this.#sections, this.rows];
+      while (sections.nextOffset !== null && this.rows.length < count) {
+        const offset = Math.max(0, sections.nextOffset - Math.min(this.#edited, slackMax));
+        const block = await fetchBlock(this.#page.addresses.rows, offset);
+        if (sections !== this.#sections) return;
+        sections.append(block, offset);
+        this.#edited = 0;
+        this.#arrange();
       }
-      if (this.rows.length > before) this.#listener.changed([]);
+      if (this.rows !== before) this.#listener.changed([]);
+    });
+  }
+
+  /** Adds to an own column the choices that this text names and that it lacks, through the column's form. */
+  addChoices(column: GridColumn, text: string): void {
+    const names = labelsOf(column, text).filter((name) => !column.choices?.some((one) => one.label === name));
+    const { settings } = column;
+    if (!column.takesChoices || settings === null || names.length === 0) return;
+    void this.#inTurn(async () => {
+      const body = new URLSearchParams({ choices: names.join('\n'), once: randomKey() });
+      const answer = await fetch(settings, { method: 'POST', body, redirect: 'manual' });
+      if (answer.status !== 422) return this.#listener.choicesAdded();
+      this.#choiceRefusal =
+        parsePage(await answer.text()).querySelector('.error-summary li')?.textContent ?? null;
     });
   }
 
@@ -120,7 +226,7 @@ export class Sheet {
       const entry = row.entries.get(column);
       if (entry) sent.set(row, (sent.get(row) ?? new Map()).set(column, entry));
     }
-    this.#keepEmptyRow();
+    this.#arrange();
     this.#listener.changed(edits.map((one) => one.row));
     if (sent.size === 0) return;
     this.#listener.say(this.#words.saving);
@@ -134,14 +240,16 @@ export class Sheet {
   }
 
   unsaved(): (Edit & Entry)[] {
-    return this.rows.flatMap((row) => [...row.entries].map(([column, entry]) => ({ ...entry, row, column })));
+    return this.loaded.flatMap((row) =>
+      [...row.entries].map(([column, entry]) => ({ ...entry, row, column })),
+    );
   }
 
   discard(): void {
-    const rows = this.rows.filter((row) => row.entries.size > 0);
+    const rows = this.loaded.filter((row) => row.entries.size > 0);
     for (const row of rows) row.entries.clear();
-    this.rows = this.rows.filter((row) => row.saved !== null);
-    this.#keepEmptyRow();
+    this.#sections.keep((row) => row.saved !== null);
+    this.#arrange();
     this.#listener.changed(rows);
   }
 
@@ -153,8 +261,9 @@ export class Sheet {
       this.undos.pop();
       const latest = new Map(answer.rows.map(({ row }) => [row?.id, row]));
       const removed = new Set(answer.removed);
-      this.rows = this.rows.filter((row) => !removed.has(row.saved?.id ?? ''));
-      const touched = this.rows.filter((row) => row.saved && latest.has(row.saved.id));
+      this.#sections.keep((row) => !removed.has(row.saved?.id ?? ''));
+      this.#arrange();
+      const touched = this.loaded.filter((row) => row.saved && latest.has(row.saved.id));
       for (const row of touched) this.#merge(row, latest.get(row.saved?.id) ?? null);
       this.#edited += answer.rows.length + removed.size;
       this.#listener.changed(touched);
@@ -174,7 +283,7 @@ export class Sheet {
     const origin =
       paste ?? [...sent.values()].flatMap((one) => [...one.values()]).find((one) => one.paste)?.paste;
     const fields = { rows: JSON.stringify(rows), ...(origin && { asks: 'yes', ...origin.answers }) };
-    const answer = await this.#post(this.#addresses.save, fields);
+    const answer = await this.#post(this.#page.addresses.save, fields);
     if (origin) origin.questions = answer.questions ?? [];
     for (const [index, [row, entries]] of [...sent].entries()) {
       const { row: latest = null, faults = {} } = answer.rows[index] ?? {};
@@ -183,8 +292,13 @@ export class Sheet {
         if (latest && !(column in faults) && row.entries.get(column) === entry) row.entries.delete(column);
         else entry.fault = null;
       for (const [column, fault] of Object.entries(faults))
-        row.entries.set(column, { text: textAt(row, column), paste: row.entries.get(column)?.paste, fault });
+        row.entries.set(column, {
+          text: textAt(row, column),
+          paste: row.entries.get(column)?.paste,
+          fault: this.#choiceRefusal ?? fault,
+        });
     }
+    this.#choiceRefusal = null;
     this.#edited += sent.size;
     if (answer.undo) this.undos.push(answer.undo);
     this.#listener.changed([...sent.keys()]);
@@ -193,7 +307,7 @@ export class Sheet {
 
   /** Only the cells concerned come back, so another cell never changes under the person who is editing it. */
   #merge(row: SheetRow, latest: GridRow | null): void {
-    if (latest) row.saved = { ...latest, cells: { ...row.saved?.cells, ...latest.cells } };
+    if (latest) row.saved = { ...latest, ...row.saved, cells: { ...row.saved?.cells, ...latest.cells } };
   }
 
   async #post(address: string, fields: Readonly<Record<string, string>>): Promise<GridAnswer> {
@@ -217,20 +331,18 @@ export class Sheet {
     return turn;
   }
 
-  #append({ rows, total }: GridBlock<GridWords>, offset: number): void {
-    const known = new Set(this.rows.map((row) => row.saved?.id));
-    this.rows = this.rows.concat(rows.filter((row) => !known.has(row.id)).map((row) => this.#newRow(row)));
-    this.#offset = rows.length > 0 && offset + rows.length < total ? offset + rows.length : null;
-    this.#edited = 0;
-    this.#keepEmptyRow();
-  }
-
-  #keepEmptyRow(): void {
-    const last = this.rows.at(-1);
-    if (this.isComplete && (!last || last.saved || last.entries.size > 0)) this.insert(this.rows.length, 1);
-  }
-
-  #newRow(saved: GridRow | null): SheetRow {
-    return { localId: randomKey(), saved, entries: new Map() };
+  /** Makes `rows` a new array only if it differs, since the grid then draws again. */
+  #arrange(): void {
+    const last = this.#sections.all.at(-1)?.rows.at(-1);
+    if (this.#page.canAddRows && this.isComplete && (!last || last.saved || last.entries.size > 0))
+      this.#sections.insert([newRow(null)], undefined);
+    const before = new Map(this.rows.map((row) => [row.heads, row]));
+    const rows = this.#sections.shown.flatMap((section) => {
+      const { group, isFolded } = section;
+      if (!group) return section.rows;
+      const head = before.get(section) ?? { ...newRow(null), localId: `group ${group.key}`, heads: section };
+      return isFolded ? [head] : [head, ...section.rows];
+    });
+    if (rows.length !== this.rows.length || rows.some((row, at) => row !== this.rows[at])) this.rows = rows;
   }
 }

@@ -25,7 +25,6 @@ import { inboxPath } from '../inbox/decision.rules.ts';
 import { inboxWords } from '../inbox/messages.ts';
 import { inboxTasks } from '../inbox/origins.page.ts';
 import { countMatchStates } from '../matching/queue.queries.ts';
-import { memberWords } from '../memberships/messages.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { mapSettingsWords } from '../settings/map.messages.ts';
 import { taxonomyWords } from '../settings/taxonomy.messages.ts';
@@ -37,7 +36,7 @@ const tools: readonly Tool[] = [
   shortcut('/acteurs/nouveau', editWords.add),
   shortcut('/acteurs/imports/nouveau', editWords.importSpreadsheet),
   tab('inbox', inboxPath, inboxWords.title),
-  tab('directory', '/territoire/acteurs', { fr: 'Tableau', en: 'Table' }),
+  tab('directory', '/territoire/acteurs', { fr: 'Tableau', en: 'Table' }, ['/territoire/adherents']),
   tab('directory', '/acteurs', { fr: 'Annuaire public', en: 'Public directory' }, ['/acteurs']),
   tab('directory', '/territoire/contacts', { fr: 'Contacts', en: 'Contacts' }),
   tab('directory', '/acteurs/faits-entreprises', { fr: 'Levées et comptes', en: 'Funding and accounts' }),
@@ -51,7 +50,6 @@ const tools: readonly Tool[] = [
     tab('directory', '/territoire/logos/import', { fr: 'Logos', en: 'Logos' }),
   ]),
   tab('directory', '/territoire/archives', { fr: 'Archives', en: 'Archive' }),
-  tab('community', '/territoire/adherents', memberWords.title),
   tab('surveys', '/territoire/enquetes', campaignWords.title),
   tab('figures', '/acteurs/tableau', { fr: 'Tableau de bord', en: 'Dashboard' }, [
     '/acteurs/tableau',

@@ -1,0 +1,162 @@
+// A list as the grid reads it: its columns, its groups and a block of rows.
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { may } from '#kit/context/viewer.ts';
+import { isChoice, valueList } from '#kit/fields/field.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { defaultCell } from '#kit/lists/cells.tsx';
+import type { DataColumn, Group, List, Slice } from '#kit/lists/list.ts';
+import {
+  isShown,
+  type ListQuery,
+  offeredColumns,
+  queryParameters,
+  withParameters,
+} from '#kit/lists/query.ts';
+import { readSlice } from '#kit/lists/rows.ts';
+import { colourOf } from '#kit/lists/values.ts';
+import { registerPermissions } from '../core/permissions.ts';
+import type { Field, StoredActor } from '../fields/field.rules.ts';
+import { tablePath } from './change.rules.ts';
+import { cellText, isEditable, listChoices, listColumn } from './columns.rules.ts';
+import type { GridBlock, GridColumn, GridGroup, GridPage, GridRow } from './grid.rules.ts';
+import { type GridWords, gridWords } from './grid-words.rules.ts';
+
+export interface GridSource<Row extends StoredActor> {
+  readonly list: List<Row>;
+  readonly query: ListQuery<Row>;
+  /** By the id of their column in the list. */
+  readonly fields: ReadonlyMap<string, Field>;
+  /** The row as `saveCells` finds it. */
+  edited(row: Row): StoredActor;
+  find(key: string): Promise<Row | undefined>;
+}
+
+export function gridRow(
+  visit: Visit,
+  { id, slug, rank }: Omit<StoredActor, 'values'>,
+  cells: Iterable<readonly [string, string]>,
+): GridRow {
+  return { id, key: String(rank), href: visit.href(`/acteurs/${slug}`), cells: Object.fromEntries(cells) };
+}
+
+export function rowWith(visit: Visit, actor: StoredActor, fields: readonly Field[]): GridRow {
+  const cells = fields.map((field) => [field.key, cellText(field, actor, visit.lang)] as const);
+  const editable = fields.filter((field) => isEditable(field, actor)).map((field) => field.key);
+  return { ...gridRow(visit, actor, cells), ...(actor.slug === '' && { editable }) };
+}
+
+/** A column of the plain table, whose choices look as they do in the grid. */
+export function pageColumn(field: Field, lang: Lang, year: number): DataColumn<StoredActor> {
+  const column = listColumn(field, lang, year);
+  if (field.choices.length === 0) return column;
+  const [choices, value] = [listChoices(field, lang), (actor: StoredActor) => valueList(field.read(actor))];
+  return {
+    ...column,
+    cell: defaultCell({ id: column.id, head: column.head, type: 'choices', choices, value }, lang),
+  };
+}
+
+function shownFields<Row extends StoredActor>({ list, query, fields }: GridSource<Row>): Map<string, Field> {
+  const shown = offeredColumns(list).filter((column) => isShown(column, query));
+  return new Map(shown.flatMap(({ id }) => [...fields].filter(([listId]) => listId === id)));
+}
+
+function mayConfigure({ viewer, ctx }: Visit): boolean {
+  return may(viewer, registerPermissions, 'register.configure', ctx.territory?.id);
+}
+
+function gridColumn(visit: Visit, listId: string, field: Field): GridColumn {
+  const { key, type } = field;
+  const choices = listChoices(field, visit.lang);
+  const isConfigurable = field.own && mayConfigure(visit);
+  return {
+    id: key,
+    listId,
+    head: field.label[visit.lang],
+    isEditable: field.editable,
+    isNumber: type === 'number',
+    isPrivate: !field.public,
+    choices:
+      choices.length > 0
+        ? choices.map(({ label }, rank) => ({ label, colour: colourOf({ choices }, rank) }))
+        : null,
+    isMultiple: type === 'choices',
+    link: type === 'link' || type === 'email' || type === 'phone' ? type : null,
+    settings: isConfigurable ? visit.href(`/territoire/colonnes/${key.replace('col_', '')}`) : null,
+    takesChoices: isConfigurable && isChoice(field),
+  };
+}
+
+function gridGroup({ key, label, colour, keys, sums }: Group, fields: ReadonlyMap<string, Field>): GridGroup {
+  const byField = sums.map(({ column, text, coverage }) => [fields.get(column)?.key, { text, coverage }]);
+  return { key, label, colour, count: keys.length, sums: Object.fromEntries(byField) };
+}
+
+function sourceRow<Row extends StoredActor>(
+  visit: Visit,
+  source: GridSource<Row>,
+  fields: readonly Field[],
+  row: Row,
+): GridRow {
+  return { ...rowWith(visit, source.edited(row), fields), key: source.list.key(row) };
+}
+
+export async function gridBlock<Row extends StoredActor>(
+  visit: Visit,
+  source: GridSource<Row>,
+  slice: Slice,
+): Promise<GridBlock> {
+  const shown = shownFields(source);
+  const fields = [...shown.values()];
+  const { rows, total, groups } = await readSlice(source.list, source.query, visit.lang, slice);
+  let [rank, end] = [0, groups[0]?.keys.length ?? Infinity];
+  return {
+    total,
+    rows: rows.map((row, at) => {
+      while (slice.offset + at >= end) end += groups[++rank]?.keys.length ?? Infinity;
+      const group = groups[rank]?.key;
+      return { ...sourceRow(visit, source, fields, row), ...(group !== undefined && { group }) };
+    }),
+    columns: [...shown].map(([listId, field]) => gridColumn(visit, listId, field)),
+    groups: groups.map((group) => gridGroup(group, shown)),
+  };
+}
+
+/** The grid's place in the page, and its first rows. */
+export async function gridData<Row extends StoredActor>(
+  visit: Visit,
+  source: GridSource<Row>,
+): Promise<VNode> {
+  const { list, query } = source;
+  const isMain = list.path === tablePath;
+  const view = queryParameters({ ...query, collapsed: [] });
+  const openKey = visit.url.searchParams.get('fiche');
+  const block = await gridBlock(visit, source, { offset: 0, limit: 50 });
+  const open = openKey && (block.rows.find((row) => row.key === openKey) ?? (await source.find(openKey)));
+  const data: GridPage<GridWords> = {
+    ...block,
+    words: inLang(gridWords, visit.lang),
+    addresses: {
+      view: withParameters(list.path, view),
+      rows: visit.href(
+        withParameters(`${tablePath}/lignes.json`, isMain ? view : [['liste', 'adherents'], ...view]),
+      ),
+      save: visit.href(`${tablePath}/cellules.json`),
+      newColumn: mayConfigure(visit) ? visit.href('/territoire/colonnes/nouvelle') : null,
+    },
+    canAddRows: isMain,
+    open: !open
+      ? null
+      : 'cells' in open
+        ? open
+        : sourceRow(visit, source, [...shownFields(source).values()], open),
+  };
+  const json = JSON.stringify(data).replaceAll('<', '\\u003c');
+  return (
+    <>
+      <script type="application/json" id="grid-data" dangerouslySetInnerHTML={{ __html: json }} />
+      <div id="grid-frame" class="grid-frame" />
+    </>
+  );
+}

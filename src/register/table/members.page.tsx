@@ -1,0 +1,228 @@
+// A year's members as a view of the table: one row for each membership, with its organisation's columns.
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { List, Panel } from '#kit/lists/list.ts';
+import { listView } from '#kit/lists/list-view.tsx';
+import { queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
+import { page } from '#kit/ui/page.tsx';
+import { isContactKey } from '../contacts/cells.rules.ts';
+import type { OpenPanel } from '../core/panel.page.ts';
+import { tableField } from '../fields/describe.rules.ts';
+import type { Field, StoredActor } from '../fields/field.rules.ts';
+import { membershipColumns, membershipRow, reminderColumn } from '../memberships/cells.rules.ts';
+import {
+  askedRows,
+  askedYear,
+  isLapsedView,
+  listOf,
+  memberName,
+  noticeOf,
+  thisYear,
+  yearPath,
+} from '../memberships/list.page.tsx';
+import { memberWords } from '../memberships/messages.ts';
+import { readMemberships } from '../memberships/queries.ts';
+import { type Membership, membersPath, yearTotals } from '../memberships/rules.ts';
+import { type GridSource, gridData, pageColumn } from './grid-data.component.tsx';
+import { choiceFilters } from './list.page.tsx';
+import { currentYear, readActors, readTableFields } from './rows.queries.ts';
+import { newColumnAction, tableTabs } from './table.page.tsx';
+
+/** `editedId` is the organisation's id, or the membership's for a row that has only the membership's cells. */
+type MemberRow = Membership & StoredActor & { readonly editedId: string };
+
+interface MemberTable extends GridSource<MemberRow> {
+  readonly all: readonly Membership[];
+}
+
+const shownShipped = ['kind', 'commune'];
+
+/** In the order in which they follow the membership's own columns. */
+function organisationFields(fields: readonly Field[]): Field[] {
+  return [
+    reminderColumn,
+    ...fields.filter(({ key }) => [...shownShipped, 'domains'].includes(key)),
+    ...fields.filter(({ key }) => isContactKey(key)),
+    ...fields.filter(({ own }) => own),
+  ];
+}
+
+async function memberRows(
+  visit: Visit,
+  memberships: readonly Membership[],
+  keys: readonly string[],
+): Promise<MemberRow[]> {
+  const ids = memberships.flatMap(({ slug, actorId }) => (slug && actorId) || []);
+  const actors = new Map((await readActors(visit.ctx, { ids }, keys)).map((one) => [one.id, one]));
+  const met = new Set<string>();
+  return memberships.map((membership) => {
+    const actor = actors.get(membership.actorId ?? '');
+    // Two merged organisations may each have had a membership. The organisation's cells edit the first.
+    const editedId = actor && !met.has(actor.id) ? actor.id : membership.id;
+    met.add(editedId);
+    const own = {
+      ...membershipRow(membership).values,
+      name: memberName(membership, visit.lang),
+      courriel: membership.email,
+    };
+    return {
+      ...membership,
+      editedId,
+      slug: actor?.slug ?? '',
+      rank: actor?.rank ?? 0,
+      values: { ...actor?.values, ...own },
+    };
+  });
+}
+
+export async function memberTable(visit: Visit): Promise<MemberTable> {
+  const { ctx, lang } = visit;
+  const year = askedYear(visit) - Number(isLapsedView(visit));
+  const [all, tableFields] = [await readMemberships(ctx), await readTableFields(ctx)];
+  const others = organisationFields(tableFields);
+  const rows = await memberRows(
+    visit,
+    askedRows(visit, all),
+    others.map((field) => field.key),
+  );
+  const released = listOf(visit, rows);
+  const list: List<MemberRow> = {
+    ...released,
+    rows,
+    columns: [
+      ...released.columns,
+      ...others.map((field) => ({
+        ...pageColumn(field, lang, currentYear(ctx)),
+        exportOnly:
+          ![reminderColumn.key, ...shownShipped, 'contact', 'contact_email'].includes(field.key) &&
+          !field.own,
+        pageOnly: true,
+      })),
+    ],
+    filters: await choiceFilters(visit, others),
+  };
+  const [, category, dues, paid] = membershipColumns(year);
+  const readOnly = (
+    key: 'email' | 'organisation' | 'name' | 'year',
+    id: string,
+    type: Field['type'],
+  ): Field => ({
+    ...tableField(id, memberWords[key], type),
+    editable: false,
+  });
+  const own = {
+    adherent: tableFields
+      .filter(({ key }) => key === 'name')
+      .map((field) => ({ ...field, label: memberWords.member }))[0],
+    exercice: readOnly('year', 'exercice', 'text'),
+    organisation: readOnly('organisation', 'organisation', 'text'),
+    nom: readOnly('name', 'nom', 'text'),
+    courriel: readOnly('email', 'courriel', 'email'),
+    categorie: category && { ...category, label: memberWords.category },
+    cotisation: dues && { ...dues, label: memberWords.dues },
+    paiement: paid && { ...paid, label: memberWords.payment },
+  };
+  const fields = new Map(others.map((field) => [field.key, field]));
+  for (const [id, field] of Object.entries(own)) if (field) fields.set(id, field);
+  return {
+    all,
+    list,
+    fields,
+    query: readQuery(list, visit.url.searchParams),
+    edited: ({ editedId, id, slug, rank, values, year: own, organisation, name }) => ({
+      id: editedId,
+      slug: editedId === id ? '' : slug,
+      rank,
+      values: { ...values, exercice: String(own), organisation, nom: name },
+    }),
+    find: async (key) => rows.find((row) => row.id === key),
+  };
+}
+
+export async function memberList(visit: Visit): Promise<List<MemberRow>> {
+  return (await memberTable(visit)).list;
+}
+
+/** The organisation's panel, or else the little that is known of the member. */
+async function memberPanel(
+  visit: Visit,
+  row: MemberRow | undefined,
+  open?: OpenPanel,
+): Promise<Panel | null> {
+  if (!row) return null;
+  const w = inLang(memberWords, visit.lang);
+  const panel = row.slug === '' ? null : await open?.({ slug: row.slug });
+  const body = (
+    <>
+      {!panel && row.organisation && <p class="muted">{w.unlisted}</p>}
+      {!panel && <p>{[row.organisation && row.name, row.email].filter(Boolean).join(', ')}</p>}
+      <p>
+        <a href={visit.href(`${membersPath}/${row.id}`)} data-turbo-frame="_top">
+          {w.edit}
+        </a>
+      </p>
+    </>
+  );
+  return { title: memberName(row, visit.lang), ...panel, body: [body, panel?.body] };
+}
+
+/** The years, and the totals of the one shown. */
+function YearSummary({ visit, all }: { visit: Visit; all: readonly Membership[] }): VNode {
+  const { lang } = visit;
+  const w = inLang(memberWords, lang);
+  const year = askedYear(visit);
+  const { count, unpaid, joined, duesPaidCents, paidWithoutAmount, notRenewed } = yearTotals(all, year);
+  const years = [...new Set([year, thisYear(visit), ...all.map((row) => row.year)])].sort((a, b) => b - a);
+  const totals = [
+    w.members(count),
+    w.paidAndUnpaid(count - unpaid, unpaid),
+    joined !== null && w.joined(joined),
+    w.duesPaid(formatAmount(duesPaidCents, lang)),
+    paidWithoutAmount > 0 && w.withoutAmount(paidWithoutAmount),
+  ];
+  const link = (path: string, label: string, isCurrent: boolean): VNode => (
+    <a key={path} href={visit.href(path)} aria-current={isCurrent ? 'true' : undefined}>
+      {label}
+    </a>
+  );
+  return (
+    <div class="member-years">
+      <nav aria-label={w.year}>
+        {years.map((one) => link(yearPath(one), String(one), one === year && !isLapsedView(visit)))}
+        {link(
+          `${yearPath(year)}&vue=non-renouvelees`,
+          `${w.notRenewed(year)} (${notRenewed ?? 0})`,
+          isLapsedView(visit),
+        )}
+      </nav>
+      <p id="member-totals">{count > 0 && totals.filter(Boolean).join(' · ')}</p>
+    </div>
+  );
+}
+
+/** GET /territoire/adherents?annee=&vue=non-renouvelees */
+export async function showMembers(visit: Visit, open?: OpenPanel): Promise<Response> {
+  const w = inLang(memberWords, visit.lang);
+  const year = askedYear(visit);
+  const table = await memberTable(visit);
+  const panel = async (key: string): Promise<Panel | null> => memberPanel(visit, await table.find(key), open);
+  return page(visit, {
+    title: `${w.title} ${year}`,
+    actions: [
+      newColumnAction(visit, withParameters(membersPath, queryParameters(table.query))),
+      { path: `${membersPath}/import?annee=${year}`, label: w.import },
+      { path: `${membersPath}/affichage`, label: w.display },
+      { path: `${membersPath}/nouvelle?annee=${year}`, label: w.add, main: true },
+    ],
+    tabs: tableTabs(visit, membersPath),
+    notice: await noticeOf(visit, year),
+    body: (
+      <div data-grid="">
+        <YearSummary visit={visit} all={table.all} />
+        {await listView(visit, { ...table.list, panel }, { aboveRows: () => gridData(visit, table) })}
+      </div>
+    ),
+  });
+}
