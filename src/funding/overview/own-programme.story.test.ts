@@ -248,19 +248,19 @@ onEmpty('the office publishes sourced facts, then withdraws one', async (world) 
     '3,000,000',
     'Région, Budget, March 2026',
   );
-  const edit = linkTo(list, 'Modifier l’organisation');
+  const edit = linkTo(list, 'Modifier la fiche');
   await sends(office, linkTo(list, 'Ajouter une information'), { about: 'paid', mark: '?' });
   says(await fills(office, edit, { seen: '0' }), 422, 'a changé entre-temps');
-  const { text } = await office.submit(await office.get(edit), 'Modifier l’organisation', {
+  const { text } = await office.submit(await office.get(edit), 'Modifier la fiche', {
     'Montant annoncé': 'yes',
   });
   assert.match(text, /Payé ?non connu/);
   assert.doesNotMatch(text, /3 000 000/);
 
-  const { fields, action } = (await office.get(edit)).form('Modifier l’organisation');
+  const { fields, action } = (await office.get(edit)).form('Modifier la fiche');
   await office.post(action, { ...fields, nameFr: 'Plan de la Région' });
   const second = await office.post(action, { ...fields, nameEn: 'Regional plan', once: 'a-colleague-s-key' });
   assert.equal(second.status, 409);
-  const merged = second.form('Modifier l’organisation').fields;
+  const merged = second.form('Modifier la fiche').fields;
   assert.deepEqual([merged['nameFr'], merged['nameEn']], ['Plan de la Région', 'Regional plan']);
 });

@@ -1,6 +1,8 @@
 import type { VNode } from 'preact';
-import { inLang, type Lang } from '../base/i18n.ts';
+import { inLang } from '../base/i18n.ts';
 import { formatNumber } from '../base/numbers.ts';
+import { offered } from '../context/areas.ts';
+import type { Visit } from '../http/visit.ts';
 import { Icon } from '../ui/menu.tsx';
 import { HiddenFields } from './hidden-fields.tsx';
 import { type BulkAction, type List, mailPath } from './list.ts';
@@ -9,9 +11,9 @@ import { selectionForm } from './names.ts';
 import type { ListProps } from './props.ts';
 import { queryParameters } from './query.ts';
 
-export function bulkActions<Row>(list: List<Row>, lang: Lang): BulkAction[] {
+export function bulkActions<Row>(list: List<Row>, { ctx, lang }: Visit): BulkAction[] {
   const mail = list.recipients ? [{ path: mailPath(list.path), label: listWords.write[lang] }] : [];
-  return [...mail, ...(list.actions ?? [])];
+  return [...mail, ...offered(ctx, list.actions ?? [])];
 }
 
 interface Props<Row> extends ListProps<Row> {
@@ -22,7 +24,7 @@ interface Props<Row> extends ListProps<Row> {
 /** The style sheet shows it once a box is ticked. The boxes belong to this form, so Enter on one opens the first action. */
 export function SelectionBar<Row>({ visit, list, query, total, pages }: Props<Row>): VNode | null {
   const w = inLang(listWords, visit.lang);
-  const actions = bulkActions(list, visit.lang);
+  const actions = bulkActions(list, visit);
   if (!actions[0]) return null;
   return (
     <form

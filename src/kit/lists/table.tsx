@@ -39,7 +39,7 @@ export function ListTable<Row>(props: TableProps<Row>): VNode {
   const w = inLang(listWords, visit.lang);
   const rows = sections.flatMap((one) => one.rows);
   const columns = tableColumns(props, rows);
-  const isSelectable = bulkActions(list, visit.lang).length > 0;
+  const isSelectable = bulkActions(list, visit).length > 0;
   const box = { type: 'checkbox', form: selectionForm } as const;
   const checkbox = (row: Row): VNode => (
     <input {...box} name="ligne" value={list.key(row)} aria-label={w.select(list.name(row))} />

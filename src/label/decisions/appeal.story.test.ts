@@ -58,7 +58,7 @@ story('a refusal waits for the last day to be over in Paris, to the second (JRY-
 story('an answer ends the wait; another ground must be told again', async (world) => {
   const { authority, lead } = await intend(world);
   const editor = await world.enter('mandate/territory-editor');
-  assert.match((await editor.get(teamDecision)).text, /Seul le responsable de la candidature peut répondre/);
+  assert.match((await editor.get(teamDecision)).text, /Seul le responsable de l’équipe peut répondre/);
   assert.equal((await editor.post(`${teamDecision}/reponse`, { reply: 'Non.' })).status, 403);
   const page = await lead.get(teamDecision);
   assert.match((await lead.submit(page, 'Envoyer la réponse')).text, /Saisissez votre texte/);

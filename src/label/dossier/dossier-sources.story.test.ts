@@ -36,7 +36,7 @@ story('a register count states the perimeter that was counted', async (world) =>
     saveForm(lead, '/acteurs/nouveau', { name, commune, kind: 'sme' });
   await add('Algolab', 'Brest');
   await add('Voilerie', 'Rennes');
-  assert.match((await lead.get(path)).text, /registre 1 entreprise.*Périmètre : Brest \(29019\)/);
+  assert.match((await lead.get(path)).text, /annuaire 1 entreprise.*Périmètre : Brest \(29019\)/);
   for (const name of ['Kerlann', 'Sonar', 'Goémon']) await add(name);
   const page = await lead.get(path);
   assert.match(page.text, /registre 5 entreprises.*Périmètre : tout l’annuaire/);

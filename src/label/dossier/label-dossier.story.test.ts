@@ -20,7 +20,7 @@ story('the team reads its task list: every state, progress, team, what is missin
     assert.ok(text.includes(word), word);
   }
   assert.match(text, /Raison : Statistique locale introuvable/);
-  assert.match(text, /Responsable 1 \(fictif\), responsable de la candidature/);
+  assert.match(text, /Responsable 1 \(fictif\), responsable de l’équipe/);
   assert.match(text, /Il manque \d+ éléments/);
   assert.match(text, /été 2014/);
 });

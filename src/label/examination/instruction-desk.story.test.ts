@@ -99,7 +99,7 @@ story(
     await ask(office);
     const editor = await world.enter('mandate/territory-editor');
     const path = `${rehearsalFile}/dossier/retrait`;
-    assert.match((await editor.get(path)).text, /Seul le responsable de la candidature peut la retirer/);
+    assert.match((await editor.get(path)).text, /Seul le responsable de l’équipe peut la retirer/);
     assert.equal((await editor.post(path, { once: 'forced-by-hand' })).status, 403);
     const page = await lead.get(path);
     assert.match(page.text, /Le retrait est définitif/);
@@ -160,7 +160,7 @@ story('another territory’s team finds no exchange, and can neither answer nor 
   const editor = await world.enter('mandate/territory-editor');
   const page = await editor.get(`${rehearsalFile}/dossier/echanges`);
   assert.match(page.text, /Une question de la Mission.*/);
-  assert.match(page.text, /Seul le responsable de la candidature peut répondre/);
+  assert.match(page.text, /Seul le responsable de l’équipe peut répondre/);
 });
 
 /** An expert, the team itself, and the lead of another territory. */

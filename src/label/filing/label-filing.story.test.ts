@@ -133,7 +133,7 @@ story(
     const editor = await world.enter('mandate/territory-editor');
     await explainEverything(editor);
     const page = await editor.get(`${file}/depot`);
-    assert.match(page.text, /Seul le responsable de la candidature peut déposer/);
+    assert.match(page.text, /Seul le responsable de l’équipe peut déposer/);
     const forced = await editor.post(`${file}/depot`, { attests: 'yes', seen: 'x', once: 'forced-by-hand' });
     assert.equal(forced.status, 403);
     const lead = await world.enter('mandate/territory-lead');

@@ -45,10 +45,7 @@ story(
 story('the team replies once, by its lead, with words', async (world) => {
   const { lead, team } = await withDraft(world);
   const editor = await world.enter('mandate/territory-editor');
-  assert.match(
-    (await editor.get(team)).text,
-    /Seul le responsable de la candidature peut envoyer la réponse/,
-  );
+  assert.match((await editor.get(team)).text, /Seul le responsable de l’équipe peut envoyer la réponse/);
   assert.equal((await editor.post(team, { said: 'Oui', once: 'editor-reply' })).status, 403);
   const form = await lead.get(team);
   assert.match((await lead.submit(form, 'Envoyer la réponse')).text, /Saisissez votre réponse/);

@@ -23,7 +23,7 @@ story('a lead invites an editor, sees them come, and ends their mandate', async 
   const editor = await signIn(world, email);
   assert.equal((await editor.get(`${file}/dossier`)).status, 200);
   const theirs = await editor.get(team);
-  assert.match(theirs.text, /Seul le responsable de la candidature peut inviter/);
+  assert.match(theirs.text, /Seul le responsable de l’équipe peut inviter/);
   assert.doesNotMatch(theirs.text, /@/, 'addresses are for whoever keeps the mandates');
   const forced = { act: 'invite', name: 'X', email: 'x@example.org', once: 'forced-by-hand' };
   assert.equal((await editor.post(team, forced)).status, 403);

@@ -169,7 +169,7 @@ onPeople('a selection of roles that the reader does not manage says so, and name
   assert.equal(shown.status, 200);
   assert.match(
     shown.text,
-    /Vous ne pouvez mettre fin à aucun des rôles sélectionnés.*responsable de la candidature/,
+    /Vous ne pouvez mettre fin à aucun des rôles sélectionnés.*responsable de l’équipe/,
   );
   assert.equal(shown.root.querySelector('main input[name=day]'), null);
 });

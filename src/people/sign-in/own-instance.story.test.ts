@@ -96,7 +96,7 @@ onEmpty('the first person of a territory and of a council manages both, and no o
   await addOrganisation(anna, 'Conseil du Goëlo', 'assemblée', yann);
   const user = await signIn(journey, 'Yann', 'yann@example.org');
   for (const [Structure, Rôle, under] of [
-    ['Trégor', 'contributeur', 'territory_lead'],
+    ['Trégor', 'membre de l’équipe', 'territory_lead'],
     ['Conseil', 'membre', 'council_secretariat'],
   ] as const) {
     await user.follow('Mon espace', 'Inviter une personne');

@@ -36,7 +36,7 @@ story('somebody with an account receives a link, opens it, and acts under their 
   const space = await visitor.submit(opened, 'Me connecter');
   assert.equal(space.path, '/mon-espace');
   assert.match(space.text, /Responsable 1 \(fictif\)/);
-  assert.match(space.text, /responsable de la candidature/);
+  assert.match(space.text, /responsable de l’équipe/);
 });
 
 story('a mail scanner that opens the link does not use it up', async (world) => {

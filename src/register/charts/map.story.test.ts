@@ -175,7 +175,7 @@ onPeople('addresses become points; each doubtful line is named', async (world) =
   for (const said of [
     /Brume : adresse introuvable/,
     /Corail \(Saint-Denis\) → 1 Rue/,
-    /Personne : aucun acteur/,
+    /Personne : aucune organisation/,
     /Algolab : écrivez le nom/,
   ])
     assert.match(refused, said);

@@ -100,7 +100,7 @@ story('every number leads to a list of as many', async (world) => {
 story('published rivals of the territory stand beside the totals, never in them', async (world) => {
   const { text } = await world.visitor().get('/acteurs/tableau?annee=2013');
   assert.match(text, /Emplois du numérique : 7 valeurs/);
-  assert.match(text, /jamais additionnés, ni entre eux ni avec ceux du registre/);
+  assert.match(text, /jamais additionnés, ni entre eux ni avec ceux de l’annuaire/);
   assert.match(
     text,
     /Chiffre de l’annuaire \(emplois salariés 2013\) : non connu \(connu pour 0 organisation sur 159\)/,

@@ -228,7 +228,7 @@ story(
     const page = await visitor.get('/en/acteurs?q=energie&kind=startup');
     assert.match(page.text, /organisations/);
     assert.match(page.text, /Remove the filter "energie"/);
-    assert.match(page.text, /Type of entity: Startup|Type of entity : Startup/);
+    assert.match(page.text, /Type of organisation: Startup|Type of organisation : Startup/);
     const french = await visitor.get('/acteurs?q=energie&kind=startup');
     assert.equal(countOf(page), countOf(french));
     assert.equal(

@@ -63,7 +63,7 @@ story(
     assert.equal(moved.headers.get('location'), '/acteurs/minalogic?de=minalogic-partenaires');
     const followed = await world.visitor().get('/en/acteurs/minalogic-partenaires');
     assert.match(followed.text, /Minalogic Partenaires was merged into Minalogic on 24 November 2026/);
-    assert.match(followed.text, /redirected to the merged profile/);
+    assert.match(followed.text, /this is its new page/);
     assert.doesNotMatch(followed.text, /Undo this merge/, 'nobody but the team undoes');
     assert.doesNotMatch((await world.visitor().get('/acteurs/minalogic')).text, /voici sa nouvelle page/);
     const json = await world.visitor().raw('/acteurs/minalogic-partenaires.json');

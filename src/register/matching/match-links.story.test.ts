@@ -94,7 +94,7 @@ story(
     assert.ok(names.includes('Minalogic'), names.join());
     const question = await lead.get(questionOf('minalogic'));
     assert.match(question.text, /1\. ATELIER DU TEST Score 75 % .*aucun nom similaire.*2\. MINALOGIC/);
-    assert.match(page.text, /Essaim de données Alpes .*SIREN aussi proposé pour 1 autre acteur/);
+    assert.match(page.text, /Essaim de données Alpes .*SIREN aussi proposé pour 1 autre organisation/);
     assert.ok(names.indexOf('Essaim de données Alpes') < names.indexOf('Minalogic'), names.join());
   },
 );

@@ -162,14 +162,14 @@ story(
     const seen = await editor.get(queue);
     assert.match(
       seen.text,
-      /Responsable 1 \(fictif\), responsable de la candidature, Digital Grenoble depuis 10:00/,
+      /Responsable 1 \(fictif\), responsable de l’équipe, Digital Grenoble depuis 10:00/,
     );
     const given = await editor.submit(seen, 'Commencer la vérification (2)');
     assert.match(given.text, /Quelle unité légale correspond à Kalray/);
     const same = await editor.get(questionOf('soitec'));
     assert.match(
       same.text,
-      /Responsable 1 \(fictif\), responsable de la candidature, Digital Grenoble consulte cette question depuis 10:00/,
+      /Responsable 1 \(fictif\), responsable de l’équipe, Digital Grenoble consulte cette question depuis 10:00/,
     );
     await answer(lead, first, accept, { siren: sirenOf.soitec });
     const late = await answer(editor, same, accept, { siren: sirenOf.oldSoitec });

@@ -63,7 +63,7 @@ story('a field of the territory’s own is offered under its field, and found by
   assert.equal(names[names.indexOf(own) - 1], 'commerce', 'it stands under the field that holds it');
   assert.match(page.text, /Vente à distance 1/);
   assert.match((await world.visitor().get('/en/acteurs')).text, /Online sales 1/);
-  assert.match((await lead.get('/territoire/taxonomie')).text, /Vente à distance 1 acteur/);
+  assert.match((await lead.get('/territoire/taxonomie')).text, /Vente à distance 1 organisation/);
 
   assert.deepEqual(await slugsOf(world, `domain=${own}`), ['corolle-fictif']);
   const whole = await slugsOf(world, 'domain=commerce');

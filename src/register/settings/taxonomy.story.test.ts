@@ -44,7 +44,10 @@ story(
     assert.equal(faulty.root.querySelector('#f-nameFr')?.getAttribute('value'), 'Santé');
 
     const added = await lead.post(form.action, typed);
-    assert.match(added.text, /Commerce Vendre, acheter, livrer\. e-commerce Vendre en ligne\. 0 acteur/);
+    assert.match(
+      added.text,
+      /Commerce Vendre, acheter, livrer\. e-commerce Vendre en ligne\. 0 organisation/,
+    );
     assert.match((await lead.get(`/en${path}`)).text, /Online sales/);
     const twice = await lead.post(form.action, {
       ...typed,

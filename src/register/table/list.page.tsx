@@ -2,6 +2,7 @@
 
 import { counted } from '#kit/base/grammar.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import { hasArea } from '#kit/context/areas.ts';
 import { valueList } from '#kit/fields/field.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ChoiceFilter, Group, List, Panel, RowReader } from '#kit/lists/list.ts';
@@ -129,7 +130,7 @@ async function actorPanel({ ctx }: Visit, key: string): Promise<Panel | null> {
 }
 
 async function membershipFilters({ ctx, lang }: Visit): Promise<ChoiceFilter<StoredActor>[]> {
-  if ((await membershipYears(ctx)).length === 0) return [];
+  if (!hasArea(ctx, 'members') || (await membershipYears(ctx)).length === 0) return [];
   return [
     {
       id: 'membership',

@@ -2,6 +2,7 @@
 
 import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
+import { hasArea } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { idList } from '#kit/db/parameters.ts';
 import type { Recipient } from '#kit/lists/list.ts';
@@ -29,7 +30,8 @@ export function currentYear(ctx: TableReader): number {
 }
 
 export async function readTableFields(ctx: TableReader): Promise<Field[]> {
-  return tableFields(await actorFields(ctx), currentYear(ctx), (await membershipYears(ctx)).length > 0);
+  const hasMembers = hasArea(ctx, 'members') && (await membershipYears(ctx)).length > 0;
+  return tableFields(await actorFields(ctx), currentYear(ctx), hasMembers);
 }
 
 /** Actors with their values. Memberships, contacts and figures, confidential ones included, are read only if `keys` names one. */
