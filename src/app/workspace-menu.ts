@@ -112,7 +112,8 @@ async function readSources<T>(
     const version = `${state.series} ${latestIn(state, kinds)?.seq ?? 0}`;
     return cache.get(`${key} ${rank}`, version, load, async (before) => {
       const [series, since = '0'] = before.version.split(' ');
-      if (!source.isUnchangedBy || series !== state.series) return load();
+      // Tools are quicker to read again than to check.
+      if (read === readTools || !source.isUnchangedBy || series !== state.series) return load();
       const subjects = (await subjectsAfter(ctx, BigInt(since))).filter((one) => isUnder(one, kinds));
       return (await source.isUnchangedBy(subjects, ctx, viewer)) ? before.value : load();
     });

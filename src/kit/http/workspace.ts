@@ -104,7 +104,7 @@ export interface WorkspaceSource {
    * after an entry on one of these, or on a new day. Without it, they are read again after any entry.
    */
   readonly dependsOn?: readonly string[];
-  /** Whether entries on these whole subjects left this person's tools and tasks as they were, where that is quicker to tell than to read them. */
+  /** Whether entries on these whole subjects left this person's tasks as they were, where that is quicker to tell than to read them. */
   isUnchangedBy?(subjects: readonly string[], ctx: Ctx, viewer: Viewer): Promise<boolean>;
   tools(viewer: Viewer, ctx: Ctx): readonly Tool[] | Promise<readonly Tool[]>;
   tasks(ctx: Ctx, viewer: Viewer): Promise<readonly Task[]>;

@@ -2,7 +2,7 @@
 
 import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
-import { hasArea } from '#kit/context/areas.ts';
+import { type AreaState, hasArea } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { idList } from '#kit/db/parameters.ts';
 import type { Recipient } from '#kit/lists/list.ts';
@@ -29,7 +29,7 @@ export function currentYear(ctx: TableReader): number {
   return Number(civilDay(ctx.now()).slice(0, 4));
 }
 
-export async function readTableFields(ctx: TableReader): Promise<Field[]> {
+export async function readTableFields(ctx: TableReader & AreaState): Promise<Field[]> {
   const hasMembers = hasArea(ctx, 'members') && (await membershipYears(ctx)).length > 0;
   return tableFields(await actorFields(ctx), currentYear(ctx), hasMembers);
 }
