@@ -75,7 +75,7 @@ export const showWaitingCounts: Screen = async ({ ctx, viewer }) => {
   const workspaceOf = async (under: UnderMandate): Promise<MandateWorkspace> => {
     const [ownTools, ownTasks] = await Promise.all([
       readSources(tools, readTools, under, state),
-      readSources(tasks, readTasks, under, state),
+      readSources(tasks, readTasks, under, state, { checksFirst: true }),
     ]);
     return { mandate: under.mandate, tools: ownTools, tasks: ownTasks };
   };
@@ -96,12 +96,16 @@ function eachMandate<T>(ctx: Ctx, person: Viewer, read: (under: UnderMandate) =>
   return Promise.all(person.mandates.map(async (mandate) => read(await underMandate(ctx, person, mandate))));
 }
 
-/** The tools or the tasks of every source. Each is kept until a subject that it depends on is written. */
+/**
+ * The tools or the tasks of every source. Each is kept until a subject that it depends on is written. `checksFirst` then asks the
+ * source whether the write concerns this person, which is quicker than reading tasks again, and slower than reading tools.
+ */
 async function readSources<T>(
   cache: Cache<readonly T[]>,
   read: (source: WorkspaceSource, under: UnderMandate) => Promise<readonly T[]>,
   under: UnderMandate,
   state: JournalState,
+  { checksFirst } = { checksFirst: false },
 ): Promise<T[]> {
   const { ctx, viewer, mandate } = under;
   const key = `${keyOf(ctx, viewer)} ${mandate.id}`;
@@ -112,8 +116,7 @@ async function readSources<T>(
     const version = `${state.series} ${latestIn(state, kinds)?.seq ?? 0}`;
     return cache.get(`${key} ${rank}`, version, load, async (before) => {
       const [series, since = '0'] = before.version.split(' ');
-      // Tools are quicker to read again than to check.
-      if (read === readTools || !source.isUnchangedBy || series !== state.series) return load();
+      if (!checksFirst || !source.isUnchangedBy || series !== state.series) return load();
       const subjects = (await subjectsAfter(ctx, BigInt(since))).filter((one) => isUnder(one, kinds));
       return (await source.isUnchangedBy(subjects, ctx, viewer)) ? before.value : load();
     });
