@@ -97,7 +97,7 @@ onEmpty('the first person of a territory and of a council manages both, and no o
   const user = await signIn(journey, 'Yann', 'yann@example.org');
   for (const [Structure, Rôle, under] of [
     ['Trégor', 'membre de l’équipe', 'territory_lead'],
-    ['Conseil', 'membre', 'council_secretariat'],
+    ['Conseil', 'membre de l’assemblée', 'council_secretariat'],
   ] as const) {
     await user.follow('Mon espace', 'Inviter une personne');
     await user.submit('Envoyer l’invitation', {
