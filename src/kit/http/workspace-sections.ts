@@ -15,7 +15,6 @@ const site: Said = { fr: 'Site', en: 'Site' };
 export const sections = {
   inbox: { group: territory, label: { fr: 'À traiter', en: 'Inbox' } },
   directory: { group: territory, label: { fr: 'Organisations', en: 'Organisations' } },
-  community: { group: territory, label: { fr: 'Adhérents', en: 'Members' } },
   surveys: { group: territory, label: { fr: 'Enquêtes', en: 'Surveys' } },
   events: { group: territory, label: { fr: 'Événements', en: 'Events' } },
   champions: { group: territory, label: { fr: 'Champions', en: 'Champions' } },
