@@ -30,6 +30,14 @@ export function rowNames(page: SeenPage): string[] {
     .map((one) => (one.querySelector('a') ?? one).text);
 }
 
+/** The values that a column's filter offers. */
+export async function filterValues(reader: Visitor, path: string, column: string): Promise<string[]> {
+  const boxes = (await reader.get(`${path}?filtre=${column}`)).root.querySelectorAll(
+    '.list-editor [type=checkbox]',
+  );
+  return boxes.flatMap(({ attributes }) => (attributes['name'] === column && attributes['value']) || []);
+}
+
 /** The address of a column's heading. */
 export function sortLink(page: SeenPage, head: string): string {
   const link = page.root.querySelectorAll('.list thead a').find((one) => one.text === head);

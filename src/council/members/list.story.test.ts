@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import {
   exported,
+  filterValues,
   mailedTo,
   openMail,
   rowNames,
@@ -22,8 +23,8 @@ story(
     assert.equal(all.root.querySelector('[aria-sort=ascending]')?.text, 'Siège');
     assert.deepEqual(rowNames(await clerk.get(`${path}?q=SIEGE+117`)), ['Siège 117 (fictif), Siège 117']);
 
-    const group = all.root.querySelectorAll('#list-groupe option')[1];
-    const one = await clerk.get(`${path}?groupe=${group?.attributes['value']}`);
+    const [group] = await filterValues(clerk, path, 'groupe');
+    const one = await clerk.get(`${path}?groupe=${group}`);
     const reversed = await clerk.get(sortLink(one, 'Siège'));
     assert.ok(rowNames(one).length > 1 && rowNames(one).length < 124);
     assert.deepEqual(rowNames(reversed), rowNames(one).toReversed());
@@ -68,11 +69,7 @@ story('the secretariat writes to the ticked members, and is told who has no addr
 
 story('several members change group at once', async (world) => {
   const clerk = await world.enter('mandate/council-secretariat');
-  const all = await clerk.get(path);
-  const [from = '', to = ''] = all.root
-    .querySelectorAll('#list-groupe option')
-    .slice(-2)
-    .map((one) => one.attributes['value']);
+  const [from = '', to = ''] = (await filterValues(clerk, path, 'groupe')).slice(-2);
   const count = async (group: string) => rowNames(await clerk.get(`${path}?groupe=${group}`)).length;
   const [moving, staying] = [await count(from), await count(to)];
   const form = await clerk.get(`${path}/selection/groupe?selection=tout&groupe=${from}`);
@@ -100,10 +97,7 @@ story('several members change group at once', async (world) => {
 
 story('a change of group scheduled by mistake is corrected for the whole selection', async (world) => {
   const clerk = await world.enter('mandate/council-secretariat');
-  const [from = '', to = ''] = (await clerk.get(path)).root
-    .querySelectorAll('#list-groupe option')
-    .slice(-2)
-    .map((one) => one.attributes['value']);
+  const [from = '', to = ''] = (await filterValues(clerk, path, 'groupe')).slice(-2);
   const moving = rowNames(await clerk.get(`${path}?groupe=${from}`)).length;
   const change = async (group: string, day: string) => {
     const form = await clerk.get(`${path}/selection/groupe?selection=tout&groupe=${from}`);

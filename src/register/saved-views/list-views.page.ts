@@ -37,7 +37,8 @@ export interface AskedView extends ViewPlace {
 export async function askedView(visit: Visit, mayRead: (path: string) => boolean): Promise<AskedView> {
   const posted = visit.request.method === 'POST' ? await visit.form() : null;
   const text = (name: string): string => posted?.text(name) ?? visit.url.searchParams.get(name) ?? '';
-  const [address, teamId, id] = [text('liste'), text('equipe'), text('vue')];
+  const [address, id] = [text('liste'), text('vue')];
+  const teamId = text('equipe') || found(visit.viewer.acting).organisationId;
   const { path } = splitScope(address);
   if (visit.viewer.acting?.organisationId !== teamId || !mayRead(path)) throw new Stop('NOT_FOUND');
   const view = (await readListViews(visit.ctx, { teamId, path })).find((one) => one.id === id);

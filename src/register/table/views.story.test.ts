@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
 import { chipWords, listWords } from '#kit/lists/messages.ts';
-import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { exported, rowNames } from '../../../test/harness/list-steps.ts';
+import { save as saveRows } from '../../../test/harness/table-steps.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { listViewRefusals, listViewWords } from '../saved-views/messages.ts';
 
 const table = '/territoire/acteurs';
-const file = `Nom,Type,Commune,Site,Domaines
-A,Start-up,Lille,https://a.example,energy
-B,Start-up,Roubaix,,health
-C,PME,Lille,,
-D,PME,Brest,https://d.example,health
-E,Start-up,,,
-`;
+const organisations: Record<string, string>[] = [
+  { name: 'Algolab', kind: 'Start-up', commune: 'Lille', website: 'https://a.example', domains: 'Énergie' },
+  { name: 'Bioxa', kind: 'Start-up', commune: 'Roubaix', domains: 'Santé' },
+  { name: 'Cobalt', kind: 'PME', commune: 'Lille' },
+  { name: 'Delta', kind: 'PME', commune: 'Brest', website: 'https://d.example', domains: 'Santé' },
+  { name: 'Eolia', kind: 'Start-up' },
+];
 const [lille, roubaix] = ['59350', '59512'];
 
 const hrefOf = (page: SeenPage, selector: string): string =>
@@ -29,7 +29,11 @@ onPeople(
   'without scripts, a team filters, groups, opens a row, and saves views that are its own',
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
-    await confirmImport(lead, await judgeList(lead, file));
+    const added = await saveRows(lead, ...organisations.map((cells): [null, typeof cells] => [null, cells]));
+    assert.deepEqual(
+      added.rows.flatMap((row) => Object.values(row.faults)),
+      [],
+    );
     const expected = {
       [`kind=startup&commune=${lille}&commune=${roubaix}`]: 'AB',
       [`commune-sauf=${lille}`]: 'BDE',
@@ -42,8 +46,14 @@ onPeople(
     };
     for (const [search, kept] of Object.entries(expected)) {
       const page = await lead.get(`${table}?${search}`);
-      assert.equal(rowNames(page).join(''), kept, search);
-      assert.equal((await exported(lead, page, 'csv')).map((row) => row['Nom']).join(''), kept, search);
+      assert.equal(
+        rowNames(page)
+          .map((one) => one[0])
+          .join(''),
+        kept,
+        search,
+      );
+      assert.equal((await exported(lead, page, 'csv')).map((row) => row['Nom']?.[0]).join(''), kept, search);
     }
 
     const whole = await lead.get(table);
@@ -52,10 +62,10 @@ onPeople(
     const filtered = await lead.get(
       `${editor.action}?${new URLSearchParams(editor.fields)}&commune=${lille}`,
     );
-    assert.deepEqual(rowNames(filtered), ['A', 'C']);
+    assert.deepEqual(rowNames(filtered), ['Algolab', 'Cobalt']);
     const panel = await lead.get(hrefOf(filtered, '[data-panel-key]'));
     const next = await lead.get(hrefOf(panel, '#list-panel-next'));
-    assert.equal(next.root.querySelector('#list-panel-title')?.text, 'C');
+    assert.equal(next.root.querySelector('#list-panel-title')?.text, 'Cobalt');
     assert.equal(next.root.querySelector('#list-panel-next'), null);
     const alone = await lead.raw(hrefOf(panel, '#list-panel-next'), {
       headers: { 'turbo-frame': 'list-panel' },
@@ -81,7 +91,7 @@ onPeople(
     const taken = await lead.submit(update, save, { [name]: 'Jeunes' });
     assert.deepEqual(taken.refusals(listViewRefusals), { name: 'VIEW_NAME_TAKEN' });
     const updated = await lead.submit(taken, save, { [name]: 'Roubaix' });
-    assert.deepEqual([tabsOf(updated), rowNames(updated)], [['Roubaix', 'Jeunes'], ['B']]);
+    assert.deepEqual([tabsOf(updated), rowNames(updated)], [['Roubaix', 'Jeunes'], ['Bioxa']]);
 
     const other = await territoryLead(world, 'Armor', 'armor@exemple.invalid');
     const edit = hrefOf(updated, '.list-view-links a');

@@ -34,6 +34,7 @@ export const listSamples: Readonly<Record<string, string | null>> = {
   ...sharedSamples,
   ...Object.fromEntries(bulkForms.map((path) => [path, `${path}?selection=page`])),
   '/territoire/acteurs/lignes.json': null,
+  '/listes/vue': '/listes/vue?liste=/territoire/acteurs',
   '/territoire/archives.xlsx': null,
   '/territoire/archives.csv': null,
 };
