@@ -33,12 +33,10 @@ export function isMet({ match, tests }: Condition, known: Known): boolean {
   return match === 'all' ? tests.every(passes) : tests.some(passes);
 }
 
-/** What a condition may refer to: the owner's fields, then these items' questions. Files and tables are left out. */
+/** What a condition may refer to: these items' questions, then the owner's fields. Files and tables are left out. */
 export function testableFields(items: readonly Item[], ownFields: readonly Field[]): Field[] {
-  return [
-    ...ownFields,
-    ...items.flatMap((one) => (one.kind === 'question' && !isFile(one) ? [fieldOf(one)] : [])),
-  ];
+  const questions = items.flatMap((one) => (one.kind === 'question' && !isFile(one) ? [fieldOf(one)] : []));
+  return [...questions, ...ownFields];
 }
 
 export function operatorsOf(field: Field): Test['op'][] {

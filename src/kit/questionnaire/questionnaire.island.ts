@@ -10,7 +10,9 @@ let isPlainSubmit = false;
 
 export function startQuestionnaires(): void {
   const later = (delay: number) => (event: Event) => {
-    const { form, name = '' } = event.target as Partial<Control>;
+    // A list's search box chooses in it without an event.
+    const list = (event.target as Element).closest('.picker-search')?.nextElementSibling;
+    const { form, name = '' } = (list ?? event.target) as Partial<Control>;
     const watched = form?.querySelector<HTMLElement>(marker)?.dataset['watched']?.split(' ');
     if (!form || form.ariaBusy || !name || !watched?.includes(name.split('.')[0] ?? '')) return;
     window.clearTimeout(timer);
