@@ -70,9 +70,9 @@ onEmpty('a start-up signs up, drafts with a colleague, submits, and answers the 
       'Description',
       'Montant demandé',
       'Moins de trois ans',
+      'Aides de minimis reçues ailleurs',
       'Qui sont vos clients ?',
       'Kbis',
-      'Aides de minimis reçues ailleurs',
     ],
   );
   assert.doesNotMatch((await manager.get('/financements/dossiers')).text, /Capteurs/);

@@ -257,7 +257,7 @@ export function applicationQuestions(
         label: one[lang],
       })),
     },
-    ...(filling ? [fillingQuestion(filling)] : []),
     ...(rules.demands.includes('de_minimis') ? [deMinimis] : []),
+    ...(filling ? [fillingQuestion(filling)] : []),
   ];
 }
