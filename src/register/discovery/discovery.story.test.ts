@@ -168,7 +168,7 @@ onPeople(
     assert.match(accepted.text, /1 élément non traité.*ALGOLAB/);
     assert.equal((await listedNames(lead)).length, 26);
     assert.match((await lead.get('/acteurs/essai-4')).text, /API Recherche d’entreprises/);
-    const written = [/123\s456\s€/, /Jugement de clôture/, /2 juin 2026/];
+    const written = [/123(,\d+)?\sk€/, /Jugement de clôture/, /2 juin 2026/];
     const profile = async () => {
       const page = await lead.get('/acteurs/algolab');
       return written.map((one) => one.test(page.text));
@@ -330,6 +330,6 @@ onPeople(
     (await decideItem(lead, stale, 'accept')).shows(inboxRefusals.SELECTION_CHANGED);
     assert.ok(String(await send(file)).includes(fileWords.done.fr(2, 0, 1)));
     await decideItem(lead, await openItem(lead, 'donnees-ouvertes', 'vue=de-cote'), 'accept');
-    assert.match((await world.visitor().get('/acteurs/algolab')).text, /5\s000\s€/);
+    assert.match((await world.visitor().get('/acteurs/algolab')).text, /5\sk€/);
   },
 );

@@ -137,8 +137,8 @@ export async function readChangesOf(
   const { rows } = await sql<ActorChange>`
     select c.at, c.mandate_id as "mandateId", own.cells, c.undone_at is not null as "isUndone"
     from register.actor_change as own join register.change as c on c.id = own.change_id
-    -- A new note is in the history as itself.
-    where own.actor_id = any(${ids}::uuid[]) and own.cells -> 0 ->> 'key' <> 'noteAdded' order by c.rank desc limit ${limit}`.execute(
+    -- Contacts, notes and memberships are shown as themselves.
+    where own.actor_id = any(${ids}::uuid[]) and own.cells -> 0 -> 'recordId' is null order by c.rank desc limit ${limit}`.execute(
     db,
   );
   return rows;

@@ -6,7 +6,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { contactWords } from '../contacts/messages.ts';
 import { contactName } from '../contacts/queries.ts';
 import { mergeHistory } from '../duplicates/merges.queries.ts';
-import { type ChangedCell, countsOf, effectOf, isRecordKey } from '../fields/change.rules.ts';
+import { type ChangedCell, effectOf, isRecordKey } from '../fields/change.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { membersPath } from '../memberships/rules.ts';
@@ -14,7 +14,6 @@ import { surveysPath } from '../survey/campaign.rules.ts';
 import { answerStates } from '../survey/messages.ts';
 import { tablePath } from '../table/change.rules.ts';
 import { fieldsByKey } from '../table/columns.rules.ts';
-import { countsText } from '../table/messages.ts';
 import type { HistoryEntry } from './history.rules.ts';
 import { historyWords } from './messages.ts';
 import {
@@ -93,13 +92,8 @@ const changes: Source = async ({ ctx, lang }, record, limit) =>
     return {
       kind: 'change',
       when: at,
-      label: isRecordKey(effect)
-        ? countsText(countsOf(cells), lang).slice(0, -1)
-        : historyWords[effect][lang],
-      lines:
-        effect === 'added' || isRecordKey(effect)
-          ? []
-          : cells.flatMap((cell) => cellLines(cell, record.fields, lang)),
+      label: historyWords[isRecordKey(effect) ? 'edited' : effect][lang],
+      lines: effect === 'added' ? [] : cells.flatMap((cell) => cellLines(cell, record.fields, lang)),
       details: [isUndone ? historyWords.undone[lang] : null],
       mandateId,
     };
