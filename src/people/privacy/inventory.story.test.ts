@@ -22,6 +22,8 @@ const unlisted: Readonly<Record<string, string>> = {
   'seals, which hold hashes and keys of kept records':
     'journal.entry.batch journal.seal.batch journal.seal.name',
   'typed names, deleted when the visit is over': 'label.site_visit_names.names',
+  'organisations’ names and a change’s id; an erasure deletes a decision that names the person':
+    'register.inbox_decision.names register.inbox_decision.amendment_id',
   'the name of an organisation or a thing': `council.assembly.name council.described_group.name
     council.group_position.group_name council.item.matter_name council.political_group.name funding.account.name
     funding.envelope.funder_name funding.envelope.name funding.fact_sheet.name funding.fact_sheet_revision.name

@@ -39,7 +39,7 @@ import { likelyDuplicates, type Submission } from '../submissions/queries.ts';
 import type { GridRow } from '../table/grid.rules.ts';
 import { columnValues } from '../table/rows.queries.ts';
 import { listStale } from '../updates/review.queries.ts';
-import { countRequests } from './queries.ts';
+import { countFactRequests } from './queries.ts';
 
 const now = () => new Date('2026-11-27');
 
@@ -84,7 +84,7 @@ const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
         .filter(({ facts }) => facts.round.length > 0)
         .map(({ slug }) => slug),
     ),
-  countRequests,
+  countFactRequests,
   columns: (ctx) => columnValues(ctx, ['commune', 'kind', 'funds_raised'], 2026),
   reconciled: async (ctx) => (await knownActors(ctx)).bySlug,
   companiesWithPublicFacts,
@@ -230,10 +230,10 @@ story(
     await step('a paste undone', lead.post(JSON.parse((await paste).body).undo, {}));
 
     const [rows, before] = [await listedRows({ db }), await listDuplicates({ db })];
-    const requests = await countRequests({ db });
+    const requests = await countFactRequests({ db });
     await step('a summary', saveForm(lead, '/acteurs/minalogic/modifier', { summary_fr: 'Un pôle.' }));
     assert.equal(await listedRows({ db }), rows, 'what did not change is kept');
-    assert.equal(await countRequests({ db }), requests);
+    assert.equal(await countFactRequests({ db }), requests);
     assert.ok(before.byVerdict.open.length > 0);
     await sql`rollback to savepoint backup`.execute(writer);
     await step(
