@@ -7,7 +7,7 @@ import { FilterEditor } from './filter-editor.tsx';
 import { lastViewAddress, lastViewCookie } from './last-view.ts';
 import type { List } from './list.ts';
 import { listWords } from './messages.ts';
-import { editorFrame, panelFrame } from './names.ts';
+import { editorFrame, mainOnlyHeader, panelFrame } from './names.ts';
 import { panelView } from './panel.tsx';
 import { addressWith, type ListProps } from './props.ts';
 import { filterParameters, queryParameters, readQuery, withParameters } from './query.ts';
@@ -49,7 +49,8 @@ export async function listView<Row>(
   const search = hasTools ? <SearchForm {...props} /> : null;
   if (views) {
     const addView = hasTools ? views.addView : null;
-    setListPart(visit, { head: { ...views, addView, search, cookie: lastViewCookie(props) } });
+    const isMainOnly = visit.request.headers.has(mainOnlyHeader);
+    setListPart(visit, { head: { ...views, addView, search, isMainOnly, cookie: lastViewCookie(props) } });
   }
   return (
     <div

@@ -16,6 +16,8 @@ export interface ListHead {
   readonly search: VNode | null;
   /** A `set-cookie` value. */
   readonly cookie: string | null;
+  /** The list's script asks for the page without the menus around it. */
+  readonly isMainOnly: boolean;
 }
 
 /** The heading's parts; or the one frame that was asked for; or the address to go to instead. */

@@ -11,7 +11,6 @@ import { frameWords } from '../http/messages.ts';
 import { drawnVersion, isAnnounced } from '../http/stream.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
 import type { NavLink, Visit } from '../http/visit.ts';
-import { mainOnlyHeader } from '../lists/names.ts';
 import { hasConfirmation, withConfirmationFocused, withErrorsFocused } from './form-outcome.ts';
 import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from './frame-parts.tsx';
 import { type ListHead, ListPageHead, leadsFromTop, listLead, takeListPart } from './list-page.tsx';
@@ -187,7 +186,7 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
             <Content visit={visit} options={options} />
           </main>
         </body>
-      ) : options.head && site.menu && visit.request.headers.has(mainOnlyHeader) ? (
+      ) : options.head?.isMainOnly && site.menu ? (
         <body data-main-only="">
           <Main visit={visit} options={options} />
         </body>
