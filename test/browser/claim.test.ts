@@ -117,6 +117,7 @@ test('an actor claims its page, corrects it by the link in the mail, the team ac
   await lead.heading('À traiter');
   await look(lead.page);
   await keys.enters('link', /Minalogic, Correction/);
+  await lead.page.waitForURL(/fiche=/);
   await lead.reads('contact@minalogic.com');
   await look(lead.page);
   await keys.enters('button', 'Accepter');
@@ -146,6 +147,7 @@ test('an actor denies a fact by a box, the team accepts, and what the others say
   const keys = keyboardOf(lead.page);
   await lead.opens('/acteurs/corrections');
   await keys.enters('link', /Linksium, Correction/);
+  await lead.page.waitForURL(/fiche=/);
   await lead.reads('à retirer : la valeur « GIFT » est fausse ou périmée');
   await look(lead.page);
   await lead.page.keyboard.press('m');
