@@ -1,10 +1,11 @@
 // One declaration of a field. See docs/reference/fields.md.
+
+import type { ChoiceColour } from '../base/colours.ts';
 import type { DecimalMark } from '../base/decimal.ts';
 import type { Lang, Said } from '../base/i18n.ts';
 import type { Result } from '../base/result.ts';
 import type { DateOrder } from '../dates/parse-date.ts';
 import type { Question } from '../forms/questions.tsx';
-import type { ChoiceColour } from './colours.ts';
 
 export type FieldType =
   | 'text'

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
+import type { ChoiceColour } from '../base/colours.ts';
 import type { Lang } from '../base/i18n.ts';
 import { inLang } from '../base/i18n.ts';
-import type { ChoiceColour } from '../fields/colours.ts';
 import type { Fault, FormState } from '../http/form.ts';
 import { frameWords } from '../http/messages.ts';
 

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
+import type { ChoiceColour } from '../base/colours.ts';
 import { contactHref } from '../base/contact-link.ts';
 import type { Lang } from '../base/i18n.ts';
-import type { ChoiceColour } from '../fields/colours.ts';
 import { type DataColumn, valueSeparator } from './list.ts';
 import { colourOf, writtenValue } from './values.ts';
 

@@ -1,7 +1,8 @@
 // A field as a column of a working list: shown, searched, filtered, sorted and exported.
+
+import type { ChoiceColour } from '../base/colours.ts';
 import type { Lang } from '../base/i18n.ts';
 import { civilDay, formatHour } from '../dates/instant.ts';
-import type { ChoiceColour } from '../fields/colours.ts';
 import { type CellValue, type Field, valueList } from '../fields/field.ts';
 import { cellOf, type Fields, type ValuesOf } from '../fields/record.ts';
 import type { DataColumn } from './list.ts';

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
+import type { ChoiceColour } from '../base/colours.ts';
 import type { Lang } from '../base/i18n.ts';
 import type { Cents } from '../base/money.ts';
 import type { PartialDate } from '../dates/partial-date.ts';
-import type { ChoiceColour } from '../fields/colours.ts';
 import type { Choice } from '../forms/fields.tsx';
 
 /** Between the labels of a cell that holds several. */

@@ -1,9 +1,10 @@
 // A column's values as text, and their order.
+
+import { type ChoiceColour, colourByRank } from '../base/colours.ts';
 import type { Lang } from '../base/i18n.ts';
 import { formatAmount } from '../base/money.ts';
 import { formatNumber } from '../base/numbers.ts';
 import { formatPartialDate } from '../dates/partial-date.ts';
-import { type ChoiceColour, colourByRank } from '../fields/colours.ts';
 import { type DataColumn, type ListChoice, type NumberRange, valueSeparator } from './list.ts';
 
 /** Beyond so many choices, colours would repeat too often to tell any apart. */

@@ -1,10 +1,10 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
+import { choiceColours } from '#kit/base/colours.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { choiceColours } from '#kit/fields/colours.ts';
 import type { Fault, Form } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';

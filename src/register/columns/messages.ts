@@ -1,6 +1,6 @@
+import type { ChoiceColour } from '#kit/base/colours.ts';
 import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
-import type { ChoiceColour } from '#kit/fields/colours.ts';
 import { choicesMax } from '../fields/names.rules.ts';
 import type { FieldType } from '../model/shipped-fields.rules.ts';
 

@@ -1,5 +1,5 @@
+import { type ChoiceColour, colourByRank } from '#kit/base/colours.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
-import { type ChoiceColour, colourByRank } from '#kit/fields/colours.ts';
 import { describeField } from '#kit/fields/describe.ts';
 import {
   type Field as BaseField,

@@ -1,5 +1,5 @@
+import type { ChoiceColour } from '#kit/base/colours.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
-import type { ChoiceColour } from '#kit/fields/colours.ts';
 import type { Field as BaseField, CellValue } from '#kit/fields/field.ts';
 import type { FieldType } from '../model/shipped-fields.rules.ts';
 

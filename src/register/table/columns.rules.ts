@@ -1,8 +1,8 @@
 // The table's columns: an actor's fields, and its main figures.
 
+import type { ChoiceColour } from '#kit/base/colours.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import type { ChoiceColour } from '#kit/fields/colours.ts';
 import { valueList } from '#kit/fields/field.ts';
 import type { DataColumn, ListChoice, NumberRange } from '#kit/lists/list.ts';
 import { contactColumns, isContactKey } from '../contacts/cells.rules.ts';
