@@ -116,7 +116,7 @@ onPeople(
       ok(await addMessage(tx, { recipient: email, subject: 'Expertise', body: 'b', from }, world.ctx.now())),
     );
     const answer = await storedRow(world, 'register.survey_answer', { email });
-    const member = await storedRow(world, 'register.membership', {});
+    const member = await storedRow(world, 'register.membership', { dues_cents: 15_000 });
     const others = [
       `/territoire/adherents?fiche=${member['id']}`,
       `/territoire/contacts?fiche=${contactId}`,

@@ -183,7 +183,7 @@ onPeople('without scripts: filters, columns, views, exports, bulk actions and th
   assert.doesNotMatch(JSON.stringify(await sqlOn(world, 'select data from journal.entry')), /cotisants|-min/);
   const tab = view.root.querySelector('.view-tabs [aria-current]')?.attributes['href'] ?? '';
   const left = await lead.post(`${table}/vues/suppression`, { view: tab.split('onglet=')[1] ?? '' });
-  assert.deepEqual([left.status, left.root.querySelectorAll('.view-tabs a').length], [200, 1]);
+  assert.deepEqual([left.status, left.root.querySelectorAll('.view-tabs a[href*=onglet]').length], [200, 0]);
 
   const open = (action: string, more = '') =>
     lead.get(`${table}/selection/${action}?selection=lignes&ligne=${algolab?.key}_${cobalt?.key}${more}`);
