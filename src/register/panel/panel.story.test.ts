@@ -149,7 +149,7 @@ onPeople(
     panel.shows('Cotisation zqmark');
     panel.lacks('Expertise');
     const older = await lead.follow(panel, historyWords.older);
-    assert.deepEqual(history(older).slice(expected.length), [note.fr, note.fr, note.fr]);
+    assert.deepEqual(history(older).slice(expected.length), Array(4).fill(note.fr));
     assert.deepEqual(history(await lead.get('/acteurs/algolab')), history(panel));
 
     const [stranger, claimant] = [await territoryLead(world, 'Armor', 'lead@armor.invalid'), world.visitor()];
