@@ -15,11 +15,13 @@ import { eventFiles } from '#events/editing/overview.page.tsx';
 import { eventRoutes } from '#events/routes.ts';
 import { evidenceRoutes } from '#evidence/routes.ts';
 import { fundingHandover } from '#funding/applications/handover.queries.ts';
+import { grantCalls } from '#funding/jury/application.component.tsx';
 import { fundingFiles } from '#funding/overview/download.page.ts';
 import { whyVoteApprovesNothing } from '#funding/public.ts';
 import { fundingRoutes } from '#funding/routes.ts';
 import { checkpointRoutes } from '#journal/checkpoints/routes.ts';
 import { showJournal, showVerification } from '#journal/journal.page.tsx';
+import { juryRoutesOf } from '#jury/routes.ts';
 import { inArea } from '#kit/context/areas.ts';
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, signedIn } from '#kit/http/route-line.ts';
@@ -28,6 +30,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { waitingCountsPath } from '#kit/http/workspace.ts';
 import { eyesOf } from '#label/candidatures/access.page.ts';
 import { listCandidatures } from '#label/candidatures/queries.ts';
+import { labelSessions } from '#label/committee/meeting.page.ts';
 import { labelHandover } from '#label/examination/handover.actions.ts';
 import { applicationFiles } from '#label/overview/download.page.ts';
 import { candidatureThread } from '#label/overview/thread.page.ts';
@@ -79,6 +82,7 @@ const fixedRoutes: readonly Route[] = [
   at('GET', '/donnees', everybody(), showOpenData(openDataFiles), steady),
   ...apiRoutes,
   ...fundingRoutes,
+  ...juryRoutesOf([grantCalls], [labelSessions]),
   ...handoverRoutes([labelHandover, fundingHandover]),
   ...eventRoutes,
   ...outreachRoutes,

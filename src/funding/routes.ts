@@ -13,6 +13,7 @@ import { exchangeRoutes } from './exchanges/routes.ts';
 import { exportRoutes } from './exports/routes.ts';
 import { factRoutes } from './facts/routes.ts';
 import { inKindRoutes } from './in-kind/routes.ts';
+import { assessmentRoutes } from './jury/routes.ts';
 import { overviewRoutes } from './overview/routes.ts';
 import { pastRoutes } from './past/routes.ts';
 import { paymentRoutes } from './payments/routes.ts';
@@ -26,6 +27,7 @@ export const fundingRoutes: readonly Route[] = [
   ...envelopeRoutes,
   ...paymentRoutes,
   ...awardRoutes,
+  ...assessmentRoutes,
   ...certificateRoutes,
   ...deMinimisRoutes,
   ...decisionRoutes,

@@ -21,12 +21,13 @@ const unsealed: Readonly<Record<string, string>> = {
     register.membership.organisation register.membership.name register.membership.email
     events.registration.name events.registration.email events.registration.organisation
     register.claim_contact register.claim_message label.reading_recipient
+    jury.juror.name jury.juror.email jury.juror.organisation jury.juror.siren
     council.member_precedence people.former_name`,
   'written without a journal entry, which would tell that a profile was claimed or that a challenge met an expert':
     'register.claim label.conflict label.declared_conflict label.assignment.ended_at label.assignment.ended_why',
   'a means of signing in, not a record': `people.session people.sign_in_link people.sign_in_link_use people.passkey
     people.passkey_challenge people.passkey_requirement people.oidc_identity label.letter_link site.set_up_link
-    events.link people.closed_link people.api_token people.api_request`,
+    events.link jury.link people.closed_link people.api_token people.api_request`,
   'a webhook’s address and progress; an erasure removes them, and attempts have no journal entry':
     'people.webhook_endpoint people.webhook_subscription people.webhook_record people.outbox_webhook',
   'a setting that a migration writes; the deletions that it causes are sealed': 'people.retention',

@@ -14,6 +14,20 @@ export {
   speaksOfCandidature,
   speaksOfExpert,
 } from './conflicts/find-conflicts.rules.ts';
+export { meetingOf } from './meetings/queries.ts';
+export type { MeetingKind } from './meetings/rules.ts';
+export {
+  type CallKind,
+  type JuryApplication,
+  type JuryCall,
+  juryPath,
+  meetingPath,
+  rankingPath,
+} from './model/call.rules.ts';
+export type { Invited, PastedAddresses } from './panels/addresses.rules.ts';
+export { lockJury } from './panels/queries.ts';
+export { type Ranking, rankingOf } from './ranking/queries.ts';
+export type { RankedApplication } from './ranking/ranking.rules.ts';
 export {
   type CountedReview,
   type DossierFigures,
@@ -24,7 +38,9 @@ export {
   resultsJson,
   resultsTable,
   reviewScore,
+  sharedRanks,
 } from './ranking/results.rules.ts';
+export { reviewLines } from './reviews/queries.ts';
 export {
   type MissingInReview,
   missingInReview,
@@ -42,7 +58,9 @@ export {
   keptScore,
   pointsOf,
   type ScoreScale,
+  scoreChoices,
   scoresOf,
   shareOf,
   type WeighedCriterion,
 } from './reviews/scale.rules.ts';
+export { reviewChanges, type SavedLine } from './reviews/store.rules.ts';

@@ -6,6 +6,7 @@ import { credentialSamples } from './samples/credentials.ts';
 import { eventSamples } from './samples/events.ts';
 import { evidenceSamples } from './samples/evidence.ts';
 import { fundingSamples } from './samples/funding.ts';
+import { jurySamples } from './samples/jury.ts';
 import { labelSamples } from './samples/label.ts';
 import { listSamples } from './samples/lists.ts';
 import { peopleSamples } from './samples/people.ts';
@@ -352,6 +353,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/international/presse.pdf': null,
   ...evidenceSamples,
   ...eventSamples,
+  ...jurySamples,
   ...reportSamples,
   ...siteSamples,
   ...peopleSamples,

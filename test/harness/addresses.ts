@@ -91,6 +91,8 @@ const usual: Readonly<Record<string, string>> = {
     holder: 'label_digital-grenoble-2014',
     cohort: 'aucune',
     registration: exampleId('none'),
+    application: exampleId('none'),
+    call: 'aucun',
     hash: '0'.repeat(64),
     page: 'programme',
     kind: 'text',

@@ -145,7 +145,18 @@ export const features: Readonly<Record<string, readonly string[]>> = {
 
   intake: ['core', 'requests', 'late-filing', 'versions'],
 
-  jury: ['calibration', 'assignment', 'conflicts', 'reviews', 'ranking'],
+  jury: [
+    'calibration',
+    'assignment',
+    'conflicts',
+    'reviews',
+    'model',
+    'panels',
+    'ranking',
+    'meetings',
+    'scoring',
+    'setup',
+  ],
 
   label: [
     'model',
@@ -197,6 +208,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'recoveries',
     'refusal-withdrawals',
     'awards',
+    'jury',
     'certificates',
     'decisions',
     'exchanges',

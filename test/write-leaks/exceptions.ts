@@ -32,6 +32,9 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/financements/appels/:slug/inscription': 'anybody may sign up for an open call',
   '/financements/inscriptions/:token': 'the secret link is the right',
   '/installation/:token': 'the secret link is the right',
+  '/evaluation': 'asks for a juror’s link, sent to its owner only',
+  '/evaluation/:token': 'the secret link is the right',
+  '/evaluation/:token/:application': 'the secret link is the right',
   '/lettres/:token': 'the secret link is the right',
   '/acteurs/:slug/correction/:token': 'the secret link is the right',
   '/acteurs/:slug/correction/:token/logo': 'the secret link is the right',
@@ -44,7 +47,7 @@ export const openRoutes: Readonly<Record<string, string>> = {
 export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
   administrator: /^\/(mandats|courriels|donnees-personnelles|site|territoire\/(pages|identite))\b/,
   programme_office:
-    /^\/(site\/pages|appels|labels|mandats\/(fonctions|roles-publics)|instruction|decisions|jury|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
+    /^\/(site\/pages|appels|labels|mandats\/(fonctions|roles-publics)|instruction|decisions|jury|jurys\/:kind\/:call\/reunion|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
   deciding_authority: /^\/(decisions|instruction\/:slug\/label)\b/,
   operator:
     /^\/financements\/(enveloppes|ecritures|paiements|de-minimis|releves|nature|faits|(dossiers|aides)\/selection)\b/,

@@ -121,7 +121,7 @@ export async function filingDetails(reading: Reading): Promise<VNode | null> {
 }
 
 /** The answers and the documents, under the questionnaire that they were filed with. Not for the public. */
-function Replies(reading: Reading): VNode | null {
+export function Replies(reading: Reading): VNode | null {
   const { lang } = reading.visit;
   const { call, replies } = reading.application;
   const pieces = reading.pieces.filter((one) => !one.withdrawal);

@@ -25,10 +25,19 @@ export interface Reading {
   readonly application: Application;
   readonly pieces: readonly Piece[];
   readonly reader: 'public' | 'applicant' | 'overseer';
+  /** For a juror or a committee member, whose files have another address. */
+  readonly filePath?: (pieceId: string) => string;
 }
 
 /** The files kept under one name. The public reads their fingerprints: a file's name may name somebody. */
-export function Pieces({ visit, application, pieces, reader, slot }: Reading & { readonly slot: string }) {
+export function Pieces({
+  visit,
+  application,
+  pieces,
+  reader,
+  slot,
+  filePath,
+}: Reading & { readonly slot: string }) {
   const kept = pieces.filter((one) => one.slot === slot);
   if (kept.length === 0) return null;
   return (
@@ -46,7 +55,7 @@ export function Pieces({ visit, application, pieces, reader, slot }: Reading & {
             key={piece.id}
             visit={visit}
             piece={piece}
-            path={`${applicationPath(application.id)}/pieces/${piece.id}`}
+            path={filePath?.(piece.id) ?? `${applicationPath(application.id)}/pieces/${piece.id}`}
           />
         ),
       )}

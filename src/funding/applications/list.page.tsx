@@ -1,4 +1,6 @@
 import { lateFilingWords } from '#intake/parts.tsx';
+import { sharedJuryWords } from '#jury/parts.tsx';
+import { juryPath } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -16,7 +18,7 @@ import { fundingTabs, rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
 import { type Call, callState } from '../model/call.rules.ts';
-import { applyPath, callPath } from '../model/paths.rules.ts';
+import { applyPath, callPath, juryKind } from '../model/paths.rules.ts';
 import { applicantMandates, manages, oversees, withAnyMandate } from '../model/rights.rules.ts';
 import { deadlineFor } from './drafts.queries.ts';
 import { ApplicationTable } from './list.component.tsx';
@@ -123,6 +125,7 @@ async function managerActions(visit: Visit, call: Call): Promise<Crumb[]> {
     { path: `${path}/questionnaire`, label: fillingWords.questionnaire[visit.lang] },
     { path: `${path}/modification`, label: w.correct },
     { path: `${path}/invitation`, label: w.invite },
+    { path: juryPath({ kind: juryKind, slug: call.slug }), label: sharedJuryWords.jury[visit.lang] },
     ...(call.closesOn === null
       ? []
       : [{ path: `${path}/depot-tardif`, label: lateFilingWords.title[visit.lang] }]),

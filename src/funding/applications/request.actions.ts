@@ -19,6 +19,7 @@ import { fundingPermissions } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { attachedFiles, deadlineFor } from './drafts.queries.ts';
 import { readRequest, readTerms } from './forms.rules.ts';
+import { assignToJury } from './jury.actions.ts';
 import { tell } from './notify.actions.ts';
 import { type StepResult, type StepScene, stepAction } from './step.actions.ts';
 
@@ -82,6 +83,7 @@ export async function fileApplication(
       { ...news, to: ['applicant'], says: mailWords.receipt, text: id },
       { ...news, to: ['manager'], says: mailWords.filed },
     ]);
+    await assignToJury(tx, hand, call);
     return ok({ event: 'application.filed', subject: applicationSubject(id) });
   });
   return done.ok ? ok(id) : done;

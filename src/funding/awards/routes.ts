@@ -1,5 +1,5 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody, form, those } from '#kit/http/route-line.ts';
+import { at, form, those } from '#kit/http/route-line.ts';
 import { type Step, steps } from '../model/application-state.rules.ts';
 import { documentFormats } from '../model/document.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
@@ -8,11 +8,9 @@ import {
   downloadDraftAmendment,
   downloadPiece,
   downloadRecoveryLetter,
-  showApplication,
 } from './detail.page.tsx';
 import { stepForms } from './steps.page.tsx';
 
-const steady = { steady: true } as const;
 const concerned = those(fundingPermissions, 'applications.list');
 const gates = {
   manager: those(fundingPermissions, 'envelope.manage'),
@@ -20,7 +18,6 @@ const gates = {
 };
 
 export const awardRoutes: readonly Route[] = [
-  at('GET', '/financements/dossiers/:id', everybody(), showApplication, steady),
   at('GET', '/financements/dossiers/:id/pieces/:piece', concerned, downloadPiece),
   ...documentFormats.map((format) =>
     at('GET', `/financements/dossiers/:id/documents/:piece/${format}`, concerned, downloadDocument(format)),

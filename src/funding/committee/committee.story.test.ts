@@ -41,6 +41,17 @@ story(
         /212 345 €.*Bail signé.*Réponse du demandeur/.test((await member.get(base)).text),
         personId !== exampleId('person/beneficiary-2'),
       );
+    const address = `/financements/dossiers/${id}`;
+    const { title, description } = await new Stage(world.ctx).application(id);
+    const [, member] = present(
+      [...members].find(([one]) => one !== exampleId('person/beneficiary-2')),
+      'a member',
+    );
+    const read = await member.follow(await member.get(path), title);
+    assert.equal(read.path, address);
+    read.shows(description);
+    assert.equal((await member.get(`${address}/comite/${exampleId('none')}`)).status, 404);
+    assert.equal((await world.visitor().get(address)).status, 404);
     const stranger = world.visitor();
     assert.equal((await stranger.get(base)).status, 404);
     assert.doesNotMatch((await stranger.get(path)).text, /second site|Membre 1/);

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { DocumentBlocks } from '#council/parts.tsx';
 import { minutesToday, type OnAgenda, statutesSay } from '#council/public.ts';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
@@ -17,11 +18,13 @@ import { hiddenFromDemo, type PersonCard, personCards } from '#people/public.ts'
 import { fundingCrumb, rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { findEnvelope, readEnvelopes } from '../ledger/envelopes.queries.ts';
+import type { Application } from '../model/application.rules.ts';
 import { committeePath, mayConstitute, minutesPath } from '../model/committee.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { applicationPath, envelopePath } from '../model/paths.rules.ts';
 import type { Naming } from '../model/recount.rules.ts';
 import { keepsBooks, manages, oversees, withAnyMandate } from '../model/rights.rules.ts';
+import { putBeforeMember } from './members.queries.ts';
 import { committeeRefusals, committeeWords, minutesStateNames, sittingStateNames } from './messages.ts';
 import {
   assemblyAt,
@@ -119,6 +122,20 @@ export function Files({ visit, files }: { visit: Visit; files: readonly Committe
           head: w.state,
           cell: ({ hearing, wording }) => (wording ? `${w[hearing]} — ${wording[lang]}` : w[hearing]),
         },
+      ]}
+    />
+  );
+}
+
+function MemberFiles({ visit, files }: { visit: Visit; files: readonly Application[] }): VNode {
+  const w = inLang({ ...fundingWords, ...committeeWords }, visit.lang);
+  return (
+    <DataTable
+      caption={w.files}
+      rows={files}
+      columns={[
+        { head: w.project, cell: (one) => <a href={visit.href(applicationPath(one.id))}>{one.title}</a> },
+        { head: w.beneficiary, cell: (one) => one.beneficiary },
       ]}
     />
   );
@@ -225,7 +242,11 @@ export const showCommittee: Screen = async (visit) => {
     body: (
       <>
         {notice}
-        {inside && <Files visit={visit} files={files} />}
+        {inside ? (
+          <Files visit={visit} files={files} />
+        ) : (
+          <MemberFiles visit={visit} files={await putBeforeMember(hand, committee)} />
+        )}
         {inside && <Sittings visit={visit} envelope={envelope} committee={committee} />}
         <Members lang={lang} note={note.join(' ')} members={members} names={names} />
         {isOperator && <MailNotice visit={visit} />}

@@ -27,6 +27,8 @@ export const applyPath = (call: Slugged, organisationId: string): string =>
   `${callPath(call)}/demande?pour=${organisationId}`;
 export const teamPath = (call: Slugged, organisationId: string): string =>
   `${callPath(call)}/equipe?pour=${organisationId}`;
+/** Grant calls among the kinds of call that have a jury. */
+export const juryKind = 'financements';
 export const callSubject = (id: string): string => `funding/call/${id}`;
 /** Of a sign-up or of a role in an applicant's team. The journal does not show the author. */
 export const applicantSubject = (id: string): string => `funding/applicant/${id}`;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { juryResults, reviewScore } from './results.rules.ts';
+import { juryResults, reviewScore, sharedRanks } from './results.rules.ts';
 
 const criteria = [
   { key: 'C1', weight: 1 },
@@ -59,5 +59,32 @@ test('experts who share no dossier cannot be compared, and ranks stay within the
   assert.deepEqual(
     dossiers.map((one) => one.figures?.rawRank),
     [1, 1],
+  );
+});
+
+test('equal means share a rank, raw and calibrated, and the next rank is skipped', () => {
+  const means = new Map([
+    ['a', 0.1 + 0.2],
+    ['b', 4],
+    ['c', 0.3],
+    ['d', 0],
+    ['e', null],
+  ]);
+  assert.deepEqual(
+    [...sharedRanks(means)].map(([id, { rank }]) => id + rank),
+    ['b1', 'a2', 'c2', 'd4'],
+  );
+  const given = { a: [3, 4], b: [5, 5], c: [4, 3], d: [1, 2] };
+  const reviews = Object.entries(given).flatMap(([dossier, scores]) =>
+    scores.map((score, expert) => ({ dossier, expert: `e${expert}`, scores: { C1: score } })),
+  );
+  const of = {
+    dossiers: Object.keys(given),
+    criteria: [{ key: 'C1', weight: 1 }],
+    scale: { min: 0, max: 5, step: 1 },
+  };
+  assert.deepEqual(
+    juryResults({ ...of, reviews }).dossiers.map(({ figures }) => `${figures?.rawRank} ${figures?.rank}`),
+    ['2 2', '1 1', '2 2', '4 4'],
   );
 });

@@ -153,3 +153,25 @@ export function resultsJson(session: string, results: Results) {
     reviews: counted,
   };
 }
+
+/** Means nearer than this are the same. */
+const near = 1e-9;
+
+/** Rank 1 is the highest mean. Equal means share a rank and the next ranks are skipped: 1, 2, 2, 4. A null mean has none. */
+export function sharedRanks(
+  means: ReadonlyMap<string, number | null>,
+): ReadonlyMap<string, { readonly mean: number; readonly rank: number; readonly equals: number }> {
+  const sorted = [...means]
+    .flatMap(([id, mean]) => (mean === null ? [] : [{ id, mean }]))
+    .sort((a, b) => b.mean - a.mean);
+  let rank = 0;
+  const byRank = Map.groupBy(sorted, ({ mean }, index) => {
+    if ((sorted[index - 1]?.mean ?? Number.POSITIVE_INFINITY) > mean + near) rank = index + 1;
+    return rank;
+  });
+  return new Map(
+    [...byRank].flatMap(([rank, all]) =>
+      all.map(({ id, mean }) => [id, { mean, rank, equals: all.length }] as const),
+    ),
+  );
+}

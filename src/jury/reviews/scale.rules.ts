@@ -1,3 +1,6 @@
+import type { Lang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+
 /** The scores that a juror may give, in points: from `min` to `max`, both included, by `step`. */
 export interface ScoreScale {
   readonly min: number;
@@ -9,6 +12,19 @@ export interface ScoreScale {
 export function scoresOf({ min, max, step }: ScoreScale): number[] {
   const steps = Math.floor((max - min) / step + 1e-9);
   return Array.from({ length: steps + 1 }, (_, rank) => tidy(min + rank * step));
+}
+
+/** The answers that a criterion offers, as `readReview` reads them. The last one abstains, and counts in no mean. */
+export function scoreChoices(
+  scale: ScoreScale,
+  lang: Lang,
+  abstention: string,
+): { value: string; label: string }[] {
+  const scores = scoresOf(scale).map((points) => ({
+    value: String(points),
+    label: formatNumber(points, lang),
+  }));
+  return [...scores, { value: 'none', label: abstention }];
 }
 
 /** A score as it is kept: hundredths of the scale, so that calls of any scale share one column. Null off the scale. */

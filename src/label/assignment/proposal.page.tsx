@@ -60,6 +60,7 @@ export function termFields(terms: Terms): Record<string, string> {
     max: String(terms.max),
     objectif: terms.objective === 'cost' ? 'cout' : 'equite',
     graine: String(terms.seed),
+    ...(terms.everybody && { lecture: 'tous' }),
   };
 }
 
@@ -116,6 +117,16 @@ export function AssignmentTerms({ visit, path, terms }: { visit: Visit; path: st
     <section aria-labelledby="terms">
       <h2 id="terms">{w.terms}</h2>
       <form class="form" method="get" action={visit.href(path)}>
+        <SelectField
+          {...shared}
+          name="lecture"
+          label={w.sharing}
+          value={fields['lecture'] ?? ''}
+          choices={[
+            { value: '', label: w.spread },
+            { value: 'tous', label: w.everybody },
+          ]}
+        />
         {counts.map(([name, label]) => (
           <TextField
             {...shared}

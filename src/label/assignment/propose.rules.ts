@@ -66,6 +66,8 @@ export interface Terms {
   readonly min: number;
   readonly max: number;
   readonly seed: number;
+  /** Every expert examines every dossier that no conflict keeps from them. The counts are then ignored. */
+  readonly everybody?: true;
 }
 
 export interface JuryToAssign {
@@ -120,8 +122,8 @@ export function propose(jury: JuryToAssign, terms: Terms): Proposal {
   const instance: Instance = {
     objective: terms.objective,
     seed: terms.seed,
-    dossiers: jury.dossiers.map(({ id }) => ({ id, reviews: terms.reviews })),
-    experts: jury.experts.map(({ id }) => ({ id, min: terms.min, max: terms.max })),
+    dossiers: jury.dossiers.map(({ id }) => ({ id, reviews: terms.everybody ? 0 : terms.reviews })),
+    experts: jury.experts.map(({ id }) => ({ id, min: terms.everybody ? 0 : terms.min, max: terms.max })),
     pairs: jury.dossiers.flatMap(({ id: dossier }) =>
       jury.experts.flatMap(({ id: expert }) => {
         const key = pairKey({ dossier, expert });
@@ -131,9 +133,12 @@ export function propose(jury: JuryToAssign, terms: Terms): Proposal {
   };
   const kept = jury.kept.filter((pair) => !jury.conflicts.has(pairKey(pair)));
   const known = new Set(kept.map(pairKey));
-  const byHand = jury.byHand.filter((pair) => isOpen(pairKey(pair)) && !known.has(pairKey(pair)));
+  const taken = terms.everybody
+    ? instance.pairs.map(({ dossier, expert }) => ({ dossier, expert }))
+    : jury.byHand;
+  const byHand = taken.filter((pair) => isOpen(pairKey(pair)) && !known.has(pairKey(pair)));
   const hands = new Set(byHand.map(pairKey));
-  const found = assignCovering(instance, [...kept, ...byHand], coveragesOf(jury));
+  const found = assignCovering(instance, [...kept, ...byHand], terms.everybody ? [] : coveragesOf(jury));
   if (!found.feasible)
     return {
       feasible: false,
@@ -159,6 +164,8 @@ export function propose(jury: JuryToAssign, terms: Terms): Proposal {
 }
 
 function coveragesOf({ dossiers, experts }: JuryToAssign): Coverage[] {
+  // Experts invited by address have no profile yet: their skills are unknown, not missing.
+  if (experts.every((one) => one.expertises.length === 0)) return [];
   return dossiers.flatMap((dossier) =>
     dossier.needs.map((need) => ({
       dossier: dossier.id,
@@ -216,6 +223,7 @@ export function readTerms(text: (name: string) => string, jury: JuryToAssign): T
     objective: text('objectif') === 'cout' ? 'cost' : 'fair',
     ...{ reviews, min, max: Math.max(min, count('max', even + 1, 200)) },
     seed: count('graine', 1, 999_999_999),
+    ...(text('lecture') === 'tous' && { everybody: true }),
   };
 }
 

@@ -227,6 +227,13 @@ export async function recordOutsideAdvice(
       });
       assert(step.ok, 'a locked, proposed file can be advised on');
       await tx
+        .withTables<CommitteeTables>()
+        .updateTable('label.session_candidature')
+        .set({ ended_at: at, ended_why: 'advised' })
+        .where('candidature_id', '=', candidatureId)
+        .where('ended_at', 'is', null)
+        .execute();
+      await tx
         .withTables<OutsideAdviceTables>()
         .insertInto('label.outside_advice')
         .values({

@@ -1,7 +1,9 @@
 import { sql } from 'kysely';
+import { meetingOf } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { findCandidature } from '../candidatures/queries.ts';
-import { sessionDossiers } from '../jury/sessions.queries.ts';
+import { sessionSubject } from '../jury/session-slug.rules.ts';
+import { lastJuryOf, sessionDossiers } from '../jury/sessions.queries.ts';
 import type { AdviceContent, AdviceOutcome, AdviceText } from '../model/advice.rules.ts';
 import type { CommitteeTables, OutsideAdviceTables } from '../model/jury.tables.ts';
 
@@ -109,9 +111,23 @@ export function outsideAdvices(ctx: Pick<Ctx, 'db'>, candidatureId: string): Pro
     .execute();
 }
 
-/** Only where the published call allows it, and never instead of a session that already has the dossier. */
+/** What the record of its session's meeting says of a dossier; null where there is none. */
+export async function advisedAtMeeting(
+  ctx: Pick<Ctx, 'db'>,
+  candidatureId: string,
+): Promise<{ heldOn: string; outcome: string; synthesis: string } | null> {
+  const session = await lastJuryOf(ctx, candidatureId);
+  const meeting = session && (await meetingOf(ctx, sessionSubject(session.id)));
+  const item = meeting?.items.find((one) => one.applicationId === candidatureId);
+  return meeting && item?.advice
+    ? { heldOn: meeting.heldOn, outcome: item.advice, synthesis: item.reasons }
+    : null;
+}
+
+/** Only where the published call allows it. A dossier that a session has needs its advice in that session's meeting record. */
 export async function takesOutsideAdvice(ctx: Pick<Ctx, 'db'>, slug: string): Promise<boolean> {
   const candidature = await findCandidature(ctx, slug);
   if (candidature?.state !== 'proposed' || !candidature.call.content.parameters.outsideAdvice) return false;
-  return !(await sessionDossiers(ctx, null)).some((one) => one.slug === slug);
+  const isOnSession = (await sessionDossiers(ctx, null)).some((one) => one.slug === slug);
+  return !isOnSession || (await advisedAtMeeting(ctx, candidature.id)) !== null;
 }

@@ -7,22 +7,23 @@ import { deskOf } from '../examination/access.page.ts';
 import { deskCrumbs } from '../examination/desk.component.tsx';
 import { recordOutsideAdvice } from './advice.actions.ts';
 import { outcomeNames } from './advice.messages.ts';
-import { takesOutsideAdvice } from './advice.queries.ts';
+import { advisedAtMeeting, takesOutsideAdvice } from './advice.queries.ts';
 
 /** /instruction/:slug/avis */
 export const outsideAdviceForm = actScreens({
   load: async (visit) => {
     const file = await deskOf(visit);
-    return { file, isOpen: await takesOutsideAdvice(visit.ctx, file.slug) };
+    const advised = await advisedAtMeeting(visit.ctx, file.id);
+    return { file, advised, isOpen: await takesOutsideAdvice(visit.ctx, file.slug) };
   },
-  page: ({ lang, ctx }, { file, isOpen }) => {
+  page: ({ lang, ctx }, { file, isOpen, advised }) => {
     const w = inLang(outsideAdviceWords, lang);
     return {
       title: w.title,
       lead: w.lead,
       crumbs: deskCrumbs(lang, file),
       closed: isOpen ? null : outsideAdviceRefusals.NOT_NOW[lang],
-      values: { heldOn: civilDay(ctx.now()) },
+      values: { heldOn: civilDay(ctx.now()), ...advised },
       questions: [
         { kind: 'day', name: 'heldOn', label: w.heldOn },
         { kind: 'choice', name: 'outcome', label: w.outcome, choices: choicesOf(inLang(outcomeNames, lang)) },

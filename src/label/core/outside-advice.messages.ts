@@ -17,6 +17,10 @@ export const outsideAdviceWords = {
     fr: 'Le comité peut se réunir hors de Totem. L’équipe du programme enregistre alors son avis.',
     en: 'The committee may meet outside Totem. The programme office then records its opinion.',
   },
+  notAllowed: {
+    fr: 'Cet appel ne permet pas au comité de se réunir hors de Totem. Ce relevé ne vaut donc pas avis : l’avis se rend en séance du comité.',
+    en: 'This call does not let the committee meet outside Totem. This record is therefore not its opinion, which must be given at a committee sitting.',
+  },
   met: {
     fr: 'Le comité s’est réuni hors de Totem, comme l’appel le permet.',
     en: 'The committee met outside Totem, as the call allows.',
@@ -29,8 +33,8 @@ export const outsideAdviceWords = {
 
 export const outsideAdviceRefusals = {
   NOT_NOW: {
-    fr: 'Vous ne pouvez enregistrer un avis que si l’appel le permet. Le dossier doit avoir été présenté au jury et ne pas être inscrit à une séance.',
-    en: 'You can record an opinion only if the call allows it. The application must have been sent to the jury and must not be on a meeting’s agenda.',
+    fr: 'Vous ne pouvez enregistrer un avis que si l’appel le permet. Le dossier doit avoir été présenté au jury. S’il est inscrit à une séance, notez d’abord son avis dans le relevé de la réunion du jury.',
+    en: 'You can record an opinion only if the call allows it. The application must have been sent to the jury. If it is on a meeting’s agenda, first enter its advice in the record of the jury’s meeting.',
   },
   BEFORE_FILING: {
     fr: 'La réunion ne peut pas précéder le dépôt de la version examinée, le {day}.',

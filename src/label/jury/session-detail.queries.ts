@@ -29,7 +29,11 @@ export interface SessionDesk {
 }
 
 /** Everything about a session's preparation, for the programme office alone. */
-export async function sessionDesk(ctx: Pick<Ctx, 'db' | 'now'>, sessionId: string): Promise<SessionDesk> {
+export async function sessionDesk(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  sessionId: string,
+  also?: 'with former experts',
+): Promise<SessionDesk> {
   const dossiers = await sessionDossiers(ctx, sessionId);
   const conflicts = await activeConflicts(
     ctx,
@@ -37,10 +41,10 @@ export async function sessionDesk(ctx: Pick<Ctx, 'db' | 'now'>, sessionId: strin
   );
   const assignments = await standingAssignments(ctx, sessionId);
   const seats = await lastSeats(ctx, sessionId);
-  const experts = await knownExperts(
-    ctx,
-    assignments.map((one) => one.expert),
-  );
+  const experts = await knownExperts(ctx, [
+    ...assignments.map((one) => one.expert),
+    ...(also ? seats.keys() : []),
+  ]);
   return {
     dossiers: dossiers.map((dossier) => ({
       ...dossier,

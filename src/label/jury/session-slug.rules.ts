@@ -9,3 +9,7 @@ export function sessionSlug(title: string): string {
   const slug = slugOf(title);
   return taken.has(slug) ? `seance-${slug}` : slug;
 }
+
+/** A session among the juries that record a meeting: the kind in its address, and its subject. */
+export const meetingKind = 'label';
+export const sessionSubject = (id: string): string => `label/session/${id}`;

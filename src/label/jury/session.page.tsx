@@ -1,8 +1,19 @@
+import {
+  addressRefusals,
+  InvitedNotice,
+  invitedQuery,
+  jurorsQuestion,
+  readInvitees,
+  sharedJuryWords,
+} from '#jury/parts.tsx';
+import { type Invited, meetingPath } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import { FormReader } from '#kit/forms/form-reader.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
@@ -16,6 +27,7 @@ import { expertiseNames } from '../model/expertises.rules.ts';
 import { juryResultsWords } from '../scoring/results.messages.ts';
 import { recomputeConflicts } from './conflict-refresh.actions.ts';
 import { inviteExpert, removeExpert } from './experts.actions.ts';
+import { invitePasted } from './invitations.actions.ts';
 import { juryRefusals, juryWords } from './messages.ts';
 import { reasonForm } from './reason-form.page.ts';
 import {
@@ -25,6 +37,7 @@ import {
   type SessionDesk,
   sessionDesk,
 } from './session-detail.queries.ts';
+import { meetingKind } from './session-slug.rules.ts';
 import { removeDossier } from './sessions.actions.ts';
 import { findSession } from './sessions.queries.ts';
 
@@ -159,6 +172,7 @@ export function SessionExperts({
       ) : (
         <DataTable caption={w.experts} hideCaption rows={experts} columns={expertColumns(visit, path)} />
       )}
+      <pastedInvitations.Form visit={visit} thing={null} />
     </section>
   );
 }
@@ -241,11 +255,16 @@ export async function showSession(visit: Visit): Promise<Response> {
       { path: `${path}/conflits`, label: w.toConflicts },
       { path: `${path}/resultats`, label: juryResultsWords.title[lang] },
       { path: `${path}/seance`, label: w.toSitting },
+      { path: meetingPath({ kind: meetingKind, slug: session.slug }), label: sharedJuryWords.meeting[lang] },
       { path: `${path}/correction`, label: w.editSession },
     ],
     body: (
       <>
         {visit.site.mail === 'none' && <MailNotice visit={visit} />}
+        <InvitedNotice
+          visit={visit}
+          jurors={desk.experts.map(({ expert }) => ({ id: expert.id, label: expert.name ?? '–' }))}
+        />
         <Progress visit={visit} desk={desk} />
         <SessionDossiers visit={visit} path={path} dossiers={desk.dossiers} awaiting={awaiting} />
         <SessionExperts visit={visit} path={path} experts={desk.experts} />
@@ -295,6 +314,26 @@ export const invitation = declareForm<{ expert: string; seen: string }, string, 
     return !done.ok && done.refusals.includes('ALREADY_INVITED') ? ok(null) : done;
   },
   refusals: juryRefusals,
+  back: (visit) => `${sessionPath(visit)}#experts`,
+});
+
+export const pastedInvitations = declareForm<null, string, Invited>({
+  load: () => null,
+  form: (visit) => ({
+    path: `${sessionPath(visit)}/experts`,
+    hidden: { act: 'paste' },
+    questions: [jurorsQuestion(visit.lang)],
+    button: { label: sharedJuryWords.invite[visit.lang], kind: 'secondary' },
+  }),
+  act: async (visit, _nothing, sent) => {
+    const read = new FormReader<string>(sent.form);
+    const pasted = read.result(await readInvitees(visit, read));
+    return pasted.ok
+      ? invitePasted(actionContextOf(visit), visit.params['session'] ?? '', pasted.value, sent)
+      : pasted;
+  },
+  refusals: addressRefusals,
+  next: (invited, visit) => sessionPath(visit) + invitedQuery(invited),
   back: (visit) => `${sessionPath(visit)}#experts`,
 });
 

@@ -1,5 +1,7 @@
 import { runAction } from '#journal/action.ts';
-import { type MissingInReview, missingInReview, type SentLine, saysTheSame } from '#jury/public.ts';
+import type { SavedLine } from '#jury/public.ts';
+import { type MissingInReview, missingInReview, reviewChanges, type SentLine } from '#jury/public.ts';
+import { saveReviewLines } from '#jury/writes.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -13,7 +15,7 @@ import { entrustedReview, officePermissions } from '../core/office.permissions.t
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
-import { findReview, type SavedLine } from './reviews.queries.ts';
+import { findReview } from './reviews.queries.ts';
 
 /** Why an opinion is no longer written: it is given, or the committee has advised, or no longer has the dossier. */
 export type ReviewClosed = 'ALREADY_GIVEN' | 'COMMITTEE_OVER';
@@ -63,7 +65,8 @@ export async function saveReview(
 ): Promise<Result<ReviewSaved, SaveReviewRefusal>> {
   const { id } = await entrustedReview(ctx, viewer, assignmentId);
   const before = await linesOf(ctx, id);
-  if (changes(before, sent).length === 0) return ok({ lines: before, theirs: [] });
+  const changes = reviewChanges(before, sent);
+  if (changes.fresh.length + changes.theirs.length === 0) return ok({ lines: before, theirs: [] });
   const at = ctx.now();
   return runAction<ReviewSaved, SaveReviewRefusal>(ctx, {
     allowed: hidden(officePermissions, 'review.write'),
@@ -72,15 +75,9 @@ export async function saveReview(
     work: async (tx) => {
       const open = await holdReview(tx, viewer, id);
       if (!open.ok) return open;
-      const now = await linesOf({ db: readOnly(tx) }, id);
-      const changed = changes(now, sent);
-      const seen = (line: SentLine) => versionOf(now, line.criterion) === line.version;
-      const theirs = now.filter((line) =>
-        changed.some((one) => one.criterion === line.criterion && !seen(one)),
-      );
-      const fresh = changed.filter(seen);
+      const { fresh, theirs } = reviewChanges(await linesOf({ db: readOnly(tx) }, id), sent);
       if (fresh.length === 0 && theirs.length > 0) return refuse({ code: 'STALE', theirs });
-      for (const line of fresh) await saveLine(tx, id, line, at);
+      await saveReviewLines(tx, 'label', id, fresh, at);
       return ok({ lines: await linesOf({ db: readOnly(tx) }, id), theirs });
     },
   });
@@ -89,32 +86,6 @@ export async function saveReview(
 async function linesOf(ctx: Pick<Ctx, 'db'>, assignmentId: string): Promise<SavedLine[]> {
   const review = await findReview(ctx, assignmentId);
   return review ? [...review.lines, ...(review.whole ? [review.whole] : [])] : [];
-}
-
-/** The lines that say something else than what is kept; one never saved and still empty says nothing. */
-function changes(kept: readonly SavedLine[], sent: readonly SentLine[]): SentLine[] {
-  const nothing = { stance: 'score' as const, score: null, reason: '' };
-  return sent.filter((line) => {
-    const before = kept.find((one) => one.criterion === line.criterion);
-    return !saysTheSame(before ?? { ...nothing, criterion: line.criterion }, line);
-  });
-}
-
-function versionOf(lines: readonly SavedLine[], criterion: string): number {
-  return lines.find((one) => one.criterion === criterion)?.version ?? 0;
-}
-
-async function saveLine(tx: Tx, assignmentId: string, line: SentLine, at: Date): Promise<void> {
-  const { criterion, stance, score, reason } = line;
-  const values = { stance, score, reason, version: line.version + 1, edited_at: at };
-  const row = { assignment_id: assignmentId, criterion, ...values };
-  const db = tx.withTables<ReviewTables>();
-  await db
-    .insertInto('label.review')
-    .values(row)
-    .onConflict((on) => on.constraint('review_once').doUpdateSet(values))
-    .execute();
-  await db.insertInto('label.review_revision').values(row).execute();
 }
 
 export type GiveReviewRefusal =

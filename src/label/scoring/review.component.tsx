@@ -1,10 +1,11 @@
+import type { SavedLine } from '#jury/public.ts';
 import {
   missingInReview,
   type ReviewLine,
   reasonMost,
   type ScoreScale,
+  scoreChoices,
   scoreField,
-  scoresOf,
   wholeKey,
 } from '#jury/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
@@ -27,7 +28,7 @@ import { takesReviews } from '../model/candidature-states.rules.ts';
 import type { DepositContent } from '../model/deposit-content.rules.ts';
 import { scaleOf } from '../model/score-scale.rules.ts';
 import { reviewWords } from './review.messages.ts';
-import type { Review, SavedLine } from './reviews.queries.ts';
+import type { Review } from './reviews.queries.ts';
 import { scoreSaid } from './scores.component.tsx';
 
 export type LineProps = {
@@ -49,11 +50,7 @@ export function ReviewLineFields(props: LineProps) {
   const whole = criterion === wholeKey;
   const [score, reason] = [`score-${criterion}`, `reason-${criterion}`];
   const label = w.score(formatNumber(scale.min, lang), formatNumber(scale.max, lang));
-  const choices = [
-    { value: '', label: w.noScoreYet },
-    ...scoresOf(scale).map((points) => ({ value: String(points), label: formatNumber(points, lang) })),
-    { value: 'none', label: w.noOpinion },
-  ];
+  const choices = [{ value: '', label: w.noScoreYet }, ...scoreChoices(scale, lang, w.noOpinion)];
   // What was refused keeps the version it was written on: another window may have saved since.
   const version = theirs?.version ?? state.values[`version-${criterion}`] ?? saved?.version ?? 0;
   return (

@@ -1,4 +1,5 @@
 import { findPiece, pieceStream } from '#evidence/public.ts';
+import type { SavedLine } from '#jury/public.ts';
 import { readReview, type SentLine } from '#jury/public.ts';
 import { present, type Result } from '#kit/base/result.ts';
 import { json, redirect } from '#kit/http/answers.ts';
@@ -26,7 +27,7 @@ import {
 } from './review.actions.ts';
 import { ReviewPage, reviewHeading } from './review.component.tsx';
 import { reviewWords } from './review.messages.ts';
-import { entrustedDeposit, findReview, type Review, type SavedLine } from './reviews.queries.ts';
+import { entrustedDeposit, findReview, type Review } from './reviews.queries.ts';
 
 export interface EntrustedFile {
   readonly jury: ReviewedJurySession;

@@ -1,14 +1,8 @@
-import { type ReviewLine, type ReviewState, reviewState, wholeKey } from '#jury/public.ts';
+import { type ReviewState, reviewLines, reviewState, type SavedLine, wholeKey } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Deposit, findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
 import type { CommitteeTables, ReviewTables } from '../model/jury.tables.ts';
 import type { LabelTables } from '../model/tables.ts';
-
-/** A line as it is saved. */
-export interface SavedLine extends ReviewLine {
-  readonly version: number;
-  readonly editedAt: Date;
-}
 
 /** What one expert makes of one dossier. */
 export interface Review {
@@ -56,12 +50,7 @@ async function readReviews({ db }: Db, by: 'session_id' | 'id', value: string): 
     .execute();
   const ids = assignments.map((one) => one.id);
   if (ids.length === 0) return [];
-  const lines = await tables
-    .selectFrom('label.review')
-    .select(['assignment_id', 'criterion', 'stance', 'score', 'reason', 'version', 'edited_at as editedAt'])
-    .where('assignment_id', 'in', ids)
-    .orderBy('criterion')
-    .execute();
+  const linesOf = await reviewLines({ db }, 'label', ids);
   const steps = await tables
     .selectFrom('label.review_step')
     .select(['assignment_id', 'step', 'said', 'at'])
@@ -71,7 +60,7 @@ async function readReviews({ db }: Db, by: 'session_id' | 'id', value: string): 
     .execute();
   return assignments.map(({ id, candidature_id, expert_id, ended_why, conflicts }) => {
     const withdrawnWhy = ended_why ?? (Number(conflicts) > 0 ? 'conflict' : null);
-    const own = lines.filter((line) => line.assignment_id === id).map(({ assignment_id, ...line }) => line);
+    const own = linesOf(id);
     const last = steps.find((step) => step.assignment_id === id);
     return {
       ...{ assignmentId: id, candidatureId: candidature_id, expertId: expert_id },

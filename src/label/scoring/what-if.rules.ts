@@ -1,5 +1,5 @@
 import type { ScoreScale, WeighedCriterion } from '#jury/public.ts';
-import { type CountedReview, meanOf, reviewScore } from '#jury/public.ts';
+import { type CountedReview, meanOf, reviewScore, sharedRanks } from '#jury/public.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Fault } from '#kit/http/form.ts';
 import type { WhatIf } from '../model/score-scale.rules.ts';
@@ -109,27 +109,20 @@ interface Ranked {
   readonly equals: number;
 }
 
-/** Means nearer than this are the same. */
-const near = 1e-9;
-
 function ranked(
   dossiers: readonly string[],
   criteria: readonly WeighedCriterion[],
   reviews: readonly CountedReview[],
 ): ReadonlyMap<string, Ranked> {
-  const means = dossiers.flatMap((id) => {
-    const own = reviews.filter((one) => one.dossier === id);
-    const mean = meanOf(own.flatMap((one) => reviewScore(one.scores, criteria) ?? []));
-    return mean === null ? [] : [{ id, mean }];
-  });
-  return new Map(
-    means.map(({ id, mean }) => {
-      const rank = 1 + means.filter((other) => other.mean > mean + near).length;
-      const equals = means.filter((other) => Math.abs(other.mean - mean) <= near).length;
-      return [id, { mean, rank, equals }];
-    }),
-  );
+  const meanFor = (id: string): number | null =>
+    meanOf(
+      reviews.filter((one) => one.dossier === id).flatMap((one) => reviewScore(one.scores, criteria) ?? []),
+    );
+  return sharedRanks(new Map(dossiers.map((id) => [id, meanFor(id)])));
 }
+
+/** Means nearer than this are the same. */
+const near = 1e-9;
 
 function outcomeOf(whatIf: WhatIf, at: Ranked | undefined): WhatIfRow['outcome'] {
   const room = roomOf(whatIf);

@@ -147,6 +147,8 @@ const erasedReferences: readonly Reference[] = [
     through: [signedLetters, 'id', 'recipient_email'],
   }),
   erased('outside', 'label.letter_invitation.recipient_email', { clear: 'recipient_email' }, 'rows'),
+  erased('outside', 'jury.link.juror_id', 'delete', 'count', { through: ['jury.juror', 'id', 'email'] }),
+  erased('outside', 'jury.juror.email', { clear: 'name email organisation siren' }, 'rows'),
   erased('outside', 'funding.sign_up.email', 'delete', 'rows'),
   erased('outside', 'register.claim_contact.email', 'delete', 'rows'),
   // The figures of an answer are the company's, and stay.
@@ -221,6 +223,9 @@ const council: readonly Reference[] = [
   ),
 ];
 
+const jurorAssignments = `(select assignment.id, juror.email from jury.assignment
+  join jury.juror on juror.id = assignment.juror_id)`;
+
 const jury: readonly Reference[] = [
   ...kept(
     'jury',
@@ -237,6 +242,12 @@ const jury: readonly Reference[] = [
   }),
   ...kept('jury', 'label', 'own_rows', 'jury_answer.invitation_id', {
     through: ['label.jury_invitation', 'id', 'expert_id'],
+  }),
+  ...kept('jury', 'jury', 'own_rows', 'assignment.juror_id conflict.juror_id', {
+    through: ['jury.juror', 'id', 'email'],
+  }),
+  ...kept('jury', 'jury', 'own_rows', 'review.assignment_id review_revision.assignment_id', {
+    through: [jurorAssignments, 'id', 'email'],
   }),
   // A conflict may come from a candidate's objection, which the expert must not learn of.
   ...kept('jury', 'label', 'withheld', 'conflict.expert_id pair_choice.expert_id'),

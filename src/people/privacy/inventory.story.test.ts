@@ -8,7 +8,7 @@ const unlisted: Readonly<Record<string, string>> = {
   'exported with its row, and erased or kept with it': `people.person.name people.person.email people.email_change.email
     people.person.mail_lang people.session.mandate_id people.session.device people.passkey.name register.contact.name register.contact.phone
     register.survey_answer.name register.submission.name register.introduction.name
-    outreach.press_contact.name outreach.press_contact.phone funding.sign_up.name
+    outreach.press_contact.name outreach.press_contact.phone funding.sign_up.name jury.juror.name
     register.membership.name register.membership.email register.membership.holder events.registration.name
     label.reading_link.reader label.reading_recipient.reader
     label.letter_signatory.name council.candidate_birth.born label.expert_profile.expertises
@@ -36,6 +36,7 @@ const unlisted: Readonly<Record<string, string>> = {
     sirene.legal_unit.usual_names`,
   'no person, in spite of its name or type': `council.closed_session.requested_by council.intervention.asked_by
     council.seat.begun_by council.seat.ended_by council.substitute.ended_by funding.balance.holder_id funding.proposal.seat
+    jury.assignment.application_id jury.conflict.application_id
     funding.decision.first_of totem.import_choice.import_id
     register.membership.change_id events.registration.change_id register.contact.deletion_id register.note.deletion_id
     council.item_text.item_id champions.siren_choice.among champions.siren_choice.counted

@@ -30,6 +30,7 @@ const addressRows = sql`(
   union all select id, email from register.submission
   union all select id, email from register.introduction
   union all select id, email from outreach.press_contact
+  union all select id, email from jury.juror
   union all select claim_id, email from register.claim_contact
   union all select id, lower(recipient) from people.outbox_message) as known`;
 
@@ -150,7 +151,7 @@ export async function isInOffice(ctx: Pick<Ctx, 'db' | 'now'>, personId: string 
 export async function countMentions(ctx: Reader, name: string): Promise<{ module: string; count: number }[]> {
   const tables = await sql<{ module: string; name: string }>`
     select schemaname::text as module, tablename::text as name from pg_tables
-    where schemaname in ('council', 'label', 'funding', 'register', 'evidence', 'champions', 'events', 'outreach', 'reports', 'site', 'journal')
+    where schemaname in ('council', 'label', 'funding', 'jury', 'register', 'evidence', 'champions', 'events', 'outreach', 'reports', 'site', 'journal')
       and tablename <> 'contour'`.execute(ctx.db);
   const found: { module: string; count: number }[] = [];
   for (const [module, own] of Map.groupBy(tables.rows, (table) => table.module)) {

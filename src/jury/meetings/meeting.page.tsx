@@ -1,0 +1,251 @@
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { civilDay, formatInstant } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { mediaTypes } from '#kit/files/file-types.ts';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { download } from '#kit/http/answers.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { renderPdf } from '#kit/pdf/pdf.ts';
+import type { PdfFact } from '#kit/pdf/pdf-document.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { type PageOptions, page } from '#kit/ui/page.tsx';
+import { TypedText } from '#kit/ui/typed-text.tsx';
+import { letterheadOf } from '#people/public.ts';
+import { type CallKind, meetingPath } from '../model/call.rules.ts';
+import { type Jury, jurorName } from '../model/jury.rules.ts';
+import { juryFrame, managedJury } from '../panels/access.page.ts';
+import { juryWords } from '../panels/messages.ts';
+import { rank } from '../ranking/ranking.rules.ts';
+import { recordMeeting } from './actions.ts';
+import { callOutcomes, meetingRefusals, meetingWords } from './messages.ts';
+import { meetingOf } from './queries.ts';
+import { type Meeting, type MeetingJury, type MeetingKind, meetingValues, offeredJurors } from './rules.ts';
+
+export interface MeetingFile {
+  readonly jury: MeetingJury;
+  readonly meeting: Meeting | null;
+  readonly tabs: PageOptions['tabs'];
+}
+
+/** A call's jury hears the applications in the order of the ranking. */
+function meetingJuryOf(jury: Jury): MeetingJury {
+  const conflicts = Map.groupBy(jury.conflicts, (one) => one.applicationId);
+  return {
+    ...jury.call,
+    outcomes: callOutcomes,
+    jurors: jury.jurors.map((one) => ({
+      id: one.id,
+      name: jurorName(one),
+      isSeated: one.removedAt === null,
+    })),
+    applications: rank(jury).map(({ application: { id, title, applicant } }) => ({
+      id,
+      name: `${title} (${applicant})`,
+      conflicts: (conflicts.get(id) ?? []).map((one) => one.jurorId),
+    })),
+  };
+}
+
+export async function meetingFile(
+  kinds: readonly CallKind[],
+  others: readonly MeetingKind[],
+  visit: Visit,
+): Promise<MeetingFile> {
+  const other = others.find((one) => one.key === visit.params['kind']);
+  if (other) {
+    const jury = await other.find(visit, visit.params['call'] ?? '');
+    return { jury, meeting: await meetingOf(visit.ctx, jury.subject), tabs: [] };
+  }
+  const jury = await managedJury(kinds, visit);
+  const { tabs } = juryFrame(visit, { call: jury.call, jury });
+  return { jury: meetingJuryOf(jury), meeting: await meetingOf(visit.ctx, jury.call.subject), tabs };
+}
+
+function questionsOf(lang: Lang, { jury, meeting }: MeetingFile): Question[] {
+  const w = inLang(meetingWords, lang);
+  const jurors = offeredJurors(jury, meeting).map(({ id, name }) => ({ value: id, label: name }));
+  const outcomes = choicesOf(inLang(jury.outcomes, lang));
+  const items = jury.applications.map(({ id, name, conflicts }): Question => {
+    const choices = jurors.map((one) => ({
+      ...one,
+      hint: conflicts.includes(one.value) ? w.inConflict : undefined,
+    }));
+    const details: Question[] = [
+      { kind: 'ticks', name: `withdrawn-${id}`, label: w.withdrawn, choices, optional: true },
+      { kind: 'long', name: `reasons-${id}`, label: w.reasons, lines: 3, optional: true },
+    ];
+    const questions: Question[] = [
+      { kind: 'choice', name: `advice-${id}`, label: w.advice, choices: outcomes, prompt: w.noAdvice },
+      { kind: 'group', name: `details-${id}`, label: w.details, folded: true, questions: details },
+    ];
+    return { kind: 'group', name: `item-${id}`, label: name, questions };
+  });
+  return [
+    { kind: 'day', name: 'heldOn', label: w.heldOn },
+    { kind: 'ticks', name: 'present', label: w.present, choices: jurors },
+    { kind: 'text', name: 'guests', label: w.guests, optional: true },
+    { kind: 'long', name: 'notes', label: w.notes, lines: 3, optional: true },
+    { kind: 'section', name: 'items', label: w.advices, questions: items },
+  ];
+}
+
+/** The record's own texts, for its page and its PDF. */
+function recordOf(lang: Lang, jury: MeetingJury, meeting: Meeting) {
+  const w = inLang(meetingWords, lang);
+  const names = (keeps: (juror: MeetingJury['jurors'][number]) => boolean): string =>
+    jury.jurors
+      .filter(keeps)
+      .map((one) => one.name)
+      .join(', ');
+  const facts: PdfFact[] = [
+    { label: w.heldOn, value: formatPartialDate(meeting.heldOn, lang) },
+    { label: w.present, value: names((one) => meeting.present.includes(one.id)) },
+    { label: w.absent, value: names((one) => one.isSeated && !meeting.present.includes(one.id)) },
+    { label: w.guests, value: meeting.guests },
+    { label: w.notes, value: meeting.notes },
+  ];
+  const items = new Map(meeting.items.map((one) => [one.applicationId, one]));
+  const rows = jury.applications.flatMap(({ id, name, next }) => {
+    const item = items.get(id);
+    if (!item) return [];
+    const advice = jury.outcomes[item.advice ?? '']?.[lang] ?? w.noAdvice;
+    return [
+      {
+        name,
+        next,
+        advice,
+        withdrawn: names((one) => item.withdrawn.includes(one.id)),
+        reasons: item.reasons,
+      },
+    ];
+  });
+  const version = w.version(meeting.version, formatInstant(meeting.at, lang));
+  return { facts: facts.filter((one) => one.value !== ''), rows, version };
+}
+
+function MeetingRecord({
+  visit,
+  jury,
+  meeting,
+}: {
+  visit: Visit;
+  jury: MeetingJury;
+  meeting: Meeting;
+}): VNode {
+  const { lang } = visit;
+  const w = inLang(meetingWords, lang);
+  const { facts, rows, version } = recordOf(lang, jury, meeting);
+  return (
+    <>
+      <dl class="facts">
+        {facts.map(({ label, value }) => (
+          <Fact key={label} term={label}>
+            <TypedText text={value} />
+          </Fact>
+        ))}
+      </dl>
+      <DataTable
+        caption={w.advices}
+        note={version}
+        rows={rows}
+        columns={[
+          { head: juryWords.application[lang], cell: (one) => one.name },
+          {
+            head: w.advice,
+            cell: ({ advice, next }) => (
+              <>
+                <p>{advice}</p>
+                {next && <a href={visit.href(next.path)}>{next.label}</a>}
+              </>
+            ),
+          },
+          { head: w.withdrawn, text: true, cell: (one) => one.withdrawn || '–' },
+          {
+            head: w.reasons,
+            text: true,
+            cell: (one) => (one.reasons ? <TypedText text={one.reasons} /> : '–'),
+          },
+        ]}
+      />
+    </>
+  );
+}
+
+export function meetingForm(load: (visit: Visit) => Promise<MeetingFile>): DeclaredForm<MeetingFile> {
+  return declareForm<MeetingFile, string, null>({
+    load,
+    form: ({ lang, ctx }, file) => ({
+      path: meetingPath(file.jury),
+      questions: questionsOf(lang, file),
+      saved: {
+        ...meetingValues(file.jury, file.meeting),
+        heldOn: file.meeting?.heldOn ?? civilDay(ctx.now()),
+      },
+      folded: file.meeting ? meetingWords.correct[lang] : undefined,
+      button: meetingWords.save[lang],
+    }),
+    act: ({ ctx }, { jury, meeting }, sent) => recordMeeting(ctx, jury, meeting?.version ?? 0, sent),
+    refusals: meetingRefusals,
+    back: (_visit, { jury }) => meetingPath(jury),
+  });
+}
+
+/** GET /jurys/:kind/:call/reunion */
+export function showMeeting(visit: Visit, file: MeetingFile, form: DeclaredForm<MeetingFile>): Response {
+  const { lang } = visit;
+  const { jury, meeting, tabs } = file;
+  const pdf = (
+    <a class="button" href={visit.href(`${meetingPath(jury)}.pdf`)} data-turbo="false">
+      {meetingWords.pdf[lang]}
+    </a>
+  );
+  return page(visit, {
+    title: juryWords.meeting[lang],
+    crumbs: [{ path: jury.path, label: jury.title[lang] }],
+    heading: { lead: meeting ? undefined : meetingWords.lead[lang] },
+    actions: [meeting && pdf],
+    tabs,
+    body: (
+      <>
+        {jury.warning && <Notice kind="warning" text={jury.warning} />}
+        {meeting && <MeetingRecord visit={visit} jury={jury} meeting={meeting} />}
+        <form.Form visit={visit} thing={file} />
+      </>
+    ),
+  });
+}
+
+/** GET /jurys/:kind/:call/reunion.pdf */
+export async function downloadMeeting(
+  { ctx, lang }: Visit,
+  { jury, meeting: saved }: MeetingFile,
+): Promise<Response> {
+  const w = inLang(meetingWords, lang);
+  const meeting = found(saved);
+  const { facts, rows, version } = recordOf(lang, jury, meeting);
+  const table = {
+    kind: 'table',
+    caption: w.advices,
+    head: [juryWords.application[lang], w.advice, w.withdrawn, w.reasons],
+    rows: rows.map((one) => [one.name, one.advice, one.withdrawn || '–', one.reasons || '–']),
+  } as const;
+  const pdf = await renderPdf(
+    {
+      standard: 'ua-1',
+      lang,
+      title: w.title,
+      subtitle: jury.title[lang],
+      meta: [],
+      blocks: [{ kind: 'facts', rows: facts }, ...(rows.length > 0 ? [table] : [])],
+      footer: version,
+      at: meeting.at,
+    },
+    await letterheadOf(ctx, jury.office.organisationId ?? null),
+  );
+  return download(pdf, `reunion-${jury.slug}.pdf`, mediaTypes.pdf);
+}

@@ -1,0 +1,61 @@
+// What a kind of call gives the jury. See docs/reference/jury.md.
+
+import type { ComponentChildren } from 'preact';
+import type { Said } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Role, Viewer } from '#kit/context/viewer.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { CandidatureIdentity } from '../conflicts/find-conflicts.rules.ts';
+
+export type Reader = Pick<Ctx, 'db' | 'now'>;
+
+export interface JuryApplication {
+  /** A UUID. */
+  readonly id: string;
+  readonly title: string;
+  readonly applicant: string;
+  /** Its page for the manager. */
+  readonly path: string;
+  /** What conflicts of interest are looked for in. */
+  readonly identity: CandidatureIdentity;
+  /** False once it is decided: it keeps its rank, and takes no more scores. */
+  readonly isOpen: boolean;
+}
+
+export interface JuryCall {
+  /** The `key` of its kind. */
+  readonly kind: string;
+  readonly slug: string;
+  /** Opaque to the jury, and never changed: `funding/call/<id>`. */
+  readonly subject: string;
+  readonly title: Said;
+  /** The call's own page. */
+  readonly path: string;
+  /** Who gets the jurors' replies, and whose letterhead the meeting's record has. */
+  readonly office: { readonly role: Role; readonly organisationId: string | undefined };
+  /** Whether the mandate under which this person acts manages the call. */
+  isManagedBy(viewer: Viewer): boolean;
+  /** Those that were filed and not withdrawn, in the order of filing. */
+  applications(ctx: Reader): Promise<readonly JuryApplication[]>;
+}
+
+/** `app/` lists the kinds. The jury checks a juror's right before it calls `show` or `file`. */
+export interface CallKind {
+  /** In addresses: `/jurys/<key>/<slug>`. */
+  readonly key: string;
+  calls(ctx: Reader): Promise<readonly JuryCall[]>;
+  /** What a juror may read of an application. `filePath` gives the address of one of its files. */
+  show(visit: Visit, applicationId: string, filePath: (fileId: string) => string): Promise<ComponentChildren>;
+  /** One of the files that `show` lists; null for any other. */
+  file(ctx: Ctx, applicationId: string, fileId: string): Promise<Response | null>;
+}
+
+type Addressed = Pick<JuryCall, 'kind' | 'slug'>;
+
+export const juryPath = ({ kind, slug }: Addressed): string => `/jurys/${kind}/${slug}`;
+export const rankingPath = (call: Addressed): string => `${juryPath(call)}/classement`;
+export const meetingPath = (call: Addressed): string => `${juryPath(call)}/reunion`;
+export const reviewsPath = (call: Addressed, applicationId: string): string =>
+  `${juryPath(call)}/dossiers/${applicationId}`;
+export const newLinkPath = '/evaluation';
+export const jurorPath = (token: string): string => `${newLinkPath}/${token}`;

@@ -1,0 +1,51 @@
+import { conflictOfInterest } from '#kit/context/conflict.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { PageOptions } from '#kit/ui/page.tsx';
+import { servedBy } from '#people/public.ts';
+import { type CallKind, type JuryCall, juryPath, meetingPath, rankingPath } from '../model/call.rules.ts';
+import type { Jury } from '../model/jury.rules.ts';
+import { juryWords } from './messages.ts';
+import { readJury } from './queries.ts';
+
+export interface Managed {
+  readonly call: JuryCall;
+  /** Null until it is set up. */
+  readonly jury: Jury | null;
+}
+
+/** The call at `/jurys/:kind/:call`, for its manager. One who is or was in an applicant's team may not read its jury. */
+export async function managedCall(kinds: readonly CallKind[], visit: Visit): Promise<Managed> {
+  const { ctx, params, viewer } = visit;
+  const calls = await found(kinds.find((one) => one.key === params['kind'])).calls(ctx);
+  const call = found(calls.find((one) => one.slug === params['call'] && one.isManagedBy(viewer)));
+  const jury = await readJury(ctx, call);
+  const applications = jury?.applications ?? (await call.applications(ctx));
+  const applicants = new Set(applications.map((one) => one.identity.organisationId));
+  const own = (await servedBy(ctx, [found(viewer.personId)])).find((one) =>
+    applicants.has(one.organisationId),
+  );
+  if (own) throw new Stop('FORBIDDEN', conflictOfInterest(own.organisationName));
+  return { call, jury };
+}
+
+export async function managedJury(kinds: readonly CallKind[], visit: Visit): Promise<Jury> {
+  return found((await managedCall(kinds, visit)).jury);
+}
+
+/** The frame that the manager's pages share. */
+export function juryFrame(
+  { lang }: Visit,
+  { call, jury }: Managed,
+): Pick<PageOptions, 'crumbs' | 'tabs' | 'heading'> {
+  const tabs = [
+    { path: juryPath(call), label: juryWords.jury[lang] },
+    { path: rankingPath(call), label: juryWords.ranking[lang] },
+    { path: meetingPath(call), label: juryWords.meeting[lang] },
+  ];
+  return {
+    crumbs: [{ path: call.path, label: call.title[lang] }],
+    heading: {},
+    tabs: jury ? tabs : [],
+  };
+}

@@ -1,0 +1,99 @@
+import { sql } from 'kysely';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { servedBy } from '#people/public.ts';
+import { findConflicts } from '../conflicts/find-conflicts.rules.ts';
+import type { JuryApplication, JuryCall, Reader } from '../model/call.rules.ts';
+import type { Conflict, Juror, JurorAssignment, Jury, Panel } from '../model/jury.rules.ts';
+import { reviewLines } from '../reviews/queries.ts';
+
+type Db = Pick<Ctx, 'db'>;
+
+async function findPanel(ctx: Db, subject: string): Promise<Panel | null> {
+  const { rows } = await sql<Panel>`
+    select id, grid, readers, due_on as "dueOn", closed_at as "closedAt" from jury.panel where subject = ${subject}`.execute(
+    ctx.db,
+  );
+  return rows[0] ?? null;
+}
+
+/** A call's jury; null while it has none. With `jurorId`, nothing of the other jurors is read. Checks no right. */
+export async function readJury(
+  ctx: Reader,
+  call: JuryCall,
+  jurorId: string | null = null,
+): Promise<Jury | null> {
+  const panel = await findPanel(ctx, call.subject);
+  if (!panel) return null;
+  const own = sql`from jury.juror where panel_id = ${panel.id} ${jurorId === null ? sql`` : sql`and id = ${jurorId}`}`;
+  const jurors = await sql<Juror & { personId: string | null }>`
+    select id, name, email, organisation, siren, promised_at as "promisedAt", reminded_on as "remindedOn",
+      removed_at as "removedAt", (select id from people.person where person.email = juror.email) as "personId"
+    ${own} order by lower(coalesce(name, email)), id`.execute(ctx.db);
+  const assignments = await sql<Omit<JurorAssignment, 'lines'>>`
+    select id, juror_id as "jurorId", application_id as "applicationId", by_hand as "byHand", given_at as "givenAt",
+      ended_at as "endedAt"
+    from jury.assignment where juror_id in (select id ${own}) order by juror_id, application_id`.execute(
+    ctx.db,
+  );
+  const stated = await sql<Conflict>`
+    select juror_id as "jurorId", application_id as "applicationId", origin, 'other' as ground, reason
+    from jury.conflict where juror_id in (select id ${own}) order by at, id`.execute(ctx.db);
+  const linesOf = await reviewLines(
+    ctx,
+    'jury',
+    assignments.rows.map((one) => one.id),
+  );
+  const applications = await call.applications(ctx);
+  return {
+    call,
+    panel,
+    applications,
+    jurors: jurors.rows,
+    assignments: assignments.rows.map((one) => ({ ...one, lines: linesOf(one.id) })),
+    conflicts: [...stated.rows, ...(await computedConflicts(ctx, jurors.rows, applications))],
+  };
+}
+
+/** From each juror's organisation, and from the mandates that the account with their address holds or held. */
+async function computedConflicts(
+  ctx: Db,
+  jurors: readonly (Juror & { readonly personId: string | null })[],
+  applications: readonly JuryApplication[],
+): Promise<Conflict[]> {
+  const mandates = await servedBy(
+    ctx,
+    jurors.flatMap((one) => one.personId ?? []),
+  );
+  const applicants = Map.groupBy(applications, (one) => one.identity.organisationId);
+  return jurors.flatMap((juror) => {
+    const served = mandates
+      .filter((one) => one.personId === juror.personId)
+      .map((one) => ({ id: one.organisationId, name: one.organisationName }));
+    if (served.length === 0 && juror.organisation === null && juror.siren === null) return [];
+    // A company may have applied twice, from two accounts and under two names.
+    const ties = served.flatMap(({ id, name }) =>
+      (applicants.get(id) ?? []).flatMap(({ identity }) =>
+        identity.sirens.map((siren) => ({ kind: 'past_mandate' as const, name, siren, until: null })),
+      ),
+    );
+    const who = { ...juror, organisation: juror.organisation ?? '', territories: [], ties, served };
+    return applications.flatMap(({ id, identity }) =>
+      findConflicts(who, identity)
+        .slice(0, 1)
+        .map((found): Conflict => ({ ...found, jurorId: juror.id, applicationId: id, origin: 'computed' })),
+    );
+  });
+}
+
+/** Locks a call's jury until the end of the transaction, then reads it. Every write to a jury starts here. */
+export async function lockJury(
+  tx: Tx,
+  at: Date,
+  call: JuryCall,
+  jurorId: string | null = null,
+): Promise<Jury | null> {
+  const { rows } =
+    await sql`select from jury.panel where subject = ${call.subject} for no key update`.execute(tx);
+  return rows.length === 0 ? null : readJury({ db: readOnly(tx), now: () => at }, call, jurorId);
+}

@@ -1,0 +1,49 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { FormReader } from '#kit/forms/form-reader.ts';
+import { formOf } from '#kit/http/form.ts';
+import { readSettings, type Settings } from './settings.rules.ts';
+
+/** Each row is `name:weight`. */
+function read(rows: readonly string[], before: Settings | null = null) {
+  const form = new URLSearchParams({ scaleMin: '0', scaleMax: '5', sharing: 'all' });
+  rows.forEach((row, rank) => {
+    const [name = '', weight = ''] = row.split(':');
+    form.set(`criterion-${rank + 1}-name`, name);
+    form.set(`criterion-${rank + 1}-weight`, weight);
+  });
+  const reader = new FormReader<string>(formOf(form));
+  return reader.result(readSettings(reader, before));
+}
+
+function saved(rows: readonly string[], before: Settings | null = null): Settings {
+  const result = read(rows, before);
+  assert.ok(result.ok);
+  return result.value;
+}
+
+const keys = ({ grid }: Settings): string =>
+  grid.criteria.map((one) => `${one.isRemoved ? '-' : ''}${one.key} ${one.name} ${one.weight}`).join(', ');
+
+test('weights are numbers or percentages, given for all criteria or for none', () => {
+  assert.equal(keys(saved(['A:30 %', 'B:2,5'])), 'C1 A 30, C2 B 2.5');
+  assert.equal(keys(saved(['A', 'B'])), 'C1 A 1, C2 B 1');
+  const refused = read(['Équipe:2', 'B', 'equipe:0']);
+  assert.deepEqual(refused.ok || refused.refusals.map((one) => `${one.field} ${one.code}`), [
+    'criterion-2-weight WEIGHT_INVALID',
+    'criterion-3-name CRITERION_TWICE',
+    'criterion-3-weight WEIGHT_INVALID',
+  ]);
+});
+
+test('scores follow a criterion that is renamed, moved or restored, and never pass to a new one', () => {
+  const first = saved(['A:1', 'B:2']);
+  assert.equal(keys(saved(['Z:1', 'B:2'], first)), 'C1 Z 1, C2 B 2');
+  assert.equal(keys(saved(['N:1', 'B:2', 'A:1'], first)), 'C3 N 1, C2 B 2, C1 A 1');
+  const without = saved(['A:1', ':2'], first);
+  assert.equal(keys(without), 'C1 A 1, -C2 B 2');
+  assert.equal(keys(saved(['A:1', 'N:1'], without)), 'C1 A 1, C3 N 1, -C2 B 2');
+  assert.equal(keys(saved(['A:1', 'B:4'], without)), 'C1 A 1, C2 B 4');
+  assert.equal(read([':1', ':2'], first).ok, false);
+  assert.equal(read([], first).ok, false);
+});

@@ -1,0 +1,94 @@
+import { sql } from 'kysely';
+import { addressIn } from '#kit/base/i18n.ts';
+import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
+import { translatedMail } from '#kit/base/mail-text.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { among, rowsAsJson } from '#kit/db/parameters.ts';
+import { addMessages } from '#people/writes.ts';
+import { jurorPath } from '../model/call.rules.ts';
+import {
+  activeJurors,
+  isPending,
+  type Juror,
+  type JurorAssignment,
+  type Jury,
+  keyOf,
+  tasksByJuror,
+} from '../model/jury.rules.ts';
+import { jurorMail, linkDays, type MailKind } from './mail.rules.ts';
+import { type PlanMode, planOf } from './plan.rules.ts';
+
+export interface Moment {
+  readonly at: Date;
+  /** Null while the example is loaded, which writes to nobody. */
+  readonly publicUrl: string | null;
+}
+
+/** Mails each of these jurors a new link. Their earlier links keep working until they expire. */
+export async function mailJurors(
+  tx: Tx,
+  { at, publicUrl }: Moment,
+  jury: Jury,
+  kind: MailKind,
+  jurors: readonly Juror[],
+): Promise<void> {
+  const sent = jurors.flatMap(({ id, email }) => (email === null ? [] : [{ id, email, token: newSecret() }]));
+  if (publicUrl === null || sent.length === 0) return;
+  const usefulUntil = new Date(at.getTime() + linkDays * 86_400_000);
+  await sql`insert into jury.link (token_hash, juror_id, expires_at)
+    select *, ${usefulUntil}::timestamptz
+    from unnest(${sent.map((one) => sha256(one.token))}::text[], ${sent.map((one) => one.id)}::uuid[])`.execute(
+    tx,
+  );
+  const tasksOf = tasksByJuror(jury);
+  const { call, panel } = jury;
+  const messages = sent.map(({ id, email, token }) => {
+    const pending = panel.closedAt ? 0 : tasksOf(id).filter(isPending).length;
+    const facts = { title: call.title, pending, dueOn: panel.closedAt ? null : panel.dueOn };
+    const mail = translatedMail((lang) =>
+      jurorMail(kind, { ...facts, url: publicUrl + addressIn(lang, jurorPath(token)) }, lang),
+    );
+    return { ...mail, recipient: email, from: call.office, usefulUntil, at };
+  });
+  await addMessages(tx, messages);
+}
+
+/**
+ * Stores the assignments that a locked jury's settings call for, and answers the jury as it then is. A juror who had nothing
+ * left to score in `before`, and now has, is told.
+ */
+export async function updateAssignments(
+  tx: Tx,
+  moment: Moment,
+  jury: Jury,
+  mode: PlanMode = 'complete',
+  before: Jury = jury,
+): Promise<Jury> {
+  const { at } = moment;
+  const plan = planOf(jury, mode);
+  const known = new Map(jury.assignments.map((one) => [keyOf(one), one]));
+  const added = plan.added.map(({ dossier: applicationId, expert: jurorId }): JurorAssignment => {
+    const fresh = { id: newId(at), jurorId, applicationId, byHand: false, givenAt: null, lines: [] };
+    return { ...(known.get(keyOf(fresh)) ?? fresh), endedAt: null };
+  });
+  if (plan.endedIds.length > 0)
+    await sql`update jury.assignment set ended_at = ${at} where ${among('id', plan.endedIds)}`.execute(tx);
+  if (added.length > 0)
+    await sql`insert into jury.assignment (id, juror_id, application_id, by_hand, at)
+      select id, "jurorId", "applicationId", false, ${at}::timestamptz
+      from jsonb_to_recordset(${rowsAsJson(added.map(({ lines: _, ...row }) => row))}::jsonb)
+        as added (id uuid, "jurorId" uuid, "applicationId" uuid)
+      on conflict on constraint assignment_once do update set ended_at = null`.execute(tx);
+  const ended = new Set(plan.endedIds);
+  for (const one of added) known.set(keyOf(one), one);
+  const assignments = [...known.values()].map((one) => (ended.has(one.id) ? { ...one, endedAt: at } : one));
+  const after = { ...jury, assignments };
+  const [had, has] = [tasksByJuror(before), tasksByJuror(after)];
+  const wasSeated = new Set(activeJurors(before).map((one) => one.id));
+  const told = activeJurors(jury).filter(
+    ({ id, promisedAt }) =>
+      promisedAt && wasSeated.has(id) && !had(id).some(isPending) && has(id).some(isPending),
+  );
+  if (jury.panel.closedAt === null) await mailJurors(tx, moment, after, 'assigned', told);
+  return after;
+}

@@ -1,0 +1,8 @@
+export {
+  addressRefusals,
+  InvitedNotice,
+  invitedQuery,
+  jurorsQuestion,
+  juryWords as sharedJuryWords,
+  readInvitees,
+} from './panels/invitations.component.tsx';

@@ -1,0 +1,198 @@
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { List, ListColumn } from '#kit/lists/list.ts';
+import { listView } from '#kit/lists/list-view.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { rankingPath, reviewsPath } from '../model/call.rules.ts';
+import { criteriaOf, type Jury, jurorName } from '../model/jury.rules.ts';
+import { juryFrame } from '../panels/access.page.ts';
+import { juryWords } from '../panels/messages.ts';
+import { wholeKey } from '../reviews/review-form.rules.ts';
+import { rankingWords } from './messages.ts';
+import {
+  type Calibrated,
+  calibrated,
+  hundredths,
+  type RankedApplication,
+  rank,
+  type Summary,
+} from './ranking.rules.ts';
+import { ApplicationReviews, scoreText } from './reviews.component.tsx';
+
+type Column = ListColumn<RankedApplication>;
+
+const isCalibrated = ({ url }: Visit): boolean => url.searchParams.get('calage') === 'oui';
+
+function spreadOf(summary: Summary | undefined): number | null {
+  const { lowest = null, highest = null } = summary ?? {};
+  return lowest === null || highest === null ? null : hundredths(highest - lowest);
+}
+
+function Range({ lang, summary }: { readonly lang: Lang; readonly summary: Summary | undefined }) {
+  if (!summary || !spreadOf(summary)) return null;
+  const range = rankingWords.range[lang](scoreText(summary.lowest, lang), scoreText(summary.highest, lang));
+  return <small class="jury-range"> ({range})</small>;
+}
+
+function number(
+  id: string,
+  head: string,
+  value: (row: RankedApplication) => number | null,
+): Column & { type: 'number' } {
+  return { id, head, type: 'number', value };
+}
+
+function scoreColumns(lang: Lang): Column[] {
+  const w = inLang(rankingWords, lang);
+  return [
+    {
+      ...number('rang', w.rank, (row) => row.rank),
+      cell: (row) => (
+        <>
+          {row.rank ?? '–'}
+          {row.isTied && <small class="jury-range"> {w.tied}</small>}
+        </>
+      ),
+    },
+    {
+      ...number('moyenne', w.mean, (row) => row.mean),
+      cell: (row) => <strong>{scoreText(row.mean, lang)}</strong>,
+    },
+    {
+      ...number('avis', w.reviews, (row) => row.reviews.length),
+      cell: (row) => w.outOf(row.reviews.length, row.assigned),
+    },
+    { ...number('jures', w.assigned, (row) => row.assigned), exportOnly: true },
+    {
+      ...number('ecart', w.spread, spreadOf),
+      cell: (row) => (
+        <>
+          {scoreText(spreadOf(row), lang)}
+          <Range lang={lang} summary={row} />
+        </>
+      ),
+    },
+    { ...number('basse', w.lowest, (row) => row.lowest), exportOnly: true },
+    { ...number('haute', w.highest, (row) => row.highest), exportOnly: true },
+  ];
+}
+
+function criterionColumns(lang: Lang, { panel }: Jury): Column[] {
+  const w = inLang(rankingWords, lang);
+  return criteriaOf(panel).flatMap(({ key, name, weight }): Column[] => {
+    const [id, head] = [key.toLowerCase(), w.weighted(name, formatNumber(weight, lang))];
+    return [
+      {
+        ...number(id, head, (row) => row.criteria.get(key)?.mean ?? null),
+        cell: (row) => (
+          <>
+            {scoreText(row.criteria.get(key)?.mean ?? null, lang)}
+            <Range lang={lang} summary={row.criteria.get(key)} />
+          </>
+        ),
+      },
+      {
+        ...number(`ecart_${id}`, w.spreadOf(name), (row) => spreadOf(row.criteria.get(key))),
+        exportOnly: true,
+      },
+    ];
+  });
+}
+
+function commentsOf({ jurors, panel }: Jury): (row: RankedApplication) => string | null {
+  const names = new Map(jurors.map((one) => [one.id, jurorName(one)]));
+  const about = new Map([
+    [wholeKey, ''],
+    ...criteriaOf(panel).map(({ key, name }) => [key, `, ${name}`] as const),
+  ]);
+  return ({ reviews }) =>
+    reviews
+      .flatMap(({ assignment: { jurorId, lines } }) =>
+        lines
+          .filter((line) => line.reason.trim() !== '' && about.has(line.criterion))
+          .map((line) => `[${names.get(jurorId)}${about.get(line.criterion)}] ${line.reason.trim()}`),
+      )
+      .join('\n') || null;
+}
+
+function listOf(visit: Visit, jury: Jury): { list: List<RankedApplication>; corrected: Calibrated | null } {
+  const { lang } = visit;
+  const [w, names] = [inLang(rankingWords, lang), inLang(juryWords, lang)];
+  const rows = rank(jury);
+  const corrected = isCalibrated(visit) ? calibrated(rows, jury.panel.grid.scale) : null;
+  const list: List<RankedApplication> = {
+    path: rankingPath(jury.call),
+    title: names.ranking,
+    fileName: `classement-${jury.call.slug}`,
+    count: w.count,
+    rows,
+    key: (row) => row.application.id,
+    name: (row) => row.application.title,
+    keptParameters: ['calage'],
+    empty: { title: w.none, text: w.noneText },
+    columns: [
+      {
+        id: 'dossier',
+        head: names.application,
+        type: 'text',
+        value: (row) => row.application.title,
+        cell: ({ application }) => (
+          <a href={visit.href(reviewsPath(jury.call, application.id))}>{application.title}</a>
+        ),
+      },
+      ...scoreColumns(lang),
+      corrected !== null &&
+        number('corrigee', w.calibrated, (row) => corrected.scores.get(row.application.id) ?? null),
+      corrected !== null &&
+        number(
+          'rang_corrige',
+          w.calibratedRank,
+          (row) => corrected.ranks.get(row.application.id)?.rank ?? null,
+        ),
+      ...criterionColumns(lang, jury),
+      { id: 'candidat', head: names.applicant, type: 'text', value: (row) => row.application.applicant },
+      { id: 'commentaires', head: w.comments, type: 'text', value: commentsOf(jury), exportOnly: true },
+    ],
+    panel: async (id) => {
+      const application = jury.applications.find((one) => one.id === id);
+      if (!application) return null;
+      const body = <ApplicationReviews lang={lang} jury={jury} applicationId={id} />;
+      return { title: application.title, path: reviewsPath(jury.call, id), body };
+    },
+  };
+  return { list, corrected };
+}
+
+export function rankingList(visit: Visit, jury: Jury): List<RankedApplication> {
+  return listOf(visit, jury).list;
+}
+
+/** GET /jurys/:kind/:call/classement */
+export async function showRanking(visit: Visit, jury: Jury): Promise<Response> {
+  const w = inLang(rankingWords, visit.lang);
+  const { list, corrected } = listOf(visit, jury);
+  const { call, panel } = jury;
+  return page(visit, {
+    ...juryFrame(visit, { call, jury }),
+    title: list.title,
+    actions: [
+      isCalibrated(visit)
+        ? { path: list.path, label: w.uncalibrate }
+        : { path: `${list.path}?calage=oui`, label: w.calibrate },
+    ],
+    notice: panel.closedAt === null && { kind: 'info', text: w.provisional },
+    body: (
+      <>
+        {corrected && (
+          <Notice kind="info" text={w.calibratedMeans}>
+            {corrected.ranks.size === 0 && <p>{w.groupsApart}</p>}
+          </Notice>
+        )}
+        {await listView(visit, list)}
+        <p class="muted">{w.definition(panel.grid.scale.min, panel.grid.scale.max)}</p>
+      </>
+    ),
+  });
+}

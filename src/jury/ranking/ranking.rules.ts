@@ -1,0 +1,104 @@
+import { calibrate } from '../calibration/calibrate.rules.ts';
+import type { JuryApplication } from '../model/call.rules.ts';
+import { criteriaOf, currentAssignments, type JurorAssignment, type Jury } from '../model/jury.rules.ts';
+import { pointsOf, type ScoreScale } from '../reviews/scale.rules.ts';
+import { type CountedReview, meanOf, reviewScore, sharedRanks } from './results.rules.ts';
+
+/** Scores in points. All three are null when there is none. */
+export interface Summary {
+  readonly mean: number | null;
+  readonly lowest: number | null;
+  readonly highest: number | null;
+}
+
+export interface RankedReview {
+  readonly assignment: JurorAssignment;
+  readonly scores: CountedReview['scores'];
+  /** The weighted mean of the criteria that the juror scored. */
+  readonly score: number | null;
+}
+
+export interface RankedApplication extends Summary {
+  readonly application: JuryApplication;
+  /** Shared by equal means; null without a score. */
+  readonly rank: number | null;
+  readonly isTied: boolean;
+  /** The reviews that count. */
+  readonly reviews: readonly RankedReview[];
+  /** How many jurors it is assigned to. */
+  readonly assigned: number;
+  /** By criterion key. */
+  readonly criteria: ReadonlyMap<string, Summary>;
+}
+
+/** Means are shown, exported and ranked to two decimals, so that two equal figures never have different ranks. */
+export function hundredths(value: number | null): number | null {
+  return value === null ? null : Math.round(value * 100 + 1e-7) / 100;
+}
+
+function summaryOf(scores: readonly number[]): Summary {
+  const sorted = scores.toSorted((a, b) => a - b);
+  return {
+    mean: hundredths(meanOf(sorted)),
+    lowest: hundredths(sorted[0] ?? null),
+    highest: hundredths(sorted.at(-1) ?? null),
+  };
+}
+
+export function scoresIn(
+  { lines }: Pick<JurorAssignment, 'lines'>,
+  scale: ScoreScale,
+): CountedReview['scores'] {
+  return Object.fromEntries(
+    lines.map(({ criterion, score }) => [criterion, score === null ? null : pointsOf(score, scale)]),
+  );
+}
+
+/** Every application, the best first, then those without a score. Equals stay in the order of filing. */
+export function rank(jury: Jury): RankedApplication[] {
+  const criteria = criteriaOf(jury.panel);
+  const byApplication = Map.groupBy(currentAssignments(jury), (one) => one.applicationId);
+  const rows = jury.applications.map((application) => {
+    const assignments = byApplication.get(application.id) ?? [];
+    const reviews = assignments
+      .filter((one) => one.givenAt !== null)
+      .map((assignment): RankedReview => {
+        const scores = scoresIn(assignment, jury.panel.grid.scale);
+        return { assignment, scores, score: reviewScore(scores, criteria) };
+      });
+    return {
+      ...summaryOf(reviews.flatMap((one) => one.score ?? [])),
+      application,
+      reviews,
+      assigned: assignments.length,
+      criteria: new Map(
+        criteria.map(({ key }) => [key, summaryOf(reviews.flatMap((one) => one.scores[key] ?? []))]),
+      ),
+    };
+  });
+  const ranks = sharedRanks(new Map(rows.map((one) => [one.application.id, one.mean])));
+  return rows
+    .map((row) => {
+      const place = ranks.get(row.application.id);
+      return { ...row, rank: place?.rank ?? null, isTied: (place?.equals ?? 0) > 1 };
+    })
+    .sort((a, b) => (a.rank ?? rows.length + 1) - (b.rank ?? rows.length + 1));
+}
+
+export interface Calibrated {
+  readonly scores: ReadonlyMap<string, number | null>;
+  readonly ranks: ReturnType<typeof sharedRanks>;
+}
+
+/** The scores corrected for each juror's severity. Groups of jurors with no application in common get no common rank. */
+export function calibrated(ranking: readonly RankedApplication[], scale: ScoreScale): Calibrated | null {
+  const reviews = ranking.flatMap(({ application, reviews }) =>
+    reviews.flatMap(({ assignment, score }) =>
+      score === null ? [] : [{ dossier: application.id, expert: assignment.jurorId, score }],
+    ),
+  );
+  if (reviews.length === 0) return null;
+  const { dossiers, identifiable } = calibrate({ scale, variances: null, mean: null, reviews });
+  const scores = new Map(dossiers.map((one) => [one.id, hundredths(one.calibrated)]));
+  return { scores, ranks: sharedRanks(identifiable ? scores : new Map()) };
+}

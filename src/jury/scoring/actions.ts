@@ -1,0 +1,157 @@
+import { sql } from 'kysely';
+import { runAction } from '#journal/action.ts';
+import { isEmail } from '#kit/base/email.ts';
+import { newId } from '#kit/base/ids.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Sent } from '#kit/forms/declare-form.tsx';
+import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Form } from '#kit/http/form.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import { everybody } from '#kit/http/route-line.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import { countMailboxRequest } from '#people/writes.ts';
+import type { CallKind } from '../model/call.rules.ts';
+import { criteriaOf, currentAssignments, type Jury, seatedJurors, unanswered } from '../model/jury.rules.ts';
+import { readEmployer } from '../panels/employer.rules.ts';
+import { linkDays } from '../panels/mail.rules.ts';
+import { lockJury, readJury } from '../panels/queries.ts';
+import { mailJurors, updateAssignments } from '../panels/writes.ts';
+import { readReview } from '../reviews/review-form.rules.ts';
+import { reviewChanges } from '../reviews/store.rules.ts';
+import { saveReviewLines } from '../reviews/writes.ts';
+import { type Seat, seatsOfAddress } from './queries.ts';
+
+type Done<T = null> = Promise<Result<T, Objection>>;
+
+/** An action signed by a juror's link, on the locked jury as that juror sees it. The public journal withholds its author. */
+function asJuror<T>(
+  { ctx }: ActionContext,
+  { jurorId, call }: Seat,
+  event: string,
+  work: (tx: Tx, own: Jury) => Done<T>,
+): Done<T> {
+  return runAction<T, Objection>(
+    { ...ctx, author: { kind: 'link', id: jurorId, mandateId: null } },
+    {
+      allowed: everybody(),
+      once: null,
+      events: { event, subject: `jury/review/${call.subject}` },
+      work: async (tx) => {
+        const own = found(await lockJury(tx, ctx.now(), call, jurorId));
+        if (seatedJurors(own).length === 0) throw new Stop('NOT_FOUND');
+        return work(tx, own);
+      },
+    },
+  );
+}
+
+/** Gives other jurors what a conflict took from this one. */
+async function reassign(tx: Tx, { ctx, publicUrl }: ActionContext, { call }: Seat): Done {
+  const jury = present(await readJury({ db: readOnly(tx), now: ctx.now }, call), 'a locked jury exists');
+  await updateAssignments(tx, { at: ctx.now(), publicUrl }, jury);
+  return ok(null);
+}
+
+/** The promise of confidentiality. The juror's organisation is asked once: only the manager changes it afterwards. */
+export async function promise(context: ActionContext, seat: Seat, { form }: Sent): Done {
+  const read = new FormReader<string>(form);
+  if (form.text('promise') !== 'yes') read.object('promise', 'PROMISE_REQUIRED');
+  const said = read.result({ name: read.optional('text', 'name'), ...readEmployer(read) });
+  if (!said.ok) return said;
+  const { name, organisation, siren } = said.value;
+  return asJuror(context, seat, 'juror.promised', async (tx, own) => {
+    if (own.jurors[0]?.promisedAt) return refuse({ field: null, code: 'ALREADY_DONE' });
+    await sql`update jury.juror set promised_at = ${context.ctx.now()}, name = coalesce(name, ${name}),
+      organisation = coalesce(organisation, ${organisation}), siren = coalesce(siren, ${siren})
+      where id = ${seat.jurorId}`.execute(tx);
+    return organisation === null && siren === null ? ok(null) : reassign(tx, context, seat);
+  });
+}
+
+export const scaleField = ({ panel }: Jury): string => `${panel.grid.scale.min}-${panel.grid.scale.max}`;
+
+/** Saves a review, whole or in part. Answers whether every criterion is answered. */
+export function saveScores(
+  context: ActionContext,
+  seat: Seat,
+  applicationId: string,
+  form: Form,
+): Done<boolean> {
+  return asJuror<boolean>(context, seat, 'review.saved', async (tx, own) => {
+    const at = context.ctx.now();
+    const assignment = currentAssignments(own).find((one) => one.applicationId === applicationId);
+    const fault = (code: string): Result<never, Objection> => refuse({ field: null, code });
+    if (!assignment) return fault('NO_LONGER_ASSIGNED');
+    if (own.panel.closedAt) return fault('SCORING_CLOSED');
+    if (!own.applications.some((one) => one.id === applicationId && one.isOpen))
+      return fault('ALREADY_DECIDED');
+    if (!['', scaleField(own)].includes(form.text('scale'))) return fault('SCALE_CHANGED');
+    const criteria = criteriaOf(own.panel);
+    const sent = readReview(
+      form,
+      criteria.map((one) => one.key),
+      own.panel.grid.scale,
+    );
+    if (!sent.ok) return sent;
+    const { fresh, theirs } = reviewChanges(assignment.lines, sent.value);
+    if (theirs.length > 0) return fault('REVIEW_CHANGED');
+    const unchanged = assignment.lines.filter(
+      (line) => !fresh.some((one) => one.criterion === line.criterion),
+    );
+    const isComplete = unanswered(criteria, [...unchanged, ...fresh]).length === 0;
+    await saveReviewLines(tx, 'jury', assignment.id, fresh, at);
+    if (isComplete && assignment.givenAt === null)
+      await sql`update jury.assignment set given_at = ${at} where id = ${assignment.id}`.execute(tx);
+    return ok(isComplete);
+  });
+}
+
+/** Takes the application from the juror at once, even after the closing. Only the manager lifts the conflict. */
+export async function declareConflict(
+  context: ActionContext,
+  seat: Seat,
+  applicationId: string,
+  { form }: Sent,
+): Done {
+  const read = new FormReader<string>(form);
+  const reason = read.result(read.text('reason', 1500));
+  if (!reason.ok) return reason;
+  return asJuror(context, seat, 'conflict.declared', async (tx, own) => {
+    const at = context.ctx.now();
+    if (own.conflicts.some((one) => one.applicationId === applicationId && one.origin !== 'computed'))
+      return refuse({ field: null, code: 'ALREADY_DONE' });
+    await sql`insert into jury.conflict (id, juror_id, application_id, origin, reason, at)
+      values (${newId(at)}, ${seat.jurorId}, ${applicationId}, 'declared', ${reason.value}, ${at})`.execute(
+      tx,
+    );
+    return reassign(tx, context, seat);
+  });
+}
+
+/** Mails a new link for each jury that has this address. The answer is the same whether it is a juror's or not. */
+export async function requestLink(
+  { ctx, publicUrl }: ActionContext,
+  kinds: readonly CallKind[],
+  sent: Sent,
+): Done {
+  const email = sent.form.text('email').toLowerCase();
+  if (!isEmail(email)) return refuse({ field: 'email', code: 'EMAIL_INVALID' });
+  return runAction<null, Objection>(ctx, {
+    allowed: everybody(),
+    once: sent.once,
+    events: [],
+    work: async (tx) => {
+      const at = ctx.now();
+      const retryAt = await countMailboxRequest(tx, email, at, { form: 'juror_link', max: 3 });
+      if (retryAt) return refuse({ field: 'email', code: 'MAILBOX_LIMIT', retryAt });
+      const reader = { db: readOnly(tx), now: ctx.now };
+      for (const { call, jurorId } of await seatsOfAddress(reader, kinds, email, linkDays)) {
+        const own = present(await readJury(reader, call, jurorId), 'a juror has a jury');
+        await mailJurors(tx, { at, publicUrl }, own, 'link', own.jurors);
+      }
+      return ok(null);
+    },
+  });
+}

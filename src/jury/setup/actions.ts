@@ -1,0 +1,240 @@
+import { sql } from 'kysely';
+import { keyWithContent, runAction } from '#journal/action.ts';
+import { newId } from '#kit/base/ids.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { among, rowsAsJson } from '#kit/db/parameters.ts';
+import type { Sent } from '#kit/forms/declare-form.tsx';
+import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import { signedIn } from '#kit/http/route-line.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import type { JuryCall } from '../model/call.rules.ts';
+import {
+  activeJurors,
+  isPending,
+  type Juror,
+  type Jury,
+  seatedJurors,
+  tasksByJuror,
+} from '../model/jury.rules.ts';
+import { type Invited, jurorsMax, type PastedAddresses } from '../panels/addresses.rules.ts';
+import { readEmployer } from '../panels/employer.rules.ts';
+import type { PlanMode } from '../panels/plan.rules.ts';
+import { lockJury, readJury } from '../panels/queries.ts';
+import type { Settings } from '../panels/settings.rules.ts';
+import { mailJurors, updateAssignments } from '../panels/writes.ts';
+
+type Done<T = null> = Promise<Result<T, Objection>>;
+
+/** A form that the manager of this call sent. */
+export interface Submission extends ActionContext {
+  readonly call: JuryCall;
+  readonly sent: Sent;
+}
+
+function managerAction<T>(
+  { ctx, viewer, call, sent }: Submission,
+  event: string,
+  work: (tx: Tx) => Done<T>,
+): Done<T> {
+  if (!call.isManagedBy(viewer)) throw new Stop('NOT_FOUND');
+  return runAction<T, Objection>(ctx, {
+    allowed: signedIn(),
+    once: keyWithContent(sent),
+    events: { event, subject: call.subject },
+    work,
+    constraints: {
+      panel_once: { field: null, code: 'ALREADY_SET_UP' },
+      conflict_once: { field: 'juror', code: 'IN_CONFLICT' },
+    },
+  });
+}
+
+function onJury<T = null>(asked: Submission, event: string, work: (tx: Tx, jury: Jury) => Done<T>): Done<T> {
+  return managerAction(asked, event, async (tx) =>
+    work(tx, found(await lockJury(tx, asked.ctx.now(), asked.call))),
+  );
+}
+
+/** Reads the jury again after a change, and updates its assignments. */
+async function settle(
+  tx: Tx,
+  { ctx, call, publicUrl }: Submission,
+  mode: PlanMode,
+  before?: Jury,
+): Promise<Jury> {
+  const jury = present(await readJury({ db: readOnly(tx), now: ctx.now }, call), 'the jury was just written');
+  return updateAssignments(tx, { at: ctx.now(), publicUrl }, jury, mode, before);
+}
+
+/** Seats those who are not seated yet, shares out the applications, then mails them. A removed juror gets their reviews back. */
+async function seat(
+  tx: Tx,
+  asked: Submission,
+  panelId: string,
+  pasted: PastedAddresses,
+  before?: Jury,
+): Done<Invited> {
+  const at = asked.ctx.now();
+  const people = pasted.people.map((one) => ({ ...one, id: newId(at) }));
+  const { rows } = await sql<{ id: string }>`insert into jury.juror (id, panel_id, name, email, at)
+    select id, ${panelId}::uuid, name, email, ${at}::timestamptz
+    from jsonb_to_recordset(${rowsAsJson(people)}::jsonb) as given (id uuid, name text, email text)
+    on conflict on constraint juror_once do update set removed_at = null, name = coalesce(excluded.name, juror.name)
+      where juror.removed_at is not null
+    returning id`.execute(tx);
+  const fresh = new Set(rows.map((one) => one.id));
+  const jury = await settle(tx, asked, fresh.size > 0 ? 'rebalance' : 'complete', before);
+  const jurors = activeJurors(jury);
+  if (jurors.length > jurorsMax)
+    return refuse({ field: 'jurors', code: 'TOO_MANY_JURORS', text: String(jurorsMax) });
+  const invited = jurors.filter((one) => fresh.has(one.id));
+  await mailJurors(tx, { at, publicUrl: asked.publicUrl }, jury, 'invitation', invited);
+  const listed = new Set(people.map((one) => one.email));
+  const twice = jurors.filter(({ id, email }) =>
+    fresh.has(id) ? pasted.duplicates.includes(email ?? '') : listed.has(email ?? ''),
+  );
+  return ok({ count: fresh.size, duplicateIds: twice.map((one) => one.id) });
+}
+
+export function setUpJury(
+  asked: Submission,
+  { grid, readers, dueOn }: Settings,
+  pasted: PastedAddresses,
+): Done<Invited> {
+  return managerAction(asked, 'jury.set_up', async (tx) => {
+    const at = asked.ctx.now();
+    const id = newId(at);
+    await sql`insert into jury.panel (id, subject, grid, readers, due_on, at)
+      values (${id}, ${asked.call.subject}, ${JSON.stringify(grid)}::text::jsonb, ${readers}, ${dueOn}, ${at})`.execute(
+      tx,
+    );
+    return seat(tx, asked, id, pasted);
+  });
+}
+
+export function addJurors(asked: Submission, pasted: PastedAddresses): Done<Invited> {
+  return onJury(asked, 'jury.jurors_invited', (tx, jury) => seat(tx, asked, jury.panel.id, pasted, jury));
+}
+
+/** The seated juror whom the field `juror` names. */
+function jurorOf({ sent }: Submission, jury: Jury): Juror | undefined {
+  return seatedJurors(jury).find((one) => one.id === sent.form.text('juror'));
+}
+
+const jurorGone: Result<never, Objection> = refuse({ field: null, code: 'JUROR_GONE' });
+
+/** Their links stop working and their reviews stop counting. With `replacement`, somebody else is invited in the same action. */
+export function removeJuror(asked: Submission, replacement: PastedAddresses | null): Done<Invited | null> {
+  return onJury<Invited | null>(asked, 'jury.juror_removed', async (tx, jury) => {
+    const juror = jurorOf(asked, jury);
+    if (!juror) return jurorGone;
+    await sql`update jury.juror set removed_at = ${asked.ctx.now()} where id = ${juror.id}`.execute(tx);
+    await sql`delete from jury.link where juror_id = ${juror.id}`.execute(tx);
+    if (replacement) return seat(tx, asked, jury.panel.id, replacement, jury);
+    await settle(tx, asked, 'complete', jury);
+    return ok(null);
+  });
+}
+
+export async function correctJuror(asked: Submission): Done {
+  const read = new FormReader<string>(asked.sent.form);
+  const typed = read.result({ name: read.optional('text', 'name'), ...readEmployer(read) });
+  if (!typed.ok) return typed;
+  const { name, organisation, siren } = typed.value;
+  return onJury(asked, 'jury.juror_corrected', async (tx, jury) => {
+    const juror = jurorOf(asked, jury);
+    if (!juror?.email) return jurorGone;
+    await sql`update jury.juror set name = ${name}, organisation = ${organisation}, siren = ${siren}
+      where id = ${juror.id}`.execute(tx);
+    await settle(tx, asked, 'complete', jury);
+    return ok(null);
+  });
+}
+
+/** Mails a new link to the juror named, or else to all who have something left to do; to each, once a day at most. */
+export function remind(asked: Submission): Done<number> {
+  return onJury<number>(asked, 'jury.reminded', async (tx, jury) => {
+    if (jury.panel.closedAt) return refuse({ field: null, code: 'CLOSED' });
+    const [named, tasksOf] = [asked.sent.form.text('juror'), tasksByJuror(jury)];
+    const late = activeJurors(jury).filter((one) =>
+      named === '' ? one.promisedAt === null || tasksOf(one.id).some(isPending) : one.id === named,
+    );
+    const due = late.filter((one) => one.remindedOn !== asked.today);
+    if (due.length === 0)
+      return refuse({ field: null, code: late.length === 0 ? 'NOTHING_AWAITED' : 'REMINDED_TODAY' });
+    const ids = due.map((one) => one.id);
+    await sql`update jury.juror set reminded_on = ${asked.today} where ${among('id', ids)}`.execute(tx);
+    await mailJurors(tx, { at: asked.ctx.now(), publicUrl: asked.publicUrl }, jury, 'reminder', due);
+    return ok(due.length);
+  });
+}
+
+/** `read` gets the locked jury, since criteria take their keys from it. */
+export function correctSettings(asked: Submission, read: (jury: Jury) => Result<Settings, Objection>): Done {
+  return onJury(asked, 'jury.settings_corrected', async (tx, jury) => {
+    const settings = read(jury);
+    if (!settings.ok) return settings;
+    const { grid, readers, dueOn } = settings.value;
+    await sql`update jury.panel set grid = ${JSON.stringify(grid)}::text::jsonb, readers = ${readers}, due_on = ${dueOn}
+      where id = ${jury.panel.id}`.execute(tx);
+    await settle(tx, asked, readers === jury.panel.readers ? 'complete' : 'rebalance', jury);
+    return ok(null);
+  });
+}
+
+export function setClosed(asked: Submission, isClosed: boolean): Done {
+  return onJury(asked, isClosed ? 'jury.closed' : 'jury.reopened', async (tx, jury) => {
+    if (isClosed === (jury.panel.closedAt !== null)) return refuse({ field: null, code: 'ALREADY_DONE' });
+    await sql`update jury.panel set closed_at = ${isClosed ? asked.ctx.now() : null} where id = ${jury.panel.id}`.execute(
+      tx,
+    );
+    await settle(tx, asked, 'complete', jury);
+    return ok(null);
+  });
+}
+
+/** For what no action of the jury saw: a new mandate that makes a conflict, a refusal that was withdrawn. */
+export function completeAssignments(asked: Submission): Done {
+  return onJury(asked, 'jury.assigned', async (tx, jury) => {
+    await updateAssignments(tx, { at: asked.ctx.now(), publicUrl: asked.publicUrl }, jury);
+    return ok(null);
+  });
+}
+
+const pairChanges = ['add', 'release', 'bar', 'lift'] as const;
+
+/** For one juror and one application: adds the juror by hand or undoes that, records a conflict or lifts it. */
+export async function changePair(asked: Submission, applicationId: string): Done {
+  const read = new FormReader<string>(asked.sent.form);
+  const change = read.choice('act', pairChanges);
+  read.text('juror');
+  const reason = read.result(change === 'bar' ? read.text('reason', 1500) : '');
+  if (!reason.ok) return reason;
+  // One event for all four, since the journal is public.
+  return onJury(asked, 'jury.assigned', async (tx, jury) => {
+    const [at, juror] = [asked.ctx.now(), jurorOf(asked, jury)];
+    found(jury.applications.find((one) => one.id === applicationId));
+    if (!juror) return jurorGone;
+    if (
+      change === 'add' &&
+      jury.conflicts.some((one) => one.jurorId === juror.id && one.applicationId === applicationId)
+    )
+      return refuse({ field: 'juror', code: 'IN_CONFLICT' });
+    const pair = sql`juror_id = ${juror.id} and application_id = ${applicationId}`;
+    const statements = {
+      add: sql`insert into jury.assignment (id, juror_id, application_id, by_hand, at)
+        values (${newId(at)}, ${juror.id}, ${applicationId}, true, ${at})
+        on conflict on constraint assignment_once do update set by_hand = true, ended_at = null`,
+      release: sql`update jury.assignment set by_hand = false, ended_at = ${at} where ${pair} and by_hand`,
+      bar: sql`insert into jury.conflict (id, juror_id, application_id, origin, reason, at)
+        values (${newId(at)}, ${juror.id}, ${applicationId}, 'imposed', ${reason.value}, ${at})`,
+      lift: sql`delete from jury.conflict where ${pair}`,
+    };
+    await statements[change].execute(tx);
+    await settle(tx, asked, 'complete', jury);
+    return ok(null);
+  });
+}

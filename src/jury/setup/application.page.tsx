@@ -1,0 +1,122 @@
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { FormSpec } from '#kit/forms/form-spec.ts';
+import type { Question } from '#kit/forms/questions.tsx';
+import { worded } from '#kit/http/objection.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { page } from '#kit/ui/page.tsx';
+import { type CallKind, type JuryApplication, rankingPath, reviewsPath } from '../model/call.rules.ts';
+import { activeJurors, currentAssignments, type Juror, type Jury, jurorName } from '../model/jury.rules.ts';
+import { managedJury } from '../panels/access.page.ts';
+import { juryWords } from '../panels/messages.ts';
+import { ApplicationReviews } from '../ranking/reviews.component.tsx';
+import { changePair } from './actions.ts';
+import { Conflicts } from './conflicts.component.tsx';
+import { managerRefusals, submissionOf } from './forms.page.ts';
+import { setupWords } from './messages.ts';
+
+interface Reviewed {
+  readonly jury: Jury;
+  readonly application: JuryApplication;
+}
+
+interface PairForm extends Reviewed {
+  readonly act: string;
+  /** For `lift` and `release`, which are buttons. */
+  readonly jurorId?: string | undefined;
+}
+
+/** Those who can be added, or kept away. */
+function candidates({ jury, application, act }: PairForm): Juror[] {
+  const taken = [...jury.conflicts, ...(act === 'add' ? currentAssignments(jury) : [])]
+    .filter((one) => one.applicationId === application.id)
+    .map((one) => one.jurorId);
+  return activeJurors(jury).filter((one) => !taken.includes(one.id));
+}
+
+function lookOf(lang: Lang, thing: PairForm): Omit<FormSpec, 'path'> {
+  const w = inLang(setupWords, lang);
+  const choices = candidates(thing).map((one) => ({ value: one.id, label: jurorName(one) }));
+  const juror: Question = { kind: 'picker', name: 'juror', label: juryWords.juror[lang], choices };
+  const reason: Question = { kind: 'long', name: 'reason', label: w.reason, lines: 2 };
+  if (thing.act === 'add') return { folded: w.addReader, questions: [juror], button: w.addReaderNow };
+  if (thing.act === 'bar')
+    return { folded: w.bar, intro: w.barMeans, questions: [juror, reason], button: w.barNow };
+  const named = thing.jury.jurors.find((one) => one.id === thing.jurorId);
+  const label =
+    thing.act === 'lift' ? w.lift : worded(setupWords.release, { text: named && jurorName(named) }, lang);
+  return { button: { label, kind: 'secondary' } };
+}
+
+/** `/jurys/:kind/:call/dossiers/:application`: its reviews and its conflicts, for the manager. */
+export function applicationScreens(kinds: readonly CallKind[]): Record<'show' | 'post', Screen> {
+  const load = async (visit: Visit): Promise<Reviewed> => {
+    const jury = await managedJury(kinds, visit);
+    return {
+      jury,
+      application: found(jury.applications.find((one) => one.id === visit.params['application'])),
+    };
+  };
+  const pair = declareForm<PairForm, string, null>({
+    load: async (visit) => {
+      const [file, { text }] = [await load(visit), await visit.form()];
+      const isButton = ['lift', 'release'].includes(text('act'));
+      return { ...file, act: text('act'), jurorId: isButton ? text('juror') : undefined };
+    },
+    form: ({ lang }, thing) => ({
+      ...lookOf(lang, thing),
+      path: reviewsPath(thing.jury.call, thing.application.id),
+      hidden: { act: thing.act, ...(thing.jurorId && { juror: thing.jurorId }) },
+    }),
+    act: (visit, { jury, application }, sent) => changePair(submissionOf(visit, jury, sent), application.id),
+    refusals: managerRefusals,
+    back: (_visit, { jury, application }) => `${reviewsPath(jury.call, application.id)}?fait=1`,
+  });
+  const draw = (visit: Visit, { jury, application }: Reviewed): Response => {
+    const { lang } = visit;
+    const w = inLang(setupWords, lang);
+    const thing = (act: string, jurorId?: string): PairForm => ({ jury, application, act, jurorId });
+    const offered = (application.isOpen ? ['add', 'bar'] : ['bar']).filter(
+      (one) => candidates(thing(one)).length > 0,
+    );
+    const byHand = currentAssignments(jury).filter(
+      (one) => one.applicationId === application.id && one.byHand && one.lines.length === 0,
+    );
+    return page(visit, {
+      title: application.title,
+      crumbs: [
+        { path: jury.call.path, label: jury.call.title[lang] },
+        { path: rankingPath(jury.call), label: juryWords.ranking[lang] },
+      ],
+      heading: { kicker: jury.call.title[lang], lead: application.applicant },
+      actions: [{ path: application.path, label: w.openApplication }],
+      notice: visit.url.searchParams.has('fait') && { kind: 'success', text: w.done },
+      body: (
+        <>
+          <section class="stack">
+            <h2>{w.reviews}</h2>
+            <ApplicationReviews lang={lang} jury={jury} applicationId={application.id} />
+            {byHand.map((one) => (
+              <pair.Form key={one.id} visit={visit} thing={thing('release', one.jurorId)} />
+            ))}
+            {offered.map((act) => (
+              <pair.Form key={act} visit={visit} thing={thing(act)} />
+            ))}
+          </section>
+          <Conflicts
+            visit={visit}
+            jury={jury}
+            applicationId={application.id}
+            action={(one, name) =>
+              one.origin !== 'computed' && (
+                <pair.Form visit={visit} thing={thing('lift', one.jurorId)} about={name} />
+              )
+            }
+          />
+        </>
+      ),
+    });
+  };
+  return { show: async (visit) => draw(visit, await load(visit)), post: pair.postOn(draw) };
+}

@@ -1,0 +1,58 @@
+import type { ComponentChildren, VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { groundNames } from '../conflicts/find-conflicts.rules.ts';
+import { reviewsPath } from '../model/call.rules.ts';
+import { type Conflict, type Jury, jurorName, seatedJurors } from '../model/jury.rules.ts';
+import { juryWords } from '../panels/messages.ts';
+import { setupWords } from './messages.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly jury: Jury;
+  /** Keeps the conflicts of one application. */
+  readonly applicationId?: string;
+  readonly action?: (conflict: Conflict, juror: string) => ComponentChildren;
+}
+
+export function Conflicts({ visit, jury, applicationId, action }: Props): VNode {
+  const { lang } = visit;
+  const w = inLang(setupWords, lang);
+  const names = new Map(seatedJurors(jury).map((one) => [one.id, jurorName(one)]));
+  const shown = jury.applications.filter((one) => applicationId === undefined || one.id === applicationId);
+  const titles = new Map(shown.map((one) => [one.id, one.title]));
+  return (
+    <section>
+      <h2>{w.conflicts}</h2>
+      <DataTable
+        caption={w.conflicts}
+        hideCaption
+        empty={w.noConflict}
+        rows={jury.conflicts.filter((one) => names.has(one.jurorId) && titles.has(one.applicationId))}
+        columns={[
+          { head: juryWords.juror[lang], cell: (one) => names.get(one.jurorId) },
+          !applicationId && {
+            head: juryWords.application[lang],
+            cell: (one) => (
+              <a href={visit.href(reviewsPath(jury.call, one.applicationId))}>
+                {titles.get(one.applicationId)}
+              </a>
+            ),
+          },
+          { head: w.origin, cell: (one) => w[one.origin] },
+          {
+            head: w.reason,
+            text: true,
+            cell: (one) =>
+              one.origin === 'computed' ? `${groundNames[one.ground][lang]}, ${one.reason}` : one.reason,
+          },
+          action !== undefined && {
+            head: w.actions,
+            cell: (one) => action(one, names.get(one.jurorId) ?? ''),
+          },
+        ]}
+      />
+    </section>
+  );
+}

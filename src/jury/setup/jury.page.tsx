@@ -1,0 +1,208 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { worded } from '#kit/http/objection.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { MailNotice } from '#people/parts.tsx';
+import {
+  criteriaOf,
+  currentAssignments,
+  isPending,
+  type Juror,
+  type Jury,
+  jurorName,
+  seatedJurors,
+  type Task,
+  tasksByJuror,
+} from '../model/jury.rules.ts';
+import { juryFrame, type Managed } from '../panels/access.page.ts';
+import { InvitedNotice } from '../panels/invitations.component.tsx';
+import { juryWords } from '../panels/messages.ts';
+import { planOf } from '../panels/plan.rules.ts';
+import { rankingWords } from '../ranking/messages.ts';
+import { Conflicts } from './conflicts.component.tsx';
+import type { ManagerForms } from './forms.page.ts';
+import { setupWords } from './messages.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly jury: Jury;
+  readonly forms: ManagerForms;
+}
+
+const tones = { invited: 'todo', ready: 'info', scoringNow: 'info', finished: 'success' } as const;
+
+function stateOf({ promisedAt }: Juror, tasks: readonly Task[]): keyof typeof tones {
+  if (promisedAt === null) return 'invited';
+  if (tasks.every((one) => one.state === 'to_score')) return 'ready';
+  return tasks.some(isPending) ? 'scoringNow' : 'finished';
+}
+
+function progressOf({ lang }: Visit, tasks: readonly Task[]): string {
+  return rankingWords.outOf[lang](tasks.filter((one) => !isPending(one)).length, tasks.length);
+}
+
+function JurorActions({ visit, jury, forms, juror }: Props & { readonly juror: Juror }): VNode {
+  const row = { visit, thing: { call: jury.call, jury, jurorId: juror.id }, about: jurorName(juror) };
+  return (
+    <div class="jury-actions">
+      {juror.email !== null && jury.panel.closedAt === null && <forms.remind.Form {...row} />}
+      {juror.email !== null && <forms.correct.Form {...row} />}
+      <forms.remove.Form {...row} />
+    </div>
+  );
+}
+
+function Jurors(props: Props): VNode {
+  const { visit, jury, forms } = props;
+  const { lang } = visit;
+  const w = inLang(setupWords, lang);
+  const tasksOf = tasksByJuror(jury);
+  return (
+    <section>
+      <h2>{w.jurors}</h2>
+      <DataTable
+        caption={w.jurors}
+        hideCaption
+        rows={seatedJurors(jury)}
+        columns={[
+          {
+            head: juryWords.juror[lang],
+            cell: (one) => (
+              <>
+                {jurorName(one)}
+                <p class="muted">{[one.name && one.email, one.organisation].filter(Boolean).join(', ')}</p>
+              </>
+            ),
+          },
+          {
+            head: juryWords.state[lang],
+            cell: (one) => (
+              <>
+                <span class="badge" data-tone={tones[stateOf(one, tasksOf(one.id))]}>
+                  {w[stateOf(one, tasksOf(one.id))]}
+                </span>
+                {one.remindedOn && (
+                  <p class="muted">{worded(setupWords.remindedOn, { day: one.remindedOn }, lang)}</p>
+                )}
+              </>
+            ),
+          },
+          { head: w.given, cell: (one) => progressOf(visit, tasksOf(one.id)) },
+          { head: w.actions, text: true, cell: (juror) => <JurorActions {...props} juror={juror} /> },
+        ]}
+      />
+      <forms.add.Form visit={visit} thing={{ call: jury.call, jury }} />
+    </section>
+  );
+}
+
+function GridSummary({ visit, jury, forms }: Props): VNode {
+  const { lang } = visit;
+  const w = inLang(setupWords, lang);
+  const { grid, readers, dueOn } = jury.panel;
+  return (
+    <section>
+      <h2>{w.settings}</h2>
+      <dl class="facts">
+        <Fact term={w.criteria}>
+          {criteriaOf(jury.panel).map(({ key, name, weight }) => (
+            <p key={key}>{rankingWords.weighted[lang](name, formatNumber(weight, lang))}</p>
+          ))}
+        </Fact>
+        <Fact term={w.scale}>{rankingWords.range[lang](String(grid.scale.min), String(grid.scale.max))}</Fact>
+        <Fact term={readers === null ? w.sharing : w.readers}>{readers ?? w.all}</Fact>
+        {dueOn && <Fact term={w.dueOn}>{formatPartialDate(dueOn, lang)}</Fact>}
+      </dl>
+      <forms.settings.Form visit={visit} thing={{ call: jury.call, jury }} />
+    </section>
+  );
+}
+
+/** What the last action did, and what keeps an application from being read. */
+function Notices({ visit, jury, forms }: Props): VNode {
+  const { lang, url } = visit;
+  const w = inLang(setupWords, lang);
+  const { closedAt, readers } = jury.panel;
+  const reminded = Number(url.searchParams.get('rappels'));
+  const assigned = Map.groupBy(currentAssignments(jury), (one) => one.applicationId);
+  const short = jury.applications.filter(
+    (one) => one.isOpen && (assigned.get(one.id)?.length ?? 0) < (readers ?? 1),
+  );
+  const canAssign = closedAt === null && planOf(jury, 'complete').added.length > 0;
+  return (
+    <>
+      {visit.site.mail === 'none' && <MailNotice visit={visit} />}
+      <InvitedNotice
+        visit={visit}
+        jurors={jury.jurors.map(({ id, email }) => ({ id, label: email ?? '' }))}
+      />
+      {reminded > 0 && <Notice kind="success" text={w.reminded(reminded)} />}
+      {url.searchParams.has('fait') && <Notice kind="success" text={w.done} />}
+      {closedAt && (
+        <Notice kind="info" text={worded(setupWords.closedOn, { day: civilDay(closedAt) }, lang)} />
+      )}
+      {canAssign && (
+        <Notice kind="warning" text={w.unassigned}>
+          <forms.assign.Form visit={visit} thing={{ call: jury.call, jury }} />
+        </Notice>
+      )}
+      {!closedAt && !canAssign && short.length > 0 && <Notice kind="warning" text={w.short(short.length)} />}
+    </>
+  );
+}
+
+/** GET /jurys/:kind/:call: one form until the jury exists, then its jurors, its grid and its conflicts. */
+export function showJury(visit: Visit, { call, jury }: Managed, forms: ManagerForms): Response {
+  const { lang } = visit;
+  const w = inLang(setupWords, lang);
+  const thing = { call, jury };
+  const frame = juryFrame(visit, thing);
+  if (!jury)
+    return page(visit, {
+      ...frame,
+      title: w.title,
+      heading: { ...frame.heading, lead: w.lead },
+      body: (
+        <>
+          {visit.site.mail === 'none' && <MailNotice visit={visit} />}
+          <forms.setUp.Form visit={visit} thing={thing} />
+        </>
+      ),
+    });
+  const props = { visit, jury, forms };
+  const tasksOf = tasksByJuror(jury);
+  const tasks = seatedJurors(jury).flatMap((one) => tasksOf(one.id));
+  return page(visit, {
+    ...frame,
+    title: juryWords.jury[lang],
+    body: (
+      <>
+        <Notices {...props} />
+        <dl class="facts">
+          <Fact term={w.applications}>{jury.applications.length}</Fact>
+          <Fact term={w.given}>{progressOf(visit, tasks)}</Fact>
+        </dl>
+        <div class="row">
+          {jury.panel.closedAt ? (
+            <forms.reopen.Form visit={visit} thing={thing} />
+          ) : (
+            <>
+              <forms.remind.Form visit={visit} thing={thing} />
+              <forms.close.Form visit={visit} thing={thing} />
+            </>
+          )}
+        </div>
+        <Jurors {...props} />
+        <GridSummary {...props} />
+        <Conflicts visit={visit} jury={jury} />
+      </>
+    ),
+  });
+}

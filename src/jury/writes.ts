@@ -1,0 +1,2 @@
+export { updateAssignments } from './panels/writes.ts';
+export { saveReviewLines } from './reviews/writes.ts';

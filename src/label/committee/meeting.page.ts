@@ -1,0 +1,59 @@
+import type { MeetingKind } from '#jury/public.ts';
+import { conflictOfInterest } from '#kit/context/conflict.ts';
+import { may } from '#kit/context/viewer.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import { hiddenFromDemo } from '#people/public.ts';
+import { sessionConflicts } from '../candidatures/membership.queries.ts';
+import { officePermissions } from '../core/office.permissions.ts';
+import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
+import { activeConflicts } from '../jury/jury.queries.ts';
+import { sessionDesk } from '../jury/session-detail.queries.ts';
+import { meetingKind, sessionSubject } from '../jury/session-slug.rules.ts';
+import { findJury } from '../jury/sessions.queries.ts';
+import { outcomeNames } from './advice.messages.ts';
+
+/** A session whose experts meet outside a council sitting, for the jury's meeting record. */
+export const labelSessions: MeetingKind = {
+  key: meetingKind,
+  find: async (visit, slug) => {
+    const { ctx, viewer, lang } = visit;
+    if (!may(viewer, officePermissions, 'jury.keep')) throw new Stop('NOT_FOUND');
+    const conflict = (await sessionConflicts(ctx, viewer)).get(slug);
+    if (conflict) throw new Stop('FORBIDDEN', conflictOfInterest(conflict));
+    const { id, title, dossiers, content } = found(await findJury(ctx, 'slug', slug));
+    const conflicts = await activeConflicts(
+      ctx,
+      dossiers.map((one) => one.id),
+    );
+    const hidden = await hiddenFromDemo(visit);
+    const isAllowed = content.parameters.outsideAdvice === true;
+    return {
+      kind: meetingKind,
+      slug,
+      title,
+      subject: sessionSubject(id),
+      path: `/jury/${slug}`,
+      office: { role: 'programme_office', organisationId: viewer.acting?.organisationId },
+      outcomes: outcomeNames,
+      warning: isAllowed ? undefined : outsideAdviceWords.notAllowed[lang],
+      jurors: (await sessionDesk(ctx, id, 'with former experts')).experts
+        .filter((one) => one.state !== 'free')
+        .map(({ expert, state }) => ({
+          id: expert.id,
+          name: (!hidden.has(expert.id) && expert.name) || '–',
+          isSeated: state === 'invited' || state === 'accepted',
+        })),
+      applications: dossiers.map((one) => ({
+        id: one.id,
+        name: one.title[lang],
+        conflicts: conflicts
+          .filter((conflict) => conflict.candidatureId === one.id)
+          .map((conflict) => conflict.expertId),
+        next:
+          isAllowed && one.state === 'proposed'
+            ? { path: `/instruction/${one.slug}/avis`, label: outsideAdviceWords.title[lang] }
+            : undefined,
+      })),
+    };
+  },
+};

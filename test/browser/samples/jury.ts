@@ -1,0 +1,16 @@
+const call = '/jurys/:kind/:call';
+
+/** No grant call of the example has a jury: the stories of `src/jury` open the other pages. */
+export const jurySamples: Readonly<Record<string, string | null>> = {
+  [call]: '/jurys/financements/evenements-a-l-etranger-repetition',
+  [`${call}/classement`]: null,
+  [`${call}/classement.csv`]: null,
+  [`${call}/classement.xlsx`]: null,
+  [`${call}/dossiers/:application`]: null,
+  [`${call}/reunion`]: null,
+  [`${call}/reunion.pdf`]: null,
+  '/evaluation/:token': null,
+  '/evaluation/:token/:application': null,
+  '/evaluation/:token/:application/pieces/:piece': null,
+  '/financements/dossiers/:id/comite/:piece': null,
+};
