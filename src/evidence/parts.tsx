@@ -1,8 +1,14 @@
 // The door of markup: what higher screens show of evidence.
 export { CommitmentCard, Worded } from './commitments/commitment.component.tsx';
 export { figureAddress } from './core/figure.rules.ts';
+export { entryRefusals, entryWords } from './core/forms.messages.ts';
 export { correctionScreens } from './corrections/form.component.tsx';
 export { CorrectionLink, Corrections } from './corrections/list.component.tsx';
+export {
+  privateFigureQuestions,
+  privateFigureValues,
+  readPrivateFigure,
+} from './editing/private-figure.component.ts';
 export { FigureInline, FigureValue, RivalFigures } from './figures/figure.component.tsx';
 export { PieceRow } from './pieces/piece.component.tsx';
 export { Mark, MarksKey, SourceLine } from './sources/citation.component.tsx';

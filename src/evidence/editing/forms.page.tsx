@@ -21,6 +21,7 @@ import {
   withdrawFigure,
 } from './actions.ts';
 import { loadEdited, loadOwned, type Owned } from './overview.page.tsx';
+import { figureValues } from './private-figure.component.ts';
 import {
   eventQuestions,
   figureQuestions,
@@ -84,7 +85,6 @@ export const figureCorrection: ActScreens = actScreens({
   load: loadFigure,
   page: ({ lang }, { owner, indicator, figure, sources, crumbs }) => {
     const w = inLang(entryWords, lang);
-    const { value, asOf, perimeter, unknownReason, note, precision, mark, standing } = figure;
     return {
       title: w.correctFigure,
       lead: w.correctLead,
@@ -93,21 +93,10 @@ export const figureCorrection: ActScreens = actScreens({
       before: <Definition lang={lang} indicator={indicator} />,
       closed: isInForce(figure) ? null : entryRefusals.NO_LONGER_IN_FORCE[lang],
       questions: withEnglish(lang, figureQuestions(lang, sources)),
-      values: formValues({
-        value,
-        asOf,
-        perimeter,
-        unknownReason,
-        note,
-        valueText: figure.text,
-        ownUnit: figure.unit,
-        dateUnknown: asOf === null,
-        precision: precision !== 'exact' && precision,
-        mark: mark !== 'S' && mark,
-        standing: standing !== 'equal' && standing,
-        source: figure.source?.id,
-        sourcePublisher: owner.name,
-      }),
+      values: {
+        ...figureValues(figure),
+        ...formValues({ source: figure.source?.id, sourcePublisher: owner.name }),
+      },
     };
   },
   act: ({ ctx }, loaded, sent) =>

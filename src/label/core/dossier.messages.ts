@@ -138,9 +138,9 @@ export const dossierWords = {
   figureChoose: { fr: 'Chiffre présenté', en: 'Figure to submit' },
   figureNone: { fr: 'Aucun chiffre (indiquez pourquoi)', en: 'No figure (explain why)' },
   figureNew: { fr: 'Saisir un chiffre', en: 'Enter a figure' },
-  figureIsPublic: {
-    fr: 'Ce dossier est privé, mais un chiffre que vous saisissez est public : il s’affiche avec les chiffres du territoire. Pour garder un chiffre privé, écrivez-le dans une réponse.',
-    en: 'This application is private, but a figure that you enter is public: it appears with the territory’s figures. To keep a figure private, write it in an answer.',
+  figureIsPrivate: {
+    fr: 'Ce chiffre et sa source restent dans votre dossier : ils ne s’affichent pas avec les chiffres publics du territoire.',
+    en: 'This figure and its source stay in your application. They do not appear with the territory’s public figures.',
   },
   figureOthers: {
     fr: 'Choisir parmi les autres chiffres du territoire',

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { allFigures, listSources } from '#evidence/public.ts';
 import { sampleFiles } from '#kit/files/sample-files.ts';
 import { editWords } from '#reports/editing/messages.ts';
 import { settingsWords } from '#site/settings/messages.ts';
@@ -74,9 +75,34 @@ onEmpty(
     }
     for (const path of paths) if (!/\.(pdf|docx|zip)$/.test(path)) await anna.open(path);
     await anna.open([...paths].find((path) => path.endsWith('/chiffres/emplois')) ?? '');
-    anna.sees(dossierWords.figureIsPublic.fr);
+    const figurePath = anna.path;
     await anna.follow(dossierWords.figureNew.fr);
-    assert.ok(anna.root.querySelector('input[value="Emplois"]'));
+    const figure = {
+      act: 'enter',
+      asOf: '2025',
+      perimeterFr: 'Zone discrète',
+      sourceTitleFr: 'Étude discrète',
+      sourcePublisher: 'Cabinet discret',
+    };
+    assert.equal(
+      (await anna.visitor.post(figurePath, { ...figure, once: 'figure-0', value: 'beaucoup' })).status,
+      422,
+    );
+    const typed = await anna.visitor.post(figurePath, { ...figure, once: 'figure-1', value: '731' });
+    const replaces = typed.form(dossierWords.save.fr).fields['figure'] ?? '';
+    const corrected = await anna.visitor.post(figurePath, {
+      ...figure,
+      once: 'figure-2',
+      value: '737',
+      replaces,
+    });
+    assert.match(corrected.text, /737/);
+    assert.doesNotMatch(corrected.text, /731/);
+    await anna.visitor.submit(corrected, dossierWords.save.fr);
+    assert.deepEqual(await allFigures(world.ctx), []);
+    assert.deepEqual(await listSources(world.ctx), []);
+    for (const path of ['/chiffres', '/chiffres.csv', '/chiffres.json', '/sources', '/journal'])
+      assert.doesNotMatch((await world.visitor().get(path)).body, /discr[èe]t/, path);
   },
 );
 

@@ -84,7 +84,12 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
       call: { slug, version, content },
       answers: draft.answers,
       figures: draft.figures,
-      chosen: chosen.map((one) => withEarlierValues(one, recorded)),
+      chosen: chosen.map((one) =>
+        withEarlierValues(one, [
+          ...recorded,
+          ...counted.map(({ indicator, figure }) => ({ indicator, figures: [figure] })),
+        ]),
+      ),
       pieces: draft.pieces,
       blanks: draft.blanks,
       waivers: draft.waivers,
@@ -104,7 +109,10 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
 
 function withEarlierValues(cited: CitedFigure, recorded: readonly IndicatorFigures[]): DepositFigure {
   const { indicator, figure } = cited;
-  const others = recorded.find((one) => one.indicator.id === indicator.id)?.figures ?? [];
+  const others = recorded
+    .filter((one) => one.indicator.slug === indicator.slug)
+    .flatMap((one) => one.figures)
+    .filter((one) => one.replacedBy === null);
   const earlier = earlierValues(figure, others).map((one) => frozenFigure({ indicator, figure: one }));
   return { ...frozenFigure(cited), ...(earlier.length > 0 && { earlier }) };
 }

@@ -1,5 +1,5 @@
-import type { Figure, Indicator } from '#evidence/public.ts';
-import { type Repeated, runAction } from '#journal/action.ts';
+import type { CitedFigure, Figure, Indicator } from '#evidence/public.ts';
+import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -7,8 +7,11 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { Tx } from '#kit/db/database.ts';
+import type { Sent } from '#kit/forms/declare-form.tsx';
 import { hidden } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
+import { holdCandidature } from '../../candidatures/locks.queries.ts';
 import { type Candidature, findCandidature } from '../../candidatures/queries.ts';
 import { labelPermissions, ownCandidature, signature } from '../../core/permissions.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
@@ -146,29 +149,59 @@ export async function acceptCount(
   const count = await registerCount(ctx, candidatureId, evidence);
   if (count === null || String(count.value) !== seen) return refuse('COUNT_CHANGED');
   const at = ctx.now();
-  const { name, definition, unit } = asked;
-  const cited: Indicator = {
-    id: newId(at),
-    slug: evidence,
-    name,
-    definition,
-    unit,
-    reading: 'rivals',
-    note: null,
-  };
+  const cited = citedIndicator(asked, at);
   const figure = figureOf(count, cited.id, at, publicUrl);
   return runAction<null, AcceptCountRefusal>(ctx, {
     allowed: hidden(labelPermissions, 'candidature.edit'),
     once,
     events: { event: 'figure.counted', subject: `label/draft/${candidatureId}`, data: { indicator } },
     work: async (tx) => {
-      const content = JSON.stringify({ indicator: cited, figure });
-      await tx
-        .withTables<CandidatureTables>()
-        .insertInto('label.counted_figure')
-        .values({ id: figure.id, candidature_id: candidatureId, content, ...signature(viewer, at) })
-        .execute();
+      await keepFigure(tx, viewer, at, candidatureId, { indicator: cited, figure });
       return ok(null);
+    },
+  });
+}
+
+export function citedIndicator(asked: CallIndicator, at: Date): Indicator {
+  const { name, definition, unit } = asked;
+  return { id: newId(at), slug: evidenceSlug(asked), name, definition, unit, reading: 'rivals', note: null };
+}
+
+async function keepFigure(
+  tx: Tx,
+  viewer: Viewer,
+  at: Date,
+  candidatureId: string,
+  cited: CitedFigure,
+): Promise<void> {
+  await tx
+    .withTables<CandidatureTables>()
+    .insertInto('label.counted_figure')
+    .values({
+      id: cited.figure.id,
+      candidature_id: candidatureId,
+      content: JSON.stringify(cited),
+      ...signature(viewer, at),
+    })
+    .execute();
+}
+
+/** Adds a typed figure to those that the caller's own dossier may present, and answers its id. The journal learns nothing of it. */
+export function enterFigure(
+  ctx: Ctx,
+  viewer: Viewer,
+  candidatureId: string,
+  cited: CitedFigure,
+  sent: Sent,
+): Promise<Result<string, 'DRAFT_CLOSED' | Repeated>> {
+  return runAction<string, 'DRAFT_CLOSED'>(ctx, {
+    allowed: hidden(labelPermissions, 'candidature.edit'),
+    once: keyWithContent(sent),
+    events: { event: 'figure.entered', subject: `label/draft/${candidatureId}` },
+    work: async (tx) => {
+      if (!mayStillChange((await holdCandidature(tx, candidatureId)).state)) return refuse('DRAFT_CLOSED');
+      await keepFigure(tx, viewer, ctx.now(), candidatureId, cited);
+      return ok(cited.figure.id);
     },
   });
 }

@@ -1,17 +1,16 @@
+import { entryWords } from '#evidence/parts.tsx';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
-import { linkScope, scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { byField, declareForm } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal, WordedRefusal } from '#kit/forms/faults.ts';
 import { type Form, readForm } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { findScope } from '#people/public.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
@@ -24,6 +23,7 @@ import { mayStillChange } from '../../model/support-window.rules.ts';
 import { figureForm, reasonMax } from '../answers/rules.ts';
 import { findFigureChoice, type SavedFigure } from '../draft.queries.ts';
 import { acceptCount, chooseFigure } from './actions.ts';
+import { figureEntry } from './entry.page.ts';
 import { FigureSource, figureText, saidFigure } from './figure.component.tsx';
 import { registerCountWords } from './messages.ts';
 import {
@@ -118,7 +118,17 @@ const figureChoice = declareForm({
     const choices = listed.map((one) => ({
       value: one.id,
       label: figureText(saidFigure(one), lang) + (one.recordedAs ? ` (${one.recordedAs[lang]})` : ''),
-      hint: <FigureSource visit={visit} figure={saidFigure(one)} />,
+      hint: (
+        <>
+          <FigureSource visit={visit} figure={saidFigure(one)} />{' '}
+          {one.isPrivate && (
+            <a href={visit.href(`${path}?saisie=${one.id}`)}>
+              {entryWords.correctFigure[lang]}
+              <span class="visually-hidden">, {figureText(saidFigure(one), lang)}</span>
+            </a>
+          )}
+        </>
+      ),
     }));
     return {
       path,
@@ -192,10 +202,14 @@ const acceptance = declareForm({
 });
 
 /** GET /candidatures/:slug/dossier/chiffres/:key: the rival figures of one indicator, to choose from. */
-export const showFigureChoice: Screen = async (visit) => draw(visit, await load(visit));
+export const showFigureChoice: Screen = async (visit) =>
+  visit.url.searchParams.has('saisie') ? figureEntry.show(visit) : draw(visit, await load(visit));
 
 /** POST of the same: keeps the choice or the blank with its reason. */
-export const postFigureChoice: Screen = figureChoice.postOn(draw);
+export const postFigureChoice: Screen = byField('act', {
+  enter: figureEntry.post,
+  '': figureChoice.postOn(draw),
+});
 
 /** POST /candidatures/:slug/dossier/chiffres/:key/registre: adds the register's count to the known figures. */
 export const postCount: Screen = acceptance.postOn(showFigureChoice);
@@ -225,16 +239,9 @@ async function draw(visit: Visit, choices: Choices): Promise<Response> {
     body: (
       <>
         <p>{offered.length === 0 ? w.figureNoEvidence : w.figureLead}</p>
-        {candidature.isExternal && mayStillChange(candidature.state) && (
-          <Notice kind="warning" text={w.figureIsPublic} />
-        )}
         {mayStillChange(candidature.state) && (
           <p class="row">
-            <a
-              class="button"
-              data-kind="secondary"
-              href={visit.href(await newFigurePath(visit, { candidature, indicator }, path))}
-            >
+            <a class="button" data-kind="secondary" href={visit.href(`${path}?saisie=nouveau`)}>
               {w.figureNew}
             </a>
             {others.length > 0 && !showsOthers && (
@@ -260,27 +267,6 @@ async function draw(visit: Visit, choices: Choices): Promise<Response> {
       </>
     ),
   });
-}
-
-/** The territory's form for a new figure, filled in from the call, which comes back to `back`. */
-async function newFigurePath(
-  { ctx, viewer }: Visit,
-  { candidature, indicator }: Shown,
-  back: string,
-): Promise<string> {
-  const territory = found(await findScope(ctx, 'territory', candidature.organisationId));
-  const { name, definition, unit } = indicator;
-  const query = new URLSearchParams({
-    indicateur: evidenceSlug(indicator),
-    nom: name.fr,
-    nomEn: name.en,
-    definition: definition.fr,
-    definitionEn: definition.en,
-    unite: unit.fr,
-    uniteEn: unit.en,
-    retour: back,
-  });
-  return `${scopedPath('territory', linkScope('territory', territory, viewer.mandates), '/chiffres/gestion/nouveau')}?${query}`;
 }
 
 function choiceText(visit: Visit, offered: readonly OfferedFigure[], choice: SavedFigure | null): string {

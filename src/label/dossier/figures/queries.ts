@@ -29,14 +29,18 @@ import type { CallIndicator } from '../../model/call-content.rules.ts';
 import type { CandidatureTables, LabelTables } from '../../model/tables.ts';
 import { findFigureChoice } from '../draft.queries.ts';
 
-/** The counts of the register that a file may present: those its team took, and those it began with as the copy of an earlier one. */
+/** The private figures that a file may present: those its team typed or took from the register, and those it began with as the copy of an earlier one. */
 export async function countedFigures(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<CitedFigure[]> {
   const { rows } = await sql<{ content: CitedFigure }>`
     select content from label.counted_figure
     where candidature_id = ${candidatureId}
       or id in (select figure_id from label.figure_choice where candidature_id = ${candidatureId})
     order by at, id`.execute(ctx.db);
-  return rows.map((row) => row.content);
+  const newer = new Map(rows.map(({ content: { figure } }) => [figure.replaces, figure.id]));
+  return rows.map(({ content: { indicator, figure } }) => ({
+    indicator,
+    figure: { ...figure, replacedBy: newer.get(figure.id) ?? null },
+  }));
 }
 
 type Reading = Pick<Ctx, 'db'>;
@@ -46,6 +50,8 @@ export interface OfferedFigure extends Figure {
   readonly unit: Said;
   /** The name of its indicator, when it is not the one that the call asks for. */
   readonly recordedAs?: Said;
+  /** Kept with the dossier, where it can be corrected. */
+  readonly isPrivate?: boolean;
 }
 
 /** The slug under which a territory records what this indicator of a call asks for. */
@@ -78,7 +84,10 @@ export async function figuresForFile(
   const chosen = chosenId ? await findFigures(ctx, [chosenId]) : [];
   const all = [
     ...(await rivalFigures(ctx, organisationId, indicator)),
-    ...[...counts, ...chosen].flatMap((one) => offered({ ...one, figures: [one.figure] })),
+    ...counts
+      .flatMap((one) => offered({ ...one, figures: [one.figure] }))
+      .map((one) => ({ ...one, isPrivate: true })),
+    ...chosen.flatMap((one) => offered({ ...one, figures: [one.figure] })),
   ];
   return [...new Map(all.map((one) => [one.id, one])).values()];
 }

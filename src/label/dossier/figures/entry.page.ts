@@ -1,0 +1,66 @@
+// A figure that the team types for its dossier. It is kept with the dossier, and no public page reads it.
+import {
+  entryRefusals,
+  entryWords,
+  privateFigureQuestions,
+  privateFigureValues,
+  readPrivateFigure,
+} from '#evidence/parts.tsx';
+import type { Figure } from '#evidence/public.ts';
+import { newId } from '#kit/base/ids.ts';
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { ownDossier } from '../../candidatures/access.page.ts';
+import { dossierFrame } from '../../candidatures/navigation.component.tsx';
+import type { Candidature } from '../../candidatures/queries.ts';
+import { dossierWords } from '../../core/dossier.messages.ts';
+import type { CallIndicator } from '../../model/call-content.rules.ts';
+import { mayStillChange } from '../../model/support-window.rules.ts';
+import { citedIndicator, enterFigure } from './actions.ts';
+import { countedFigures } from './queries.ts';
+
+interface Entry {
+  readonly candidature: Candidature;
+  readonly indicator: CallIndicator;
+  readonly corrected: Figure | undefined;
+}
+
+async function load(visit: Visit): Promise<Entry> {
+  const candidature = await ownDossier(visit);
+  const indicator = found(candidature.call.content.indicators.find((one) => one.key === visit.params['key']));
+  const id =
+    visit.request.method === 'POST'
+      ? (await visit.form()).text('replaces')
+      : visit.url.searchParams.get('saisie');
+  const own = await countedFigures(visit.ctx, candidature.id);
+  return { candidature, indicator, corrected: own.find(({ figure }) => figure.id === id)?.figure };
+}
+
+/** /candidatures/:slug/dossier/chiffres/:key?saisie=nouveau, or `saisie=<id>` to correct one. */
+export const figureEntry: ActScreens = actScreens<Entry, string, string>({
+  load,
+  page: ({ lang, path }, { candidature, indicator, corrected }) => ({
+    kicker: indicator.name[lang],
+    title: (corrected ? entryWords.correctFigure : dossierWords.figureNew)[lang],
+    lead: `${indicator.definition[lang]} ${dossierWords.figureIsPrivate[lang]}`,
+    crumbs: [...dossierFrame(lang, candidature).crumbs, { path, label: indicator.name[lang] }],
+    closed: mayStillChange(candidature.state) ? null : dossierWords.closed[lang],
+    hidden: { act: 'enter', replaces: corrected?.id ?? '' },
+    questions: privateFigureQuestions(lang),
+    values: corrected
+      ? privateFigureValues(corrected)
+      : { perimeterFr: candidature.carrier, sourcePublisher: candidature.carrier },
+    button: entryWords.saveFigure[lang],
+  }),
+  act: async ({ ctx, viewer }, { candidature, indicator, corrected }, sent) => {
+    const cited = citedIndicator(indicator, ctx.now());
+    const ids = { id: newId(ctx.now()), indicatorId: cited.id, replaces: corrected?.id ?? null };
+    const figure = readPrivateFigure(sent.form, ids);
+    return figure.ok
+      ? enterFigure(ctx, viewer, candidature.id, { indicator: cited, figure: figure.value }, sent)
+      : figure;
+  },
+  refusals: { ...entryRefusals, DRAFT_CLOSED: dossierWords.DRAFT_CLOSED },
+  next: (id, { path }) => `${path}?chiffre=${id}`,
+});
