@@ -219,6 +219,7 @@ const ofTheTeam: readonly string[] = [
   `insert into label.reading_end select ID(reading), AT, BY from FOREIGN`,
   `insert into label.appeal select ID(appeal), ID(taken), 'in_time', M, AT, BY from FILED and c.slug = 'ailleurs-label'`,
   `insert into label.appeal_answer select ID(appeal), 'dismissed', M, AT, BY from FILED and c.slug = 'ailleurs-label'`,
+  `insert into label.questionnaire_draft select c.id, MJ, ${person('ailleurs-lead')}, AT from FOREIGN`,
   `insert into label.governance select c.id, 1, MJ, ${person('ailleurs-lead')}, AT from FOREIGN`,
 ];
 

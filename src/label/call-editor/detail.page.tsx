@@ -4,6 +4,8 @@ import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { fillingWords } from '#kit/questionnaire/messages.ts';
+import { questionnaireDifferences } from '#kit/questionnaire/summary.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { callFields } from '../calls/call-fields.rules.ts';
@@ -20,6 +22,7 @@ import {
   saveEditionDraft,
 } from './draft.actions.ts';
 import { DraftFaults, draftCrumbs, draftName, openDraft, placeOf } from './draft.component.tsx';
+import { questionnaireIn } from './draft-file.rules.ts';
 import { raised } from './draft-form.rules.ts';
 import { criteriaKeys, draftPages, withNewCriterion, withoutCriterion } from './draft-parts.rules.ts';
 import type { EditionDraft } from './queries.ts';
@@ -46,6 +49,7 @@ export function DraftTasks({ visit, draft, faults }: Props) {
           {draftPages.map((page) => (
             <TaskLine key={page} {...line} page={page} name={w[page]} />
           ))}
+          <TaskLine {...line} page="questionnaire" name={fillingWords.questionnaire[lang]} />
         </ul>
       </section>
       <section class="task-group" aria-labelledby="criteria">
@@ -184,7 +188,12 @@ export const showDraft: Screen = async (visit) => {
   const faults = checked.ok ? [] : checked.refusals;
   const before = await lastEdition(ctx, slug);
   const was = before && (callFileOf(before) as JsonObject);
-  const changes = was ? callDifferences(callFields, { was, now: file, files: [was, file] }) : [];
+  const changes = was
+    ? [
+        ...callDifferences(callFields, { was, now: file, files: [was, file] }),
+        ...questionnaireDifferences(questionnaireIn(was), questionnaireIn(file)),
+      ]
+    : [];
   return page(visit, {
     title: draftName(draft, lang),
     crumbs: draftCrumbs(lang, draft).slice(0, -1),

@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Json } from '#kit/formats/canonical-json.ts';
+import { emptyQuestionnaire, type Questionnaire, questionnaireShape } from '#kit/questionnaire/definition.ts';
 import { frameFields } from '../calls/call-fields.rules.ts';
 import { callFile, callFileOf, type ReadEdition } from '../calls/call-file.rules.ts';
 import { type JsonObject, listUnder, under } from '../model/draft-field.rules.ts';
@@ -67,6 +68,8 @@ export function readDraftFile(text: string): Result<JsonObject, DraftFileFault> 
     const { path } = issue;
     // The key of a criterion is the address of its page.
     if (path[0] === 'criteria' && path[2] === 'key') return true;
+    // Its editor cannot open a questionnaire of another shape.
+    if (path[0] === 'questionnaire') return true;
     if (issue.code !== 'invalid_type') return false;
     const found = path.reduce<Json>((held, name) => under(held, String(name)), value);
     // A number that is none is kept as typed, as the forms keep it.
@@ -74,4 +77,8 @@ export function readDraftFile(text: string): Result<JsonObject, DraftFileFault> 
   });
   if (misshapen.length === 0) return ok(value);
   return refuse(...misshapen.map(({ path }) => ({ code: 'SHAPE' as const, at: path.join('.') })));
+}
+
+export function questionnaireIn(file: JsonObject): Questionnaire {
+  return questionnaireShape.safeParse(file['questionnaire']).data ?? emptyQuestionnaire;
 }

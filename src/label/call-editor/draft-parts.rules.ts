@@ -145,6 +145,7 @@ const mendedOn: Partial<Record<CallFault['code'], string>> = {
 /** The page of a draft where a fault is mended, and the words of the field. */
 export function faultPlace(file: JsonObject, fault: CallFault): FaultPlace {
   const whole = { field: null, named: null, empty: false };
+  if (fault.code === 'QUESTIONNAIRE') return { ...whole, page: 'questionnaire' };
   if (fault.code !== 'SHAPE') {
     const keys = listUnder(file, 'criteria').map((one) => textUnder(one, 'key'));
     const named = keys.find((key) => fault.at.split(', ').includes(key));

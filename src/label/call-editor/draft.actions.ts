@@ -1,4 +1,4 @@
-import { runAction } from '#journal/action.ts';
+import { keyWithContent, runAction } from '#journal/action.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -7,6 +7,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
+import type { Sent } from '#kit/forms/declare-form.tsx';
 import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { checkCallFile, type PublishFault } from '../calls/call-file.queries.ts';
@@ -107,6 +108,8 @@ export interface DraftChange {
   /** What the writer had under their eyes: if a colleague changed it since, nothing is written. */
   readonly looksAt: (file: JsonObject) => Json;
   readonly write: (file: JsonObject) => JsonObject;
+  /** For a change that must not be made again when its form is sent twice. */
+  readonly sent?: Sent;
 }
 
 export interface DraftSaved {
@@ -123,13 +126,13 @@ type Refused = { readonly code: 'STALE' } | { readonly code: 'SAME'; readonly ve
 export async function saveEditionDraft(
   ctx: Ctx,
   viewer: Viewer,
-  { slug, version, looksAt, write }: DraftChange,
+  { slug, version, looksAt, write, sent }: DraftChange,
 ): Promise<Result<DraftSaved, 'STALE'>> {
   const savedAt = ctx.now();
   const editedBy = present(viewer.personId, 'who acts under a mandate is a person');
   const done = await runAction<{ id: string; version: number }, Refused>(ctx, {
     allowed: hidden(callPermissions, 'call.publish'),
-    once: null,
+    once: sent ? keyWithContent(sent) : null,
     events: ({ id, version: saved }) => ({
       event: 'edition_draft.saved',
       subject: `label/edition-draft/${id}`,
@@ -174,6 +177,7 @@ export async function saveEditionDraft(
     },
   });
   if (done.ok) return ok({ version: done.value.version, savedAt });
+  if (done.refusals.some((one) => one.code === 'ALREADY_DONE')) return ok({ version, savedAt });
   const same = done.refusals.find((one) => one.code === 'SAME');
   return same ? ok({ version: same.version, savedAt }) : refuse('STALE');
 }

@@ -1,5 +1,13 @@
 import assert from 'node:assert/strict';
+import { present } from '#kit/base/result.ts';
+import { fileEverything, openDraft, territoryLead } from '../../../test/harness/territories.ts';
 import { story } from '../../../test/harness/world.ts';
+import { findCandidature } from '../candidatures/queries.ts';
+import { readDraft } from '../dossier/draft.queries.ts';
+import { missingFrom } from '../dossier/tasks.rules.ts';
+import { candidatureAnswers } from '../filing/answer-columns.queries.ts';
+import { questionnaireIn } from './draft-file.rules.ts';
+import { findEditionDraft } from './queries.ts';
 
 const path = '/appels/nouveau';
 const effect = { fr: 'Le board peut compter treize membres.', en: 'The board may have thirteen members.' };
@@ -82,4 +90,65 @@ story('what is no file at all is told so; who may not publish finds no door', as
     [403, 404].includes((await lead.post(path, { act: 'publish', once: 'publish-5', file: '{}' })).status),
   );
   assert.notEqual((await visitor().raw(path)).status, 200);
+});
+
+story('a draft follows the questionnaire of an erratum, and a deposit keeps its own', async (world) => {
+  const office = await world.enter('mandate/programme-office');
+  const lead = await territoryLead(world, 'Iroise', 'iroise@example.org');
+  const dossier = await openDraft(lead, 'Iroise', '29019');
+  const { id, call } = present(await findCandidature(world.ctx, dossier.split('/').at(-1) ?? ''), 'opened');
+  const said = (text: string) => ({ fr: text, en: text });
+  const publish = async (label: string): Promise<void> => {
+    const file = fileIn((await office.get(`${path}?depuis=${call.slug}`)).body);
+    const when = { match: 'all', tests: [{ key: '1', op: '>', value: '100' }] };
+    const question = { kind: 'question', type: 'integer', required: true };
+    const items = [
+      { ...question, key: '1', label: said(label) },
+      { ...question, key: '2', label: said('Sites'), when },
+    ];
+    const rules = [
+      {
+        key: '3',
+        when: { ...when, tests: [{ key: '1', op: '<', value: '10' }] },
+        message: said('Trop peu de membres'),
+      },
+    ];
+    const text = JSON.stringify({ ...file, effect, questionnaire: { items, rules, lastKey: 3 } });
+    assert.equal(
+      (await office.post(path, { act: 'publish', once: `publish-${file.version}`, file: text })).status,
+      200,
+    );
+  };
+  const answer = async (fields: Record<string, string>): Promise<string[]> => {
+    const form = (await lead.get(`${dossier}/dossier/questionnaire`)).form('Enregistrer');
+    assert.equal((await lead.post(form.action, { ...form.fields, ...fields })).status, 200);
+    const missing = missingFrom(call.content, await readDraft(world.ctx, id));
+    return missing.filter(({ kind }) => kind === 'reply' || kind === 'eligibility').map((one) => one.key);
+  };
+  await publish('Adhérents');
+  assert.deepEqual(await answer({ reply1: '200' }), ['questionnaire.2']);
+  assert.deepEqual(await answer({ reply1: '5', reply2: '7' }), ['eligibility.3']);
+  assert.deepEqual(await answer({ reply1: '42' }), []);
+  const deposit = await fileEverything(lead, dossier);
+  await publish('Bénévoles');
+  assert.match((await office.get(deposit)).text, /Adhérents\s*42/);
+  assert.doesNotMatch((await lead.get(`${dossier}/dossier/questionnaire`)).text, /Bénévoles/);
+  const { columns } = await candidatureAnswers(world.ctx, call.slug, [{ id }], 'fr');
+  assert.deepEqual(
+    columns.map((one) => [one.head, one.value({ id })]),
+    [
+      ['Adhérents', 42],
+      ['Sites', null],
+    ],
+  );
+
+  await office.post('/appels/brouillons', { act: 'erratum', kind: 'erratum', of: call.slug });
+  const editor = `/appels/brouillons/${call.slug}/questionnaire`;
+  const copy = { act: 'duplicate', key: '1', once: 'duplicate-1' };
+  await office.post(editor, copy);
+  await office.post(editor, copy);
+  assert.equal(
+    questionnaireIn(present(await findEditionDraft(world.ctx, call.slug), 'a draft').file).items.length,
+    3,
+  );
 });

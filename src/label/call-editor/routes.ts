@@ -6,6 +6,7 @@ import { postDraftPage, showDraftPage } from './edit.page.tsx';
 import { draftFileForm } from './edit-file.page.ts';
 import { postDraft, showDrafts } from './list.page.tsx';
 import { postCallForm, showCallForm } from './publish.page.tsx';
+import { questionnaireScreens } from './questionnaire.page.ts';
 
 const callPublish = those(callPermissions, 'call.publish');
 
@@ -17,6 +18,7 @@ export const callEditorRoutes: readonly Route[] = [
   at('GET', '/appels/brouillons/:slug', signedIn(), showDraft),
   at('POST', '/appels/brouillons/:slug', signedIn(), draftAct.postOn(showDraft)),
   ...form('/appels/brouillons/:slug/fichier', signedIn(), draftFileForm),
+  ...form('/appels/brouillons/:slug/questionnaire', signedIn(), questionnaireScreens),
   at('GET', '/appels/brouillons/:slug/:page', signedIn(), showDraftPage),
   at('POST', '/appels/brouillons/:slug/:page', signedIn(), postDraftPage),
 ];

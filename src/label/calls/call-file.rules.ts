@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
+import { allItems, isFile, questionnaireShape } from '#kit/questionnaire/definition.ts';
+import { publishable } from '#kit/questionnaire/editor/edits.ts';
 import { type CallContent, measureKeys, type SourceRef } from '../model/call-content.rules.ts';
 import { type ScoringFault, scoringFaults } from './call-scoring.rules.ts';
 import { type RuleFault, ruleFaults } from './contradictions.rules.ts';
@@ -102,6 +104,7 @@ export const callFile = z.object({
     }),
   ),
   pieces: z.array(z.object({ slot: key, name: said, why: said, sources: cited })),
+  questionnaire: questionnaireShape.optional(),
   facts: z.array(fact),
   conflicts: z.array(fact),
   unknowns: z.array(fact),
@@ -124,6 +127,7 @@ export interface CallFault {
     | 'PERMANENT_CLOSES'
     | 'CLOSES_BEFORE_OPENING'
     | 'NO_EFFECT'
+    | 'QUESTIONNAIRE'
     | RuleFault['code']
     | ScoringFault['code'];
   readonly at: string;
@@ -154,6 +158,7 @@ export function readCallFile(value: unknown): Result<ReadEdition, CallFault> {
     faults.push({ code: 'CLOSES_BEFORE_OPENING', at: 'closes' });
   if (file.version > 1 && file.effect === null) faults.push({ code: 'NO_EFFECT', at: 'effect' });
   const content = contentOf(file);
+  faults.push(...questionnaireFaults(file));
   faults.push(...scoringFaults(content), ...ruleFaults(content));
   if (faults.length > 0) return refuse(...faults.slice(0, faultsMax));
   const { slug, version, name, kind, opens, closes, numerusClausus } = file;
@@ -183,6 +188,7 @@ function contentOf(file: CallFile): CallContent {
     criteria: file.criteria.map((one) => ({ ...full(one), questions: one.questions.map(full) })),
     indicators: file.indicators.map(full),
     pieces: file.pieces.map(full),
+    ...questionnaireOf(file),
     variants: file.variants.map(full),
     rules: file.rules.map((one) => ({ ...one, values: one.values.map(full) })),
     cases: file.cases,
@@ -191,6 +197,23 @@ function contentOf(file: CallFile): CallContent {
     conflicts: file.conflicts.map(full),
     unknowns: file.unknowns.map(full),
   };
+}
+
+/** Without what the editor could put back. */
+function questionnaireOf({ questionnaire }: CallFile): Pick<CallContent, 'questionnaire'> {
+  if (!questionnaire) return {};
+  const { items, rules, lastKey } = questionnaire;
+  return { questionnaire: { items, rules, lastKey } };
+}
+
+/** Files are asked for as pieces, which can be explained or waived. */
+function questionnaireFaults({ questionnaire }: CallFile): CallFault[] {
+  if (!questionnaire) return [];
+  const checked = publishable(questionnaire, [], 'fr');
+  return [
+    ...(checked.ok ? [] : checked.refusals.map((one) => one.text ?? '')),
+    ...questionnaire.items.filter(isFile).map((one) => one.label.fr),
+  ].map((at) => ({ code: 'QUESTIONNAIRE', at }));
 }
 
 function unknownSources(file: CallFile): CallFault[] {
@@ -229,6 +252,7 @@ function keysTwice(file: CallFile): CallFault[] {
     file.variants.map((one) => one.key),
     file.rules.map((one) => one.key),
     file.cases.map((one) => one.key),
+    file.questionnaire ? allItems(file.questionnaire).map((one) => one.key) : [],
   ];
   return lists.flatMap((keys) => {
     const firstRanks = new Map(keys.map((one, rank) => [one, rank] as const).reverse());

@@ -6,6 +6,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { json } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { QuestionsView } from '#kit/questionnaire/reading/questions-view.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -255,6 +256,7 @@ export const showCall: Screen = async (visit) => {
         <Criteria visit={visit} call={call} />
         <CallRules visit={visit} call={call} />
         {call.content.indicators.length > 0 && <Indicators visit={visit} call={call} />}
+        <QuestionsView lang={visit.lang} questionnaire={call.content.questionnaire} />
         <section aria-labelledby="pieces">
           <h2 id="pieces">{w.pieces}</h2>
           <dl class="facts">

@@ -205,6 +205,12 @@ export const publishCallWords = {
     fr: (at: string) => `L’identifiant « ${at} » est utilisé deux fois.`,
     en: (at: string) => `The identifier “${at}” is used twice.`,
   },
+  QUESTIONNAIRE: {
+    fr: (at: string) =>
+      `Dans le questionnaire, « ${at} » a une condition impossible, un tableau sans colonne ou demande un fichier.`,
+    en: (at: string) =>
+      `In the questionnaire, “${at}” has an impossible condition, is a table without a column or asks for a file.`,
+  },
   PERMANENT_CLOSES: {
     fr: () => 'Un appel permanent n’a pas de date limite.',
     en: () => 'A permanent call cannot have a deadline.',

@@ -1,6 +1,8 @@
 import { DifferenceTable } from '#intake/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { emptyQuestionnaire } from '#kit/questionnaire/definition.ts';
+import { questionnaireDifferences } from '#kit/questionnaire/summary.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { JsonObject } from '../model/draft-field.rules.ts';
 import { callFields } from './call-fields.rules.ts';
@@ -25,7 +27,13 @@ export function CallVersions({ visit, call, before, last }: CallVersionsProps) {
   const [w, draft] = [inLang(callWords, lang), inLang(draftCallWords, lang)];
   const { slug, version, content } = call;
   const [was, now] = [before ?? call, call].map((one) => callFileOf(one) as JsonObject);
-  const differences = was && now ? callDifferences(callFields, { was, now, files: [was, now] }) : [];
+  const differences = [
+    ...(was && now ? callDifferences(callFields, { was, now, files: [was, now] }) : []),
+    ...questionnaireDifferences(
+      (before ?? call).content.questionnaire ?? emptyQuestionnaire,
+      content.questionnaire ?? emptyQuestionnaire,
+    ),
+  ];
   return (
     <>
       {version < last && (

@@ -6,6 +6,7 @@ import { listWaivers, type Waiver } from '../candidatures/waivers.queries.ts';
 import type { Draft, DraftAnswer, DraftFigure, PieceBlank } from '../model/completeness.rules.ts';
 import type { DepositPiece } from '../model/deposit-content.rules.ts';
 import type { LabelTables, SupportTables } from '../model/tables.ts';
+import { findQuestionnaire } from './questionnaire/queries.ts';
 
 interface Edited {
   readonly version: number;
@@ -36,7 +37,9 @@ export async function readDraft(ctx: Ctx, candidatureId: string): Promise<SavedD
     .execute();
   const pieces = await piecesOf(ctx, `label/candidature/${candidatureId}`);
   const waivers = await listWaivers(ctx, candidatureId);
+  const questionnaire = await findQuestionnaire(ctx, candidatureId);
   return {
+    ...(questionnaire && { questionnaire }),
     answers,
     figures,
     blanks,

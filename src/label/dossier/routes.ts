@@ -1,5 +1,5 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody, signedIn, those } from '#kit/http/route-line.ts';
+import { at, everybody, form, signedIn, those } from '#kit/http/route-line.ts';
 import { supportPermissions } from '../core/permissions.ts';
 import { postQuestion, showQuestion } from './answers/question.page.tsx';
 import {
@@ -18,6 +18,7 @@ import {
   postPieceWithdrawal,
   showPieces,
 } from './pieces/list.page.tsx';
+import { questionnaireForm } from './questionnaire/form.page.tsx';
 
 const pieceManage = those(supportPermissions, 'piece.manage');
 const commitmentManage = those(supportPermissions, 'commitment.manage');
@@ -26,6 +27,7 @@ export const dossierRoutes: readonly Route[] = [
   at('GET', '/appels/:slug/gouvernance', everybody(), showGovernanceCheck, { steady: true } as const),
   at('GET', '/candidatures/:slug/dossier/questions/:key', signedIn(), showQuestion),
   at('POST', '/candidatures/:slug/dossier/questions/:key', signedIn(), postQuestion),
+  ...form('/candidatures/:slug/dossier/questionnaire', signedIn(), questionnaireForm),
   at('GET', '/candidatures/:slug/dossier/chiffres/:key', signedIn(), showFigureChoice),
   at('POST', '/candidatures/:slug/dossier/chiffres/:key', signedIn(), postFigureChoice),
   at('GET', '/candidatures/:slug/dossier/pieces', pieceManage, showPieces),

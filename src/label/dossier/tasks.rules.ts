@@ -1,4 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { answerName } from '#kit/questionnaire/answers.ts';
+import { ruleName } from '#kit/questionnaire/evaluate.ts';
+import { fillingWords } from '#kit/questionnaire/messages.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
 import {
   type Draft,
@@ -8,6 +11,7 @@ import {
   questionState,
   type TaskState,
 } from '../model/completeness.rules.ts';
+import { type DraftQuestionnaire, evaluateDraft, questionnairePath } from '../model/questionnaire.rules.ts';
 
 /** One thing to fill in, as the task list shows it. `reason` is that of a blank. `path` is below `/candidatures/:slug`. */
 export interface Task {
@@ -20,7 +24,7 @@ export interface Task {
   readonly standing: 'needed' | 'waived';
 }
 
-/** The tasks of one criterion; `criterion` null gathers the pieces. */
+/** The tasks of one criterion; `criterion` null gathers the questionnaire, which has a name, or the pieces. */
 export interface TaskGroup {
   readonly criterion: string | null;
   readonly name: Said | null;
@@ -72,7 +76,34 @@ export function tasksOf(call: CallContent, draft: Draft): TaskGroup[] {
     path: taskPath('piece', slot),
     standing: standing(slot),
   }));
-  return [...groups, { criterion: null, name: null, tasks: pieces }];
+  const typed = draft.questionnaire ? [questionnaireTasks(draft.questionnaire)] : [];
+  return [...typed, ...groups, { criterion: null, name: null, tasks: pieces }];
+}
+
+/** The questions in view, then the eligibility rules that the answers break. An optional question left blank is not to do. */
+function questionnaireTasks(draft: DraftQuestionnaire): TaskGroup {
+  const { shown, answers, faults, brokenRules } = evaluateDraft(draft);
+  const faulty = new Set(faults.map(({ field }) => field.split('.')[0]));
+  const common = { reason: null, standing: 'needed' } as const;
+  const questions = draft.asked.items
+    .filter((item) => 'required' in item && shown.has(item.key))
+    .map<Task>(({ key, label }) => ({
+      ...common,
+      kind: 'reply',
+      key: `questionnaire.${key}`,
+      name: label,
+      state: faulty.has(answerName(key)) ? 'to-do' : Object.hasOwn(answers, key) ? 'done' : 'blank',
+      path: `${questionnairePath}#item-${key}`,
+    }));
+  const rules = brokenRules.map<Task>((rule) => ({
+    ...common,
+    kind: 'eligibility',
+    key: ruleName(rule),
+    name: rule.message,
+    state: 'to-do',
+    path: `${questionnairePath}#eligibility`,
+  }));
+  return { criterion: null, name: fillingWords.questionnaire, tasks: [...questions, ...rules] };
 }
 
 /** Where a thing is filled in, below `/candidatures/:slug`. */

@@ -6,6 +6,8 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
+import { fillingWords } from '#kit/questionnaire/messages.ts';
+import { answerBlocks as replyBlocks } from '#kit/questionnaire/reading/shown.ts';
 import { governanceWords } from '../dossier/governance/messages.ts';
 import { filingWords } from '../filing/messages.ts';
 import type { CallCriterion } from '../model/call-content.rules.ts';
@@ -33,6 +35,12 @@ export function dossierDocument(dossier: PrintedDossier, lang: Lang): PdfDocumen
     contents: w.contents,
     blocks: [
       ...chapter(w.keyFigures, figures.keyFigures()),
+      ...chapter(
+        fillingWords.questionnaire[lang],
+        content.questionnaire
+          ? replyBlocks(content.questionnaire.asked, content.questionnaire.answers, lang)
+          : [],
+      ),
       ...call.content.criteria.flatMap((criterion, rank) =>
         chapter(`${rank + 1}. ${criterion.name[lang]}`, [
           ...answerBlocks(content, criterion, lang),

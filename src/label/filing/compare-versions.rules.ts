@@ -1,6 +1,8 @@
 import { structureKey } from '#kit/base/structure-key.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
+import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
+import type { Difference } from '#kit/questionnaire/summary.ts';
 import type {
   DepositCommitment,
   DepositContent,
@@ -29,12 +31,14 @@ export interface VersionDifference {
   readonly letters: readonly Changed<Letter>[];
   readonly commitments: readonly Changed<DepositCommitment>[];
   readonly governance: Changed<GovernanceContent> | null;
+  readonly replies: readonly Difference[];
 }
 
 /** Compares two versions, filed or not, item by item: a text by its words, all the rest as it stood before and after. */
 export function compareVersions(before: Frozen, after: Frozen): VersionDifference {
   const answers = changes(before.answers, after.answers, (one) => one.question);
   const governance = changes(bodies(before), bodies(after), () => 'governance')[0];
+  const asked = (after.questionnaire ?? before.questionnaire)?.asked;
   const budget = differenceBudget();
   return {
     answers: answers.map(({ key, before: old, after: now }) => ({
@@ -51,6 +55,9 @@ export function compareVersions(before: Frozen, after: Frozen): VersionDifferenc
     letters: changes(before.letters, after.letters, (one) => structureKey(one.structure)),
     commitments: changes(before.commitments, after.commitments, (one) => one.id),
     governance: governance ?? null,
+    replies: asked
+      ? answerDifferences(asked, before.questionnaire?.answers ?? {}, after.questionnaire?.answers ?? {})
+      : [],
   };
 }
 

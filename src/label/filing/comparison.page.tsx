@@ -7,8 +7,10 @@ import { SelectField } from '#kit/forms/fields.tsx';
 import { untouched } from '#kit/http/form.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { TypedText } from '#kit/ui/typed-text.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
 import { dossierTabs, fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
@@ -83,9 +85,21 @@ export function VersionDifferences({ visit, call, difference }: VersionDifferenc
   const { lang } = visit;
   const w = inLang(comparisonWords, lang);
   const questions = call.criteria.flatMap((one) => one.questions);
-  const { answers, figures, pieces, letters, commitments, governance } = difference;
+  const { answers, figures, pieces, letters, commitments, governance, replies } = difference;
   return (
     <>
+      <Kind name={fillingWords.questionnaire[lang]} id="questionnaire" count={replies.length}>
+        {replies.map(({ where, was, now }, rank) => (
+          <article key={rank}>
+            <h3>{where[lang]}</h3>
+            <Both
+              visit={visit}
+              change={{ key: where.fr, before: was, after: now }}
+              say={(text) => <TypedText text={text[lang]} />}
+            />
+          </article>
+        ))}
+      </Kind>
       <Kind name={w.answers} id="answers" count={answers.length}>
         {answers.map((one) => (
           <article key={one.key}>

@@ -54,7 +54,7 @@ export const showCompleteness: Screen = async (visit) => {
           visit={visit}
           slug={slug}
           title={w.checkBlanks}
-          tasks={tasks.filter((task) => task.state === 'blank')}
+          tasks={tasks.filter((task) => task.state === 'blank' && task.kind !== 'reply')}
         />
         {draft.waivers.length > 0 && (
           <section aria-labelledby="waived">

@@ -5,6 +5,8 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { fillingWords } from '#kit/questionnaire/messages.ts';
+import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { dossierWords } from '../core/dossier.messages.ts';
@@ -18,7 +20,7 @@ type FrozenAnswersProps = {
   readonly visit: Visit;
   readonly slug: string;
   readonly call: CallContent;
-  readonly content: Pick<DepositContent, 'answers' | 'figures' | 'pieces'>;
+  readonly content: Pick<DepositContent, 'answers' | 'figures' | 'pieces' | 'questionnaire'>;
   /** A guest reads names and fingerprints: the pieces themselves are not lent. */
   readonly reader?: 'guest';
   /** Where its reader finds a file of it, when that is not where the team does. */
@@ -31,6 +33,7 @@ export function FrozenAnswers(props: FrozenAnswersProps) {
   const w = inLang(dossierWords, lang);
   return (
     <>
+      <FrozenQuestionnaire {...props} />
       {props.call.criteria.map((criterion) => (
         <section key={criterion.key} aria-labelledby={`frozen-${criterion.key}`}>
           <h2 id={`frozen-${criterion.key}`}>{w.groupOf(criterion.key, criterion.name[lang])}</h2>
@@ -39,6 +42,19 @@ export function FrozenAnswers(props: FrozenAnswersProps) {
       ))}
       <FrozenPieces {...props} />
     </>
+  );
+}
+
+export function FrozenQuestionnaire({
+  visit: { lang },
+  content: { questionnaire },
+}: FrozenAnswersProps): VNode | null {
+  if (!questionnaire || Object.keys(questionnaire.answers).length === 0) return null;
+  return (
+    <section aria-labelledby="frozen-questionnaire">
+      <h2 id="frozen-questionnaire">{fillingWords.questionnaire[lang]}</h2>
+      <AnswersView lang={lang} questionnaire={questionnaire.asked} answers={questionnaire.answers} />
+    </section>
   );
 }
 

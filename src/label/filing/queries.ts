@@ -23,6 +23,7 @@ import type {
   DraftToFreeze,
 } from '../model/deposit-content.rules.ts';
 import type { InstructionTables } from '../model/examination.tables.ts';
+import { filedQuestionnaire } from '../model/questionnaire.rules.ts';
 import { earlierValues } from './earlier-values.rules.ts';
 
 /** The recommendations still open, with the team's answer: what the next deposit lists (LBL-10). Unanswered: `how` is null. */
@@ -101,6 +102,7 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
         sha256,
       })),
       commitments: commitments.map(frozenCommitment),
+      questionnaire: draft.questionnaire ? filedQuestionnaire(draft.questionnaire) : null,
       recommendations: await openRecommendations(ctx, candidature.id),
       governance: governance !== null && governance.seats.length > 0 ? governance : null,
     },

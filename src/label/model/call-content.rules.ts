@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
+import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 
 /** How well something is established: S read in the source, P press, I deduced, ? not established. */
 export type Mark = 'S' | 'P' | 'I' | '?';
@@ -245,6 +246,8 @@ export interface CallContent {
   readonly criteria: readonly CallCriterion[];
   readonly indicators: readonly CallIndicator[];
   readonly pieces: readonly CallPiece[];
+  /** Typed questions, beside the long answers to the criteria. Absent from an edition that has none. */
+  readonly questionnaire?: Questionnaire;
   readonly parameters: CallParameters;
   readonly variants: readonly CallVariant[];
   readonly rules: readonly CallRule[];

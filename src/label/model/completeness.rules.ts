@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { FileLimits } from '#kit/files/incoming-file.ts';
 import type { CallContent } from './call-content.rules.ts';
+import type { DraftQuestionnaire } from './questionnaire.rules.ts';
 
 /** The slot of pieces that no call asks for. */
 export const annexSlot = 'annexe';
@@ -71,11 +72,12 @@ export interface Draft {
   readonly blanks: readonly PieceBlank[];
   /** Items the Mission waived: keys of criteria, questions, indicators or slots (LBL-09). */
   readonly waived: readonly string[];
+  readonly questionnaire?: DraftQuestionnaire | null;
 }
 
 /** Something still missing, and the page where it is fixed (below `/candidatures/:slug`). */
 export interface Missing {
-  readonly kind: 'question' | 'indicator' | 'piece';
+  readonly kind: 'question' | 'indicator' | 'piece' | 'reply' | 'eligibility';
   readonly key: string;
   readonly name: Said;
   readonly path: string;

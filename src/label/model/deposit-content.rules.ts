@@ -4,6 +4,7 @@ import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import type { CallContent, Mark } from './call-content.rules.ts';
 import type { GovernanceContent } from './governance.rules.ts';
+import type { FiledQuestionnaire } from './questionnaire.rules.ts';
 
 /** A piece as it was when the file was deposited. */
 export interface DepositPiece {
@@ -41,6 +42,8 @@ export interface DepositContent {
   readonly recommendations?: readonly DepositRecommendation[];
   /** The steering body, where the team composed one. Absent otherwise, as in what was filed before it existed (JRY-04). */
   readonly governance?: GovernanceContent;
+  /** Absent where the call has no typed question. */
+  readonly questionnaire?: FiledQuestionnaire;
   /** The sentence the depositor agreed to. */
   readonly attests: string;
 }
@@ -124,11 +127,20 @@ export interface DraftToFreeze {
   readonly commitments: readonly DepositCommitment[];
   readonly recommendations?: readonly DepositRecommendation[];
   readonly governance?: GovernanceContent | null;
+  readonly questionnaire?: FiledQuestionnaire | null;
 }
 
 export type Frozen = Pick<
   DepositContent,
-  'answers' | 'figures' | 'pieces' | 'waivers' | 'letters' | 'commitments' | 'recommendations' | 'governance'
+  | 'answers'
+  | 'figures'
+  | 'pieces'
+  | 'waivers'
+  | 'letters'
+  | 'commitments'
+  | 'recommendations'
+  | 'governance'
+  | 'questionnaire'
 >;
 
 /**
@@ -184,8 +196,16 @@ export function frozenPart(draft: DraftToFreeze): Frozen {
 function since({
   recommendations = [],
   governance,
-}: Pick<DraftToFreeze, 'recommendations' | 'governance'>): Pick<Frozen, 'recommendations' | 'governance'> {
-  return { ...(recommendations.length > 0 && { recommendations }), ...(governance && { governance }) };
+  questionnaire,
+}: Pick<DraftToFreeze, 'recommendations' | 'governance' | 'questionnaire'>): Pick<
+  Frozen,
+  'recommendations' | 'governance' | 'questionnaire'
+> {
+  return {
+    ...(recommendations.length > 0 && { recommendations }),
+    ...(governance && { governance }),
+    ...(questionnaire && { questionnaire }),
+  };
 }
 
 /** The fingerprint of what a person has read before filing: filing something else is refused as stale. */

@@ -19,6 +19,7 @@ import type {
 } from './deposit-content.rules.ts';
 import type { JsonObject } from './draft-field.rules.ts';
 import type { GovernanceContent } from './governance.rules.ts';
+import type { TypedAnswers } from './questionnaire.rules.ts';
 
 interface EditionRow {
   id: string;
@@ -165,6 +166,12 @@ export type CandidatureTables = {
   'label.reading_recipient': { link_id: string; message_id: string; reader: string | null };
   'label.reading_opening': { link_id: string; at: Date };
   'label.reading_end': Signed & { link_id: string };
+  'label.questionnaire_draft': {
+    candidature_id: string;
+    content: Jsonb<TypedAnswers>;
+    edited_by: string;
+    edited_at: Date;
+  };
   'label.governance': {
     candidature_id: string;
     version: number;

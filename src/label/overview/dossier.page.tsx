@@ -22,6 +22,7 @@ import { dossierWords } from '../core/dossier.messages.ts';
 import { DownloadLinks } from '../core/download-links.component.tsx';
 import { taskNames, taskTones } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
+import { questionnaireWords } from '../core/questionnaire.messages.ts';
 import { readDraft, type SavedDraft } from '../dossier/draft.queries.ts';
 import { missingFrom, progressOf, type Task, type TaskGroup, tasksOf } from '../dossier/tasks.rules.ts';
 import { requestWords } from '../examination/messages.ts';
@@ -50,13 +51,13 @@ export function TaskList({ visit, slug, groups, waivers }: Props) {
   return (
     <>
       {groups.map((group) => {
-        const id = `group-${group.criterion ?? 'pieces'}`;
+        const id = `group-${group.criterion ?? (group.name ? 'questionnaire' : 'pieces')}`;
         const progress = progressOf(group.tasks);
         return (
           <section key={id} class="task-group" aria-labelledby={id}>
             <h2 id={id}>
               {group.criterion === null || group.name === null
-                ? w.pieces
+                ? (group.name?.[lang] ?? w.pieces)
                 : w.groupOf(group.criterion, group.name[lang])}
             </h2>
             <div class="progress">
@@ -296,6 +297,7 @@ async function newerCall(visit: Visit, { call }: Candidature) {
     <Notice kind="info" title={w.newer(last.version)} text={last.content.effect?.[lang]}>
       <p>
         {w.youStay(call.version)}{' '}
+        {last.content.questionnaire && `${questionnaireWords.followsErratum[lang]} `}
         <a href={visit.href(`/appels/${call.slug}`)}>{w.seeVersion(last.version)}</a>
       </p>
     </Notice>

@@ -21,7 +21,12 @@ import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { Cited } from '../core/citation.component.tsx';
-import { FrozenCriterion, FrozenPieces, FrozenSupport } from '../filing/deposit-content.component.tsx';
+import {
+  FrozenCriterion,
+  FrozenPieces,
+  FrozenQuestionnaire,
+  FrozenSupport,
+} from '../filing/deposit-content.component.tsx';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import type { CallCriterion } from '../model/call-content.rules.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
@@ -265,6 +270,7 @@ export function ReviewPage(props: Props) {
   };
   const body = (
     <>
+      <FrozenQuestionnaire {...frozen} />
       {jury.content.criteria.map((criterion) => (
         <section key={criterion.key} class="review-criterion" aria-labelledby={`c-${criterion.key}`}>
           <h2 id={`c-${criterion.key}`}>

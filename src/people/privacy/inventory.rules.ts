@@ -266,7 +266,7 @@ const label: readonly Reference[] = [
     'label',
     'count',
     `contact.contact_id answer.edited_by answer_revision.edited_by figure_choice.edited_by
-    governance.edited_by edition_draft.started_by edition_draft_text.edited_by`,
+    governance.edited_by questionnaire_draft.edited_by edition_draft.started_by edition_draft_text.edited_by`,
   ),
   ...signed(
     'label',

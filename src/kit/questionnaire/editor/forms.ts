@@ -6,7 +6,7 @@ import { type DeclaredForm, declareForm, type Sent } from '../../forms/declare-f
 import { choicesOf } from '../../forms/questions.tsx';
 import type { Visit } from '../../http/visit.ts';
 import { testableFields } from '../conditions.ts';
-import { answerTypes, type Item, limits, type Questionnaire } from '../definition.ts';
+import { answerTypes, type Item, isFile, limits, type Questionnaire } from '../definition.ts';
 import { evaluateFilling, type Filling, openFilling } from '../filling.ts';
 import { fillingQuestion, siretNote } from '../filling-view.tsx';
 import { kindNames, typeNames } from '../messages.ts';
@@ -63,6 +63,8 @@ function saveChecked<Thing extends Editing>(
 ): ReturnType<EditorOwner<Thing>['save']> {
   return owner.save(visit, thing, sent, (current) => {
     const edited = edit(current);
+    if (thing.withoutFiles && edited.ok && edited.value.items.some(isFile))
+      return refuse({ field: null, code: 'NO_FILES' });
     return edited.ok ? checked(current, edited.value, thing.ownFields, visit.lang) : edited;
   });
 }

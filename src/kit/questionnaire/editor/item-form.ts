@@ -40,6 +40,7 @@ interface Setting {
   readonly questionnaire: Questionnaire;
   readonly ownFields: readonly Field[];
   readonly lang: Lang;
+  readonly withoutFiles?: boolean;
 }
 
 const prefillTypes: readonly AnswerType[] = ['text', 'long', 'day'];
@@ -52,7 +53,15 @@ function offeredChecks(ownFields: readonly Field[]): BudgetItem['checks'] {
   return budgetChecks.filter((one) => one === 'balanced' || ownFields.some(({ key }) => key === one));
 }
 
-export function itemQuestions(target: ItemTarget, { questionnaire, ownFields, lang }: Setting): Question[] {
+export function itemQuestions(target: ItemTarget, setting: Setting): Question[] {
+  return allQuestions(target, setting).map((one) =>
+    setting.withoutFiles && one.kind === 'choice' && one.name === 'type'
+      ? { ...one, choices: one.choices.filter(({ value }) => value !== 'file') }
+      : one,
+  );
+}
+
+function allQuestions(target: ItemTarget, { questionnaire, ownFields, lang }: Setting): Question[] {
   const w = inLang(editorWords, lang);
   const { kind, key, parent } = target;
   const held = locate(questionnaire, key)?.item;

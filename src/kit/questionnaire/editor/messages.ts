@@ -201,6 +201,10 @@ export const editorWords = {
 } as const;
 
 export const editorRefusals = {
+  NO_FILES: {
+    fr: 'Ce questionnaire ne peut pas demander de fichier. Choisissez un autre type de réponse.',
+    en: 'This questionnaire cannot ask for a file. Choose another type of answer.',
+  },
   ITEM_GONE: {
     fr: 'Quelqu’un a retiré cet élément entre-temps.',
     en: 'Someone removed this item in the meantime.',

@@ -25,6 +25,8 @@ export interface Editing {
   /** What is being answered today, for an owner that has `publication`. */
   readonly published?: Questionnaire;
   readonly ownFields: readonly OwnField[];
+  /** The owner asks for files in a way of its own, or for none. */
+  readonly withoutFiles?: boolean;
 }
 
 export interface CopySource {

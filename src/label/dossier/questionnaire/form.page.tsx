@@ -1,0 +1,85 @@
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { draftTexts, type Filling, openFilling } from '#kit/questionnaire/filling.ts';
+import { FillingNotices, fillingQuestion, stillToDo } from '#kit/questionnaire/filling-view.tsx';
+import { fillingWords } from '#kit/questionnaire/messages.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { unitFacts } from '#sirene/public.ts';
+import { ownDossier } from '../../candidatures/access.page.ts';
+import { dossierFrame } from '../../candidatures/navigation.component.tsx';
+import type { Candidature } from '../../candidatures/queries.ts';
+import { dossierWords } from '../../core/dossier.messages.ts';
+import { questionnaireWords } from '../../core/questionnaire.messages.ts';
+import { mayStillChange } from '../../model/support-window.rules.ts';
+import { saveTypedAnswers } from './actions.ts';
+import { findQuestionnaire, questionnaireAt } from './queries.ts';
+
+interface Answering {
+  readonly candidature: Candidature;
+  readonly version: number;
+  readonly filling: Filling;
+}
+
+async function load(visit: Visit): Promise<Answering> {
+  const { ctx } = visit;
+  const candidature = await ownDossier(visit);
+  const { version, asked, typed } = found(await findQuestionnaire(ctx, candidature.id));
+  const drawn = visit.request.method === 'POST' ? (await visit.form()).text('callVersion') : '';
+  const postedUnder =
+    drawn && drawn !== String(version) ? await questionnaireAt(ctx, candidature.call.slug, drawn) : undefined;
+  const filling = await openFilling(visit, {
+    questionnaire: asked,
+    ...(typed && { stored: typed.texts, storedUnder: typed.under }),
+    ...(postedUnder && { postedUnder }),
+    lookUp: (siret, lang) => unitFacts(ctx, siret, lang),
+  });
+  return { candidature, version, filling };
+}
+
+/** /candidatures/:slug/dossier/questionnaire */
+export const questionnaireForm: ActScreens = actScreens<Answering, 'DRAFT_CLOSED', null>({
+  load,
+  revise: ({ filling }) => filling.revision,
+  page: ({ lang, url }, { candidature, version, filling }) => {
+    const toDo = url.searchParams.has('fait') ? stillToDo(filling) : null;
+    return {
+      ...dossierFrame(lang, candidature),
+      title: fillingWords.questionnaire[lang],
+      lead: questionnaireWords.lead[lang],
+      notice: toDo && { kind: 'success', text: questionnaireWords.saved[lang] },
+      before: (
+        <>
+          <FillingNotices filling={filling} />
+          {toDo && toDo.length > 0 && (
+            <Notice kind="info" title={questionnaireWords.stillToDo[lang]}>
+              <ul>
+                {toDo.map(({ href, label }) => (
+                  <li key={href}>
+                    <a href={href}>{label}</a>
+                  </li>
+                ))}
+              </ul>
+            </Notice>
+          )}
+        </>
+      ),
+      closed: mayStillChange(candidature.state) ? null : dossierWords.closed[lang],
+      hidden: { callVersion: String(version) },
+      values: filling.values,
+      saved: filling.saved,
+      questions: [fillingQuestion(filling)],
+      button: dossierWords.save[lang],
+    };
+  },
+  act: ({ ctx, viewer, lang }, { candidature, filling }, sent) =>
+    saveTypedAnswers(
+      ctx,
+      viewer,
+      candidature.id,
+      { under: filling.questionnaire, texts: draftTexts(filling), lang },
+      sent,
+    ),
+  refusals: { DRAFT_CLOSED: dossierWords.DRAFT_CLOSED },
+  next: (_, { path }) => `${path}?fait=brouillon`,
+});
