@@ -8,6 +8,7 @@ import { eventWords } from '#events/core/messages.ts';
 import { eventFormFields } from '#events/editing/form.rules.ts';
 import { editWords } from '#events/editing/messages.ts';
 import { registrationWords } from '#events/registrations/messages.ts';
+import { editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { memberWords } from '#register/memberships/messages.ts';
 import { importWords } from '#register/sources/messages.ts';
 import {
@@ -97,10 +98,16 @@ const question = 'Embauches prévues';
 export async function createSurvey(team: User): Promise<void> {
   await team.goTo(bold('Enquêtes'));
   await team.follow(bold('Créer une enquête'));
-  await team.submit(campaignWords.save.fr, {
-    [campaignWords.label.fr]: question,
-    [campaignWords.type.fr]: 'Nombre',
+  await team.submit(campaignWords.save.fr);
+  await team.follow(campaignWords.questions.fr);
+  await team.follow(editorWords.add.fr('question'));
+  await team.submit(editorWords.save.fr, {
+    [editorWords.labelOf.fr('question')]: question,
+    [editorWords.type.fr]: 'Nombre',
+    [editorWords.required.fr]: false,
   });
+  await team.goTo(bold('Enquêtes'));
+  await team.follow('Enquête annuelle');
 }
 
 export async function copySurvey(team: User): Promise<void> {
@@ -134,7 +141,7 @@ export async function answerOverHttp(
 ): Promise<void> {
   for (const [rank, link] of links.entries()) {
     const confidential = rank < 3 ? ['headcount'] : [];
-    const typed = { headcount: String(rank < 3 ? 7001 + rank : headcount), question_1: '1', confidential };
+    const typed = { headcount: String(rank < 3 ? 7001 + rank : headcount), reply13: '1', confidential };
     assert.equal((await answerSurvey(visitor, link, typed)).status, 303);
   }
 }

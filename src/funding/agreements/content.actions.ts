@@ -24,7 +24,7 @@ import {
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
 import type { DocumentContent } from '../model/document.rules.ts';
-import { measures, measuresOf } from '../model/results.rules.ts';
+import { measures, measuresAsked } from '../model/results.rules.ts';
 import { clauses, deMinimisRegulations, documentNames, documentWords } from './documents.messages.ts';
 import { type LetterTemplate, mergedLetter, usesField } from './template.rules.ts';
 
@@ -230,7 +230,7 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
   const { lang } = template;
   const [w, say] = [inLang(documentWords, lang), clausesIn(lang)];
   const isGrant = award.instrument === 'grant';
-  const results = measuresOf[award.call.purpose].map((name) => measures[name].name[lang]);
+  const results = measuresAsked(award.call).map((name) => measures[name].name[lang]);
   const articles: (Section | Absent)[] = [
     [
       w.purpose,

@@ -16,7 +16,7 @@ import type { Posting } from '../model/entry.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { type ReceiptRefusal, readForeignReceipts } from '../model/receipt.rules.ts';
 import { openClaim } from '../model/recovery.rules.ts';
-import { measures, measuresOf, type Results } from '../model/results.rules.ts';
+import { measures, measuresAsked, measuresOf, type Results } from '../model/results.rules.ts';
 
 /** The final report comes once every tranche is claimed; a guarantee may end without being called. */
 export function reportKinds(application: Application): Report['kind'][] {
@@ -52,7 +52,7 @@ export function readReport(form: Form, application: Application, fileCount: numb
   const abroad = sumCents(foreignReceipts.map((one) => one.cents));
   if (abroad > (spentCents ?? 0n)) read.object('spent', 'SPENT_BELOW_RECEIPTS', { amount: abroad });
   const results: Results = Object.fromEntries(
-    measuresOf[application.call.purpose]
+    [...new Set([...measuresOf[application.call.purpose], ...measuresAsked(application.call)])]
       .filter((name) => read.has(name))
       .map((name) => [name, measures[name].unit ? read.count(name) : Number(read.amountOrZero(name))]),
   );

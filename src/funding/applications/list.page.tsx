@@ -10,7 +10,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { CallBadge, CallRules, callCrumbs, lastDaySaid, Tracks } from '../calls/call.component.tsx';
-import { callWords, purposeNames } from '../calls/messages.ts';
+import { callWords, purposeNames, reportFormWords } from '../calls/messages.ts';
 import { CallHistory, CallSummary, Preparation } from '../calls/presentation.component.tsx';
 import { askedVersion } from '../calls/versions.page.ts';
 import { mayAddRules, rulesFiles } from '../calls/versions.queries.ts';
@@ -123,6 +123,7 @@ async function managerActions(visit: Visit, call: Call): Promise<Crumb[]> {
   return [
     ...((await mayAddRules(visit.ctx, call)) ? [{ path: `${path}/reglement`, label: w.addRules }] : []),
     { path: `${path}/questionnaire`, label: fillingWords.questionnaire[visit.lang] },
+    { path: `${path}/rapport`, label: reportFormWords.title[visit.lang] },
     { path: `${path}/modification`, label: w.correct },
     { path: `${path}/invitation`, label: w.invite },
     { path: juryPath({ kind: juryKind, slug: call.slug }), label: sharedJuryWords.jury[visit.lang] },

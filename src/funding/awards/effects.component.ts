@@ -7,8 +7,8 @@ import { leverageOf } from '../calls/ceilings.rules.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import { portfolioWords } from '../ledger/position.messages.ts';
 import type { Award, Partner } from '../model/application.rules.ts';
-import { lastResult } from '../model/application-state.rules.ts';
-import { type MeasureName, measures, measuresOf } from '../model/results.rules.ts';
+import { acceptedReports, lastResult } from '../model/application-state.rules.ts';
+import { type MeasureName, measures, measuresShown } from '../model/results.rules.ts';
 
 export function leverageSaid(publicCents: Cents, partners: readonly Partner[], lang: Lang): string {
   const w = inLang(portfolioWords, lang);
@@ -35,7 +35,7 @@ export function awardEffects(award: Award, lang: Lang): PdfFact[] {
     ...(award.instrument === 'grant'
       ? []
       : [{ label: w.leverage, value: leverageSaid(cents, partners, lang) }]),
-    ...measuresOf[award.call.purpose].map((name) => ({
+    ...measuresShown(award.call, acceptedReports(award)).map((name) => ({
       label: measures[name].name[lang],
       value: result(name),
     })),
@@ -43,6 +43,6 @@ export function awardEffects(award: Award, lang: Lang): PdfFact[] {
 }
 
 export function effectDefinitions(awards: readonly Award[], lang: Lang): PdfFact[] {
-  const used = new Set(awards.flatMap((one) => measuresOf[one.call.purpose]));
+  const used = new Set(awards.flatMap((one) => measuresShown(one.call, acceptedReports(one))));
   return [...used].map((one) => ({ label: measures[one].name[lang], value: measures[one].definition[lang] }));
 }

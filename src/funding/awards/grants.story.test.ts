@@ -118,15 +118,41 @@ story(
       await world.enter('mandate/fund-manager'),
     ];
     const report = (spent: string) =>
-      fills(applicant, `${file}/rapport`, { said: 'Fait.', spent, contacts: '137' }, 'factures.pdf');
+      fills(
+        applicant,
+        `${file}/rapport`,
+        { said: 'Fait.', spent, contacts: '137', reply1: 'zqobstacle' },
+        'factures.pdf',
+      );
     const accepted = { outcome: 'accepted', reasons: 'Vu.' };
+    const editor = `/financements/appels/${events}/rapport`;
+    says(
+      await manager.post(editor, {
+        act: 'paste',
+        once: 'questions',
+        list: 'Obstacles',
+        type: 'long',
+        required: 'yes',
+      }),
+      200,
+      'Obstacles',
+    );
+    says(await manager.post(editor, { act: 'indicators', once: 'indicators', measures: 'contacts' }), 200);
+    const redrawn = await fills(applicant, `${file}/rapport`, { reply1: 'zqobstacle', redraw: 'refresh' });
+    assert.deepEqual(
+      [redrawn.status, redrawn.body.includes('zqobstacle'), redrawn.body.includes('name="press"')],
+      [200, true, false],
+    );
     says(
       await fills(applicant, `${file}/rapport`, { said: 'Fait.' }),
       422,
+      'Obstacles',
       'Saisissez le montant dépensé',
       'Joignez les justificatifs',
     );
     await report('15 000');
+    says(await manager.get(`${file}/examen`), 200, 'zqobstacle');
+    assert.doesNotMatch((await world.visitor().get(file)).body, /zqobstacle/);
     says(
       await fills(manager, `${file}/examen`, { ...accepted, amount: '3 000,01' }),
       422,

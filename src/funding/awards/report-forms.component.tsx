@@ -1,20 +1,44 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { choicesOf } from '#kit/forms/questions.tsx';
+import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { answerTexts } from '#kit/questionnaire/answers.ts';
+import { type Filling, openFilling } from '#kit/questionnaire/filling.ts';
+import { fillingQuestion } from '#kit/questionnaire/filling-view.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
+import { unitFacts } from '#sirene/public.ts';
 import { receiptQuestion } from '../applications/abroad.component.tsx';
 import { isAdvance, isOnCosts, payableOnCosts, reportKinds } from '../applications/forms.rules.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, reportNames, stepWords } from '../applications/messages.ts';
 import { typedAmount } from '../core/typed-amount.component.ts';
 import { entryQuestions } from '../ledger/entries.component.tsx';
+import type { Application } from '../model/application.rules.ts';
 import { nextTranche, tranchesNow, waitingReport } from '../model/application-state.rules.ts';
-import { measures, measuresOf } from '../model/results.rules.ts';
-import type { StepPage } from './step-content.component.ts';
+import { measures, measuresAsked } from '../model/results.rules.ts';
+import type { StepPage, StepReading } from './step-content.component.ts';
 import { Reports, Terms } from './summary.component.tsx';
 
+/** Null where the call has no question of its own for reports. */
+export async function reportFilling(visit: Visit, { call, reports }: Application): Promise<Filling | null> {
+  const questionnaire = call.reportForm?.questionnaire;
+  if (!questionnaire?.items.length) return null;
+  const last = reports.at(-1);
+  const returned = last?.review?.outcome === 'returned' ? last.replies : null;
+  return openFilling(visit, {
+    questionnaire,
+    isUpload: true,
+    lookUp: (siret, lang) => unitFacts(visit.ctx, siret, lang),
+    ...(returned && {
+      stored: answerTexts(returned.asked, returned.answers, visit.lang),
+      storedUnder: returned.asked,
+      isFiled: true,
+    }),
+  });
+}
+
 /** A report that was returned is the start of the next one. */
-export function reportForm({ visit: { lang }, application }: Reading): StepPage {
+export function reportForm({ visit: { lang }, application, filling }: StepReading): StepPage {
   const w = inLang(stepWords, lang);
   const next = nextTranche(application);
   const choices = reportKinds(application).map((value) => ({
@@ -22,11 +46,29 @@ export function reportForm({ visit: { lang }, application }: Reading): StepPage 
     label: worded(reportNames[value], { text: `${next?.rank}` }, lang),
   }));
   const last = application.reports.at(-1);
+  const results: Question & { kind: 'group' } = {
+    kind: 'group',
+    name: 'results',
+    label: w.results,
+    hint: w.resultsHint,
+    questions: measuresAsked(application.call).map((name) => ({
+      kind: 'number',
+      name,
+      label: measures[name].name[lang],
+      hint: measures[name].definition[lang],
+      optional: true,
+    })),
+  };
   return {
     before: next?.rank === 1 && isOnCosts(application) && (
       <Notice kind="info" text={isAdvance(application) ? w.claimAdvance : w.claimOnCosts} />
     ),
-    values: { kind: choices[0]?.value ?? '', said: last?.review?.outcome === 'returned' ? last.said : '' },
+    hidden: filling ? { typedIn: lang } : {},
+    values: {
+      ...filling?.values,
+      kind: choices[0]?.value ?? '',
+      said: last?.review?.outcome === 'returned' ? last.said : '',
+    },
     questions: [
       { kind: 'choice', name: 'kind', label: w.about, choices },
       {
@@ -35,19 +77,8 @@ export function reportForm({ visit: { lang }, application }: Reading): StepPage 
         label: w.said,
         ...(next && { hint: worded(stepWords.saidHint, { text: next.condition }, lang) }),
       },
-      {
-        kind: 'group',
-        name: 'results',
-        label: w.results,
-        hint: w.resultsHint,
-        questions: measuresOf[application.call.purpose].map((name) => ({
-          kind: 'number',
-          name,
-          label: measures[name].name[lang],
-          hint: measures[name].definition[lang],
-          optional: true,
-        })),
-      },
+      ...(filling ? [fillingQuestion(filling)] : []),
+      ...(results.questions.length > 0 ? [results] : []),
       { kind: 'amount', name: 'spent', label: applicationWords.spent[lang], hint: w.spentHint },
       receiptQuestion(lang),
       { kind: 'files', name: 'files', label: w.receipts, hint: w.fileHint },

@@ -1,8 +1,12 @@
 import { addFigure, addSource, enterIndicator } from '#evidence/writes.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, present } from '#kit/base/result.ts';
+import { ok, present, refuse } from '#kit/base/result.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import { textsOf } from '#kit/questionnaire/answers.ts';
+import { emptyQuestionnaire } from '#kit/questionnaire/definition.ts';
+import { evaluate } from '#kit/questionnaire/evaluate.ts';
 import { payableOnCosts, readReport } from '../applications/forms.rules.ts';
 import { type StepScene, stepAction } from '../applications/step.actions.ts';
 import { mailWords } from '../core/mail.messages.ts';
@@ -15,7 +19,15 @@ import { indicatorSlug, type MeasureName, measures } from '../model/results.rule
 /** The beneficiary reports, with receipts: to claim the next tranche, to end, or to give news. */
 export const fileReport = stepAction('report', async ({ hand, form, files, application, row }) => {
   const typed = readReport(form, application, files.length, hand.today);
-  if (!typed.ok) return typed;
+  const { items, rules, lastKey } = application.call.reportForm?.questionnaire ?? emptyQuestionnaire;
+  const asked = { items, rules, lastKey };
+  const { answers, faults } = evaluate(asked, textsOf(form), {
+    lang: form.text('typedIn') === 'en' ? 'en' : 'fr',
+  });
+  // They come with their own sentence, which the form shows as it is.
+  const worded = faults as readonly Objection[] as readonly Objection<FundingRefusal>[];
+  if (!typed.ok) return refuse(...typed.refusals, ...worded);
+  if (worded.length > 0) return refuse(...worded);
   const { kind, said, trancheId, spentCents, results, foreignReceipts } = typed.value;
   const id = newId(row.at);
   const report = {
@@ -26,6 +38,7 @@ export const fileReport = stepAction('report', async ({ hand, form, files, appli
     tranche_id: trancheId,
     spent_cents: spentCents,
     results: JSON.stringify(results),
+    replies: items.length > 0 ? JSON.stringify({ asked, answers }) : null,
   };
   return ok({
     event: 'report.filed',

@@ -1,4 +1,5 @@
 import type { ActPage } from '#kit/forms/act-screens.tsx';
+import type { Filling } from '#kit/questionnaire/filling.ts';
 import type { IssuedDocument } from '../agreements/queries.ts';
 import type { LetterTemplate } from '../agreements/template.rules.ts';
 import type { PossibleHolder } from '../amendments/queries.ts';
@@ -11,5 +12,7 @@ export type StepPage = Omit<ActPage, 'title' | 'lead' | 'crumbs'>;
 export interface StepReading extends Reading {
   readonly templates: readonly LetterTemplate[];
   readonly documents: readonly IssuedDocument[];
+  /** The call's own questions, in a report's form. */
+  readonly filling: Filling | null;
   readonly holders: readonly PossibleHolder[];
 }

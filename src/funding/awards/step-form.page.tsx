@@ -18,6 +18,7 @@ import { isOpenTo, type Step } from '../model/application-state.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { stopUnlessMayTake } from '../model/rights.rules.ts';
 import { readingOf } from './detail.page.tsx';
+import { reportFilling } from './report-forms.component.tsx';
 import type { StepPage, StepReading } from './step-content.component.ts';
 
 function wordsIn(lang: Lang) {
@@ -67,9 +68,11 @@ export function stepForm(
         notice: (step === 'propose' || step === 'award') && (await deMinimisNotice(reading)),
         templates: issuingSteps.includes(step) ? await offeredTemplates(visit.ctx, hand) : [],
         documents: signingSteps.includes(step) ? await documentsOf(visit.ctx, reading.application.id) : [],
+        filling: step === 'report' ? await reportFilling(visit, reading.application) : null,
         holders: step === 'amend' ? await possibleHolders(visit.ctx, reading.application, hand.today) : [],
       };
     },
+    revise: step === 'report' ? ({ filling }) => filling?.revision ?? null : undefined,
     page: ({ lang }, reading) => {
       const { application, visit, reader } = reading;
       // An applicant reads no terms before they are decided.

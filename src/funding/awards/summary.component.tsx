@@ -3,6 +3,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber, formatShare } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
+import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
@@ -15,7 +16,7 @@ import { fundingWords } from '../core/messages.ts';
 import { isImported, type Report } from '../model/application.rules.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
-import { indicatorSlug, type MeasureName, measures, measuresOf } from '../model/results.rules.ts';
+import { indicatorSlug, type MeasureName, measures, measuresShown } from '../model/results.rules.ts';
 
 const reportTones = { accepted: 'success', returned: 'warning', waiting: 'info' };
 
@@ -60,9 +61,12 @@ function ReportCard({ report, ...reading }: Reading & { readonly report: Report 
         </span>
       </div>
       {reader !== 'public' && <TypedText text={report.said} />}
+      {reader !== 'public' && report.replies && (
+        <AnswersView lang={lang} questionnaire={report.replies.asked} answers={report.replies.answers} />
+      )}
       <dl class="facts">
         {report.spentCents !== null && <Fact term={w.spent}>{formatAmount(report.spentCents, lang)}</Fact>}
-        {measuresOf[call.purpose].map((name) => (
+        {measuresShown(call, [report]).map((name) => (
           <Fact key={name} term={measures[name].name[lang]}>
             {result(name)}
           </Fact>

@@ -207,3 +207,17 @@ export const versionWords = {
     en: (number: number, day: string) => `Version ${number}, dated ${day}`,
   },
 } as const;
+
+export const reportFormWords = {
+  title: { fr: 'Questions des rapports', en: 'Report questions' },
+  intro: {
+    fr: 'Un rapport demande déjà un compte rendu, les dépenses et les justificatifs. Vos modifications valent aussitôt pour les prochains rapports. Les réponses ne sont pas publiées.',
+    en: 'A report already asks for an account, spending and receipts. Your changes apply at once to future reports. The answers are not published.',
+  },
+  indicators: { fr: 'Indicateurs demandés', en: 'Indicators requested' },
+  indicatorsHint: {
+    fr: 'Leurs valeurs sont publiées quand le rapport est accepté.',
+    en: 'Their values are published once the report is accepted.',
+  },
+  save: { fr: 'Enregistrer les indicateurs', en: 'Save the indicators' },
+} as const;

@@ -5,10 +5,16 @@ import { type Xml, xml, xmlChunks } from '#kit/formats/xml.ts';
 import { totalsOf } from '../model/accounts.rules.ts';
 import type { Award } from '../model/application.rules.ts';
 import { isImported } from '../model/application.rules.ts';
-import { type ApplicationState, lastResult, stateOf, tranchesNow } from '../model/application-state.rules.ts';
+import {
+  type ApplicationState,
+  acceptedReports,
+  lastResult,
+  stateOf,
+  tranchesNow,
+} from '../model/application-state.rules.ts';
 import type { Entry } from '../model/entry.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
-import { measures, measuresOf } from '../model/results.rules.ts';
+import { measures, measuresShown } from '../model/results.rules.ts';
 import {
   awardsOf,
   awardTransactions,
@@ -137,7 +143,7 @@ function transaction({ id, type, day, cents, act }: Transaction, parties: Xml[])
 }
 
 function results(award: Award): Xml[] {
-  return measuresOf[award.call.purpose].flatMap((measure) => {
+  return measuresShown(award.call, acceptedReports(award)).flatMap((measure) => {
     const last = lastResult(award, measure);
     if (last === null) return [];
     const { name, definition, unit } = measures[measure];

@@ -67,6 +67,11 @@ const laterVersions = sql<CallVersion[]>`to_json(array(select one from (
   select version, title, purpose, opens_on as "opensOn", closes_on as "closesOn", rules, reason, at as "publishedAt"
   from funding.call_version where call_id = call.id order by version) as one))`;
 
+const reportForm = sql<NonNullable<
+  Call['reportForm']
+> | null>`(select jsonb_build_object('questionnaire', questionnaire, 'measures', measures)
+  from funding.report_form where call_id = call.id)`;
+
 /** Every call in its last version, with its envelope, the latest first. */
 export async function readCalls(ctx: Pick<Ctx, 'db'>): Promise<Call[]> {
   const rows = await ctx.db
@@ -74,17 +79,18 @@ export async function readCalls(ctx: Pick<Ctx, 'db'>): Promise<Call[]> {
     .selectFrom('funding.call as call')
     .select(['id', 'slug', 'title', 'purpose', 'rules', 'envelope_id'])
     .select(['opens_on as opensOn', 'closes_on as closesOn', 'at as publishedAt', laterVersions.as('later')])
+    .select(reportForm.as('reportForm'))
     .orderBy('opens_on', 'desc')
     .orderBy('slug')
     .execute();
   const envelopes = await readEnvelopes(ctx);
-  return rows.flatMap(({ id, slug, envelope_id, later, ...published }) => {
+  return rows.flatMap(({ id, slug, envelope_id, later, reportForm, ...published }) => {
     const first = { ...published, version: 1, reason: null };
     const versions = [first, ...later.map((one) => ({ ...one, publishedAt: new Date(one.publishedAt) }))];
     const last = versions.at(-1) ?? first;
     return envelopes
       .filter((one) => one.id === envelope_id)
-      .map((envelope) => ({ ...last, id, slug, envelope, versions }));
+      .map((envelope) => ({ ...last, id, slug, envelope, versions, reportForm }));
   });
 }
 

@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Cents } from '#kit/base/money.ts';
 import type { Answers } from '#kit/questionnaire/answers.ts';
+import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import type { BankAccount } from './bank-account.rules.ts';
 import type { Call, Instrument } from './call.rules.ts';
 import type { Entry } from './entry.rules.ts';
@@ -136,6 +137,8 @@ export interface Report {
   readonly said: string;
   readonly spentCents: Cents | null;
   readonly results: Results;
+  /** The call's own questions as they were then, with the answers. Never public. */
+  readonly replies?: { readonly asked: Questionnaire; readonly answers: Answers } | null;
   readonly foreignReceipts: readonly ForeignReceipt[];
   readonly day: string;
   readonly review: {

@@ -84,6 +84,11 @@ export interface Call extends CallVersion {
   readonly envelope: Envelope;
   /** All of them, oldest first. */
   readonly versions: readonly CallVersion[];
+  /** What its progress reports ask, whatever the version. Read the indicators with `measuresAsked`. */
+  readonly reportForm?: {
+    readonly questionnaire: Questionnaire;
+    readonly measures: readonly string[] | null;
+  } | null;
 }
 
 const inEachVersion = memoize((call: Call): Call[] =>

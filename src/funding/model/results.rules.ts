@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { Purpose } from './call.rules.ts';
+import type { Call, Purpose } from './call.rules.ts';
 
 interface Measure {
   readonly name: Said;
@@ -86,6 +86,23 @@ export const measuresOf: Readonly<Record<Purpose, readonly MeasureName[]>> = {
   competition: ['jobs', 'raised', 'settlements'],
   project: ['jobs'],
 };
+
+export const measureNames = Object.keys(measures) as MeasureName[];
+
+/** Those that the manager chose, or else those of the call's purpose. */
+export function measuresAsked({
+  purpose,
+  reportForm,
+}: Pick<Call, 'purpose' | 'reportForm'>): readonly MeasureName[] {
+  const chosen = reportForm?.measures;
+  return chosen ? measureNames.filter((name) => chosen.includes(name)) : measuresOf[purpose];
+}
+
+/** Those that are asked today, and those that these reports gave before. */
+export function measuresShown(call: Call, reports: readonly { readonly results: Results }[]): MeasureName[] {
+  const given = measureNames.filter((name) => reports.some(({ results }) => name in results));
+  return [...new Set([...measuresAsked(call), ...given])];
+}
 
 /** The address of a measure among the published figures: a rehearsal has indicators of its own. */
 export function indicatorSlug(name: MeasureName, standing: 'real' | 'rehearsal'): string {

@@ -159,6 +159,7 @@ export type FundingTables = {
       tranche_id: string | null;
       said: string;
       spent_cents: bigint | null;
+      replies: string | null;
       results: Jsonb<Results>;
     };
   'funding.foreign_receipt': {

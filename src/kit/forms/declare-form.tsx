@@ -22,6 +22,7 @@ import { formWords } from './messages.ts';
 import { withRefusedForm } from './page-forms.tsx';
 import { fieldsOf } from './questions.tsx';
 import { typedTexts, withStandardDates } from './typed-answers.ts';
+import { uploadedForms } from './uploaded-form.ts';
 
 const faultsShownMax = 1000;
 
@@ -61,8 +62,8 @@ export interface FormHandling<Thing, Code extends string, Done> {
   readonly reloads?: boolean;
   /** The action compares a hidden version under its own lock. `saved` then only merges a refused form, and a save costs no query. */
   readonly checksVersion?: boolean;
-  /** Replaces the posted form before anything else reads it. Not for an upload. */
-  revise?(thing: Thing): Revision | null;
+  /** Replaces the posted form before anything else reads it. An upload's `load` runs again first, with its texts in `uploadedForms`. */
+  readonly revise?: ((thing: Thing) => Revision | null) | undefined;
   /** What the file question takes. Its route is then an `upload`. */
   readonly files?: FileFields[string];
   /** The name of the file question; `files` unless said. */
@@ -102,14 +103,14 @@ export function declareForm<Thing, Code extends string, Done>(
     postOn: (page) => async (visit) => {
       const thing = await declaration.load(visit);
       const submission = { declaration, page, visit, thing };
-      const revision = declaration.revise?.(thing);
-      if (revision) return answerRevised({ ...submission, posted: await visit.form() }, revision);
+      const revision = !files && declaration.revise?.(thing);
+      if (revision) return answerRevised({ ...submission, posted: await visit.form() }, revision, []);
       if (!files) return answer({ ...submission, posted: await visit.form() }, []);
       const texts = new URLSearchParams();
       const read = await readUpload(visit.request, { [fileField]: files }, texts);
       const posted = formOf(texts);
       if (!read.ok) return refuse({ ...submission, posted }, read.refusals, posted);
-      return answer({ ...submission, posted }, read.value.files(fileField)).finally(read.value.discard);
+      return answerUpload({ ...submission, posted }, read.value.files(fileField)).finally(read.value.discard);
     },
   };
 }
@@ -132,9 +133,22 @@ interface Submission<Thing, Done> {
   readonly posted: Form;
 }
 
+async function answerUpload<Thing, Done>(
+  submission: Submission<Thing, Done>,
+  files: readonly IncomingFile[],
+): Promise<Response> {
+  const { declaration, visit, posted } = submission;
+  if (!declaration.revise) return answer(submission, files);
+  uploadedForms.set(visit.request, posted);
+  const current = { ...submission, thing: await declaration.load(visit) };
+  const revision = declaration.revise(current.thing);
+  return revision ? answerRevised(current, revision, files) : answer(current, files);
+}
+
 function answerRevised<Thing, Done>(
   original: Submission<Thing, Done>,
   { form, isRedrawn }: Revision,
+  files: readonly IncomingFile[],
 ): Promise<Response> {
   const { declaration, visit, thing, posted } = original;
   const spec = declaration.form(visit, thing);
@@ -147,7 +161,7 @@ function answerRevised<Thing, Done>(
   const revised =
     version && added.length > 0 ? withField(form, versionField, `${version}.${versionOf(added, {})}`) : form;
   const submission = { ...original, posted: revised };
-  if (!isRedrawn) return answer(submission, []);
+  if (!isRedrawn) return answer(submission, files);
   return drawAgain(submission, spec, { values: typedTexts(revised, fields), faults: [] }, 200);
 }
 

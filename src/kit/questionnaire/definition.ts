@@ -26,6 +26,7 @@ export const answerTypes = [
   'number',
   'amount',
   'day',
+  'date',
   'boolean',
   'choice',
   'choices',

@@ -1,8 +1,10 @@
 // A questionnaire being answered, in its owner's form.
+
 import type { Lang } from '../base/i18n.ts';
 import type { Revision } from '../forms/declare-form.tsx';
 import type { Button } from '../forms/form-spec.ts';
 import { hasRefusedForm } from '../forms/page-forms.tsx';
+import { uploadedForms } from '../forms/uploaded-form.ts';
 import { type Form, formOf } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
 import {
@@ -35,6 +37,8 @@ export interface FillingSetup {
   readonly postedUnder?: Questionnaire;
   /** What is stored was filed: only another SIRET fills anything in. */
   readonly isFiled?: boolean;
+  /** The owner's form takes files. */
+  readonly isUpload?: boolean;
   readonly lookUp?: SiretLookUp;
   /** The names of the files of a file question. Without it, no file is required. */
   readonly files?: (key: string) => readonly string[];
@@ -59,7 +63,7 @@ export interface Filling extends FillingSetup {
   readonly prefill: Prefill;
 }
 
-/** Call it in the form's `load`. It reads the posted form, which therefore cannot be an upload. */
+/** Call it in the form's `load`. It reads the posted form, so an upload must say `isUpload`. */
 export async function openFilling(visit: Visit, setup: FillingSetup): Promise<Filling> {
   const { lang } = visit;
   const { questionnaire, ownFields = [], storedUnder = questionnaire, postedUnder = questionnaire } = setup;
@@ -68,7 +72,8 @@ export async function openFilling(visit: Visit, setup: FillingSetup): Promise<Fi
   const used = setup.isFiled ? sources.map((one) => [one.usedName, followed[one.name] ?? '']) : [];
   const stored: Texts = { ...followed, ...Object.fromEntries(used) };
   // Another form of the page may have been sent, and refused.
-  const posted = visit.request.method === 'POST' && !hasRefusedForm(visit) ? await visit.form() : null;
+  const posted =
+    visit.request.method === 'POST' && !hasRefusedForm(visit) ? await postedForm(visit, setup) : null;
   const typed = posted
     ? followVersion(postedUnder, questionnaire, textsOf(posted), lang)
     : { ...setup.suggested, ...stored };
@@ -93,6 +98,10 @@ export async function openFilling(visit: Visit, setup: FillingSetup): Promise<Fi
     sources,
     prefill: found,
   };
+}
+
+async function postedForm(visit: Visit, { isUpload }: FillingSetup): Promise<Form | null> {
+  return isUpload ? (uploadedForms.get(visit.request) ?? null) : visit.form();
 }
 
 function formWith(posted: Form, texts: Texts): Form {

@@ -9,6 +9,7 @@ export const typeNames = {
   number: { fr: 'Nombre décimal', en: 'Decimal number' },
   amount: { fr: 'Montant en euros', en: 'Amount in euros' },
   day: { fr: 'Date', en: 'Date' },
+  date: { fr: 'Date, mois ou année', en: 'Date, month or year' },
   boolean: { fr: 'Oui ou non', en: 'Yes or no' },
   choice: { fr: 'Un seul choix', en: 'One choice' },
   choices: { fr: 'Plusieurs choix', en: 'Several choices' },

@@ -46,7 +46,7 @@ async function refresh(form: HTMLFormElement, button: HTMLButtonElement | null):
   body.set('redraw', button?.value ?? 'refresh');
   const html = await fetch(form.getAttribute('action') ?? '', {
     method: 'POST',
-    body,
+    body: form.enctype === 'multipart/form-data' ? multipart(body) : body,
     signal: pending.signal,
   })
     .then((answer) => answer.text())
@@ -89,4 +89,11 @@ function replaceRows(button: HTMLButtonElement, drawn: Document): void {
   const added =
     button.value === place && rows[rows.length - 1]?.querySelector<Control>('input, select, textarea');
   (added || adder)?.focus();
+}
+
+/** A form that takes files is read in no other encoding. */
+function multipart(fields: URLSearchParams): FormData {
+  const body = new FormData();
+  for (const [name, value] of fields) body.append(name, value);
+  return body;
 }

@@ -75,34 +75,8 @@ onEmpty(
     }
     for (const path of paths) if (!/\.(pdf|docx|zip)$/.test(path)) await anna.open(path);
     await anna.open([...paths].find((path) => path.endsWith('/chiffres/emplois')) ?? '');
-    const figurePath = anna.path;
     await anna.follow(dossierWords.figureNew.fr);
-    const figure = {
-      act: 'enter',
-      asOf: '2025',
-      perimeterFr: 'Zone discrète',
-      sourceTitleFr: 'Étude discrète',
-      sourcePublisher: 'Cabinet discret',
-    };
-    assert.equal(
-      (await anna.visitor.post(figurePath, { ...figure, once: 'figure-0', value: 'beaucoup' })).status,
-      422,
-    );
-    const typed = await anna.visitor.post(figurePath, { ...figure, once: 'figure-1', value: '731' });
-    const replaces = typed.form(dossierWords.save.fr).fields['figure'] ?? '';
-    const corrected = await anna.visitor.post(figurePath, {
-      ...figure,
-      once: 'figure-2',
-      value: '737',
-      replaces,
-    });
-    assert.match(corrected.text, /737/);
-    assert.doesNotMatch(corrected.text, /731/);
-    await anna.visitor.submit(corrected, dossierWords.save.fr);
-    assert.deepEqual(await allFigures(world.ctx), []);
-    assert.deepEqual(await listSources(world.ctx), []);
-    for (const path of ['/chiffres', '/chiffres.csv', '/chiffres.json', '/sources', '/journal'])
-      assert.doesNotMatch((await world.visitor().get(path)).body, /discr[èe]t/, path);
+    anna.sees(dossierWords.figureIsPrivate.fr);
   },
 );
 
@@ -306,3 +280,37 @@ story('nothing of an external call shows outside its team', async (world) => {
     404,
   );
 });
+
+onEmpty(
+  'a figure typed in a dossier can be corrected, and no public page shows it or its source',
+  async (world) => {
+    const team = await leadOfNewTerritory(world, 'Armor');
+    const figurePath = `${await start(team, { questions })}/dossier/chiffres/emplois`;
+    const figure = {
+      act: 'enter',
+      asOf: '2025',
+      perimeterFr: 'Zone discrète',
+      sourceTitleFr: 'Étude discrète',
+      sourcePublisher: 'Cabinet discret',
+    };
+    assert.equal(
+      (await team.post(figurePath, { ...figure, once: 'figure-0', value: 'beaucoup' })).status,
+      422,
+    );
+    const typed = await team.post(figurePath, { ...figure, once: 'figure-1', value: '731' });
+    const replaces = typed.form(dossierWords.save.fr).fields['figure'] ?? '';
+    const corrected = await team.post(figurePath, {
+      ...figure,
+      once: 'figure-2',
+      value: '737',
+      replaces,
+    });
+    assert.match(corrected.text, /737/);
+    assert.doesNotMatch(corrected.text, /731/);
+    await team.submit(corrected, dossierWords.save.fr);
+    assert.deepEqual(await allFigures(world.ctx), []);
+    assert.deepEqual(await listSources(world.ctx), []);
+    for (const path of ['/chiffres', '/chiffres.csv', '/chiffres.json', '/sources', '/journal'])
+      assert.doesNotMatch((await world.visitor().get(path)).body, /discr[èe]t/, path);
+  },
+);

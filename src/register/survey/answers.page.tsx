@@ -35,6 +35,7 @@ import {
   profileKeys,
   questionFields,
   surveyFields,
+  tableKeys,
 } from './questions.rules.ts';
 
 function valueColumn(field: Field, lang: Lang, exportOnly: boolean): DataColumn<Answer> {
@@ -42,6 +43,13 @@ function valueColumn(field: Field, lang: Lang, exportOnly: boolean): DataColumn<
   const typed = isAmount(key) ? ({ ...field, type: 'amount' } as const) : field;
   const column = fieldColumn(typed, lang, (row: Answer) => row.confidential[key] ?? row.answers[key] ?? null);
   return { ...column, exportOnly, filter: false };
+}
+
+function tableColumn(field: Field, lang: Lang): DataColumn<Answer> {
+  const { key } = field;
+  const value = (row: Answer): string | null =>
+    field.show(row.confidential[key] ?? row.answers[key] ?? null, lang) || null;
+  return { type: 'text', id: key, head: field.label[lang], value, exportOnly: true };
 }
 
 export async function answerList(
@@ -93,7 +101,9 @@ export async function answerList(
       },
       { id: 'date', head: w.date, type: 'date', exportOnly: true, value: (row) => civilDay(row.at) },
       ...figureFields(campaign).map((field) => valueColumn(field, lang, false)),
-      ...questionFields(campaign).map((field) => valueColumn(field, lang, true)),
+      ...questionFields(campaign).map((field) =>
+        tableKeys(campaign).includes(field.key) ? tableColumn(field, lang) : valueColumn(field, lang, false),
+      ),
       {
         id: 'confidentiel',
         head: questionnaireWords.confidential[lang],

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { type Repeated, runAction } from '#journal/action.ts';
+import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -8,13 +8,15 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
+import type { Edit } from '#kit/questionnaire/editor/owner.ts';
 import { contactRetentionYears } from '#people/public.ts';
 import { owned, territoryOf } from '../core/territory.queries.ts';
 import { ownColumns } from '../fields/queries.ts';
 import { editors } from '../table/change.actions.ts';
 import { type CampaignFault, readCampaign } from './campaign.rules.ts';
+import { answerable, keepsAnswers, valueKey } from './own-questions.rules.ts';
 import { readCampaigns } from './queries.ts';
-import type { Campaign } from './questions.rules.ts';
+import type { Campaign, ColumnLink } from './questions.rules.ts';
 
 /** Every write about a campaign starts here, so they run one at a time. Returns it as it then stands. */
 export async function lockCampaign(tx: Tx, { territory }: Ctx, id: string): Promise<Campaign> {
@@ -48,14 +50,58 @@ export function saveCampaign(
       const stored = storedId ? await lockCampaign(tx, ctx, id) : null;
       const columns = (await ownColumns({ db: tx, territory: ctx.territory })).filter((one) => !one.removed);
       const hasAnswers = await isAnswered(tx, id);
-      const read = readCampaign(form, { id, today: civilDay(ctx.now()), columns, stored, hasAnswers });
+      const copied = (await readCampaigns({ db: tx, territory: ctx.territory })).find(
+        (one) => one.id === form.text('copie'),
+      );
+      const read = readCampaign(form, {
+        id,
+        today: civilDay(ctx.now()),
+        columns,
+        stored,
+        copied,
+        hasAnswers,
+      });
       if (!read.ok) return read;
-      const { year, title, message, closesOn, questions } = read.value;
-      await sql`insert into register.campaign (id, territory_id, year, title, message, closes_on, questions)
-        values (${id}, ${territoryOf(ctx)}, ${year}, ${title}, ${message}, ${closesOn}, ${JSON.stringify(questions)}::jsonb)
+      const { year, title, message, closesOn, questions, questionnaire } = read.value;
+      await sql`insert into register.campaign (id, territory_id, year, title, message, closes_on, questions, questionnaire)
+        values (${id}, ${territoryOf(ctx)}, ${year}, ${title}, ${message}, ${closesOn}, ${JSON.stringify(questions)}::jsonb,
+          ${JSON.stringify(questionnaire)}::jsonb)
         on conflict (id) do update set year = excluded.year, title = excluded.title, message = excluded.message,
-          closes_on = excluded.closes_on, questions = excluded.questions`.execute(tx);
+          closes_on = excluded.closes_on, questions = excluded.questions, questionnaire = excluded.questionnaire`.execute(
+        tx,
+      );
       return ok(id);
+    },
+  });
+}
+
+/** Changes a survey's own questions, or the columns that they fill. Stored answers keep their meaning. */
+export function editQuestions(
+  ctx: Ctx,
+  id: string,
+  sent: Sent,
+  edit: Edit,
+  links?: readonly ColumnLink[],
+): Promise<Result<unknown, Objection>> {
+  return runAction<null, Objection>(ctx, {
+    allowed: editors,
+    once: keyWithContent(sent),
+    events: { event: 'survey.saved', subject: `register/survey/${id}` },
+    work: async (tx) => {
+      const stored = await lockCampaign(tx, ctx, id);
+      const edited = edit(stored.questionnaire);
+      if (!edited.ok) return edited;
+      if (!keepsAnswers(stored.questionnaire, edited.value) && (await isAnswered(tx, id)))
+        return refuse({ field: null, code: 'HAS_ANSWERS' });
+      const keys = answerable(edited.value).map(valueKey);
+      const kept = (links ?? stored.questions)
+        .filter(({ key }) => keys.includes(key))
+        .map(({ key, column }) => ({ key, column }));
+      await sql`update register.campaign
+        set questionnaire = ${JSON.stringify(edited.value)}::jsonb, questions = ${JSON.stringify(kept)}::jsonb where id = ${id}`.execute(
+        tx,
+      );
+      return ok(null);
     },
   });
 }

@@ -3,14 +3,11 @@ import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
-import { typeNames } from '../columns/messages.ts';
-import type { Field } from '../fields/field.rules.ts';
-import { ownFields } from '../fields/queries.ts';
 import { actingOf } from '../table/change.actions.ts';
 import { deleteCampaign, saveCampaign } from './campaign.actions.ts';
 import { campaignPath, campaignValues, surveysPath } from './campaign.rules.ts';
@@ -38,6 +35,7 @@ export async function campaignFrame(
     tabs: [
       { path: campaignPath(campaign, 'invitations'), label: invitationWords.title[lang] },
       { path: campaignPath(campaign, 'reponses'), label: answerWords.title[lang], count },
+      { path: campaignPath(campaign, 'questionnaire'), label: w.questions },
     ],
   };
 }
@@ -80,45 +78,13 @@ export const showCampaigns: Screen = async (visit) => {
   });
 };
 
-function campaignQuestions(lang: Lang, columns: readonly Field[]): Question[] {
+function campaignQuestions(lang: Lang): Question[] {
   const w = inLang(campaignWords, lang);
-  const row: Question[] = [
-    { kind: 'text', name: 'label', label: w.label, maxlength: 200 },
-    { kind: 'choice', name: 'type', label: w.type, choices: choicesOf(inLang(typeNames, lang)) },
-    { kind: 'long', name: 'choices', label: w.choices, hint: w.choicesHint, optional: true },
-  ];
-  const choices = columns.map((one) => ({ value: one.key, label: one.label[lang] }));
-  if (choices.length > 0)
-    row.push({
-      kind: 'choice',
-      name: 'column',
-      label: w.column,
-      hint: w.columnHint,
-      choices,
-      prompt: w.noColumn,
-      optional: true,
-    });
   return [
     { kind: 'text', name: 'title', label: w.name, hint: w.nameHint, maxlength: 150 },
     { kind: 'number', name: 'year', label: w.year },
     { kind: 'day', name: 'closesOn', label: w.closesOn },
     { kind: 'long', name: 'message', label: w.message, hint: w.messageHint, lines: 6, maxlength: 5000 },
-    {
-      kind: 'section',
-      name: 'own',
-      label: w.questions,
-      hint: w.questionsHint,
-      questions: [
-        {
-          kind: 'rows',
-          name: 'question',
-          label: w.question,
-          more: w.addQuestion,
-          optional: true,
-          questions: row,
-        },
-      ],
-    },
   ];
 }
 
@@ -129,12 +95,10 @@ function suggestedValues({ ctx, lang }: Visit, copied: Campaign | undefined): Re
   if (copied) {
     const year = copied.year + 1;
     const inYear = (text: string): string => text.replaceAll(String(copied.year), String(year));
-    const questions = copied.questions.map((one) => ({ ...one, label: inYear(one.label) }));
     return campaignValues({
       ...copied,
       year,
       closesOn,
-      questions,
       title: inYear(copied.title),
       message: inYear(copied.message),
     });
@@ -152,9 +116,9 @@ export const campaignForm: ActScreens = actScreens({
     const copied = (await readCampaigns(visit.ctx)).find(
       (one) => one.id === visit.url.searchParams.get('copie'),
     );
-    return { stored, copied, columns: await ownFields(visit.ctx) };
+    return { stored, copied };
   },
-  page: (visit, { stored, copied, columns }) => {
+  page: (visit, { stored, copied }) => {
     const w = inLang(campaignWords, visit.lang);
     return {
       title: stored ? w.edit : w.create,
@@ -162,7 +126,8 @@ export const campaignForm: ActScreens = actScreens({
         { path: surveysPath, label: w.title },
         ...(stored ? [{ path: campaignPath(stored, 'invitations'), label: stored.title }] : []),
       ],
-      questions: campaignQuestions(visit.lang, columns),
+      questions: campaignQuestions(visit.lang),
+      hidden: copied && { copie: copied.id },
       values: stored ? undefined : suggestedValues(visit, copied),
       saved: stored ? campaignValues(stored) : undefined,
       button: w.save,

@@ -1,12 +1,19 @@
 import type { Result } from '#kit/base/result.ts';
 import { tidyValue } from '#kit/base/text.ts';
-import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import { type FieldRefusal, FormReader, rowsMax } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { OwnColumn } from '../fields/field.rules.ts';
 import { choiceNameMax, choicesMax, typedChoices, withChoices } from '../fields/names.rules.ts';
 import { fieldTypes } from '../model/shipped-fields.rules.ts';
-import type { Campaign, OwnQuestion } from './questions.rules.ts';
+import {
+  keepsAnswers,
+  type QuestionRow,
+  questionnaireOfRows,
+  rowItem,
+  valueKey,
+} from './own-questions.rules.ts';
+import type { Campaign, ColumnLink } from './questions.rules.ts';
 
 type Code = 'DAY_PAST' | 'CHOICES_INVALID' | 'COLUMN_TWICE' | 'HAS_ANSWERS';
 export type CampaignFault = Objection<Code | FieldRefusal>;
@@ -22,6 +29,8 @@ interface Context {
   readonly today: string;
   readonly columns: readonly OwnColumn[];
   readonly stored: Campaign | null;
+  /** The survey whose questions a new one starts with. */
+  readonly copied: Campaign | undefined;
   /** Stored answers must keep their meaning: the year, each question's type and its choices then stay. */
   readonly hasAnswers: boolean;
 }
@@ -32,26 +41,52 @@ export function readCampaign(form: Form, context: Context): Result<Campaign, Cam
   const year = read.count('year', 2000, Number(today.slice(0, 4)));
   const closesOn = read.day('closesOn');
   if (stored === null && closesOn < today) read.object('closesOn', 'DAY_PAST');
-  const questions: OwnQuestion[] = [];
+  const questions: (QuestionRow & ColumnLink)[] = [];
   for (const prefix of read.rows('question')) {
     const question = readQuestion(read, prefix, context);
     if (question.column !== null && questions.some((one) => one.column === question.column))
       read.object(`${prefix}column`, 'COLUMN_TWICE');
     questions.push(question);
   }
-  const stays = ({ key, type }: OwnQuestion): boolean =>
-    questions.some((one) => one.key === key && one.type === type);
-  if (stored && context.hasAnswers && (stored.year !== year || !stored.questions.every(stays)))
+  const own = withRows(stored ?? startingQuestions(context.copied, year), questions);
+  if (
+    stored &&
+    context.hasAnswers &&
+    (stored.year !== year || !keepsAnswers(stored.questionnaire, own.questionnaire))
+  )
     read.object(null, 'HAS_ANSWERS');
   const title = tidyValue(read.text('title', 150));
-  return read.result({ id, year, title, message: read.text('message', 5000), closesOn, questions });
+  return read.result({ id, year, title, message: read.text('message', 5000), closesOn, ...own });
+}
+
+type Asked = Pick<Campaign, 'questionnaire' | 'questions'>;
+
+function startingQuestions(copied: Campaign | undefined, year: number): Asked {
+  if (!copied) return { questionnaire: questionnaireOfRows([]), questions: [] };
+  const inYear = (text: string): string => text.replaceAll(String(copied.year), String(year));
+  const { items, rules, lastKey } = copied.questionnaire;
+  const moved = items.map((one) => ({
+    ...one,
+    label: { fr: inYear(one.label.fr), en: inYear(one.label.en) },
+  }));
+  return { questionnaire: { items: moved, rules, lastKey }, questions: copied.questions };
+}
+
+/** The form no longer shows rows of questions, but programs may send them. They replace the questions that came from rows. */
+function withRows({ questionnaire, questions }: Asked, rows: readonly (QuestionRow & ColumnLink)[]): Asked {
+  if (rows.length === 0) return { questionnaire, questions };
+  const others = questionnaire.items.filter((one) => Number(one.key) > rowsMax);
+  return {
+    questionnaire: { ...questionnaire, items: [...rows.map(rowItem), ...others] },
+    questions: [...rows, ...questions.filter(({ key }) => others.some((one) => valueKey(one) === key))],
+  };
 }
 
 function readQuestion(
   read: FormReader<Code>,
   prefix: string,
   { columns, stored, hasAnswers }: Context,
-): OwnQuestion {
+): QuestionRow & ColumnLink {
   const key = `question_${prefix.split('-')[1]}`;
   const label = read.text(`${prefix}label`, 200);
   const columnKeys = columns.map((one) => one.key);
@@ -63,8 +98,12 @@ function readQuestion(
   const names = column
     ? column.choices.filter((one) => !one.removed).map((one) => one.name)
     : typedChoices(read.text(`${prefix}choices`, 20_000));
-  const answered = hasAnswers ? stored?.questions.find((one) => one.key === key) : undefined;
-  const choices = withChoices(answered?.choices ?? [], names);
+  const answered = stored?.questionnaire.items.find((one) => hasAnswers && valueKey(one) === key);
+  const held = (answered?.kind === 'question' && answered.choices) || [];
+  const choices = withChoices(
+    held.map((one) => ({ code: one.key, name: one.label.fr, removed: false })),
+    names,
+  );
   if (
     choices.length === 0 ||
     choices.length > choicesMax ||
@@ -75,21 +114,6 @@ function readQuestion(
 }
 
 /** What the campaign's form holds for it. */
-export function campaignValues({
-  year,
-  title,
-  message,
-  closesOn,
-  questions,
-}: Campaign): Record<string, string> {
-  const rows = questions.flatMap(({ key, label, type, choices, column }) => {
-    const prefix = `${key.replace('_', '-')}-`;
-    return [
-      [`${prefix}label`, label],
-      [`${prefix}type`, type],
-      [`${prefix}choices`, choices.map((one) => one.name).join('\n')],
-      [`${prefix}column`, column ?? ''],
-    ];
-  });
-  return { year: String(year), title, message, closesOn, ...Object.fromEntries(rows) };
+export function campaignValues({ year, title, message, closesOn }: Campaign): Record<string, string> {
+  return { year: String(year), title, message, closesOn };
 }

@@ -15,7 +15,7 @@ import { readHoldings } from './held.queries.ts';
 import { answerWords, surveyRefusals } from './messages.ts';
 import { type Answer, awaitsDecision, readAnswers } from './queries.ts';
 import { profileQuestion, sirenFaults, surveyQuestion } from './questionnaire.page.tsx';
-import { type Campaign, surveyFields, type Values } from './questions.rules.ts';
+import { type Campaign, surveyFields, tableKeys, type Values } from './questions.rules.ts';
 
 interface Correction {
   readonly campaign: Campaign;
@@ -62,9 +62,9 @@ function correctionPage({ lang }: Visit, { campaign, answer, profile, shown, mar
     ],
     closed: awaitsDecision(answer) ? null : surveyRefusals.NOT_CORRECTABLE[lang],
     questions: [
-      ...asked.map((field) =>
-        surveyQuestion(field, lang, marked.includes(field.key) ? w.markedByCompany : ''),
-      ),
+      ...asked
+        .filter(({ key }) => !tableKeys(campaign).includes(key))
+        .map((field) => surveyQuestion(field, lang, marked.includes(field.key) ? w.markedByCompany : '')),
       ...(choices.length > 0 ? [ticks] : []),
       {
         kind: 'section',
@@ -87,10 +87,16 @@ export const correction: Act<Correction, keyof typeof refusals, string[]> = {
   load,
   page: correctionPage,
   act: async (visit, { campaign, answer, profile, held, shown, marked }, { form }) => {
-    const typed = readValues(form, [...profile, ...surveyFields(campaign)], shown, visit.lang);
+    const typed = readValues(
+      form,
+      [...profile, ...surveyFields(campaign).filter(({ key }) => !tableKeys(campaign).includes(key))],
+      shown,
+      visit.lang,
+    );
     if (!typed.ok) return typed;
+    const tables = Object.fromEntries(tableKeys(campaign).map((key) => [key, shown[key] ?? null]));
     const sorting = { profile, held, marked: [...marked, ...form.all('confidential')], kept: {} };
-    const sorted = sortValues(typed.value, sorting);
+    const sorted = sortValues({ ...tables, ...typed.value }, sorting);
     // A change to the profile that the register has received since is still the company's answer.
     const stillGiven = profile
       .filter(

@@ -1,17 +1,24 @@
 import { type RawBuilder, sql } from 'kysely';
 import { isId, sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { undoDays } from '#people/public.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
+import { type QuestionRow, questionnaireOfRows } from './own-questions.rules.ts';
 import type { Campaign, Values } from './questions.rules.ts';
 
 /** The latest year first. */
 export async function readCampaigns(ctx: Reader): Promise<Campaign[]> {
-  const { rows } =
-    await sql<Campaign>`select id, year, title, message, closes_on::text as "closesOn", questions
+  const { rows } = await sql<
+    Omit<Campaign, 'questionnaire'> & { questions: QuestionRow[]; questionnaire: Questionnaire | null }
+  >`
+    select id, year, title, message, closes_on::text as "closesOn", questions, questionnaire
     from register.campaign where ${owned(ctx)} order by year desc`.execute(ctx.db);
-  return rows;
+  return rows.map((row) => ({
+    ...row,
+    questionnaire: row.questionnaire ?? questionnaireOfRows(row.questions),
+  }));
 }
 
 /** The profile that stands for the invited one, after merges. */

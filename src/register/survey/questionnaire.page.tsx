@@ -1,13 +1,20 @@
 // The page behind a personal link. The link may have been forwarded: it shows no contact, private column or confidential value.
+
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Result } from '#kit/base/result.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { fieldQuestion } from '#kit/fields/form.ts';
 import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
+import type { Form } from '#kit/http/form.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { answerName, textsOf } from '#kit/questionnaire/answers.ts';
+import type { AnswerFault } from '#kit/questionnaire/evaluate.ts';
+import { evaluateFilling, type Filling, openFilling } from '#kit/questionnaire/filling.ts';
+import { fillingQuestion } from '#kit/questionnaire/filling-view.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { contactRefusals } from '../contacts/messages.ts';
 import type { Field } from '../fields/field.rules.ts';
@@ -19,32 +26,57 @@ import { logoLimits } from '../logos/rules.ts';
 import { formValues, readTyped, sortValues, type TypedFault } from './answer.rules.ts';
 import { type Holdings, readHoldings } from './held.queries.ts';
 import { questionnaireWords, surveyRefusals } from './messages.ts';
+import { ownTexts, valueKey, valuesOf } from './own-questions.rules.ts';
 import { findLink, readCampaigns, type SurveyLink } from './queries.ts';
 import { saveAnswer, whyClosed } from './questionnaire.actions.ts';
-import { type Campaign, figureFields, questionFields, surveyFields, type Values } from './questions.rules.ts';
+import { type Campaign, figureFields, surveyFields, type Values } from './questions.rules.ts';
 
 interface Questionnaire extends Holdings {
   readonly link: SurveyLink & { readonly token: string };
   readonly campaign: Campaign;
   readonly held: Values;
   readonly shown: Values;
+  readonly filling: Filling;
   readonly hasLogo: boolean;
   readonly closed: ReturnType<typeof whyClosed>;
 }
 
-async function load({ ctx, params: { token = '' } }: Visit): Promise<Questionnaire> {
+async function load(visit: Visit): Promise<Questionnaire> {
+  const {
+    ctx,
+    lang,
+    params: { token = '' },
+  } = visit;
   const link = await findLink(ctx, token);
   if (link === null) throw new Stop('NOT_FOUND', questionnaireWords.unknown);
   const campaign = found((await readCampaigns(ctx)).find((one) => one.id === link.campaignId));
   const holdings = await readHoldings(ctx, campaign, [link.actorId], 'public');
   const held = found(holdings.byActor.get(link.actorId)).values;
   const blanks = Object.fromEntries(surveyFields(campaign).map((field) => [field.key, null]));
+  const shown = link.last ? { ...held, ...blanks, ...link.last.answers } : held;
+  const items = campaign.questionnaire.items.map((item) => {
+    const isKept = valueKey(item) in (link.last?.confidential ?? {});
+    if (!isKept && !holdings.columns.has(valueKey(item))) return item;
+    const note = isKept ? questionnaireWords.kept : questionnaireWords.published;
+    const hint = {
+      fr: `${item.hint?.fr ?? ''} ${note.fr}`.trim(),
+      en: `${item.hint?.en ?? ''} ${note.en}`.trim(),
+    };
+    // A confidential answer is not shown again, and a blank keeps it.
+    return { ...item, hint, ...(isKept && { required: false }) };
+  });
+  const questionnaire = { ...campaign.questionnaire, items };
   return {
+    filling: await openFilling(visit, {
+      questionnaire,
+      stored: ownTexts(questionnaire, shown, lang),
+      isUpload: true,
+    }),
     ...holdings,
     link: { ...link, token },
     campaign,
     held,
-    shown: link.last ? { ...held, ...blanks, ...link.last.answers } : held,
+    shown,
     hasLogo: Boolean(link.last?.logo) || (await actorLogos(ctx, [link.slug])).size > 0,
     closed: whyClosed(ctx, link, campaign),
   };
@@ -84,7 +116,10 @@ export async function sirenFaults({ ctx, lang }: Visit, values: Values): Promise
   return [...faults.values()].map(({ code, message }) => ({ field: 'siren', code, sentence: message[lang] }));
 }
 
-function questionsOf(lang: Lang, { campaign, profile, columns, link, hasLogo }: Questionnaire): Question[] {
+function questionsOf(
+  lang: Lang,
+  { campaign, profile, columns, link, hasLogo, filling }: Questionnaire,
+): Question[] {
   const w = inLang(questionnaireWords, lang);
   const kept = link.last?.confidential ?? {};
   const ask = (field: Field): Question => {
@@ -104,7 +139,7 @@ function questionsOf(lang: Lang, { campaign, profile, columns, link, hasLogo }: 
     kind: 'section',
     name: 'own',
     label: w.questions,
-    questions: questionFields(campaign).map(ask),
+    questions: [fillingQuestion(filling)],
   };
   const choices = surveyFields(campaign).map((field) => ({ value: field.key, label: field.label[lang] }));
   const forget: Question = { kind: 'tick', name: 'forget', label: w.forget, optional: true };
@@ -123,7 +158,7 @@ function questionsOf(lang: Lang, { campaign, profile, columns, link, hasLogo }: 
       hint: w.figuresHint,
       questions: figureFields(campaign).map(ask),
     },
-    ...(campaign.questions.length > 0 ? [own] : []),
+    ...(campaign.questionnaire.items.length > 0 ? [own] : []),
     {
       kind: 'ticks',
       name: 'confidential',
@@ -166,8 +201,21 @@ function questionnairePage({ lang }: Visit, thing: Questionnaire): ActPage {
           />
         )
       ),
-    saved: { ...formValues([...profile, ...surveyFields(campaign)], shown, lang), confidential },
+    saved: {
+      ...formValues([...profile, ...figureFields(campaign)], shown, lang),
+      ...thing.filling.saved,
+      confidential,
+    },
   };
+}
+
+/** Programs may still send an answer as `question_<key>`. */
+function readOwnAnswers(form: Form, filling: Filling): Result<Values, AnswerFault> {
+  const named = filling.questionnaire.items
+    .filter((item) => valueKey(item) in form.values)
+    .map((item) => [answerName(item.key), form.all(valueKey(item)).join('\n').trim()]);
+  const { answers, faults } = evaluateFilling(filling, { ...textsOf(form), ...Object.fromEntries(named) });
+  return faults.length > 0 ? refuse(...faults) : ok(valuesOf(filling.questionnaire, answers));
 }
 
 const refusals = { ...logoRefusals, ...contactRefusals, ...surveyRefusals };
@@ -175,13 +223,22 @@ const refusals = { ...logoRefusals, ...contactRefusals, ...surveyRefusals };
 /** /territoire/questionnaire/:token */
 export const questionnaireForm: ActScreens = actScreens<Questionnaire, keyof typeof refusals, null>({
   load,
+  revise: ({ filling }) => filling.revision,
   page: questionnairePage,
-  act: async (visit, { link, campaign, profile, held, shown, closed }, { form, files: [file] }) => {
+  act: async (visit, { link, campaign, profile, held, shown, closed, filling }, { form, files: [file] }) => {
     if (closed) return refuse(closed);
-    const typed = readTyped(form, [...profile, ...surveyFields(campaign)], shown, visit.lang);
-    if (!typed.ok) return typed;
+    const typed = readTyped(form, [...profile, ...figureFields(campaign)], shown, visit.lang);
+    const own = readOwnAnswers(form, filling);
+    if (!typed.ok || !own.ok)
+      return refuse<TypedFault | AnswerFault>(
+        ...(typed.ok ? [] : typed.refusals),
+        ...(own.ok ? [] : own.refusals),
+      );
     const kept = form.text('forget') === '' ? (link.last?.confidential ?? {}) : {};
-    const sorted = sortValues(typed.value.values, { profile, held, marked: form.all('confidential'), kept });
+    const sorted = sortValues(
+      { ...typed.value.values, ...own.value },
+      { profile, held, marked: form.all('confidential'), kept },
+    );
     const faults = await sirenFaults(visit, sorted.answers);
     if (faults.length > 0) return refuse(...faults);
     const logo = file ? await storeLogo(visit.ctx, file) : ok(link.last?.logo ?? null);

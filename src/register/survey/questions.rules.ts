@@ -1,24 +1,22 @@
 // What a survey asks, as fields: the profile, the year's figures and the team's own questions.
+
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { decimalEuros, formatAmount, readAmount } from '#kit/base/money.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import { fieldRefusals } from '#kit/forms/messages.ts';
+import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { ownField } from '../fields/describe.rules.ts';
-import type { Field, OwnChoice } from '../fields/field.rules.ts';
+import type { Field } from '../fields/field.rules.ts';
 import { readNumber } from '../figures/read-number.rules.ts';
-import type { FieldType } from '../model/shipped-fields.rules.ts';
 import { exactHeadcountField } from '../table/headcount.rules.ts';
+import { answerable, itemField, valueKey } from './own-questions.rules.ts';
 
 export type Values = Readonly<Record<string, CellValue>>;
 
-export interface OwnQuestion {
-  /** `question_3` for the third row of the campaign's form. */
+/** The own column that an accepted answer to a question fills. */
+export interface ColumnLink {
   readonly key: string;
-  readonly label: string;
-  readonly type: FieldType;
-  readonly choices: readonly OwnChoice[];
-  /** The key of the own column that an accepted answer fills. */
   readonly column: string | null;
 }
 
@@ -29,7 +27,8 @@ export interface Campaign {
   readonly message: string;
   /** The last day on which its links open. */
   readonly closesOn: string;
-  readonly questions: readonly OwnQuestion[];
+  readonly questions: readonly ColumnLink[];
+  readonly questionnaire: Questionnaire;
 }
 
 export function isAmount(key: string): boolean {
@@ -63,8 +62,15 @@ export function figureFields({ year }: Campaign): Field[] {
   ];
 }
 
-export function questionFields({ questions }: Campaign): Field[] {
-  return questions.map((one) => ownField({ ...one, label: { fr: one.label, en: one.label }, public: false }));
+export function questionFields({ questionnaire }: Campaign): Field[] {
+  return answerable(questionnaire).map(itemField);
+}
+
+/** The keys of its tables and budgets. */
+export function tableKeys({ questionnaire }: Campaign): string[] {
+  return answerable(questionnaire)
+    .filter((one) => one.kind !== 'question')
+    .map(valueKey);
 }
 
 /** Those that a company may mark confidential, and that the results hold. */

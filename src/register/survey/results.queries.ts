@@ -1,9 +1,9 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { FieldChoice } from '#kit/fields/field.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import type { FieldType } from '../model/shipped-fields.rules.ts';
+import { type FieldType, fieldTypes } from '../model/shipped-fields.rules.ts';
 import { type Participation, participation, readAnswers, readCampaigns, readInvitations } from './queries.ts';
-import { isAmount, surveyFields } from './questions.rules.ts';
+import { isAmount, surveyFields, tableKeys } from './questions.rules.ts';
 
 interface SurveyValue {
   readonly actorId: string;
@@ -42,15 +42,23 @@ export async function surveyResults(ctx: Reader, year: number): Promise<SurveyRe
     closesOn: campaign.closesOn,
     ...participation(await readInvitations(ctx, campaign.id)),
     accepted: accepted.length,
-    questions: surveyFields(campaign).map(({ key, label, type, choices }) => ({
-      key,
-      label,
-      type: isAmount(key) ? 'amount' : type,
-      choices,
-      answers: accepted.flatMap(({ actorId, answers, confidential }) => {
-        const value = confidential[key] ?? answers[key] ?? null;
-        return value === null ? [] : [{ actorId, value, confidential: key in confidential }];
-      }),
-    })),
+    questions: surveyFields(campaign)
+      .filter(({ key }) => !tableKeys(campaign).includes(key))
+      .map(({ key, label, type, choices }) => ({
+        key,
+        label,
+        type: isAmount(key) ? 'amount' : resultType(type),
+        choices,
+        answers: accepted.flatMap(({ actorId, answers, confidential }) => {
+          const value = confidential[key] ?? answers[key] ?? null;
+          return value === null ? [] : [{ actorId, value, confidential: key in confidential }];
+        }),
+      })),
   };
+}
+
+function resultType(type: string): SurveyQuestion['type'] {
+  if (type === 'amount') return type;
+  if (type === 'integer') return 'number';
+  return type === 'day' ? 'date' : (fieldTypes.find((one) => one === type) ?? 'text');
 }

@@ -6,6 +6,7 @@ import { decisionForm, loadAnswerList, showAnswer, showAnswers, undoForm } from 
 import { campaignForm, deletionForm, showCampaigns } from './campaign.page.tsx';
 import { surveysPath } from './campaign.rules.ts';
 import { correctionForm } from './correction.page.ts';
+import { editorScreens } from './editor.page.tsx';
 import { invitationList, showInvitations } from './invitations.page.tsx';
 import { questionnaireForm } from './questionnaire.page.tsx';
 import { invitationForm, reissueForm, reminderForm, revocationForm } from './sending.page.tsx';
@@ -18,6 +19,7 @@ export const surveyRoutes: readonly Route[] = [
   at('GET', surveysPath, edit, showCampaigns),
   ...form(`${surveysPath}/nouvelle`, edit, campaignForm),
   ...form(`${surveysPath}/:id/modifier`, edit, campaignForm),
+  ...form(`${surveysPath}/:id/questionnaire`, edit, editorScreens),
   ...form(`${surveysPath}/:id/suppression`, edit, deletionForm),
   ...form('/territoire/acteurs/selection/enquete', edit, invitationForm),
   ...form('/territoire/contacts/selection/enquete', edit, invitationForm),

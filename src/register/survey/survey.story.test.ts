@@ -149,7 +149,13 @@ onPeople(
         [answerStates.replaced.fr, '5'],
       ],
     );
-    assert.equal((await saveForm(lead, `${survey}/modifier`, { 'question-2-type': 'text' })).status, 422);
+    const retyped = { 'question-2-label': 'Embauches prévues', 'question-2-type': 'text' };
+    assert.equal((await saveForm(lead, `${survey}/modifier`, retyped)).status, 422);
+    const edit = async (fields: Record<string, string>) =>
+      (await lead.post(`${survey}/questionnaire`, { ...fields, once: `edit-${fields['act']}` })).status;
+    assert.equal(await edit({ act: 'remove', key: '2' }), 422);
+    assert.equal(await edit({ act: 'paste', list: '# Remarques', type: 'text' }), 200);
+    assert.equal(await edit({ act: 'columns', question_1: 'col_1' }), 200);
     assert.equal((await press(lead, `${survey}/suppression`, campaignWords.delete.fr)).status, 422);
 
     const detail = await lead.get(accepted.root.querySelector('tbody a')?.attributes['href'] ?? '');

@@ -4,6 +4,7 @@ const call = '/financements/appels/evenements-a-l-etranger-repetition';
 
 export const fundingSamples: Readonly<Record<string, string | null>> = {
   '/financements/appels/:slug/modification': `${call}/modification`,
+  '/financements/appels/:slug/rapport': `${call}/rapport`,
   '/financements/appels/:slug/questionnaire': `${call}/questionnaire`,
   '/financements/appels/:slug/reglement': `${call}/reglement`,
   '/financements/appels/:slug/reglement.pdf': null,

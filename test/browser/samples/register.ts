@@ -19,6 +19,7 @@ export const registerSamples: Readonly<Record<string, string | null>> = {
   '/territoire/colonnes/:number/visibilite': '/territoire/colonnes/1/visibilite',
   '/territoire/colonnes/:number/suppression': '/territoire/colonnes/1/suppression',
   '/territoire/enquetes/:id/modifier': null,
+  '/territoire/enquetes/:id/questionnaire': null,
   '/territoire/enquetes/:id/suppression': null,
   '/territoire/enquetes/:id/invitations': null,
   '/territoire/enquetes/:id/invitations.xlsx': null,

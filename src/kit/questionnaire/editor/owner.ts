@@ -1,4 +1,5 @@
 // What the owner of a questionnaire gives its editor.
+import type { ComponentChildren } from 'preact';
 import type { Said } from '../../base/i18n.ts';
 import { sha256 } from '../../base/ids.ts';
 import type { Result } from '../../base/result.ts';
@@ -20,6 +21,8 @@ export interface Editing {
   readonly crumbs: readonly Crumb[];
   /** Above the questions, such as what the owner's form asks already. */
   readonly intro?: string;
+  /** The owner's own form, below the questions. */
+  readonly settings?: ComponentChildren;
   /** The working copy. */
   readonly questionnaire: Questionnaire;
   /** What is being answered today, for an owner that has `publication`. */

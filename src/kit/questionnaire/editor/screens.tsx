@@ -52,6 +52,7 @@ export function questionnaireEditor<Thing extends Editing>(owner: EditorOwner<Th
       <Outline key="items" visit={visit} thing={thing} buttons={buttons} />,
       <paste.Form key="paste" visit={visit} thing={thing} />,
       copying.sources.length > 0 && <copy.Form key="copy" visit={visit} thing={copying} />,
+      thing.settings,
       <Rules key="rules" visit={visit} thing={thing} buttons={buttons} />,
       <RemovedItems key="removed" visit={visit} thing={thing} buttons={buttons} />,
     ]);
