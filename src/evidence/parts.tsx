@@ -1,12 +1,13 @@
 // The door of markup: what higher screens show of evidence.
 export { CommitmentCard, Worded } from './commitments/commitment.component.tsx';
 export { figureAddress } from './core/figure.rules.ts';
-export { entryRefusals, entryWords } from './core/forms.messages.ts';
 export { correctionScreens } from './corrections/form.component.tsx';
 export { CorrectionLink, Corrections } from './corrections/list.component.tsx';
 export {
   privateFigureQuestions,
+  privateFigureRefusals,
   privateFigureValues,
+  privateFigureWords,
   readPrivateFigure,
 } from './editing/private-figure.component.ts';
 export { FigureInline, FigureValue, RivalFigures } from './figures/figure.component.tsx';

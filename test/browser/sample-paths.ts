@@ -188,6 +188,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/appels/brouillons': null,
   '/appels/brouillons/:slug': null,
   '/appels/brouillons/:slug/fichier': null,
+  '/appels/brouillons/:slug/questionnaire': null,
   '/appels/brouillons/:slug/:page': null,
   '/appels/:slug/imprimer': '/appels/french-tech-2019/imprimer',
   '/appels/:slug/depot-tardif': '/appels/french-tech-2019/depot-tardif',
@@ -199,6 +200,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/candidatures/:slug/dossier': `${rehearsal}/dossier`,
   '/candidatures/:slug/dossier/questions/:key': `${rehearsal}/dossier/questions/directeur`,
   '/candidatures/:slug/dossier/chiffres/:key': `${rehearsal}/dossier/chiffres/emplois`,
+  '/candidatures/:slug/dossier/questionnaire': null,
   '/candidatures/:slug/dossier/verification': `${rehearsal}/dossier/verification`,
   '/candidatures/:slug/depot': `${rehearsal}/depot`,
   // Nothing is filed in the example: test/browser/filing.test.ts looks at a filed version.

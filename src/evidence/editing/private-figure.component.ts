@@ -1,4 +1,5 @@
 // The figure form, for a module that keeps the figure itself and does not publish it.
+
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
@@ -6,6 +7,7 @@ import type { Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { Figure } from '../core/figure.rules.ts';
+import { entryRefusals, entryWords } from '../core/forms.messages.ts';
 import {
   describesSource,
   type EntryRefusal,
@@ -83,3 +85,9 @@ export function readPrivateFigure(
     },
   });
 }
+
+export const privateFigureRefusals = entryRefusals;
+export const privateFigureWords = {
+  correctFigure: entryWords.correctFigure,
+  saveFigure: entryWords.saveFigure,
+};

@@ -1,4 +1,4 @@
-import { entryWords } from '#evidence/parts.tsx';
+import { privateFigureWords } from '#evidence/parts.tsx';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
@@ -123,7 +123,7 @@ const figureChoice = declareForm({
           <FigureSource visit={visit} figure={saidFigure(one)} />{' '}
           {one.isPrivate && (
             <a href={visit.href(`${path}?saisie=${one.id}`)}>
-              {entryWords.correctFigure[lang]}
+              {privateFigureWords.correctFigure[lang]}
               <span class="visually-hidden">, {figureText(saidFigure(one), lang)}</span>
             </a>
           )}

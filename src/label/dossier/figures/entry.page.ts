@@ -1,9 +1,9 @@
 // A figure that the team types for its dossier. It is kept with the dossier, and no public page reads it.
 import {
-  entryRefusals,
-  entryWords,
   privateFigureQuestions,
+  privateFigureRefusals,
   privateFigureValues,
+  privateFigureWords,
   readPrivateFigure,
 } from '#evidence/parts.tsx';
 import type { Figure } from '#evidence/public.ts';
@@ -42,7 +42,7 @@ export const figureEntry: ActScreens = actScreens<Entry, string, string>({
   load,
   page: ({ lang, path }, { candidature, indicator, corrected }) => ({
     kicker: indicator.name[lang],
-    title: (corrected ? entryWords.correctFigure : dossierWords.figureNew)[lang],
+    title: (corrected ? privateFigureWords.correctFigure : dossierWords.figureNew)[lang],
     lead: `${indicator.definition[lang]} ${dossierWords.figureIsPrivate[lang]}`,
     crumbs: [...dossierFrame(lang, candidature).crumbs, { path, label: indicator.name[lang] }],
     closed: mayStillChange(candidature.state) ? null : dossierWords.closed[lang],
@@ -51,7 +51,7 @@ export const figureEntry: ActScreens = actScreens<Entry, string, string>({
     values: corrected
       ? privateFigureValues(corrected)
       : { perimeterFr: candidature.carrier, sourcePublisher: candidature.carrier },
-    button: entryWords.saveFigure[lang],
+    button: privateFigureWords.saveFigure[lang],
   }),
   act: async ({ ctx, viewer }, { candidature, indicator, corrected }, sent) => {
     const cited = citedIndicator(indicator, ctx.now());
@@ -61,6 +61,6 @@ export const figureEntry: ActScreens = actScreens<Entry, string, string>({
       ? enterFigure(ctx, viewer, candidature.id, { indicator: cited, figure: figure.value }, sent)
       : figure;
   },
-  refusals: { ...entryRefusals, DRAFT_CLOSED: dossierWords.DRAFT_CLOSED },
+  refusals: { ...privateFigureRefusals, DRAFT_CLOSED: dossierWords.DRAFT_CLOSED },
   next: (id, { path }) => `${path}?chiffre=${id}`,
 });
