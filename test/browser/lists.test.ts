@@ -56,12 +56,6 @@ async function assertRowsComeFirst(what: string): Promise<void> {
 test('the rows come first, and ten clicks write to the start-ups of Lille or Roubaix that have not paid', async () => {
   for (const path of ['/territoire/adherents', '/territoire/contacts', table]) {
     await page.goto(path);
-    // The members have a line of years and totals, which takes the room of the example's banner.
-    if (path.endsWith('adherents'))
-      await page.evaluate(() => {
-        document.querySelector('.demo-banner')?.remove();
-        dispatchEvent(new Event('resize'));
-      });
     await assertRowsComeFirst(path);
   }
   let clicks = 0;

@@ -50,7 +50,6 @@ async function* eachRow<Row>(batches: Batches<Row>, cellsOf: (row: Row) => Cell[
 function cellReader<Row>(columns: readonly DataColumn<Row>[]): (row: Row) => Cell[] {
   const readers = columns.map((column): ((row: Row) => Cell) => {
     if (column.type === 'choice' || column.type === 'choices') return textOf(column);
-    if (column.type === 'number') return (row) => column.value(row) ?? column.range?.(row)?.text ?? null;
     if (column.type !== 'money') return column.value;
     return (row) => {
       const cents = column.value(row);

@@ -15,7 +15,14 @@ import {
   membershipKeyYear,
   reminderColumn,
 } from '../memberships/cells.rules.ts';
-import { headcountField, headcountYear, inexactHeadcount, isExact, readBracket } from './headcount.rules.ts';
+import {
+  bracketsField,
+  headcountField,
+  headcountYear,
+  inexactHeadcount,
+  isExact,
+  readBracket,
+} from './headcount.rules.ts';
 
 /** Its value is in cents. */
 function amountField(key: string, label: Said): Field {
@@ -30,7 +37,7 @@ function amountField(key: string, label: Said): Field {
 const amountKeys = ['turnover', 'funds_raised'];
 
 export function isFigure(key: string): boolean {
-  return amountKeys.includes(key) || headcountYear(key) !== null;
+  return amountKeys.includes(key) || key === bracketsField.key || headcountYear(key) !== null;
 }
 
 function usualKeys(year: number): string[] {
@@ -50,6 +57,7 @@ export function tableFields(fields: readonly Field[], year: number, hasMembers =
     ]),
     amountField('turnover', { fr: `Chiffre d’affaires ${year - 1}`, en: `Turnover ${year - 1}` }),
     amountField('funds_raised', { fr: 'Fonds levés', en: 'Funds raised' }),
+    bracketsField,
     ...contactColumns,
     ...(hasMembers ? [...membershipColumns(year), reminderColumn] : []),
   ];
@@ -70,7 +78,7 @@ export function linkedKeys(key: string): string[] {
   const year = membershipKeyYear(key);
   if (year !== null) return Object.values(membershipKeys(year));
   if (isContactKey(key)) return contactColumns.map((field) => field.key);
-  return headcountYear(key) === null ? [] : [key];
+  return headcountYear(key) === null ? [] : [key, bracketsField.key];
 }
 
 /** A member outside the directory has no slug, and only the cells of its membership. */

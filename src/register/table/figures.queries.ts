@@ -5,7 +5,7 @@ import type { StoredActor } from '../fields/field.rules.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import type { ActorFigures } from '../figure-data/figures.rules.ts';
 import { latestOf } from '../figure-data/summary.rules.ts';
-import { headcountValue, sireneBrackets, sireneKey } from './headcount.rules.ts';
+import { bracketsField, bracketsOf, headcountValue, sireneBrackets, sireneKey } from './headcount.rules.ts';
 
 function figureValues({ facts, years }: ActorFigures, year: number): Record<string, CellValue> {
   const values: Record<string, CellValue> = {};
@@ -46,7 +46,8 @@ export async function withFigures(
   );
   return read.map((actor) => {
     const bracket = sireneBrackets[bands.get(sirenToAsk(actor) ?? '') ?? ''];
-    if (bracket === undefined) return actor;
-    return { ...actor, values: { ...actor.values, [sireneKey(`headcount_${year - 1}`)]: bracket } };
+    const values = { ...actor.values, ...(bracket && { [sireneKey(`headcount_${year - 1}`)]: bracket }) };
+    const brackets = bracketsOf(values, year);
+    return brackets === null ? actor : { ...actor, values: { ...values, [bracketsField.key]: brackets } };
   });
 }

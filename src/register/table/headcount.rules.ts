@@ -93,6 +93,23 @@ export function headcountYear(key: string): number | null {
   return /^headcount_\d{4}$/.test(key) ? Number(key.slice(-4)) : null;
 }
 
+/** An export's headcount columns hold numbers only, since programs add them up. This one holds the brackets. */
+export const bracketsField: Field = {
+  ...tableField('headcount_brackets', { fr: 'Tranche d’effectif', en: 'Headcount bracket' }, 'text'),
+  public: true,
+  editable: false,
+};
+
+/** « 10-19 (2025) », for each of the table's years that has a bracket. */
+export function bracketsOf(values: StoredActor['values'], year: number): string | null {
+  const texts = [year, year - 1, year - 2].flatMap((one) => {
+    const key = `headcount_${one}`;
+    const bracket = inexactHeadcount(key, { values });
+    return bracket === null ? [] : `${bracket} (${values[key] ? one : 'Sirene'})`;
+  });
+  return texts.join(', ') || null;
+}
+
 const exactFault = {
   code: 'HEADCOUNT_INVALID',
   message: {

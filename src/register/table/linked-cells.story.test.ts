@@ -38,8 +38,16 @@ onPeople(
     const shown = ['10 à 19', '12', '3 à 5 (Sirene)', ''];
     assert.deepEqual(await column(lead, headcount), shown);
     assert.deepEqual(
-      (await exported(lead, await lead.get(table))).map((row) => row['Effectif 2025']),
-      shown,
+      (await exported(lead, await lead.get(table))).map((row) => [
+        row['Effectif 2025'],
+        row['Tranche d’effectif'],
+      ]),
+      [
+        ['', '10-19 (2025)'],
+        ['12', ''],
+        ['', '3-5 (Sirene)'],
+        ['', ''],
+      ],
     );
     for (const [query, names] of Object.entries({
       [`tri=${headcount}`]: 'Cobalt Algolab Bioxa Delta',
@@ -95,12 +103,12 @@ onPeople(
     assert.deepEqual(await terms(), ['Delta 5000 false']);
 
     await importAgain(lead, (text) =>
-      text.replace('01 99 00 12 34', '01 99 00 56 78').replace('10 à 19', '6-9'),
+      text.replace('01 99 00 12 34', '01 99 00 56 78').replace(',12,', ',6-9,'),
     );
     assert.deepEqual(await contacts(), [',zqmark@exemple.invalid,01 99 00 56 78']);
     assert.deepEqual(
       [await terms(), await column(lead, headcount)],
-      [['Delta 5000 false'], shown.with(0, '6 à 9')],
+      [['Delta 5000 false'], shown.with(1, '6 à 9')],
     );
     await eraseAddress(world, 'zqmark@exemple.invalid');
     assert.deepEqual(await tablesWith(world, 'zqmark', '01 99 00 12 34', '01 99 00 56 78'), []);

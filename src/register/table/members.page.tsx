@@ -220,8 +220,8 @@ export async function showMembers(visit: Visit, open?: OpenPanel): Promise<Respo
     notice: await noticeOf(visit, year),
     body: (
       <div data-grid="">
-        <YearSummary visit={visit} all={table.all} />
         {await listView(visit, { ...table.list, panel }, { aboveRows: () => gridData(visit, table) })}
+        <YearSummary visit={visit} all={table.all} />
       </div>
     ),
   });

@@ -1,5 +1,4 @@
 // Which cells of an export were edited. A field may stand in several columns: `/acteurs.csv` has codes and French names.
-import { languages } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { type CellValue, valueList } from '#kit/fields/field.ts';
@@ -14,7 +13,7 @@ import { membershipKeyYear } from '../../memberships/cells.rules.ts';
 import { headingKey, type MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import { isShippedKey } from '../../model/shipped-fields.rules.ts';
-import { headcountField } from '../../table/headcount.rules.ts';
+import { headcountField, headcountYear, isExact } from '../../table/headcount.rules.ts';
 import { type FilledColumn, textOf } from '../own-columns.rules.ts';
 
 /** A field of the table, and each group of columns that gives its whole value. */
@@ -143,8 +142,8 @@ export function cellRemarks(
       .map(({ index }) => cells[index] ?? '')
       .join(' ')
       .trim();
-  if (now === null && languages.some((lang) => (field.standIn?.(actor, lang) || null) === textIn(groups[0])))
-    return [];
+  // A bracket is exported in a column of its own, so its headcount's cell is blank.
+  if (headcountYear(key) !== null && !isExact(now) && textIn(groups[0]) === '') return [];
   const all = groups.map((group) => ({ group, read: readGroup(field, group, cells, now, isUnedited) }));
   // Several towns may share a name: the code beside it says which.
   const coded = key === 'commune' ? all[1]?.read : undefined;
