@@ -63,8 +63,6 @@ export type EvidenceTables = {
     withdrawn_by: string;
   };
   'evidence.event_withdrawal': { event_id: string; withdrawn_at: Date; withdrawn_by: string };
-  /** Read by its id only, by the dossier in which it was typed. */
-  'evidence.private_figure': { figure_id: string };
   'evidence.piece': {
     id: string;
     subject: string;

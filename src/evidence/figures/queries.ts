@@ -50,9 +50,7 @@ export async function readFigures(ctx: Pick<Ctx, 'db'>, choice: Choice = {}): Pr
     .orderBy('f.rank')
     .orderBy('f.added_at')
     .orderBy('f.id');
-  figures = choice.figureIds
-    ? figures.where('f.id', 'in', choice.figureIds)
-    : figures.where('f.id', 'not in', db.selectFrom('evidence.private_figure').select('figure_id'));
+  if (choice.figureIds) figures = figures.where('f.id', 'in', choice.figureIds);
   const [indicatorRows, figureRows, sources, territories] = await Promise.all([
     indicators.execute(),
     figures.execute(),

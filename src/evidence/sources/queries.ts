@@ -1,4 +1,3 @@
-import { type RawBuilder, sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Source } from '../core/figure.rules.ts';
@@ -11,31 +10,21 @@ type SourceRow = EvidenceTables['evidence.source'];
 export async function sourcesById(
   ctx: Pick<Ctx, 'db'>,
   owners?: Owners,
-  kept: RawBuilder<boolean> = sql`true`,
 ): Promise<ReadonlyMap<string, Source>> {
   const rows = await ctx.db
     .withTables<EvidenceTables>()
     .selectFrom('evidence.source')
     .selectAll()
     .where(ownedBy(owners))
-    .where(kept)
     .orderBy('publisher')
     .orderBy('key')
     .execute();
   return new Map(rows.map((row) => [row.id, sourceOf(row)]));
 }
 
-/** False for a source that only private figures cite. */
-const isPublic = sql<boolean>`id not in (
-  select source_id from evidence.figure join evidence.private_figure on figure_id = figure.id where source_id is not null
-  except select source_id from evidence.figure where id not in (select figure_id from evidence.private_figure)
-  except select source_id from evidence.event_source
-  except select source_id from evidence.commitment
-  except select source_id from evidence.commitment_event)`;
-
 /** The territory's sources, by publisher; every source when no territory is given. */
 export async function listSources(ctx: ScopedCtx): Promise<Source[]> {
-  return [...(await sourcesById(ctx, ctx.territory && (await ownersShown(ctx)), isPublic)).values()];
+  return [...(await sourcesById(ctx, ctx.territory && (await ownersShown(ctx)))).values()];
 }
 
 function sourceOf(row: SourceRow): Source {
@@ -70,11 +59,7 @@ export async function listSourceUses(ctx: ScopedCtx): Promise<SourceUse[]> {
   const published = db.selectFrom('evidence.commitment_publication').select('commitment_id');
   const [sources, figures, made, happened, events] = await Promise.all([
     listSources(ctx),
-    db
-      .selectFrom('evidence.figure')
-      .select('source_id')
-      .where('id', 'not in', db.selectFrom('evidence.private_figure').select('figure_id'))
-      .execute(),
+    db.selectFrom('evidence.figure').select('source_id').execute(),
     db.selectFrom('evidence.commitment').select('source_id').where('id', 'in', published).execute(),
     db
       .selectFrom('evidence.commitment_event')
