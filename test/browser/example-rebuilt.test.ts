@@ -174,7 +174,7 @@ async function matchesAndReviews(walker: Walker): Promise<void> {
     .first()
     .waitFor();
   while ((await working.count()) > 0) await walker.opens('/acteurs/rapprochements');
-  await walker.reads(/liés automatiquement\s:\s41\s; à examiner\s:\s6/);
+  await walker.reads(/liées automatiquement\s:\s41\s; à examiner\s:\s6/);
   await walker.presses('Commencer la vérification (6)');
   for (const [name, unit] of [
     ['4DViews', /^1\. 4D VIEW SOLUTIONS/],

@@ -254,6 +254,6 @@ story('a replacement keeps the units that actors are linked to', async (world) =
   assert.equal((await lead.get(questionOf('soitec'))).status, 200);
   assert.match(
     (await runMatching(lead)).text,
-    /Acteurs : 159\. Organisations liées à un SIREN : 3\. SIREN différents : 3/,
+    /Organisations : 159\. Organisations liées à un SIREN : 3\. SIREN différents : 3/,
   );
 });

@@ -215,7 +215,7 @@ story(
 story('a missing report heads the list, and the public sees it too', async (world) => {
   const list = await (await world.enter('mandate/auditor')).get('/financements/dossiers');
   assert.match(
-    list.root.querySelector('table')?.text ?? '',
+    list.root.querySelector('table tbody')?.text ?? '',
     /^En retard.*Un programme pour le matériel.*est en retard depuis/,
   );
   says(

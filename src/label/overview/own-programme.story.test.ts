@@ -163,7 +163,7 @@ onEmpty(
       minutes: 'CR',
       attest: 'yes',
     };
-    assert.match((await bruno.post(`${desk}/avis`, advice)).text, /ne pas être inscrit à une séance/);
+    assert.match((await bruno.post(`${desk}/avis`, advice)).text, /que si l’appel le permet/);
     assert.equal((await anna.get(`/jury/hiver/avis/${slug}`)).status, 404);
     const closed = routes.filter(
       ({ path, gate }) => /^\/(instruction|decisions|jury)\/:/.test(path) && gate.kind === 'permission',

@@ -116,7 +116,7 @@ onEmpty('the first person of a territory and of a council manages both, and no o
   assert.doesNotMatch(user.root.querySelector('select')?.text ?? 'Léon', /Léon/);
   await user.submit('Enregistrer', { Structure: 'Trégor', 'Nouveau nom': 'LEON' }, { status: 422 });
   await user.submit('Enregistrer', { 'Nouveau nom': 'Grand Trégor' });
-  user.sees('4 rôles', 'candidature Grand Trégor', 'assemblée Conseil du Goëlo');
+  user.sees('4 rôles', 'l’équipe Grand Trégor', 'assemblée Conseil du Goëlo');
   assert.deepEqual(
     user.root.querySelectorAll('tbody a').map((link) => link.text),
     ['Maud', 'Maud'],

@@ -25,7 +25,10 @@ story(
     const list = ['Nom;SIREN;Type', ...schools.map((name) => `${name} (fictif);${shared};École`)].join('\n');
     await bringIn(lead, list);
     const done = await runMatching(lead);
-    assert.match(done.text, /Acteurs : 162\. Organisations liées à un SIREN : 6\. SIREN différents : 4/);
+    assert.match(
+      done.text,
+      /Organisations : 162\. Organisations liées à un SIREN : 6\. SIREN différents : 4/,
+    );
     const page = await lead.get('/acteurs/ecole-du-bois-fictif');
     assert.match(
       page.text,
@@ -64,10 +67,10 @@ story(
     );
     const again = await lead.submit(await lead.get('/acteurs/minalogic/unites'), 'Lier cette unité', dated);
     assert.equal(again.status, 422);
-    assert.match(again.text, /déjà lié à cette unité légale/);
+    assert.match(again.text, /déjà liée à cette unité légale/);
     assert.match(
       (await lead.get(queue)).text,
-      /Acteurs : 162\. Organisations liées à un SIREN : 6\. SIREN différents : 5/,
+      /Organisations : 162\. Organisations liées à un SIREN : 6\. SIREN différents : 5/,
     );
     const data = profileShape.parse(await (await world.visitor().raw('/acteurs/minalogic.json')).json());
     assert.deepEqual(
@@ -184,7 +187,7 @@ story(
     world.at('2026-11-23T09:30:00Z');
     await bringIn(lead, list);
     const again = await runMatching(lead);
-    assert.match(again.text, /recherchés : 2 ; liés automatiquement : 2/);
+    assert.match(again.text, /recherchées : 2 ; liées automatiquement : 2/);
   },
 );
 
@@ -200,7 +203,7 @@ story(
     world.at('2026-11-23T09:30:00Z');
     assert.match(
       (await runMatching(lead)).text,
-      /recherchés : 1 ; liés automatiquement : 0 ; à examiner : 1/,
+      /recherchées : 1 ; liées automatiquement : 0 ; à examiner : 1/,
     );
     const late = await answer(lead, page, 'Accepter le candidat choisi', { siren: sirenOf.soitec });
     assert.equal(late.status, 409);

@@ -51,9 +51,12 @@ story(
     const done = await runMatching(lead);
     assert.match(
       done.text,
-      /Organisations recherchées : 159 ; liés automatiquement : 3 ; à examiner : 1 ; sans SIREN trouvé : 155/,
+      /Organisations recherchées : 159 ; liées automatiquement : 3 ; à examiner : 1 ; sans SIREN trouvé : 155/,
     );
-    assert.match(done.text, /Acteurs : 159\. Organisations liées à un SIREN : 3\. SIREN différents : 3/);
+    assert.match(
+      done.text,
+      /Organisations : 159\. Organisations liées à un SIREN : 3\. SIREN différents : 3/,
+    );
     assert.match(
       done.text,
       /Soitec Grande entreprise ou ETI, Bernin SOITEC.*SIREN 500 000 021, BERNIN 52 points : acteur public ou grande entreprise, 3 liens/,
@@ -229,13 +232,13 @@ story(
     const second = await runMatching(lead);
     assert.match(
       second.text,
-      /recherchés : 154 ; liés automatiquement : 0 ; à examiner : 0 ; sans SIREN trouvé : 154/,
+      /recherchées : 154 ; liées automatiquement : 0 ; à examiner : 0 ; sans SIREN trouvé : 154/,
     );
     // A third one with somebody new asks about the refused one, and still not about the laboratory.
     await readReference(world, [...someReference, { siren: '500000104', name: 'SOITEC' }], '2026-11-20');
     world.at('2026-11-23T09:40:00Z');
     const third = await runMatching(lead);
-    assert.match(third.text, /recherchés : 155 ; liés automatiquement : 0 ; à examiner : 1/);
+    assert.match(third.text, /recherchées : 155 ; liées automatiquement : 0 ; à examiner : 1/);
   },
 );
 
@@ -262,7 +265,7 @@ story(
     assert.match((await runMatching(lead)).text, /Rien de nouveau/);
     await readReference(world, someReference, '2026-11-10');
     world.at('2026-11-23T09:30:00Z');
-    assert.match((await runMatching(lead)).text, /liés automatiquement : 0/);
+    assert.match((await runMatching(lead)).text, /liées automatiquement : 0/);
     const open = await lead.get(questionOf('minalogic'));
     assert.match(open.text, /ce lien a déjà été annulé auparavant/);
     const file = await (await lead.raw(`${queue}/decisions.csv`)).text();

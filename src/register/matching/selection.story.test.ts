@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { waitingCountsPath } from '#kit/http/workspace.ts';
 import { decideAll, itemKeys, undo as undoInInbox } from '../../../test/harness/inbox-steps.ts';
 import { questionOf, readReference, runMatching, someReference } from '../../../test/harness/match-steps.ts';
 import { keyed } from '../../../test/harness/stock-files.ts';
@@ -38,7 +39,7 @@ story('the team accepts or refuses a page of proposals in one action, and undoes
   const page = await runMatching(lead);
   assert.equal(page.root.querySelectorAll('input[name=take]').length, 3);
   assert.equal(ticked(page).length, 2, 'the two Soitec tie, so that row is not ticked');
-  assert.match(page.text, /SIREN à retrouver\D{0,3}3/);
+  assert.equal((await (await lead.raw(waitingCountsPath)).json())[queue], 3);
   const stale = await editor.get(queue);
 
   const nothing = await send(lead, page, accept, []);

@@ -51,7 +51,7 @@ story(
     const page = await publish(world);
     assert.equal(page.path, '/donnees/registre/1');
     assert.match(page.text, /Version 1, publiée le 23 novembre 2026/);
-    assert.match(page.text, /Acteurs : 159/);
+    assert.match(page.text, /Organisations : 159/);
     assert.ok(page.root.querySelector('main a[href="/acteurs/faits-entreprises.csv"]'));
     for (const name of files) {
       const kept = await bytes(world, `/donnees/registre/1/${name}`);
@@ -133,7 +133,7 @@ story('above 2,000 actors, publishing an unchanged register opens its last versi
   );
   world.source.release(connection);
   const first = await publish(world);
-  assert.match(first.text, /Acteurs : 2\s001/);
+  assert.match(first.text, /Organisations : 2\s001/);
   assert.doesNotMatch(first.text, /Rien n’a changé/);
   const again = await publish(world);
   assert.deepEqual([again.status, again.path], [200, '/donnees/registre/1?inchange=oui']);

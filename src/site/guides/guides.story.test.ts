@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { lateWords } from '#council/convocations/late.messages.ts';
 import { sittingStates } from '#council/model/sitting-state.rules.ts';
 import { deskWords } from '#council/sittings/desk.messages.ts';
+import { panelWords } from '#register/panel/messages.ts';
 import { leadOfNewTerritory, newUser, setUpWith } from '../../../test/harness/site-steps.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import type { User } from '../../../test/journey/user.ts';
@@ -35,6 +36,7 @@ function composedLabels(): string[] {
     ...Object.values(sittingStates.events).map(({ fr, en }) => `${capital(fr)} | ${capital(en)}`),
     `${title.fr(1)} | ${title.en(1)}`,
     `${vote.fr(1)} | ${vote.en(1)}`.replaceAll(' 1', '…'),
+    `${panelWords.fillIn.fr(1)} | ${panelWords.fillIn.en(1)}`.replaceAll(' (1)', '…'),
   ];
 }
 

@@ -44,7 +44,9 @@ story('one box finds each kind, whatever the accents and case, and each result o
 
 story('the pages of one kind hold each result once', async (world) => {
   const visitor = world.visitor();
-  const total = Number(/Acteurs \((\d+)\)/.exec((await search(visitor, 'grenoble')).counts.join())?.[1]);
+  const total = Number(
+    /Organisations \((\d+)\)/.exec((await search(visitor, 'grenoble')).counts.join())?.[1],
+  );
   assert.ok(total > 24);
   const pages: string[][] = [];
   for (let page = 1; page <= Math.ceil(total / 24); page += 1)
