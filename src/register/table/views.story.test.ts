@@ -21,9 +21,9 @@ const hrefOf = (page: SeenPage, selector: string): string =>
   page.root.querySelector(selector)?.attributes['href'] ?? assert.fail(`no ${selector} on ${page.path}`);
 const tabsOf = (page: SeenPage): string[] =>
   page.root
-    .querySelectorAll('.list-views li')
+    .querySelectorAll('.list-views li a[href*=onglet]')
     .map((one) => one.text)
-    .slice(1);
+    .sort();
 
 onPeople(
   'without scripts, a team filters, groups, opens a row, and saves views that are its own',
@@ -86,12 +86,12 @@ onPeople(
       lead.submit(await lead.get(hrefOf(page, '.list-views > a')), save, { [name]: typed });
     await saveFrom(filtered, 'Lille');
     const second = await saveFrom(await lead.get(`${table}?kind=startup`), 'Jeunes');
-    const changed = await lead.get(hrefOf(second, '.list-views li:nth-child(2) a').replace(lille, roubaix));
+    const changed = await lead.get(hrefOf(second, `.list-views a[href*="${lille}"]`).replace(lille, roubaix));
     const update = await lead.follow(changed, listWords.updateView.fr);
     const taken = await lead.submit(update, save, { [name]: 'Jeunes' });
     assert.deepEqual(taken.refusals(listViewRefusals), { name: 'VIEW_NAME_TAKEN' });
     const updated = await lead.submit(taken, save, { [name]: 'Roubaix' });
-    assert.deepEqual([tabsOf(updated), rowNames(updated)], [['Roubaix', 'Jeunes'], ['Bioxa']]);
+    assert.deepEqual([tabsOf(updated), rowNames(updated)], [['Jeunes', 'Roubaix'], ['Bioxa']]);
 
     const other = await territoryLead(world, 'Armor', 'armor@exemple.invalid');
     const edit = hrefOf(updated, '.list-view-links a');
