@@ -12,7 +12,7 @@ export interface Received {
 export class HttpLine {
   readonly #url: string;
   readonly #agent = new Agent({ keepAlive: true, maxSockets: 5 });
-  #cookie = '';
+  readonly #cookies = new Map<string, string>();
 
   constructor(url: string) {
     this.#url = url;
@@ -73,7 +73,9 @@ export class HttpLine {
   }
 
   #withCookie(headers: Record<string, string>): Record<string, string> {
-    return this.#cookie === '' ? headers : { ...headers, cookie: this.#cookie };
+    return this.#cookies.size === 0
+      ? headers
+      : { cookie: [...this.#cookies.values()].join('; '), ...headers };
   }
 
   #send(
@@ -87,8 +89,8 @@ export class HttpLine {
         `${this.#url}${path}`,
         { method, agent: this.#agent, headers: this.#withCookie(headers) },
         (response) => {
-          const [cookie] = response.headers['set-cookie'] ?? [];
-          if (cookie) this.#cookie = cookie.split(';')[0] ?? '';
+          for (const cookie of response.headers['set-cookie'] ?? [])
+            this.#cookies.set(cookie.split('=', 1).join(), cookie.split(';', 1).join());
           const parts: Buffer[] = [];
           response.on('data', (part: Buffer) => parts.push(part));
           response.on('error', reject);

@@ -12,8 +12,10 @@ import { prepareTotem, searchedWords } from './peer-totem.ts';
 
 const count = Number(process.env['ACTORS'] ?? 20_000);
 const rounds = Number(process.env['ROUNDS'] ?? 60);
+/** A pattern of names: only those rows are measured. */
+const only = process.env['WORKS'];
 /** Of the slow rows: a start, a whole file. */
-const slowRounds = 3;
+const slowRounds = only ? 1 : 3;
 
 /** One side with the rows that it should hold: each has its own copy, which follows its edits. */
 interface Checked {
@@ -59,9 +61,10 @@ export async function benchPeer(say: (line: string) => void): Promise<void> {
         starts[at]?.push(performance.now() - began);
       }
     }
-    say(row('Start, until the first page of data', starts.map(median), 'ms', 1));
-    for (const [name, work, target] of works)
+    if (!only) say(row('Start, until the first page of data', starts.map(median), 'ms', 1));
+    for (const [name, work, target] of works.filter(([one]) => new RegExp(only ?? '').test(one)))
       say(row(name, await alternate(running, work, rounds), 'ms', target));
+    if (only) return;
     say(row('CSV of everything', await alternate(running, csv, slowRounds), 'ms', 1));
     await readWholeJson(running[0] as Checked);
     const peaks = running.map(({ side }) => side.program.peakMegabytes());
@@ -184,7 +187,7 @@ const works: readonly (readonly [name: string, work: Work, target: number])[] = 
   ['List with facets', list, 1],
   ['First page as JSON', firstPage, 0.5],
   ['One record as JSON', record, 0.5],
-  ['Edit one record, by the API', checkedEdit('patch', 0), 1],
-  ['Edit one record, by the form', checkedEdit('submitForm', 1000), 1],
+  ['Edit one record, by the API', checkedEdit('patch', 0), 0.7],
+  ['Edit one record, by the form', checkedEdit('submitForm', 1000), 0.7],
   ['Dashboard right after an edit', dashboard, 1],
 ];

@@ -28,6 +28,7 @@ import { benchSite } from './site.ts';
 import { benchStarts } from './starts.ts';
 import { benchStockFilter } from './stock-filter.ts';
 import { benchStockImport } from './stock-import.ts';
+import { benchTableBrowser } from './table-browser.ts';
 import { benchUnitSearch } from './unit-search.ts';
 import { benchVerify } from './verify.ts';
 
@@ -52,6 +53,7 @@ const benches = {
   linkage: benchLinkage,
   'actor-list': benchActorList,
   'actor-table': benchActorTable,
+  'table-browser': benchTableBrowser,
   'stock-import': benchStockImport,
   'stock-filter': benchStockFilter,
   'unit-search': benchUnitSearch,
