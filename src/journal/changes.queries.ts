@@ -77,19 +77,54 @@ export const headHash: RawBuilder<string> = sql`coalesce((select hash from journ
 
 const stateReaders = memoize((db: ReadDb) => {
   const cache = createCache<JournalState>(1);
-  const at = (hash: string): Promise<JournalState> =>
-    cache.get(
+  let lastSeq: bigint | null = null;
+  const at = async (hash: string, recent: readonly RecentEntry[] = []): Promise<JournalState> => {
+    const state = await cache.get(
       '',
       hash,
       () => stateAfter(db, null),
-      ({ value }) => stateAfter(db, value),
+      async ({ value }) => withEntries(value, recent) ?? stateAfter(db, value),
     );
-  return { at, now: shareNext(async () => at((await journalPosition({ db })).hash)) };
+    lastSeq = state.position.seq;
+    return state;
+  };
+  const now = async (): Promise<JournalState> => {
+    const recent = lastSeq ? await recentEntries(db, lastSeq) : [];
+    return at((recent.at(-1) ?? (await journalPosition({ db }))).hash, recent);
+  };
+  return { at, now: shareNext(now) };
 });
+
+interface RecentEntry extends LatestEntry {
+  readonly subject: string;
+}
+
+/** The last few rows from this one on, oldest first. They say whether the journal moved and how, in one statement. */
+async function recentEntries(db: ReadDb, from: bigint): Promise<RecentEntry[]> {
+  const { rows } = await sql<RecentEntry>`
+    select seq, hash, at, subject from journal.entry where seq >= ${from} order by seq desc limit 16`.execute(
+    db,
+  );
+  return rows.reverse();
+}
+
+/** Null unless the entries go back to the last row of `before`. */
+function withEntries(before: JournalState, entries: readonly RecentEntry[]): JournalState | null {
+  const known = entries.findIndex((one) => one.hash === before.position.hash);
+  if (known === -1) return null;
+  const byKind = new Map(before.byKind);
+  let { position } = before;
+  for (const { subject, ...entry } of entries.slice(known + 1)) {
+    const [module, kind = ''] = subject.split('/');
+    byKind.set(`${module}/${kind}`, entry);
+    position = entry;
+  }
+  return { series: before.series, position, byKind };
+}
 
 const statesOfPages = new WeakMap<object, Promise<JournalState>>();
 
-/** One statement for all who ask at once or for one page, and one more after a write. Not for use inside a transaction. */
+/** One statement for all who ask at once or for one page, and one more after many writes. Not for use inside a transaction. */
 export function journalState({ db, pageRead }: Pick<Ctx, 'db' | 'pageRead'>): Promise<JournalState> {
   const { at, now } = stateReaders(db);
   if (!pageRead || pageRead.isOver) return now();
