@@ -90,8 +90,10 @@ export async function pairsSaid(
 export const nearMax = 20_000;
 /** Beyond, not even those: a register of this size is of a country, and would not hold in memory beside the rest. */
 export const actorsMax = 200_000;
-/** Between two actors of this many, others are served. */
-const atOnce = 25;
+/** Between two actors of this many, others are served. A page waits for so many at each of its statements. */
+const atOnce = 2;
+/** The embedded database runs one statement at a time, so a large register is read in parts. */
+const readAtOnce = 500;
 
 export interface FoundPairs {
   /** How many actors were looked at; more than `nearMax`: by shared keys alone; more than `actorsMax`: none was. */
@@ -129,8 +131,13 @@ function scaleOf(actors: number): string {
 }
 
 async function searchAll(ctx: Reader): Promise<IndexedPairs> {
-  const actors = await duplicateActors(ctx);
-  if (actors.length > actorsMax) return { index: null, actors: actors.length, pairs: [] };
+  const { rows } = await sql<{ ids: string[] }>`select to_json(array(select id from register.actor
+    where state = 'listed' and ${owned(ctx)} order by slug collate "C")) as ids`.execute(ctx.db);
+  const ids = rows[0]?.ids ?? [];
+  if (ids.length > actorsMax) return { index: null, actors: ids.length, pairs: [] };
+  const actors: ComparedActor[] = [];
+  for (let from = 0; from < ids.length; from += readAtOnce)
+    actors.push(...(await duplicateActors(ctx, ids.slice(from, from + readAtOnce))));
   const index = createPairIndex(reachOf(actors.length), rarestAmong(actors.length));
   await withPauses(actors, index.add);
   const pairs = await pairsOf(index, new Set(actors.map((one) => one.id)));
