@@ -7,7 +7,7 @@ import { FilterEditor } from './filter-editor.tsx';
 import { lastViewAddress, lastViewCookie } from './last-view.ts';
 import type { List } from './list.ts';
 import { listWords } from './messages.ts';
-import { editorFrame, mainOnlyHeader, panelFrame } from './names.ts';
+import { editorFrame, mainOnlyHeader, panelFrame, withoutTable } from './names.ts';
 import { panelView } from './panel.tsx';
 import { addressWith, type ListProps } from './props.ts';
 import { filterParameters, queryParameters, readQuery, withParameters } from './query.ts';
@@ -35,8 +35,10 @@ export async function listView<Row>(
 ): Promise<VNode | null> {
   const asked = { visit, list, query: readQuery(list, visit.url.searchParams) };
   if (!isSection && (await answersInPlaceOfPage(asked))) return null;
+  const hasTable = !aboveRows || visit.request.headers.get(mainOnlyHeader) !== withoutTable;
   const [all, views, panel, above] = await Promise.all([
-    shownSections(visit, list, asked.query),
+    // Without the table, only the number of rows is used.
+    shownSections(visit, list, hasTable ? asked.query : { ...asked.query, group: null }),
     isSection ? null : viewParts(asked),
     list.panel && panelView(asked),
     aboveRows?.(),
@@ -62,12 +64,11 @@ export async function listView<Row>(
       <DoneNotices visit={visit} />
       {hasTools && <Toolbar {...props} total={total} search={isSection && search} viewLinks={views?.links} />}
       {above}
-      {total === 0 ? <Empty {...props} /> : <Rows {...props} total={total} />}
+      {total === 0 ? <Empty {...props} /> : <Rows {...props} total={total} hasTable={hasTable} />}
       <div class="list-footer">
         <listLead.Consumer>{(lead) => lead && <p class="lead">{lead}</p>}</listLead.Consumer>
-        {props.sections.map((section) => (
-          <SectionPages key={section.id} {...props} section={section} />
-        ))}
+        {hasTable &&
+          props.sections.map((section) => <SectionPages key={section.id} {...props} section={section} />)}
       </div>
       {panel}
     </div>
@@ -98,10 +99,10 @@ function DoneNotices({ visit }: { visit: Visit }): VNode {
   );
 }
 
-function Rows<Row>(props: TableProps<Row> & { total: number }): VNode {
+function Rows<Row>(props: TableProps<Row> & { total: number; hasTable: boolean }): VNode {
   return (
     <div id="list-rows" class="list-rows">
-      <ListTable {...props} />
+      {props.hasTable && <ListTable {...props} />}
       <SelectionBar {...props} pages={pageNumbers(props)} />
     </div>
   );

@@ -1,7 +1,7 @@
 // Applies a list's search, filters, order and groups at once. Turbo fetches the page without its menus, and only what differs is redrawn.
 import { cache, morphChildren, navigator, visit } from '@hotwired/turbo';
 import { closeMenus, editorElement, placeEditor, startMenus } from './menus.island.ts';
-import { mainOnlyHeader } from './names.ts';
+import { mainOnlyHeader, withoutTable } from './names.ts';
 import { startPanel } from './panel.island.ts';
 import { setSelection, startSelection } from './selection.island.ts';
 
@@ -19,8 +19,9 @@ export function startLists(): void {
   document.addEventListener('turbo:click', followOwnLink, true);
   document.addEventListener('turbo:before-fetch-request', (event) => {
     const { url, fetchOptions } = (event as CustomEvent<FetchDetail>).detail;
-    if (event.target === document.documentElement && isAwaited(url))
-      fetchOptions.headers[mainOnlyHeader] = 'yes';
+    if (event.target !== document.documentElement || !isAwaited(url)) return;
+    const hasGrid = document.querySelector('[data-grid][data-state=ready]') !== null;
+    fetchOptions.headers[mainOnlyHeader] = hasGrid ? withoutTable : 'yes';
   });
   document.addEventListener('turbo:before-render', (event) => {
     const { detail } = event as CustomEvent<RenderDetail>;

@@ -34,18 +34,18 @@ export class GridHeadings {
       columns.map((one) => one.listId),
       this.#layout.order,
     );
-    return ids.flatMap((id) => columns.filter((one) => one.listId === id));
+    const byId = new Map(columns.map((one) => [one.listId, one]));
+    return ids.flatMap((id) => byId.get(id) ?? []);
   }
 
   /** `widths` are those of the page's own table, by column. */
   definitions(widths: ReadonlyMap<string, number>): ColDef<SheetRow>[] {
     const { words, addresses } = this.#page;
-    const sort = new URLSearchParams(location.search).get('tri');
     const columns = this.columns.map(
       (column): ColDef<SheetRow> => ({
         ...columnDefinition(column, this.#context),
         initialWidth: this.#layout.widths[column.listId] ?? widths.get(column.listId) ?? usualWidth(column),
-        sort: sort === column.listId ? 'asc' : sort === `-${column.listId}` ? 'desc' : null,
+        sort: sortOf(column),
         headerComponent: Heading,
         headerComponentParams: { content: () => this.#heading(column) },
         suppressHeaderKeyboardEvent: ({ event }) => {
@@ -83,6 +83,13 @@ export class GridHeadings {
         add();
         return true;
       },
+    });
+  }
+
+  /** Marks the sorted column. New definitions would draw every cell again. */
+  showSort(): void {
+    this.#api().applyColumnState({
+      state: this.columns.map((one) => ({ colId: one.id, sort: sortOf(one) })),
     });
   }
 
@@ -163,6 +170,11 @@ export class GridHeadings {
     const address = `${path}?${new URLSearchParams({ retour: addresses.view })}`;
     void openForm({ address, closeLabel: words.cancel, failure: words.failed, done: visit });
   }
+}
+
+function sortOf({ listId }: GridColumn): 'asc' | 'desc' | null {
+  const sort = new URLSearchParams(location.search).get('tri');
+  return sort === listId ? 'asc' : sort === `-${listId}` ? 'desc' : null;
 }
 
 /** A browser may refuse it. The layout then lasts as long as the page. */

@@ -222,6 +222,12 @@ class ActorGrid {
     addEventListener('beforeunload', guard, { signal });
     document.addEventListener('turbo:before-visit', guard, { signal });
     document.addEventListener('turbo:before-render', notePlace, { signal });
+    // The page is drawn again without the mark that shows the grid, which would be hidden and laid out anew.
+    const keepShown = (event: Event): void => {
+      const { attributeName } = (event as CustomEvent<{ attributeName: string }>).detail;
+      if (event.target === this.#root && attributeName === 'data-state') event.preventDefault();
+    };
+    document.addEventListener('turbo:before-morph-attribute', keepShown, { signal });
     this.#frame.addEventListener('turbo:before-morph-element', (event) => event.preventDefault());
   }
 
@@ -296,7 +302,8 @@ class ActorGrid {
       this.changed(this.sheet.rows);
       if (!isSameView && this.sheet.rows.length > 0) api.ensureIndexVisible(0);
     }
-    if (!isSameView || JSON.stringify(page.columns) !== JSON.stringify(before.columns)) this.#drawColumns();
+    if (JSON.stringify(page.columns) !== JSON.stringify(before.columns)) this.#drawColumns();
+    else if (!isSameView) this.#headings.showSort();
     const added = page.columns.filter(({ id }) => !before.columns.some((one) => one.id === id));
     if (added.length === 1) api.ensureColumnVisible(added[0]?.id ?? '');
     this.#drawTicks();

@@ -1,5 +1,5 @@
 // What the grid reads from the list's page around it, and asks of it.
-import { mainOnlyHeader, panelFrame } from '#kit/lists/names.ts';
+import { mainOnlyHeader, panelFrame, withoutTable } from '#kit/lists/names.ts';
 import { element, parsePage } from './element.island.ts';
 import type { GridPage } from './grid.rules.ts';
 import type { GridWords } from './grid-words.rules.ts';
@@ -53,7 +53,7 @@ export async function fetchPageAgain(
   isCurrent: () => boolean,
 ): Promise<GridPage<GridWords> | null> {
   const key = openKey();
-  const answer = await fetch(viewWith({}), { headers: { [mainOnlyHeader]: 'yes' } }).catch(() => null);
+  const answer = await fetch(viewWith({}), { headers: { [mainOnlyHeader]: withoutTable } }).catch(() => null);
   if (!answer?.ok || answer.redirected) return null;
   const page = parsePage(await answer.text());
   if (!isCurrent()) return null;
