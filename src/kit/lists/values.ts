@@ -6,6 +6,7 @@ import { formatAmount } from '../base/money.ts';
 import { formatNumber } from '../base/numbers.ts';
 import { formatPartialDate } from '../dates/partial-date.ts';
 import { type DataColumn, type ListChoice, type NumberRange, valueSeparator } from './list.ts';
+import { textsInOrder } from './text-order.ts';
 
 /** Beyond so many choices, colours would repeat too often to tell any apart. */
 const colouredMax = 40;
@@ -59,13 +60,21 @@ export function sortedRows<Row>(
   lang: Lang,
 ): Row[] {
   const keyOf = sortKey(column);
+  if (column.type === 'text' || column.type === 'choices') {
+    const byText = Map.groupBy(rows, (row) => keyOf(row) as string | null);
+    const unknown = byText.get(null) ?? [];
+    byText.delete(null);
+    const texts = textsInOrder(byText as Map<string, Row[]>, lang, column.id);
+    const sorted: Row[] = [];
+    for (const text of descending ? texts.toReversed() : texts)
+      for (const row of byText.get(text) ?? []) sorted.push(row);
+    return sorted.concat(unknown);
+  }
   const keyed = rows.map((row) => ({ row, key: keyOf(row) }));
-  const isText = column.type === 'text' || column.type === 'choices';
-  const collator = isText ? new Intl.Collator(lang, { numeric: true }) : null;
   keyed.sort(({ key: a }, { key: b }) => {
     if (a === b) return 0;
     if (a === null || b === null) return a === null ? 1 : -1;
-    const order = collator ? collator.compare(`${a}`, `${b}`) : Number(a > b) - Number(a < b);
+    const order = Number(a > b) - Number(a < b);
     return descending ? -order : order;
   });
   return keyed.map((one) => one.row);

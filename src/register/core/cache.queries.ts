@@ -144,6 +144,7 @@ export interface RowsOptions<Row> {
   readonly compare?: (a: Row, b: Row) => number;
   readonly reloadOn?: readonly string[];
   readonly reloadAfter?: readonly string[];
+  readonly limit?: number;
   /** The other actors whose rows hold something of these. */
   readonly dependents?: (ctx: Reader, ids: readonly string[]) => Promise<readonly string[]>;
   /** For rows that edits and links seldom change: the ids to read again after those, dependents included. `held` are the changed actors that have a row. */
@@ -182,6 +183,7 @@ export function cachedRows<Row extends { readonly id: string }, Args extends rea
   const kept = cachedByActor<Args, Kept>({
     reloadOn,
     ...(options.reloadAfter && { reloadAfter: options.reloadAfter }),
+    ...(options.limit && { limit: options.limit }),
     load: async (ctx, ...args) => {
       const rows = (await read(ctx, thoseActors(), ...args)).toSorted(compare);
       return { rows, byActor: groups(rows) };

@@ -133,24 +133,56 @@ export async function storedActors(ctx: Reader, which: Which): Promise<StoredAct
   return rows.map(readStored);
 }
 
+/** These actors, with at least these values. */
+export async function someStoredValues(
+  ctx: Reader,
+  ids: readonly string[],
+  keys: readonly string[],
+): Promise<StoredActor[]> {
+  const columns = [
+    ...columnKeys.filter((key) => keys.includes(key)),
+    ...(keys.includes('commune') ? ['commune_code'] : []),
+    ...(keys.includes('domains') ? ['subdomains'] : []),
+  ];
+  const others = keys.filter((key) => key === 'kind' || !columns.includes(key));
+  const which = idList(ids);
+  const selected = [
+    ...['id', 'slug', 'rank', ...columns].map((name) => sql.ref(name)),
+    ...(others.length > 0 ? [sql`${otherValues(which, others)} as others`] : []),
+  ];
+  const query = sql<StoredRow>`select ${sql.join(selected)} from register.actor as a where id = any(${which})`;
+  // One JSON value is quicker to receive than thousands of rows.
+  const { rows } = await sql<{ all: StoredRow[] }>`select ${rowsOf(query)} as all`.execute(ctx.db);
+  const unread = { commune: null, commune_code: null, subdomains: [], others: null };
+  return (rows[0]?.all ?? []).map((row) => readStored({ ...unread, ...row }));
+}
+
 /** What `readStored` reads. Follow with a condition that keeps only actors of the array `ids`. */
 export function selectStored(ids: RawBuilder<unknown> | null): RawBuilder<StoredRow> {
   return sql`select id, slug, rank, commune_code, subdomains, ${fieldColumns}, ${otherValues(ids)} as others from register.actor as a`;
 }
 
 /** The values of the actor `a` that have no column. They are read once, for the actors of the array `ids`, or for all. */
-export function otherValues(ids: RawBuilder<unknown> | null): RawBuilder<unknown> {
+export function otherValues(ids: RawBuilder<unknown> | null, keys?: readonly string[]): RawBuilder<unknown> {
   const those = ids ? sql`actor_id = any(${ids})` : sql`true`;
+  const wanted = keys ? sql`where field = any(${keys}::text[])` : sql``;
   return sql`(select jsonb_object_agg(actor_id, others) from (
     select actor_id, jsonb_object_agg(field, value) as others from (
       select actor_id, field, value from register.standing_own_value where ${those}
       union all select actor_id, 'position', to_jsonb(latitude || ', ' || longitude) from register.actor_position where ${those}
       union all select actor_id, field, jsonb_agg(distinct content) from register.standing_value
         where field = 'inclusion' and ${those} group by actor_id, field
-    ) as one group by actor_id) as grouped) -> a.id::text`;
+    ) as one ${wanted} group by actor_id) as grouped) -> a.id::text`;
 }
 
-export function readStored(row: StoredRow): StoredActor {
+export function isColumnKey(key: string): boolean {
+  return columnKeys.some((one) => one === key);
+}
+
+/** The values that an actor's own row holds. */
+export function valuesInRow(
+  row: Pick<StoredRow, 'commune' | 'commune_code' | 'domains' | 'subdomains'>,
+): Record<string, CellValue> {
   const values: Record<string, CellValue> = {};
   for (const key of columnKeys) {
     const value = (row as Record<string, unknown>)[key] as CellValue;
@@ -159,6 +191,11 @@ export function readStored(row: StoredRow): StoredActor {
   if (row.commune !== null && row.commune_code !== null)
     values['commune'] = communeValue({ name: row.commune, code: row.commune_code });
   if (row.subdomains.length > 0) values['domains'] = [...row.domains, ...row.subdomains];
+  return values;
+}
+
+export function readStored(row: StoredRow): StoredActor {
+  const values = valuesInRow(row);
   for (const [field, value] of Object.entries(row.others ?? {})) {
     // An own kind counts only while the actor is of the shipped kind that it belongs to.
     if (field !== 'kind') values[field] = value;

@@ -1,19 +1,21 @@
 // Which organisations the table's address keeps, in which order and in which groups.
 
+import { cached } from '#journal/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { type Condition, combinedTest, conditionTest, type Filter } from '#kit/lists/filters.ts';
 import { groupRows, type SummedColumn, summedColumns } from '#kit/lists/groups.ts';
 import { type DataColumn, dataColumns, type Group, type List } from '#kit/lists/list.ts';
-import type { ListQuery } from '#kit/lists/query.ts';
+import { type ListQuery, queryParameters } from '#kit/lists/query.ts';
 import { sortedRows } from '#kit/lists/values.ts';
 import { contactKeys, isContactKey } from '../contacts/cells.rules.ts';
 import { plainText } from '../core/plain-text.rules.ts';
+import { cacheKey } from '../core/territory.queries.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { isMembershipKey, membershipKeys, reminderColumn } from '../memberships/cells.rules.ts';
 import { type ActorFilters, everyActor, type Facet } from '../model/filters.rules.ts';
-import { isShippedKey } from '../model/shipped-fields.rules.ts';
 import { matchedActors } from '../search/filters.queries.ts';
+import { readByRank } from './by-rank.rules.ts';
 import { cellText, isFigure } from './columns.rules.ts';
 import { inNameOrder } from './name-order.queries.ts';
 import {
@@ -48,30 +50,50 @@ const indexedFacets: Readonly<Record<string, Facet>> = {
   commune: 'commune',
 };
 
+/** Kept until the next write, so that the rows that follow and the side panel do not filter and sort again. */
+export function tableOrder(request: TableRequest): Promise<TableOrder> {
+  return keptOrder(request.ctx, request);
+}
+
+const keptOrder = cached<TableReader, [TableRequest], TableOrder>({
+  key: (ctx, { fields, query, lang }) =>
+    cacheKey(
+      ctx,
+      lang,
+      currentYear(ctx),
+      fields.map((field) => field.key),
+      queryParameters({ ...query, collapsed: [], view: null }),
+    ),
+  load: (_ctx, request) => readOrder(request),
+});
+
 /** Only a filter, an order or a group that the index lacks reads the organisations' values. */
-export async function tableOrder(request: TableRequest): Promise<TableOrder> {
+async function readOrder(request: TableRequest): Promise<TableOrder> {
   const { list, query, lang } = request;
   const { sort, group } = query;
   let ranks = await filteredRanks(request);
   const column = dataColumns(list).find((one) => one.id === sort?.id);
-  if (sort?.id === 'name' && sort.descending) ranks.reverse();
+  if (sort?.id === 'name' && sort.descending) ranks = ranks.toReversed();
   if (sort && column && sort.id !== 'name')
     ranks = sortedRows(ranks, await columnByRank(request, column), sort.descending, lang);
   if (!group) return { ranks, groups: [] };
-  const summed: SummedColumn<number>[] = [];
-  for (const one of summedColumns(list, query))
-    summed.push((await columnByRank(request, one)) as SummedColumn<number>);
-  const by = await filterByRank(request, group);
+  const [by, ...sums] = await Promise.all([
+    filterByRank(request, group),
+    ...summedColumns(list, query).map((one) => columnByRank(request, one)),
+  ]);
+  const summed = sums as SummedColumn<number>[];
   const descending = sort?.id === group.id && sort.descending;
   const groups = groupRows(ranks, { by, summed, key: String, descending, lang });
   return { ranks: groups.flatMap((one) => one.keys.map(Number)), groups };
 }
 
-async function filteredRanks(request: TableRequest): Promise<number[]> {
+async function filteredRanks(request: TableRequest): Promise<readonly number[]> {
   const { conditions, any } = request.query;
   const narrowing = any ? [] : conditions.filter((one) => isIndexed(one) && isPositive(one));
   const facets = narrowing.map((one) => [indexedFacets[one.filter.id], wantedValues(one)]);
-  const found = await searchedRanks(request, { ...everyActor, ...Object.fromEntries(facets) });
+  const found = await (facets.length === 0 && request.query.search === ''
+    ? inNameOrder(request.ctx)
+    : searchedRanks(request, { ...everyActor, ...Object.fromEntries(facets) }));
   const tests: ((rank: number) => boolean)[] = [];
   for (const condition of conditions.filter((one) => !narrowing.includes(one)))
     tests.push(
@@ -113,7 +135,7 @@ async function indexedTest(
 }
 
 /** By relevance for a search without an order, otherwise by name. */
-async function searchedRanks(request: TableRequest, filters: ActorFilters): Promise<number[]> {
+async function searchedRanks(request: TableRequest, filters: ActorFilters): Promise<readonly number[]> {
   const { ctx, query } = request;
   const own = await ownMatches(request);
   const { total, ranks, match } = await matchedActors(ctx, { ...filters, q: query.search });
@@ -143,17 +165,17 @@ async function ownMatches({ ctx, fields, query, lang }: TableRequest): Promise<S
     own.map((field) => field.key),
     currentYear(ctx),
   );
-  const matches = (actor: StoredActor): boolean => {
+  const textAt = readByRank(actors, `search ${lang}`, own, (actor) => {
     const texts = own.map((field) =>
       field.type === 'number' ? field.read(actor) : cellText(field, actor, lang),
     );
-    const text = plainText(texts.join(' '));
-    return words.every((word) => text.includes(word));
-  };
-  return new Set(actors.filter(matches).map((actor) => actor.rank));
+    return plainText(texts.join(' '));
+  });
+  const ranks = actors.map((actor) => actor.rank);
+  return new Set(ranks.filter((rank) => words.every((word) => textAt(rank).includes(word))));
 }
 
-/** Reading one column costs as much as reading all that are stored beside it, so these are kept together. */
+/** Columns that are read at one go are kept together, and so are the numbers that a group adds up. */
 function valuesWith({ ctx, fields }: TableRequest, key: string): Promise<readonly StoredActor[]> {
   const year = currentYear(ctx);
   if (isMembershipKey(key))
@@ -161,8 +183,8 @@ function valuesWith({ ctx, fields }: TableRequest, key: string): Promise<readonl
   if (isContactKey(key)) return contactValues(ctx, Object.keys(contactKeys), year);
   if (key === reminderColumn.key) return reminderValues(ctx, [key], year);
   const figures = fields.filter((one) => isFigure(one.key));
-  const stored = fields.filter((one) => (one.own || isShippedKey(one.key)) && !one.long);
-  const together = [figures, stored].find((some) => some.some((one) => one.key === key));
+  const numbers = fields.filter((one) => one.own && one.type === 'number');
+  const together = [figures, numbers].find((some) => some.some((one) => one.key === key));
   return columnValues(ctx, together?.map((one) => one.key) ?? [key], year);
 }
 
@@ -170,12 +192,11 @@ function valuesWith({ ctx, fields }: TableRequest, key: string): Promise<readonl
 async function byRank<Value>(
   request: TableRequest,
   key: string,
+  part: 'value' | 'range' | 'choices',
   read: (actor: StoredActor) => Value,
 ): Promise<(rank: number) => Value> {
-  const actors = await valuesWith(request, key);
-  const ranked = new Map<number, StoredActor>();
-  for (const actor of actors) ranked.set(actor.rank, actor);
-  return (rank) => read(ranked.get(rank) ?? { id: '', slug: '', rank, values: {} });
+  const fields = request.fields.filter((field) => field.key === key);
+  return readByRank(await valuesWith(request, key), `${key} ${part} ${request.lang}`, fields, read);
 }
 
 async function columnByRank(
@@ -183,15 +204,17 @@ async function columnByRank(
   column: DataColumn<StoredActor>,
 ): Promise<DataColumn<number>> {
   const { cell: _, ...rest } = column;
-  const range = column.type === 'number' && column.range && (await byRank(request, column.id, column.range));
+  const range =
+    column.type === 'number' && column.range && (await byRank(request, column.id, 'range', column.range));
   return {
     ...rest,
     ...(range && { range }),
-    value: await byRank<unknown>(request, column.id, column.value),
+    value: await byRank<unknown>(request, column.id, 'value', column.value),
   } as DataColumn<number>;
 }
 
 async function filterByRank(request: TableRequest, filter: Filter<StoredActor>): Promise<Filter<number>> {
-  if (filter.type === 'choice') return { ...filter, values: await byRank(request, filter.id, filter.values) };
+  if (filter.type === 'choice')
+    return { ...filter, values: await byRank(request, filter.id, 'choices', filter.values) };
   return { ...(await columnByRank(request, filter)), label: filter.label } as Filter<number>;
 }

@@ -1,5 +1,6 @@
 // The table sorts « Atelier 9 » before « Atelier 30 ». The index compares digit by digit, and public lists and files keep its order.
 import { sql } from 'kysely';
+import { memoize } from '#kit/base/memoize.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { byName, type ListedRow } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -19,9 +20,12 @@ const paddedNames = cachedRows(
   { compare: byName },
 );
 
-/** These ranks of listed actors, by name. */
-export async function inNameOrder(ctx: Reader, ranks: readonly number[]): Promise<number[]> {
-  const all = (await paddedNames(ctx)).map((row) => row.rank);
+const ranksOf = memoize((rows: readonly NamedRow[]): readonly number[] => rows.map((row) => row.rank));
+
+/** These ranks of listed actors, by name; without any, all. */
+export async function inNameOrder(ctx: Reader, ranks?: readonly number[]): Promise<readonly number[]> {
+  const all = ranksOf(await paddedNames(ctx));
+  if (!ranks) return all;
   const wanted = new Set(ranks);
   return all.filter((rank) => wanted.has(rank));
 }

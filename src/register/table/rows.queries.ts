@@ -5,6 +5,7 @@ import { isId } from '#kit/base/ids.ts';
 import { type AreaState, hasArea } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { idList } from '#kit/db/parameters.ts';
+import type { CellValue } from '#kit/fields/field.ts';
 import type { Recipient } from '#kit/lists/list.ts';
 import { contactKeys, isContactKey } from '../contacts/cells.rules.ts';
 import { readContacts } from '../contacts/queries.ts';
@@ -12,10 +13,11 @@ import { lastReminders } from '../contacts/sent-mail.queries.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
-import { actorFields, storedActors } from '../fields/queries.ts';
+import { actorFields, someStoredValues, storedActors } from '../fields/queries.ts';
 import { figureDependencies } from '../figure-data/cache.queries.ts';
 import { isMembershipKey, membershipKeyYear, reminderColumn } from '../memberships/cells.rules.ts';
 import { membershipRows, membershipYears, withMemberships } from '../memberships/queries.ts';
+import { isShippedKey } from '../model/shipped-fields.rules.ts';
 import { listClaimants } from '../updates/claimants.queries.ts';
 import { isFigure, tableFields } from './columns.rules.ts';
 import { withFigures } from './figures.queries.ts';
@@ -40,7 +42,16 @@ export async function readActors(
   which: { readonly ids: readonly string[] } | { readonly ranks: readonly number[] },
   keys: readonly string[],
 ): Promise<StoredActor[]> {
-  let actors = await storedActors(ctx, which);
+  return withLinkedValues(ctx, await storedActors(ctx, which), keys);
+}
+
+/** Adds the values that are not stored with an actor. */
+async function withLinkedValues(
+  ctx: TableReader,
+  stored: StoredActor[],
+  keys: readonly string[],
+): Promise<StoredActor[]> {
+  let actors = stored;
   if (actors.length === 0) return actors;
   const years = [...new Set(keys.flatMap((key) => membershipKeyYear(key) ?? []))];
   if (keys.includes('member') || keys.some(isMembershipKey))
@@ -103,6 +114,8 @@ export async function listedIds(
 }
 
 const batchSize = 500;
+/** Where only some values of each actor are read. */
+const valuesBatchSize = 1000;
 
 /** The actors with these ranks, in that order. */
 export async function* actorBatches(
@@ -120,25 +133,34 @@ export async function* actorBatches(
 /** The listed actors that meet `condition`, with only these values. */
 async function readValues(
   ctx: Reader,
+  those: Those,
   condition: RawBuilder<unknown>,
   keys: readonly string[],
   year: number,
 ): Promise<StoredActor[]> {
-  const { rows } = await sql<{ rank: number }>`select rank from register.actor
-    where state = 'listed' and ${owned(ctx)} and ${condition}`.execute(ctx.db);
+  // Sirene's bracket of headcount is found by the SIREN.
+  const read = [...keys.filter(isStoredKey), ...(keys.some(isFigure) ? ['siren'] : [])];
+  const { rows } = await sql<{ ids: string[] }>`select to_json(array(select id from register.actor
+    where state = 'listed' and ${owned(ctx)} and ${those('id')} and ${condition} order by id)) as ids`.execute(
+    ctx.db,
+  );
+  const ids = rows[0]?.ids ?? [];
   const reader = { db: ctx.db, territory: ctx.territory, now: () => new Date(Date.UTC(year, 6)) };
-  const ranks = rows.map((row) => row.rank);
   const kept = keys.flatMap((key) => (headcountYear(key) === null ? key : [key, sireneKey(key)]));
   const slim: StoredActor[] = [];
-  for await (const actors of actorBatches(reader, ranks, keys))
-    for (const { id, rank, values } of actors)
-      slim.push({
-        id,
-        slug: '',
-        rank,
-        values: Object.fromEntries(kept.map((key) => [key, values[key] ?? null])),
-      });
+  for (let from = 0; from < ids.length; from += valuesBatchSize) {
+    const stored = await someStoredValues(ctx, ids.slice(from, from + valuesBatchSize), read);
+    for (const actor of await withLinkedValues(reader, stored, keys)) {
+      const values: Record<string, CellValue> = {};
+      for (const key of kept) values[key] = actor.values[key] ?? null;
+      slim.push({ id: actor.id, slug: '', rank: actor.rank, values });
+    }
+  }
   return slim;
+}
+
+function isStoredKey(key: string): boolean {
+  return isShippedKey(key) || key.startsWith('col_');
 }
 
 type Values = (ctx: Reader, keys: readonly string[], year: number) => Promise<readonly StoredActor[]>;
@@ -146,7 +168,7 @@ type Values = (ctx: Reader, keys: readonly string[], year: number) => Promise<re
 function cachedValues(reloadOn: readonly string[], condition: RawBuilder<unknown> = sql`true`): Values {
   return cachedRows(
     (ctx: Reader, those: Those, keys: readonly string[], year: number) =>
-      readValues(ctx, sql`${those('id')} and ${condition}`, keys, year),
+      readValues(ctx, those, condition, keys, year),
     {
       ...figureDependencies,
       reloadOn: [...(figureDependencies.reloadOn ?? []), ...reloadOn],
@@ -154,6 +176,13 @@ function cachedValues(reloadOn: readonly string[], condition: RawBuilder<unknown
     },
   );
 }
+
+/** They depend on no other actor. A view may filter, sort and group by several. */
+const storedValues: Values = cachedRows(
+  (ctx: Reader, those: Those, keys: readonly string[], year: number) =>
+    readValues(ctx, those, sql`true`, keys, year),
+  { limit: 10 },
+);
 
 function hasRowIn(table: string): RawBuilder<unknown> {
   return sql`id in (select coalesce(a.survivor_id, a.id) from ${sql.id('register', table)} as t
@@ -163,8 +192,11 @@ function hasRowIn(table: string): RawBuilder<unknown> {
 const [plainValues, valuesWithMembers] = [cachedValues([]), cachedValues(['membership'])];
 
 /** Every listed actor with only these values, to filter and sort by. */
-export const columnValues: Values = (ctx, keys, year) =>
-  (keys.includes('member') || keys.some(isMembershipKey) ? valuesWithMembers : plainValues)(ctx, keys, year);
+export const columnValues: Values = (ctx, keys, year) => {
+  if (keys.every(isStoredKey)) return storedValues(ctx, keys, year);
+  const hasMembers = keys.includes('member') || keys.some(isMembershipKey);
+  return (hasMembers ? valuesWithMembers : plainValues)(ctx, keys, year);
+};
 
 /** The same for those that ever had a membership, a contact or a mailing, which may be few among many. */
 export const memberValues: Values = cachedValues(['membership'], hasRowIn('membership'));
