@@ -12,8 +12,9 @@ import {
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { RegisterTables } from '../model/tables.ts';
 import { storeSource } from '../sources/actions.ts';
+import type { EditPlan } from './edit-plan.rules.ts';
 import { standingValues, survivorsValues } from './values.queries.ts';
-import { addsUp, shownColumns, shownValue } from './values.rules.ts';
+import { addsUp, type Standing, shownColumns, shownValue, withoutDistrict } from './values.rules.ts';
 
 export interface NewValue {
   /** Given where a decision must know the value it entered. */
@@ -104,6 +105,10 @@ export async function showValues(tx: Tx, actorIds: readonly string[]): Promise<v
     const columns = shownColumns(values, choices);
     return columns === null ? [] : [{ id, ...columns }];
   });
+  await storeShown(tx, shown);
+}
+
+async function storeShown(tx: Tx, shown: readonly (ActorColumns & { readonly id: string })[]): Promise<void> {
   for (let from = 0; from < shown.length; from += atOnce) {
     const some = shown.slice(from, from + atOnce);
     const update = sql`update register.actor as a set ${assignments} from ${actorRows(some)}
@@ -200,6 +205,48 @@ export async function enterFacts(
   await showValues(tx, actors);
 }
 
+interface ActorEdit extends EditPlan {
+  readonly actorId: string;
+  /** As read under the lock. */
+  readonly standing: Standing;
+}
+
+/** Enters and pins the values of one edit, without reading them back. Answers the columns that the actor now shows. */
+export async function enterEdit(
+  tx: Tx,
+  { actorId, standing, entered, withdrawn }: ActorEdit,
+  origin: ValuesOrigin & { readonly mandateId: string },
+): Promise<ActorColumns | null> {
+  const { mandateId, at, sourceId } = origin;
+  const lastRank = standing.values.reduce((last, one) => Math.max(last, one.rank), 0);
+  const added = entered.map((one, place) => ({
+    ...one,
+    id: newId(at),
+    rank: lastRank + 1 + place,
+    actorId,
+    sourceId,
+    line: null,
+  }));
+  const pinned = added.filter((one) => !addsUp(one.field));
+  await withdrawValues(
+    tx,
+    withdrawn.map((one) => one.id),
+    mandateId,
+    at,
+  );
+  await storeValues(tx, added, origin);
+  await storeChoices(tx, pinned, mandateId, at);
+  const columns = shownColumns(
+    [
+      ...standing.values.filter((one) => !withdrawn.includes(one)),
+      ...added.map((one) => ({ ...one, content: withoutDistrict(one.content) })),
+    ],
+    new Map([...standing.choices, ...pinned.map(({ field, id }) => [field, id] as const)]),
+  );
+  if (columns) await storeShown(tx, [{ id: actorId, ...columns }]);
+  return columns;
+}
+
 async function chooseAgainstRule(
   tx: Tx,
   facts: readonly NewFact[],
@@ -214,6 +261,15 @@ async function chooseAgainstRule(
     const values = (own?.values ?? []).filter((one) => one.field === field);
     return shownValue(values, own?.choices.get(field) ?? null)?.value.id !== id;
   });
+  await storeChoices(tx, chosen, mandateId, at);
+}
+
+async function storeChoices(
+  tx: Tx,
+  chosen: readonly Pick<NewFact, 'id' | 'actorId' | 'field'>[],
+  mandateId: string,
+  at: Date,
+): Promise<void> {
   if (chosen.length === 0) return;
   const rows = chosen.map(({ id, actorId, field }) => ({
     id: newId(at),

@@ -14,7 +14,13 @@ import { legalStandings } from '#sirene/public.ts';
 import { planEdit } from '../actors/edit-plan.rules.ts';
 import { knownActorsUnderLock, takenSlugs } from '../actors/lookup.queries.ts';
 import { type KnownActor, nameKey } from '../actors/name-index.rules.ts';
-import { enterFacts, showValues, storeActors, withdrawValues } from '../actors/values.actions.ts';
+import {
+  enterEdit,
+  showValues,
+  storeActors,
+  storeValues,
+  type ValuesOrigin,
+} from '../actors/values.actions.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { type ShownFacts, shownColumns } from '../actors/values.rules.ts';
 import { newSlug } from '../core/actor.rules.ts';
@@ -23,7 +29,7 @@ import type { Reader } from '../core/territory.queries.ts';
 import { storeArchived } from '../fields/archive.actions.ts';
 import { changedCells } from '../fields/change.rules.ts';
 import { storeChange } from '../fields/history.actions.ts';
-import { storedActors } from '../fields/queries.ts';
+import { isColumnKey, storedActors, valuesInRow } from '../fields/queries.ts';
 import { writeFields } from '../fields/values.actions.ts';
 import type { FieldValue } from '../model/actor-fields.rules.ts';
 import { sameSource, storeSource } from '../sources/actions.ts';
@@ -122,13 +128,9 @@ export async function saveActor(
       if (refusals.length > 0) return refuse(...refusals);
 
       const source = sourceOf(cited);
-      const origin = {
-        // Only a new actor's row needs it before `enterFacts` stores it.
-        sourceId: actor.profile ? '' : await storeSource(tx, source, at),
-        mark: source.mark,
-        readOn: source.readOn,
-      };
-      const { entered, withdrawn } = planEdit(actor.standing, wanted, origin);
+      const { mark, readOn } = source;
+      const plan = planEdit(actor.standing, wanted, { sourceId: sourceId ?? '', mark, readOn });
+      const { entered, withdrawn } = plan;
       const ownKeys = actor.fields
         .filter(
           (field) =>
@@ -138,19 +140,17 @@ export async function saveActor(
         .map((field) => field.key);
       const fields = [...new Set([...[...entered, ...withdrawn].map((one) => one.field), ...ownKeys])];
       if (fields.length === 0) return refuse({ field: null, code: 'NOTHING_CHANGED' });
-      const { id, slug } = actor.profile ?? (await createActor(tx, acting.organisationId, entered, at));
-      const withdrawnIds = withdrawn.map((one) => one.id);
-      await withdrawValues(tx, withdrawnIds, acting.id, at);
-      const facts = entered.map(({ field, content }) => ({
-        id: newId(at),
-        actorId: id,
-        field,
-        content,
-        source,
-        sourceId,
-      }));
-      await enterFacts(tx, facts, { mandateId: acting.id, at, shown: actor.profile ? 'pinned' : 'by rule' });
-      if (facts.length === 0) await showValues(tx, [id]);
+      const origin = {
+        sourceId: sourceId ?? (entered.length > 0 ? await storeSource(tx, source, at) : ''),
+        mark,
+        readOn,
+        importId: null,
+        mandateId: acting.id,
+        at,
+      };
+      const { id, slug } = actor.profile ?? (await createActor(tx, acting.organisationId, entered, origin));
+      const columns =
+        actor.profile && (await enterEdit(tx, { ...plan, actorId: id, standing: actor.standing }, origin));
       const hasOwnKinds = actor.fields.some(
         ({ key, choices }) => key === 'kind' && choices.some((one) => one.parent),
       );
@@ -158,7 +158,12 @@ export async function saveActor(
         .filter((key) => key !== 'kind' || hasOwnKinds)
         .map((key) => ({ actorId: id, key, value: own.values.get(key) ?? null }));
       await writeFields(tx, ctx, edits, { acting, at, source });
-      const [after] = await storedActors(reader, { ids: [id] });
+      // Most edits change nothing but columns, and need not read the actor again.
+      const isPlain = !hasOwnKinds && fields.every(isColumnKey) && edits.length === 0;
+      const [after] =
+        columns && isPlain
+          ? [{ id, values: { ...actor.stored.values, ...valuesInRow(columns) } }]
+          : await storedActors(reader, { ids: [id] });
       const added = actor.profile ? [] : [{ actorId: id, key: 'added', before: null, value: 'yes' }];
       const cells = [...added, ...changedCells(actor.fields, actor.stored, found(after))];
       const changeId = cells.length > 0 ? newId(at) : null;
@@ -171,12 +176,19 @@ export async function saveActor(
 async function createActor(
   tx: Tx,
   territoryId: string,
-  values: readonly FieldValue[],
-  at: Date,
+  entered: readonly FieldValue[],
+  origin: ValuesOrigin,
 ): Promise<Pick<SavedActor, 'id' | 'slug'>> {
+  const values = entered.map((one) => ({ ...one, sourceId: origin.sourceId }));
   const columns = present(shownColumns(values, new Map()), 'a form without faults gives a name and a kind');
-  const actor = { id: newId(at), slug: newSlug(columns.name, await takenSlugs(tx)), columns };
+  const actor = { id: newId(origin.at), slug: newSlug(columns.name, await takenSlugs(tx)), columns };
   await storeActors(tx, territoryId, [actor]);
+  await storeValues(
+    tx,
+    values.map(({ field, content }) => ({ actorId: actor.id, field, content, line: null })),
+    origin,
+  );
+  await showValues(tx, [actor.id]);
   return actor;
 }
 

@@ -64,7 +64,7 @@ export function placeKey({ actorId, key }: CellPlace): string {
 export function changedCells(
   fields: readonly Field[],
   before: Pick<StoredActor, 'values'>,
-  after: StoredActor,
+  after: Pick<StoredActor, 'id' | 'values'>,
 ): ChangedCell[] {
   return fields
     .map((field) => ({
