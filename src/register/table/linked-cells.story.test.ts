@@ -103,7 +103,10 @@ onPeople(
     assert.deepEqual(await terms(), ['Delta 5000 false']);
 
     await importAgain(lead, (text) =>
-      text.replace('01 99 00 12 34', '01 99 00 56 78').replace(',12,', ',6-9,'),
+      text
+        .replace('01 99 00 12 34', '01 99 00 56 78')
+        .replace(',12,', ',6-9,')
+        .replace(/zqmark@exemple\.invalid(?=,01)/, 'zqmark@'),
     );
     assert.deepEqual(await contacts(), [',zqmark@exemple.invalid,01 99 00 56 78']);
     assert.deepEqual(

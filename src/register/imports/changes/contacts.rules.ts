@@ -21,10 +21,14 @@ export function withoutContact(row: PlannedRow, columns: readonly MappedColumn[]
     const column = columns[index];
     return column && index < end && isRead(column) && !isContactColumn(column) ? cell : '';
   });
+  const headings = columns.filter(isContactColumn).map((column) => column.heading);
   const remarks = row.remarks.map((remark) => {
     if (isContactKey(remark.edit?.key ?? '')) return { code: 'CONTACT' as const };
     const { text: _text, contact: _contact, ...rest } = remark;
-    return isShifted || remark.code === 'CONTACT' || remark.code === 'EMAIL_UNREAD' ? rest : remark;
+    const quotesContact = headings.some((heading) => remark.text?.startsWith(`${heading} : `));
+    return isShifted || quotesContact || remark.code === 'CONTACT' || remark.code === 'EMAIL_UNREAD'
+      ? rest
+      : remark;
   });
   return { ...row, cells, remarks };
 }

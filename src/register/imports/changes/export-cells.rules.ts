@@ -1,4 +1,5 @@
 // Which cells of an export were edited. A field may stand in several columns: `/acteurs.csv` has codes and French names.
+import { languages } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { type CellValue, valueList } from '#kit/fields/field.ts';
@@ -142,6 +143,8 @@ export function cellRemarks(
       .map(({ index }) => cells[index] ?? '')
       .join(' ')
       .trim();
+  if (now === null && languages.some((lang) => (field.standIn?.(actor, lang) || null) === textIn(groups[0])))
+    return [];
   // A bracket is exported in a column of its own, so its headcount's cell is blank.
   if (headcountYear(key) !== null && !isExact(now) && textIn(groups[0]) === '') return [];
   const all = groups.map((group) => ({ group, read: readGroup(field, group, cells, now, isUnedited) }));
