@@ -177,7 +177,8 @@ test('no role finds a dead link or text from the example on that instance', asyn
     const found = await crawl(name, window.fetch, {
       perShape: name === 'Anna' ? 2 : 1,
       english: users.has(name),
-      ownText: /,2014,| 2014 (?=création|en émergence)|en juin 2014|Poool\/FrenchTech/,
+      ownText:
+        /,2014,|"col_\d+":"2014"|concours : 2014| 2014 (?=création|en émergence)|en juin 2014|Poool\/FrenchTech/,
     });
     assert.ok(found.visited.length > 100, `${name} reached ${found.visited.length} addresses`);
     problems.push(...found.problems);

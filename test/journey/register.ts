@@ -46,7 +46,7 @@ export async function importActors(journey: Journey): Promise<void> {
 
   const visitor = await journey.user('Visitor');
   await visitor.open('/');
-  await visitor.follow(/^(Les a|A)cteurs$/);
+  await visitor.follow('Voir l’annuaire');
   visitor.sees(`${isReal ? 86 : 3} organisations`);
 }
 
