@@ -8,10 +8,12 @@ import { confirmClaimant, openLink } from '../../test/harness/claim-steps.ts';
 import { addFact, importFacts } from '../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
+import { createSurvey } from '../../test/harness/survey-steps.ts';
 import { openDraft, territoryLead } from '../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../test/harness/visitor.ts';
 import { filled } from '../../test/harness/wording.ts';
 import { onPeople, story, type World } from '../../test/harness/world.ts';
+import { cohortWords } from './cohorts/messages.ts';
 import { cohortHash } from './cohorts/snapshot.rules.ts';
 import { type CohortMember, handTrack } from './core/cohort.rules.ts';
 import { findCohort, listCohorts } from './public.ts';
@@ -149,7 +151,7 @@ onPeople(
     );
     const [published] = JSON.parse((await visitor.get('/champions/cohortes.json')).body).cohorts;
     assert.deepEqual([published.selected, published.undecided, published.examined], [2, 1, 5]);
-    assert.ok(shown.text.includes(published.hash));
+    assert.ok(shown.root.querySelector('details.fingerprint')?.text.includes(published.hash));
     const table: Record<string, string>[] = parse((await visitor.get('/champions/cohortes.csv')).body, {
       columns: true,
       bom: true,
@@ -455,7 +457,14 @@ onPeople('the team sees what is missing, then picks and sets aside by hand', asy
   const rules = await writeRules(lead, 'Promotion', byTurnover);
   const missing = rules.row(missingWords.title, '2025');
   missing.cell(missingWords.settles).is('1');
-  (await lead.follow(missing, missingWords.survey)).shows(filled(invitationWords.counts, 0, 1));
+  await createSurvey(lead, { year: '2026' });
+  const advice = async () => (await lead.get(rules.path)).row(missingWords.title, '2025');
+  const creation = await lead.follow(await advice(), filled(missingWords.createSurvey, 2025));
+  assert.deepEqual(creation.field('year').values, ['2025']);
+  const survey = await createSurvey(lead, {}, '?annee=2025');
+  const invitation = await lead.follow(await advice(), filled(missingWords.sendSurvey, 2025));
+  invitation.shows(filled(invitationWords.counts, 0, 1));
+  assert.deepEqual(invitation.field('campaign').values, [survey.split('/').at(-1)]);
   assert.equal((await lead.follow(missing, missingWords.import)).status, 200);
   assert.equal(rowsOf(await lead.get(`${rules.path}?manque=turnover`)).length, 1);
 
@@ -484,6 +493,10 @@ onPeople('the team sees what is missing, then picks and sets aside by hand', asy
   for (const rest of ['.csv', '/decision?selection=tout'])
     assert.equal((await neighbour.get(rules.path + rest)).status, 404);
 
+  (await follow(lead, await lead.get(rules.path), w.publish.fr)).shows(
+    cohortWords.publishLead,
+    'Prix <b>2025</b>',
+  );
   const { path } = await publishCohort(lead, await lead.get(rules.path));
   await decide('selection=tout', 'rules', '');
   (await reader.get(`${path}/verification`)).notice('success');

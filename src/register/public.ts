@@ -104,6 +104,10 @@ export {
 } from './search/list.queries.ts';
 export { stemOf } from './search-index/french-stem.rules.ts';
 export { searchWords, wordsOf } from './search-index/words.rules.ts';
+export { sourceName } from './sources/name.rules.ts';
+export { campaignPath, surveysPath } from './survey/campaign.rules.ts';
+export { readCampaigns } from './survey/queries.ts';
+export type { Campaign } from './survey/questions.rules.ts';
 export { type SurveyResults, surveyResults } from './survey/results.queries.ts';
 export { columnValues } from './table/rows.queries.ts';
 export { isClaimConfirmed } from './updates/claimants.queries.ts';

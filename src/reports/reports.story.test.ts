@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
 import { domains } from '#register/public.ts';
@@ -14,11 +15,13 @@ import { answerSurvey, createSurvey, downloadLinks } from '../../test/harness/su
 import { territoryLead } from '../../test/harness/territories.ts';
 import type { Visitor } from '../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../test/harness/world.ts';
+import { cohortBefore, cohortOfYear } from './content/cohorts.rules.ts';
 import { measureNames, measureWords } from './content/messages.ts';
 import { sectionTitles } from './core/messages.ts';
 import type { Content } from './core/rules.ts';
 import { editRefusals, editWords as w } from './editing/messages.ts';
 import { readingWords } from './reading/messages.ts';
+import { noteParagraphs } from './reading/wording.component.ts';
 
 const team = '/territoire/rapports';
 const inAll = measureWords.inAll.fr(measureWords.jobs.fr);
@@ -48,7 +51,10 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
     reportCard(stale, 'Emplois'),
     /30 pour 2 organisations, chiffres de 2025 2024 : 8 \(pour 1 organisation, chiffres de 2024, recalculé\).*2 sur 6/,
   );
-  stale.lacks(readingWords.unknown);
+  stale.lacks(readingWords.unknown, '%)');
+  assert.ok(reportCard(stale, 'Emplois').includes(measureWords.onlyOneComparable.fr.replace(/\s/g, ' ')));
+  assert.equal(stale.root.querySelector('#jobs h2')?.text, measureWords.jobs.fr);
+  stale.notice('info').shows(sectionTitles.cohort, w.whyLeftOut.fr.cohort);
   stale.notice('info').shows('Chiffre d’affaires', measureNames.sectors.fr[0], w.noData);
   assert.equal(stale.root.querySelector('#funding, #members, #survey'), null);
   assert.ok(stale.text.includes(w.whyLeftOut.fr.events) && !stale.text.includes(w.whyLeftOut.fr.jobs));
@@ -72,7 +78,7 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   );
   assert.match(
     reportCard(next, 'Emplois'),
-    /constant \(2 organisations\).* de 30 en 2025 à 42 \(\+40 %\) en 2026/,
+    /constant \(2 sur 4 organisations\).* de 30 en 2025 à 42 \(\+40 %\) en 2026/,
   );
   assert.ok(!next.text.includes(w.whyLeftOut.fr.companies));
   const home = async () =>
@@ -196,6 +202,11 @@ onPeople('a report counts members, events, survey answers and the cohort', async
   const { action, fields } = (await lead.get(`${team}/2025/modifier`)).form(w.save.fr);
   assert.doesNotMatch((await lead.post(action, { ...fields, 'show-2025-question_2': '' })).text, /Embauches/);
 
+  assert.equal(report.root.querySelector('#jobs h2')?.text, sectionTitles.jobs.fr);
+  assert.equal(report.root.querySelector('#goals h2')?.text, 'Objectifs');
+  const yearOfPublication = await draftReport(lead, 2027);
+  assert.match(yearOfPublication.text, /Entrées Alpha/);
+
   await importFacts(lead, 'Nom;CA 2026\nAlpha;2 M€\nBeta;8 M€\n');
   await publishCohort(
     lead,
@@ -222,16 +233,25 @@ onPeople('a report has the territory’s own sectors, kinds and colour, and noth
   const list =
     'Nom;Type;Secteur\nAlpha;Deeptech;FinTech\nBeta;PME;FinTech\nGamma;PME;Santé\nDelta;Start-up;\n';
   await confirmImport(lead, await judgeList(lead, list));
-  await importFacts(lead, 'Nom;Effectif 2026\nAlpha;12\n');
+  await importFacts(lead, 'Nom;Effectif 2026\nAlpha;12\n', {
+    title: 'ent.csv',
+    publisher: 'Tech Littoral',
+    url: '',
+  });
   const preview = await draftReport(lead, 2026);
   assert.match(reportCard(preview, measureNames.sectors.fr[0]), /3 sur 4 FinTech 2 Santé 1 /);
   assert.match(reportCard(preview, measureNames.kinds.fr[0]), /PME 2 .*Deeptech 1 /);
-  preview.lacks(readingWords.unknown, domains.finance);
+  preview.lacks(readingWords.unknown, domains.finance, 'ent.csv');
+  assert.match(reportCard(preview, 'Emplois'), /Liste de Tech Littoral/);
   const table = await lead.follow(preview.notice('info'), w.remedies.fr.table);
   assert.equal(table.status, 200);
   await publishReport(lead, preview);
   const { rows } = await sql<{ content: Content }>`select content from reports.edition`.execute(world.ctx.db);
   assert.equal(rows[0]?.content.colour, '#7a1f5c');
+  const [companies = '', jobs = ''] = noteParagraphs(rows[0].content, 'fr');
+  assert.equal(companies.split(measureWords.companyKinds.fr).length, 2, 'a shared perimeter is printed once');
+  assert.match(companies, /\[1\].*\[2\].*\[3\].*3 sur 4/);
+  assert.match(jobs, /\[4\].*Périmètre.*Source.*Couverture/);
   const reader = world.visitor();
   for (const path of ['/rapports-annuels/2026', '/acteurs/tableau', '/territoire/presse']) {
     const shown = await reader.get(path);
@@ -239,4 +259,18 @@ onPeople('a report has the territory’s own sectors, kinds and colour, and noth
     for (const part of shown.root.querySelectorAll('main table, .report-bars'))
       assert.ok(!part.text.includes(domains.finance.fr), path);
   }
+});
+
+test('a cohort belongs to the year of its publication, or else to that of its reference date', () => {
+  const cohort = (asOf: string, published: string) => ({ asOf, publishedAt: new Date(published) });
+  const latest = cohort('2025-12-31', '2026-12-29T10:00:00Z');
+  const sameYear = cohort('2025-12-31', '2026-03-01T10:00:00Z');
+  const first = cohort('2023-12-31', '2024-02-01T10:00:00Z');
+  const cohorts = [latest, sameYear, first];
+  assert.deepEqual(
+    [2027, 2026, 2025, 2024, 2022].map((year) => cohortOfYear(cohorts, year)),
+    [undefined, latest, latest, first, undefined],
+  );
+  assert.equal(cohortBefore(cohorts, latest), first);
+  assert.equal(cohortBefore(cohorts, first), undefined);
 });

@@ -16,7 +16,7 @@ export const championsDataFiles: readonly OpenDataset[] = [
     lacks: [
       { fr: 'les rangs et les chiffres des entreprises', en: 'the companies’ ranks and figures' },
       {
-        fr: 'les entreprises non retenues et celles dont le résultat reste indéterminé',
+        fr: 'les entreprises non retenues et les entreprises indécises',
         en: 'companies that were not selected or whose result is undecided',
       },
     ],

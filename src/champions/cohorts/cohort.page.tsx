@@ -11,6 +11,7 @@ import { found } from '#kit/http/stop.ts';
 import { streamOf } from '#kit/http/stream-of.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
@@ -69,9 +70,6 @@ export const showCohort: Screen = async (visit) => {
           <Fact term={w.year}>{cohort.year}</Fact>
           <Fact term={w.publishedOn}>{formatDay(cohort.publishedAt, lang)}</Fact>
           <Fact term={w.version}>{cohort.ruleVersion}</Fact>
-          <Fact term={w.hash}>
-            <code>{cohort.hash}</code>
-          </Fact>
           {cited && (
             <Fact term={w.figure}>
               <a href={visit.href(figureAddress(cited.indicator, cited.figure))}>{w.figureLink}</a>
@@ -101,6 +99,7 @@ export const showCohort: Screen = async (visit) => {
         />
         <ChangesSection visit={visit} changes={await cohortChanges(ctx, cohort)} />
         <RulesSection visit={visit} rules={await publicRules(ctx, cohort)} />
+        <Fingerprint lang={lang} sha256={cohort.hash} />
       </>
     ),
   });
@@ -127,10 +126,8 @@ export const showRecomputation: Screen = async (visit) => {
         <dl class="facts">
           <Fact term={w.version}>{cohort.ruleVersion}</Fact>
           <Fact term={w.formulas}>{formulaVersion}</Fact>
-          <Fact term={w.hash}>
-            <code>{cohort.hash}</code>
-          </Fact>
         </dl>
+        <Fingerprint lang={visit.lang} sha256={cohort.hash} />
       </>
     ),
   });

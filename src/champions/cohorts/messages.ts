@@ -57,12 +57,12 @@ export const cohortWords = {
   publisher: { fr: 'Publiée par', en: 'Published by' },
   publishedOn: { fr: 'Publiée le', en: 'Published on' },
   publishLead: {
-    fr: 'Les règles, le nombre et les noms des entreprises retenues deviennent publics et ne sont plus modifiables. Leurs chiffres non confidentiels s’affichent sur le site. Les motifs restent privés : chaque entreprise peut consulter les siens avec son lien personnel.',
-    en: 'The rules become public, along with the number and names of the selected companies. None of these can be changed afterwards. The companies’ non-confidential figures appear on the site. The reasons for each result stay private: each company can see its own through its personal link.',
+    fr: 'Les règles, le nombre et les noms des entreprises retenues deviennent publics et ne sont plus modifiables. Leurs chiffres non confidentiels s’affichent sur le site. Pour chacune, le public lit sa voie de sélection ou, si c’est un choix de l’équipe, le motif que vous avez saisi. Le détail des évaluations et les motifs des entreprises écartées, non retenues ou indécises ne sont pas publics : chaque entreprise peut lire les siens avec son lien personnel.',
+    en: 'The rules become public, along with the number and names of the selected companies. None of these can be changed afterwards. The companies’ non-confidential figures appear on the site. For each one, the public sees its track or, if the team picked it, the reason that you entered. Detailed evaluations, and the reasons for companies that are set aside, not selected or undecided, are not public: each company can read its own through its personal link.',
   },
   undecidedLeftOut: {
-    fr: 'Entreprises au résultat indéterminé, qui ne seront pas retenues : ',
-    en: 'Companies with an undecided result, which will not be selected: ',
+    fr: 'Entreprises indécises, qui ne seront pas retenues : ',
+    en: 'Undecided companies, which will not be selected: ',
   },
   members: { fr: 'Entreprises retenues', en: 'Selected companies' },
   membersNote: { fr: 'Par ordre alphabétique.', en: 'In alphabetical order.' },
@@ -78,7 +78,6 @@ export const cohortWords = {
   entered: { fr: 'Entrées', en: 'Added' },
   left: { fr: 'Sorties', en: 'Removed' },
   sameMembers: { fr: 'Les entreprises sont les mêmes.', en: 'The companies are the same.' },
-  hash: { fr: 'Empreinte SHA-256', en: 'SHA-256 checksum' },
   figure: { fr: 'Chiffre à citer dans une candidature', en: 'Figure to cite in an application' },
   figureLink: { fr: 'Définition, périmètre et source', en: 'Definition, scope and source' },
   citeHint: {

@@ -21,8 +21,8 @@ export const selectionWords = {
     en: 'Add a track to select companies.',
   },
   toComplete: {
-    fr: 'Certains seuils ou nombres de places ne sont pas connus, ou varient selon la source. Le résultat des entreprises concernées reste indéterminé. Complétez les règles, ou simulez d’autres seuils.',
-    en: 'Some thresholds or numbers of places are not known or vary by source, so the result is undecided for the companies affected. Complete the rules, or use “Try other thresholds”.',
+    fr: 'Certains seuils ou nombres de places ne sont pas connus, ou varient selon la source. Les entreprises concernées restent indécises. Complétez les règles, ou simulez d’autres seuils.',
+    en: 'Some thresholds or numbers of places are not known or vary by source, so the companies affected stay undecided. Complete the rules, or use “Try other thresholds”.',
   },
   sameSiren: {
     fr: 'Des entreprises retenues ont le même SIREN. Fusionnez-les dans l’annuaire, sinon elles compteront deux fois : ',
@@ -51,8 +51,8 @@ export const selectionWords = {
   },
   pick: { fr: 'Retenir', en: 'Pick' },
   pickHint: {
-    fr: 'En plus des places prévues. Le motif sera public, avec la promotion.',
-    en: 'In addition to the places in the rules. The reason will be public, with the cohort.',
+    fr: 'En plus des places prévues. Le motif sera public, avec la promotion, sauf si les règles retiennent aussi cette entreprise.',
+    en: 'In addition to the places in the rules. The reason will be public, with the cohort, unless the rules also select this company.',
   },
   setAside: { fr: 'Écarter', en: 'Set aside' },
   setAsideHint: {

@@ -5,12 +5,12 @@ import { isOffered } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import type { Field } from '#register/public.ts';
+import { type Campaign, campaignPath, type Field, readCampaigns, surveysPath } from '#register/public.ts';
 import { ruleSetPath } from '../core/paths.rules.ts';
 import { metrics } from '../metrics/catalogue.rules.ts';
 import type { RuleSet } from '../rule-sets/rule-set.rules.ts';
 import { missingFactName, missingWords } from './missing-facts.messages.ts';
-import { type MissingFact, missingFactsOf } from './missing-facts.rules.ts';
+import { type MissingFact, missingFactsOf, yearsNeeded } from './missing-facts.rules.ts';
 import { tableKeys } from './queries.ts';
 import type { Run } from './run.rules.ts';
 
@@ -40,19 +40,55 @@ function isAskedInSurveys({ metric, column }: MissingFact): boolean {
   return column !== null || ['turnover', 'headcount', 'raised'].includes(metric);
 }
 
-type Remedy = readonly [label: 'table' | 'survey' | 'import' | 'assess', path: string];
+type Remedy = readonly [label: string, path: string];
 
-function remediesFor(fact: MissingFact, column: string | null, keys: ReadonlyMap<string, number>): Remedy[] {
+interface Surveys {
+  /** The latest year first. */
+  readonly campaigns: readonly Campaign[];
+  readonly today: string;
+  /** The rule set's last closed financial year. */
+  readonly year: number;
+  readonly fields: readonly Field[];
+  /** By company, its key in the team's table. */
+  readonly keys: ReadonlyMap<string, number>;
+}
+
+/** A survey asks for the figures of one year, and for an own column only if one of its questions fills it. */
+function surveyRemedies(fact: MissingFact, surveys: Surveys, lang: Lang): Remedy[] {
+  if (!isAskedInSurveys(fact)) return [];
+  const { campaigns, today, year, fields, keys } = surveys;
+  const w = inLang(missingWords, lang);
   const rows = [...fact.companies].map((id) => keys.get(id));
-  const survey =
+  const isOpen = (campaign: Campaign): boolean => campaign.closesOn >= today;
+  const send = (campaign: Campaign): Remedy => [
+    w.sendSurvey(campaign.year),
     rows.length <= invitedMax
-      ? `${tablePath}/selection/enquete?selection=lignes&ligne=${rows.join('_')}`
-      : '/territoire/enquetes/nouvelle';
+      ? `${tablePath}/selection/enquete?selection=lignes&ligne=${rows.join('_')}&enquete=${campaign.id}`
+      : campaignPath(campaign, 'invitations'),
+  ];
+  if (fact.column !== null) {
+    const isOwn = fields.some((one) => one.key === fact.column && one.own);
+    const asking = campaigns
+      .filter(isOpen)
+      .find(({ questions }) => !isOwn || questions.some((one) => one.column === fact.column));
+    return [asking ? send(asking) : [w.notAsked, surveysPath]];
+  }
+  const years = yearsNeeded(fact, year);
+  return (years.length > 0 ? years : [year]).map((wanted): Remedy => {
+    const campaign = campaigns.find((one) => one.year === wanted);
+    if (!campaign) return [w.createSurvey(wanted), `${surveysPath}/nouvelle?annee=${wanted}`];
+    return isOpen(campaign) ? send(campaign) : [w.reopenSurvey(wanted), campaignPath(campaign, 'modifier')];
+  });
+}
+
+function remediesFor(fact: MissingFact, surveys: Surveys, lang: Lang): Remedy[] {
+  const w = inLang(missingWords, lang);
+  const column = columnOf(fact, surveys.year, Number(surveys.today.slice(0, 4)));
   const isFigure = fact.column === null && fact.metric !== 'founded';
   const remedies: (Remedy | false)[] = [
-    column !== null && ['table', `${tablePath}?colonne=name&colonne=${column}&${column}-vide=oui`],
-    isAskedInSurveys(fact) && ['survey', survey],
-    ['import', isFigure ? '/acteurs/faits-entreprises/import' : '/acteurs/imports/nouveau'],
+    column !== null && [w.table, `${tablePath}?colonne=name&colonne=${column}&${column}-vide=oui`],
+    ...surveyRemedies(fact, surveys, lang),
+    [w.import, isFigure ? '/acteurs/faits-entreprises/import' : '/acteurs/imports/nouveau'],
   ];
   return remedies.filter((one) => one !== false);
 }
@@ -72,11 +108,12 @@ export async function missingFactsTable(
   const invited = facts.filter((one) => isTeam && isAskedInSurveys(one) && one.companies.size <= invitedMax);
   const keys = await tableKeys(ctx, [...new Set(invited.flatMap((one) => [...one.companies]))]);
   const listPath = ({ key }: MissingFact): string => `${ruleSetPath(ruleSet)}?manque=${key}#resultat`;
-  const thisYear = Number(civilDay(ctx.now()).slice(0, 4));
+  const campaigns = isTeam ? await readCampaigns(ctx) : [];
+  const surveys = { campaigns, today: civilDay(ctx.now()), year: ruleSet.content.year, fields, keys };
   const name = (fact: MissingFact): string => missingFactLabel(fact, ruleSet, fields, lang);
   const remedies = (fact: MissingFact): Remedy[] => {
-    if (metrics[fact.metric].assessed) return [['assess', listPath(fact)]];
-    return isTeam ? remediesFor(fact, columnOf(fact, ruleSet.content.year, thisYear), keys) : [];
+    if (metrics[fact.metric].assessed) return [[w.assess, listPath(fact)]];
+    return isTeam ? remediesFor(fact, surveys, lang) : [];
   };
   const link = (fact: MissingFact, path: string, text: string): VNode => (
     <a href={visit.href(path)}>
@@ -87,7 +124,7 @@ export async function missingFactsTable(
   const fill = (fact: MissingFact): VNode | string => {
     const all = remedies(fact).filter(([, path]) => isOffered(ctx, { path }));
     if (all.length === 0) return w.byTerritories;
-    return <span class="row">{all.map(([label, path]) => link(fact, path, w[label]))}</span>;
+    return <span class="row">{all.map(([label, path]) => link(fact, path, label))}</span>;
   };
   return (
     <DataTable<MissingFact>

@@ -3,6 +3,7 @@ import { memoize } from '#kit/base/memoize.ts';
 import { unmetComparisons } from '../evaluator/condition.rules.ts';
 import { type Decision, whyOf } from '../evaluator/select.rules.ts';
 import { type FactName, type MetricKey, splitFact } from '../metrics/catalogue.rules.ts';
+import { yearsRead } from '../metrics/measure.rules.ts';
 import { everyCriterion } from '../rule-sets/rule-set.rules.ts';
 import { type Run, withVerdict } from './run.rules.ts';
 
@@ -72,6 +73,11 @@ export const missingFactsOf: (run: Run) => readonly MissingFact[] = memoize((run
   }
   return [...tallies.values()].sort((a, b) => b.weight - a.weight || a.key.localeCompare(b.key));
 });
+
+/** The financial years that it is needed for, oldest first. `year` is the last closed one. */
+export function yearsNeeded({ facts }: MissingFact, year: number): number[] {
+  return [...new Set([...facts].flatMap((fact) => yearsRead(fact, year)))].sort((a, b) => a - b);
+}
 
 /** No entry gives a growth from zero. Where that zero is confidential, leaving the company out would tell it. */
 function canBeEntered({ measured }: Run, id: string, fact: FactName): boolean {

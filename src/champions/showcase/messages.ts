@@ -43,7 +43,7 @@ export const showcaseWords = {
   },
   filters: { fr: 'Filtrer les entreprises', en: 'Filter the companies' },
   q: { fr: 'Nom, activité, investisseur', en: 'Name, activity, investor' },
-  domain: { fr: 'Secteur', en: 'Sector' },
+  domain: { fr: 'Domaine', en: 'Sector' },
   commune: { fr: 'Commune', en: 'Town' },
   country: { fr: 'Bureau à l’étranger', en: 'Office abroad' },
   any: { fr: 'Indifférent', en: 'Any' },

@@ -6,6 +6,7 @@ import { download } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import { renderSvg } from '#kit/http/svg-file.tsx';
 import type { Screen } from '#kit/http/visit.ts';
+import { documentColours } from '#kit/pdf/document-colours.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { letterheadOf } from '#people/public.ts';
@@ -20,6 +21,7 @@ import {
   logoBytes,
   monogramOf,
   sectorsOf,
+  sourceName,
   summaryIn,
   survivorOf,
   websiteStanding,
@@ -43,8 +45,10 @@ export const downloadSheet: Screen = async (visit) => {
   const logo = champion.logo ? await logoBytes(ctx, champion.logo.sha256) : null;
   const url = visit.site.publicUrl + visit.href(`/acteurs/${slug}`);
   const { handPick } = (await membersOf(ctx, cohort)).find((one) => one.slug === slug) ?? {};
+  const isElsewhere = cohort.owner.kind === 'territory' && cohort.owner.id !== ctx.territory?.id;
+  const colour = isElsewhere ? undefined : visit.site.identity.colour;
   const pdf = await renderPdf(
-    sheetDocument({ champion: { ...champion, handPick }, cohort, logo, day, url, lang }),
+    sheetDocument({ champion: { ...champion, handPick }, cohort, logo, colour, day, url, lang }),
     await letterheadOf(ctx, cohort.owner.id),
   );
   return download(pdf, `${slug}.pdf`, 'application/pdf');
@@ -55,6 +59,7 @@ interface Sheet {
   readonly cohort: Cohort;
   /** A PNG. */
   readonly logo: Buffer | null;
+  readonly colour?: string | undefined;
   readonly day: string;
   /** That of the company's profile. */
   readonly url: string;
@@ -74,6 +79,7 @@ export function sheetDocument(sheet: Sheet): PdfDocument {
     title: champion.fictitious ? `${champion.name} (${w.fictitious.toLowerCase()})` : champion.name,
     ...(summary && { subtitle: shortened(summary.text, 400), subtitleLang: summary.lang }),
     logo: logoOf(sheet),
+    colour: sheet.colour,
     onePage: true,
     meta: factsOf(sheet),
     ...(picture && { picture }),
@@ -89,12 +95,6 @@ function factsOf({ champion: { actor, headlines, countries, handPick }, cohort, 
     const { label, value, growth, note } = headlineText(headlines[type], lang);
     return [label, value && `${value} (${note})${growth ? `, ${growth} ${w.yearOnYear}` : ''}`];
   });
-  const optional: [string, string | null][] = [
-    [handTrack.title[lang], handPick?.reason ?? null],
-    [w.until, actor.activeUntil && formatPartialDate(actor.activeUntil, lang)],
-    [w.abroad, countries.map((code) => countryName(code, lang)).join(', ')],
-    [w.website, actor.website && websiteStanding(actor.website) === 'linked' ? actor.website : null],
-  ];
   const rows: [string, string | null][] = [
     [
       w.memberOf,
@@ -109,33 +109,39 @@ function factsOf({ champion: { actor, headlines, countries, handPick }, cohort, 
     [w.commune, actor.commune],
     [w.since, actor.activeFrom && formatPartialDate(actor.activeFrom, lang)],
     ...figures,
-    ...optional.filter(([, value]) => value),
+    [handTrack.title[lang], handPick?.reason ?? null],
+    [w.until, actor.activeUntil && formatPartialDate(actor.activeUntil, lang)],
+    [w.abroad, countries.map((code) => countryName(code, lang)).join(', ')],
+    [w.website, actor.website && websiteStanding(actor.website) === 'linked' ? actor.website : null],
   ];
-  return rows.map(([label, value]) => ({ label, value: value || headlineWords.unknown[lang] }));
+  return rows.flatMap(([label, value]) => (value ? { label, value } : []));
 }
 
 function blocksOf({ champion: { actor, facts, headlines, offices }, day, lang }: Sheet): PdfBlock[] {
   const w = inLang(showcaseWords, lang);
-  const unknown = headlineWords.unknown[lang];
-  const rows = headlines.round.facts
+  const rounds = headlines.round.facts
     .slice(-roundsMax)
     .toReversed()
     .map((one) => [
       formatPartialDate(one.date, lang),
-      one.kind === null ? unknown : factKinds[one.kind][lang],
+      one.kind === null ? '' : factKinds[one.kind][lang],
       factText(one, lang),
-      shortened(one.parties.map((party) => party.name).join(', '), 120) || unknown,
+      shortened(one.parties.map((party) => party.name).join(', '), 120),
     ]);
   const shown = headlineTypes.flatMap((type) => [
     ...headlines[type].basis,
     ...yearTotals([facts], type, day).flatMap((one) => one.facts),
   ]);
   const sources = sourcesOf([...shown, ...offices]).filter((one) => one.slug !== actor.source.slug);
-  const cited = [actor.source, ...sources].map(
-    (one) =>
-      `${shortened(one.title, 90)}, ${shortened(one.publisher, 60)}, ${w.readOn(formatPartialDate(one.consulted, lang))}.`,
-  );
-  const head = [w.date, w.stage, w.amount, w.investors];
+  const citations = [actor.source, ...sources].map((one) => {
+    const name = sourceName(one);
+    const publisher = name === one.title ? `, ${shortened(one.publisher, 60)}` : '';
+    return `${shortened(name, 90)}${publisher}, ${w.readOn(formatPartialDate(one.consulted, lang))}.`;
+  });
+  const cited = [...new Set(citations)];
+  const isFilled = (_: string, column: number): boolean => rounds.some((row) => row[column]);
+  const head = [w.date, w.stage, w.amount, w.investors].filter(isFilled);
+  const rows = rounds.map((row) => row.filter(isFilled));
   return [
     ...(rows.length > 0 ? [{ kind: 'table', caption: w.rounds, head, rows } as const] : []),
     {
@@ -150,36 +156,40 @@ function blocksOf({ champion: { actor, facts, headlines, offices }, day, lang }:
 const namespace = 'http://www.w3.org/2000/svg';
 
 /** The classes of `picture.css` that a year chart uses, in the PDF's font and larger, since three charts share a line. */
-const chartStyle = `text { font-family: "Libertinus Serif"; font-size: 17px; fill: #12232b } .p-head { font-size: 22px; font-weight: bold }
-  .p-begun { fill: #55838f } .p-ended { fill: #e5532a } .p-axis { stroke: #6a7d85 }
+function chartStyle(colour: string | undefined): string {
+  const { bar, deep, accent } = documentColours(colour);
+  return `text { font-family: "Libertinus Serif"; font-size: 17px; fill: #12232b } .p-head { font-size: 22px; font-weight: bold }
+  .p-begun { fill: ${bar} } .p-ended { fill: ${colour ? deep : accent} } .p-axis { stroke: #6a7d85 }
   .p-unknown { fill: #e7eeee; stroke: #6a7d85; stroke-dasharray: 3 3 }`;
+}
 
-function chartsOf({ champion, day, lang }: Sheet): PdfDocument['picture'] {
+function chartsOf({ champion, colour, day, lang }: Sheet): PdfDocument['picture'] {
   const series = headlineTypes
-    .map((type) => ({ type, years: yearTotals([champion.facts], type, day) }))
-    .filter(({ years }) => years.some((one) => one.total !== null));
+    .map((type) => ({
+      type,
+      years: yearTotals([champion.facts], type, day).filter((one) => one.total !== null),
+    }))
+    .filter(({ years }) => years.length > 0);
   if (series.length === 0) return undefined;
   const { width, height } = yearChartSize;
   const step = width + 30;
   const svg = renderSvg(
     // biome-ignore lint/a11y/noSvgWithoutTitle: the PDF gives it `alt`.
     <svg xmlns={namespace} viewBox={`0 0 ${3 * step - 30} ${height}`}>
-      <style dangerouslySetInnerHTML={{ __html: chartStyle }} />
+      <style dangerouslySetInnerHTML={{ __html: chartStyle(colour) }} />
       {series.map(({ type, years }, index) =>
         cloneElement(YearChart({ lang, type, years }), { x: index * step, width, height }),
       )}
     </svg>,
   );
   const alt = series.map(({ type, years }) => {
-    const values = years.map(
-      (one) => `${one.year} ${yearText(type, one, lang) ?? headlineWords.unknown[lang]}`,
-    );
+    const values = years.map((one) => `${one.year} ${yearText(type, one, lang)}`);
     return `${headlineWords[type][lang]}, ${values.join(', ')}.`;
   });
   return { svg, alt: alt.join(' ') };
 }
 
-function logoOf({ champion, logo }: Sheet): string {
+function logoOf({ champion, logo, colour }: Sheet): string {
   return renderSvg(
     // biome-ignore lint/a11y/noSvgWithoutTitle: decorative, beside the company's name.
     <svg xmlns={namespace} viewBox="0 0 100 100">
@@ -187,7 +197,7 @@ function logoOf({ champion, logo }: Sheet): string {
         <image width={100} height={100} href={`data:image/png;base64,${logo.toString('base64')}`} />
       ) : (
         <>
-          <rect width={100} height={100} rx={20} fill="#1c4450" />
+          <rect width={100} height={100} rx={20} fill={documentColours(colour).deep} />
           <text
             x={50}
             y={65}

@@ -73,6 +73,20 @@ story('a company’s PDF holds on one page, and a confidential fact does not cha
     /\(2024\)/,
     'that of 2025 is confidential',
   );
+  const actor = { ...champion.actor, commune: null, activeFrom: null };
+  const colour = '#7a1f5c';
+  const sparse = sheetDocument({
+    champion: { ...champion, actor },
+    cohort,
+    logo: null,
+    colour,
+    day,
+    url: '',
+    lang: 'en',
+  });
+  assert.doesNotMatch(JSON.stringify(sparse), /not known|Town|Founded/);
+  assert.equal(sparse.colour, colour);
+  assert.ok(sparse.logo?.includes(colour) && sparse.picture?.svg.includes(colour));
 });
 
 test('a one-page document that is too long is scaled down', async () => {

@@ -9,6 +9,7 @@ import {
   headlineTypes,
   headlineWords,
   quantityText,
+  sourceName,
   yearText,
 } from '#register/public.ts';
 import type { Cohort } from '../core/cohort.rules.ts';
@@ -114,7 +115,7 @@ export function SourceList({
     <ul class="champion-sources">
       {sources.slice(0, sourcesMax).map((source) => (
         <li key={source.slug}>
-          <SourceLine source={source} lang={lang} />
+          <SourceLine source={{ ...source, title: sourceName(source) }} lang={lang} />
         </li>
       ))}
       <li>

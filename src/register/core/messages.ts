@@ -75,7 +75,7 @@ export const listWords = {
   linked: { fr: 'nombre de liens', en: 'number of links' },
   headcount: { fr: 'effectif', en: 'headcount' },
   raised: { fr: 'fonds levés', en: 'funds raised' },
-  byDomain: { fr: 'secteur', en: 'sector' },
+  byDomain: { fr: 'domaine', en: 'sector' },
   byCommune: { fr: 'commune', en: 'town' },
   raisedAfter: { fr: 'levés', en: 'raised' },
   peopleIn: {
@@ -121,7 +121,7 @@ export const aboutWords = {
     fr: 'Périmètre de l’annuaire',
     en: 'Scope of the directory',
   },
-  taxonomy: { fr: 'Couches et domaines', en: 'Layers and sectors' },
+  taxonomy: { fr: 'Domaines, types et couches', en: 'Sectors, types and layers' },
   compare: { fr: 'Comparer deux années ou deux territoires', en: 'Compare two years or two territories' },
   activities: {
     fr: 'Les activités, par section de la NAF',

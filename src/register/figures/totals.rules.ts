@@ -4,6 +4,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import type { ActorFigures, TotalledType, YearFigures, YearlyType } from '../figure-data/figures.rules.ts';
 import { type FigureContent, plainNumber, sameFigure } from '../model/figure.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
+import { sourceName } from '../sources/name.rules.ts';
 import type { TypedIndicator } from './built-in.rules.ts';
 
 /**
@@ -23,7 +24,7 @@ export interface FigureTotal {
   readonly undisclosed: number;
   /** How many of the figures shown have a rival that says something else. */
   readonly contested: number;
-  /** The titles of the sources that the sum rests on. */
+  /** The names of the sources that the sum rests on. */
   readonly sources: readonly string[];
   /** The last day on which one of them was read. */
   readonly readOn: string | null;
@@ -127,7 +128,7 @@ export function totalOfYear(indicator: Indicator, year: number, years: readonly 
     foreign: apart('words', true),
     undisclosed: apart('unknown', true),
     contested: contested.length,
-    sources: [...new Set(added.map((one) => one.source.title))].sort(),
+    sources: [...new Set(added.map((one) => sourceName(one.source)))].sort(),
     readOn: added.reduce<string | null>(
       (last, one) => (last !== null && last > one.readOn ? last : one.readOn),
       null,

@@ -8,7 +8,7 @@ import { likelyParent } from './sector-parent.rules.ts';
 
 const groups: Readonly<Record<'existing' | 'domains' | 'kind', Said>> = {
   existing: { fr: 'Remplacer par', en: 'Replace with' },
-  domains: { fr: 'Créer ce secteur', en: 'Create this sector' },
+  domains: { fr: 'Créer ce domaine', en: 'Create this sector' },
   kind: { fr: 'Créer ce type', en: 'Create this type' },
 };
 

@@ -2,7 +2,7 @@ import { counted } from '#kit/base/grammar.ts';
 
 /** What the page of the taxonomy says. */
 export const taxonomyWords = {
-  title: { fr: 'Couches et domaines', en: 'Layers and sectors' },
+  title: { fr: 'Domaines, types et couches', en: 'Sectors, types and layers' },
   lead: {
     fr: (heading: string) =>
       `${heading} : les catégories utilisées et le nombre d’organisations dans chacune.`,

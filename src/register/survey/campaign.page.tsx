@@ -88,8 +88,8 @@ function campaignQuestions(lang: Lang): Question[] {
   ];
 }
 
-/** Until the summer, a survey is usually about the year before. */
-function suggestedValues({ ctx, lang }: Visit, copied: Campaign | undefined): Record<string, string> {
+/** The address may name the year. Otherwise, until the summer, a survey is usually about the year before. */
+function suggestedValues({ ctx, lang, url }: Visit, copied: Campaign | undefined): Record<string, string> {
   const today = civilDay(ctx.now());
   const closesOn = addDays(today, 30);
   if (copied) {
@@ -103,7 +103,10 @@ function suggestedValues({ ctx, lang }: Visit, copied: Campaign | undefined): Re
       message: inYear(copied.message),
     });
   }
-  const year = Number(today.slice(0, 4)) - Number(today.slice(5, 7) < '07');
+  const asked = url.searchParams.get('annee') ?? '';
+  const year = /^20\d\d$/.test(asked)
+    ? Number(asked)
+    : Number(today.slice(0, 4)) - Number(today.slice(5, 7) < '07');
   const w = inLang(campaignWords, lang);
   return { year: String(year), closesOn, title: w.usualName(year), message: w.usualMessage };
 }

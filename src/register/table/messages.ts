@@ -34,8 +34,8 @@ export const tableWords = {
   modeReplace: { fr: 'Remplacer les valeurs actuelles', en: 'Replace the current values' },
   confirmTitle: { fr: 'Confirmer que la sélection est à jour', en: 'Mark the selection as up to date' },
   confirmLead: {
-    fr: 'La date de mise à jour de ces organisations devient celle du jour. Elles sont retirées de l’onglet « À revoir ».',
-    en: 'These organisations are marked as updated today and removed from the “To review” tab.',
+    fr: 'La date de mise à jour de ces organisations devient celle du jour. Elles sont retirées de la liste « À revoir », sous l’onglet « Vérifications ».',
+    en: 'These organisations are marked as updated today and removed from “To review”, under the “Checks” tab.',
   },
   lookedAt: { fr: 'Ce que vous avez consulté', en: 'What you checked' },
   checkedByTeam: { fr: 'Vérification de l’équipe', en: 'Checked by the team' },

@@ -39,7 +39,7 @@ const tools: readonly Tool[] = [
   tab('directory', '/territoire/acteurs', { fr: 'Tableau', en: 'Table' }, ['/territoire/adherents']),
   tab('directory', '/acteurs', { fr: 'Annuaire public', en: 'Public directory' }, ['/acteurs']),
   tab('directory', '/territoire/contacts', { fr: 'Contacts', en: 'Contacts' }),
-  tab('directory', '/acteurs/faits-entreprises', { fr: 'Levées et comptes', en: 'Funding and accounts' }),
+  tab('directory', '/acteurs/faits-entreprises', overviewWords.title),
   ...tabGroup({ fr: 'Vérifications', en: 'Checks' }, [
     tab('directory', '/territoire/liens-personnels', { fr: 'Liens personnels', en: 'Personal links' }),
     tab('directory', '/acteurs/a-revoir', { fr: 'À revoir', en: 'To review' }),
@@ -73,7 +73,7 @@ const tools: readonly Tool[] = [
     en: 'Add your own columns to organisations, private or public.',
   }),
   setting('/territoire/taxonomie', taxonomyWords.title, {
-    fr: 'Ajoutez vos propres secteurs et types pour classer les organisations.',
+    fr: 'Ajoutez vos propres domaines et types pour classer les organisations.',
     en: 'Add your own sectors and types to classify organisations.',
   }),
   setting(
@@ -140,7 +140,7 @@ const changes: readonly ChangeKind[] = [
   {
     event: 'company_facts.imported',
     path: '/acteurs/faits-entreprises',
-    label: { fr: 'Levées et comptes importés', en: 'Funding and accounts imported' },
+    label: { fr: 'Levées de fonds et chiffres importés', en: 'Funding and figures imported' },
   },
 ];
 

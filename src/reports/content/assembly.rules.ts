@@ -38,7 +38,7 @@ function isSame(a: Measure, b: Measure): boolean {
 
 export interface Material {
   readonly settings: Settings;
-  readonly titles: Readonly<Record<SectionKey, Said>>;
+  readonly titleOf: (section: SectionKey, shown: readonly Measure[]) => Said;
   readonly measures: readonly Measure[];
   /** Last year's measures: those of its published report, and those read today. */
   readonly published: readonly Entry[];
@@ -75,7 +75,7 @@ function withoutEmptyColumns(display: Display): Display {
 
 /** The sections that the team kept and that have a text or a known value, with their notes numbered. What is unknown is left out. */
 export function sectionsOf(material: Material): Section[] {
-  const { settings, titles } = material;
+  const { settings, titleOf } = material;
   let number = 0;
   return sectionKeys.flatMap((key) => {
     const { fr = '', en = '' } = settings.texts[key] ?? {};
@@ -89,24 +89,31 @@ export function sectionsOf(material: Material): Section[] {
         number: ++number,
         previous: previousOf(one, material),
       }));
-    return [{ key, title: titles[key], text: { fr: fr || en, en: en || fr }, entries }];
+    return [{ key, title: titleOf(key, known), text: { fr: fr || en, en: en || fr }, entries }];
   });
 }
 
 /** What a report would show if it were known: a whole section, or one of its measures. */
 export interface Omission {
   readonly section: DataSection;
-  readonly measure: Pick<Measure, 'key' | 'label' | 'remark'> | null;
+  readonly measure: Pick<Measure, 'key' | 'label'> | null;
+  /** There are values, which the secrecy rules withhold. */
+  readonly isConfidential: boolean;
 }
 
 export function omissionsOf(material: Material): Omission[] {
   return dataSections.flatMap((section): Omission[] => {
     if (material.settings.hiddenSections.includes(section)) return [];
     const chosen = chosenIn(section, material);
-    if (!chosen.some((one) => isKnown(one) || one.remark)) return [{ section, measure: null }];
+    if (!chosen.some(isKnown))
+      return [{ section, measure: null, isConfidential: chosen.some((one) => one.remark) }];
     return chosen
       .filter((one) => !isKnown(one))
-      .map(({ key, label, remark }) => ({ section, measure: { key, label, remark } }));
+      .map(({ key, label, remark }) => ({
+        section,
+        measure: { key, label },
+        isConfidential: remark !== undefined,
+      }));
   });
 }
 

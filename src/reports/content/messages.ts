@@ -21,8 +21,8 @@ export const measureNames = {
   },
   sectors: {
     fr: [
-      'Entreprises par secteur',
-      'Entreprises de l’année. Une entreprise qui a plusieurs secteurs est comptée dans chacun.',
+      'Entreprises par domaine',
+      'Entreprises de l’année. Une entreprise qui a plusieurs domaines est comptée dans chacun.',
     ],
     en: [
       'Companies by sector',
@@ -89,8 +89,14 @@ export const measureNames = {
     en: ['Response rate', 'Accepted answers, divided by the number of organisations invited.'],
   },
   cohort: {
-    fr: ['Champions', 'Entreprises retenues dans la dernière promotion évaluée dans l’année.'],
-    en: ['Champions', 'Companies selected for the last cohort assessed in the year.'],
+    fr: [
+      'Champions',
+      'Entreprises retenues dans la dernière promotion publiée dans l’année ou, à défaut, évaluée dans l’année.',
+    ],
+    en: [
+      'Champions',
+      'Companies selected for the last cohort published in the year or, failing that, assessed in it.',
+    ],
   },
   entered: {
     fr: ['Entrées', 'Entreprises de cette promotion qui n’étaient pas dans la précédente.'],
@@ -136,7 +142,7 @@ export const measureWords = {
     en: (share: string) => `founding date known for ${share}`,
   },
   sectorShare: {
-    fr: (share: string) => `secteur connu pour ${share}`,
+    fr: (share: string) => `domaine connu pour ${share}`,
     en: (share: string) => `sector known for ${share}`,
   },
   categoryShare: {
@@ -148,10 +154,14 @@ export const measureWords = {
     en: 'The two totals do not cover the same organisations.',
   },
   likeForLike: {
-    fr: (count: number, year: number, before: string, after: string) =>
-      `À périmètre constant (${counted(count, 'fr', 'organisation')}), le total passe de ${before} en ${year - 1} à ${after} en ${year}.`,
-    en: (count: number, year: number, before: string, after: string) =>
-      `Like for like (${counted(count, 'en', 'organisation')}), the total went from ${before} in ${year - 1} to ${after} in ${year}.`,
+    fr: (share: string, year: number, before: string, after: string) =>
+      `À périmètre constant (${share} organisations), le total passe de ${before} en ${year - 1} à ${after} en ${year}.`,
+    en: (share: string, year: number, before: string, after: string) =>
+      `Like for like (${share} organisations), the total went from ${before} in ${year - 1} to ${after} in ${year}.`,
+  },
+  onlyOneComparable: {
+    fr: 'Une seule organisation a une valeur pour les deux années : l’évolution n’est pas calculée.',
+    en: 'Only one organisation has a value for both years, so the change is not calculated.',
   },
   notComparable: {
     fr: 'Aucune organisation n’a de valeur pour les deux années : les totaux ne sont pas comparables.',
@@ -162,7 +172,7 @@ export const measureWords = {
     en: 'The organisations counted may differ between years. The like-for-like change is calculated from public data only.',
   },
   withSector: {
-    fr: (share: string) => `Entreprises dont le secteur est connu : ${share}.`,
+    fr: (share: string) => `Entreprises dont le domaine est connu : ${share}.`,
     en: (share: string) => `Companies with a known sector: ${share}.`,
   },
   allListed: { fr: 'Toutes les organisations de l’annuaire.', en: 'All organisations in the directory.' },
@@ -264,8 +274,8 @@ export const measureWords = {
     en: (count: number, day: string) => `${counted(count, 'en', 'company', 'companies')} assessed on ${day}.`,
   },
   undecided: {
-    fr: (count: number) => `Cas indécis : ${count}.`,
-    en: (count: number) => `Undecided cases: ${count}.`,
+    fr: (count: number) => `Entreprises indécises : ${count}.`,
+    en: (count: number) => `Undecided companies: ${count}.`,
   },
   handPicked: {
     fr: (count: number) => `Entreprises choisies par l’équipe : ${count}.`,

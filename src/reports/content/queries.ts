@@ -10,6 +10,7 @@ import {
   type SurveyResults,
   surveyResults,
 } from '#register/public.ts';
+import { cohortBefore, cohortOfYear } from './cohorts.rules.ts';
 
 /** Everything that a report of one year draws on, confidential values included. */
 export interface YearData {
@@ -21,21 +22,25 @@ export interface YearData {
   readonly members: Awaited<ReturnType<typeof membershipYear>>;
   readonly events: Awaited<ReturnType<typeof eventYear>>;
   readonly survey: SurveyResults | null;
-  /** The territory's last cohort assessed in the year, and its last one of an earlier year, with every member as published. */
+  /** The territory's cohort of the year and the one before it, with every member as published. */
   readonly cohort: CohortWithMembers | null;
   readonly earlierCohort: CohortWithMembers | null;
   readonly goals: Awaited<ReturnType<typeof followGoals>>;
   readonly commitments: readonly TerritoryCommitment[];
 }
 
-/** A reader of the territory's years. What they have in common is read once. */
+/** A reader of a report's year and of earlier ones. What they have in common is read once. */
 export async function yearReader(
   ctx: Ctx,
   territoryId: string,
+  reportYear: number,
 ): Promise<(year: number) => Promise<YearData>> {
   const cohorts = (await listCohorts(ctx)).filter((one) => one.owner.id === territoryId);
   const goals = await followGoals(ctx);
-  return (year) => readYear(ctx, territoryId, year, cohorts, goals);
+  // Otherwise a cohort assessed on last year's figures would be compared with itself.
+  const reported = cohortOfYear(cohorts, reportYear);
+  const others = cohorts.filter((one) => one !== reported);
+  return (year) => readYear(ctx, territoryId, year, year === reportYear ? cohorts : others, goals);
 }
 
 async function readYear(
@@ -47,8 +52,8 @@ async function readYear(
 ): Promise<YearData> {
   const today = civilDay(ctx.now());
   const until = today < `${year}-12-31` ? today : `${year}-12-31`;
-  const cohort = cohorts.find((one) => one.asOf.startsWith(`${year}-`));
-  const earlier = cohorts.find((one) => one.asOf < `${year}-01-01`);
+  const cohort = cohortOfYear(cohorts, year);
+  const earlier = cohort && cohortBefore(cohorts, cohort);
   return {
     year,
     today,

@@ -59,11 +59,18 @@ function likeForLike({ change, indicator: { measure }, total }: RegisterTotal): 
   if (!change || total.sum === null) return undefined;
   const { common, before, after, isSameActors } = change;
   if (common === 0) return w.notComparable;
+  if (common === 1)
+    return both((lang) => `${isSameActors ? '' : `${w.otherCoverage[lang]} `}${w.onlyOneComparable[lang]}`);
   const percent = before > 0n ? Math.round((100 * Number(after - before)) / Number(before)) || 0 : null;
   return both((lang) => {
     const sum = (quantity: bigint): string => sumShort(sumText(quantity, measure), measure, lang);
     const rate = percent === null ? '' : ` (${percent > 0 ? '+' : ''}${formatShare(percent * 100, lang)})`;
-    const sentence = w.likeForLike[lang](common, total.year, sum(before), sum(after) + rate);
+    const sentence = w.likeForLike[lang](
+      w.outOf[lang](common, total.known),
+      total.year,
+      sum(before),
+      sum(after) + rate,
+    );
     return isSameActors ? sentence : `${w.otherCoverage[lang]} ${sentence}`;
   });
 }

@@ -2,7 +2,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { findOrganisation } from '#people/public.ts';
-import { sectionTitles } from '../core/messages.ts';
+import { sectionTitle } from '../core/messages.ts';
 import {
   type Content,
   currentEdition,
@@ -32,7 +32,7 @@ export async function draftContent(
   const { year, settings } = draft;
   const territory = found(await findOrganisation(ctx, found(ctx.territory).slug));
   const reports = editions.map((one) => one.content);
-  const readYear = await yearReader(ctx, territory.id);
+  const readYear = await yearReader(ctx, territory.id, year);
   const measuresOf = async (wanted: number): Promise<Measure[]> => {
     const data = await readYear(wanted);
     const earlier = publishedFingerprints(reports, wanted);
@@ -50,7 +50,7 @@ export async function draftContent(
   const lastYear = currentEdition(editions, year - 1);
   const material = {
     settings,
-    titles: sectionTitles,
+    titleOf: sectionTitle,
     measures: await measuresOf(year),
     published: lastYear ? entriesOf(lastYear.content) : [],
     computed: await measuresOf(year - 1),

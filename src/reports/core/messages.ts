@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { SectionKey } from './rules.ts';
+import type { Measure, SectionKey } from './rules.ts';
 
 export const sectionTitles: Readonly<Record<SectionKey, Said>> = {
   introduction: { fr: 'Introduction', en: 'Introduction' },
@@ -13,6 +13,25 @@ export const sectionTitles: Readonly<Record<SectionKey, Said>> = {
   goals: { fr: 'Objectifs et engagements', en: 'Goals and commitments' },
   outlook: { fr: 'Perspectives', en: 'Outlook' },
 };
+
+const narrowTitles = {
+  headcount: { fr: 'Emplois', en: 'Jobs' },
+  turnover: { fr: 'Chiffre d’affaires', en: 'Turnover' },
+  goals: { fr: 'Objectifs', en: 'Goals' },
+  commitments: { fr: 'Engagements', en: 'Commitments' },
+} as const;
+
+/** A section that has two subjects is named after the one that it shows, if it shows only one. */
+export function sectionTitle(section: SectionKey, shown: readonly Pick<Measure, 'key'>[]): Said {
+  const titleOf = ({ key }: Pick<Measure, 'key'>): Said => {
+    if (section === 'jobs') return narrowTitles[key.startsWith('turnover') ? 'turnover' : 'headcount'];
+    if (section === 'goals')
+      return narrowTitles[['kept', 'commitments'].includes(key) ? 'commitments' : 'goals'];
+    return sectionTitles[section];
+  };
+  const [only, other] = new Set(shown.map(titleOf));
+  return only && !other ? only : sectionTitles[section];
+}
 
 export const reportWords = {
   reports: { fr: 'Rapports annuels', en: 'Annual reports' },

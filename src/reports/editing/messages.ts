@@ -68,7 +68,7 @@ export const editWords = {
       members: 'aucune adhésion n’est enregistrée pour cette année.',
       events: 'aucun événement publié n’a commencé dans l’année. Les événements à venir ne sont pas comptés.',
       survey: 'aucune réponse n’a été acceptée pour cette année.',
-      cohort: 'aucune promotion publiée n’a été évaluée dans l’année.',
+      cohort: 'aucune promotion n’a été publiée dans l’année, ni n’a sa date de référence dans l’année.',
       goals: 'aucun résultat d’objectif n’est connu, et aucun engagement n’est à publier.',
     },
     en: {
@@ -78,7 +78,7 @@ export const editWords = {
       members: 'no membership is recorded for this year.',
       events: 'no published event has started in the year. Upcoming events are not counted.',
       survey: 'no answer has been accepted for this year.',
-      cohort: 'no published cohort was assessed in the year.',
+      cohort: 'no cohort was published in the year or has its reference date in it.',
       goals: 'no goal has a known result, and there is no commitment to publish.',
     },
   },

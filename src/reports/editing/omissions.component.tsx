@@ -15,14 +15,14 @@ const emptyCells = (column: string): Remedy => [
   'table',
   `/territoire/acteurs?colonne=name&colonne=${column}&${column}-vide=oui`,
 ];
-const figures: readonly Remedy[] = [
-  ['importFigures', '/acteurs/faits-entreprises/import'],
-  ['survey', '/territoire/enquetes/nouvelle'],
-];
 
 function remediesFor({ section, measure }: Omission, year: number): readonly Remedy[] {
   if (measure?.key === 'created') return [emptyCells('active_from')];
   if (measure?.key === 'sectors') return [emptyCells('domains')];
+  const figures: readonly Remedy[] = [
+    ['importFigures', '/acteurs/faits-entreprises/import'],
+    ['survey', `/territoire/enquetes/nouvelle?annee=${year}`],
+  ];
   const bySection: Readonly<Record<DataSection, readonly Remedy[]>> = {
     companies: [['importList', '/acteurs/imports/nouveau']],
     jobs: figures,
@@ -48,18 +48,20 @@ export function Omissions({ visit, year, omissions }: Props): VNode | null {
   const w = inLang(editWords, lang);
   const remedies = (one: Omission): Remedy[] =>
     remediesFor(one, year).filter(([, path]) => isOffered(visit.ctx, { path }));
-  // Without a remedy, it belongs to an area that this instance switched off.
-  const fillable = omissions.filter((one) => remedies(one).length > 0);
-  if (fillable.length === 0) return null;
+  // A remedy may belong to an area that this instance switched off. A ticked section is named all the same.
+  const named = omissions.filter((one) => !one.measure || remedies(one).length > 0);
+  if (named.length === 0) return null;
   const colon = readingWords.colon[lang];
-  const why = ({ section, measure }: Omission): string =>
-    measure
-      ? measure.label[lang] + colon + (measure.remark ? w.onlyConfidential : w.noData)
-      : sectionTitles[section][lang] + colon + w.whyLeftOut[section];
+  const why = ({ section, measure, isConfidential }: Omission): string => {
+    const cause = measure ? w.noData : w.whyLeftOut[section];
+    return (
+      (measure?.label ?? sectionTitles[section])[lang] + colon + (isConfidential ? w.onlyConfidential : cause)
+    );
+  };
   return (
     <Notice kind="info" title={w.leftOut}>
       <ul>
-        {fillable.map((one) => (
+        {named.map((one) => (
           <li key={one.measure?.key ?? one.section}>
             {why(one)}
             {remedies(one).map(([label, path], rank) => (

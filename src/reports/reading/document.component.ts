@@ -12,7 +12,7 @@ import { readingWords } from './messages.ts';
 import {
   basisText,
   editionText,
-  noteFacts,
+  noteParagraphs,
   previousBarText,
   previousText,
   readOnText,
@@ -58,17 +58,12 @@ function reportDocument(printed: Printed, lang: Lang, now: Date): PdfDocument {
   const { year } = content;
   const w = inLang(readingWords, lang);
   const [first, entries] = [headlines(content), entriesOf(content)];
-  const rows = entries.map((entry) => [
-    `[${entry.number}] ${entry.label[lang]}`,
-    noteFacts(entry, year, lang)
-      .map(({ label, value }) => label + w.colon + value)
-      .join('\n'),
-  ]);
   const method: PdfBlock[] = [
-    heading(w.method),
-    ...w.methodText.map((text): PdfBlock => ({ kind: 'paragraph', text })),
     heading(w.notes),
-    { kind: 'table', caption: w.byNumber, head: [w.figure, w.openNote], rows },
+    muted(readOnText(content, lang)),
+    ...noteParagraphs(content, lang).map(muted),
+    heading(w.method),
+    muted(w.methodText.join('\n')),
   ];
   return {
     standard: 'ua-1',

@@ -4,7 +4,7 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfFact } from '#kit/pdf/pdf-document.ts';
 import { reportWords } from '../core/messages.ts';
-import type { Bar, Content, Entry, Measure, Printed } from '../core/rules.ts';
+import { type Bar, type Content, type Entry, entriesOf, type Measure, type Printed } from '../core/rules.ts';
 import { readingWords } from './messages.ts';
 
 export function editionText({ number, publishedAt }: Printed, lang: Lang): string {
@@ -68,4 +68,29 @@ export function noteFacts({ note, previous }: Entry, year: number, lang: Lang): 
     previous.remark?.[lang],
   ];
   return [...facts, { label: w.valueOf(year - 1), value: sentences.filter(Boolean).join(' ') }];
+}
+
+/**
+ * The notes of a document: one paragraph for the figures that share a perimeter and a source, which ends with what they have in common.
+ * The report's own day is left out, since the document gives it once.
+ */
+export function noteParagraphs(content: Content, lang: Lang): string[] {
+  const w = inLang(readingWords, lang);
+  const sentence = ({ label, value }: PdfFact): string =>
+    `${label}${w.colon}${value}${/[.!?]$/.test(value) ? '' : '.'}`;
+  const details = (entry: Entry): string[] =>
+    noteFacts(entry, content.year, lang)
+      .filter(({ label }) => label !== w.definition && (label !== w.day || entry.note.day !== content.day))
+      .map(sentence);
+  const groups = Map.groupBy(entriesOf(content), ({ note }) => `${note.perimeter.fr}\n${note.source.fr}`);
+  return [...groups.values()].map((entries) => {
+    const shared = entries.map(details).reduce((common, own) => common.filter((one) => own.includes(one)));
+    const definitions = entries.flatMap((entry) => [
+      sentence({ label: `[${entry.number}]\u00a0${entry.label[lang]}`, value: entry.note.definition[lang] }),
+      ...details(entry).filter((one) => !shared.includes(one)),
+    ]);
+    const numbers = entries.map(({ number }) => `[${number}]`).join(', ');
+    const start = entries.length > 1 ? `\n${w.forNotes(numbers)} ` : ' ';
+    return definitions.join(' ') + start + shared.join(' ');
+  });
 }
