@@ -114,6 +114,12 @@ test('the menu returns to the last view; its panel loads alone, and a phone scro
   await page.locator('#list-q').pressSequentially('atelier12@');
   await counts(1);
   await hasFocus('#list-q');
+  await page.locator('#list-clear').click();
+  await page.locator('#list-clear').waitFor({ state: 'detached' });
+  assert.equal(await page.locator('#list-q').inputValue(), '');
+  await page.getByRole('link', { name: 'English' }).click({ trial: true });
+  await page.locator('#list-q').fill('atelier12@');
+  await counts(1);
   await page.setViewportSize({ width: 320, height: 720 });
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.locator('#list-page-box').click();

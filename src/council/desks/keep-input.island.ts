@@ -41,6 +41,8 @@ function keepFields(): void {
     const { attributeName: name, mutationType } = (
       event as CustomEvent<{ attributeName: string; mutationType: string }>
     ).detail;
+    // A list's search and menus apply at once, so the page that is drawn already holds their answers.
+    if (target instanceof HTMLInputElement && target.form?.hasAttribute('data-list-form')) return;
     const typed = target !== null && touched.has(target) && ['value', 'checked', 'selected'].includes(name);
     const unfolded = target instanceof HTMLDetailsElement && name === 'open' && mutationType === 'remove';
     if (typed || unfolded) event.preventDefault();

@@ -17,14 +17,16 @@ const unknownKey = '-';
 const labelHeading =
   /^(annee|year|millesime|exercice|promotion|code|n|no|num|numero|number(?! of)|id|identifiant|identifier|rang|rank|siren|siret|cp|postcode|zip|tel|telephone|phone)\b|\b(year|id|code|number)$/;
 
+export function isQuantityHeading(head: string): boolean {
+  return !labelHeading.test(foldedText(head));
+}
+
 /** The shown columns whose values add up. */
 export function summedColumns<Row>(list: List<Row>, query: ListQuery<Row>): SummedColumn<Row>[] {
   return offeredColumns(list).flatMap((column): SummedColumn<Row>[] => {
     if (!isShown(column, query)) return [];
     if (column.type === 'money') return [column];
-    return column.type === 'number' && (column.summed ?? !labelHeading.test(foldedText(column.head)))
-      ? [column]
-      : [];
+    return column.type === 'number' && (column.summed ?? isQuantityHeading(column.head)) ? [column] : [];
   });
 }
 

@@ -73,19 +73,21 @@ export function Toolbar<Row>(props: Props<Row>): VNode {
         <p id="list-count" class="results-count" role="status">
           {list.count(total)}
         </p>
-        <GroupMenu {...props} filters={filters.filter(canGroup)} />
-        <ColumnsMenu {...props} />
-        <Menu id="list-more" icon="more" label={w.moreTools}>
-          <div class="list-exports">
-            <a href={file('xlsx')} data-turbo="false" rel="nofollow">
-              {w.exportXlsx}
-            </a>{' '}
-            <a href={file('csv')} data-turbo="false" rel="nofollow">
-              {w.exportCsv}
-            </a>
-          </div>
-          {props.viewLinks}
-        </Menu>
+        <div class="list-menus">
+          <GroupMenu {...props} filters={filters.filter(canGroup)} />
+          <ColumnsMenu {...props} />
+          <Menu id="list-more" icon="more" label={w.moreTools}>
+            <div class="list-exports">
+              <a href={file('xlsx')} data-turbo="false" rel="nofollow">
+                {w.exportXlsx}
+              </a>{' '}
+              <a href={file('csv')} data-turbo="false" rel="nofollow">
+                {w.exportCsv}
+              </a>
+            </div>
+            {props.viewLinks}
+          </Menu>
+        </div>
       </div>
     </div>
   );

@@ -1,6 +1,6 @@
 // What the public header and the workspace shell have in common.
 
-import type { VNode } from 'preact';
+import { Fragment, type VNode } from 'preact';
 import { addressIn, inLang, languages } from '../base/i18n.ts';
 import { roleNames } from '../context/viewer.ts';
 import { frameWords } from '../http/messages.ts';
@@ -77,7 +77,7 @@ export function LanguageSwitch({ visit }: { visit: Visit }): VNode {
   return (
     <p class="lang-switch">
       {languages.map((lang) => (
-        <span key={lang}>
+        <Fragment key={lang}>
           <a
             href={addressIn(lang, path)}
             lang={lang}
@@ -86,7 +86,7 @@ export function LanguageSwitch({ visit }: { visit: Visit }): VNode {
           >
             {languageNames[lang]}
           </a>{' '}
-        </span>
+        </Fragment>
       ))}
     </p>
   );

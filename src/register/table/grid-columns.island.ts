@@ -4,7 +4,7 @@ import { contactHref } from '#kit/base/contact-link.ts';
 import { panelFrame } from '#kit/lists/names.ts';
 import { type EditorParams, OneChoice, SeveralChoices, SeveralLines } from './editors.island.ts';
 import { choiceTag, element } from './element.island.ts';
-import type { GridColumn } from './grid.rules.ts';
+import { type GridColumn, groupedText } from './grid.rules.ts';
 import { fill, type GridWords } from './grid-words.rules.ts';
 import type { Section } from './sections.rules.ts';
 import { canEdit, labelsOf, type Sheet, type SheetRow, textAt } from './sheet.island.ts';
@@ -79,6 +79,7 @@ function hiddenText(text: string): HTMLElement {
 }
 
 function shownText(text: string, column: GridColumn): (Node | string)[] {
+  if (column.isNumber) return [groupedText(text, column, document.documentElement.lang)];
   if (!column.choices) return [text.replace(/^https?:\/\/(www\.)?/, '')];
   return labelsOf(column, text).flatMap((label, rank) => {
     const tag = choiceTag(column.choices?.find((one) => one.label === label) ?? { label, colour: null });

@@ -5,6 +5,7 @@ import { may } from '#kit/context/viewer.ts';
 import { isChoice, valueList } from '#kit/fields/field.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { defaultCell } from '#kit/lists/cells.tsx';
+import { isQuantityHeading } from '#kit/lists/groups.ts';
 import type { DataColumn, Group, List, Slice } from '#kit/lists/list.ts';
 import {
   isShown,
@@ -19,7 +20,14 @@ import { registerPermissions } from '../core/permissions.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { tablePath } from './change.rules.ts';
 import { cellText, isEditable, listChoices, listColumn } from './columns.rules.ts';
-import type { GridBlock, GridColumn, GridGroup, GridPage, GridRow } from './grid.rules.ts';
+import {
+  type GridBlock,
+  type GridColumn,
+  type GridGroup,
+  type GridPage,
+  type GridRow,
+  groupedText,
+} from './grid.rules.ts';
 import { type GridWords, gridWords } from './grid-words.rules.ts';
 
 export interface GridSource<Row extends StoredActor> {
@@ -49,6 +57,9 @@ export function rowWith(visit: Visit, actor: StoredActor, fields: readonly Field
 /** A column of the plain table, whose choices look as they do in the grid. */
 export function pageColumn(field: Field, lang: Lang, year: number): DataColumn<StoredActor> {
   const column = listColumn(field, lang, year);
+  const quantities = quantitiesOf(field, lang);
+  if (quantities !== 'none')
+    return { ...column, cell: (actor) => groupedText(cellText(field, actor, lang), { quantities }, lang) };
   if (field.choices.length === 0) return column;
   const [choices, value] = [listChoices(field, lang), (actor: StoredActor) => valueList(field.read(actor))];
   return {
@@ -66,6 +77,11 @@ function mayConfigure({ viewer, ctx }: Visit): boolean {
   return may(viewer, registerPermissions, 'register.configure', ctx.territory?.id);
 }
 
+function quantitiesOf({ type, own, label }: Field, lang: Lang): GridColumn['quantities'] {
+  if (type !== 'number' || !isQuantityHeading(label[lang])) return 'none';
+  return own ? 'except years' : 'all';
+}
+
 function gridColumn(visit: Visit, listId: string, field: Field): GridColumn {
   const { key, type } = field;
   const choices = listChoices(field, visit.lang);
@@ -76,6 +92,7 @@ function gridColumn(visit: Visit, listId: string, field: Field): GridColumn {
     head: field.label[visit.lang],
     isEditable: field.editable,
     isNumber: type === 'number',
+    quantities: quantitiesOf(field, visit.lang),
     isPrivate: !field.public,
     choices:
       choices.length > 0

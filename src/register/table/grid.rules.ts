@@ -12,6 +12,8 @@ export interface GridColumn {
   readonly head: string;
   readonly isEditable: boolean;
   readonly isNumber: boolean;
+  /** Which of its four-digit numbers are quantities. A team's own column may hold years or codes. */
+  readonly quantities: 'all' | 'except years' | 'none';
   readonly isPrivate: boolean;
   /** Null where any text is typed. */
   readonly choices: readonly GridChoice[] | null;
@@ -21,6 +23,17 @@ export interface GridColumn {
   /** The address of the form that renames it and takes new choices; null unless it is an own column that the reader may configure. */
   readonly settings: string | null;
   readonly takesChoices: boolean;
+}
+
+/** A cell's text leaves four digits ungrouped, so that it reads back in any language. A quantity is drawn as its sum is. */
+export function groupedText(
+  text: string,
+  { quantities }: Pick<GridColumn, 'quantities'>,
+  lang: string,
+): string {
+  const isYear = quantities === 'except years' && /^(?:19|20)\d\d$/.test(text);
+  if (quantities === 'none' || isYear) return text;
+  return text.replace(/^(-?\d)(?=\d{3}(?:[.,]\d+)?$)/, lang === 'fr' ? '$1\u202f' : '$1,');
 }
 
 /** Between the labels of a cell that holds several. */

@@ -5,6 +5,7 @@ import { formOf } from '#kit/http/form.ts';
 import { Questions } from '#kit/imports/questions.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import { readClipboard } from './clipboard.rules.ts';
+import { groupedText } from './grid.rules.ts';
 import { headcountField, readBracket } from './headcount.rules.ts';
 import { batchNotation } from './paste.rules.ts';
 
@@ -88,4 +89,15 @@ test('a lone quote takes in no row, and a quoted line break stays', () => {
     ['Écran 27"', 'Est'],
   ]);
   assert.deepEqual(read(sample('two-lines'), [text]), ['Ligne 1\nLigne 2']);
+});
+
+test('a four-digit quantity is drawn like a sum, and a year or a code is not', () => {
+  assert.deepEqual(
+    ['4900', '-1200,5', '2024', '490', '36\u202f600', '1000 à 1999'].map((one) =>
+      groupedText(one, { quantities: 'except years' }, 'fr'),
+    ),
+    ['4\u202f900', '-1\u202f200,5', '2024', '490', '36\u202f600', '1000 à 1999'],
+  );
+  assert.equal(groupedText('2024', { quantities: 'all' }, 'en'), '2,024');
+  assert.equal(groupedText('4900', { quantities: 'none' }, 'fr'), '4900');
 });
