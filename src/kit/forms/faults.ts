@@ -12,6 +12,8 @@ export interface WordedRefusal {
   readonly code: string;
   readonly field?: string | null | undefined;
   readonly sentence: string;
+  /** It is about a group whose first field this is: shown there, without that field's label. */
+  readonly isOfGroup?: boolean;
 }
 
 /** A code alone is about the whole form. */
@@ -48,6 +50,8 @@ export function faultsOf(
     const field = fields.find((one) => one.name === refusal.field);
     if ((field?.kind === 'day' || field?.kind === 'date') && isAmbiguousDate(values[field.name] ?? ''))
       return labelled(field, formWords.ambiguousDate[lang]);
+    if ('sentence' in refusal && refusal.isOfGroup)
+      return { field: field?.name ?? null, code: refusal.sentence };
     if ('sentence' in refusal) return labelled(field, refusal.sentence);
     const sentence = known[refusal.code];
     return labelled(field, sentence ? worded(sentence, refusal, lang) : refusal.code);

@@ -4,8 +4,8 @@ import { isRoleOffered } from '#kit/context/areas.ts';
 import { eachMandate, mayWithAny, type Role, roleNames, roles } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
-import type { Objection } from '#kit/http/objection.ts';
+import type { FormRefusal } from '#kit/forms/faults.ts';
+import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { withMandate } from '#kit/http/with-mandate.ts';
@@ -74,7 +74,7 @@ async function submitGrants(
   visit: Visit,
   choices: Choices,
   { form, once }: Sent,
-): Promise<Result<Granted[], Objection<keyof typeof mandateRefusals | 'ALREADY_DONE'>>> {
+): Promise<Result<Granted[], FormRefusal<keyof typeof mandateRefusals | 'ALREADY_DONE'>>> {
   const kinds = new Map(choices.organisations.map((one) => [one.id, one.kind]));
   const asked = form.text('organisation');
   if (asked !== '' && !kinds.has(asked)) throw new Stop('NOT_FOUND');
@@ -84,7 +84,22 @@ async function submitGrants(
     )
     .filter((position) => form.text(positionField(position)) !== '');
   const read = readGrants((field) => form.text(field), { kinds, roles: choices.roles }, ticked);
-  if (!read.ok) return read;
+  if (!read.ok) {
+    const isBlank = ticked.length === 0 && asked === '' && form.text('role') === '';
+    const [box] =
+      isBlank && hasBoxes(visit, choices)
+        ? fieldsOf([positionBoxes(visit, choices.organisations)], visit.lang)
+        : [];
+    if (!box) return read;
+    const sentence = mandateWords.noneTicked[visit.lang];
+    return refuse(
+      ...read.refusals
+        .filter(({ field }) => field !== 'organisation')
+        .map((one) =>
+          one.field === 'role' ? { code: one.code, field: box.name, sentence, isOfGroup: true } : one,
+        ),
+    );
+  }
   if (!(await mayInvite(visit, form.text('email').toLowerCase())))
     return refuse({ field: 'email', code: 'DEMO_ADDRESS_ONLY' });
   const mailLang = languages.find((one) => one === form.text('mailLang'));
@@ -116,8 +131,12 @@ async function choicesOf({ ctx, viewer }: Visit): Promise<Choices> {
   };
 }
 
+function hasBoxes({ viewer }: Visit, { organisations }: Choices): boolean {
+  return organisations.length > 1 && mayWithAny(viewer, peoplePermissions, 'mandate.keep');
+}
+
 function grantPage(visit: Visit, choices: Choices): ActPage {
-  const { lang, viewer } = visit;
+  const { lang } = visit;
   const w = inLang(mandateWords, lang);
   const lists: Question[] = [
     {
@@ -135,13 +154,12 @@ function grantPage(visit: Visit, choices: Choices): ActPage {
         .map((role) => ({ value: role, label: roleNames[role][lang] })),
     },
   ];
-  const positions: Question[] =
-    choices.organisations.length > 1 && mayWithAny(viewer, peoplePermissions, 'mandate.keep')
-      ? [
-          positionBoxes(visit, choices.organisations),
-          { kind: 'group', name: 'unlisted', label: w.unlisted, questions: lists },
-        ]
-      : lists;
+  const positions: Question[] = hasBoxes(visit, choices)
+    ? [
+        positionBoxes(visit, choices.organisations),
+        { kind: 'group', name: 'unlisted', label: w.unlisted, questions: lists },
+      ]
+    : lists;
   return {
     title: w.invite,
     button: w.grant,

@@ -61,7 +61,8 @@ story('a grant tells everything that is wrong at once, and keeps what was typed'
   });
   assert.equal(page.status, 422);
   const summary = page.root.querySelectorAll('.error-summary a').map((link) => link.getAttribute('href'));
-  assert.deepEqual(summary, ['#f-email', '#f-name', '#f-organisation', '#f-role', '#f-starts', '#f-ends']);
+  const firstBox = page.root.querySelector('input[name^=mandate-]')?.id;
+  assert.deepEqual(summary, ['#f-email', '#f-name', `#${firstBox}`, '#f-starts', '#f-ends']);
   for (const href of summary) assert.ok(page.root.querySelector(href ?? ''), `${href} is on the page`);
   assert.equal(page.root.querySelector('#f-email')?.getAttribute('value'), 'sans arobase');
 });

@@ -13,12 +13,13 @@ export const mandateWords = {
   },
   addOrganisation: { fr: 'Ajouter une structure', en: 'Add an entity' },
   addOrganisationLead: {
-    fr: 'Un territoire, une assemblée ou toute autre structure dont des membres utiliseront ce site.',
-    en: 'A territory, a council or any other entity whose members will use this site.',
+    fr: 'Un territoire ou toute autre structure dont des membres utiliseront ce site.',
+    en: 'A territory or any other entity whose members will use this site.',
   },
   grantMail: { fr: 'Cette personne recevra un message.', en: 'This person will receive a message.' },
   positions: { fr: 'Rôles à attribuer', en: 'Roles to assign' },
   positionsHint: { fr: 'Vous pouvez cocher plusieurs rôles.', en: 'Tick as many as needed.' },
+  noneTicked: { fr: 'Cochez au moins un rôle à attribuer', en: 'Tick at least one role to assign' },
   unlisted: { fr: 'Attribuer un autre rôle', en: 'Assign another role' },
   otherMandates: { fr: 'Ses autres rôles', en: 'Their other roles' },
   lastAdministrator: {

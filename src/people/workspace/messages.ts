@@ -23,8 +23,8 @@ export const workspaceWords = {
     en: 'Invite a colleague, see who has access, remove access.',
   },
   addOrganisationAbout: {
-    fr: 'Créez un territoire, une assemblée ou un autre organisme sur ce site.',
-    en: 'Add a territory, a council or another body to this site.',
+    fr: 'Créez un territoire ou une autre structure sur ce site.',
+    en: 'Add a territory or another entity to this site.',
   },
   correctKindAbout: {
     fr: 'Corrigez une erreur faite à l’ajout d’une structure.',

@@ -1,3 +1,5 @@
+import { hasArea } from '#kit/context/areas.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { setting, shortcut, type Tool, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { sections } from '#kit/http/workspace-sections.ts';
@@ -24,10 +26,15 @@ export const workspace: WorkspaceSource = {
       : [],
 };
 
-function tools(viewer: Viewer): Tool[] {
+function tools(viewer: Viewer, ctx: Ctx): Tool[] {
   const listsMandates = may(viewer, peoplePermissions, 'mandates.list');
   const { organisationSlug = '', organisationName = '' } = viewer.acting ?? {};
+  const paysOrSigns = hasArea(ctx, 'funding') || hasArea(ctx, 'labels');
   const { about } = letterheadWords;
+  const letterhead = setting(letterheadPath(organisationSlug), letterheadWords.title, {
+    fr: about.fr(organisationName),
+    en: about.en(organisationName),
+  });
   const offers: readonly (readonly [shown: boolean, tool: Tool])[] = [
     [listsMandates, shortcut('/mandats/nouveau', mandateWords.invite)],
     [listsMandates, setting('/mandats', w.users, w.usersAbout)],
@@ -50,13 +57,11 @@ function tools(viewer: Viewer): Tool[] {
     ],
     [
       may(viewer, directoryPermissions, 'letterhead.edit'),
-      setting(letterheadPath(organisationSlug), letterheadWords.title, {
-        fr: about.fr(organisationName),
-        en: about.en(organisationName),
-      }),
+      // The instance issues only the programme's documents.
+      viewer.acting?.role === 'administrator' ? { ...letterhead, area: 'programme' } : letterhead,
     ],
     [
-      may(viewer, peoplePermissions, 'passkeys.manage'),
+      paysOrSigns && may(viewer, peoplePermissions, 'passkeys.manage'),
       setting(passkeyAdminPath, passkeyAdminWords.title, w.passkeysAbout),
     ],
     [

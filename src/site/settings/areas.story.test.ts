@@ -55,6 +55,9 @@ onEmpty('a territory alone sees nothing of a programme, a council or an unticked
 
   const home = await lead.get('/mon-espace');
   assert.doesNotMatch(home.root.text, /programme|conseil|financement|enquête|de la candidature/i);
+  const settings = await lead.get('/reglages');
+  assert.doesNotMatch(settings.text, /programme|assemblée|payer|signer/i);
+  assert.equal(settings.root.querySelectorAll('a[href*="/en-tete/"]').length, 1);
   assert.equal(home.root.querySelectorAll('a[href*="guide="]').length, 1);
   assert.equal((await lead.get('/mon-espace?guide=fund')).status, 404);
   const guide = (await lead.get('/mon-espace?guide=territory')).text;
