@@ -22,7 +22,8 @@ const cases: readonly [string, Partial<PlaceCells>, string | null, readonly stri
   ['the code of a district', { communeCode: '69383' }, '69123', []],
   ['a district by name and code', { commune: 'MARSEILLE 2', communeCode: '13202' }, '13055', []],
   ['namesakes told apart by the department', { commune: 'Saint-Denis', department: '93' }, '93066', []],
-  ['namesakes that nothing tells apart', { commune: 'Saint-Denis' }, null, ['COMMUNE_UNRESOLVED']],
+  ['namesakes that nothing tells apart', { commune: 'Saint-Denis' }, null, ['COMMUNE_AMBIGUOUS']],
+  ['a department after the name', { commune: 'Saint-Denis (974)' }, '97411', []],
   ['no commune of France', { commune: 'Genève' }, null, ['COMMUNE_UNRESOLVED']],
   ['an elision written apart', { commune: 'ST MARTIN D HERES', postcode: '38400' }, '38421', []],
   ['a postcode of one commune', { postcode: '38400' }, '38421', ['COMMUNE_FROM_POSTCODE']],
@@ -39,3 +40,21 @@ for (const [what, cells, code, codes] of cases) {
     );
   });
 }
+
+test('places: the perimeter settles namesakes, unless the row says otherwise', () => {
+  const read = (cells: Partial<PlaceCells>, ...perimeter: string[]) => {
+    const { commune, remarks } = readCommune(
+      { commune: '', communeCode: '', postcode: '', department: '', ...cells },
+      perimeter,
+    );
+    return commune?.code ?? remarks[0]?.text;
+  };
+  const commune = 'Saint-Nazaire';
+  assert.equal(read({ commune }, '44', '49', '53'), '44184');
+  assert.equal(read({ commune: 'ST NAZAIRE CEDEX' }, '244400644'), '44184');
+  assert.equal(read({ commune, postcode: '30200' }, '44'), '30288');
+  assert.equal(read({ commune, communeCode: '30288' }, '44'), '30288');
+  assert.equal(read({ commune }, '44', '30'), 'Saint-Nazaire (30), Saint-Nazaire (44)');
+  // Saint-Nazaire-sur-Charente is another name.
+  assert.equal(read({ commune }, '17'), 'Saint-Nazaire (30), Saint-Nazaire (44), Saint-Nazaire (66)');
+});

@@ -2,6 +2,7 @@ import { communeKey, departmentOfPostcode, foldDistrict } from '#sirene/public.t
 import { plainText } from '../core/plain-text.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
 import { type Commune, frenchCommunes } from '../places/communes.rules.ts';
+import { findTerritory } from '../places/territory-codes.rules.ts';
 
 export interface PlaceCells {
   readonly commune: string;
@@ -18,27 +19,38 @@ export interface ReadCommune {
 /**
  * The commune that the cells of a row give, with its INSEE code; null, and said, when they do not lead to one alone. A CEDEX
  * postcode is a sorting office, not a commune: only its department is read. « 1000 » is 01000, and 38 is a department.
+ * `perimeter`: the codes of the territory's places. Among namesakes, the only one inside it is taken.
  */
-export function readCommune(cells: PlaceCells): ReadCommune {
+export function readCommune(cells: PlaceCells, perimeter: readonly string[] = []): ReadCommune {
   const remarks: RowRemark[] = [];
   const postcode = readPostcode(cells.postcode, remarks);
+  const [afterName = ''] = /\((?:\d{2,3}|2[AB])\)$/i.exec(cells.commune) ?? [];
   const department =
-    departmentOf(cells.department) || (postcode === '' ? '' : departmentOfPostcode(postcode));
+    departmentOf(cells.department) ||
+    (postcode === '' ? departmentOf(afterName) : departmentOfPostcode(postcode));
   const written = /^\d{1,3}$|^2[AB]$/i.test(cells.commune) ? '' : cells.commune;
   const code = cells.communeCode.padStart(cells.communeCode === '' ? 0 : 5, '0').toUpperCase();
-  const found = findCommune(written, code, postcode, department, remarks);
+  const found = findCommune({ written, postcode, department }, code, perimeter, remarks);
   return { commune: found === null ? null : { name: found.name, code: found.code }, remarks };
 }
 
+interface WrittenPlace {
+  readonly written: string;
+  readonly postcode: string;
+  readonly department: string;
+}
+
 function findCommune(
-  written: string,
+  place: WrittenPlace,
   code: string,
-  postcode: string,
-  department: string,
+  perimeter: readonly string[],
   remarks: RowRemark[],
 ): Commune | null {
   const { byCode, byPostcode } = frenchCommunes();
-  const byName = written === '' ? null : namedCommune(written, postcode, department, remarks);
+  const { written, postcode } = place;
+  // An INSEE code may name a namesake outside the perimeter.
+  const named = written === '' ? [] : namedCommunes(place, code === '' ? perimeter : [], remarks);
+  const byName = named.length === 1 ? (named[0] ?? null) : null;
   if (code !== '') {
     const coded = byCode.get(foldDistrict(code)) ?? null;
     if (coded === null) remarks.push({ code: 'COMMUNE_UNRESOLVED', field: 'commune_code', text: code });
@@ -49,7 +61,9 @@ function findCommune(
   }
   if (byName !== null) return byName;
   if (written !== '') {
-    remarks.push({ code: 'COMMUNE_UNRESOLVED', field: 'commune', text: written });
+    if (named.length > 1)
+      remarks.push({ code: 'COMMUNE_AMBIGUOUS', field: 'commune', text: namesText(named) });
+    else remarks.push({ code: 'COMMUNE_UNRESOLVED', field: 'commune', text: written });
     return null;
   }
   const served = byPostcode.get(postcode) ?? [];
@@ -59,13 +73,15 @@ function findCommune(
   return only;
 }
 
-/** By name, then by what the postcode or the department leaves of its namesakes; communes of today before merged ones. */
-function namedCommune(
-  written: string,
-  postcode: string,
-  department: string,
+/**
+ * The communes that a name may stand for, by what the postcode or the department leaves of its namesakes, then the perimeter.
+ * Communes of today come before merged ones.
+ */
+function namedCommunes(
+  { written, postcode, department }: WrittenPlace,
+  perimeter: readonly string[],
   remarks: RowRemark[],
-): Commune | null {
+): readonly Commune[] {
   const { byKey, byFormerKey } = frenchCommunes();
   const key = communeKey(written);
   for (const [map, now] of [
@@ -74,18 +90,33 @@ function namedCommune(
   ] as const) {
     const inPlace = (map.get(key) ?? []).filter((one) => department === '' || one.department === department);
     const served = inPlace.filter((one) => one.postcodes.includes(postcode));
-    const exact = (list: readonly Commune[]) =>
-      list.filter((one) => plainText(one.name) === plainText(written));
-    for (const candidates of [served, exact(inPlace), inPlace]) {
-      const [only] = candidates;
-      if (only === undefined || candidates.length > 1) continue;
-      if (now === 'merged') remarks.push({ code: 'COMMUNE_MERGED', field: 'commune', text: only.name });
-      return only;
-    }
+    const exact = inPlace.filter((one) => plainText(one.name) === plainText(written));
+    const [only] = [served, exact, inPlace].find((candidates) => candidates.length === 1) ?? [];
+    if (only && now === 'merged') remarks.push({ code: 'COMMUNE_MERGED', field: 'commune', text: only.name });
+    if (only) return [only];
     // Namesakes of today are not settled by one that merged away.
-    if (inPlace.length > 0) return null;
+    if (inPlace.length === 0) continue;
+    const namesakes = inPlace.filter((one) => wholeKey(one.name) === wholeKey(written));
+    const inside = namesakes.filter(({ code }) =>
+      perimeter.some((place) => findTerritory(place)?.communes.includes(code)),
+    );
+    if (inside.length === 1)
+      remarks.push({ code: 'COMMUNE_IN_PERIMETER', field: 'commune', text: namesText(inside) });
+    return [inside, namesakes].find((candidates) => candidates.length > 0) ?? inPlace;
   }
-  return null;
+  return [];
+}
+
+/** Unlike `communeKey`, it keeps « sur Loire » and « les Bains ». */
+function wholeKey(name: string): string {
+  return communeKey(name.replace(/\b(?:sur|bains)\b/gi, '$&x'));
+}
+
+const namesakesShown = 12;
+
+function namesText(communes: readonly Commune[]): string {
+  const names = communes.slice(0, namesakesShown).map(({ name, department }) => `${name} (${department})`);
+  return names.join(', ') + (communes.length > namesakesShown ? '…' : '');
 }
 
 function readPostcode(cell: string, remarks: RowRemark[]): string {

@@ -117,7 +117,7 @@ export async function saveActor(
       const actor = found(await read.actor());
       const sourceId = await read.sourceId?.();
       const changes = given.changes(actor);
-      const { wanted, faults } = changedFacts(actor.shown, changes);
+      const { wanted, faults } = changedFacts(actor.shown, changes, actor.perimeter);
       const { own } = changes;
       const refusals = [
         ...faults,

@@ -33,6 +33,7 @@ export interface EditableActor {
   /** The current names of the territory's own among them. */
   readonly domainNames: ReadonlyMap<string, Said>;
   readonly fields: readonly Field[];
+  readonly perimeter: readonly string[];
   readonly stored: Pick<StoredActor, 'values'>;
 }
 
@@ -56,7 +57,7 @@ export async function editableActor(ctx: Reader, slug: string | null): Promise<E
   const stored = actor ? readStored(actor) : { values: {} };
   const standing = standingOf(row.standing);
   const shown = shownFacts(standing);
-  const { fields, sectors: own } = readFieldsRow(row);
+  const { fields, sectors: own, perimeter } = readFieldsRow(row);
   const offered = [
     ...codesOf(domains),
     ...own.map((one) => one.content),
@@ -69,6 +70,7 @@ export async function editableActor(ctx: Reader, slug: string | null): Promise<E
     shown,
     version: sha256(JSON.stringify([...shown, ...Object.entries(stored.values).sort()])),
     fields,
+    perimeter,
     stored,
     domainNames: new Map(
       own.map(({ content, domain, nameFr, nameEn }) => [

@@ -90,6 +90,7 @@ export function actorFormChanges(form: Form, actor: Edited, lang: Lang): ActorCh
 export function changedFacts(
   shown: ShownFacts,
   changes: ActorChanges,
+  perimeter: readonly string[] = [],
 ): { readonly wanted: ShownFacts; readonly faults: readonly Objection<ActorFormCode>[] } {
   const wanted = new Map<ActorField, FieldContent[]>();
   const faults = new Map<ActorField, ActorFormCode>();
@@ -104,7 +105,7 @@ export function changedFacts(
     const [heldAsIs, heldByText] = [new Set(held), contentsByText(field, held)];
     const read = (typed ?? []).flatMap((one) => {
       const { text } = cleanCell(one);
-      if (text !== '') return readText(field, text, heldByText.get(text), changes.postcode);
+      if (text !== '') return readText(field, text, heldByText.get(text), changes.postcode, perimeter);
       return heldAsIs.has(one) ? { content: one } : [];
     });
     const placeholder = typed?.find((one) => isPlaceholder(one) && !heldAsIs.has(one));
@@ -132,13 +133,14 @@ function readText(
   text: string,
   same: FieldContent | undefined,
   postcode: string,
+  perimeter: readonly string[],
 ): { readonly content: FieldContent } | { readonly fault: ActorFormCode } {
   // A postcode may point to another commune of the same name.
   if (same !== undefined && (field !== 'commune' || postcode === '')) return { content: same };
   if (text.length > (shippedFields[field].long ? 2000 : 300)) return { fault: 'TEXT_TOO_LONG' };
   if (field === 'name' || field === 'other_names')
     return isNoName(text) ? { fault: 'NAME_INVALID' } : { content: text };
-  if (field !== 'inclusion') return readField(field, text, postcode);
+  if (field !== 'inclusion') return readField(field, text, postcode, perimeter);
   const content = readInclusion(text);
   return content === null ? { fault: 'INCLUSION_INVALID' } : { content };
 }

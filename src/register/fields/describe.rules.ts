@@ -6,14 +6,15 @@ import {
   type CellValue,
   type FieldChoice,
   isChoice,
+  type Parser,
   valueList,
 } from '#kit/fields/field.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { inclusionText } from '../model/inclusion.rules.ts';
-import { isShippedKey, type ShippedKey, shippedFields } from '../model/shipped-fields.rules.ts';
+import { type ShippedKey, shippedFields } from '../model/shipped-fields.rules.ts';
 import { frenchCommunes } from '../places/communes.rules.ts';
 import type { Field, OwnChoice, OwnColumn, StoredActor } from './field.rules.ts';
-import { actorChoiceParser, communeContent, fieldFault, shippedParsers } from './parse.rules.ts';
+import { actorChoiceParser, communeContent, fieldFault, shippedParsers, townParser } from './parse.rules.ts';
 
 type Declared = Pick<
   Field,
@@ -21,11 +22,20 @@ type Declared = Pick<
 >;
 
 /** `own`: the territory's own sectors or kinds, offered after the shipped ones. */
-export function shippedField(key: ShippedKey, own: readonly FieldChoice[] = []): Field {
+export function shippedField(
+  key: ShippedKey,
+  own: readonly FieldChoice[] = [],
+  parseOne: Parser | undefined = shippedParsers[key],
+): Field {
   const { label, type, vocabulary = {}, many = false, long = false, required = false } = shippedFields[key];
   const shipped = Object.entries(vocabulary).map(([code, name]) => ({ code, label: name, parent: null }));
   const choices = [...shipped, ...own];
-  return describe({ key, label, type, choices, many, long, required, own: false, public: true });
+  return describe({ key, label, type, choices, many, long, required, own: false, public: true }, parseOne);
+}
+
+/** The town, for a territory with this perimeter. */
+export function townField(perimeter: readonly string[]): Field {
+  return shippedField('commune', [], townParser(perimeter));
 }
 
 /** By default it follows from the choice's code, so that removing another choice does not change it. */
@@ -69,9 +79,8 @@ const shippedTexts: Readonly<Record<string, (value: string, lang: Lang) => strin
   commune: showTown,
 };
 
-function describe(declared: Declared): Field {
+function describe(declared: Declared, special?: Parser): Field {
   const { key, type, choices, long, own } = declared;
-  const special = isShippedKey(key) ? shippedParsers[key] : undefined;
   // An own column's date is read as in the table, not by the form.
   const kind = long ? 'long' : own && type === 'date' ? 'text' : undefined;
   const field = describeField({

@@ -68,7 +68,7 @@ export function communeContent(value: string): CommuneContent {
 }
 
 /** « Sète », « 34200 Sète », « Sète (34) », « Sète (34301) ». Five digits are a postcode or an INSEE code. */
-function readTown(text: string): string | null {
+function readTown(text: string, perimeter: readonly string[]): string | null {
   const [number = ''] = /\b(?:\d{5}|2[AB]\d{3})\b|(?<=\()(?:\d{2,3}|2[AB])(?=\))/.exec(text) ?? [];
   const commune = text
     .replace(number, '')
@@ -76,9 +76,13 @@ function readTown(text: string): string | null {
     .trim();
   const cells = { commune, communeCode: '', postcode: '', department: '' };
   const byCode = readCommune({ ...cells, communeCode: number.length === 5 ? number : '' }).commune;
-  const byPostcode = readCommune({ ...cells, postcode: number }).commune;
+  const byPostcode = readCommune({ ...cells, postcode: number }, number === '' ? perimeter : []).commune;
   const found = text.endsWith(`(${byCode?.code})`) ? byCode : (byPostcode ?? byCode);
   return found && communeValue(found);
+}
+
+export function townParser(perimeter: readonly string[]): Parser {
+  return parser((text) => readTown(text, perimeter), fieldFault('COMMUNE_UNKNOWN'));
 }
 
 const name = parser((text) => (isNoName(text) ? null : text), fieldFault('NAME_INVALID'));
@@ -89,7 +93,7 @@ export const shippedParsers: Readonly<Partial<Record<ShippedKey, Parser>>> = {
   name,
   other_names: name,
   siren: parser((text) => readSiren(text, '').siren, 'SIREN_INVALID'),
-  commune: parser(readTown, fieldFault('COMMUNE_UNKNOWN')),
+  commune: townParser([]),
   position: parser(parsePosition, fieldFault('POSITION_INVALID')),
   website: parser(readWebsite, 'WEBSITE_INVALID'),
   summary_fr: summary,

@@ -14,7 +14,8 @@ import {
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { shippedFields } from '../model/shipped-fields.rules.ts';
-import { ownField, shippedField } from './describe.rules.ts';
+import { perimeterCodesValue } from '../places/perimeter.queries.ts';
+import { ownField, shippedField, townField } from './describe.rules.ts';
 import type { Field, OwnColumn, StoredActor } from './field.rules.ts';
 import { communeValue, fieldFault } from './parse.rules.ts';
 
@@ -43,7 +44,7 @@ export async function actorFields(ctx: Reader): Promise<Field[]> {
   return (await fieldsAndSectors(ctx)).fields;
 }
 
-/** The same with the territory's own sectors, in one statement. */
+/** The same with the territory's own sectors and its perimeter, in one statement. */
 export async function fieldsAndSectors(ctx: Reader): Promise<FieldsAndSectors> {
   const { rows } = await sql<FieldsRow>`${prepared} select ${fieldsColumns(ctx)}`.execute(ctx.db);
   return readFieldsRow(present(rows[0], 'a select without a table has one row'));
@@ -52,18 +53,20 @@ export async function fieldsAndSectors(ctx: Reader): Promise<FieldsAndSectors> {
 interface FieldsAndSectors {
   readonly fields: Field[];
   readonly sectors: Subdomain[];
+  readonly perimeter: readonly string[];
 }
 
 export interface FieldsRow {
   readonly kinds: OwnKind[];
   readonly sectors: SubdomainRow[];
   readonly columns: OwnColumn[];
+  readonly perimeter: readonly string[];
 }
 
 /** What `readFieldsRow` reads, for a statement that selects more. */
 export function fieldsColumns(ctx: Reader): RawBuilder<unknown> {
   return sql`${rowsOf(ownKindsQuery(ctx))} as kinds, ${rowsOf(subdomainsQuery(ctx))} as sectors,
-    ${rowsOf(ownColumnsQuery(ctx))} as columns`;
+    ${rowsOf(ownColumnsQuery(ctx))} as columns, ${perimeterCodesValue(ctx)} as perimeter`;
 }
 
 /** The shipped fields without a territory's own choices. They are the same for all. */
@@ -79,10 +82,12 @@ export function readFieldsRow(row: FieldsRow): FieldsAndSectors {
       parent: one.domain,
     })),
   };
-  const shipped = [...plainShipped].map(([key, plain]) =>
-    own[key]?.length ? shippedField(key, own[key]) : plain,
-  );
-  return { fields: [...shipped, ...fieldsOf(row.columns)], sectors };
+  const { perimeter } = row;
+  const shipped = [...plainShipped].map(([key, plain]) => {
+    if (key === 'commune' && perimeter.length > 0) return townField(perimeter);
+    return own[key]?.length ? shippedField(key, own[key]) : plain;
+  });
+  return { fields: [...shipped, ...fieldsOf(row.columns)], sectors, perimeter };
 }
 
 const columnKeys = codesOf(shippedFields).filter((key) => shippedFields[key].column);

@@ -128,13 +128,17 @@ export function withFigures(
         stored: storedOf(content),
         replaced: shown && storedOf(shown.content),
       });
-      if (content.is === 'words') remarks.push({ code: 'FIGURE_IN_WORDS', text });
+      if (content.is === 'words') remarks.push(wordsRemark(indicator, text));
       figures.push({ indicator, period: figure.year, content });
       now.set(key, [...before, { actor, code: figure.code, year: figure.year, content, sourceKey }]);
     }
     const outcome = row.outcome === 'unchanged' && figures.length > 0 ? 'updated' : row.outcome;
     return { ...row, outcome, remarks: [...row.remarks, ...remarks], figures };
   });
+}
+
+function wordsRemark({ type }: TypedIndicator, text: string): RowRemark {
+  return { code: type === 'headcount' ? 'HEADCOUNT_BRACKET' : 'FIGURE_IN_WORDS', text };
 }
 
 interface FigureCell {

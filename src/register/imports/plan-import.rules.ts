@@ -122,6 +122,8 @@ export interface ImportTerms {
   /** The slug of the listed actor that a line is about, where its cells do not say it. */
   readonly sameAs?: ReadonlyMap<number, string>;
   readonly contacts?: ContactOwners;
+  /** The codes of the territory's places. */
+  readonly perimeter?: readonly string[];
 }
 
 /** A row with who it is about, before what it changes is known. */
@@ -143,7 +145,9 @@ export function matchRows(
   known: readonly KnownActor[],
   standingOf: (siren: string) => 'natural_person' | 'legal_person' | null,
 ): MatchedRow[] {
-  const read = rows.map((row) => readRow(row, terms.columns, terms.ownDomains, terms.ownKinds));
+  const read = rows.map((row) =>
+    readRow(row, terms.columns, terms.ownDomains, terms.ownKinds, terms.perimeter),
+  );
   const shared = sharedAddresses(read);
   const namesOfSiren = namesBySiren(read);
   const index = new ActorIndex(known);

@@ -16,7 +16,7 @@ import type { Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
 import { confidentialColumns, confidentialYears } from '../fields/confidential-answers.queries.ts';
 import type { Field } from '../fields/field.rules.ts';
-import { actorFields, ownColumns, storedActors } from '../fields/queries.ts';
+import { fieldsAndSectors, ownColumns, storedActors } from '../fields/queries.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import { withBuiltIn } from '../figures/built-in.rules.ts';
 import { readIndicators } from '../figures/indicators.queries.ts';
@@ -196,10 +196,11 @@ export async function planOfImport(
   const { source } = one;
   const known = await knownActors(ctx);
   const exported = isExport(one, chosen.columns) ? await readExport(ctx, chosen.columns, rows, known) : null;
-  const fields = await actorFields(ctx);
+  const { fields, perimeter } = await fieldsAndSectors(ctx);
   const terms: ImportTerms = {
     ...chosen,
     source,
+    perimeter,
     ...(await termsOf(ctx, chosen.columns, fields)),
     contacts: chosen.columns.some(({ field }) => field === 'contact_email')
       ? await contactOwners(ctx)

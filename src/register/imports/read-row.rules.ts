@@ -130,6 +130,7 @@ export function readRow(
   columns: readonly MappedColumn[],
   ownDomains: ReadonlyMap<string, string> = new Map(),
   ownKinds: ReadonlyMap<string, string> = new Map(),
+  perimeter: readonly string[] = [],
 ): ReadRow {
   const remarks: RowRemark[] = [];
   const cell = cellsOf(row, columns, remarks);
@@ -148,12 +149,15 @@ export function readRow(
   give('kind', coded(readKind(chosenKind || cell('kind')), cell('kind'), 'KIND_UNKNOWN', remarks));
   const identifier = readSiren(cell('siren'), cell('siret'));
   give('siren', identifier.siren);
-  const place = readCommune({
-    commune: cell('commune').replace(/\n/g, ' '),
-    communeCode: cell('commune_code'),
-    postcode: cell('postcode'),
-    department: cell('department'),
-  });
+  const place = readCommune(
+    {
+      commune: cell('commune').replace(/\n/g, ' '),
+      communeCode: cell('commune_code'),
+      postcode: cell('postcode'),
+      department: cell('department'),
+    },
+    perimeter,
+  );
   remarks.push(...identifier.remarks, ...place.remarks);
   give('commune', place.commune);
   give('position', positionOf(cell, remarks));

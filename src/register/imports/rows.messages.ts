@@ -220,6 +220,14 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   POSTCODE_IS_DEPARTMENT: { fr: 'lu comme un département', en: 'read as a department' },
   POSTCODE_UNREAD: { fr: 'code postal illisible', en: 'invalid postcode' },
   COMMUNE_UNRESOLVED: { fr: 'commune non reconnue, laissée de côté', en: 'town not recognised, ignored' },
+  COMMUNE_AMBIGUOUS: {
+    fr: 'commune laissée de côté, plusieurs portent ce nom. Ajoutez au fichier le code postal, ou écrivez l’un de ces noms avec son département',
+    en: 'town ignored, as several have this name. Add the postcode to the file, or write one of these names with its département',
+  },
+  COMMUNE_IN_PERIMETER: {
+    fr: 'plusieurs communes portent ce nom, celle de votre territoire est retenue',
+    en: 'several towns have this name, so the one in your territory is used',
+  },
   COMMUNE_CODE_DIFFERS: {
     fr: 'commune et code INSEE se contredisent, laissés de côté',
     en: 'town and INSEE code do not match, ignored',
@@ -289,8 +297,12 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   },
   FIGURE_CONFIRMS: { fr: 'confirme le chiffre actuel', en: 'confirms the current figure' },
   FIGURE_IN_WORDS: {
-    fr: 'ce n’est pas un nombre précis : conservé comme texte, hors des totaux ; il est visible sur la page publique, mais pas dans le tableau ni dans son export',
-    en: 'not an exact number: saved as text, not counted in totals; it is shown on the public page, but not in the table or its export',
+    fr: 'ce n’est pas un nombre précis : conservé comme texte, hors des totaux',
+    en: 'not an exact number: saved as text, not counted in totals',
+  },
+  HEADCOUNT_BRACKET: {
+    fr: 'ce n’est pas un nombre précis : hors des totaux ; il est visible sur la page publique et, pour les trois dernières années, dans le tableau et dans son export sous « Tranche d’effectif »',
+    en: 'not an exact number: not counted in totals; it is shown on the public page and, for the last three years, in the table and in its export under “Headcount bracket”',
   },
   FIGURE_AMBIGUOUS: {
     fr: 'séparateur ambigu, valeur ignorée : écrivez 1234 ou 1,2340',

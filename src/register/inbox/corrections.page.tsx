@@ -9,7 +9,9 @@ import { contentText } from '../actors/values.component.tsx';
 import { addsUp } from '../actors/values.rules.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { websiteStanding } from '../core/website.rules.ts';
+import { actorFields } from '../fields/queries.ts';
 import { isDenial } from '../model/actor-fields.rules.ts';
+import type { TypedCell } from '../table/grid.rules.ts';
 import { claimantWords } from '../updates/claimants.messages.ts';
 import { claimantsPath } from '../updates/claimants.page.tsx';
 import { answerCorrection, undoCorrection } from '../updates/corrections.actions.ts';
@@ -29,6 +31,7 @@ import { inboxRefusals, inboxWords } from './messages.ts';
 import {
   type AcceptedValue,
   type Choice,
+  correctedCells,
   type Origin,
   type ProposedValue,
   replacedSince,
@@ -80,6 +83,22 @@ function acceptedValues(asked: CorrectionFound): AcceptedValue[] {
   });
 }
 
+/** The corrected values as they will be saved. One that cannot be read is refused later, and no mail leaves. */
+async function keptTexts(
+  visit: Visit,
+  cells: readonly TypedCell[],
+  lang: Lang,
+): Promise<Map<string, string>> {
+  const fields = cells.length > 0 ? await actorFields(visit.ctx) : [];
+  return new Map(
+    cells.map(({ column, text }) => {
+      const field = fields.find(({ key }) => key === column);
+      const read = field?.parse(text, visit.lang);
+      return [column, field && read?.ok ? field.show(read.value, lang) : text];
+    }),
+  );
+}
+
 async function answer(
   visit: Visit,
   { id, actorId, lang, fields }: WaitingCorrection,
@@ -87,20 +106,21 @@ async function answer(
   choice: Choice,
 ): Done<Decided<Receipt>> {
   const { amended, reason, once } = choice;
+  const proposed = proposedValues(
+    fields.filter((one) => isTaken(answerName(one))),
+    visit.lang,
+  );
   const done = await answerCorrection(visit.ctx, visit.viewer, {
     id,
     answerOf: (field) => (isTaken(field) ? 'accepted' : 'refused'),
     reasonOf: (field) => (isTaken(field) ? '' : reason || inboxWords.noReason[lang]),
+    amended: await keptTexts(visit, correctedCells(proposed, amended), lang),
     shown: amended?.text('show') === 'chosen' ? 'chosen' : 'by rule',
     profileHref: (slug) => `${territoryUrl(visit)}/acteurs/${slug}`,
     once,
   });
   if (!done.ok) return done;
   const accepted = acceptedValues(found(await findCorrection(visit.ctx, id)));
-  const proposed = proposedValues(
-    fields.filter((one) => isTaken(answerName(one))),
-    visit.lang,
-  );
   const saved = await saveCorrected(visit, { actorId, proposed, accepted }, choice);
   return saved.ok ? ok({ ...saved.value, receipt: { id, shown: saved.value.shown } }) : saved;
 }

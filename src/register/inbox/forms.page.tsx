@@ -91,6 +91,7 @@ export interface OpenItem {
   /** Null once it no longer waits. */
   readonly entry: Entry | null;
   readonly amend: FormContent | null;
+  readonly asked: FormContent | null;
   readonly seenRank?: number;
 }
 
@@ -101,7 +102,8 @@ async function loadItem(visit: Visit): Promise<OpenItem> {
   const entry = await findEntry(visit.ctx, visit.lang, text('item'));
   const amend = entry && text('act') === 'amend' ? await entry.origin.amend?.(visit, entry.row) : null;
   const hidden = { item: text('item'), seen: text('seen'), list: text('list'), next: text('next') };
-  return { hidden, entry, amend: amend ?? null, seenRank };
+  const asked = await entry?.origin.ask?.(visit, entry.row);
+  return { hidden, entry, amend: amend ?? null, asked: asked ?? null, seenRank };
 }
 
 async function decideItem(
@@ -129,10 +131,12 @@ const handling = {
 
 export const verdictForm: DeclaredForm<OpenItem> = declareForm({
   ...handling,
-  form: (visit, { hidden, entry }) => ({
+  form: (visit, { hidden, entry, asked }) => ({
     path: inboxPath,
     hidden,
+    values: asked?.values,
     questions: [
+      ...(asked?.questions ?? []),
       {
         kind: 'group',
         name: 'why',

@@ -174,6 +174,39 @@ onPeople(
   },
 );
 
+onPeople(
+  'a namesake town is the territory’s; an amendment is mailed; a request is attached',
+  async (world) => {
+    const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
+    await saveForm(lead, '/territoire/perimetre/modifier', { perimeter: '44, 49, 53' });
+    await confirmImport(
+      lead,
+      await judgeList(lead, 'Nom,Type,Site,Commune\nAlgolab,PME,https://algolab.example,Saint-Nazaire\n'),
+    );
+    await saveForm(lead, '/acteurs/nouveau', { name: 'Bioxa', kind: 'sme', commune: 'Saint-Nazaire' });
+    const actors = await storedRows(world, 'register.actor');
+    assert.deepEqual(
+      actors.map((one) => one['commune_code']),
+      ['44184', '44184'],
+    );
+
+    const link = await openLink(visitor, 'algolab', 'zoe@algolab.example');
+    await visitor.submit(link, 'Envoyer ces corrections', { Commune: 'Angers' });
+    await decide(lead, await openItem(lead, 'corrections'), 'amend', { commune: 'cholet' });
+    assert.match((await visitor.get('/boite-locale')).text, /Commune\s: [^.]*«\sCholet\s»/);
+
+    await askToBeListed(visitor, { name: 'Algolab SAS', commune: 'Saint-Nazaire' });
+    const { id } = await storedRow(world, 'register.actor', { slug: 'algolab' });
+    await decide(lead, await openItem(lead, 'ajouts'), 'accept', { attach: String(id) });
+    assert.partialDeepStrictEqual(await storedRow(world, 'register.submission'), {
+      state: 'accepted',
+      actor_id: id,
+      profile: { commune: 'Saint-Nazaire (44184)' },
+    });
+    assert.deepEqual(await listedNames(visitor), ['Algolab', 'Bioxa']);
+  },
+);
+
 onPeople('a finished import leaves no task, and an unrelated draft keeps its own', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const tasks = async () => (await lead.get('/mon-espace')).text.match(/Terminer l’import/g)?.length ?? 0;

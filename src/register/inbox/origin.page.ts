@@ -15,6 +15,7 @@ import { actorFieldNames } from '../actors/fields.messages.ts';
 import { type EnteredValue, shownInstead } from '../actors/values.queries.ts';
 import { saveCells } from '../table/cells.actions.ts';
 import { namesOf, readChanges } from '../table/changes.queries.ts';
+import type { TypedCell } from '../table/grid.rules.ts';
 import { readTableFields } from '../table/rows.queries.ts';
 import { type Decided, type Done, type Undone, withdrawCorrected } from './actions.ts';
 import type { OriginId } from './decision.rules.ts';
@@ -94,6 +95,8 @@ export interface Origin<Row = unknown, Receipt = unknown> {
   showHandled?(visit: Visit, id: string): Promise<Detail | null>;
   /** What to ask, or to warn of, before a selection is accepted. */
   options?(visit: Visit, rows: readonly Row[]): Promise<FormContent & Pick<Detail, 'warnings'>>;
+  /** What to ask beside the buttons that accept or refuse one item. The answers are in the choice's `form`. */
+  ask?(visit: Visit, row: Row): Promise<FormContent | null>;
   /** Null where there is nothing to correct or to choose. */
   amend?(visit: Visit, row: Row): Promise<FormContent | null>;
   accept(visit: Visit, rows: readonly [Row, ...Row[]], choice: Choice): Done<Decided<Receipt>>;
@@ -130,6 +133,13 @@ export function valueForm(
   };
 }
 
+/** What the team typed in place of the proposed values. */
+export function correctedCells(proposed: readonly ProposedValue[], amended: Form | null): TypedCell[] {
+  return proposed
+    .filter(({ key, text }) => amended && key in amended.values && amended.text(key) !== text)
+    .map(({ key }) => ({ column: key, text: amended?.text(key) ?? '' }));
+}
+
 interface Settled extends Pick<Decided<unknown>, 'amendmentId' | 'notShown'> {
   /** The accepted values that the organisation's page shows. */
   readonly shown: readonly AcceptedValue[];
@@ -145,9 +155,7 @@ export async function saveCorrected(
   }: { actorId: string; proposed: readonly ProposedValue[]; accepted: readonly AcceptedValue[] },
   { amended, once }: Choice,
 ): Done<Settled> {
-  const cells = proposed
-    .filter(({ key, text }) => amended && key in amended.values && amended.text(key) !== text)
-    .map(({ key }) => ({ column: key, text: amended?.text(key) ?? '' }));
+  const cells = correctedCells(proposed, amended);
   const isCorrected = ({ field }: AcceptedValue): boolean => cells.some((cell) => cell.column === field);
   const sorted = await sortAccepted(
     visit,

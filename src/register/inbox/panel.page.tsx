@@ -72,7 +72,8 @@ export async function entryPanel(visit: Visit, list: InboxList<Entry>, key: stri
   const detail = await origin.show(visit, row);
   const next = keyAfter((await matchingRows(visit, list)).map(list.key), key) ?? '';
   const hidden = { item: key, seen: origin.version(row), list: placeOf(visit.url.search), next };
-  const thing = { hidden, entry, amend: (await origin.amend?.(visit, row)) ?? null };
+  const amend = (await origin.amend?.(visit, row)) ?? null;
+  const thing = { hidden, entry, amend, asked: (await origin.ask?.(visit, row)) ?? null };
   const isUnsent = origin.mails && visit.site.mail === 'none';
   return {
     title: entry.name,

@@ -1,14 +1,16 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { ok } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { signatureOf } from '#people/parts.tsx';
 import { nameKey } from '../actors/name-index.rules.ts';
 import { territoryUrl } from '../core/territory.page.ts';
+import { correctSubmission } from '../submissions/actions.ts';
 import { decideSubmissions, undoSubmissions, versionOf } from '../submissions/decisions.actions.ts';
 import { correction, publicPath, refusals } from '../submissions/form.page.tsx';
 import { submissionWords } from '../submissions/messages.ts';
 import {
+  attachableActors,
   likelyDuplicates,
   readSubmissions,
   type Submission,
@@ -37,6 +39,19 @@ async function decide(
   return done.ok ? ok({ receipt: done.value.id, leftIds: done.value.skippedIds }) : done;
 }
 
+const notAttached = 'new';
+
+async function attach({ ctx }: Visit, row: Submission, chosen: string): Done<null> {
+  const actor = (await attachableActors(ctx, row)).find(({ id }) => id === chosen);
+  if (!actor && chosen !== notAttached) return refuse({ field: 'attach', code: 'NOT_OFFERED' });
+  return correctSubmission(
+    ctx,
+    row.id,
+    { name: row.name, email: row.email, values: row.profile },
+    actor?.id ?? null,
+  );
+}
+
 /** « Ajouter mon entreprise ». The receipt is the id of the submissions' own decision. */
 export const submissions: Origin<Submission, string> = {
   id: 'ajouts',
@@ -54,7 +69,7 @@ export const submissions: Origin<Submission, string> = {
   version: (row) => versionOf([row]),
   groupOf: () => '',
   links: [{ path: publicPath, label: submissionWords.openForm }],
-  show: async ({ ctx, lang, href }, row) => {
+  show: async ({ ctx, lang, href, site }, row) => {
     const w = inLang(submissionWords, lang);
     const likely = (await likelyDuplicates(ctx, [row])).get(row.id) ?? [];
     const links = likely.map(({ id, slug, name, state }) => (
@@ -70,14 +85,29 @@ export const submissions: Origin<Submission, string> = {
       label: field.label[lang],
       proposed: field.show(row.profile[field.key] ?? null, lang),
     }));
+    const mayAttach = row.actor !== null || likely.some((one) => one.state === 'listed');
+    const effects = [mayAttach ? w.attachHint : w.decideLead, site.mail !== 'none' && w.mailed];
     return {
       slug: row.actor?.slug,
-      effect: row.actor ? w.existingHint : w.decideLead,
+      effect: effects.filter(Boolean).join(' '),
       lines: lines.filter((line) => line.proposed),
       facts: [
         [w.author, `${row.name} (${row.email})`],
         [w.duplicates, others.length > 0 && others.flatMap((one, rank) => (rank > 0 ? [', ', one] : [one]))],
       ],
+    };
+  },
+  ask: async ({ ctx, lang }, row) => {
+    const w = inLang(submissionWords, lang);
+    const known = (await attachableActors(ctx, row)).map(({ id, name }) => ({
+      value: id,
+      label: w.attachTo(name),
+    }));
+    if (known.length === 0) return null;
+    const choices = [...known, { value: notAttached, label: w.newProfile }];
+    return {
+      questions: [{ kind: 'radio', name: 'attach', label: w.isKnown, choices }],
+      values: { attach: row.actor?.id ?? notAttached },
     };
   },
   amend: async (visit, { id }) => {
@@ -86,9 +116,13 @@ export const submissions: Origin<Submission, string> = {
   },
   accept: async (visit, rows, choice) => {
     const { amended: form, once } = choice;
-    if (!form) return decide(visit, rows, 'accepted', choice);
+    const attached = rows.length === 1 ? choice.form.text('attach') : '';
+    const isAsItIs = attached === '' || attached === (rows[0].actor?.id ?? notAttached);
+    if (!form && isAsItIs) return decide(visit, rows, 'accepted', choice);
     const load = async () => correction.load({ ...visit, params: { id: rows[0].id } });
-    const corrected = await correction.act(visit, await load(), { form, files: [], once });
+    const corrected = form
+      ? await correction.act(visit, await load(), { form, files: [], once })
+      : await attach(visit, rows[0], attached);
     return corrected.ok ? decide(visit, [(await load()).submission], 'accepted', choice) : corrected;
   },
   refuse: (visit, rows, choice) => decide(visit, rows, 'refused', choice),

@@ -7,7 +7,7 @@ import { undoDays } from '#people/public.ts';
 import { findActor } from '../actors/actor.queries.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
-import { refusals as submissionRefusals } from '../submissions/form.page.tsx';
+import { sentText, refusals as submissionRefusals } from '../submissions/form.page.tsx';
 import { submissionWords } from '../submissions/messages.ts';
 import { addressFaults } from '../updates/claims.rules.ts';
 import { requestIntroduction } from './actions.ts';
@@ -24,9 +24,10 @@ const messageMax = 2000;
 /** /acteurs/:slug/mise-en-relation. It sends no mail until the team decides, and does not tell whether the team has a contact. */
 export const requestForm: ActScreens = actScreens<Actor, keyof typeof refusals, null>({
   load: async ({ ctx, params }) => found(await findActor(ctx, params['slug'] ?? '')).actor,
-  page: ({ lang, url }, actor) => {
+  page: (visit, actor) => {
+    const { lang, url } = visit;
     const w = inLang(introductionWords, lang);
-    const sent = url.searchParams.has('envoi') ? submissionWords.sent[lang] : null;
+    const sent = url.searchParams.has('envoi') ? sentText(visit) : null;
     return {
       kicker: actor.name,
       title: w.ask,

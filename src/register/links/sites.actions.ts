@@ -10,6 +10,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { listedActor } from '../actors/lookup.queries.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { linkPermissions } from '../core/permissions.ts';
+import { perimeterCodes } from '../places/perimeter.queries.ts';
 import { storeSource } from '../sources/actions.ts';
 import { orTeamSource, sourceOf } from '../sources/rules.ts';
 import { readSiteForm, type SiteFault, type SiteFaultCode, type SiteForm } from './sites.rules.ts';
@@ -27,7 +28,7 @@ export async function addSite(
   const at = ctx.now();
   const actor = found(await listedActor(ctx.db, given.slug));
   const cited = orTeamSource(given.source, acting.organisationName, civilDay(at));
-  const { site, faults } = readSiteForm({ ...given, source: cited }, civilDay(at));
+  const { site, faults } = readSiteForm({ ...given, source: cited }, civilDay(at), await perimeterCodes(ctx));
   if (faults.length > 0) return { ok: false, refusals: [...faults] };
   const source = sourceOf(cited);
   return runAction<string, AddSiteRefusal>(ctx, {

@@ -34,11 +34,12 @@ export interface SiteFault<Code extends string = SiteFaultCode> {
 export function readSiteForm(
   given: SiteForm,
   today: string,
+  perimeter: readonly string[] = [],
 ): { readonly site: ActorSite; readonly faults: readonly SiteFault[] } {
   const faults: SiteFault[] = [];
   const siret = identifierDigits(given.siret);
   if (siret !== '' && !isSiret(siret)) faults.push({ field: 'siret', code: 'SIRET_WRONG' });
-  const { commune } = readCommune({ ...given, communeCode: '', department: '' });
+  const { commune } = readCommune({ ...given, communeCode: '', department: '' }, perimeter);
   const written = given.commune !== '' || given.postcode !== '';
   if (written && commune === null) faults.push({ field: 'commune', code: 'COMMUNE_UNKNOWN' });
   if (siret === '' && !written) faults.push({ field: 'siret', code: 'PLACE_REQUIRED' });

@@ -1,5 +1,6 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
 import { findTerritory, type NamedTerritory } from './territory-codes.rules.ts';
 
 /** The places that a territory says it covers; empty until it has said. */
@@ -10,4 +11,16 @@ export async function territoryPerimeter(
   const { rows } = await sql<{ codes: readonly string[] }>`
     select codes from register.perimeter where territory_id = ${territoryId}::uuid`.execute(ctx.db);
   return (rows[0]?.codes ?? []).flatMap((code) => findTerritory(code) ?? []);
+}
+
+/** The INSEE codes of these places, as an SQL value. */
+export function perimeterCodesValue(ctx: Reader): RawBuilder<string[]> {
+  return sql`coalesce((select codes from register.perimeter where ${owned(ctx)}), '{}')`;
+}
+
+export async function perimeterCodes(ctx: Reader): Promise<string[]> {
+  const { rows } = await sql<{ codes: string[] }>`select ${perimeterCodesValue(ctx)} as codes`.execute(
+    ctx.db,
+  );
+  return rows[0]?.codes ?? [];
 }

@@ -43,7 +43,7 @@ export function submitCompany(
 export function correctSubmission(
   ctx: Ctx,
   id: string,
-  { name, email, values }: Typed,
+  { name, email, values }: Pick<Typed, 'name' | 'email' | 'values'>,
   actorId: string | null,
 ): Promise<Result<null, 'NOTHING_TO_DECIDE' | Repeated>> {
   return runAction<null, 'NOTHING_TO_DECIDE'>(ctx, {

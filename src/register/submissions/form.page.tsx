@@ -16,7 +16,7 @@ import { authorSection, profileQuestion, sirenFaults } from '../survey/questionn
 import { actingOf } from '../table/change.actions.ts';
 import { correctSubmission, submitCompany } from './actions.ts';
 import { submissionRefusals, submissionWords } from './messages.ts';
-import { likelyDuplicates, readSubmissions, type Submission, submissionFields } from './queries.ts';
+import { attachableActors, readSubmissions, type Submission, submissionFields } from './queries.ts';
 
 export const publicPath = '/territoire/ajouter-mon-entreprise';
 export const queuePath = '/territoire/demandes';
@@ -32,17 +32,22 @@ async function readSubmission(
   return faults.length > 0 ? refuse(...faults) : typed;
 }
 
+export function sentText({ lang, site }: Visit): string {
+  return submissionWords[site.mail === 'none' ? 'sentWithoutMail' : 'sent'][lang];
+}
+
 /** /territoire/ajouter-mon-entreprise. It sends no mail until the team decides, so nobody can use it to write to a stranger. */
 export const submissionForm: ActScreens = actScreens<readonly Field[], keyof typeof refusals, null>({
   load: ({ ctx }) => submissionFields({ db: ctx.db, territory: found(ctx.territory) }),
-  page: ({ lang, url }, fields) => {
+  page: (visit, fields) => {
+    const { lang, url } = visit;
     const w = inLang(submissionWords, lang);
     const isSent = url.searchParams.has('envoi');
     return {
       title: editWords.addMine[lang],
       lead: isSent ? undefined : w.lead,
       crumbs: directoryCrumbs(lang),
-      sent: isSent ? w.sent : null,
+      sent: isSent ? sentText(visit) : null,
       questions: [
         {
           kind: 'section',
@@ -80,10 +85,11 @@ export const correction: Act<Correction, keyof typeof refusals, null> = {
     const submission = found(
       (await readSubmissions(ctx)).find((one) => one.id === params['id'] && one.state === 'waiting'),
     );
-    const { id, actor } = submission;
-    const likely = (await likelyDuplicates(ctx, [submission])).get(id) ?? [];
-    const others = likely.filter((one) => one.state === 'listed' && one.id !== actor?.id);
-    return { submission, profiles: actor ? [actor, ...others] : others, fields: await submissionFields(ctx) };
+    return {
+      submission,
+      profiles: await attachableActors(ctx, submission),
+      fields: await submissionFields(ctx),
+    };
   },
   page: ({ lang }, { submission, profiles, fields }) => {
     const w = inLang(submissionWords, lang);

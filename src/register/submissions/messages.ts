@@ -15,6 +15,10 @@ export const submissionWords = {
     fr: 'Votre demande est enregistrée. L’équipe vous répondra par courriel.',
     en: 'Your request is saved. The team will reply by email.',
   },
+  sentWithoutMail: {
+    fr: 'Votre demande est enregistrée. L’équipe va l’examiner.',
+    en: 'Your request is saved. The team will review it.',
+  },
   title: { fr: 'Demandes d’ajout', en: 'Requests to be listed' },
   count: {
     fr: (count: number) => counted(count, 'fr', 'demande'),
@@ -35,11 +39,27 @@ export const submissionWords = {
     fr: 'L’organisation ne sera pas modifiée. Le demandeur sera ajouté à ses contacts.',
     en: 'The organisation will not change. The person will be added to its contacts.',
   },
+  isKnown: {
+    fr: 'Cette organisation est-elle déjà dans l’annuaire ?',
+    en: 'Is this organisation already in the directory?',
+  },
+  attachTo: {
+    fr: (name: string) => `Oui, rattacher la demande à ${name}`,
+    en: (name: string) => `Yes, attach the request to ${name}`,
+  },
+  attachHint: {
+    fr: 'Si vous acceptez, le demandeur est ajouté aux contacts de l’organisation. Une organisation existante n’est pas modifiée.',
+    en: 'Accepting adds the requester to the organisation’s contacts. An existing organisation does not change.',
+  },
   newProfile: { fr: 'Non, créer une organisation', en: 'No, add an organisation' },
   attached: { fr: (name: string) => `Rattachée à ${name}`, en: (name: string) => `Attached to ${name}` },
   decideLead: {
-    fr: 'Si vous acceptez, l’organisation est ajoutée à l’annuaire et le demandeur est ajouté à vos contacts. Il est prévenu par courriel, même en cas de refus.',
-    en: 'Accepting lists the organisation and adds the requester to your contacts. They are notified by email, whatever you decide.',
+    fr: 'Si vous acceptez, l’organisation est ajoutée à l’annuaire et le demandeur est ajouté à vos contacts.',
+    en: 'Accepting lists the organisation and adds the requester to your contacts.',
+  },
+  mailed: {
+    fr: 'Le demandeur est prévenu par courriel, même en cas de refus.',
+    en: 'The requester is notified by email, whatever you decide.',
   },
   reason: { fr: 'Message au demandeur', en: 'Message to the requester' },
   skipped: {

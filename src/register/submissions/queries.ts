@@ -110,3 +110,14 @@ export async function likelyDuplicates(
     }),
   );
 }
+
+/** The listed organisations that a submission may be attached to; first the one that it is attached to. */
+export async function attachableActors(
+  ctx: Reader,
+  submission: Submission,
+): Promise<NonNullable<Submission['actor']>[]> {
+  const { id, actor } = submission;
+  const likely = (await likelyDuplicates(ctx, [submission])).get(id) ?? [];
+  const others = likely.filter((one) => one.state === 'listed' && one.id !== actor?.id);
+  return actor ? [actor, ...others] : others;
+}

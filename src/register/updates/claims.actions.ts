@@ -15,6 +15,7 @@ import { type ShownActor, shownActor } from '../actors/values.queries.ts';
 import { livingPermissions } from '../core/permissions.ts';
 import type { LivingTables } from '../model/tables.ts';
 import type { CorrectionKind } from '../model/updates.rules.ts';
+import { perimeterCodes } from '../places/perimeter.queries.ts';
 import { claimMailWords } from './claims.messages.ts';
 import {
   type AddressFaultCode,
@@ -185,7 +186,7 @@ export async function sendCorrection(ctx: Ctx, given: GivenCorrection): Promise<
   const actor = await shownActor(ctx.db, given.slug);
   if (claim.door !== 'open' || actor === null) return { ok: false, refusals: [gone] };
   const reason = cleanCell(given.text('reason')).text;
-  const read = readCorrection(given.text, actor.facts, given.removed);
+  const read = readCorrection(given.text, actor.facts, given.removed, await perimeterCodes(ctx));
   const faults: SendFault[] =
     given.kind === 'corrects'
       ? [...read.faults, ...(await personFaults(ctx, read.changes))]

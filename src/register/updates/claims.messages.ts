@@ -226,6 +226,12 @@ export const claimMailWords = {
       `${field}, remove ${text === null ? 'what is shown' : `"${text}"`}`,
   },
   accepted: { fr: (what: string) => `- ${what} : accepté.`, en: (what: string) => `- ${what}: accepted.` },
+  amended: {
+    fr: (what: string, kept: string) =>
+      `- ${what} : modifié par l’équipe, qui ${kept === '' ? 'a laissé ce champ vide' : `a retenu « ${kept} »`}.`,
+    en: (what: string, kept: string) =>
+      `- ${what}: amended by the team, which ${kept === '' ? 'left it empty' : `kept "${kept}"`}.`,
+  },
   refused: {
     fr: (what: string, reason: string) => `- ${what} : refusé. Motif : ${reason}`,
     en: (what: string, reason: string) => `- ${what}: refused. Reason: ${reason}`,

@@ -49,6 +49,8 @@ export interface GivenAnswers {
   /** By the names of the form (`answerName`). */
   readonly answerOf: (field: string) => string;
   readonly reasonOf: (field: string) => string;
+  /** By field: what the team keeps in place of an accepted value, in the language of who asked. */
+  readonly amended?: ReadonlyMap<string, string>;
   readonly shown: 'chosen' | 'by rule';
   /** The public address of a profile. */
   readonly profileHref: (slug: string) => string;
@@ -168,7 +170,7 @@ async function tell(
   tx: Tx,
   asked: CorrectionFound,
   answers: readonly SureAnswer[],
-  { profileHref }: GivenAnswers,
+  { profileHref, amended }: GivenAnswers,
   at: Date,
 ): Promise<void> {
   if (asked.email === null) return;
@@ -177,7 +179,9 @@ async function tell(
   const lines = answers.map(({ of, answer, reason }) => {
     const change = changeAnswered(asked, of);
     const what = change === undefined ? whole : changeText(change, asked.lang);
-    return answer === 'accepted' ? w.accepted(what) : w.refused(what, reason);
+    if (answer === 'refused') return w.refused(what, reason);
+    const kept = change && amended?.get(change.field);
+    return kept === undefined ? w.accepted(what) : w.amended(what, kept);
   });
   const messageId = await addMessage(
     tx,

@@ -56,6 +56,7 @@ export function readCorrection(
   given: (field: string) => string,
   shown: ShownFacts,
   removed: (field: string) => readonly string[] = () => [],
+  perimeter: readonly string[] = [],
 ): { readonly changes: readonly AskedChange[]; readonly faults: readonly CorrectionFault[] } {
   const changes: AskedChange[] = [];
   const faults: CorrectionFault[] = [];
@@ -72,7 +73,7 @@ export function readCorrection(
     const read =
       text.length > (shippedFields[field].long ? 2000 : lengthMax)
         ? ({ fault: 'TEXT_TOO_LONG' } as const)
-        : readField(field, text, given('postcode'));
+        : readField(field, text, given('postcode'), perimeter);
     if ('fault' in read) {
       faults.push({ field, code: read.fault });
       continue;
@@ -115,7 +116,12 @@ function removedOf(
 
 export type ReadField = { readonly content: FieldContent } | { readonly fault: CorrectionFaultCode };
 
-export function readField(field: CorrectableField, text: string, postcode: string): ReadField {
+export function readField(
+  field: CorrectableField,
+  text: string,
+  postcode: string,
+  perimeter: readonly string[],
+): ReadField {
   const or = (content: FieldContent | null, fault: CorrectionFaultCode): ReadField =>
     content === null ? { fault } : { content };
   switch (field) {
@@ -126,7 +132,7 @@ export function readField(field: CorrectableField, text: string, postcode: strin
       return or(readSiren(text, '').siren, 'SIREN_INVALID');
     case 'commune': {
       const cells = { commune: text, communeCode: '', postcode: cleanCell(postcode).text, department: '' };
-      return or(readCommune(cells).commune, 'COMMUNE_UNKNOWN');
+      return or(readCommune(cells, perimeter).commune, 'COMMUNE_UNKNOWN');
     }
     case 'position':
       return or(parsePosition(text), 'POSITION_INVALID');
