@@ -70,7 +70,7 @@ for (const route of routes.filter((one) => one.method === 'GET')) {
       gate.kind === 'public'
         ? null
         : gate.kind === 'signed-in'
-          ? 'territory_lead'
+          ? signedInReader(sample)
           : (roles.find((one) => gate.admits(actingAs(one))) ?? null);
     for (const prefix of ['', '/en']) {
       if (prefix !== '' && !isRepeated(app.url + sample, 'English')) continue;
@@ -91,6 +91,11 @@ for (const route of routes.filter((one) => one.method === 'GET')) {
       assert.ok(wide <= 0, `${path} scrolls sideways by ${wide} px at 320 px`);
     }
   });
+}
+
+/** A jury's pages check the right themselves, since it depends on the kind of call. */
+function signedInReader(address: string): keyof typeof mandates {
+  return address.startsWith('/jurys/financements/') ? 'fund_manager' : 'territory_lead';
 }
 
 function actingAs(role: (typeof roles)[number]) {

@@ -20,6 +20,7 @@ const rehearsal = '/candidatures/digital-grenoble-repetition';
 /** An address to look at for each pattern of the site map; null for what is a file or a stream, not a page. */
 export const samplePaths: Readonly<Record<string, string | null>> = {
   '/en-direct': null,
+  '/mon-espace/en-attente.json': null,
   '/actualites.atom': null,
   '/journal/point-de-controle.json': null,
   '/journal/cles.json': null,
