@@ -84,7 +84,7 @@ export const showActorsJson: Screen = async (visit) => {
   const chosen = await chooseActors(ctx, request);
   const links = await relationBatches(ctx, chosen);
   const notes = {
-    about: (await registerTexts(ctx, visit.lang)).about,
+    about: await aboutInFiles(ctx, visit.lang),
     filters: request.filters,
     ignored: [...notices, ...chosen.ignored].map((one) => one.value),
     match: chosen.match,
@@ -149,7 +149,7 @@ export const showActorsReadme: Screen = async (visit) => {
   const cited = new CitedSources();
   for await (const some of actorBatches(ctx, chosen)) cited.add(some, []);
   for await (const some of await relationBatches(ctx)) cited.add([], some);
-  const { about } = await registerTexts(ctx, lang);
+  const about = await aboutInFiles(ctx, lang);
   const text = readmeText(cited.members().sources, lang, about, await actorColumnsOf(ctx));
   return openToAll(new Response(text, { headers: { 'content-type': 'text/plain; charset=utf-8' } }));
 };

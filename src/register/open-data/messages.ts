@@ -108,3 +108,18 @@ export const readmeWords = {
   },
   sources: { fr: 'Toutes les sources, par clé :', en: 'All sources, by key:' },
 } as const;
+
+export const releasedAbout = {
+  fr: [
+    'Des organisations recensées par l’équipe du territoire, chacune avec sa source.',
+    'La liste n’est pas exhaustive. Les totaux comptent ses fiches ; ils ne mesurent pas tout l’écosystème.',
+    'Un même SIREN peut porter plusieurs fiches ; un laboratoire ou un lieu n’en a pas toujours.',
+    '« Non connu » veut dire qu’aucune source ne le dit.',
+  ],
+  en: [
+    'Organisations listed by the territory’s team, each with its source.',
+    'The list is not exhaustive. Totals count its profiles; they do not measure the whole ecosystem.',
+    'Several profiles may share one SIREN; a laboratory or a place may have none.',
+    '"Not known" means that no source says.',
+  ],
+} as const;

@@ -78,7 +78,7 @@ interface Rows {
 async function readRows(ctx: Visit['ctx'], newFile: () => TemporaryFile): Promise<Rows> {
   const { request } = readFilters(new URLSearchParams());
   const chosen = await chooseActors(ctx, request);
-  const { about } = await registerTexts(ctx, 'fr');
+  const about = await aboutInFiles(ctx, 'fr');
   return {
     notes: { about, filters: request.filters, ignored: [], match: chosen.match, total: chosen.total },
     columns: await actorColumnsOf(ctx),
