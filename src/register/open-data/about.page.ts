@@ -1,11 +1,11 @@
 import type { Lang } from '#kit/base/i18n.ts';
-import type { Ctx } from '#kit/context/ctx.ts';
 import { aboutWords } from '../core/messages.ts';
 import { registerTexts } from '../core/territory.page.ts';
+import type { Reader } from '../core/territory.queries.ts';
 import { releasedAbout } from './messages.ts';
 
 /** The territory's own notes, or else the default ones as they were released: an unchanged register gives unchanged files. */
-export async function aboutInFiles(ctx: Ctx, lang: Lang): Promise<readonly string[]> {
+export async function aboutInFiles(ctx: Reader, lang: Lang): Promise<readonly string[]> {
   const { about } = await registerTexts(ctx, lang);
   return about === aboutWords.about[lang] ? releasedAbout[lang] : about;
 }

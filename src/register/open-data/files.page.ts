@@ -10,7 +10,7 @@ import type { Actor, FactSource } from '../core/actor.rules.ts';
 import { registerMediaTypes } from '../core/media-types.rules.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { profileWords } from '../core/profile.messages.ts';
-import { registerTexts, territoryUrl } from '../core/territory.page.ts';
+import { territoryUrl } from '../core/territory.page.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { actorFields } from '../fields/queries.ts';
 import { rowVersion } from '../fields/version.rules.ts';
@@ -19,6 +19,7 @@ import { figureBatches } from '../figures/figures.queries.ts';
 import { type Column, relationFileColumns } from '../model/export-columns.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { readFilters } from '../search/read-filters.rules.ts';
+import { aboutInFiles } from './about.page.ts';
 import {
   actorBatches,
   type ChosenActors,
