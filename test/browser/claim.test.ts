@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
+import { overviewWords } from '#register/profile/messages.ts';
 import {
   establishmentColumns,
   establishmentRow,
@@ -227,6 +228,7 @@ test('the reference says otherwise: read, accept by the keyboard, take back', as
   await lead.reads(/Accepté\s: GRAIN/);
   await look(lead.page);
   await lead.opens('/acteurs/grain-incubateur');
+  await page.getByText(overviewWords.provenance.fr).click();
   await lead.reads('30 juin 2026', /62\.01Z/);
   await look(lead.page);
   await lead.opens('/territoire/a-traiter?vue=traites&origine=sirene&etat=accepted');

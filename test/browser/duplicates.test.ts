@@ -77,7 +77,7 @@ test('without scripts, a double is merged, its old address leads on, and it is s
   const { page } = walker;
   await walker.opens('/acteurs');
   await walker.follows(/^À traiter/);
-  await walker.follows(/Orphelys.*, Doublon/);
+  await walker.follows(/: Orphelys Développement \(fictif\) et Orphelys/);
   await walker.presses('Refuser');
   await walker.presses('Annuler');
   await walker.follows('Comparer en détail');

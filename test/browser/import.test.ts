@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { Page } from 'playwright-core';
+import { overviewWords } from '#register/profile/messages.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { keyboardOf } from './keyboard.ts';
 import { startApp } from './start-app.ts';
@@ -127,6 +128,8 @@ test('with the keyboard alone, a list is sent, its columns chosen, and written; 
   await keys.enters('link', 'Organisations complétées (1)');
   await keys.enters('link', 'Minalogic');
   await walker.heading('Minalogic');
+  await keys.tabTo(page.locator('summary', { hasText: overviewWords.provenance.fr }));
+  await page.keyboard.press('Enter');
   await keys.enters('link', 'Toutes les valeurs et leurs sources');
   await walker.heading('Valeurs et sources');
   await look(page);

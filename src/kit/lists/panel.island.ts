@@ -9,10 +9,11 @@ export function startPanel(): void {
   document.addEventListener('click', onClick, true);
   // On the window, so that a menu or a cell being edited takes Escape first.
   addEventListener('keydown', (event) => {
-    const isTyping =
-      (event.target as Element).matches('.list-panel :is(textarea, input[type=text])') &&
-      (event.target as HTMLInputElement).value !== '';
-    if (event.key === 'Escape' && !event.defaultPrevented && !isTyping) close();
+    if (event.key !== 'Escape' || event.defaultPrevented) return;
+    const field = document.querySelector<HTMLInputElement>(
+      '.list-panel :is(textarea, input[type=text]):focus',
+    );
+    if (!field?.value) close();
   });
   document.addEventListener('turbo:frame-load', ({ target }) => {
     if ((target as Element).id !== panelFrame) return;
