@@ -42,7 +42,7 @@ test('at 320 px, the menu, the tabs and the account menu work by keyboard and wi
   const keys = keyboardOf(lead.page);
   await lead.opens('/mon-espace');
   await keys.enters('button', 'Menu');
-  await keys.enters('link', /^Annuaire/);
+  await keys.enters('link', /^Organisations/);
   await lead.page.waitForURL('**/territoire/acteurs');
   await keys.enters('link', 'Archives');
   await lead.page.waitForURL('**/territoire/archives');
