@@ -153,7 +153,8 @@ export async function gridData<Row extends StoredActor>(
   const open = openKey && (block.rows.find((row) => row.key === openKey) ?? (await source.find(openKey)));
   const data: GridPage<GridWords> = {
     ...block,
-    words: inLang(gridWords, visit.lang),
+    // The members' totals take the line of the hint.
+    words: { ...inLang(gridWords, visit.lang), ...(!isMain && { hint: '' }) },
     addresses: {
       view: withParameters(list.path, view),
       rows: visit.href(
