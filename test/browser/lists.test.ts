@@ -105,6 +105,7 @@ test('the menu returns to the last view; its panel loads alone, and a phone scro
   await hasFocus('#list-panel-title');
   await page.locator('#list-panel-next').click();
   await page.getByRole('heading', { name: 'Atelier 7', exact: true }).waitFor();
+  await hasFocus('#list-panel-next');
   await page.keyboard.press('Escape');
   await hasFocus(':is(.ag-row, tr) *');
   assert.match((await page.locator(':is(.ag-row, tr):has(:focus)').textContent()) ?? '', /Atelier 7/);

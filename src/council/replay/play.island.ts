@@ -2,6 +2,7 @@ const everyMs = 4000;
 
 // Playing goes on from one page to the next: the next step is a link, followed as a person would.
 let timer: ReturnType<typeof setTimeout> | null = null;
+let hadFocus = false;
 
 /**
  * Shows the button that unrolls a replay by itself, step after step, until the end or a press. Who asked for less motion
@@ -28,14 +29,17 @@ function show(): void {
   button.parentElement?.removeAttribute('hidden');
   if (timer === null) return;
   // The page came by the button: who pressed it finds it again under their key, to stop.
-  if (document.activeElement === document.body) button.focus({ preventScroll: true });
+  if (hadFocus) queueMicrotask(() => button.focus({ preventScroll: true }));
   next();
   label(button);
 }
 
 function next(): void {
   if (timer !== null) clearTimeout(timer);
-  timer = setTimeout(() => nextLink()?.click(), everyMs);
+  timer = setTimeout(() => {
+    hadFocus = document.activeElement?.matches('body, [data-replay]') ?? true;
+    nextLink()?.click();
+  }, everyMs);
 }
 
 function stop(): void {
