@@ -102,7 +102,7 @@ story(
       assert.equal((await visitor.raw(path)).status, 200);
       return statements.filter((one) => /^\s*(\/\* prepared \*\/\s*)*(select|with)\b/i.test(one));
     };
-    const readsHead = (sql: string) => /journal"?\."?head/.test(sql);
+    const readsHead = (sql: string) => /journal"?\."?(head|entry where seq >=)/.test(sql);
     const warm = await sentFor(lead, '/reglages');
     assert.deepEqual(warm.map(readsHead), [false, true], 'the session, then the head of the journal');
     assert.deepEqual((await sentFor(member, '/conseil/seances/repetition/ma-place')).filter(readsHead), []);

@@ -35,7 +35,7 @@ story(
       rows.map((row) => `${row['Membre']}, Siège ${row['Siège']}`),
       rowNames(reversed),
     );
-    assert.deepEqual([...new Set(rows.map((row) => row['Groupe']))], [group?.text]);
+    assert.deepEqual([...new Set(rows.map((row) => row['Groupe']))], ['Groupe 1 (fictif)']);
     assert.equal(rows[0]?.['Depuis le'], '2014-04-25');
     assert.match(rows[0]?.['Adresse électronique'] ?? '', /@/);
     assert.deepEqual(await exported(clerk, reversed, 'csv'), rows);

@@ -140,7 +140,7 @@ export async function readFiltered<Row>(
 
 /** A page past the end is the last one. */
 async function readPage<Row>(read: RowReader<Row>, page: number, limit: number): ReturnType<RowReader<Row>> {
-  const asked = await read({ offset: (Math.min(page, 1_000_000) - 1) * limit, limit });
+  const asked = await read({ offset: (page - 1) * limit, limit });
   if (page === 1 || asked.rows.length > 0) return asked;
   const first = await read({ offset: 0, limit });
   if (first.total <= limit) return first;

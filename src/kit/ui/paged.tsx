@@ -42,7 +42,7 @@ export function paged<Row>(visit: Visit, all: readonly Row[], options: Options):
 /** The page number in the address, which may be past the end; 1 for anything unreadable. */
 export function askedPage({ url }: Visit, parameter = 'page'): number {
   const asked = url.searchParams.get(parameter) ?? '';
-  return /^[1-9]\d*$/.test(asked) ? Number(asked) : 1;
+  return /^[1-9]\d*$/.test(asked) ? Math.min(Number(asked), 1_000_000) : 1;
 }
 
 /** The links between the pages of a list of `total` rows; null when one page holds everything. */

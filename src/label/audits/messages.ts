@@ -175,7 +175,7 @@ export const noticeWords = {
   },
   send: { fr: 'Envoyer la réponse', en: 'Send the reply' },
   leadOnly: {
-    fr: 'Seul le responsable de la candidature peut répondre.',
+    fr: 'Seul le responsable de l’équipe peut répondre.',
     en: 'Only the team lead can reply.',
   },
 } as const;

@@ -143,7 +143,7 @@ export const renewalWords = {
     en: 'You can apply for renewal once the label is confirmed.',
   },
   leadOnly: {
-    fr: 'Seul le responsable de la candidature peut demander le renouvellement.',
+    fr: 'Seul le responsable de l’équipe peut demander le renouvellement.',
     en: 'Only the team lead can apply for renewal.',
   },
 } as const;

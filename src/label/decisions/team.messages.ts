@@ -44,7 +44,7 @@ export const teamDecisionWords = {
     en: (moment: string) => `Sent on ${moment}.`,
   },
   leadOnly: {
-    fr: 'Seul le responsable de la candidature peut répondre ou faire un recours.',
+    fr: 'Seul le responsable de l’équipe peut répondre ou faire un recours.',
     en: 'Only the team lead can reply or appeal.',
   },
   appeals: { fr: 'Recours gracieux', en: 'Informal appeal' },

@@ -73,7 +73,7 @@ export const requestWords = {
     en: 'a correction, in the next version you submit',
   },
   leadAnswers: {
-    fr: 'Seul le responsable de la candidature peut répondre. Préparez la réponse avec lui.',
+    fr: 'Seul le responsable de l’équipe peut répondre. Préparez la réponse avec lui.',
     en: 'Only the team lead can reply. Prepare the reply with them.',
   },
   fileAgain: {
@@ -90,7 +90,7 @@ export const requestWords = {
   },
   keep: { fr: 'Garder la candidature', en: 'Keep the application' },
   leadWithdraws: {
-    fr: 'Seul le responsable de la candidature peut la retirer.',
+    fr: 'Seul le responsable de l’équipe peut la retirer.',
     en: 'Only the team lead can withdraw the application.',
   },
 } as const;

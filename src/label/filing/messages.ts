@@ -21,7 +21,7 @@ export const filingWords = {
     en: (number: number) => `Version ${number} of the application submitted by the team.`,
   },
   leadOnly: {
-    fr: 'Seul le responsable de la candidature peut déposer. Prévenez-le quand le dossier est prêt.',
+    fr: 'Seul le responsable de l’équipe peut déposer. Prévenez-le quand le dossier est prêt.',
     en: 'Only the team lead can submit. Tell them when the application is ready.',
   },
   notNow: {

@@ -210,7 +210,7 @@ export const engagementWords = {
   write: { fr: 'Ajouter ou compléter des engagements', en: 'Add or update commitments' },
   publish: { fr: 'Publier le document d’engagement', en: 'Publish the commitment document' },
   leadOnly: {
-    fr: 'Seul le responsable de la candidature peut le publier.',
+    fr: 'Seul le responsable de l’équipe peut le publier.',
     en: 'Only the team lead can publish it.',
   },
   basis: {

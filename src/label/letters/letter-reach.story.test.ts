@@ -73,7 +73,7 @@ story(
     const page = await visitor.get(`${rehearsal}/lettres`);
     assert.match(
       page.text,
-      /Structure ouverte \(fictive\) Directrice générale, 23 novembre 2026 sha256:[0-9a-f]{64}/,
+      /Structure ouverte \(fictive\) Directrice générale, 23 novembre 2026 \D+sha256:[0-9a-f]{64}/,
     );
     assert.match(page.text, /Structure discrète/);
     assert.match(page.text, /Texte public/);

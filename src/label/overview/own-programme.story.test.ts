@@ -46,6 +46,16 @@ const people = {
   Fanny: { council_secretariat: 'Conseil' },
 };
 
+async function recordTerritoryFigure(user: User): Promise<void> {
+  const figure = { indicateur: 'emplois', nom: 'Emplois', definition: 'Emplois', unite: 'emplois' };
+  await user.open(`/chiffres/gestion/nouveau?${new URLSearchParams({ ...figure, retour: user.path })}`);
+  await user.submit('Enregistrer le chiffre', {
+    Valeur: '310',
+    'Date du chiffre': '2025',
+    'Titre du document': 'Enquête',
+  });
+}
+
 /** A programme with two territories and nothing of the example. */
 async function ownProgramme(world: World) {
   for (const [name, kind] of organisations)
@@ -231,12 +241,8 @@ onEmpty(
       'Enregistrer',
     );
     assert.equal((await own.visitor('Erwan').post(erwan.path, { ...fields, version: '0' })).status, 422);
-    await erwan.follow('Saisir un chiffre');
-    await erwan.submit('Enregistrer le chiffre', {
-      Valeur: '310',
-      'Date du chiffre': '2025',
-      'Titre du document': 'Enquête',
-    });
+    // One of the territory's own figures, unlike one typed in the dossier, is offered for any indicator.
+    await recordTerritoryFigure(erwan);
     erwan.sees('310 emplois');
     await erwan.follow('Liste des tâches', 'Acteurs recensés', 'Choisir parmi les autres chiffres');
     await erwan.submit('Enregistrer', { '310 emplois': true });
@@ -278,6 +284,8 @@ onEmpty(
       'Nom de la source': 'Recueil des actes',
       Fiabilité: 'lu dans la source',
     };
+    // A commitment cites one of the territory's sources.
+    await recordTerritoryFigure(await own.user('Anna'));
     await bruno.goTo('Labels', 'Enregistrer un label antérieur');
     await bruno.submit(
       'Enregistrer un label',

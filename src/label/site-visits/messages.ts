@@ -154,7 +154,7 @@ export const visitWords = {
   replyTo: { fr: (name: string) => `À propos de « ${name} »`, en: (name: string) => `About “${name}”` },
   replyNow: { fr: 'Envoyer la réponse', en: 'Send the reply' },
   leadReplies: {
-    fr: 'Seul le responsable de la candidature peut envoyer la réponse.',
+    fr: 'Seul le responsable de l’équipe peut envoyer la réponse.',
     en: 'Only the team lead can send the reply.',
   },
   teamSaid: { fr: 'Réponse de l’équipe', en: 'Team’s reply' },

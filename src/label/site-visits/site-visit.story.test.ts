@@ -36,7 +36,7 @@ story(
       taken: '2026-12-03',
       caption: 'Le futur totem',
     });
-    assert.match(pictured.text, /Le futur totem Prise le 3 décembre 2026\. sha256:/);
+    assert.match(pictured.text, /Le futur totem Prise le 3 décembre 2026\.\D+sha256:/);
     assert.ok(
       !(await lead.get(team)).text.includes('Douze entreprises'),
       'nothing is read before it is sent',

@@ -37,7 +37,7 @@ export const teamWords = {
   },
   invite: { fr: 'Envoyer l’invitation', en: 'Send the invitation' },
   leadOnly: {
-    fr: 'Seul le responsable de la candidature peut inviter ou retirer des membres.',
+    fr: 'Seul le responsable de l’équipe peut inviter ou retirer des membres.',
     en: 'Only the team lead can invite or remove members.',
   },
   readers: { fr: 'Accès en lecture seule', en: 'Read-only access' },
