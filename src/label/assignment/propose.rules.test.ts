@@ -59,7 +59,9 @@ test('what is entrusted stays, unless a conflict came; a pair by hand is said to
 });
 
 test('what is impossible is said with the names of people and dossiers, in both languages (JRY-11)', () => {
-  const found = propose(jury({ dossiers: [dossier('a1', ['finance'])] }), terms);
+  const dossiers = [dossier('a1', ['finance'])];
+  assert.ok(propose(jury({ dossiers }), terms).feasible, 'skills that nobody gave are unknown, not missing');
+  const found = propose(jury({ dossiers, experts: [expert('b1', ['research']), expert('b2')] }), terms);
   assert.ok(!found.feasible);
   assert.match(found.why.fr, /^Aucune répartition ne donne .* Il manque : Dossier a1 \(Finance\)\./);
   assert.match(found.why.en, /Missing: File a1 \(Finance\)\./);
