@@ -38,15 +38,14 @@ export function lastViewAddress<Row>(props: ListProps<Row>): string | null {
   return isFromList || query.size === 0 ? null : `${url.pathname}?${query}`;
 }
 
-/** The `set-cookie` value that remembers this view, without its search. Null when nothing changes. */
+/** The `set-cookie` value that remembers this view, without its search or the page's own parameters, such as a year. Null when nothing changes. */
 export function lastViewCookie<Row>(props: ListProps<Row>): string | null {
   const { visit, query } = props;
   const { url, request, site } = visit;
   const isPrefetch = request.headers.has('x-sec-purpose') || request.headers.has('sec-purpose');
   if (!isRemembered(props) || isPrefetch || query.conditions.some(isUnreadable)) return null;
-  const value = Buffer.from(String(new URLSearchParams(queryParameters({ ...query, search: '' })))).toString(
-    'base64url',
-  );
+  const view = queryParameters({ ...query, search: '', kept: [] });
+  const value = Buffer.from(String(new URLSearchParams(view))).toString('base64url');
   // The address that follows an action often holds nothing but its notice.
   const isChosen = value !== '' || url.search === '' || request.headers.has(mainOnlyHeader);
   if (!isChosen || value === (visit.cookie(cookieName(visit)) ?? '') || value.length > lengthMax) return null;
