@@ -25,6 +25,7 @@ export {
   rankingPath,
 } from './model/call.rules.ts';
 export type { Invited, PastedAddresses } from './panels/addresses.rules.ts';
+export { ownApplicant } from './panels/interest.queries.ts';
 export { lockJury } from './panels/queries.ts';
 export { type Ranking, rankingOf } from './ranking/queries.ts';
 export type { RankedApplication } from './ranking/ranking.rules.ts';

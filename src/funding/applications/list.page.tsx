@@ -1,6 +1,6 @@
 import { lateFilingWords } from '#intake/parts.tsx';
 import { sharedJuryWords } from '#jury/parts.tsx';
-import { juryPath } from '#jury/public.ts';
+import { juryPath, ownApplicant } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -18,9 +18,10 @@ import { fundingTabs, rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
 import { type Call, callState } from '../model/call.rules.ts';
-import { applyPath, callPath, juryKind } from '../model/paths.rules.ts';
+import { applyPath, callPath } from '../model/paths.rules.ts';
 import { applicantMandates, manages, oversees, withAnyMandate } from '../model/rights.rules.ts';
 import { deadlineFor } from './drafts.queries.ts';
+import { juryCallOf } from './jury.queries.ts';
 import { ApplicationTable } from './list.component.tsx';
 import { readAwards } from './queries.ts';
 
@@ -120,13 +121,16 @@ async function managerActions(visit: Visit, call: Call): Promise<Crumb[]> {
   if (!withAnyMandate(actionContextOf(visit), (one) => manages(one, call.envelope))) return [];
   const w = inLang(callWords, visit.lang);
   const path = callPath(call);
+  const { ctx, viewer } = visit;
+  const jury = juryCallOf(call, ctx.now());
+  const hasInterest = (await ownApplicant(ctx, await jury.applications(ctx), viewer.personId ?? '')) !== null;
   return [
     ...((await mayAddRules(visit.ctx, call)) ? [{ path: `${path}/reglement`, label: w.addRules }] : []),
     { path: `${path}/questionnaire`, label: fillingWords.questionnaire[visit.lang] },
     { path: `${path}/rapport`, label: reportFormWords.title[visit.lang] },
     { path: `${path}/modification`, label: w.correct },
     { path: `${path}/invitation`, label: w.invite },
-    { path: juryPath({ kind: juryKind, slug: call.slug }), label: sharedJuryWords.jury[visit.lang] },
+    ...(hasInterest ? [] : [{ path: juryPath(jury), label: sharedJuryWords.jury[visit.lang] }]),
     ...(call.closesOn === null
       ? []
       : [{ path: `${path}/depot-tardif`, label: lateFilingWords.title[visit.lang] }]),

@@ -2,9 +2,9 @@ import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { PageOptions } from '#kit/ui/page.tsx';
-import { servedBy } from '#people/public.ts';
 import { type CallKind, type JuryCall, juryPath, meetingPath, rankingPath } from '../model/call.rules.ts';
 import type { Jury } from '../model/jury.rules.ts';
+import { ownApplicant } from './interest.queries.ts';
 import { juryWords } from './messages.ts';
 import { readJury } from './queries.ts';
 
@@ -21,11 +21,8 @@ export async function managedCall(kinds: readonly CallKind[], visit: Visit): Pro
   const call = found(calls.find((one) => one.slug === params['call'] && one.isManagedBy(viewer)));
   const jury = await readJury(ctx, call);
   const applications = jury?.applications ?? (await call.applications(ctx));
-  const applicants = new Set(applications.map((one) => one.identity.organisationId));
-  const own = (await servedBy(ctx, [found(viewer.personId)])).find((one) =>
-    applicants.has(one.organisationId),
-  );
-  if (own) throw new Stop('FORBIDDEN', conflictOfInterest(own.organisationName));
+  const own = await ownApplicant(ctx, applications, found(viewer.personId));
+  if (own !== null) throw new Stop('FORBIDDEN', conflictOfInterest(own));
   return { call, jury };
 }
 
