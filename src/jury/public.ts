@@ -14,16 +14,20 @@ export {
   speaksOfCandidature,
   speaksOfExpert,
 } from './conflicts/find-conflicts.rules.ts';
+export { waitingLists } from './deciding/queries.ts';
+export { hasFreedRoom } from './deciding/rules.ts';
 export { meetingOf } from './meetings/queries.ts';
 export type { MeetingKind } from './meetings/rules.ts';
 export {
   type CallKind,
+  decisionPath,
   type JuryApplication,
   type JuryCall,
   juryPath,
   meetingPath,
   rankingPath,
 } from './model/call.rules.ts';
+export type { Deciding, Round, RowCheck, Standing } from './model/deciding.rules.ts';
 export type { Invited, PastedAddresses } from './panels/addresses.rules.ts';
 export { ownApplicant } from './panels/interest.queries.ts';
 export { lockJury } from './panels/queries.ts';

@@ -3,6 +3,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody, signedIn } from '#kit/http/route-line.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
+import { decisionScreens } from './deciding/decision.page.tsx';
 import {
   downloadMeeting,
   type MeetingFile,
@@ -28,6 +29,7 @@ function managerRoutes(kinds: readonly CallKind[]): Route[] {
   const draw = (visit: Visit, managed: Managed): Response => showJury(visit, managed, forms);
   const posts = Object.fromEntries(Object.entries(forms).map(([act, form]) => [act, form.postOn(draw)]));
   const application = applicationScreens(kinds);
+  const decision = decisionScreens(kinds);
   return [
     at('GET', base, signedIn(), async (visit) => draw(visit, await managedCall(kinds, visit))),
     at('POST', base, signedIn(), byField('act', { ...posts, '': forms.setUp.postOn(draw) })),
@@ -40,6 +42,8 @@ function managerRoutes(kinds: readonly CallKind[]): Route[] {
     }),
     at('GET', `${base}/dossiers/:application`, signedIn(), application.show),
     at('POST', `${base}/dossiers/:application`, signedIn(), application.post),
+    at('GET', `${base}/decision`, signedIn(), decision.show),
+    at('POST', `${base}/decision`, signedIn(), decision.post),
   ];
 }
 

@@ -154,6 +154,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'panels',
     'ranking',
     'meetings',
+    'deciding',
     'scoring',
     'setup',
   ],

@@ -6,6 +6,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Role, Viewer } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { CandidatureIdentity } from '../conflicts/find-conflicts.rules.ts';
+import type { Deciding } from './deciding.rules.ts';
 
 export type Reader = Pick<Ctx, 'db' | 'now'>;
 
@@ -33,6 +34,8 @@ export interface JuryCall {
   readonly path: string;
   /** Who gets the jurors' replies, and whose letterhead the meeting's record has. */
   readonly office: { readonly role: Role; readonly organisationId: string | undefined };
+  /** Set by the jury's pages: its kind has `deciding`. */
+  readonly hasDecisionPage?: boolean;
   /** Whether the mandate under which this person acts manages the call. */
   isManagedBy(viewer: Viewer): boolean;
   /** Those that were filed and not withdrawn, in the order of filing. */
@@ -48,6 +51,8 @@ export interface CallKind {
   show(visit: Visit, applicationId: string, filePath: (fileId: string) => string): Promise<ComponentChildren>;
   /** One of the files that `show` lists; null for any other. */
   file(ctx: Ctx, applicationId: string, fileId: string): Promise<Response | null>;
+  /** Gives the kind the page that decides from the ranking. The reader manages this call. */
+  deciding?(visit: Visit, call: JuryCall): Promise<Deciding>;
 }
 
 type Addressed = Pick<JuryCall, 'kind' | 'slug'>;
@@ -55,6 +60,7 @@ type Addressed = Pick<JuryCall, 'kind' | 'slug'>;
 export const juryPath = ({ kind, slug }: Addressed): string => `/jurys/${kind}/${slug}`;
 export const rankingPath = (call: Addressed): string => `${juryPath(call)}/classement`;
 export const meetingPath = (call: Addressed): string => `${juryPath(call)}/reunion`;
+export const decisionPath = (call: Addressed): string => `${juryPath(call)}/decision`;
 export const reviewsPath = (call: Addressed, applicationId: string): string =>
   `${juryPath(call)}/dossiers/${applicationId}`;
 export const newLinkPath = '/evaluation';

@@ -2,7 +2,14 @@ import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { PageOptions } from '#kit/ui/page.tsx';
-import { type CallKind, type JuryCall, juryPath, meetingPath, rankingPath } from '../model/call.rules.ts';
+import {
+  type CallKind,
+  decisionPath,
+  type JuryCall,
+  juryPath,
+  meetingPath,
+  rankingPath,
+} from '../model/call.rules.ts';
 import type { Jury } from '../model/jury.rules.ts';
 import { ownApplicant } from './interest.queries.ts';
 import { juryWords } from './messages.ts';
@@ -17,8 +24,11 @@ export interface Managed {
 /** The call at `/jurys/:kind/:call`, for its manager. One who is or was in an applicant's team may not read its jury. */
 export async function managedCall(kinds: readonly CallKind[], visit: Visit): Promise<Managed> {
   const { ctx, params, viewer } = visit;
-  const calls = await found(kinds.find((one) => one.key === params['kind'])).calls(ctx);
-  const call = found(calls.find((one) => one.slug === params['call'] && one.isManagedBy(viewer)));
+  const kind = found(kinds.find((one) => one.key === params['kind']));
+  const listed = (await kind.calls(ctx)).find(
+    (one) => one.slug === params['call'] && one.isManagedBy(viewer),
+  );
+  const call = { ...found(listed), hasDecisionPage: kind.deciding !== undefined };
   const jury = await readJury(ctx, call);
   const applications = jury?.applications ?? (await call.applications(ctx));
   const own = await ownApplicant(ctx, applications, found(viewer.personId));
@@ -39,6 +49,7 @@ export function juryFrame(
     { path: juryPath(call), label: juryWords.jury[lang] },
     { path: rankingPath(call), label: juryWords.ranking[lang] },
     { path: meetingPath(call), label: juryWords.meeting[lang] },
+    ...(call.hasDecisionPage ? [{ path: decisionPath(call), label: juryWords.deciding[lang] }] : []),
   ];
   return {
     crumbs: [{ path: call.path, label: call.title[lang] }],

@@ -2,6 +2,7 @@ export const juryWords = {
   jury: { fr: 'Jury', en: 'Jury' },
   ranking: { fr: 'Classement', en: 'Ranking' },
   meeting: { fr: 'Réunion du jury', en: 'Jury meeting' },
+  deciding: { fr: 'Décider', en: 'Decide' },
   application: { fr: 'Dossier', en: 'Application' },
   applicant: { fr: 'Candidat', en: 'Applicant' },
   juror: { fr: 'Juré', en: 'Juror' },

@@ -6,6 +6,7 @@ export const jurySamples: Readonly<Record<string, string | null>> = {
   [`${call}/classement`]: null,
   [`${call}/classement.csv`]: null,
   [`${call}/classement.xlsx`]: null,
+  [`${call}/decision`]: '/jurys/financements/evenements-a-l-etranger-repetition/decision',
   [`${call}/dossiers/:application`]: null,
   [`${call}/reunion`]: null,
   [`${call}/reunion.pdf`]: null,

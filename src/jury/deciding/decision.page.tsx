@@ -1,0 +1,213 @@
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { Button, FormSpec } from '#kit/forms/form-spec.ts';
+import { choicesOf, fieldsOf, type Question } from '#kit/forms/questions.tsx';
+import { typedTexts } from '#kit/forms/typed-answers.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { type CallKind, decisionPath, juryPath } from '../model/call.rules.ts';
+import { juryFrame } from '../panels/access.page.ts';
+import { juryWords } from '../panels/messages.ts';
+import { balanceText, sizeText } from './balance.rules.ts';
+import { choices } from './line.rules.ts';
+import { choiceNames, decidingRefusals, decidingWords } from './messages.ts';
+import { DecidedRows, nameOf, rowsQuestion } from './rows.component.tsx';
+import { hasFreedRoom, type PlannedRow, rowValues } from './rules.ts';
+import { loadSheet, type Preview, type Sheet, submitSheet } from './sheet.page.ts';
+
+function lineQuestion({ deciding: { limit }, rows }: Sheet, lang: Lang): Question {
+  const w = inLang(decidingWords, lang);
+  const names = inLang(choiceNames, lang);
+  const label = limit?.unit === 'cents' ? w.targetCents : w.targetPlaces;
+  const below = choicesOf(names, ['refused', 'waiting', 'later']);
+  const ranked: Question[] = [
+    { kind: 'number', name: 'lineTarget', label, optional: true },
+    { kind: 'number', name: 'lineWaiting', label: w.waitingCount, optional: true },
+    { kind: 'choice', name: 'lineBelow', label: w.below, choices: below, prompt: false },
+  ];
+  const unranked: Question[] = [
+    { kind: 'choice', name: 'lineUnranked', label: w.unranked, choices: choicesOf(names), prompt: false },
+  ];
+  const content = (
+    <p>
+      <button type="submit" class="button" data-kind="secondary" name="lineStep" value="redraw">
+        {w.redraw}
+      </button>
+    </p>
+  );
+  return {
+    kind: 'group',
+    name: 'line',
+    label: w.line,
+    hint: w.lineHint,
+    folded: 'always',
+    questions: [
+      ...(rows.some((row) => row.order !== null) ? ranked : []),
+      ...(rows.some((row) => row.order === null) ? unranked : []),
+      { kind: 'note', name: 'lineRedraw', label: w.redraw, content },
+    ],
+  };
+}
+
+function formOf(visit: Visit, sheet: Sheet): FormSpec {
+  const { lang } = visit;
+  const w = inLang(decidingWords, lang);
+  const { call, deciding, rows, checks, form, settings, preview } = sheet;
+  const { limit, questions = [] } = deciding;
+  const cite: Question = { kind: 'tick', name: 'lineAdvice', label: w.cite, optional: true };
+  const confirm: Button[] = preview ? [{ label: w.confirm, name: 'lineConfirm', value: preview.hash }] : [];
+  const isPosted = 'seen' in form.values;
+  return {
+    path: decisionPath(call),
+    hidden: { seen: sheet.seen },
+    // Enter presses a form's first button: this one changes no choice and decides nothing.
+    intro: (
+      <p>
+        <button type="submit" class="button" data-kind="secondary" name="lineStep" value="recompute">
+          {w.recompute}
+        </button>
+      </p>
+    ),
+    questions: [
+      lineQuestion(sheet, lang),
+      rowsQuestion({ visit, rows, limit, checks }),
+      { kind: 'long', name: 'refusalReasons', label: w.refusalReasons, hint: w.refusalReasonsHint },
+      ...(sheet.state.meeting ? [cite] : []),
+      ...questions,
+    ],
+    values: {
+      ...(isPosted ? typedTexts(form, fieldsOf(questions, lang)) : { lineAdvice: 'yes', ...deciding.values }),
+      lineBelow: settings.below,
+      lineUnranked: settings.unranked,
+      ...rowValues(rows, form, lang === 'fr' ? ',' : '.'),
+      once: undefined,
+    },
+    button: [{ label: w.preview, kind: preview ? 'secondary' : undefined }, ...confirm],
+    // The preview answers the POST itself, without a redirection.
+    data: { turbo: 'false', deciding: limit?.unit ?? 'any', left: String(limit?.left ?? 0n) },
+  };
+}
+
+function PreviewSection({ lang, sheet, preview }: { lang: Lang; sheet: Sheet; preview: Preview }): VNode {
+  const w = inLang(decidingWords, lang);
+  const { rows, deciding } = sheet;
+  const positions = new Map(preview.waiting.map((one) => [one.applicationId, one.position]));
+  const positionOf = (row: PlannedRow): number => positions.get(row.id) ?? 0;
+  const textOf = (row: PlannedRow): string => {
+    if (row.choice === 'waiting') return `${positionOf(row)}. ${nameOf(row)}`;
+    const hasAmount = row.choice === 'chosen' && deciding.limit?.unit === 'cents';
+    return hasAmount ? `${nameOf(row)}, ${formatAmount(row.size, lang)}` : nameOf(row);
+  };
+  const groups = Map.groupBy(
+    rows.toSorted((a, b) => positionOf(a) - positionOf(b)),
+    (row) => row.choice,
+  );
+  return (
+    <section>
+      <Notice
+        kind={preview.isOutdated ? 'warning' : 'info'}
+        role="status"
+        text={preview.isOutdated ? w.previewChanged : w.notYet}
+      />
+      <h2>{w.preview}</h2>
+      <p>
+        <strong>{balanceText(rows, deciding.limit, lang)}</strong>
+      </p>
+      {choices
+        .filter((choice) => groups.has(choice))
+        .map((choice) => (
+          <details key={choice} open={choice !== 'later'}>
+            <summary>{`${choiceNames[choice][lang]} (${groups.get(choice)?.length})`}</summary>
+            {choice === 'waiting' && <p class="muted">{w.waitingHint}</p>}
+            <ul>
+              {groups.get(choice)?.map((row) => (
+                <li key={row.id}>{textOf(row)}</li>
+              ))}
+            </ul>
+          </details>
+        ))}
+      {preview.view}
+    </section>
+  );
+}
+
+function Notices({ visit, sheet }: { readonly visit: Visit; readonly sheet: Sheet }): VNode {
+  const w = inLang(decidingWords, visit.lang);
+  const { call, jury, rows, deciding, state } = sheet;
+  const tied = rows.filter((row) => row.side === 'tied');
+  const open = new Set(rows.map((row) => row.id));
+  const isScoring = jury?.panel.closedAt === null && rows.some((row) => row.reviews < row.assigned);
+  return (
+    <>
+      {!jury && (
+        <p>
+          {w.noJury} <a href={visit.href(juryPath(call))}>{w.setUpJury}</a>
+        </p>
+      )}
+      {isScoring && <Notice kind="warning" text={w.stillScoring} />}
+      {hasFreedRoom(state.waiting, deciding.limit?.left ?? null, (id) => open.has(id)) && (
+        <Notice kind="info" text={w.freed} />
+      )}
+      {tied.some((row) => row.choice === null) && (
+        <Notice kind="warning" text={w.tie(tied.map(nameOf).join(', '))} />
+      )}
+      {deciding.notices}
+    </>
+  );
+}
+
+/** GET and POST /jurys/:kind/:call/decision */
+export function decisionScreens(kinds: readonly CallKind[]): { show: Screen; post: Screen } {
+  const load = (visit: Visit): Promise<Sheet> => loadSheet(kinds, visit);
+  const { Form, postOn } = declareForm<Sheet, string, Sheet | null>({
+    load,
+    form: formOf,
+    act: submitSheet,
+    refusals: decidingRefusals,
+    statuses: { RANKING_CHANGED: 409 },
+    back: (_, { call }) => `${decisionPath(call)}?fait=oui`,
+    next: (sheet, visit, { call }) =>
+      sheet ? Promise.resolve(draw(visit, sheet)) : `${decisionPath(call)}?fait=oui`,
+  });
+  function draw(visit: Visit, sheet: Sheet): Response {
+    const { lang } = visit;
+    const w = inLang(decidingWords, lang);
+    const { deciding, rows, preview, state } = sheet;
+    const { limit } = deciding;
+    return page(visit, {
+      ...juryFrame(visit, sheet),
+      title: juryWords.deciding[lang],
+      heading: { lead: w.lead },
+      notice: visit.url.searchParams.has('fait') && { kind: 'success', text: w.done },
+      body: (
+        <>
+          {preview && <PreviewSection lang={lang} sheet={sheet} preview={preview} />}
+          <h2>{w.toDecide}</h2>
+          {limit && (
+            <dl class="facts">
+              <Fact term={w[limit.unit]}>{sizeText(limit.left, limit, lang)}</Fact>
+            </dl>
+          )}
+          {rows.length === 0 ? (
+            <p class="muted">{w.nothingOpen}</p>
+          ) : (
+            <>
+              <Notices visit={visit} sheet={sheet} />
+              <Form visit={visit} thing={sheet} />
+            </>
+          )}
+          <DecidedRows
+            visit={visit}
+            deciding={deciding}
+            rows={state.scored.filter((one) => !one.application.isOpen)}
+          />
+        </>
+      ),
+    });
+  }
+  return { show: async (visit) => draw(visit, await load(visit)), post: postOn(draw) };
+}

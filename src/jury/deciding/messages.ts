@@ -1,0 +1,134 @@
+import { counted } from '#kit/base/grammar.ts';
+
+export const decidingWords = {
+  lead: {
+    fr: 'Retenez, mettez en attente ou refusez chaque dossier. Vous verrez un aperçu avant de confirmer.',
+    en: 'Choose, waitlist or refuse each application. You will see a preview before you confirm.',
+  },
+  cents: { fr: 'Budget disponible', en: 'Budget available' },
+  places: { fr: 'Places disponibles', en: 'Places available' },
+  toDecide: { fr: 'Dossiers à décider', en: 'Applications to decide' },
+  nothingOpen: { fr: 'Aucun dossier n’attend de décision.', en: 'No application is awaiting a decision.' },
+  noJury: {
+    fr: 'Cet appel n’a pas de jury : les dossiers ne sont pas classés.',
+    en: 'This call has no jury, so the applications are not ranked.',
+  },
+  setUpJury: { fr: 'Constituer un jury', en: 'Set up a jury' },
+  stillScoring: {
+    fr: 'Des notes sont encore attendues : le classement peut changer.',
+    en: 'Some scores are still awaited, so the ranking may change.',
+  },
+  freed: {
+    fr: 'Un montant ou une place s’est libéré. La liste d’attente est proposée dans l’ordre. Pour ne retenir personne, confirmez-la telle quelle.',
+    en: 'Money or a place has been freed. The waiting list is offered in order. To choose nobody, confirm the list as it is.',
+  },
+  tie: {
+    fr: (names: string) =>
+      `Ces dossiers sont ex æquo et ne peuvent pas tous être retenus : ${names}. C’est à vous de les départager.`,
+    en: (names: string) =>
+      `These applications are tied and cannot all be chosen: ${names}. You must decide between them.`,
+  },
+  tied: { fr: 'Ex æquo sur la ligne', en: 'Tied across the line' },
+  lineHere: { fr: 'Sous la ligne à partir d’ici', en: 'Below the line from here' },
+  unscored: { fr: 'Sans note', en: 'Not scored' },
+  waitingAt: {
+    fr: (position: number) => `Liste d’attente, n° ${position}`,
+    en: (position: number) => `Waiting list, no. ${position}`,
+  },
+  advice: {
+    fr: (advice: string) => `Avis du jury : ${advice}`,
+    en: (advice: string) => `Jury’s advice: ${advice}`,
+  },
+  scores: {
+    fr: (mean: string, given: number, assigned: number) => `${mean} (${given} avis sur ${assigned})`,
+    en: (mean: string, given: number, assigned: number) => `${mean} (${given} of ${assigned} reviews)`,
+  },
+  asked: { fr: (amount: string) => `Demandé : ${amount}`, en: (amount: string) => `Requested: ${amount}` },
+  amount: { fr: 'Montant', en: 'Amount' },
+  runningTotal: { fr: 'Cumul', en: 'Running total' },
+  decision: { fr: 'Décision', en: 'Decision' },
+  checks: { fr: 'Contrôles', en: 'Checks' },
+  undecided: { fr: 'À départager', en: 'To be settled' },
+  more: { fr: 'Motifs, ordre d’attente', en: 'Reasons, waiting order' },
+  ownReasons: { fr: 'Motifs du refus de ce dossier', en: 'Reasons for refusing this application' },
+  position: { fr: 'Position en liste d’attente', en: 'Position on the waiting list' },
+  line: { fr: 'Régler la ligne', en: 'Adjust the line' },
+  lineHint: {
+    fr: 'Ces réglages s’appliquent quand vous retracez la ligne. Les montants saisis et les dossiers écartés au-dessus de la ligne sont conservés.',
+    en: 'These settings apply when you draw the line again. The amounts you typed are kept, and so are the applications you took out above the line.',
+  },
+  targetCents: { fr: 'Montant à répartir', en: 'Amount to allocate' },
+  targetPlaces: { fr: 'Nombre de dossiers à retenir', en: 'Number of applications to choose' },
+  waitingCount: { fr: 'Nombre de dossiers en liste d’attente', en: 'Size of the waiting list' },
+  below: { fr: 'Autres dossiers sous la ligne', en: 'Other applications below the line' },
+  unranked: { fr: 'Dossiers sans note', en: 'Applications without a score' },
+  redraw: { fr: 'Retracer la ligne', en: 'Draw the line again' },
+  recompute: { fr: 'Recalculer', en: 'Recalculate' },
+  refusalReasons: { fr: 'Motifs des refus', en: 'Reasons for the refusals' },
+  refusalReasonsHint: {
+    fr: 'À remplir s’il y a des refus. Ils sont envoyés à chaque candidat refusé qui n’a pas ses propres motifs.',
+    en: 'Needed if you refuse any. They are sent to each refused applicant whose row has no reasons of its own.',
+  },
+  cite: { fr: 'Citer l’avis du jury dans les décisions', en: 'Cite the jury’s advice in the decisions' },
+  citation: {
+    fr: (day: string, version: number) => `Vu l’avis du jury réuni le ${day} (relevé, version ${version}).`,
+    en: (day: string, version: number) =>
+      `Having regard to the advice of the jury that met on ${day} (record, version ${version}).`,
+  },
+  preview: { fr: 'Aperçu', en: 'Preview' },
+  confirm: { fr: 'Confirmer les décisions', en: 'Confirm the decisions' },
+  notYet: {
+    fr: 'Rien n’est encore enregistré. Vérifiez l’aperçu, puis confirmez en bas de la page.',
+    en: 'Nothing is saved yet. Check the preview, then confirm at the bottom of the page.',
+  },
+  previewChanged: {
+    fr: 'Le formulaire ou un modèle a changé depuis l’aperçu. Rien n’est enregistré. Vérifiez ce nouvel aperçu, puis confirmez.',
+    en: 'The form or a template has changed since the preview. Nothing is saved. Check this new preview, then confirm.',
+  },
+  waitingHint: {
+    fr: 'Chaque candidat qui entre en liste d’attente en est averti, sans sa position.',
+    en: 'Each applicant who joins the waiting list is told, without their position.',
+  },
+  done: { fr: 'Les décisions sont enregistrées.', en: 'The decisions are saved.' },
+  decided: {
+    fr: (count: number) => counted(count, 'fr', 'dossier décidé', 'dossiers décidés'),
+    en: (count: number) => `${counted(count, 'en', 'application')} decided`,
+  },
+  correct: { fr: 'Corriger', en: 'Correct' },
+} as const;
+
+export const choiceNames = {
+  chosen: { fr: 'Retenu', en: 'Chosen' },
+  waiting: { fr: 'Liste d’attente', en: 'Waiting list' },
+  refused: { fr: 'Refusé', en: 'Refused' },
+  later: { fr: 'Plus tard', en: 'Later' },
+} as const;
+
+export const outcomeNames = {
+  chosen: choiceNames.chosen,
+  refused: choiceNames.refused,
+  released: { fr: 'Retenu, puis annulé', en: 'Chosen, then cancelled' },
+} as const;
+
+export const decidingRefusals = {
+  RANKING_CHANGED: {
+    fr: 'Une note, un dossier ou une décision a changé depuis l’affichage de cette page. Rien n’est enregistré. Vos choix sont conservés : vérifiez-les, ou retracez la ligne.',
+    en: 'A score, an application or a decision has changed since this page was shown. Nothing is saved. Your choices are kept: check them, or draw the line again.',
+  },
+  UNSETTLED: {
+    fr: 'Choisissez une décision. Totem ne départage pas les ex æquo.',
+    en: 'Choose a decision. Totem does not settle ties.',
+  },
+  SHORT_OF_CENTS: {
+    fr: 'Il manque {amount} : le budget disponible est de {limit}. Rien n’est décidé. Réduisez des montants ou retenez moins de dossiers.',
+    en: 'The shortfall is {amount}: the budget available is {limit}. Nothing is decided. Reduce some amounts or choose fewer applications.',
+  },
+  SHORT_OF_PLACES: {
+    fr: 'Places manquantes : {text}. Rien n’est décidé. Retenez moins de dossiers.',
+    en: 'Places short: {text}. Nothing is decided. Choose fewer applications.',
+  },
+  NOTHING_TO_DECIDE: {
+    fr: 'Choisissez une décision pour au moins un dossier.',
+    en: 'Choose a decision for at least one application.',
+  },
+} as const;

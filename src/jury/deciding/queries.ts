@@ -1,0 +1,30 @@
+import { sql } from 'kysely';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { meetingOf } from '../meetings/queries.ts';
+import type { JuryCall, Reader } from '../model/call.rules.ts';
+import type { Jury } from '../model/jury.rules.ts';
+import { rank } from '../ranking/ranking.rules.ts';
+import type { CallState, Scored, Waiting } from './rules.ts';
+
+/** The waiting list of each of these calls, in order. It may name applications that were decided elsewhere since. Checks no right. */
+export async function waitingLists(
+  ctx: Pick<Ctx, 'db'>,
+  subjects: readonly string[],
+): Promise<(subject: string) => readonly Waiting[]> {
+  if (subjects.length === 0) return () => [];
+  const { rows } = await sql<Waiting & { subject: string }>`
+    select subject, application_id as "applicationId", position, cents, remainder from jury.waiting
+    where subject = any (${[...subjects]}::text[]) order by position, application_id`.execute(ctx.db);
+  const bySubject = Map.groupBy(rows, (one) => one.subject);
+  return (subject) => bySubject.get(subject) ?? [];
+}
+
+/** Without a jury, no application has a rank. */
+export async function readCallState(ctx: Reader, call: JuryCall, jury: Jury | null): Promise<CallState> {
+  const unscored = { rank: null, mean: null, reviews: 0, assigned: 0 };
+  const scored: Scored[] = jury
+    ? rank(jury).map((row) => ({ ...row, reviews: row.reviews.length }))
+    : (await call.applications(ctx)).map((application) => ({ ...unscored, application }));
+  const waitingOf = await waitingLists(ctx, [call.subject]);
+  return { scored, waiting: waitingOf(call.subject), meeting: await meetingOf(ctx, call.subject) };
+}

@@ -1,0 +1,217 @@
+import type { VNode } from 'preact';
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { choicesOf, type Drawing, type Question } from '#kit/forms/questions.tsx';
+import type { Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { callOutcomes } from '../meetings/messages.ts';
+import type { Deciding, Limit, RowCheck } from '../model/deciding.rules.ts';
+import { juryWords } from '../panels/messages.ts';
+import { rankingWords } from '../ranking/messages.ts';
+import { scoreText } from '../ranking/reviews.component.tsx';
+import { balanceText, shortfallOf, sizeText } from './balance.rules.ts';
+import { runningTotals } from './line.rules.ts';
+import { choiceNames, decidingWords, outcomeNames } from './messages.ts';
+import { type PlannedRow, rowField, type Scored } from './rules.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly rows: readonly PlannedRow[];
+  readonly limit: Limit | null;
+  readonly checks: ReadonlyMap<string, RowCheck>;
+}
+
+const adviceNames: Readonly<Record<string, Said>> = callOutcomes;
+
+export const nameOf = ({ application: { title, applicant } }: Scored): string =>
+  title === applicant ? title : `${title} (${applicant})`;
+
+function questionsOf(row: PlannedRow, lang: Lang): Record<'choice' | 'amount' | 'more', Question> {
+  const w = inLang(decidingWords, lang);
+  const { id, application } = row;
+  const about = (label: string): string => `${label}, ${application.title}`;
+  return {
+    choice: {
+      kind: 'choice',
+      name: rowField('choice', id),
+      label: about(w.decision),
+      choices: choicesOf(inLang(choiceNames, lang)),
+      prompt: row.choice === null ? w.undecided : false,
+    },
+    amount: { kind: 'amount', name: rowField('amount', id), label: about(w.amount) },
+    more: {
+      kind: 'group',
+      name: `more-${id}`,
+      label: w.more,
+      folded: true,
+      questions: [
+        { kind: 'long', name: rowField('reasons', id), label: w.ownReasons, lines: 2, optional: true },
+        { kind: 'number', name: rowField('position', id), label: w.position, optional: true },
+      ],
+    },
+  };
+}
+
+function Name({ visit, row }: { readonly visit: Visit; readonly row: Scored }): VNode {
+  const { path, title, applicant } = row.application;
+  return (
+    <>
+      <a href={visit.href(path)}>{title}</a>
+      {applicant !== title && <p class="muted">{applicant}</p>}
+    </>
+  );
+}
+
+function Rank({ lang, row }: { readonly lang: Lang; readonly row: PlannedRow }): VNode {
+  const w = inLang(decidingWords, lang);
+  const advice = adviceNames[row.advice ?? '']?.[lang];
+  return (
+    <div>
+      <strong>{row.rank ?? w.unscored}</strong>
+      {row.mean !== null && (
+        <p class="muted">{w.scores(scoreText(row.mean, lang), row.reviews, row.assigned)}</p>
+      )}
+      {advice && <p>{w.advice(advice)}</p>}
+    </div>
+  );
+}
+
+function Checks({ check }: { readonly check: RowCheck | undefined }): VNode {
+  return (
+    <div>
+      {check?.obstacle && <p class="field-error">{check.obstacle}</p>}
+      {check?.notes?.map((note) => (
+        <p key={note} class="muted">
+          {note}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function OpenRows({ visit, rows, limit, checks, ask }: Props & Pick<Drawing, 'ask'>): VNode {
+  const { lang } = visit;
+  const w = inLang(decidingWords, lang);
+  const totals = runningTotals(rows).map((total) => (total === null ? '–' : sizeText(total, limit, lang)));
+  const firstBelow = rows.find((row) => row.side === 'below');
+  const name = (row: PlannedRow): VNode => (
+    <>
+      <p class="deciding-line">{w.lineHere}</p>
+      <Name visit={visit} row={row} />
+      {row.position !== null && <p>{w.waitingAt(row.position)}</p>}
+      <p class="deciding-tie">
+        <span class="badge" data-tone="warning">
+          {w.tied}
+        </span>
+      </p>
+      {ask(questionsOf(row, lang).more)}
+    </>
+  );
+  const amount = (row: PlannedRow): VNode => (
+    <>
+      {ask(questionsOf(row, lang).amount)}
+      <p class="muted">{w.asked(formatAmount(row.standing.askedCents ?? null, lang))}</p>
+    </>
+  );
+  return (
+    <div class="deciding-rows">
+      <p
+        class="notice deciding-balance"
+        role="status"
+        data-kind={shortfallOf(rows, limit) ? 'error' : 'info'}
+      >
+        {balanceText(rows, limit, lang)}
+      </p>
+      <DataTable
+        caption={w.toDecide}
+        hideCaption
+        rows={rows}
+        rowAttributes={(row) => ({
+          'data-order': row.order?.toString(),
+          'data-size': String(limit?.unit === 'cents' ? (row.suggestedCents ?? 0n) : 1n),
+          'data-side': row === firstBelow ? 'line' : row.side,
+        })}
+        columns={[
+          { head: juryWords.application[lang], text: true, cell: name },
+          rows.some((row) => row.assigned > 0) && {
+            head: rankingWords.rank[lang],
+            cell: (row) => <Rank lang={lang} row={row} />,
+          },
+          { head: w.decision, cell: (row) => ask(questionsOf(row, lang).choice) },
+          limit?.unit === 'cents' && { head: w.amount, cell: amount },
+          {
+            head: w.runningTotal,
+            num: true,
+            cell: (_, index) => <span class="deciding-total">{totals[index]}</span>,
+          },
+          [...checks.values()].some((one) => one.obstacle || one.notes?.length) && {
+            head: w.checks,
+            text: true,
+            cell: (row) => <Checks check={checks.get(row.id)} />,
+          },
+        ]}
+      />
+    </div>
+  );
+}
+
+/** The open applications, each with its choice and its amount. */
+export function rowsQuestion(props: Props): Question {
+  const { visit, rows, limit } = props;
+  return {
+    kind: 'custom',
+    name: 'rows',
+    label: decidingWords.toDecide[visit.lang],
+    questions: rows.flatMap((row) => {
+      const { choice, amount, more } = questionsOf(row, visit.lang);
+      return limit?.unit === 'cents' ? [choice, amount, more] : [choice, more];
+    }),
+    draw: ({ ask }) => <OpenRows {...props} ask={ask} />,
+  };
+}
+
+interface DecidedProps {
+  readonly visit: Visit;
+  readonly rows: readonly Scored[];
+  readonly deciding: Deciding;
+}
+
+export function DecidedRows({ visit, rows, deciding }: DecidedProps): VNode {
+  const { lang } = visit;
+  const w = inLang(decidingWords, lang);
+  const decided = rows.map((row) => ({ ...row, ...deciding.standing(row.application.id) }));
+  return (
+    <DataTable
+      caption={w.decided(rows.length)}
+      rows={decided}
+      columns={[
+        { head: juryWords.application[lang], text: true, cell: (row) => <Name visit={visit} row={row} /> },
+        rows.some((row) => row.rank !== null) && {
+          head: rankingWords.rank[lang],
+          num: true,
+          cell: (row) => row.rank ?? '–',
+        },
+        { head: w.decision, cell: ({ outcome }) => (outcome ? outcomeNames[outcome][lang] : '–') },
+        deciding.limit?.unit === 'cents' && {
+          head: w.amount,
+          num: true,
+          cell: ({ outcome, cents = null }) => (outcome === 'chosen' ? formatAmount(cents, lang) : '–'),
+        },
+        decided.some((row) => row.corrections?.length) && {
+          head: w.correct,
+          text: true,
+          cell: ({ corrections = [], application }) => (
+            <div class="row">
+              {corrections.map(({ path, label }) => (
+                <a key={path} href={visit.href(path)}>
+                  {label}
+                  <span class="visually-hidden">, {application.title}</span>
+                </a>
+              ))}
+            </div>
+          ),
+        },
+      ]}
+    />
+  );
+}

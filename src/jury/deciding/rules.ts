@@ -1,0 +1,251 @@
+import { sha256 } from '#kit/base/ids.ts';
+import { type Cents, decimalEuros, readAmount } from '#kit/base/money.ts';
+import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Form } from '#kit/http/form.ts';
+import type { Meeting } from '../meetings/rules.ts';
+import type { JuryApplication } from '../model/call.rules.ts';
+import type { Deciding, Limit, Standing } from '../model/deciding.rules.ts';
+import { type Choice, choices, type LineRow, lineLimit, type Side, sidesOf } from './line.rules.ts';
+
+export const reasonsMax = 4500;
+
+export interface Waiting {
+  readonly applicationId: string;
+  readonly position: number;
+  readonly cents: Cents | null;
+  /** What was left when the list was last confirmed. */
+  readonly remainder: bigint | null;
+}
+
+export interface Scored {
+  readonly application: JuryApplication;
+  readonly rank: number | null;
+  readonly mean: number | null;
+  readonly reviews: number;
+  readonly assigned: number;
+}
+
+/** What the jury's tables say of a call. */
+export interface CallState {
+  /** The best first. */
+  readonly scored: readonly Scored[];
+  readonly waiting: readonly Waiting[];
+  readonly meeting: Meeting | null;
+}
+
+export interface OpenRow extends Scored {
+  readonly id: string;
+  readonly standing: Standing;
+  readonly order: number | null;
+  /** Its place among those who still wait. */
+  readonly position: number | null;
+  readonly suggestedCents: Cents | null;
+  readonly advice: string | null;
+}
+
+export interface PlannedRow extends OpenRow, LineRow {
+  readonly side: Side;
+}
+
+export const rowField = (name: 'choice' | 'amount' | 'reasons' | 'position', id: string): string =>
+  `${name}-${id}`;
+
+export function stateHash({ scored, waiting, meeting }: CallState): string {
+  const rows = scored.map(({ application, mean }) => [application.id, application.isOpen, mean]);
+  const list = waiting.map((one) => [one.applicationId, one.position]);
+  return sha256(JSON.stringify([rows, list, meeting?.version]));
+}
+
+/** 1, 2, 2, 4 for items that are already in order. */
+function sharedPositions<T>(items: readonly T[], keyOf: (item: T) => unknown): Map<T, number> {
+  const positions = new Map<T, number>();
+  let [position, key]: [number, unknown] = [0, undefined];
+  for (const [index, item] of items.entries()) {
+    if (index === 0 || keyOf(item) !== key) [position, key] = [index + 1, keyOf(item)];
+    positions.set(item, position);
+  }
+  return positions;
+}
+
+const last = Number.MAX_SAFE_INTEGER;
+
+/** In the order of the ranking. The waiting list stays together, in its own order, where its best rank is. */
+export function openRows({ scored, waiting, meeting }: CallState, deciding: Deciding): OpenRow[] {
+  const open = scored.filter((one) => one.application.isOpen);
+  const ranks = new Map(open.map((one) => [one.application.id, one.rank]));
+  const listed = waiting.filter((one) => ranks.has(one.applicationId));
+  const positions = sharedPositions(listed, (one) => one.position);
+  const entries = new Map(listed.map((one) => [one.applicationId, one]));
+  const best = listed.reduce(
+    (rank, one) => Math.min(rank, ranks.get(one.applicationId) ?? rank),
+    scored.length + 1,
+  );
+  const advice = new Map(meeting?.items.map((one) => [one.applicationId, one.advice]));
+  return open
+    .map((row): OpenRow => {
+      const { id } = row.application;
+      const [entry, standing] = [entries.get(id), deciding.standing(id)];
+      const position = (entry && positions.get(entry)) ?? null;
+      return {
+        ...row,
+        id,
+        standing,
+        position,
+        order: position === null ? row.rank : best - 1 + position / (listed.length + 1),
+        suggestedCents: entry?.cents ?? standing.cents ?? standing.askedCents ?? null,
+        advice: advice.get(id) ?? null,
+      };
+    })
+    .sort((a, b) => (a.order ?? last) - (b.order ?? last));
+}
+
+/** The settings of the line. They only suggest choices. */
+export interface LineSettings {
+  readonly target: bigint | null;
+  readonly waitingCount: number;
+  readonly below: Choice;
+  readonly unranked: Choice;
+}
+
+const choiceIn = (form: Form, field: string): Choice | null =>
+  choices.find((one) => one === form.text(field)) ?? null;
+
+/** Once something is decided, what was left for later stays so. */
+export function readSettings(
+  read: FormReader<string>,
+  form: Form,
+  limit: Limit | null,
+  isFirstRound: boolean,
+): LineSettings {
+  const target = read.optional(limit?.unit === 'cents' ? 'amount' : 'count', 'lineTarget');
+  return {
+    target: target === null || !read.sound('lineTarget') ? null : BigInt(target),
+    waitingCount: read.optional('count', 'lineWaiting') ?? 0,
+    below: choiceIn(form, 'lineBelow') ?? (isFirstRound ? 'refused' : 'later'),
+    unranked: choiceIn(form, 'lineUnranked') ?? 'later',
+  };
+}
+
+const advisedChoices: Readonly<Record<string, Choice>> = { unfavourable: 'refused', waiting_list: 'waiting' };
+
+/** What the jury's meeting advised instead of choosing it. One that already waits is offered in its turn. */
+function advisedChoice({ advice, position }: OpenRow): Choice | null {
+  return position === null ? (advisedChoices[advice ?? ''] ?? null) : null;
+}
+
+/** A tie across the line gets no choice. The waiting list takes equals together, even beyond its size. */
+function suggested(rows: readonly PlannedRow[], settings: LineSettings): PlannedRow[] {
+  const below = rows.filter((row) => row.side === 'below').slice(0, settings.waitingCount);
+  const lastWaiting = below.at(-1)?.order ?? 0;
+  const choiceOf = (row: PlannedRow): Choice | null => {
+    if (row.side === 'above') return 'chosen';
+    if (row.side === 'tied') return null;
+    if (row.side !== 'below') return row.choice;
+    return row.position !== null || (row.order ?? last) <= lastWaiting ? 'waiting' : settings.below;
+  };
+  return rows.map((row) => ({ ...row, choice: choiceOf(row) }));
+}
+
+function sizeOf(row: OpenRow, form: Form, limit: Limit | null): bigint {
+  if (limit?.unit !== 'cents') return 1n;
+  const typed = readAmount(form.text(rowField('amount', row.id)));
+  return (typed.ok ? typed.value : null) ?? row.suggestedCents ?? 0n;
+}
+
+/** The rows with what the form holds for them. With `draws`, the line sets the choices, except for the rows that were taken out. */
+export function planOf(
+  open: readonly OpenRow[],
+  form: Form,
+  limit: Limit | null,
+  settings: LineSettings,
+  draws: boolean,
+): PlannedRow[] {
+  const end = lineLimit(limit?.left ?? null, settings.target);
+  const withSides = (rows: readonly (OpenRow & LineRow)[], sides: readonly Side[]): PlannedRow[] =>
+    rows.map((row, index) => ({ ...row, side: sides[index] ?? 'unranked' }));
+  const typed = open.map((row) => {
+    const field = rowField('choice', row.id);
+    // A row that the form did not have, because it was submitted since, is not decided unseen.
+    const unseen = row.position === null ? 'later' : 'waiting';
+    const choice = field in form.values ? choiceIn(form, field) : draws ? advisedChoice(row) : unseen;
+    const follows = draws && row.order === null && (choice === null || choice === 'later');
+    return { ...row, size: sizeOf(row, form, limit), choice: follows ? settings.unranked : choice };
+  });
+  const sides = sidesOf(typed, end);
+  if (!draws) return withSides(typed, sides);
+  const isAside = (index: number): boolean => {
+    const row = typed[index];
+    return sides[index] === 'aside' || (!!row?.choice && row.choice === advisedChoice(row));
+  };
+  return suggested(withSides(typed, sidesOf(typed, end, isAside)), settings);
+}
+
+/** The fields of the rows as the page draws them. An amount stays as it was typed. */
+export function rowValues(
+  rows: readonly PlannedRow[],
+  form: Form,
+  decimalMark: string,
+): Record<string, string> {
+  const asTyped = (cents: Cents | null): string =>
+    cents === null ? '' : decimalEuros(cents).replace(/\.00$/, '').replace('.', decimalMark);
+  return Object.fromEntries(
+    rows.flatMap(({ id, choice, suggestedCents }) => [
+      [rowField('choice', id), choice ?? ''],
+      [rowField('amount', id), form.text(rowField('amount', id)) || asTyped(suggestedCents)],
+    ]),
+  );
+}
+
+/** Checks what was typed in the rows, whatever the button. */
+export function checkRows(read: FormReader<string>, rows: readonly PlannedRow[]): void {
+  for (const { id, choice } of rows) {
+    const [amount, reasons, position] = [
+      rowField('amount', id),
+      rowField('reasons', id),
+      rowField('position', id),
+    ];
+    // Zero is a fault only where the amount would be given or kept.
+    read.optional(choice === 'chosen' || choice === 'waiting' ? 'amount' : 'amountOrZero', amount);
+    if (read.has(reasons)) read.text(reasons, reasonsMax);
+    if (read.has(position)) read.count(position, 1, rows.length);
+  }
+}
+
+/** The waiting list that the form asks for. A typed position is taken; the others keep the page's order, and its ties. */
+export function waitingListOf(
+  rows: readonly PlannedRow[],
+  form: Form,
+  limit: Limit | null,
+  total: bigint,
+): Waiting[] {
+  const read = new FormReader(form);
+  const all = rows
+    .filter((row) => row.choice === 'waiting')
+    .map((row) => ({ row, typed: read.optional('count', rowField('position', row.id)) }));
+  const list = all.filter((one) => one.typed === null);
+  const placed = all.filter((one) => one.typed !== null).sort((a, b) => (a.typed ?? 0) - (b.typed ?? 0));
+  let index = -1;
+  for (const one of placed) {
+    index = Math.max(index + 1, (one.typed ?? 1) - 1);
+    list.splice(index, 0, one);
+  }
+  const positions = sharedPositions(list, (one) => (one.typed === null ? one.row.order : `${one.typed}`));
+  return list.map((one) => ({
+    applicationId: one.row.id,
+    position: positions.get(one) ?? 1,
+    cents: limit?.unit === 'cents' && one.row.size > 0n ? one.row.size : null,
+    remainder: limit && limit.left - total,
+  }));
+}
+
+/** Whether money or a place was freed since the list was last confirmed, while somebody still waits. */
+export function hasFreedRoom(
+  waiting: readonly Waiting[],
+  left: bigint | null,
+  isOpen: (applicationId: string) => boolean,
+): boolean {
+  return waiting.some(
+    ({ applicationId, remainder }) =>
+      isOpen(applicationId) && remainder !== null && (left === null || (left > remainder && left > 0n)),
+  );
+}
