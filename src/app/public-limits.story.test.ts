@@ -92,7 +92,7 @@ onEmpty('a call takes 2,000 unconfirmed sign-ups a day', async (world) => {
   await asksAccount(visitor, 'first@ondine.invalid');
   await copyRow(
     world,
-    'funding.sign_up',
+    'intake.sign_up',
     1998,
     `'id', md5(n::text)::uuid, 'token_hash', md5(n::text) || md5(n::text)`,
   );

@@ -14,11 +14,14 @@ import { councilRoutes } from '#council/routes.ts';
 import { eventFiles } from '#events/editing/overview.page.tsx';
 import { eventRoutes } from '#events/routes.ts';
 import { evidenceRoutes } from '#evidence/routes.ts';
+import { grantSignUps } from '#funding/applicants/sign-up.actions.ts';
 import { fundingHandover } from '#funding/applications/handover.queries.ts';
 import { grantCalls } from '#funding/jury/application.component.tsx';
+import { signUpLinksPath } from '#funding/model/paths.rules.ts';
 import { fundingFiles } from '#funding/overview/download.page.ts';
 import { whyVoteApprovesNothing } from '#funding/public.ts';
 import { fundingRoutes } from '#funding/routes.ts';
+import { signUpRoutes } from '#intake/sign-up/routes.ts';
 import { checkpointRoutes } from '#journal/checkpoints/routes.ts';
 import { showJournal, showVerification } from '#journal/journal.page.tsx';
 import { juryRoutesOf } from '#jury/routes.ts';
@@ -83,6 +86,7 @@ const fixedRoutes: readonly Route[] = [
   ...apiRoutes,
   ...fundingRoutes,
   ...juryRoutesOf([grantCalls], [labelSessions]),
+  ...signUpRoutes([grantSignUps], [signUpLinksPath]),
   ...handoverRoutes([labelHandover, fundingHandover]),
   ...eventRoutes,
   ...outreachRoutes,

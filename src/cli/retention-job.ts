@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { type AppParts, contextOf } from '#app/app.ts';
 import { eraseExpiredRegistrations } from '#events/registrations/actions.ts';
 import { deleteWithdrawnFiles } from '#evidence/pieces/retention.actions.ts';
-import { deleteExpiredSignUps } from '#funding/applicants/sign-up.actions.ts';
+import { deleteExpiredSignUps } from '#intake/sign-up/actions.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';

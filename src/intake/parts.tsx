@@ -8,4 +8,5 @@ export {
   threadRefusals,
   threadWords,
 } from './requests/thread.component.tsx';
+export { signUpApproval, signUpRefusals, signUpWords } from './sign-up/approval.component.tsx';
 export { DifferenceTable, formDifferences } from './versions/differences.component.tsx';

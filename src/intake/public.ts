@@ -20,4 +20,13 @@ export {
   type TurnKind,
   waitsForTeam,
 } from './requests/rules.ts';
+export { pendingSignUps } from './sign-up/queries.ts';
+export {
+  type Applicant,
+  type MailSite,
+  mandateConstraints,
+  readPerson,
+  type SignUpCall,
+  type SignUpKind,
+} from './sign-up/rules.ts';
 export { type Difference, versionMail } from './versions/rules.ts';

@@ -2,3 +2,5 @@ export { attachFiles, storeFiles } from './core/attachments.writes.ts';
 export { mailTeams } from './core/mail.writes.ts';
 export { recordLateFiling } from './late-filing/writes.ts';
 export { requestWrites } from './requests/writes.ts';
+export { answerSignUp, enterApplicant, takeSignUp } from './sign-up/admission.writes.ts';
+export { requestSignUp } from './sign-up/request.writes.ts';

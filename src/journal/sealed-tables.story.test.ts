@@ -14,7 +14,7 @@ const unsealed: Readonly<Record<string, string>> = {
   'it describes the installation, and is written outside the journal': 'totem',
   'a copy of a public register, replaced at each import': 'sirene',
   'an erasure removes it, and its hash would confirm a guess afterwards': `people.person people.public_role
-    funding.sign_up people.email_change people.outbox_message people.mailbox_request label.letter_signatory label.site_visit_names
+    intake.sign_up people.email_change people.outbox_message people.mailbox_request label.letter_signatory label.site_visit_names
     label.letter_invitation.recipient_email register.contact register.contact_undo register.note
     people.unsubscribe_link people.unsubscription register.survey_invitation register.survey_link register.survey_answer
     register.submission register.introduction outreach.press_contact

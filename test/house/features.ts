@@ -143,7 +143,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'example',
   ],
 
-  intake: ['core', 'requests', 'late-filing', 'versions'],
+  intake: ['core', 'requests', 'late-filing', 'sign-up', 'versions'],
 
   jury: [
     'calibration',

@@ -79,12 +79,18 @@ export async function rowsOf(source: ConnectionSource, table: Omit<Table, 'rows'
   return found.map(({ row }) => row);
 }
 
+/** Where the rows of a released table are now, under its column names. */
+const movedTables: Readonly<Record<string, string>> = {
+  'funding.sign_up': `(select *, replace(call, 'funding/call/', '') as call_id from intake.sign_up) as moved`,
+};
+
 /** The tables in which a row of the snapshot no longer has the value of each of its columns. */
 export async function lostRows(source: ConnectionSource, snapshot: Snapshot): Promise<string[]> {
   const lost: string[] = [];
   // The journal's head moves with each new entry: `totem verify` checks it.
   for (const table of snapshot.tables.filter((one) => one.name !== 'journal.head')) {
-    const now = Map.groupBy(await rowsOf(source, table), (row) => JSON.stringify(row));
+    const name = movedTables[table.name] ?? table.name;
+    const now = Map.groupBy(await rowsOf(source, { ...table, name }), (row) => JSON.stringify(row));
     const missing = table.rows.filter((row) => !now.get(JSON.stringify(row))?.pop());
     if (missing.length > 0) lost.push(`${table.name}: ${missing.length} rows, such as ${missing[0]}`);
   }

@@ -31,6 +31,7 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/territoire/ajouter-mon-entreprise': 'anybody may ask to be listed',
   '/financements/appels/:slug/inscription': 'anybody may sign up for an open call',
   '/financements/inscriptions/:token': 'the secret link is the right',
+  '/inscriptions/:token': 'the secret link is the right',
   '/installation/:token': 'the secret link is the right',
   '/evaluation': 'asks for a juror’s link, sent to its owner only',
   '/evaluation/:token': 'the secret link is the right',
@@ -57,7 +58,6 @@ export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
 export const sharedReferences: ReadonlySet<string> = new Set([
   'funding.application.call_id',
   'funding.draft.call_id',
-  'funding.sign_up.call_id',
   'label.candidature.edition_id',
   // Any expert may keep themself away from a candidature.
   'label.conflict.candidature_id',

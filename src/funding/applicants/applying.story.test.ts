@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createApp } from '#app/app.ts';
+import { deleteExpiredSignUps } from '#intake/sign-up/actions.ts';
+import { signUpWords } from '#intake/sign-up/messages.ts';
 import {
   asksAccount,
   call,
@@ -19,7 +21,6 @@ import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import { draftWords } from '../applications/drafts.messages.ts';
 import { applicantRefusals, applicantWords } from './messages.ts';
-import { deleteExpiredSignUps } from './sign-up.actions.ts';
 
 const terms = {
   met0: 'yes',
@@ -58,7 +59,7 @@ onEmpty('a start-up signs up, drafts with a colleague, submits, and answers the 
   );
 
   const lea = await signUp(world, 'lea@ondine.invalid');
-  says(await lea.get(await linkSentTo(world, 'lea@ondine.invalid')), 404, applicantWords.linkGone.fr);
+  says(await lea.get(await linkSentTo(world, 'lea@ondine.invalid')), 404, signUpWords.linkGone.fr);
   const saved = await presses(lea, await lea.get(form), draftWords.save.fr, {
     title: 'Capteurs',
     cost: 'à voir',
@@ -301,15 +302,15 @@ onEmpty('sign-ups are limited, expire, and go through the manager where no mail 
     await beforeSending?.(sent);
   };
   for (const email of ['ines@ondine.invalid', 'tiers@ailleurs.invalid'])
-    says(await asksAccount(withoutMail, email), 200, applicantWords.awaitsManager.fr, 'aides@cap.invalid');
-  says(await manager.get('/mon-espace'), 200, applicantWords.toApprove.fr);
+    says(await asksAccount(withoutMail, email), 200, signUpWords.awaitsManager.fr, 'aides@cap.invalid');
+  says(await manager.get('/mon-espace'), 200, signUpWords.toApprove.fr);
   says(
-    await presses(manager, await manager.get(`${call}/invitation`), applicantWords.accept.fr),
+    await presses(manager, await manager.get(`${call}/invitation`), signUpWords.accept.fr),
     200,
     'totem sign-in-link',
   );
   says(
-    await presses(manager, await manager.get(`${call}/invitation`), applicantWords.reject.fr),
+    await presses(manager, await manager.get(`${call}/invitation`), signUpWords.reject.fr),
     200,
     'refusée',
   );
@@ -324,7 +325,7 @@ onEmpty('sign-ups are limited, expire, and go through the manager where no mail 
   world.at('2026-11-30T09:00:00Z');
   says(await world.visitor().post(link, {}), 404, applicantWords.linkGone.fr);
   await deleteExpiredSignUps(world.ctx);
-  assert.equal(await count(world, 'funding.sign_up'), 0);
+  assert.equal(await count(world, 'intake.sign_up where email is not null'), 0);
 });
 
 const papers = 'the rules and the receipt are PDFs; a correction does not change the receipt';

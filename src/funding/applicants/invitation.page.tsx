@@ -1,13 +1,12 @@
 // The manager's pages about who may apply.
-import { lateFilingScreens } from '#intake/parts.tsx';
+import type { VNode } from 'preact';
+import { lateFilingScreens, signUpApproval } from '#intake/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
-import { ok, refuse } from '#kit/base/result.ts';
+import { refuse } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
-import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
-import type { Screen, Visit } from '#kit/http/visit.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
+import type { Screen } from '#kit/http/visit.ts';
 import { MailNotice } from '#people/parts.tsx';
 import { listOrganisations, mayInvite } from '#people/public.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
@@ -17,39 +16,20 @@ import type { Call } from '../model/call.rules.ts';
 import { callPath, callSubject } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { applicantWords, applicantRefusals as refusals } from './messages.ts';
-import { type KnownApplicant, knownApplicants, pendingSignUps, type SignUp } from './queries.ts';
-import { answerSignUp } from './sign-up.actions.ts';
+import { type KnownApplicant, knownApplicants } from './queries.ts';
+import { decideSignUp, signUpCallOf } from './sign-up.actions.ts';
 import { decideLateFiling, inviteApplicant } from './team.actions.ts';
 
-async function signUpsToApprove({ ctx }: Visit, call: Call): Promise<SignUp[]> {
-  return (await pendingSignUps(ctx, 'needs_approval', true)).filter((one) => one.call_id === call.id);
-}
-
-const approval = declareForm<{ call: Call; id: string }, string, boolean>({
-  refusals,
-  load: async (visit) => ({ call: await managedCall(visit), id: (await visit.form()).text('signUp') }),
-  form: ({ lang }, { call, id }) => ({
-    path: `${callPath(call)}/inscriptions`,
-    hidden: { signUp: id },
-    button: [
-      { label: applicantWords.accept[lang], kind: 'secondary', name: 'answer', value: 'accept' },
-      { label: applicantWords.reject[lang], kind: 'quiet', name: 'answer', value: 'reject' },
-    ],
-  }),
-  act: async (visit, { call, id }, sent) => {
-    const signUp = (await signUpsToApprove(visit, call)).find((one) => one.id === id);
-    const isAccepted = sent.form.text('answer') === 'accept';
-    if (signUp && isAccepted && !(await mayInvite(visit, signUp.email))) return refuse('DEMO_ADDRESS');
-    const done = await answerSignUp(actionContextOf(visit), call, signUp, sent);
-    return done.ok ? ok(isAccepted) : done;
-  },
-  next: (isAccepted, _, { call }) => `${callPath(call)}?${isAccepted ? 'invitation=validee' : 'fait=refus'}`,
-  back: (_, { call }) => `${callPath(call)}/invitation`,
+const approval = signUpApproval({
+  load: async (visit) => signUpCallOf(await managedCall(visit), actionContextOf(visit).today),
+  answer: decideSignUp,
+  next: ({ path }, isAccepted) => `${path}?${isAccepted ? 'invitation=validee' : 'fait=refus'}`,
+  back: ({ path }) => `${path}/invitation`,
 });
 
 /** /financements/appels/:slug/invitation */
 export const invitationForm = actScreens<
-  { call: Call; known: KnownApplicant[]; signUps: SignUp[] },
+  { call: Call; known: KnownApplicant[]; signUps: VNode | null },
   string,
   unknown
 >({
@@ -61,7 +41,7 @@ export const invitationForm = actScreens<
     return {
       call,
       known: all.filter((one) => one.kind === 'applicant'),
-      signUps: await signUpsToApprove(visit, call),
+      signUps: await approval.table(visit, signUpCallOf(call, actionContextOf(visit).today)),
     };
   },
   page: (visit, { call, known, signUps }) => {
@@ -90,24 +70,7 @@ export const invitationForm = actScreens<
         { kind: 'text', name: 'name', label: names.person },
         { kind: 'text', name: 'email', label: names.email },
       ],
-      after: signUps.length > 0 && (
-        <div id="inscriptions">
-          <DataTable
-            caption={w.toApprove}
-            note={w.toApproveNote}
-            rows={signUps}
-            columns={[
-              { head: names.person, cell: (one) => one.name },
-              { head: names.email, cell: (one) => one.email },
-              { head: names.organisation, cell: (one) => `${one.organisation} (${one.siret ?? w.joins})` },
-              {
-                head: w.action,
-                cell: (one) => <approval.Form visit={visit} thing={{ call, id: one.id }} about={one.name} />,
-              },
-            ]}
-          />
-        </div>
-      ),
+      after: signUps,
     };
   },
   act: async (visit, { call, known }, sent) =>

@@ -1,4 +1,4 @@
-import { type Selectable, sql } from 'kysely';
+import { sql } from 'kysely';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { among } from '#kit/db/parameters.ts';
@@ -6,56 +6,22 @@ import { addressesByOrganisation, isDemoAddress } from '#people/public.ts';
 import { readCalls } from '../ledger/envelopes.queries.ts';
 import { callSubject } from '../model/paths.rules.ts';
 import { fundingPermissions, manages } from '../model/rights.rules.ts';
-import type { SignUpTables } from './tables.ts';
 
-export type SignUp = Selectable<SignUpTables['funding.sign_up']>;
-
-/** The sign-ups and invitations with this value that have not expired, oldest first. */
-export function pendingSignUps(
-  ctx: Pick<Ctx, 'db' | 'now'>,
-  column: 'token_hash' | 'organisation_id' | 'needs_approval',
-  value: string | boolean,
-): Promise<SignUp[]> {
-  return ctx.db
-    .withTables<SignUpTables>()
-    .selectFrom('funding.sign_up')
-    .selectAll()
-    .where(column, '=', value)
-    .where('expires_at', '>', ctx.now())
-    .orderBy('id')
-    .execute();
-}
-
-export interface Account {
-  readonly personId: string;
-  /** The role that this person already has in the organisation concerned. */
-  readonly mandateId: string | null;
-  readonly organisationId: string | null;
-}
-
-/**
- * The account with the sign-up's address, if there is one. A SIRET finds an organisation only among those in which the person
- * already has a role, so typing it opens nothing.
- */
-export async function accountOf(
+/** The first of these organisations that gave a SIRET of the same legal unit, in a draft or in an application. */
+export async function organisationWithSiret(
   ctx: Pick<Ctx, 'db'>,
-  signUp: SignUp,
-  today: string,
-): Promise<Account | null> {
-  const siren = signUp.siret?.slice(0, 9) ?? null;
-  const { rows } = await sql<Account>`
-    select person.id as "personId", mandate.id as "mandateId", mandate.organisation_id as "organisationId"
-    from people.person left join people.mandate on mandate.person_id = person.id
-      and role in (${sql.join(fundingPermissions['funding.apply'])})
-      and starts_on <= ${today} and (ends_on is null or ends_on > ${today})
-      and mandate.organisation_id in (
-        select ${signUp.organisation_id}::uuid
-        union select organisation_id from funding.application where left(siret, 9) = ${siren}
-        union select organisation_id from funding.application
-          where id in (select application_id from funding.application_version where content ->> 'legalUnit' = ${siren})
-        union select organisation_id from funding.draft where left(replace(fields ->> 'siret', ' ', ''), 9) = ${siren})
-    where person.email = ${signUp.email} order by mandate.id limit 1`.execute(ctx.db);
-  return rows[0] ?? null;
+  siret: string,
+  organisationIds: readonly string[],
+): Promise<string | null> {
+  const siren = siret.slice(0, 9);
+  const { rows } = await sql<{ id: string }>`
+    select organisation_id as id from (
+      select organisation_id from funding.application where left(siret, 9) = ${siren}
+      union select organisation_id from funding.application
+        where id in (select application_id from funding.application_version where content ->> 'legalUnit' = ${siren})
+      union select organisation_id from funding.draft where left(replace(fields ->> 'siret', ' ', ''), 9) = ${siren}) as known
+    where ${among('organisation_id', organisationIds)} order by 1 limit 1`.execute(ctx.db);
+  return rows[0]?.id ?? null;
 }
 
 export interface KnownApplicant {

@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
-import type { LateFilingCall } from '#intake/public.ts';
-import { mailTeams, recordLateFiling } from '#intake/writes.ts';
+import { type LateFilingCall, mandateConstraints, pendingSignUps, readPerson } from '#intake/public.ts';
+import { mailTeams, recordLateFiling, takeSignUp } from '#intake/writes.ts';
 import { de } from '#kit/base/grammar.ts';
 import { addressIn } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
@@ -20,8 +20,8 @@ import type { Call } from '../model/call.rules.ts';
 import { applicantSubject, applicationsPath, callPath, teamPath } from '../model/paths.rules.ts';
 import { fundingPermissions, manages } from '../model/rights.rules.ts';
 import { applicantMails } from './messages.ts';
-import { type KnownApplicant, pendingSignUps } from './queries.ts';
-import { mandateConstraints, openApplicant, readPerson, takeSignUp } from './sign-up.actions.ts';
+import type { KnownApplicant } from './queries.ts';
+import { openApplicant } from './sign-up.actions.ts';
 
 type Answer = Promise<Result<unknown, Objection>>;
 

@@ -1,3 +1,4 @@
+import { pendingSignUps } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { present, refuse } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -16,8 +17,7 @@ import { readCalls } from '../ledger/envelopes.queries.ts';
 import type { Call } from '../model/call.rules.ts';
 import { applyPath, callPath, teamPath } from '../model/paths.rules.ts';
 import { applicantWords, applicantRefusals as refusals } from './messages.ts';
-import { pendingSignUps } from './queries.ts';
-import { requestSignUp } from './sign-up.actions.ts';
+import { inviteColleague } from './sign-up.actions.ts';
 import { removeColleague } from './team.actions.ts';
 
 interface Team {
@@ -51,9 +51,9 @@ const invitation = declareForm<Team, string, boolean>({
     ],
     button: applicantWords.sendInvitation[lang],
   }),
-  act: async (visit, { call, acting }, sent) =>
+  act: async (visit, { call }, sent) =>
     (await mayInvite(visit, sent.form.text('email').toLowerCase()))
-      ? requestSignUp(actionContextOf(visit), visit.site, call, sent, acting)
+      ? inviteColleague(actionContextOf(visit), visit.site, call, sent)
       : refuse({ field: 'email', code: 'DEMO_ADDRESS' }),
   next: (needsApproval, _, { call, acting }) =>
     `${teamPath(call, acting.organisationId)}&fait=${needsApproval ? 'validation' : 'invitation'}`,

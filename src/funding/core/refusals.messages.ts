@@ -1,5 +1,6 @@
 import type { Result } from '#kit/base/result.ts';
 import type { FieldRefusal } from '#kit/forms/form-reader.ts';
+import { siretRefusals } from '#kit/forms/read-siret.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { voidVotes } from '../model/committee.rules.ts';
 
@@ -87,22 +88,11 @@ export const fundingRefusals = {
     fr: 'Cet IBAN n’est pas valide (clé ou longueur). Vérifiez-le sur le relevé d’identité bancaire.',
     en: 'This IBAN has the wrong check digits or length. Check it against your bank details.',
   },
-  SIRET_REQUIRED: {
-    fr: 'Saisissez le SIRET. Il est obligatoire pour une organisation établie en France.',
-    en: 'Enter the SIRET. It is required for an organisation established in France.',
-  },
-  SIREN_ALONE: {
-    fr: 'Ce numéro est un SIREN. Ajoutez les cinq chiffres de l’établissement pour obtenir le SIRET.',
-    en: 'This is the SIREN: add the five-digit establishment number to get the SIRET.',
-  },
-  SIRET_INVALID: {
-    fr: 'Ce SIRET n’est pas valide. Vérifiez ses 14 chiffres.',
-    en: 'This SIRET is not valid. Check its 14 digits.',
-  },
   ACCOUNT_IN_USE: {
     fr: 'Cette enveloppe a déjà des ordres de paiement : son IBAN ne peut plus être modifié.',
     en: 'This budget already has payment orders, so its IBAN cannot be changed.',
   },
+  ...siretRefusals,
   SIRET_AND_COUNTRY: {
     fr: 'Saisissez soit un SIRET, soit un pays et un numéro d’immatriculation.',
     en: 'Enter either a SIRET, or a country and a registration number.',

@@ -2,10 +2,11 @@ import { sql } from 'kysely';
 import type { CorrectionRequest } from '#evidence/public.ts';
 import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
+import { readSiret } from '#kit/forms/read-siret.ts';
 import { those } from '#kit/http/route-line.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { axes, type Envelope } from '../model/envelope.rules.ts';
-import { type IdentifierRefusal, readSiret } from '../model/identifiers.rules.ts';
+import type { IdentifierRefusal } from '../model/identifiers.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 
 type Refusal = IdentifierRefusal | 'FIXED_BY_AWARD';

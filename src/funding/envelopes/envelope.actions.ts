@@ -5,13 +5,14 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import { readSiret } from '#kit/forms/read-siret.ts';
 import { endSecretariat } from '../committee/members.actions.ts';
 import { balancesOn, selectEntries } from '../ledger/entries.queries.ts';
 import { readEnvelopes, whoMayManage } from '../ledger/envelopes.queries.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import { axes, type Envelope, paymentMethods, standings } from '../model/envelope.rules.ts';
-import { type IdentifierRefusal, readIban, readSiret } from '../model/identifiers.rules.ts';
+import { type IdentifierRefusal, readIban } from '../model/identifiers.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { postEntry } from './entries.actions.ts';
 

@@ -4,8 +4,9 @@ import { sha256 } from '#kit/base/ids.ts';
 import { formatSiren, formatSiret } from '#kit/base/siren.ts';
 import { plainWords } from '#kit/base/text.ts';
 import type { FormReader } from '#kit/forms/form-reader.ts';
+import { readSiret } from '#kit/forms/read-siret.ts';
 import type { Request } from './application.rules.ts';
-import { type IdentifierRefusal, readSiret } from './identifiers.rules.ts';
+import type { IdentifierRefusal } from './identifiers.rules.ts';
 
 export type Identity = Pick<Request, 'siret' | 'country' | 'registration'>;
 export type IdentityRefusal = IdentifierRefusal | 'SIRET_AND_COUNTRY' | 'REGISTRATION_INVALID';

@@ -1,5 +1,4 @@
 import { parseIban } from '#kit/base/iban.ts';
-import { identifierDigits, isSiren, isSiret } from '#kit/base/siren.ts';
 import type { FormReader } from '#kit/forms/form-reader.ts';
 
 export function formatIban(iban: string): string {
@@ -14,12 +13,4 @@ export function readIban(read: Reader): string {
   const iban = parseIban(read.text('iban'));
   if (iban === null) read.object('iban', 'IBAN_INVALID');
   return iban ?? '';
-}
-
-/** The field `siret`: the essential data of a grant name the establishment (décret 2017-779, art. 1). */
-export function readSiret(read: Reader): string {
-  if (!read.has('siret')) read.object('siret', 'SIRET_REQUIRED');
-  const siret = identifierDigits(read.text('siret'));
-  if (!isSiret(siret)) read.object('siret', isSiren(siret) ? 'SIREN_ALONE' : 'SIRET_INVALID');
-  return siret;
 }

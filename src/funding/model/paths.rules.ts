@@ -19,7 +19,7 @@ export const callPath = ({ slug }: { readonly slug: string }) => `${callsPath}/$
 export const applicationPath = (id: string) => `${applicationsPath}/${id}`;
 export const exchangesPath = (id: string): string => `${applicationPath(id)}/echanges`;
 export const draftPath = (id: string): string => `${fundingPath}/brouillons/${id}`;
-export const signUpLinkPath = (token: string): string => `${fundingPath}/inscriptions/${token}`;
+export const signUpLinksPath = `${fundingPath}/inscriptions`;
 
 type Slugged = { readonly slug: string };
 export const versionPath = (call: Slugged, version: number): string => `${callPath(call)}?version=${version}`;

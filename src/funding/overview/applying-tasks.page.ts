@@ -1,9 +1,8 @@
-import { latePermissions } from '#intake/public.ts';
+import { signUpWords } from '#intake/parts.tsx';
+import { latePermissions, pendingSignUps } from '#intake/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Task } from '#kit/http/workspace.ts';
-import { applicantWords } from '../applicants/messages.ts';
-import { pendingSignUps } from '../applicants/queries.ts';
 import { filingWords } from '../applications/drafts.messages.ts';
 import { draftsOf } from '../applications/drafts.queries.ts';
 import { callWords } from '../calls/messages.ts';
@@ -71,8 +70,8 @@ export async function intakeTasks(
   if (managed.length === 0) return [];
   const signUps = await pendingSignUps(hand.ctx, 'needs_approval', true);
   const toApprove = managed.flatMap((call) => {
-    const count = signUps.filter((one) => one.call_id === call.id).length;
-    const label = labelOf(applicantWords.toApprove, call.title);
+    const count = signUps.filter((one) => one.call === callSubject(call.id)).length;
+    const label = labelOf(signUpWords.toApprove, call.title);
     return count === 0
       ? []
       : [{ path: `${callPath(call)}/invitation#inscriptions`, label, due: null, count }];

@@ -149,7 +149,7 @@ const erasedReferences: readonly Reference[] = [
   erased('outside', 'label.letter_invitation.recipient_email', { clear: 'recipient_email' }, 'rows'),
   erased('outside', 'jury.link.juror_id', 'delete', 'count', { through: ['jury.juror', 'id', 'email'] }),
   erased('outside', 'jury.juror.email', { clear: 'name email organisation siren' }, 'rows'),
-  erased('outside', 'funding.sign_up.email', 'delete', 'rows'),
+  erased('outside', 'intake.sign_up.email', 'delete', 'rows'),
   erased('outside', 'register.claim_contact.email', 'delete', 'rows'),
   // The figures of an answer are the company's, and stay.
   erased('contact', 'register.survey_answer.id', { clear: 'name' }, 'withheld', {

@@ -15,7 +15,7 @@ const namedAddresses = sql`(
   union all select email, name from register.introduction
   union all select email, name from events.registration
   union all select email, name from outreach.press_contact
-  union all select email, name from funding.sign_up) as named`;
+  union all select email, name from intake.sign_up where confirmed_at is null) as named`;
 
 /** A council must be convened, and its agenda is a kept record (L2121-10 CGCT). */
 const councilNotices = sql`

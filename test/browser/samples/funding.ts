@@ -19,6 +19,7 @@ export const fundingSamples: Readonly<Record<string, string | null>> = {
   '/financements/brouillons/:id': null,
   '/financements/brouillons/:id/pieces/:piece': null,
   '/financements/inscriptions/:token': null,
+  '/inscriptions/:token': null,
   // Open at one moment only, or made with an id of their own: the stories of agreements and decisions open them.
   '/financements/dossiers/:id/exemplaire': null,
   '/financements/dossiers/:id/controle': null,

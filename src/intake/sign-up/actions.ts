@@ -1,0 +1,80 @@
+import { sql } from 'kysely';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
+import type { Lang } from '#kit/base/i18n.ts';
+import { ok, type Result } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import type { Objection } from '#kit/http/objection.ts';
+import { everybody } from '#kit/http/route-line.ts';
+import { Stop } from '#kit/http/stop.ts';
+import { isDemoAddress } from '#people/public.ts';
+import { openSession } from '#people/writes.ts';
+import { admit, planAdmission, takeSignUp } from './admission.writes.ts';
+import { signUpMail } from './messages.ts';
+import { requestSignUp } from './request.writes.ts';
+import { admissionConstraints, type MailSite, type SignUp, type SignUpCall } from './rules.ts';
+
+/** Answers whether the manager must confirm the sign-up. */
+export function askForAccount(
+  hand: ActionContext,
+  site: MailSite,
+  call: SignUpCall,
+  sent: Sent,
+): Promise<Result<boolean, Objection>> {
+  return requestSignUp(hand, site, { call, mail: signUpMail }, sent);
+}
+
+export interface Confirmed {
+  readonly organisationId: string;
+  /** Only for a new account: an existing one signs in as usual, under its own sign-in rules. */
+  readonly session: string | null;
+  readonly events: readonly JournalEvent[];
+}
+
+/** Confirms a sign-up by its mailed link, once. */
+export async function confirmSignUp(
+  hand: ActionContext,
+  site: MailSite,
+  { call, signUp }: { readonly call: SignUpCall; readonly signUp: SignUp },
+  lang: Lang,
+): Promise<Result<Confirmed, Objection>> {
+  const admission = await planAdmission(hand.ctx, hand.today, call, signUp);
+  const { personId, mandateId, organisationId } = admission;
+  return runAction<Confirmed, Objection>(
+    { ...hand.ctx, author: { kind: 'person', id: personId, mandateId } },
+    {
+      allowed: everybody(),
+      once: null,
+      events: ({ events }) => events,
+      work: async (tx) => {
+        if (!(await takeSignUp(tx, signUp))) throw new Stop('NOT_FOUND');
+        const admitted = await admit(tx, hand, admission, 'sign-up');
+        if (!admitted.ok) return admitted;
+        const isNew = !admission.hasAccount && admitted.value.personId === personId;
+        const demo = site.demo && isDemoAddress(signUp.email);
+        const session = isNew
+          ? await openSession(tx, { personId, mandateId, demo, lang, method: 'link' }, hand.ctx.now())
+          : null;
+        return ok({ organisationId, session, events: admitted.value.events });
+      },
+      constraints: admissionConstraints,
+    },
+  );
+}
+
+/** For the retention job: deletes the sign-ups and invitations that nobody confirmed in time. */
+export async function deleteExpiredSignUps(ctx: Ctx): Promise<void> {
+  await runAction<null, never>(ctx, {
+    allowed: everybody(),
+    once: null,
+    events: [],
+    work: async (tx) => {
+      await sql`delete from intake.sign_up where confirmed_at is null and expires_at <= ${ctx.now()}`.execute(
+        tx,
+      );
+      return ok(null);
+    },
+  });
+}

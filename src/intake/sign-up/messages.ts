@@ -1,0 +1,87 @@
+import { siretRefusals } from '#kit/forms/read-siret.ts';
+
+export const signUpWords = {
+  signUp: { fr: 'Créer un compte', en: 'Create an account' },
+  signUpLead: {
+    fr: 'Avec un compte, vous préparez votre demande à votre rythme, puis vous suivez son examen.',
+    en: 'With an account, you can prepare your application at your own pace, then track its progress.',
+  },
+  haveAccount: { fr: 'J’ai déjà un compte : me connecter', en: 'I already have an account: sign in' },
+  yourName: { fr: 'Votre nom', en: 'Your name' },
+  checkMail: { fr: 'Consultez votre messagerie', en: 'Check your e-mail' },
+  checkMailText: {
+    fr: 'Un lien de confirmation vous a été envoyé. Il est valable 7 jours. Pensez à regarder dans les courriers indésirables.',
+    en: 'A confirmation link has been sent to you. It is valid for 7 days. Remember to check your spam folder.',
+  },
+  awaitsManager: {
+    fr: 'Inscription à valider par le gestionnaire',
+    en: 'The manager has to approve your sign-up',
+  },
+  awaitsManagerText: {
+    fr: 'Ce site n’envoie pas de courriels. Prévenez le contact de l’appel : il a 7 jours pour valider l’inscription, puis vous transmet un lien de connexion.',
+    en: 'This site does not send e-mail. Tell the contact person for the call that you have signed up. They have 7 days to approve your sign-up, and will then give you a sign-in link.',
+  },
+  confirm: { fr: 'Confirmer mon inscription', en: 'Confirm my sign-up' },
+  join: { fr: 'Rejoindre l’équipe', en: 'Join the team' },
+  linkGone: { fr: 'Ce lien n’est plus valable', en: 'This link is no longer valid' },
+  linkGoneText: {
+    fr: 'Il a déjà servi ou il a expiré. Connectez-vous si votre compte existe ; sinon, recommencez depuis la page de l’appel.',
+    en: 'It has been used or has expired. Sign in if you have an account; otherwise start again from the call’s page.',
+  },
+  toApprove: { fr: 'Inscriptions à valider', en: 'Sign-ups to approve' },
+  toApproveNote: {
+    fr: 'Ces adresses n’ont pas été vérifiées par courriel. Contactez la personne avant d’accepter.',
+    en: 'These e-mail addresses have not been verified. Contact each person before you accept.',
+  },
+  joins: { fr: 'invitation par un membre', en: 'invited by a member' },
+  accept: { fr: 'Accepter', en: 'Accept' },
+  reject: { fr: 'Refuser', en: 'Reject' },
+  call: { fr: 'Appel', en: 'Call' },
+  contact: { fr: 'Contact', en: 'Contact' },
+  organisation: { fr: 'Structure', en: 'Organisation' },
+  person: { fr: 'Nom de la personne', en: 'Name of the person' },
+  email: { fr: 'Adresse électronique', en: 'E-mail address' },
+  action: { fr: 'Action', en: 'Action' },
+} as const;
+
+export const signUpMail = {
+  fr: 'Pour créer votre compte et préparer votre demande, ouvrez ce lien dans les 7 jours. Si vous n’avez rien demandé, ignorez ce message.',
+  en: 'To create your account and prepare your application, open this link within 7 days. If you did not ask for this, ignore this message.',
+} as const;
+
+export const signUpRefusals = {
+  ...siretRefusals,
+  CALL_NOT_OPEN: { fr: 'Cet appel n’est pas ouvert aujourd’hui.', en: 'This call is not open today.' },
+  EMAIL_INVALID: {
+    fr: 'Saisissez une adresse de la forme nom@exemple.fr.',
+    en: 'Enter an address such as name@example.org.',
+  },
+  DEMO_ADDRESS: {
+    fr: 'En démonstration, utilisez une adresse en .invalid.',
+    en: 'In a demo, use an address that ends in .invalid.',
+  },
+  NAME_TAKEN: {
+    fr: 'Ce nom est déjà inscrit. Si vous faites partie de son équipe, connectez-vous ou demandez-lui de vous inviter. Sinon, prévenez le contact de l’appel.',
+    en: 'This name is already registered. If you belong to its team, sign in or ask the team to invite you. Otherwise, tell the contact person for the call.',
+  },
+  MAILBOX_LIMIT: {
+    fr: 'Trois demandes ont déjà été faites pour cette adresse en 24 heures. Vous pouvez utiliser un lien déjà reçu.',
+    en: 'Three requests have already been made for this address in the last 24 hours. You can use one of the links already sent.',
+  },
+  CALL_LIMIT: {
+    fr: 'Cet appel a reçu trop de demandes de compte en 24 heures.',
+    en: 'This call has had too many requests for an account in the last 24 hours.',
+  },
+  TOO_MANY_INVITATIONS: {
+    fr: 'Dix invitations sont déjà en attente. Retirez-en une avant d’en envoyer une autre.',
+    en: 'Ten invitations are already pending. Remove one before sending another.',
+  },
+  ALREADY_MEMBER: {
+    fr: 'Cette personne fait déjà partie de l’équipe.',
+    en: 'This person is already in the team.',
+  },
+  SIGN_UP_GONE: {
+    fr: 'Cette inscription est déjà traitée ou a expiré.',
+    en: 'This sign-up has already been processed or has expired.',
+  },
+} as const;

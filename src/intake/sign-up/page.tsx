@@ -1,0 +1,170 @@
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
+import { ok } from '#kit/base/result.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { isOffered } from '#kit/context/areas.ts';
+import { actScreens } from '#kit/forms/act-screens.tsx';
+import type { ActScreens } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
+import { type Crumb, page } from '#kit/ui/page.tsx';
+import { MailNotice } from '#people/parts.tsx';
+import { openingCookie } from '#people/public.ts';
+import { formatSiret } from '#sirene/public.ts';
+import { askForAccount, confirmSignUp } from './actions.ts';
+import { signUpRefusals as refusals, signUpWords } from './messages.ts';
+import { pendingSignUps } from './queries.ts';
+import type { SignUp, SignUpCall, SignUpKind } from './rules.ts';
+
+function crumbsOf({ list, path, title }: SignUpCall, lang: Lang): Crumb[] {
+  return [
+    { path: list.path, label: list.label[lang] },
+    { path, label: title[lang] },
+  ];
+}
+
+function ContactLine({ lang, call }: { readonly lang: Lang; readonly call: SignUpCall }): VNode | null {
+  if (call.contact === null) return null;
+  return (
+    <dl class="facts">
+      <Fact term={signUpWords.contact[lang]}>{call.contact}</Fact>
+    </dl>
+  );
+}
+
+/** <call>/inscription. With `?envoi=`, what happens next. */
+export function signUpScreens(kind: SignUpKind): ActScreens {
+  const load = async (visit: Visit): Promise<SignUpCall> => found(await kind.atAddress(visit));
+  const screens = actScreens<SignUpCall, string, boolean>({
+    refusals,
+    load,
+    page: (visit, call) => {
+      const { lang } = visit;
+      const w = inLang(signUpWords, lang);
+      const { label, asksSiret, help } = call.applicant;
+      return {
+        kicker: call.title[lang],
+        title: w.signUp,
+        lead: w.signUpLead,
+        crumbs: crumbsOf(call, lang),
+        closed: call.closed?.[lang] ?? null,
+        before: visit.viewer.personId === null && (
+          <p>
+            <a href={visit.href(`/connexion?vers=${call.path}`)}>{w.haveAccount}</a>
+          </p>
+        ),
+        questions: [
+          { kind: 'text', name: 'name', label: w.yourName, autocomplete: 'name' },
+          { kind: 'email', name: 'email', label: w.email },
+          { kind: 'text', name: 'organisation', label: label[lang], autocomplete: 'organization' },
+          ...(asksSiret ? [{ kind: 'text', name: 'siret', label: 'SIRET' } as const] : []),
+        ],
+        after: (
+          <section>
+            <h2>{help.title[lang]}</h2>
+            {help.texts.map((text) => (
+              <p key={text.fr}>{text[lang]}</p>
+            ))}
+            <ContactLine lang={lang} call={call} />
+          </section>
+        ),
+      };
+    },
+    act: (visit, call, sent) => askForAccount(actionContextOf(visit), visit.site, call, sent),
+    next: (needsApproval, _, call) =>
+      `${call.path}/inscription?envoi=${needsApproval ? 'validation' : 'courriel'}`,
+  });
+  return {
+    ...screens,
+    show: async (visit) =>
+      visit.url.searchParams.has('envoi') ? drawSent(visit, await load(visit)) : screens.show(visit),
+  };
+}
+
+function drawSent(visit: Visit, call: SignUpCall): Response {
+  const { lang } = visit;
+  const w = inLang(signUpWords, lang);
+  const needsApproval = visit.url.searchParams.get('envoi') === 'validation';
+  return page(visit, {
+    title: needsApproval ? w.awaitsManager : w.checkMail,
+    heading: {},
+    notice: { kind: 'success', text: needsApproval ? w.awaitsManagerText : w.checkMailText },
+    crumbs: crumbsOf(call, lang),
+    body: (
+      <>
+        {!needsApproval && <MailNotice visit={visit} />}
+        <ContactLine lang={lang} call={call} />
+      </>
+    ),
+  });
+}
+
+interface Link {
+  readonly signUp: SignUp;
+  readonly call: SignUpCall;
+}
+
+async function findLink(visit: Visit, kinds: readonly SignUpKind[]): Promise<Link | null> {
+  const [signUp] = await pendingSignUps(visit.ctx, 'token_hash', sha256(visit.params['token'] ?? ''));
+  if (!signUp) return null;
+  for (const kind of kinds.filter(({ area }) => isOffered(visit.ctx, { area }))) {
+    const call = await kind.withKey(visit, signUp.call);
+    if (call) return { signUp, call };
+  }
+  return null;
+}
+
+// The address of the page is a secret.
+const headers = { 'cache-control': 'no-store' };
+
+/** /inscriptions/:token. Opening the link changes nothing, because mail scanners open every link. */
+export function confirmationScreens(kinds: readonly SignUpKind[]): ActScreens {
+  const screens = actScreens<Link, string, { readonly landing: string; readonly session: string | null }>({
+    refusals,
+    load: async (visit) => found(await findLink(visit, kinds)),
+    page: ({ lang }, { signUp, call }) => {
+      const w = inLang(signUpWords, lang);
+      return {
+        title: signUp.organisation_id === null ? w.confirm : w.join,
+        crumbs: crumbsOf(call, lang),
+        headers,
+        before: (
+          <dl class="facts">
+            <Fact term={w.call}>{call.title[lang]}</Fact>
+            <Fact term={w.organisation}>{signUp.organisation}</Fact>
+            {signUp.siret && <Fact term="SIRET">{formatSiret(signUp.siret)}</Fact>}
+            <Fact term={w.email}>{signUp.email}</Fact>
+          </dl>
+        ),
+      };
+    },
+    act: async (visit, link) => {
+      const done = await confirmSignUp(actionContextOf(visit), visit.site, link, visit.lang);
+      if (!done.ok) return done;
+      const { organisationId, session } = done.value;
+      return ok({ session, landing: await link.call.landing(visit.ctx, organisationId, link.signUp) });
+    },
+    next: ({ landing }) => landing,
+    headers: ({ site }, { session }): Record<string, string> =>
+      session ? { 'set-cookie': openingCookie(session, site.publicUrl) } : {},
+  });
+  const unlessGone =
+    (screen: Screen): Screen =>
+    async (visit) =>
+      (await findLink(visit, kinds)) ? screen(visit) : drawGone(visit);
+  return { ...screens, show: unlessGone(screens.show), post: unlessGone(screens.post) };
+}
+
+function drawGone(visit: Visit): Response {
+  const w = inLang(signUpWords, visit.lang);
+  return page(visit, {
+    title: w.linkGone,
+    heading: { lead: w.linkGoneText },
+    status: 404,
+    headers,
+    actions: [{ path: '/connexion', label: w.haveAccount, main: true }],
+    body: null,
+  });
+}

@@ -1,0 +1,38 @@
+import { sql } from 'kysely';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { SignUp } from './rules.ts';
+import type { SignUpTables } from './tables.ts';
+
+/** The sign-ups and invitations with this value that wait for their confirmation, oldest first. */
+export function pendingSignUps(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  column: 'token_hash' | 'organisation_id' | 'needs_approval' | 'call',
+  value: string | boolean,
+): Promise<SignUp[]> {
+  return ctx.db
+    .withTables<SignUpTables>()
+    .selectFrom('intake.sign_up')
+    .selectAll()
+    .where(column, '=', value)
+    .where('confirmed_at', 'is', null)
+    .where('expires_at', '>', ctx.now())
+    .orderBy('id')
+    .execute();
+}
+
+export interface SignedUp {
+  readonly organisationId: string;
+  /** Its name today. */
+  readonly name: string;
+  readonly at: Date;
+}
+
+/** The organisations that a sign-up created, for one call or for any, latest first. */
+export async function signedUpOrganisations(ctx: Pick<Ctx, 'db'>, call: string | null): Promise<SignedUp[]> {
+  const { rows } = await sql<SignedUp>`
+    select organisation.id as "organisationId", organisation.name, confirmed_at as at
+    from intake.sign_up join people.organisation on organisation.id = organisation_id
+    where confirmed_at is not null and call = coalesce(${call}, call)
+    order by confirmed_at desc, sign_up.id desc`.execute(ctx.db);
+  return rows;
+}

@@ -1,0 +1,114 @@
+import { sql } from 'kysely';
+import { runAction } from '#journal/action.ts';
+import { addressIn, type Said } from '#kit/base/i18n.ts';
+import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
+import { translatedMail } from '#kit/base/mail-text.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
+import type { Tx } from '#kit/db/database.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import { FormReader } from '#kit/forms/form-reader.ts';
+import { readSiret } from '#kit/forms/read-siret.ts';
+import { type Objection, worded } from '#kit/http/objection.ts';
+import { everybody } from '#kit/http/route-line.ts';
+import { isDemoAddress } from '#people/public.ts';
+import { addMessage, countMailboxRequest } from '#people/writes.ts';
+import { type MailSite, readPerson, type SignUpCall, signUpLinksPath, signUpSubject } from './rules.ts';
+import type { SignUpTables } from './tables.ts';
+
+const validityMs = 7 * 86_400_000;
+/** Unconfirmed ones, for one call. */
+const dailySignUpsMax = 2000;
+const invitationsMax = 10;
+
+export interface SignUpRequest {
+  readonly call: SignUpCall;
+  /** What the mail says above the link; `{text}` is the organisation. */
+  readonly mail: Said;
+  /** For a colleague's invitation: the organisation of the member who sends it. */
+  readonly team?: { readonly organisationId: string; readonly organisationName: string };
+}
+
+/**
+ * Stores a sign-up or a colleague's invitation, and mails its link. No account or organisation exists until it is confirmed, and
+ * the answer is the same whether the address and the SIRET are known or not. Answers whether the manager must confirm it.
+ */
+export async function requestSignUp(
+  hand: ActionContext,
+  site: MailSite,
+  { call, mail, team }: SignUpRequest,
+  sent: Sent,
+): Promise<Result<boolean, Objection>> {
+  const read = new FormReader<string>(sent.form);
+  if (!team && call.closed) read.object(null, 'CALL_NOT_OPEN');
+  const { name, email } = readPerson(read);
+  const organisation = team?.organisationName ?? read.text('organisation', 140);
+  if (!team && read.sound('organisation') && (await call.applicant.isNameTaken?.(hand.ctx, organisation)))
+    read.object('organisation', 'NAME_TAKEN');
+  const siret = !team && call.applicant.asksSiret ? readSiret(read) : null;
+  const isPlayed = site.demo && isDemoAddress(email);
+  if (site.publicDemo && !isPlayed) read.object('email', 'DEMO_ADDRESS');
+  const checked = read.result(null);
+  if (!checked.ok) return checked;
+  const at = hand.ctx.now();
+  const token = newSecret();
+  const row = {
+    id: newId(at),
+    token_hash: sha256(token),
+    call: call.key,
+    email,
+    name,
+    organisation,
+    siret,
+    organisation_id: team?.organisationId ?? null,
+    needs_approval: site.mail !== 'smtp' && !isPlayed,
+    expires_at: new Date(at.getTime() + validityMs),
+  };
+  const link = `${call.linksPath ?? signUpLinksPath}/${token}`;
+  return runAction<boolean, Objection>(hand.ctx, {
+    allowed: everybody(),
+    once: sent.once,
+    // An anonymous request leaves no entry, unless it becomes a manager's task.
+    events:
+      team || row.needs_approval ? { event: 'sign_up.requested', subject: signUpSubject(call, row.id) } : [],
+    work: async (tx) => {
+      const limit = team ? await teamLimit(tx, team.organisationId, at) : await callLimit(tx, call.key, at);
+      if (limit) return refuse(limit);
+      const retryAt = await countMailboxRequest(tx, email, at, { form: 'sign_up', max: 3 });
+      if (retryAt) return refuse({ field: 'email', code: 'MAILBOX_LIMIT', retryAt });
+      await tx.withTables<SignUpTables>().insertInto('intake.sign_up').values(row).execute();
+      if (row.needs_approval) return ok(true);
+      const texts = translatedMail((lang) => ({
+        subject: call.title[lang],
+        body: `${worded(mail, { text: organisation }, lang)}\n${hand.publicUrl}${addressIn(lang, link)}`,
+      }));
+      await addMessage(
+        tx,
+        {
+          recipient: email,
+          ...texts,
+          ...(!team && { from: 'site' }),
+          usefulUntil: row.expires_at,
+          confidential: !isPlayed,
+        },
+        at,
+      );
+      return ok(false);
+    },
+  });
+}
+
+async function teamLimit(tx: Tx, organisationId: string, at: Date): Promise<Objection | null> {
+  const { rows } = await sql`select from intake.sign_up
+    where organisation_id = ${organisationId} and confirmed_at is null and expires_at > ${at}`.execute(tx);
+  return rows.length >= invitationsMax ? { field: null, code: 'TOO_MANY_INVITATIONS' } : null;
+}
+
+async function callLimit(tx: Tx, call: string, at: Date): Promise<Objection | null> {
+  // A sign-up stores only its end, which is `validityMs` after it was asked.
+  const { rows } = await sql<{ retryAt: Date }>`select "retryAt" from (
+      select expires_at - make_interval(secs => ${validityMs / 1000}) + interval '24 hours' as "retryAt"
+      from intake.sign_up where call = ${call} and confirmed_at is null) as asked
+    where "retryAt" > ${at} order by "retryAt" desc offset ${dailySignUpsMax - 1} limit 1`.execute(tx);
+  return rows[0] ? { field: null, code: 'CALL_LIMIT', retryAt: rows[0].retryAt } : null;
+}
