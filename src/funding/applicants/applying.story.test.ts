@@ -323,7 +323,7 @@ onEmpty('sign-ups are limited, expire, and go through the manager where no mail 
 
   const link = await linkSentTo(world, 'lea+a@ondine.invalid');
   world.at('2026-11-30T09:00:00Z');
-  says(await world.visitor().post(link, {}), 404, applicantWords.linkGone.fr);
+  says(await world.visitor().post(link, {}), 404, signUpWords.linkGone.fr);
   await deleteExpiredSignUps(world.ctx);
   assert.equal(await count(world, 'intake.sign_up where email is not null'), 0);
 });
