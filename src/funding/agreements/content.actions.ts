@@ -138,6 +138,14 @@ function deMinimisSection(award: Award, lang: Lang, day: string): Section | Abse
   ];
 }
 
+function paymentClauses({ proposal: { tranches } }: Award, lang: Lang): (PdfBlock | Absent)[] {
+  const say = clausesIn(lang);
+  return [
+    say(tranches.some((one) => one.basis === 'signature') ? 'paymentWithAdvance' : 'payment'),
+    tranches.some((one) => one.basis === 'final') && say('paymentOfBalance'),
+  ];
+}
+
 /** Without the tranches that an amendment removed. */
 function schedule({ proposal }: Award, lang: Lang): PdfBlock {
   const w = inLang(applicationWords, lang);
@@ -240,7 +248,7 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
       isGrant && say('required', { limit: BigInt(legalThreshold.cents) }),
     ],
     [fundingWords.amount[lang], ...amountClauses(award, lang, inKind)],
-    [w.payment, say('payment'), schedule(award, lang), isGrant && say('paymentDelay')],
+    [w.payment, ...paymentClauses(award, lang), schedule(award, lang), isGrant && say('paymentDelay')],
     [
       w.use,
       say('use'),

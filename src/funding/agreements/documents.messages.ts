@@ -69,6 +69,14 @@ export const clauses = {
     fr: 'Chaque tranche est versée sur le compte du bénéficiaire, après acceptation du rapport qui établit que sa condition est remplie.',
     en: 'Each instalment is paid into the beneficiary’s account once the report showing that its condition is met has been accepted.',
   },
+  paymentWithAdvance: {
+    fr: 'La première tranche est une avance, versée sur le compte du bénéficiaire à la signature, sans rapport. Toute autre tranche est versée après acceptation du rapport qui établit que sa condition est remplie.',
+    en: 'The first instalment is an advance, paid into the beneficiary’s account on signature, with no report. Any other instalment is paid once the report showing that its condition is met has been accepted.',
+  },
+  paymentOfBalance: {
+    fr: 'Le solde est arrêté et versé après acceptation du rapport final.',
+    en: 'The balance is calculated and paid once the final report has been accepted.',
+  },
   paymentDelay: {
     fr: 'Ce calendrier remplace le délai de paiement de soixante jours à compter de la notification (loi n° 2000-321, art. 10).',
     en: 'This schedule replaces the payment period of sixty days from notification (law 2000-321, art. 10).',

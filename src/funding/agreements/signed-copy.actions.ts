@@ -14,7 +14,7 @@ import {
 import { mailWords } from '../core/mail.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import type { Application } from '../model/application.rules.ts';
-import { tranchesNow } from '../model/application-state.rules.ts';
+import { advancePostings, tranchesNow } from '../model/application-state.rules.ts';
 import { type CopyReview, copySlot, copyVersion } from '../model/signed-copy.rules.ts';
 import { documentFile, documentsOf } from './queries.ts';
 
@@ -87,10 +87,11 @@ export const sendCopy = stepWithCopy('sendCopy', async ({ application, files, ro
 });
 
 function review(
-  { application: { signedCopies }, form, row }: StepScene,
+  { application, form, row }: StepScene,
   read: FormReader<FundingRefusal>,
   outcome: CopyReview['outcome'],
 ): StepResult {
+  const { signedCopies } = application;
   if (form.text('seen') !== copyVersion(signedCopies)) read.object(null, 'CHANGED_MEANWHILE');
   const reasons = outcome === 'accepted' ? null : read.text('reasons', 2000);
   const rank = (signedCopies.at(-1)?.reviews.length ?? 0) + 1;
@@ -102,6 +103,7 @@ function review(
   return read.result({
     event: outcome === 'reopened' ? 'signed_copy.reopened' : 'signed_copy.reviewed',
     rows: { signed_copy_review: [{ ...row, number: signedCopies.length, rank, outcome, reasons }] },
+    postings: outcome === 'accepted' ? advancePostings(application) : [],
     news: { to: ['applicant'], says, text: reasons ?? '' },
   });
 }

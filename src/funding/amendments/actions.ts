@@ -26,7 +26,7 @@ import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { documentParts, draftAndIssuedPdfs } from './document.actions.ts';
 import { amendmentMails } from './messages.ts';
 import { amendmentObstacles, possibleHolders } from './queries.ts';
-import { changePostings, readChange, unchanged } from './rules.ts';
+import { addedAdvance, changePostings, readChange, unchanged } from './rules.ts';
 
 /** Drafts an amendment, in place of any earlier draft. Nothing changes until it is approved. */
 export const draftAmendment = stepAction('amend', async ({ hand, db, form, application: award, row }) => {
@@ -126,7 +126,10 @@ async function approve(scene: StepScene, fault: Objection<FundingRefusal> | null
     data: { number: typed.value.number },
     rows: { amendment_decision: [decision] },
     documents: () => [amendmentDocument(row, ...parts, lang)],
-    postings: changePostings(award, draft.terms.tranches, amendmentAct(typed.value)),
+    postings: [
+      ...changePostings(award, draft.terms.tranches, amendmentAct(typed.value)),
+      ...addedAdvance(award, draft.terms.tranches),
+    ],
     slot: draft.terms.id,
     elsewhere: (tx: Tx) => tell(tx, letters),
   });

@@ -4,6 +4,7 @@ import { formatShare } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
 import { applicationWords } from '../applications/messages.ts';
+import { conditionSaid } from '../calls/schedule.messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import type { Amendment } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
@@ -35,7 +36,11 @@ export function changesOf(amendment: Amendment, lang: Lang): [string, string, st
       row(`${names.tranche} ${rank}`, ({ terms }) => {
         const one = terms.tranches.find((tranche) => tranche.rank === rank && tranche.cents > 0n);
         return one
-          ? worded(amendmentWords.tranche, { amount: one.cents, day: one.dueOn, text: one.condition }, lang)
+          ? worded(
+              amendmentWords.tranche,
+              { amount: one.cents, day: one.dueOn, text: conditionSaid(one, lang) },
+              lang,
+            )
           : w.noTranche;
       }),
     );

@@ -8,6 +8,7 @@ import { worded } from '#kit/http/objection.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepWords } from '../applications/messages.ts';
 import { callWords } from '../calls/messages.ts';
+import { basisQuestion } from '../calls/questions.component.ts';
 import { fundingWords } from '../core/messages.ts';
 import { typedAmount } from '../core/typed-amount.component.ts';
 import { pendingAmendment } from '../model/amendment.rules.ts';
@@ -56,7 +57,8 @@ export function draftForm(
       deMinimis:
         legalUnitOf(holder) === legalUnitOf(application) ? '' : typedAmount(holder.deMinimisCents, lang),
       ...Object.fromEntries(
-        terms.tranches.flatMap(({ rank, cents, dueOn, condition }) => [
+        terms.tranches.flatMap(({ rank, cents, dueOn, condition, basis }) => [
+          [`tranche-${rank}-basis`, basis ?? ''],
           [`tranche-${rank}-amount`, typedAmount(cents, lang)],
           [`tranche-${rank}-day`, dueOn],
           [`tranche-${rank}-condition`, condition],
@@ -73,6 +75,7 @@ export function draftForm(
           { kind: 'amount', name: 'amount', label: names.euros, hint: w.amountHint },
           { kind: 'day', name: 'day', label: said.dueOn },
           { kind: 'text', name: 'condition', label: said.condition },
+          ...(application.instrument === 'guarantee' ? [] : [basisQuestion(lang)]),
         ],
       },
       { kind: 'day', name: 'finalReportOn', label: said.finalReportOn },

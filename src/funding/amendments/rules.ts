@@ -2,6 +2,7 @@ import { sumCents } from '#kit/base/money.ts';
 import type { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { type CeilingRefusal, ceilingsPassed, shareOf } from '../calls/ceilings.rules.ts';
+import { checkBases, type ScheduleRefusal } from '../calls/schedule.rules.ts';
 import { totalsOf } from '../model/accounts.rules.ts';
 import { isOtherHolder } from '../model/amendment.rules.ts';
 import {
@@ -19,8 +20,10 @@ import {
   legalUnitOf,
   readIdentity,
 } from '../model/beneficiary.rules.ts';
+import { trancheBases } from '../model/call.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
 import { openRecovery } from '../model/recovery.rules.ts';
+import { blocksPayment } from '../model/signed-copy.rules.ts';
 
 export type AmendmentRefusal =
   | CeilingRefusal
@@ -32,7 +35,7 @@ export type AmendmentRefusal =
   | 'HOLDER_INTERESTED'
   | 'OVER_ENVELOPE';
 
-type Reader = Omit<FormReader<IdentityRefusal | 'DAY_BEFORE'>, 'result'>;
+type Reader = Omit<FormReader<IdentityRefusal | ScheduleRefusal | 'DAY_BEFORE'>, 'result'>;
 
 /** What an amendment can change. */
 export interface Change {
@@ -46,11 +49,12 @@ export interface Change {
 export function unchanged(award: Award): Change {
   const { organisationId, beneficiary, siret, country, registration, deMinimisCents, proposal } = award;
   const tranches = tranchesNow(award)
-    .map(({ rank, balances, dueOn, condition }) => ({
+    .map(({ rank, balances, dueOn, condition, basis = null }) => ({
       rank,
       cents: totalsOf(balances).committed,
       dueOn,
       condition,
+      basis,
     }))
     .filter((one) => one.cents > 0n);
   const { stake, finalReportOn } = proposal;
@@ -71,10 +75,15 @@ export function readChange(read: Reader, award: Award, organisationIds: readonly
   };
   const tranches = read.rows('tranche').flatMap((row) => {
     const [rank, cents] = [Number(row.split('-')[1]), read.amountOrZero(`${row}amount`)];
-    return cents === 0n
-      ? []
-      : { rank, cents, dueOn: nextDay(`${row}day`), condition: read.text(`${row}condition`) };
+    if (cents === 0n) return [];
+    const held = award.proposal.tranches.find((one) => one.rank === rank)?.basis ?? null;
+    const basis = read.has(`${row}basis`) ? read.choice(`${row}basis`, trancheBases) : held;
+    return { rank, cents, dueOn: nextDay(`${row}day`), condition: read.text(`${row}condition`), basis };
   });
+  checkBases(
+    read,
+    tranches.map(({ rank, basis }) => ({ row: `tranche-${rank}-`, basis })),
+  );
   const terms = {
     tranches,
     cents: sumCents(tranches.map((one) => one.cents)),
@@ -164,4 +173,16 @@ export function changePostings(
         ? { kind: 'commitment', trancheId, cents, act }
         : { kind: 'decommitment', trancheId, cents: -cents, act },
     );
+}
+
+/** Once the award is signed, what an amendment adds to the advance is payable at once. */
+export function addedAdvance(
+  award: Award,
+  tranches: readonly Tranche[],
+): Pick<Posting, 'kind' | 'trancheId' | 'cents' | 'act'>[] {
+  const advance = tranches.find((one) => one.basis === 'signature');
+  if (!advance || award.agreedOn === null || blocksPayment(award.signedCopies)) return [];
+  const held = tranchesNow(award).find((one) => one.id === advance.id);
+  const cents = advance.cents - (held ? totalsOf(held.balances).payable : 0n);
+  return cents > 0n ? [{ kind: 'validation', trancheId: advance.id, cents, act: advance.condition }] : [];
 }

@@ -1,7 +1,7 @@
 import { memoize } from '#kit/base/memoize.ts';
 import { addMonths, daysBetween } from '#kit/dates/calendar.ts';
 import { type Application, isAward, isImported } from '../model/application.rules.ts';
-import { stateOf, tranchesNow } from '../model/application-state.rules.ts';
+import { needsClaim, stateOf, tranchesNow } from '../model/application-state.rules.ts';
 
 /** Something that the beneficiary owes by a day. */
 export interface Due {
@@ -39,7 +39,9 @@ export const duesOf = memoize((application: Application, today: string): readonl
     (one) => one.kind === 'final' && one.review?.outcome !== 'returned',
   );
   return [
-    ...tranches.filter((one) => one.state === 'waiting').map((one) => due('tranche', one.dueOn, one.rank)),
+    ...tranches
+      .filter((one) => one.state === 'waiting' && needsClaim(application, one))
+      .map((one) => due('tranche', one.dueOn, one.rank)),
     ...(hasFinal ? [] : [due('final', application.proposal.finalReportOn)]),
   ];
 });

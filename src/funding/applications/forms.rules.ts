@@ -7,11 +7,12 @@ import { textsOf } from '#kit/questionnaire/answers.ts';
 import { type AnswerContext, evaluate } from '#kit/questionnaire/evaluate.ts';
 import { type CeilingRefusal, ceilingsPassed, deMinimisOn, shareOf } from '../calls/ceilings.rules.ts';
 import { hundredthsText } from '../calls/form.rules.ts';
+import { checkBases, type ScheduleRefusal, scheduleOf, splitBySchedule } from '../calls/schedule.rules.ts';
 import type { Application, Award, Report, Request, StoredStatements } from '../model/application.rules.ts';
 import { storedStatements } from '../model/application.rules.ts';
 import { acceptedReports, awardTotals, nextTranche } from '../model/application-state.rules.ts';
 import { type IdentityRefusal, legalUnitOf, readIdentity } from '../model/beneficiary.rules.ts';
-import { type Call, callAt, callState, type Instrument } from '../model/call.rules.ts';
+import { type Call, callAt, callState, type Instrument, trancheBases } from '../model/call.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { type ReceiptRefusal, readForeignReceipts } from '../model/receipt.rules.ts';
@@ -27,9 +28,11 @@ export function reportKinds(application: Application): Report['kind'][] {
   return [...(hasTranche ? (['tranche'] as const) : []), ...(mayEnd ? (['final'] as const) : []), 'progress'];
 }
 
-/** The first of several tranches is an advance: nothing has been spent yet. */
+/** Nothing has been spent yet. Where the terms do not say, the first of several tranches is an advance. */
 export function isAdvance(application: Application, rank = nextTranche(application)?.rank): boolean {
-  return rank === 1 && application.proposal?.tranches.filter((one) => one.cents > 0n).length !== 1;
+  const tranches = application.proposal?.tranches ?? [];
+  const basis = tranches.find((one) => one.rank === rank)?.basis;
+  return basis ? basis === 'signature' : rank === 1 && tranches.filter((one) => one.cents > 0n).length !== 1;
 }
 
 export function isOnCosts({ instrument, call }: Application): boolean {
@@ -236,6 +239,8 @@ export function readReturn(form: Form, kinds: readonly ReturnKind[], today: stri
 }
 
 type TermsRefusal =
+  | ScheduleRefusal
+  | 'NOT_THE_SCHEDULE'
   | CeilingRefusal
   | 'NOT_ELIGIBLE'
   | 'DAY_BEFORE'
@@ -259,11 +264,20 @@ export function readTerms(form: Form, application: Application, awards: readonly
     if (read.sound(field)) latest = day;
     return day;
   };
-  const tranches = read.rows('tranche', 1).map((row) => ({
-    cents: read.amount(`${row}amount`),
+  const rows = read.rows('tranche', 1);
+  const schedule = scheduleOf(application);
+  const split =
+    schedule.length > 0 && read.has('total') ? splitBySchedule(schedule, read.amount('total')) : null;
+  if (split && split.length !== rows.length) read.object('total', 'NOT_THE_SCHEDULE');
+  const typed = rows.map((row, index) => ({
+    row,
+    cents: split?.[index] ?? read.amount(`${row}amount`),
     dueOn: nextDay(`${row}day`),
     condition: read.text(`${row}condition`),
+    basis: read.has(`${row}basis`) ? read.choice(`${row}basis`, trancheBases) : null,
   }));
+  checkBases(read, typed);
+  const tranches = typed.filter((one) => one.cents > 0n).map(({ row: _, ...one }) => one);
   const terms = {
     tranches,
     cents: sumCents(tranches.map((one) => one.cents)),

@@ -326,8 +326,8 @@ export const stepWords = {
   checked: { fr: 'Conditions que vous avez vérifiées', en: 'Conditions that you have checked' },
   moreTranches: { fr: 'Ajouter une tranche', en: 'Add an instalment' },
   advanceHint: {
-    fr: 'Pour verser une avance, prévoyez au moins deux tranches : la première est alors payée sans justificatifs. Une tranche unique est payée sur présentation des justificatifs.',
-    en: 'To pay an advance, plan at least two instalments: the first is then paid without receipts. A single instalment is paid only once receipts are provided.',
+    fr: 'Pour verser une avance, prévoyez au moins deux tranches : la première est alors payée sans justificatifs. Une tranche unique est payée sur présentation des justificatifs. Pour payer l’avance sans rapport, choisissez « À la signature ».',
+    en: 'To pay an advance, plan at least two instalments: the first is then paid without receipts. A single instalment is paid only once receipts are provided. To pay the advance with no report, choose “On signature”.',
   },
   withAdvance: {
     fr: 'La première tranche est une avance, payée sans justificatifs.',

@@ -18,7 +18,7 @@ import { favourableVote } from '../committee/queries.ts';
 import { mailWords } from '../core/mail.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { decisionRound, isAward } from '../model/application.rules.ts';
-import { unclaimedTranches } from '../model/application-state.rules.ts';
+import { advancePostings, unclaimedTranches } from '../model/application-state.rules.ts';
 import { accountEnding, readAccount } from '../model/bank-account.rules.ts';
 
 /** Reads the template before the envelope is locked. */
@@ -116,6 +116,8 @@ export const acceptAward = stepWithCopy('agree', async (scene, fault) => {
       signed_copy: files.length > 0 ? [{ ...row, number: 1 }] : [],
       bank_account: [accountRow(scene, account)],
     },
+    // With a signed copy, the advance waits until the manager accepts it.
+    postings: files.length > 0 ? [] : advancePostings(application),
     news: { to: ['manager'], says: files.length > 0 ? mailWords.agreedWithCopy : mailWords.agreed },
   });
 });

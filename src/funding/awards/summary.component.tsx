@@ -12,6 +12,7 @@ import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { applicationWords, reportNames, trancheStateNames } from '../applications/messages.ts';
 import { leverageOf } from '../calls/ceilings.rules.ts';
 import { callWords, demandNames } from '../calls/messages.ts';
+import { conditionSaid } from '../calls/schedule.messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import { isImported, type Report } from '../model/application.rules.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
@@ -157,7 +158,7 @@ export function Terms({ visit: { lang }, application }: Reading) {
         rows={tranchesNow(application)}
         columns={[
           { head: names.tranche, cell: (one) => `${names.tranche} ${one.rank}` },
-          { head: w.condition, cell: (one) => one.condition },
+          { head: w.condition, cell: (one) => conditionSaid(one, lang) },
           { head: names.amount, num: true, cell: (one) => formatAmount(one.cents, lang) },
           { head: w.dueOn, cell: (one) => formatPartialDate(one.dueOn, lang) },
           { head: names.state, cell: fate },

@@ -1,14 +1,19 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatShare } from '#kit/base/numbers.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { isOnCosts } from '../applications/forms.rules.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepWords } from '../applications/messages.ts';
 import { callWords, demandNames } from '../calls/messages.ts';
+import { basisQuestion } from '../calls/questions.component.ts';
+import { scheduleSentence, scheduleWords } from '../calls/schedule.messages.ts';
+import { scheduledFinalReport, scheduledTranches, scheduleOf } from '../calls/schedule.rules.ts';
 import { fundingWords } from '../core/messages.ts';
 import { typedAmount } from '../core/typed-amount.component.ts';
 import { entryQuestions } from '../ledger/entries.component.tsx';
-import type { Application } from '../model/application.rules.ts';
+import type { Application, Tranche } from '../model/application.rules.ts';
+import type { ScheduleLine } from '../model/call.rules.ts';
 import type { StepPage } from './step-content.component.ts';
 import { RequestFacts } from './summary.component.tsx';
 
@@ -17,6 +22,8 @@ export function termsForm(reading: Reading): StepPage {
   const { lang } = reading.visit;
   const [w, said] = [inLang(stepWords, lang), inLang(applicationWords, lang)];
   const { checklist, demands, privateShareMin } = application.call.rules;
+  const { today } = actionContextOf(reading.visit);
+  const schedule = scheduleOf(application);
   const stake: Question = { kind: 'number', name: 'stake', label: said.stake, hint: callWords.perCent[lang] };
   const investment: Question[] = [
     {
@@ -48,7 +55,7 @@ export function termsForm(reading: Reading): StepPage {
   return {
     before: <RequestFacts {...reading} />,
     hidden: { seen: application.proposal?.id ?? '' },
-    values: lastTerms(application, lang),
+    values: application.proposal ? lastTerms(application, lang) : scheduledTerms(application, today, lang),
     questions: [
       {
         kind: 'group',
@@ -56,22 +63,52 @@ export function termsForm(reading: Reading): StepPage {
         label: w.checked,
         questions: checklist.map((one, rank) => ({ kind: 'tick', name: `met${rank}`, label: one[lang] })),
       },
+      ...(schedule.length > 0 ? scheduleQuestions(schedule, lang) : []),
       {
         kind: 'rows',
         name: 'tranche',
         label: fundingWords.tranche[lang],
         more: w.moreTranches,
-        ...(isOnCosts(application) && { hint: w.advanceHint }),
+        ...(isOnCosts(application) && schedule.length === 0 && { hint: w.advanceHint }),
         questions: [
           entryQuestions(lang).amount,
           { kind: 'day', name: 'day', label: said.dueOn },
           { kind: 'text', name: 'condition', label: said.condition },
+          ...(application.instrument === 'guarantee' ? [] : [basisQuestion(lang)]),
         ],
       },
       { kind: 'day', name: 'finalReportOn', label: said.finalReportOn },
       ...(application.instrument === 'equity' ? [stake] : []),
       ...investment.filter((one) => application.instrument !== 'grant' || !one.optional),
     ],
+  };
+}
+
+function scheduleQuestions(schedule: readonly ScheduleLine[], lang: Lang): Question[] {
+  const w = inLang(scheduleWords, lang);
+  return [
+    { kind: 'note', name: 'schedule', label: scheduleSentence(schedule, lang) },
+    { kind: 'amount', name: 'total', label: w.total, hint: w.totalHint, optional: true },
+  ];
+}
+
+function trancheValues(tranches: readonly Omit<Tranche, 'id' | 'rank'>[], lang: Lang): string[][] {
+  return tranches.flatMap(({ cents, dueOn, condition, basis }, index) => [
+    [`tranche-${index + 1}-amount`, typedAmount(cents, lang)],
+    [`tranche-${index + 1}-day`, dueOn],
+    [`tranche-${index + 1}-condition`, condition],
+    [`tranche-${index + 1}-basis`, basis ?? ''],
+  ]);
+}
+
+/** The amount requested, split by the call's schedule. */
+function scheduledTerms(application: Application, today: string, lang: Lang): Record<string, string> {
+  const schedule = scheduleOf(application);
+  return {
+    finalReportOn: scheduledFinalReport(schedule, today) ?? '',
+    ...Object.fromEntries(
+      trancheValues(scheduledTranches(schedule, application.askedCents, today, lang), lang),
+    ),
   };
 }
 
@@ -84,11 +121,7 @@ function lastTerms({ proposal, answers }: Application, lang: Lang): Record<strin
     stake: proposal.stake === null ? '' : formatShare(proposal.stake, lang),
     ...Object.fromEntries([
       ...answers.map((_, rank) => [`met${rank}`, 'yes']),
-      ...proposal.tranches.flatMap(({ rank, cents, dueOn, condition }) => [
-        [`tranche-${rank}-amount`, typedAmount(cents, lang)],
-        [`tranche-${rank}-day`, dueOn],
-        [`tranche-${rank}-condition`, condition],
-      ]),
+      ...trancheValues(proposal.tranches, lang),
       ...proposal.partners.flatMap(({ name, cents }, index) => [
         [`partner-${index + 1}-name`, name],
         [`partner-${index + 1}-amount`, typedAmount(cents, lang)],

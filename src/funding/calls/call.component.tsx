@@ -18,6 +18,7 @@ import { callPath, callsPath, envelopePath } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { callWords, demandNames } from './messages.ts';
 import { ownFieldsOf } from './own-fields.messages.ts';
+import { scheduleLines, scheduleWords } from './schedule.messages.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -83,6 +84,7 @@ export function callFacts({ rules }: Call, lang: Lang): { term: string; lines: s
       term: w[name],
       lines: rules[name] === null ? [] : [formatShare(rules[name], lang)],
     })),
+    { term: scheduleWords.schedule[lang], lines: scheduleLines(rules.schedule ?? [], lang) },
     { term: w.acceptMonths, lines: [String(rules.acceptMonths ?? w.unset)] },
     { term: w.threshold, lines: rules.instruments.includes('grant') ? [threshold, w.thresholdLaw] : [] },
   ].filter((one) => one.lines.length > 0);

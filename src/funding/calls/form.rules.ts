@@ -8,9 +8,11 @@ import {
   demands,
   instruments,
   purposes,
+  type ScheduleLine,
   shareRules,
 } from '../model/call.rules.ts';
 import { rowItem, rowKinds } from '../model/questionnaire.rules.ts';
+import { readSchedule, type ScheduleRefusal } from './schedule.rules.ts';
 
 /** Sent by the call's form, which leaves the questions to the questionnaire's editor. */
 export const keepsQuestions = 'keepsQuestions';
@@ -38,15 +40,23 @@ function withRows(read: FormReader<string>, held: Questionnaire): Questionnaire 
 }
 
 /** A call from its form, with everything that is wrong or contradictory in it (FND-01). */
-export function readCall(form: Form, held: Questionnaire = { items: [], rules: [], lastKey: rowsMax }) {
-  const read = new FormReader<'NO_INSTRUMENT' | 'DAY_BEFORE' | 'CAP_UNDER_FLOOR'>(form);
+export function readCall(
+  form: Form,
+  held: Questionnaire = { items: [], rules: [], lastKey: rowsMax },
+  heldSchedule: readonly ScheduleLine[] = [],
+) {
+  const read = new FormReader<'NO_INSTRUMENT' | 'DAY_BEFORE' | 'CAP_UNDER_FLOOR' | ScheduleRefusal>(form);
   const title = read.said('title');
   const purpose = read.choice('purpose', purposes);
   const [opensOn, closesOn] = [read.day('opensOn'), read.optional('day', 'closesOn')];
   if (read.sound('opensOn') && closesOn !== null && closesOn < opensOn)
     read.object('closesOn', 'DAY_BEFORE', { day: opensOn });
   const bound = (field: string) => (read.has(field) ? Number(read.amount(field)) : null);
+  // A program that knows nothing of schedules does not remove one.
+  const sendsSchedule = Object.keys(form.values).some((name) => name.startsWith('schedule-'));
+  const schedule = sendsSchedule ? readSchedule(read) : heldSchedule;
   const rules: CallRules = {
+    ...(schedule.length > 0 && { schedule }),
     ...((read.has('descriptionFr') || read.has('descriptionEn')) && {
       description: read.said('description', 10_000),
     }),
@@ -109,6 +119,12 @@ export function callValues({
     values[`track-${index + 1}-name`] = track.name;
     values[`track-${index + 1}-min`] = hundredthsText(track.minCents);
     values[`track-${index + 1}-max`] = hundredthsText(track.maxCents);
+  }
+  for (const [index, { basis, share, months }] of (rules.schedule ?? []).entries()) {
+    const isRest = index + 1 === rules.schedule?.length;
+    values[`schedule-${index + 1}-basis`] = basis;
+    values[`schedule-${index + 1}-share`] = isRest ? '' : hundredthsText(share);
+    values[`schedule-${index + 1}-months`] = months === 0 ? '' : String(months);
   }
   return values;
 }

@@ -3,6 +3,7 @@ import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { instrumentNames } from '../core/messages.ts';
 import { shareRules } from '../model/call.rules.ts';
 import { callWords, demandNames, purposeNames } from './messages.ts';
+import { basisChoices, scheduleWords } from './schedule.messages.ts';
 
 /** The fields of a call, to publish it, to correct it and to compare two versions. */
 export function callQuestions(lang: Lang): Question[] {
@@ -40,8 +41,33 @@ export function callQuestions(lang: Lang): Question[] {
     ...shareRules.map(
       (name): Question => ({ kind: 'number', name, label: w[name], hint: w.perCent, optional: true }),
     ),
+    scheduleQuestion(lang),
     { kind: 'number', name: 'acceptMonths', label: w.acceptMonths, optional: true },
     { kind: 'amount', name: 'threshold', label: w.threshold, hint: w.thresholdLaw },
     { kind: 'choice', name: 'operator', label: w.operator, choices: choicesOf(w, ['above', 'from']) },
   ];
+}
+
+function scheduleQuestion(lang: Lang): Question {
+  const w = inLang(scheduleWords, lang);
+  const lines: Question = {
+    kind: 'rows',
+    name: 'schedule',
+    label: w.line,
+    more: w.more,
+    optional: true,
+    questions: [
+      { kind: 'choice', name: 'basis', label: w.basis, choices: choicesOf(inLang(basisChoices, lang)) },
+      { kind: 'number', name: 'share', label: w.share, hint: w.shareHint, optional: true },
+      { kind: 'number', name: 'months', label: w.months, hint: w.monthsHint },
+    ],
+  };
+  return { kind: 'group', name: 'payments', label: w.schedule, hint: w.hint, questions: [lines] };
+}
+
+/** For a tranche of an award's terms. */
+export function basisQuestion(lang: Lang): Question {
+  const w = inLang(scheduleWords, lang);
+  const choices = choicesOf(inLang(basisChoices, lang));
+  return { kind: 'choice', name: 'basis', label: w.basis, prompt: w.onClaim, choices };
 }

@@ -170,6 +170,22 @@ export const fundingRefusals = {
     fr: 'Le montant demandé est de {amount}, mais l’appel finance au plus {share} du coût, soit {limit}.',
     en: 'The amount requested is {amount}, but the call funds at most {share} of the cost ({limit}).',
   },
+  SHARES_NOT_WHOLE: {
+    fr: 'Les parts des versements doivent totaliser 100 %. Vous pouvez laisser la dernière vide : elle reçoit le reste.',
+    en: 'The shares of the payments must add up to 100%. You can leave the last one blank, and it will take the rest.',
+  },
+  SIGNATURE_NOT_FIRST: {
+    fr: 'Seul le premier versement peut avoir lieu à la signature.',
+    en: 'Only the first payment can be made on signature.',
+  },
+  FINAL_NOT_LAST: {
+    fr: 'Seul le dernier versement peut dépendre du rapport final.',
+    en: 'Only the last payment can depend on the final report.',
+  },
+  NOT_THE_SCHEDULE: {
+    fr: 'Le nombre de tranches diffère de l’échéancier de l’appel. Videz ce champ et saisissez le montant de chaque tranche.',
+    en: 'The number of instalments differs from the call’s schedule. Clear this field and enter the amount of each instalment.',
+  },
   OVER_SPENT_SHARE: {
     fr: 'Le montant à payer est de {amount}, mais l’appel finance au plus {share} des dépenses justifiées. Vous pouvez encore payer {limit}.',
     en: 'The amount to pay is {amount}, but the call funds at most {share} of the documented costs, so only {limit} can still be paid.',

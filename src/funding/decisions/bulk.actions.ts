@@ -80,12 +80,13 @@ function proposalOf({ proposal, tranche = [], partner = [] }: Rows): Proposal {
     pariPassu: row.pari_passu ?? null,
     finalReportOn: row.final_report_on,
     partners: partner.map(({ name, cents = null }) => ({ name, cents })),
-    tranches: tranche.map(({ id, rank, cents, due_on, condition }) => ({
+    tranches: tranche.map(({ id, rank, cents, due_on, condition, basis = null }) => ({
       id,
       rank,
       cents,
       dueOn: due_on,
       condition,
+      basis,
     })),
   };
 }

@@ -27,6 +27,8 @@ import { applicationWords, bulkTitles, stepWords } from '../applications/message
 import { ownApplications } from '../applications/queries.ts';
 import { whyClosed } from '../applications/step.actions.ts';
 import { UnansweredNotice } from '../applications/unanswered.component.tsx';
+import { scheduleSentence } from '../calls/schedule.messages.ts';
+import { scheduleOf } from '../calls/schedule.rules.ts';
 import { selectionNotice } from '../de-minimis/notice.component.tsx';
 import type { Application } from '../model/application.rules.ts';
 import { isOpenTo } from '../model/application-state.rules.ts';
@@ -36,6 +38,7 @@ import { decideBulk, faultText, type Preview, previewBulk } from './bulk.actions
 import { bulkRefusals, bulkWords, templateWords } from './messages.ts';
 import { Rows, type ShownRow } from './rows.component.tsx';
 import {
+  areScheduled,
   type BulkFormRefusal,
   decodeLines,
   encodeLines,
@@ -133,23 +136,34 @@ function rowQuestion(kind: LetterKind, application: Application, lang: Lang): Qu
   return { ...field, kind: 'amount', hint: `${w.asked(formatAmount(askedCents, lang))}${proposed}` };
 }
 
+function termsQuestion(open: readonly Application[], lang: Lang): Question {
+  const w = inLang(bulkWords, lang);
+  const schedules = open.filter(takesSimpleTerms).map(scheduleOf);
+  const sentences = new Set(
+    schedules.filter((one) => one.length > 0).map((one) => scheduleSentence(one, lang)),
+  );
+  const optional = areScheduled(open);
+  const onSignature: Question = { kind: 'tick', name: 'onSignature', label: w.onSignature };
+  return {
+    kind: 'group',
+    name: 'terms',
+    label: w.terms,
+    hint: sentences.size > 0 ? [...sentences, w.scheduleHint].join(' ') : w.termsHint,
+    questions: [
+      { kind: 'number', name: 'advance', label: w.advance, hint: w.advanceHint, optional: true },
+      ...(schedules.some((one) => one.length === 0) ? [onSignature] : []),
+      { kind: 'day', name: 'dueOn', label: w.dueOn, optional },
+      { kind: 'text', name: 'condition', label: w.condition, optional },
+      { kind: 'day', name: 'finalReportOn', label: applicationWords.finalReportOn[lang], optional },
+      { kind: 'tick', name: 'eligible', label: w.eligible },
+    ],
+  };
+}
+
 function questionsOf({ kind, open, templates }: Selection, lang: Lang): Question[] {
   const w = inLang(bulkWords, lang);
   const isAward = kind === 'award';
   const rate: Question = { kind: 'number', name: 'rate', label: w.rate, hint: w.rateHint, optional: true };
-  const terms: Question = {
-    kind: 'group',
-    name: 'terms',
-    label: w.terms,
-    hint: w.termsHint,
-    questions: [
-      { kind: 'number', name: 'advance', label: w.advance, hint: w.advanceHint, optional: true },
-      { kind: 'day', name: 'dueOn', label: w.dueOn },
-      { kind: 'text', name: 'condition', label: w.condition },
-      { kind: 'day', name: 'finalReportOn', label: applicationWords.finalReportOn[lang] },
-      { kind: 'tick', name: 'eligible', label: w.eligible },
-    ],
-  };
   const hint = isAward ? { hint: agreementWords.referenceHint[lang] } : {};
   return [
     { kind: 'text', name: 'act', label: stepWords.reference[lang], ...hint },
@@ -162,7 +176,7 @@ function questionsOf({ kind, open, templates }: Selection, lang: Lang): Question
       folded: 'always',
       questions: open.map((one) => rowQuestion(kind, one, lang)),
     },
-    ...(isAward && open.some(takesSimpleTerms) ? [terms] : []),
+    ...(isAward && open.some(takesSimpleTerms) ? [termsQuestion(open, lang)] : []),
     ...documentQuestions(kind, templates, lang),
   ];
 }
@@ -228,7 +242,7 @@ function bulkPage(visit: Visit, selection: Selection, preview: Previewed | null)
     ),
     closed: obstacle && worded(bulkRefusals[obstacle.code], obstacle, lang),
     hidden: { list: selection.query, lines: encodeLines(lines) },
-    values: preview?.values,
+    values: preview?.values ?? { onSignature: 'yes' },
     questions: questionsOf(selection, lang),
     button: buttonsOf(kind, preview, lang),
     // The preview answers the POST itself, without a redirection.
@@ -259,7 +273,7 @@ async function previewOrDecide(
     return refuse<Refusal>(...(typed.ok ? [] : typed.refusals), ...(options.ok ? [] : options.refusals));
   // The fields of every line, so that a row that somebody else has just decided does not outdate the preview.
   const shown = lines.map((one) => one.application);
-  const names = ['advance', 'dueOn', 'condition', 'finalReportOn', 'eligible'].concat(
+  const names = ['advance', 'onSignature', 'dueOn', 'condition', 'finalReportOn', 'eligible'].concat(
     fieldsOf(questionsOf({ ...selection, open: shown }, visit.lang), visit.lang).map((one) => one.name),
   );
   const answers = [...new Set(names)].sort().filter((name) => form.text(name) !== '');

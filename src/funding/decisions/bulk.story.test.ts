@@ -131,13 +131,8 @@ story(
     const holder = await world.enter('mandate/beneficiary-2');
     says(await holder.get('/mon-espace'), 200, 'Aide attribuée : Un prototype');
     await fills(holder, `${bare}/convention`, { iban: rehearsalIbans[2], attests: 'yes' }, 'convention.pdf');
-    says(await holder.get(`${bare}/rapport`), 200, 'La première tranche est une avance');
-    says(await fills(holder, `${bare}/rapport`, { said: 'Lancé.' }), 200);
-    says(
-      await fills(manager, `${bare}/examen`, { outcome: 'accepted', reasons: 'Vu.' }),
-      200,
-      'Liquidé 3 600 €',
-    );
+    says(await manager.get(bare), 200, 'Liquidé 0 €');
+    says(await fills(manager, `${bare}/controle`, { outcome: 'accepted' }), 200, 'Liquidé 3 600 €');
   },
 );
 

@@ -1,6 +1,6 @@
 import { counted } from '#kit/base/grammar.ts';
+import { basisNames } from '../calls/schedule.rules.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
-import { advanceName } from './rules.ts';
 
 export const bulkWords = {
   awardLead: {
@@ -49,7 +49,15 @@ export const bulkWords = {
     fr: 'Si aucune avance n’est prévue, l’aide est versée en une seule tranche. Une subvention est alors payée sur présentation des justificatifs.',
     en: 'If there is no advance, the award is paid in a single instalment. For a grant, receipts are then required before payment.',
   },
-  advance: advanceName,
+  scheduleHint: {
+    fr: 'Une avance saisie ici remplace cet échéancier. Une date ou une condition remplace celle du solde.',
+    en: 'An advance entered here replaces this schedule. A date or a condition replaces that of the balance.',
+  },
+  onSignature: {
+    fr: 'Verser l’avance dès la signature, sans rapport',
+    en: 'Pay the advance on signature, with no report',
+  },
+  advance: basisNames.signature,
   advanceHint: {
     fr: 'En pourcentage de l’aide. L’avance est payée sans justificatifs. La date et la condition ci-dessous s’appliquent au solde.',
     en: 'As a percentage of the award. The advance is paid without receipts. The date and the condition below apply to the balance.',

@@ -4,6 +4,7 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import { type LetterKind, type LetterTemplate, unknownPlaceholders } from '../agreements/template.rules.ts';
 import { shareOf } from '../calls/ceilings.rules.ts';
+import { basisNames, scheduledFinalReport, scheduledTranches, scheduleOf } from '../calls/schedule.rules.ts';
 import type { Application, Tranche } from '../model/application.rules.ts';
 import { fundingPath } from '../model/paths.rules.ts';
 
@@ -64,6 +65,11 @@ export function takesSimpleTerms({ proposal, instrument, call: { rules } }: Appl
   );
 }
 
+/** Every application without terms has a call whose schedule gives all its dates. */
+export function areScheduled(applications: readonly Application[]): boolean {
+  return applications.filter(takesSimpleTerms).every((one) => scheduleOf(one).at(-1)?.basis === 'final');
+}
+
 export type BulkFormRefusal = 'DAY_BEFORE' | 'NOT_ATTESTED' | 'ADVANCE_WHOLE';
 
 /** Checks what all the rows share, and gives each its amount: its own, else the rate of what it asked, else the usual one. */
@@ -77,11 +83,14 @@ export function readLines(
   read.text('reasons', 5000);
   const rate = kind === 'award' ? read.optional('share', 'rate') : null;
   if (kind === 'award' && applications.some(takesSimpleTerms)) {
-    const [dueOn, finalReportOn] = [read.day('dueOn'), read.day('finalReportOn')];
-    if (dueOn < today) read.object('dueOn', 'DAY_BEFORE', { day: today });
-    if (read.sound('dueOn') && finalReportOn < dueOn)
-      read.object('finalReportOn', 'DAY_BEFORE', { day: dueOn });
-    read.text('condition');
+    const isOptional = areScheduled(applications);
+    const [dueOn, finalReportOn] = ['dueOn', 'finalReportOn'].map((name) =>
+      isOptional ? read.optional('day', name) : read.day(name),
+    );
+    if (dueOn && dueOn < today) read.object('dueOn', 'DAY_BEFORE', { day: today });
+    if (finalReportOn && read.sound('dueOn') && finalReportOn < (dueOn ?? today))
+      read.object('finalReportOn', 'DAY_BEFORE', { day: dueOn ?? today });
+    if (!isOptional || read.has('condition')) read.text('condition');
     if (read.optional('share', 'advance') === 10_000) read.object('advance', 'ADVANCE_WHOLE');
     if (!read.has('eligible')) read.object('eligible', 'NOT_ATTESTED');
   }
@@ -104,40 +113,61 @@ export function scaled(parts: readonly Cents[], total: Cents): Cents[] {
   return [...first, total - sumCents(first)];
 }
 
-export const advanceName = { fr: 'Avance à la signature', en: 'Advance on signature' } as const;
-
-/** One tranche, or an advance due today and the balance. */
-function simpleTranches(cents: Cents, form: Form, today: string, lang: Lang): Omit<Tranche, 'id' | 'rank'>[] {
+/** The call's schedule, or else one tranche. A typed advance replaces all but the balance, which takes any typed date and condition. */
+function simpleTranches(
+  application: Application,
+  cents: Cents,
+  form: Form,
+  today: string,
+  lang: Lang,
+): Omit<Tranche, 'id' | 'rank'>[] {
+  const scheduled = scheduledTranches(scheduleOf(application), cents, today, lang);
   const share = new FormReader(form).optional('share', 'advance');
-  const advance = share === null ? 0n : shareOf(cents, share);
-  const balance = { cents: cents - advance, dueOn: form.text('dueOn'), condition: form.text('condition') };
-  return advance === 0n
-    ? [balance]
-    : [{ cents: advance, dueOn: today, condition: advanceName[lang] }, balance];
+  if (share === null && scheduled.at(-1)?.basis === 'signature') return scheduled;
+  const last = scheduled.findLast((one) => one.basis !== 'signature');
+  const dueOn = form.text('dueOn') || form.text('finalReportOn') || last?.dueOn || '';
+  const isOnSignature =
+    application.instrument !== 'guarantee' && (scheduled.length > 0 || form.text('onSignature') !== '');
+  const advance = {
+    cents: shareOf(cents, share ?? 0),
+    dueOn: today,
+    condition: basisNames.signature[lang],
+    basis: isOnSignature ? ('signature' as const) : null,
+  };
+  const first = (share === null ? scheduled.slice(0, -1) : [advance])
+    .filter((one) => one.cents > 0n)
+    .map((one) => (one.dueOn > dueOn ? { ...one, dueOn } : one));
+  const rest = cents - sumCents(first.map((one) => one.cents));
+  const condition = form.text('condition') || last?.condition || '';
+  return [...first, { cents: rest, dueOn, condition, basis: last?.basis ?? null }];
 }
 
 /** The terms form as a manager would fill it in for this amount. Existing terms keep their schedule, with no date in the past. */
 export function termsFields(
-  { proposal, call }: Application,
+  application: Application,
   cents: Cents,
   form: Form,
   today: string,
   lang: Lang,
 ): Record<string, string> {
+  const { proposal, call } = application;
   const future = (day: string): string => (day < today ? today : day);
-  const tranches = proposal?.tranches ?? simpleTranches(cents, form, today, lang);
+  const tranches = proposal?.tranches ?? simpleTranches(application, cents, form, today, lang);
+  const lastDays = [scheduledFinalReport(scheduleOf(application), today) ?? '', tranches.at(-1)?.dueOn ?? ''];
+  const finalReportOn = form.text('finalReportOn') || (lastDays.sort().at(-1) ?? '');
   const amounts = scaled(
     tranches.map((one) => one.cents),
     cents,
   );
   const isChecked = proposal !== null || form.text('eligible') !== '';
   return Object.fromEntries([
-    ['finalReportOn', future(proposal?.finalReportOn ?? form.text('finalReportOn'))],
+    ['finalReportOn', future(proposal?.finalReportOn ?? finalReportOn)],
     ['stake', proposal?.stake ? (proposal.stake / 100).toFixed(2) : ''],
     ['seat', proposal?.seat ?? ''],
     ['pariPassu', proposal?.pariPassu ?? ''],
     ...call.rules.checklist.map((_, rank) => [`met${rank}`, isChecked ? 'yes' : '']),
-    ...tranches.flatMap(({ dueOn, condition }, index) => [
+    ...tranches.flatMap(({ dueOn, condition, basis }, index) => [
+      [`tranche-${index + 1}-basis`, basis ?? ''],
       [`tranche-${index + 1}-amount`, decimalEuros(amounts[index] ?? 0n)],
       [`tranche-${index + 1}-day`, future(dueOn)],
       [`tranche-${index + 1}-condition`, condition],

@@ -3,7 +3,7 @@ import type { Cents } from '#kit/base/money.ts';
 import { type Balances, type Totals, totalsOf } from './accounts.rules.ts';
 import { pendingAmendment } from './amendment.rules.ts';
 import { type Application, isImported, type Report, type Tranche } from './application.rules.ts';
-import { balancesAfter, isStandingPayment } from './entry.rules.ts';
+import { balancesAfter, isStandingPayment, type Posting } from './entry.rules.ts';
 import { openRecovery, repaidByTranche } from './recovery.rules.ts';
 import type { MeasureName } from './results.rules.ts';
 import { blocksPayment, copyState } from './signed-copy.rules.ts';
@@ -140,7 +140,10 @@ export const tranchesNow = memoize((application: Application): readonly TrancheN
     const entries = application.entries.filter((one) => one.trancheId === tranche.id);
     const balances = balancesAfter(entries);
     const payment = entries.findLast(isStandingPayment);
-    const isReported = waitingReport(application)?.trancheId === tranche.id;
+    const report = waitingReport(application);
+    const isReported =
+      report?.trancheId === tranche.id ||
+      (report?.kind === 'final' && application.instrument !== 'guarantee');
     const state: TrancheState = entries.length === 0 ? 'proposed' : trancheState(balances, isReported);
     return { ...tranche, state, balances, paidOn: payment?.day ?? null };
   });
@@ -168,9 +171,29 @@ export function unclaimedTranches(application: Application): TrancheNow[] {
   return tranchesNow(application).filter((one) => one.balances.committed > 0n);
 }
 
+/** Whether it takes a report of its own. An advance does only if it is still unclaimed after the signature, as after a reversal. */
+export function needsClaim(application: Application, { basis }: Tranche): boolean {
+  if (basis === 'signature') return application.agreedOn !== null && !blocksPayment(application.signedCopies);
+  return basis !== 'final' || acceptedReports(application).some((one) => one.kind === 'final');
+}
+
 /** Tranches are claimed in their order. */
 export function nextTranche(application: Application): TrancheNow | null {
-  return unclaimedTranches(application)[0] ?? null;
+  return unclaimedTranches(application).find((one) => needsClaim(application, one)) ?? null;
+}
+
+/** The entries that make the advance payable, for the step that completes the signature. */
+export function advancePostings(
+  application: Application,
+): Pick<Posting, 'kind' | 'trancheId' | 'cents' | 'act'>[] {
+  return unclaimedTranches(application)
+    .filter((one) => one.basis === 'signature')
+    .map((one) => ({
+      kind: 'validation',
+      trancheId: one.id,
+      cents: one.balances.committed,
+      act: one.condition,
+    }));
 }
 
 /** The manager and the applicant may write to each other, unless it was refused or withdrawn. */

@@ -3,7 +3,7 @@ import type { Cents } from '#kit/base/money.ts';
 import type { Answers } from '#kit/questionnaire/answers.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import type { BankAccount } from './bank-account.rules.ts';
-import type { Call, Instrument } from './call.rules.ts';
+import type { Call, Instrument, TrancheBasis } from './call.rules.ts';
 import type { Entry } from './entry.rules.ts';
 import type { ForeignReceipt } from './receipt.rules.ts';
 import type { Results } from './results.rules.ts';
@@ -81,6 +81,8 @@ export interface Tranche {
   readonly cents: Cents;
   readonly dueOn: string;
   readonly condition: string;
+  /** Without one, the beneficiary claims it with a report, and the first of several needs no receipts. */
+  readonly basis?: TrancheBasis | null;
 }
 
 /** A private co-investor; null: the amount is not known. */

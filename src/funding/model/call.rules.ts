@@ -22,6 +22,19 @@ export interface Track {
   readonly maxCents: number | null;
 }
 
+/** What makes a tranche payable: the signature, an accepted interim report, or the accepted final report. */
+export const trancheBases = ['signature', 'report', 'final'] as const;
+export type TrancheBasis = (typeof trancheBases)[number];
+
+/** One payment of a call's schedule. */
+export interface ScheduleLine {
+  /** Hundredths of a per cent of the award. The lines add up to the whole. */
+  readonly share: number;
+  readonly basis: TrancheBasis;
+  /** From the award to the report; 0 on signature. */
+  readonly months: number;
+}
+
 /** From which yearly sum of grants to one beneficiary an agreement is signed and published (FND-16). */
 export interface Threshold {
   readonly cents: number;
@@ -53,6 +66,7 @@ export interface CallRules {
   /** In Markdown. This field and those below are absent from a call that has none. */
   readonly description?: Said;
   readonly contact?: string;
+  readonly schedule?: readonly ScheduleLine[];
   /** Read these three with `questionnaireOf`. Rows are no longer written. */
   readonly questionnaire?: Questionnaire;
   readonly questions?: readonly CallRow[];

@@ -4,7 +4,7 @@ import type { Jsonb } from '#kit/db/parameters.ts';
 import type { Answers } from '#kit/questionnaire/answers.ts';
 import type { Account } from './accounts.rules.ts';
 import type { CitedVote, Decision, Report, StoredCorrection, StoredStatements } from './application.rules.ts';
-import type { CallRules, Instrument, Purpose } from './call.rules.ts';
+import type { CallRules, Instrument, Purpose, TrancheBasis } from './call.rules.ts';
 import type { DocumentContent, DocumentKind } from './document.rules.ts';
 import type { EntryKind } from './entry.rules.ts';
 import type { Axis, PaymentMethod, Standing } from './envelope.rules.ts';
@@ -117,6 +117,7 @@ export type FundingTables = {
     cents: bigint;
     due_on: string;
     condition: string;
+    basis: TrancheBasis | null;
   };
   'funding.refusal_withdrawal': OfApplication & { round: number; reasons: string };
   'funding.decision': OfApplication & {
