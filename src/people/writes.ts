@@ -9,6 +9,7 @@ import { prepared } from '#kit/db/connection.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { PeopleTables } from './core/tables.ts';
+import type { MailAttachment } from './outbox/attachment.rules.ts';
 import { type BulkOrigin, mailboxHash, withUnsubscribeUrl } from './outbox/bulk.rules.ts';
 
 export { postponeHolders, replaceHolders } from './mandates/holders.writes.ts';
@@ -21,6 +22,7 @@ export {
   openMandate,
   renameOrganisation,
 } from './mandates/writes.ts';
+export type { MailAttachment } from './outbox/attachment.rules.ts';
 export { countMailboxRequest } from './outbox/writes.ts';
 export { correctPerson } from './privacy/correction.writes.ts';
 export { discardUploadsWith, removeDiscardedUploads } from './privacy/uploads.writes.ts';
@@ -50,6 +52,7 @@ export interface Message extends TranslatedMail {
   readonly usefulUntil?: Date;
   /** Kept out of the demo's visible outbox, whoever the recipient is. */
   readonly confidential?: boolean;
+  readonly attachment?: MailAttachment | undefined;
 }
 
 /** Puts a message in the outbox, inside the act that causes it: no act without its message, and the reverse. Answers its id. */
@@ -71,12 +74,12 @@ export async function addMessages(
   }));
   await sql`
     ${prepared} insert into people.outbox_message (id, recipient, subject, body, state, created_at, next_attempt_at, useful_until,
-      attempts, confidential, bulk, mandate_id, office_role, organisation_id, reply_to)
+      attempts, confidential, bulk, mandate_id, office_role, organisation_id, reply_to, attachment)
     select given.id, recipient, coalesce(own ->> 'subject', subject), coalesce(own ->> 'body', body), 'waiting', at, at, "usefulUntil",
-      0, confidential is true, bulk is true, "mandateId", role, "organisationId", "replyTo"
+      0, confidential is true, bulk is true, "mandateId", role, "organisationId", "replyTo", attachment
     from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb)
       as given (id uuid, recipient text, subject text, body text, versions jsonb, at timestamptz, "usefulUntil" timestamptz,
-        confidential boolean, bulk boolean, "mandateId" uuid, role text, "organisationId" uuid, "replyTo" text)
+        confidential boolean, bulk boolean, "mandateId" uuid, role text, "organisationId" uuid, "replyTo" text, attachment jsonb)
     left join lateral (select versions -> coalesce(mail_lang, sign_in_lang) as own
       from people.person where versions is not null and email = lower(recipient)) as reader on true`.execute(
     tx,

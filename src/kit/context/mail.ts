@@ -15,6 +15,8 @@ export interface Mail {
   readonly id?: string;
   /** For bulk mail: the address that unsubscribes the recipient in one click (RFC 8058). */
   readonly unsubscribeUrl?: string;
+  /** The extension of each name gives its media type. */
+  readonly attachments?: readonly { readonly filename: string; readonly content: Uint8Array }[];
 }
 
 export interface Mailer {
@@ -74,7 +76,7 @@ export function smtpMailer(
   const domain = /@([\w.-]+)>?\s*$/.exec(from)?.[1] ?? 'localhost';
   let transport = open();
   return {
-    async send({ to, subject, text, html, replyTo, id, unsubscribeUrl }) {
+    async send({ to, subject, text, html, replyTo, id, unsubscribeUrl, attachments = [] }) {
       if (!oneAddress.test(to)) throw new MailError('not one e-mail address', 'permanent');
       const { signal, clear } = runningTimeout(waitMs);
       await transport
@@ -86,6 +88,10 @@ export function smtpMailer(
           subject,
           text,
           html,
+          attachments: attachments.map(({ filename, content }) => ({
+            filename,
+            content: Buffer.from(content),
+          })),
           headers: headersOf(unsubscribeUrl),
           signal,
         })

@@ -217,5 +217,6 @@ export const signInWords = {
     en: 'Ask for a link for one of the demo addresses, such as territory-lead@exemple.invalid.',
   },
   to: { fr: 'À', en: 'To' },
+  attachment: { fr: 'Pièce jointe', en: 'Attachment' },
   writtenAt: { fr: 'Écrit le', en: 'Created on' },
 } as const;

@@ -5,6 +5,8 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { MailError, type Mailer } from '#kit/context/mail.ts';
 import { readOnly } from '#kit/db/database.ts';
 import type { Log } from '#kit/ui/handle.ts';
+import { attachmentPdf } from './attachment.queries.ts';
+import type { MailAttachment } from './attachment.rules.ts';
 import { unsubscribeUrlIn } from './bulk.rules.ts';
 import { isSendersFault, retryTime, withoutAddresses, withoutSecrets } from './delivery.rules.ts';
 import { replyAddressOf } from './sender.queries.ts';
@@ -20,6 +22,7 @@ interface Claimed {
   readonly bulk: boolean;
   readonly refusedAt: Date | null;
   readonly replyTo: string | null;
+  readonly attachment: MailAttachment | null;
 }
 
 /** At most so many messages a round, so that stopping the program never waits long. */
@@ -65,7 +68,7 @@ export function deliverOutbox(ctx: Ctx, mailer: Mailer, log: Log = () => {}): Pr
   return deliverDue<Claimed>({
     claim: async () => ((await somethingDue(signed)) ? claim(signed, isInDoubt, log) : null),
     send: async (message) => {
-      const error = await hand(mailer, message);
+      const error = await hand(ctx, mailer, message);
       const blamesSender = error !== null && isSendersFault(error.failure);
       const pauses = error?.affectsAll || (blamesSender && (isInDoubt || message.refusedAt === null));
       isInDoubt = blamesSender && !pauses;
@@ -98,6 +101,7 @@ async function claim(ctx: Ctx, leastTriedFirst: boolean, log: Log): Promise<Clai
       .set({
         state: 'given_up',
         body: '',
+        attachment: null,
         reply_to: null,
         failure: 'expired',
         last_error: sql`coalesce(last_error, 'TOO_LATE')`,
@@ -128,6 +132,7 @@ async function claim(ctx: Ctx, leastTriedFirst: boolean, log: Log): Promise<Clai
       .whereRef('message.id', '=', 'due.id')
       .returning(['message.id', 'message.recipient', 'message.subject', 'message.body', 'message.attempts'])
       .returning(['message.created_at as createdAt', 'message.bulk', 'message.refused_at as refusedAt'])
+      .returning('message.attachment')
       .executeTakeFirst();
     if (!message) return ok(null);
     return ok({ ...message, replyTo: await replyAddressOf({ db: readOnly(tx), now: ctx.now }, message.id) });
@@ -136,7 +141,8 @@ async function claim(ctx: Ctx, leastTriedFirst: boolean, log: Log): Promise<Clai
 }
 
 /** Null when the mail server took the message. */
-async function hand(mailer: Mailer, message: Claimed): Promise<MailError | null> {
+async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailError | null> {
+  const { attachment } = message;
   try {
     await mailer.send({
       id: message.id,
@@ -144,6 +150,9 @@ async function hand(mailer: Mailer, message: Claimed): Promise<MailError | null>
       replyTo: message.replyTo,
       subject: message.subject,
       text: message.body,
+      ...(attachment && {
+        attachments: [{ filename: attachment.name, content: await attachmentPdf(ctx, attachment) }],
+      }),
       ...(message.bulk && { unsubscribeUrl: unsubscribeUrlIn(message.body) }),
     });
     return null;
@@ -160,7 +169,8 @@ async function markSent(ctx: Ctx, { id, attempts }: Claimed): Promise<void> {
     await tx
       .withTables<OutboxTables>()
       .updateTable('people.outbox_message')
-      .set({ state: 'sent', sent_at: ctx.now(), body: '', reply_to: null, failure: null, last_error: null })
+      .set({ state: 'sent', sent_at: ctx.now(), failure: null, last_error: null })
+      .set({ body: '', attachment: null, reply_to: null })
       .where('id', '=', id)
       .execute();
     return ok(null);

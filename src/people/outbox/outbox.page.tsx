@@ -1,11 +1,14 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { mediaTypes } from '#kit/files/file-types.ts';
+import { download } from '#kit/http/answers.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { isDemoAddress } from '../core/demo.rules.ts';
 import { signInWords } from '../core/messages.ts';
+import { attachmentPdf } from './attachment.queries.ts';
 import { listMessages } from './queries.ts';
 
 /** A message's text, its paragraphs kept; addresses of this instance become links, any other stays text. */
@@ -32,7 +35,7 @@ function ownLink(address: string, publicUrl: string) {
 
 const shownMax = 50;
 
-/** GET /boite-locale: in a demonstration no mail leaves, so its messages are read here, newest first. */
+/** GET /boite-locale: in a demonstration no mail leaves, so its messages are read here, newest first. `?piece=` downloads one's attachment. */
 export const showOutbox: Screen = async (visit) => {
   if (!visit.site.demo) throw new Stop('NOT_FOUND');
   const w = inLang(signInWords, visit.lang);
@@ -40,6 +43,11 @@ export const showOutbox: Screen = async (visit) => {
   const messages = (await listMessages(visit.ctx, shownMax)).filter(
     (one) => !visit.site.publicDemo || isDemoAddress(one.recipient),
   );
+  const asked = visit.url.searchParams.get('piece');
+  if (asked) {
+    const attachment = found(messages.find((one) => one.id === asked)?.attachment);
+    return download(await attachmentPdf(visit.ctx, attachment), attachment.name, mediaTypes.pdf);
+  }
   return page(visit, {
     title: w.outboxTitle,
     headers: { 'cache-control': 'no-store' },
@@ -72,6 +80,13 @@ export const showOutbox: Screen = async (visit) => {
                         {formatInstant(message.createdAt, visit.lang)}
                       </time>
                     </Fact>
+                    {message.attachment && (
+                      <Fact term={w.attachment}>
+                        <a href={visit.href(`/boite-locale?piece=${message.id}`)} data-turbo="false">
+                          {message.attachment.name}
+                        </a>
+                      </Fact>
+                    )}
                   </dl>
                   <MessageText body={message.body} publicUrl={visit.site.publicUrl} />
                 </article>

@@ -4,6 +4,7 @@ import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { demoAccount } from '../core/demo.queries.ts';
+import type { MailAttachment } from './attachment.rules.ts';
 import { type Failure, interruptedBefore } from './delivery.rules.ts';
 import type { OutboxTables } from './tables.ts';
 
@@ -12,6 +13,7 @@ export interface OutboxMessage {
   readonly recipient: string;
   readonly subject: string;
   readonly body: string;
+  readonly attachment: MailAttachment | null;
   readonly createdAt: Date;
 }
 
@@ -20,7 +22,7 @@ export async function listMessages(ctx: Pick<Ctx, 'db'>, limit: number): Promise
   return ctx.db
     .withTables<OutboxTables>()
     .selectFrom('people.outbox_message')
-    .select(['id', 'recipient', 'subject', 'body', 'created_at as createdAt'])
+    .select(['id', 'recipient', 'subject', 'body', 'attachment', 'created_at as createdAt'])
     .where('confidential', '=', false)
     .where('attempts', '=', 0)
     .where('failure', 'is', null)

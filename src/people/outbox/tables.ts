@@ -1,4 +1,5 @@
 import type { PeopleTables } from '../core/tables.ts';
+import type { MailAttachment } from './attachment.rules.ts';
 import type { Failure } from './delivery.rules.ts';
 
 export type OutboxTables = {
@@ -8,5 +9,6 @@ export type OutboxTables = {
     bulk: boolean;
     reply_to: string | null;
     refused_at: Date | null;
+    attachment: MailAttachment | null;
   };
 };
