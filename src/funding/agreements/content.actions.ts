@@ -23,9 +23,19 @@ import {
 } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
+import { isForRegister, suppliedAidNumber } from '../model/de-minimis.rules.ts';
 import type { DocumentContent } from '../model/document.rules.ts';
-import { measures, measuresAsked } from '../model/results.rules.ts';
+import {
+  type Parties,
+  representedBy,
+  type Side,
+  type TypedParties,
+  unknownParties,
+} from '../model/parties.rules.ts';
+import { measures, measuresChosen } from '../model/results.rules.ts';
 import { clauses, deMinimisRegulations, documentNames, documentWords } from './documents.messages.ts';
+import { missingWords, toComplete } from './parties.messages.ts';
+import { incompleteSides, partiesWith } from './parties.rules.ts';
 import { type LetterTemplate, mergedLetter, usesField } from './template.rules.ts';
 
 /** What the manager chooses for the documents of a decision. */
@@ -33,6 +43,8 @@ export interface DocumentOptions {
   readonly template: LetterTemplate;
   /** The name and position of whoever signs for the funder. */
   readonly signatory: string | null;
+  /** What is not typed comes from `Application.known`. */
+  readonly parties: TypedParties;
   readonly inKind: string | null;
   /** To whom the grant may be passed on; null forbids it. */
   readonly passingOn: string | null;
@@ -46,6 +58,7 @@ export interface AmendmentText {
   readonly act: string;
   readonly reasons: string;
   readonly day: string;
+  readonly parties?: Parties | null;
   /** Worded in the document's language. */
   readonly changes: readonly { readonly label: string; readonly before: string; readonly after: string }[];
 }
@@ -72,14 +85,25 @@ function sections(all: readonly (Section | Absent)[], numbered: boolean): PdfBlo
     ]);
 }
 
-function references(application: Decided, lang: Lang, addressee: string): PdfFact[] {
+function identities(application: Application, lang: Lang, addressee: string): Record<Side, PdfFact> {
+  const { funder } = application.call.envelope;
+  return {
+    funder: {
+      label: documentWords.funder[lang],
+      value: `${funder.name}, SIRET ${formatSiret(funder.siret)}`,
+    },
+    beneficiary: {
+      label: addressee,
+      value: `${application.beneficiary}, ${formatIdentity(application, lang)}`,
+    },
+  };
+}
+
+function references(application: Decided, lang: Lang): PdfFact[] {
   const w = inLang(documentWords, lang);
   const { call, decision } = application;
-  const { funder } = call.envelope;
   const { vote } = decision;
   return [
-    { label: w.funder, value: `${funder.name}, SIRET ${formatSiret(funder.siret)}` },
-    { label: addressee, value: `${application.beneficiary}, ${formatIdentity(application, lang)}` },
     { label: filingWords.callVersion[lang], value: callCitation(call, lang) },
     { label: w.decision, value: `${decision.act}, ${formatPartialDate(decision.day, lang)}` },
     ...(vote ? [{ label: w.vote, value: `${vote.committee}, ${formatPartialDate(vote.day, lang)}` }] : []),
@@ -113,16 +137,74 @@ function frame(
   return { standard: 'a-2a', lang, title, subtitle: application.title, footer };
 }
 
-function bothSignatures(award: Award, lang: Lang, signatory: string | null): PdfBlock {
+type Signing = Parties & { readonly signatory: string | null };
+
+/** A detail that nobody gave has no line. */
+function partyFacts(award: Award, side: Side, parties: Signing, lang: Lang): PdfBlock {
   const w = inLang(documentWords, lang);
+  const { address } = parties[side];
+  const person = representedBy(parties[side], side === 'funder' ? parties.signatory : null);
+  const rows = [
+    identities(award, lang, fundingWords.beneficiary[lang])[side],
+    ...(address ? [{ label: w.address, value: address }] : []),
+    ...(person ? [{ label: w.representedBy, value: person }] : []),
+  ];
+  return { kind: 'facts', rows, together: true };
+}
+
+/** Puts the parties before the articles, and their signatures after. */
+function betweenParties(
+  body: DocumentContent,
+  award: Award,
+  parties: Signing,
+  kind: keyof typeof toComplete,
+): DocumentContent {
+  const { lang } = body;
+  const w = inLang(documentWords, lang);
+  const missing = incompleteSides({ ...body, parties: { ...parties, blocks: 0 } });
+  const causes = kind === 'agreement' ? missing.map((side) => missingWords[side][lang]) : [];
+  const note: PdfBlock = { kind: 'note', text: [...causes, toComplete[kind][lang]].join(' ') };
+  const opening: PdfBlock[] = [
+    { kind: 'heading', level: 1, text: w.parties },
+    partyFacts(award, 'funder', parties, lang),
+    partyFacts(award, 'beneficiary', parties, lang),
+    ...(missing.length > 0 ? [note] : []),
+  ];
+  const signers = [
+    {
+      capacity: w.forFunder,
+      name: representedBy(parties.funder, parties.signatory) ?? award.call.envelope.funder.name,
+    },
+    { capacity: w.forBeneficiary, name: representedBy(parties.beneficiary) ?? award.beneficiary },
+  ];
   return {
-    kind: 'signatures',
-    text: w.signedOn,
-    signers: [
-      { capacity: w.forFunder, name: signatory ?? award.call.envelope.funder.name },
-      { capacity: w.forBeneficiary, name: award.beneficiary },
-    ],
+    ...body,
+    parties: { ...parties, blocks: opening.length },
+    blocks: [...opening, ...body.blocks, { kind: 'signatures', text: w.signedOn, signers }],
   };
+}
+
+/** An issued agreement with other details of its parties. The representative that the funder gives replaces its signatory. */
+export function agreementWithParties(
+  issued: DocumentContent,
+  award: Award,
+  parties: Parties,
+  by: Side,
+): DocumentContent {
+  const last = issued.blocks.at(-1);
+  const signer = last?.kind === 'signatures' ? last.signers[0]?.name : undefined;
+  const earlier = issued.parties
+    ? issued.parties.signatory
+    : signer === award.call.envelope.funder.name
+      ? null
+      : signer;
+  const body = { ...issued, blocks: issued.blocks.slice(issued.parties?.blocks ?? 0, -1) };
+  return betweenParties(
+    body,
+    award,
+    { ...parties, signatory: by === 'funder' ? null : (earlier ?? null) },
+    'agreement',
+  );
 }
 
 /** Tells the beneficiary the amount, that it is de minimis aid, and under which regulation. */
@@ -134,6 +216,8 @@ function deMinimisSection(award: Award, lang: Lang, day: string): Section | Abse
   return [
     documentWords.deMinimis[lang],
     say('deMinimis', { amount: award.proposal.cents, limit, text: regulation }),
+    isForRegister(award) &&
+      say('aidNumber', { text: award.known?.declaredAidNumber ?? suppliedAidNumber(award) }),
     award.instrument !== 'grant' && say('faceValue'),
   ];
 }
@@ -214,7 +298,8 @@ export function letterContent(application: Decided, options: DocumentOptions): D
     reasons: decision.reasons,
     date: formatPartialDate(decision.day, lang),
   });
-  const signer = { capacity: w.forFunder, name: signatory ?? call.envelope.funder.name };
+  const person = award ? representedBy(partiesWith(award, options.parties).funder, signatory) : signatory;
+  const signer = { capacity: w.forFunder, name: person ?? call.envelope.funder.name };
   const notices: (Section | Absent)[] = [
     !usesField(template, 'reasons') && [applicationWords.reasons[lang], paragraph(decision.reasons)],
     ...(award ? awardSections(award, options) : []),
@@ -222,7 +307,11 @@ export function letterContent(application: Decided, options: DocumentOptions): D
   ];
   return {
     ...frame(application, lang, documentNames[award ? 'award_letter' : 'refusal_letter'][lang]),
-    meta: [...references(application, lang, w.recipient), ...amendmentReferences(application, lang)],
+    meta: [
+      ...Object.values(identities(application, lang, w.recipient)),
+      ...references(application, lang),
+      ...amendmentReferences(application, lang),
+    ],
     blocks: [
       ...amendedNotice(application, lang),
       paragraph(body),
@@ -238,7 +327,7 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
   const { lang } = template;
   const [w, say] = [inLang(documentWords, lang), clausesIn(lang)];
   const isGrant = award.instrument === 'grant';
-  const results = measuresAsked(award.call).map((name) => measures[name].name[lang]);
+  const results = measuresChosen(award.call).map((name) => measures[name].name[lang]);
   const articles: (Section | Absent)[] = [
     [
       w.purpose,
@@ -259,8 +348,9 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
       w.control,
       say('control', { day: award.proposal.finalReportOn }),
       isGrant && say('financialReport'),
-      say('measures'),
-      { kind: 'list', items: results },
+      say(results.length > 0 ? 'measures' : 'evaluation'),
+      results.length > 0 && { kind: 'list', items: results },
+      isGrant && say('disclosure'),
     ],
     [
       w.unspent,
@@ -270,15 +360,12 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
     deMinimisSection(award, lang, award.decision.day),
     [w.duration, say('duration')],
   ];
-  return {
+  const body = {
     ...frame(award, lang, isGrant ? w.grantAgreement : w.fundingAgreement),
-    meta: [...references(award, lang, fundingWords.beneficiary[lang]), ...amendmentReferences(award, lang)],
-    blocks: [
-      ...amendedNotice(award, lang),
-      ...sections(articles, true),
-      bothSignatures(award, lang, signatory),
-    ],
+    meta: [...references(award, lang), ...amendmentReferences(award, lang)],
+    blocks: [...amendedNotice(award, lang), ...sections(articles, true)],
   };
+  return betweenParties(body, award, { ...partiesWith(award, options.parties), signatory }, 'agreement');
 }
 
 /** `award` has the terms as amended. */
@@ -302,9 +389,15 @@ export function amendmentContent(award: Award, amendment: AmendmentText, lang: L
     [w.otherClauses, say('unchanged')],
   ];
   const approved = { ...award, decision: { ...award.decision, act, day, vote: null } };
-  return {
+  const body = {
     ...frame(award, lang, title),
-    meta: references(approved, lang, fundingWords.beneficiary[lang]),
-    blocks: [...sections(articles, true), bothSignatures(award, lang, null)],
+    meta: references(approved, lang),
+    blocks: sections(articles, true),
   };
+  return betweenParties(
+    body,
+    award,
+    { ...(amendment.parties ?? unknownParties), signatory: null },
+    'amendment',
+  );
 }

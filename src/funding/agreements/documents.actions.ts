@@ -10,6 +10,7 @@ import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { type Application, type Award, isAward } from '../model/application.rules.ts';
 import type { DocumentContent, DocumentKind } from '../model/document.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
+import { readParties } from '../model/parties.rules.ts';
 import {
   type AmendmentText,
   agreementContent,
@@ -18,6 +19,7 @@ import {
   type DocumentOptions,
   letterContent,
 } from './content.actions.ts';
+import { withOwnDetails } from './parties.queries.ts';
 import { findTemplate } from './queries.ts';
 import type { LetterKind } from './template.rules.ts';
 
@@ -35,6 +37,7 @@ export async function readDocumentOptions(
   return read.result({
     template,
     signatory: read.optional('text', 'signatory'),
+    parties: readParties(read),
     inKind: long('inKind'),
     passingOn: long('passingOn'),
     keptShare: read.optional('share', 'keptShare'),
@@ -42,7 +45,7 @@ export async function readDocumentOptions(
 }
 
 /** The envelope's manager issues it. */
-function documentRow(
+export function documentRow(
   row: Row,
   { call }: Application,
   kind: DocumentKind,
@@ -77,7 +80,10 @@ export const reissueDocuments = stepAction('reissue', async (scene) => {
   const { application, row } = scene;
   const options = await readDocumentOptions(scene, isAward(application) ? 'award' : 'refusal');
   if (!options.ok) return options;
-  const decided = { ...application, decision: present(application.decision, 'it was decided') };
+  const decided = {
+    ...(await withOwnDetails(scene, application)),
+    decision: present(application.decision, 'it was decided'),
+  };
   return ok({
     // The journal is public, and does not tell a refusal from a proposal.
     event: isAward(application) ? 'documents.issued' : 'application.examined',

@@ -10,6 +10,7 @@ import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { stepTitles, stepWords } from '../applications/messages.ts';
 import { fundingWords } from '../core/messages.ts';
+import type { Application } from '../model/application.rules.ts';
 import { isOpenTo, type Step, steps } from '../model/application-state.rules.ts';
 import { documentFormats, documentPath } from '../model/document.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
@@ -17,6 +18,7 @@ import { mayTake, withAnyMandate } from '../model/rights.rules.ts';
 import { copySlot, copyState } from '../model/signed-copy.rules.ts';
 import { documentNames } from './documents.messages.ts';
 import { agreementWords, copyReviewNames, copyStateNames } from './messages.ts';
+import { partyQuestions } from './parties.component.tsx';
 import type { IssuedDocument } from './queries.ts';
 import type { LetterKind, LetterTemplate } from './template.rules.ts';
 
@@ -171,11 +173,12 @@ export function SignedCopies(reading: Reading): VNode | null {
   );
 }
 
-/** The fields that `readDocumentOptions` reads. */
+/** The fields that `readDocumentOptions` reads. `applications` come from `withKnownDetails`. */
 export function documentQuestions(
   kind: LetterKind,
   templates: readonly LetterTemplate[],
   lang: Lang,
+  applications: readonly Application[] = [],
 ): Question[] {
   const w = inLang(agreementWords, lang);
   const choices = templates
@@ -194,7 +197,14 @@ export function documentQuestions(
   };
   return [
     { kind: 'choice', name: 'template', label: w.template, choices, prompt: false },
-    { kind: 'text', name: 'signatory', label: w.signatory, optional: true },
+    ...(kind === 'award' ? partyQuestions(applications, lang) : []),
+    {
+      kind: 'text',
+      name: 'signatory',
+      label: w.signatory,
+      optional: true,
+      ...(kind === 'award' && { hint: w.signatoryHint }),
+    },
     ...(kind === 'award' ? [clauses] : []),
   ];
 }

@@ -20,6 +20,9 @@ export const documentWords = {
     fr: 'Fait en deux exemplaires. Chaque signataire indique son nom, sa qualité et la date.',
     en: 'Signed in duplicate. Each signatory must give their name, position and the date.',
   },
+  parties: { fr: 'Parties', en: 'Parties' },
+  address: { fr: 'Adresse', en: 'Address' },
+  representedBy: { fr: 'Représenté par', en: 'Represented by' },
   purpose: { fr: 'Objet', en: 'Purpose' },
   payment: { fr: 'Modalités de versement', en: 'Payment terms' },
   use: { fr: 'Conditions d’utilisation', en: 'Conditions of use' },
@@ -108,6 +111,18 @@ export const clauses = {
   measures: {
     fr: 'Le projet est évalué sur les résultats suivants :',
     en: 'The project is evaluated on these results:',
+  },
+  evaluation: {
+    fr: 'Le financeur évalue le projet sur le rapport final, au regard de l’objet décrit à l’article 1.',
+    en: 'The funder evaluates the project on the final report, against the purpose described in article 1.',
+  },
+  disclosure: {
+    fr: 'Le budget et les comptes du bénéficiaire, cette convention et le compte rendu financier sont communiqués à toute personne qui les demande (loi n° 2000-321, art. 10).',
+    en: 'The beneficiary’s budget and accounts, this agreement and the financial report are disclosed to anyone who asks for them (law 2000-321, art. 10).',
+  },
+  aidNumber: {
+    fr: 'Son numéro dans le registre des aides de minimis est {text} (décret n° 2025-1361, art. 4).',
+    en: 'Its number in the de minimis register is {text} (French decree 2025-1361, art. 4).',
   },
   nothingKept: {
     fr: 'La part de la subvention qui n’est pas dépensée pour le projet est reversée au financeur.',

@@ -30,6 +30,10 @@ export const agreementWords = {
   },
   template: { fr: 'Modèle de lettre', en: 'Letter template' },
   signatory: { fr: 'Nom et qualité du signataire', en: 'Signatory’s name and job title' },
+  signatoryHint: {
+    fr: 'Seulement si ce n’est pas le représentant du financeur.',
+    en: 'Only if this is not the funder’s representative.',
+  },
   clauses: { fr: 'Clauses particulières de la convention', en: 'Special clauses of the agreement' },
   inKind: { fr: 'Aides en nature et leur valeur', en: 'Contributions in kind and their value' },
   inKindHint: {

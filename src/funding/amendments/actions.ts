@@ -5,10 +5,13 @@ import type { Tx } from '#kit/db/database.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { amendmentDocument } from '../agreements/documents.actions.ts';
+import { withOwnDetails } from '../agreements/parties.queries.ts';
+import { partiesWith } from '../agreements/parties.rules.ts';
 import { agreementLang } from '../agreements/queries.ts';
 import { stepWithCopy } from '../agreements/signed-copy.actions.ts';
 import { tell } from '../applications/notify.actions.ts';
 import { awardsTo } from '../applications/queries.ts';
+import { attachmentOf } from '../applications/queue.actions.ts';
 import { type StepResult, type StepScene, stepAction } from '../applications/step.actions.ts';
 import { reachesThreshold } from '../calls/ceilings.rules.ts';
 import { favourableVote } from '../committee/queries.ts';
@@ -23,6 +26,7 @@ import {
 import { type Amendment, type Award, isAward } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
+import { readParties } from '../model/parties.rules.ts';
 import { documentParts, draftAndIssuedPdfs } from './document.actions.ts';
 import { amendmentMails } from './messages.ts';
 import { amendmentObstacles, possibleHolders } from './queries.ts';
@@ -38,10 +42,15 @@ export const draftAmendment = stepAction('amend', async ({ hand, db, form, appli
   const typed = read.result({
     change: readChange(read, award, holderIds),
     reasons: read.text('reasons', 5000),
+    parties: readParties(read),
   });
   if (!typed.ok) return typed;
   const { change, reasons } = typed.value;
-  if (isDeepStrictEqual(change, unchanged(award))) return refuse({ field: null, code: 'NO_CHANGE' });
+  const amended = await withOwnDetails({ db }, { ...award, ...change.holder });
+  const parties = partiesWith(amended, typed.value.parties);
+  const correctsParties = !isDeepStrictEqual(parties, amended.known?.parties);
+  if (isDeepStrictEqual(change, unchanged(award)) && !correctsParties)
+    return refuse({ field: null, code: 'NO_CHANGE' });
   const obstacles = await amendmentObstacles({ db }, hand, award, change);
   if (obstacles.length > 0) return refuse(...obstacles);
   const { terms, holder } = change;
@@ -61,6 +70,7 @@ export const draftAmendment = stepAction('amend', async ({ hand, db, form, appli
     ...row,
     proposal_id: id,
     reasons,
+    parties: JSON.stringify(parties),
     organisation_id: holder.organisationId,
     beneficiary: holder.beneficiary,
     siret: holder.siret,
@@ -111,12 +121,18 @@ async function approve(scene: StepScene, fault: Objection<FundingRefusal> | null
     closed_account_id: closedAccount?.id ?? null,
   };
   const lang = await agreementLang({ db }, award.id);
-  const parts = documentParts(award, draft, { act: typed.value.act, day: hand.today }, lang);
+  const parts = documentParts(
+    await withOwnDetails({ db }, award),
+    draft,
+    { act: typed.value.act, day: hand.today },
+    lang,
+  );
+  const document = amendmentDocument(row, ...parts, lang);
   const news = { to: ['applicant'], amount: draft.terms.cents, text: `${typed.value.number}` } as const;
   const { organisationId } = draft.holder;
   const says = closedAccount ? amendmentMails.received : amendmentMails.amended;
   const letters = [
-    { ...news, hand, says, application: { ...award, organisationId } },
+    { ...news, hand, says, attachment: attachmentOf(document), application: { ...award, organisationId } },
     ...(organisationId === award.organisationId
       ? []
       : [{ ...news, hand, says: amendmentMails.moved, application: award }]),
@@ -125,7 +141,7 @@ async function approve(scene: StepScene, fault: Objection<FundingRefusal> | null
     event: 'award.amended',
     data: { number: typed.value.number },
     rows: { amendment_decision: [decision] },
-    documents: () => [amendmentDocument(row, ...parts, lang)],
+    documents: () => [document],
     postings: [
       ...changePostings(award, draft.terms.tranches, amendmentAct(typed.value)),
       ...addedAdvance(award, draft.terms.tranches),

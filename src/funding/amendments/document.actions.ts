@@ -3,6 +3,7 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { type AmendmentText, amendmentContent } from '../agreements/content.actions.ts';
+import { withOwnDetails } from '../agreements/parties.queries.ts';
 import { agreementLang } from '../agreements/queries.ts';
 import { issuedPdfs } from '../agreements/signed-copy.actions.ts';
 import { renderIssued } from '../applications/issued.queries.ts';
@@ -22,7 +23,7 @@ export function documentParts(
   const number = approvedAmendments(award).length + 1;
   return [
     { ...award, ...draft.holder, proposal: draft.terms },
-    { number, act, day, reasons: draft.reasons, changes },
+    { number, act, day, reasons: draft.reasons, parties: draft.parties, changes },
   ];
 }
 
@@ -34,7 +35,12 @@ export async function draftDocument(
   const draft = pendingAmendment(application);
   if (!draft || !isAward(application)) return null;
   const lang = await agreementLang(ctx, application.id);
-  const parts = documentParts(application, draft, { act: amendmentWords.draft[lang], day: draft.day }, lang);
+  const parts = documentParts(
+    await withOwnDetails(ctx, application),
+    draft,
+    { act: amendmentWords.draft[lang], day: draft.day },
+    lang,
+  );
   return { ...amendmentContent(...parts, lang), at: new Date(draft.at) };
 }
 

@@ -5,6 +5,7 @@ import type { ActPage } from '#kit/forms/act-screens.tsx';
 import type { FormContent } from '#kit/forms/form-spec.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
+import { partyQuestions } from '../agreements/parties.component.tsx';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepWords } from '../applications/messages.ts';
 import { callWords } from '../calls/messages.ts';
@@ -108,6 +109,7 @@ export function draftForm(
           ...(application.deMinimisCents === null ? [] : [deMinimis]),
         ],
       },
+      ...partyQuestions([application], lang),
       { kind: 'long', name: 'reasons', label: said.reasons, hint: w.reasonsHint },
     ],
   };

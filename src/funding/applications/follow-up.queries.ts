@@ -21,13 +21,13 @@ const correctedApplicant = `(
 const ofRecovery = 'where recovery_id = recovery.id';
 
 export const followUpColumns = `
-  ${all(`select reasons, on_day as day, at, ${one(`select ${holderColumns}`)} as holder,
+  ${all(`select reasons, parties, on_day as day, at, ${one(`select ${holderColumns}`)} as holder,
       ${one(`select ${termsColumns} from funding.proposal where id = amendment.proposal_id`)} as terms,
       ${one(`select number, act, vote, closed_account_id as "closedAccountId", on_day as day, at
         from funding.amendment_decision where proposal_id = amendment.proposal_id`)} as decision,
       ${one(`select ${holderColumns} from ${correctedApplicant}`)} as applicant
     from funding.amendment where application_id = asked`)} as amendments,
-  ${all(`select id, number, cents, grounds, reply_until as "replyUntil", on_day as day, at,
+  ${all(`select id, number, cents, grounds, calculation, overpaid_cents as "overpaidCents", reply_until as "replyUntil", on_day as day, at,
       ${all(`select id, said, is_copied as "isCopied", on_day as day from funding.recovery_reply ${ofRecovery} order by seq`)} as replies,
       ${all(`select version, cents, reference, grounds, calculation, appeal, capacity, due_on as "dueOn", on_day as day, at
         from funding.recovery_claim ${ofRecovery} order by version`)} as claims,

@@ -5,7 +5,6 @@ import type { Application } from '../model/application.rules.ts';
 import { stateOf } from '../model/application-state.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
-import { openRecovery } from '../model/recovery.rules.ts';
 import { isInterested } from '../model/rights.rules.ts';
 import { readApplications } from './rows.queries.ts';
 
@@ -19,9 +18,7 @@ async function inProgress({ ctx, today }: ActionContext, from: MandateHeld): Pro
       managed.map((one) => one.id),
     );
   });
-  return all.filter(
-    (one) => ['filed', 'proposed', 'awarded', 'running'].includes(stateOf(one)) || openRecovery(one),
-  );
+  return all.filter((one) => ['filed', 'proposed', 'awarded', 'running'].includes(stateOf(one)));
 }
 
 function fileOf({ id, beneficiary, title }: Application): HandoverFile {

@@ -7,17 +7,17 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { overpaid } from '../calls/ceilings.rules.ts';
 import { callWords } from '../calls/messages.ts';
 import { reminderWords } from '../core/mail.messages.ts';
 import { fundingWords, totalNames } from '../core/messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import { isImported } from '../model/application.rules.ts';
 import { awardTotals, isOpenTo, stateOf, waitingReport } from '../model/application-state.rules.ts';
+import { type DebtStage, debtOf, publicDebt } from '../model/debt.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { copyState } from '../model/signed-copy.rules.ts';
 import { duesOf } from './deadlines.rules.ts';
-import { expectedWords, stateNames } from './messages.ts';
+import { debtWords, expectedWords, stateNames } from './messages.ts';
 
 /** An application before one reader. */
 export interface Reading {
@@ -69,8 +69,36 @@ export interface Expected {
   readonly text: string;
 }
 
+const debtTurns: Readonly<Record<DebtStage, Expected['of']>> = {
+  to_notify: 'manager',
+  notified: 'applicant',
+  replied: 'manager',
+  unanswered: 'manager',
+  claimed: 'applicant',
+};
+
+/** `parties`: the applicant and those who oversee the envelope. */
+type Audience = 'public' | 'parties';
+
+function debtExpected(application: Application, today: string, lang: Lang, audience: Audience): Expected[] {
+  const debt = debtOf(application, today);
+  if (!debt) return [];
+  const of = debtTurns[debt.stage];
+  const amount = publicDebt(application);
+  if (audience === 'public')
+    return amount > 0n ? [{ of, text: worded(expectedWords.repay, { amount }, lang) }] : [];
+  return [
+    { of, text: worded(debtWords[debt.stage], { amount: debt.cents, day: debt.until ?? today }, lang) },
+  ];
+}
+
 /** What is expected now and of whom, the most pressing first, in the same words on every page. */
-export function expectedNow(application: Application, today: string, lang: Lang): Expected[] {
+export function expectedNow(
+  application: Application,
+  today: string,
+  lang: Lang,
+  audience: Audience = 'public',
+): Expected[] {
   const state = stateOf(application);
   const { payable, paid } = awardTotals(application);
   const isAsked = application.openRequests.some((one) => one.state === 'asked');
@@ -96,15 +124,15 @@ export function expectedNow(application: Application, today: string, lang: Lang)
     ...when(state !== 'cancelled' && waitingReport(application) !== null, 'manager', 'review'),
     ...when(payable > paid, 'manager', 'pay', payable - paid),
     ...when(state === 'awarded' && dues.length === 0, 'applicant', 'agree'),
-    ...when(overpaid(application) > 0n, 'applicant', 'repay', overpaid(application)),
+    ...debtExpected(application, today, lang, audience),
     ...dues.filter((one) => one.of !== 'late').slice(0, 1),
   ];
 }
 
-/** Whose turn it is. */
+/** Whose turn it is. Not for the public. */
 export const turnOf = memoize(
   (application: Application, today: string): Expected['of'] | 'nobody' =>
-    expectedNow(application, today, 'fr')[0]?.of ?? 'nobody',
+    expectedNow(application, today, 'fr', 'parties')[0]?.of ?? 'nobody',
 );
 
 const tones = {

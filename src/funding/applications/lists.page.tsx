@@ -103,7 +103,8 @@ function columnsOf(
   const names = inLang(fundingWords, lang);
   const { today } = actionContextOf(visit);
   const isAwards = of === 'awards';
-  const expected = (one: Application): string | null => expectedNow(one, today, lang)[0]?.text ?? null;
+  const expected = (one: Application): string | null =>
+    expectedNow(one, today, lang, 'parties')[0]?.text ?? null;
   const calls = [...new Set(rows.map((one) => one.call))].map((call) => [call.slug, call.title[lang]]);
   return [
     {

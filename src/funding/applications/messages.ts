@@ -153,6 +153,27 @@ export const expectedWords = {
   },
 } as const;
 
+/** By the stage of a debt. The public reads none of these. */
+export const debtWords = {
+  to_notify: {
+    fr: 'Trop-perçu à rembourser : {amount}, sous réserve des observations du bénéficiaire. Le gestionnaire doit ouvrir un recouvrement.',
+    en: 'Overpayment to repay: {amount}, subject to the beneficiary’s reply. The manager has to start a recovery.',
+  },
+  notified: {
+    fr: 'Le bénéficiaire peut présenter ses observations jusqu’au {day}.',
+    en: 'The beneficiary can reply until {day}.',
+  },
+  replied: {
+    fr: 'Le bénéficiaire a répondu. Le gestionnaire décide du remboursement.',
+    en: 'The beneficiary has replied. The manager is deciding on the repayment.',
+  },
+  unanswered: {
+    fr: 'Le délai de réponse est écoulé. Le gestionnaire décide du remboursement.',
+    en: 'The time to reply has ended. The manager is deciding on the repayment.',
+  },
+  claimed: { fr: 'Le bénéficiaire doit rembourser {amount}.', en: 'The beneficiary has to repay {amount}.' },
+} as const;
+
 export const stepTitles = {
   propose: { fr: 'Proposer des conditions', en: 'Propose terms' },
   award: { fr: 'Attribuer', en: 'Award' },
@@ -308,8 +329,8 @@ export const stepLeads = {
     en: 'The manager will read your reply before deciding. It is not published.',
   },
   claim: {
-    fr: 'Le bénéficiaire reçoit la décision et le montant à rembourser. Vous pourrez corriger le titre tant qu’il n’est pas soldé.',
-    en: 'The beneficiary receives the decision and the amount to repay. You can correct the claim until it is settled.',
+    fr: 'Le bénéficiaire reçoit la décision et le montant à rembourser. S’il s’agit d’un trop-perçu, ce montant devient public. Vous pourrez corriger le titre tant qu’il n’est pas soldé.',
+    en: 'The beneficiary receives the decision and the amount to repay. For an overpayment, that amount becomes public. You can correct the claim until it is settled.',
   },
   abandonRecovery: {
     fr: 'Le bénéficiaire est prévenu que ce remboursement ne lui est plus demandé.',

@@ -5,7 +5,7 @@ import type { Role } from '#kit/context/viewer.ts';
 import { readOnly, sendAhead, type Tx } from '#kit/db/database.ts';
 import { type Particulars, worded } from '#kit/http/objection.ts';
 import { addressesOfHolders } from '#people/public.ts';
-import { addMessages } from '#people/writes.ts';
+import { addMessages, type MailAttachment } from '#people/writes.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import type { Application } from '../model/application.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
@@ -17,6 +17,7 @@ type Side = 'applicant' | 'manager';
 export interface News extends Particulars {
   readonly to: readonly Side[];
   readonly says: Said;
+  readonly attachment?: MailAttachment | undefined;
 }
 
 /** News of an application, from the act that gives it. */
@@ -89,5 +90,5 @@ function messageOf({ hand, application, ...news }: Letter) {
     subject: `${application.call.title[lang]}${lang === 'fr' ? ' : ' : ': '}${application.title}`,
     body: `${worded(news.says, news, lang)}\n${hand.publicUrl}${addressIn(lang, path)}`,
   }));
-  return { ...mail, at: hand.ctx.now() };
+  return { ...mail, attachment: news.attachment, at: hand.ctx.now() };
 }

@@ -10,11 +10,13 @@ import { prepared } from '#kit/db/connection.ts';
 import { sendAhead, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
+import type { MailAttachment } from '#people/writes.ts';
 import { type Books, bookEntries, type LedgerRefusal, ledgerConstraints } from '../ledger/booking.rules.ts';
 import { holdEnvelopes, readBooks } from '../ledger/locking.queries.ts';
 import { insertEntries } from '../ledger/record.actions.ts';
 import { isOtherHolder } from '../model/amendment.rules.ts';
 import type { Application } from '../model/application.rules.ts';
+import { documentFileNames } from '../model/document.rules.ts';
 import { entryEvent, type SignedPosting } from '../model/entry.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { type Held, holdApplications, legalUnitsOf } from './locking.queries.ts';
@@ -54,13 +56,25 @@ type ApplicationChildRows = {
 
 export type DocumentRow = Insertable<FundingTables['funding.document']>;
 
+export function attachmentOf({
+  kind,
+  number,
+  on_day,
+  content,
+  organisation_id,
+  at,
+}: DocumentRow): MailAttachment {
+  const name = [documentFileNames[kind], number, on_day].filter(Boolean).join('-');
+  return { name: `${name}.pdf`, content, issuerId: organisation_id ?? null, at: at.toISOString() };
+}
+
 /** All that an act leaves if the books take its entries. */
 export interface Outcome {
   /** Its own row in the journal, unless its entry is all there is to it. */
   readonly act?: JournalEvent;
   readonly entries: readonly SignedPosting[];
   readonly rows?: ApplicationChildRows;
-  /** Called only if the act is accepted: the text is written while the database books the entries. */
+  /** Called only if the act is accepted: the text is written while the database books the entries. The first goes with the mail. */
   readonly documents?: () => readonly DocumentRow[];
   readonly letter?: Letter | undefined;
   /** What it writes through the verbs of other modules. */
@@ -191,10 +205,17 @@ async function writeBatch(tx: Tx, outcomes: readonly Outcome[], { sendMail }: Ba
   await sendAhead(tx, (ahead) => insertEntries(ahead, entriesOf(outcomes)));
   // Lets the statements leave, so that the database works while the documents, the mail and the journal's rows are written.
   await setImmediate();
-  const documents = outcomes.flatMap((one) => one.documents?.() ?? []);
-  await insertRows(tx, 'document', documents);
+  const documents = outcomes.map((one) => one.documents?.() ?? []);
+  await insertRows(tx, 'document', documents.flat());
   for (const one of outcomes) await one.elsewhere?.(tx);
-  await sendMail(lettersOf(outcomes));
+  await sendMail(
+    outcomes.flatMap((one, rank) => {
+      const first = documents[rank]?.[0];
+      return lettersOf([one]).map((letter) =>
+        first ? { ...letter, attachment: attachmentOf(first) } : letter,
+      );
+    }),
+  );
 }
 
 /** Each number of rows makes another statement, which a connection keeps for good. */

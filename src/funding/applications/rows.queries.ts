@@ -148,7 +148,11 @@ function revived({
       countedCents: BigInt(deMinimisCheck.countedCents),
     },
     ...(amended ?? { proposal: proposal && terms(proposal), amendments: [] }),
-    recoveries: recoveries.map((row) => ({ ...priced(row), claims: row.claims.map(priced) })),
+    recoveries: recoveries.map((row) => ({
+      ...priced(row),
+      overpaidCents: exact(row.overpaidCents),
+      claims: row.claims.map(priced),
+    })),
     valuations: valuations.map(priced),
     reports: reports.map((row) => ({
       ...row,
@@ -187,7 +191,7 @@ export async function readApplications(
     .withTables<FundingTables>()
     .selectFrom('funding.application as application')
     .select(['id', 'call_id', 'beneficiary', 'siret', 'territory', 'title', 'description', 'track'])
-    .select(['country', 'registration'])
+    .select(['country', 'registration', 'serial'])
     .select(['instrument', 'answers', 'organisation_id as organisationId', 'on_day as filedOn'])
     .select(['asked_cents as askedCents', 'cost_cents as costCents', 'de_minimis_cents as deMinimisCents'])
     .select([organisationName.as('organisationName'), departingTeam.as('departingTeam')])

@@ -4,7 +4,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { amendmentSteps } from '../amendments/section.component.tsx';
-import { hasLapsed } from '../applications/deadlines.rules.ts';
+import { duesOf, hasLapsed } from '../applications/deadlines.rules.ts';
 import { exchangeActions } from '../applications/filing.component.tsx';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepTitles } from '../applications/messages.ts';
@@ -12,9 +12,9 @@ import { openSteps } from '../applications/section.component.tsx';
 import { needsNewAccount } from '../model/amendment.rules.ts';
 import { type Application, isImported } from '../model/application.rules.ts';
 import { awardTotals, type Step, stateOf, steps, tranchesNow } from '../model/application-state.rules.ts';
+import { debtOf } from '../model/debt.rules.ts';
 import { mayPrepare } from '../model/order.rules.ts';
 import { applicationPath, envelopePath, inBooks, paymentsPath } from '../model/paths.rules.ts';
-import { openRecovery } from '../model/recovery.rules.ts';
 import { mayQuestion, withAnyMandate } from '../model/rights.rules.ts';
 import { copyState } from '../model/signed-copy.rules.ts';
 import { paymentWords } from '../payments/messages.ts';
@@ -32,7 +32,7 @@ const sectionSteps: readonly Step[] = [
 
 /** The steps that the application waits for, the most pressing first. */
 function awaitedSteps(application: Application, today: string): Step[] {
-  const recovery = openRecovery(application);
+  const debt = debtOf(application, today)?.stage;
   const isAwaited: Partial<Record<Step, boolean>> = {
     award: true,
     propose: true,
@@ -41,11 +41,12 @@ function awaitedSteps(application: Application, today: string): Step[] {
     reviewCopy: true,
     sendCopy: copyState(application.signedCopies) === 'rejected',
     review: true,
-    replyToRecovery: recovery?.state === 'notified',
-    claim: recovery?.claim === null && (recovery.state === 'replied' || today > recovery.replyUntil),
-    recover: recovery?.state === 'claimed',
+    notifyRecovery: debt === 'to_notify',
+    replyToRecovery: debt === 'notified' || debt === 'unanswered',
+    claim: debt === 'replied' || debt === 'unanswered',
+    recover: debt === 'claimed',
     changeAccount: needsNewAccount(application),
-    report: stateOf(application) === 'running',
+    report: stateOf(application) === 'running' && (!debt || duesOf(application, today).length > 0),
   };
   return (Object.keys(isAwaited) as Step[]).filter((step) => isAwaited[step]);
 }

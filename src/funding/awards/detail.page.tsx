@@ -17,6 +17,7 @@ import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Documents, SignedCopies, StepLink } from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
+import { partiesParts } from '../agreements/parties.component.tsx';
 import { documentFile, documentsOf } from '../agreements/queries.ts';
 import { draftDocument } from '../amendments/document.actions.ts';
 import { amendmentWords } from '../amendments/messages.ts';
@@ -147,13 +148,14 @@ export function DecisionFacts({ linksMinutes, ...reading }: Reading & { readonly
 }
 
 /** The documents of a decision and the signed copies, which are not public. */
-async function decisionFiles(reading: Reading): Promise<VNode | null> {
+async function decisionFiles(reading: Reading, partiesLink: VNode | null): Promise<VNode | null> {
   const { visit, application, reader } = reading;
   const hasLetter = Boolean(application.decision?.act) || application.withdrawnRefusals.length > 0;
   if (reader === 'public' || !hasLetter) return null;
   return (
     <>
       <Documents {...reading} documents={await documentsOf(visit.ctx, application.id)} />
+      {partiesLink}
       <StepLink {...reading} step="reissue" />
       <SignedCopies {...reading} />
       <StepLink {...reading} step="sendCopy" />
@@ -208,7 +210,12 @@ export const showApplication: Screen = async (visit) => {
   const w = inLang(applicationWords, lang);
   const reading = await readingOf(visit);
   const { application, reader } = reading;
-  const expected = expectedNow(application, actionContextOf(visit).today, lang);
+  const expected = expectedNow(
+    application,
+    actionContextOf(visit).today,
+    lang,
+    reader === 'public' ? 'public' : 'parties',
+  );
   const award = isAward(application) ? application : null;
   const hand = actionContextOf(visit);
   const obstacle = reader === 'overseer' ? await awardObstacle(hand, application) : null;
@@ -216,6 +223,7 @@ export const showApplication: Screen = async (visit) => {
     isInterested(hand, application) &&
     withAnyMandate(hand, (one) => keepsBooks(one) || manages(one, application.call.envelope));
   const [amendments, recoveries] = [Amendments(reading), Recoveries(reading)];
+  const parties = await partiesParts(reading);
   return page(visit, {
     title: application.title,
     heading: { kicker: `${instrumentNames[application.instrument][lang]}, ${application.beneficiary}` },
@@ -237,6 +245,7 @@ export const showApplication: Screen = async (visit) => {
         </p>
         {await filingNotice(reading)}
         <RecoveryNotice {...reading} />
+        {parties.notice}
         {reader === 'overseer' && visit.url.searchParams.has('invitation') && (
           <Notice
             kind="success"
@@ -264,7 +273,7 @@ export const showApplication: Screen = async (visit) => {
         {(award || reader === 'overseer') && <Terms {...reading} />}
         <DecisionFacts {...reading} linksMinutes={await mayReadMinutes(reading)} />
         <WithdrawnRefusals {...reading} />
-        {await decisionFiles(reading)}
+        {await decisionFiles(reading, parties.link)}
         {amendments}
         {recoveries}
         {application.agreedOn && (

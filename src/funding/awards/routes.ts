@@ -1,5 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
+import { partiesForm } from '../agreements/parties.page.ts';
 import { type Step, steps } from '../model/application-state.rules.ts';
 import { documentFormats } from '../model/document.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
@@ -24,6 +25,7 @@ export const awardRoutes: readonly Route[] = [
   ),
   at('GET', '/financements/dossiers/:id/avenants/:file', concerned, downloadDraftAmendment),
   at('GET', '/financements/dossiers/:id/recouvrements/:file', concerned, downloadRecoveryLetter),
+  ...form('/financements/dossiers/:id/parties', concerned, partiesForm),
   ...(Object.keys(steps) as Step[]).flatMap((step) =>
     form(`/financements/dossiers/:id/${steps[step].noun}`, gates[steps[step].by], stepForms[step]),
   ),

@@ -3,6 +3,8 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { MailNotice } from '#people/parts.tsx';
+import { partiesParts } from '../agreements/parties.component.tsx';
+import { withOwnDetails } from '../agreements/parties.queries.ts';
 import { documentsOf, offeredTemplates } from '../agreements/queries.ts';
 import { possibleHolders } from '../amendments/queries.ts';
 import { applicationWords, stepDone, stepLeads, stepWords } from '../applications/messages.ts';
@@ -34,6 +36,7 @@ const files = {
 } as const;
 
 const issuingSteps: readonly Step[] = ['award', 'refuse', 'reissue'];
+const partySteps: readonly Step[] = ['award', 'reissue', 'amend'];
 const signingSteps: readonly Step[] = ['agree', 'sendCopy', 'reviewCopy'];
 /** Their author expects the other side to get a mail. */
 const mailingSteps: readonly Step[] = [
@@ -65,7 +68,13 @@ export function stepForm(
       stopUnlessMayTake(hand, reading.application, step);
       return {
         ...reading,
-        notice: (step === 'propose' || step === 'award') && (await deMinimisNotice(reading)),
+        ...(partySteps.includes(step) && {
+          application: await withOwnDetails(visit.ctx, reading.application),
+        }),
+        notice:
+          step === 'agree' || step === 'sendCopy'
+            ? (await partiesParts(reading)).notice
+            : (step === 'propose' || step === 'award') && (await deMinimisNotice(reading)),
         templates: issuingSteps.includes(step) ? await offeredTemplates(visit.ctx, hand) : [],
         documents: signingSteps.includes(step) ? await documentsOf(visit.ctx, reading.application.id) : [],
         filling: step === 'report' ? await reportFilling(visit, reading.application) : null,

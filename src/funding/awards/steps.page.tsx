@@ -68,7 +68,7 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
     questions: [
       { ...ask.reference, hint: agreementWords.referenceHint[lang] },
       ask.reasons,
-      ...documentQuestions('award', reading.templates, lang),
+      ...documentQuestions('award', reading.templates, lang, [reading.application]),
     ],
   })),
   refuse: stepForm('refuse', refuseApplication, ({ templates }, { ask, lang }) => ({
@@ -79,7 +79,7 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
     hidden: { seen: refusalsVersion([application]) },
   })),
   reissue: stepForm('reissue', reissueDocuments, ({ application, templates }, { lang }) => ({
-    questions: documentQuestions(isAward(application) ? 'award' : 'refusal', templates, lang),
+    questions: documentQuestions(isAward(application) ? 'award' : 'refusal', templates, lang, [application]),
   })),
   withdraw: stepForm('withdraw', withdrawApplication, (_, { ask }) => ({ questions: [ask.reasons] })),
   agree: stepForm('agree', acceptAward, (reading, { w, lang }) => {

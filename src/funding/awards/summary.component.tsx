@@ -17,6 +17,7 @@ import { fundingWords } from '../core/messages.ts';
 import { isImported, type Report } from '../model/application.rules.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
+import { withholdsCosts } from '../model/debt.rules.ts';
 import { indicatorSlug, type MeasureName, measures, measuresShown } from '../model/results.rules.ts';
 
 const reportTones = { accepted: 'success', returned: 'warning', waiting: 'info' };
@@ -41,6 +42,7 @@ function ReportCard({ report, ...reading }: Reading & { readonly report: Report 
   const w = inLang(applicationWords, lang);
   const state = report.review?.outcome ?? 'waiting';
   const rank = proposal?.tranches.find((one) => one.id === report.trancheId)?.rank;
+  const showsCosts = reader !== 'public' || !withholdsCosts(application);
   const result = (name: MeasureName) => {
     const value = report.results[name];
     if (value === undefined) return <Unknown text={fundingWords.unknown[lang]} />;
@@ -66,7 +68,9 @@ function ReportCard({ report, ...reading }: Reading & { readonly report: Report 
         <AnswersView lang={lang} questionnaire={report.replies.asked} answers={report.replies.answers} />
       )}
       <dl class="facts">
-        {report.spentCents !== null && <Fact term={w.spent}>{formatAmount(report.spentCents, lang)}</Fact>}
+        {showsCosts && report.spentCents !== null && (
+          <Fact term={w.spent}>{formatAmount(report.spentCents, lang)}</Fact>
+        )}
         {measuresShown(call, [report]).map((name) => (
           <Fact key={name} term={measures[name].name[lang]}>
             {result(name)}

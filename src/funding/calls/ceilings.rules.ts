@@ -11,9 +11,10 @@ import {
   type Proposal,
   type Request,
 } from '../model/application.rules.ts';
-import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
+import { awardTotals } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Call, Threshold } from '../model/call.rules.ts';
+import { aidAmount, aidRepaid } from '../model/de-minimis.rules.ts';
 import { balancesAfter } from '../model/entry.rules.ts';
 
 /** So many hundredths of a per cent of an amount, rounded down: a ceiling is never passed by rounding. */
@@ -60,7 +61,7 @@ export function deMinimisOn(day: string) {
 
 /** What an award's holder was granted from that day on. An increase and a transfer count from their amendment's date. */
 function grantedSince(award: Award, since: string): Cents {
-  const whole = awardTotals(award).committed;
+  const whole = aidAmount(award);
   const isTransferred = approvedAmendments(award).some(
     ({ decision, holder, before }) =>
       decision.day >= since && legalUnitOf(holder) !== legalUnitOf(before.holder),
@@ -140,7 +141,7 @@ export function ceilingsPassed(
   const received = deMinimisCount(application, others, day);
   if (received) {
     const { limit, text } = deMinimisOn(day);
-    const amount = terms.cents + received.total;
+    const amount = terms.cents - aidRepaid(application) + received.total;
     if (amount > limit) found.push({ field: null, code: 'OVER_DE_MINIMIS', amount, limit, text });
     // No amount: the other declaration may be in an envelope that this manager cannot read.
     else if (amount + received.unexplained > limit)
@@ -171,13 +172,4 @@ export function leverageOf(publicCents: Cents, partners: readonly Partner[]) {
     hundredths: Number((privateCents * 100n) / publicCents),
     partial: known.length < partners.length,
   };
-}
-
-/** What was paid beyond the call's share of the costs that the final report justifies, and has not come back. */
-export function overpaid(application: Application): Cents {
-  const share = application.call.rules.costShareMax;
-  const spent = acceptedReports(application).findLast((one) => one.kind === 'final')?.spentCents ?? null;
-  if (share === null || spent === null) return 0n;
-  const over = awardTotals(application).outstanding - shareOf(spent, share);
-  return over > 0n ? over : 0n;
 }

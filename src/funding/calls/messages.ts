@@ -216,8 +216,8 @@ export const reportFormWords = {
   },
   indicators: { fr: 'Indicateurs demandés', en: 'Indicators requested' },
   indicatorsHint: {
-    fr: 'Leurs valeurs sont publiées quand le rapport est accepté.',
-    en: 'Their values are published once the report is accepted.',
+    fr: 'Leurs valeurs sont publiées quand le rapport est accepté. Les conventions ne citent que les indicateurs que vous enregistrez ici.',
+    en: 'Their values are published once the report is accepted. Agreements cite only the indicators that you save here.',
   },
   save: { fr: 'Enregistrer les indicateurs', en: 'Save the indicators' },
 } as const;

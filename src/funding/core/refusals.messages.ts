@@ -353,6 +353,10 @@ export const fundingRefusals = {
     fr: 'Le titre de recette est de {amount}, mais le courrier préalable annonçait {limit}. Pour demander plus, envoyez un nouveau courrier.',
     en: 'The repayment claim is for {amount}, but the notice sent to the beneficiary said {limit}. To ask for more, send a new notice.',
   },
+  CALCULATION_UNCHANGED: {
+    fr: 'Ce calcul est celui du courrier préalable, qui annonçait {limit}. Modifiez-le pour expliquer le montant de {amount}.',
+    en: 'This is the calculation from the notice, which was for {limit}. Edit it to explain the amount of {amount}.',
+  },
   REPLY_AWAITED: {
     fr: 'Le bénéficiaire peut répondre jusqu’au {day}. Attendez sa réponse ou la fin de ce délai (code des relations entre le public et l’administration, art. L122-1).',
     en: 'The beneficiary can reply until {day}. Wait for the reply or for that date to pass (French Code of Relations between the Public and the Administration, art. L122-1).',

@@ -13,6 +13,7 @@ import { deMinimisCount } from '../calls/ceilings.rules.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import type { Application } from '../model/application.rules.ts';
+import { looksSupplied, suppliedAidNumber } from '../model/de-minimis.rules.ts';
 import { mayPay } from '../model/order.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import { stopUnlessMayTake } from '../model/rights.rules.ts';
@@ -104,13 +105,16 @@ async function lockAids(tx: Tx, hand: ActionContext, seen: readonly Aid[]): Prom
 export const markDeclared = aidsAction('de_minimis.declared', (hand, aids, { form }) => {
   const read = new FormReader<DeMinimisRefusal>(form);
   const day = read.day('day', hand.today);
-  const numbers = new Set<string | null>();
+  const numbers = new Set<string>();
   const rows = aids.map((aid) => {
     const { id, decision } = aid.award;
     if (day < decision.day) read.object('day', 'DAY_BEFORE', { day: decision.day });
     const field = numberField(aid);
-    const number = read.has(field) ? read.text(field, 60) : null;
-    if (number !== null && numbers.has(number)) read.object(field, 'AID_NUMBER_TAKEN');
+    const supplied = suppliedAidNumber(aid.award);
+    const untyped = field in form.values ? supplied : aid.number;
+    const number = read.has(field) ? read.text(field, 60) : untyped;
+    if (numbers.has(number) || (looksSupplied(number) && number !== supplied && number !== aid.number))
+      read.object(field, 'AID_NUMBER_TAKEN');
     numbers.add(number);
     return { application_id: id, declared_on: day, aid_number: number, cents: aid.cents, at: hand.ctx.now() };
   });

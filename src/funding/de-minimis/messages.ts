@@ -72,7 +72,14 @@ export const registerWords = {
   deadline: { fr: 'À déclarer au plus tard le', en: 'Declare by' },
   declaredOn: { fr: 'Date de la déclaration', en: 'Date declared' },
   aidNumber: { fr: 'Numéro de l’aide', en: 'Aid number' },
-  aidNumbers: { fr: 'Numéros attribués par le registre', en: 'Numbers assigned by the de minimis register' },
+  aidNumbers: {
+    fr: 'Aide déjà déclarée sous un autre numéro',
+    en: 'Aid already declared under another number',
+  },
+  aidNumbersHint: {
+    fr: 'L’autorité d’octroi numérote chaque aide (décret 2025-1361, art. 4). Laissez vide pour garder le numéro donné par Totem.',
+    en: 'The granting authority numbers each aid (decree 2025-1361, art. 4). Leave blank to keep the number that Totem gave it.',
+  },
   declaredFor: { fr: 'Montant déclaré : {amount}', en: 'Amount declared: {amount}' },
   actions: { fr: 'Actions', en: 'Actions' },
   mark: { fr: 'Marquer comme déclarée', en: 'Mark as declared' },
@@ -83,8 +90,8 @@ export const registerWords = {
   },
   unmark: { fr: 'Marquer comme non déclarée', en: 'Mark as not declared' },
   unmarkLead: {
-    fr: 'La date de la déclaration et le numéro de l’aide seront effacés dans Totem. Le registre n’est pas modifié.',
-    en: 'The date declared and the aid number will be removed from Totem. The register is not changed.',
+    fr: 'La date de la déclaration sera effacée dans Totem, ainsi que le numéro de l’aide si vous l’aviez saisi. Le registre n’est pas modifié.',
+    en: 'The date declared will be removed from Totem, and so will the aid number if you typed it in. The register is not changed.',
   },
   task: { fr: 'Déclarer les aides de minimis', en: 'Declare the de minimis aid' },
 } as const;

@@ -8,8 +8,8 @@ import type { Reading } from '../applications/list.component.tsx';
 import { applicationsOfUnits, countedWith } from '../applications/queries.ts';
 import { deMinimisCount, deMinimisOn } from '../calls/ceilings.rules.ts';
 import { type Application, isAward } from '../model/application.rules.ts';
-import { awardTotals } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
+import { aidAmount } from '../model/de-minimis.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { mayTake, oversees, withAnyMandate } from '../model/rights.rules.ts';
 import { differenceWords } from './messages.ts';
@@ -29,7 +29,7 @@ export async function deMinimisNotice({
   const w = inLang(differenceWords, lang);
   const other = count.higher && oversees(hand, count.higher.call.envelope) ? count.higher : null;
   const own = isAward(application)
-    ? awardTotals(application).committed
+    ? aidAmount(application)
     : (application.proposal?.cents ?? application.askedCents);
   const total = { amount: own + count.total + count.unexplained, limit: deMinimisOn(hand.today).limit };
   const sentences = [

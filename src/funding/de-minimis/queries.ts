@@ -1,7 +1,8 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import { among } from '#kit/db/parameters.ts';
 import type { Application } from '../model/application.rules.ts';
-import { type Aid, aidOf, isForRegister } from './rules.ts';
+import { isForRegister } from '../model/de-minimis.rules.ts';
+import { type Aid, aidOf } from './rules.ts';
 import type { DeMinimisTables } from './tables.ts';
 
 /** Those of these applications that belong in the de minimis register. */

@@ -16,6 +16,7 @@ import { rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames, selectionWords } from '../core/messages.ts';
 import { DoneNotice, selectionForm } from '../core/selection.page.tsx';
 import { isKnownByName, legalUnitOf, sirenOf } from '../model/beneficiary.rules.ts';
+import { suppliedAidNumber } from '../model/de-minimis.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { mayPay } from '../model/order.rules.ts';
 import { applicationPath, deMinimisPath, inBooks } from '../model/paths.rules.ts';
@@ -158,16 +159,12 @@ function columnsOf(
       head: names.state,
       value: (one) => one.state,
       choices: choicesOf(inLang(aidStateNames, lang)),
-      cell: ({ state, declaration }) => (
+      cell: ({ state, declaration, number }) => (
         <div>
           <span class="badge" data-tone={tones[state]}>
             {aidStateNames[state][lang]}
           </span>
-          {declaration && (
-            <p>
-              {[formatPartialDate(declaration.day, lang), declaration.aidNumber].filter(Boolean).join(', ')}
-            </p>
-          )}
+          <p>{declaration ? `${formatPartialDate(declaration.day, lang)}, ${number}` : number}</p>
           {declaration && state === 'changed' && (
             <p>{worded(registerWords.declaredFor, { amount: declaration.cents }, lang)}</p>
           )}
@@ -182,7 +179,7 @@ function columnsOf(
       value: (one) => one.declaration?.day ?? null,
       exportOnly: true,
     },
-    exported('numero', w.aidNumber, (one) => one.declaration?.aidNumber ?? null),
+    exported('numero', w.aidNumber, (one) => one.number),
     exported('version-nace', w.sectorVersion, (one) => sectors.get(legalUnitOf(one.award))?.version ?? null),
     {
       type: 'links',
@@ -210,9 +207,21 @@ export const markForm = selectionForm({
       title: w.mark,
       lead: w.markLead,
       button: selectionWords.save[lang],
+      before: (
+        <ul>
+          {aids.map((one) => (
+            <li key={one.award.id}>{`${nameOf(one)} (${formatAmount(one.cents, lang)}), ${one.number}`}</li>
+          ))}
+        </ul>
+      ),
       values: {
         day: days.size === 1 ? [...days][0] : null,
-        ...Object.fromEntries(aids.map((one) => [numberField(one), one.declaration?.aidNumber])),
+        ...Object.fromEntries(
+          aids.map((one) => [
+            numberField(one),
+            one.number === suppliedAidNumber(one.award) ? '' : one.number,
+          ]),
+        ),
       },
       questions: [
         { kind: 'day', name: 'day', label: w.declaredOn },
@@ -220,6 +229,8 @@ export const markForm = selectionForm({
           kind: 'group',
           name: 'numbers',
           label: w.aidNumbers,
+          hint: w.aidNumbersHint,
+          folded: true,
           questions: aids.map((one) => ({
             kind: 'text',
             name: numberField(one),

@@ -2,11 +2,11 @@ import { sha256 } from '#kit/base/ids.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import type { Cents } from '#kit/base/money.ts';
 import { addWorkingDays } from '#kit/dates/working-days.ts';
-import { type Application, type Award, isAward } from '../model/application.rules.ts';
-import { awardTotals } from '../model/application-state.rules.ts';
+import type { Award } from '../model/application.rules.ts';
+import { aidAmount, suppliedAidNumber } from '../model/de-minimis.rules.ts';
+import type { Entry } from '../model/entry.rules.ts';
 
-/** Aid granted from that day on is declared, within 20 working days (regulation (EU) 2023/2831, art. 6; décret 2025-1361). */
-const registerOpens = '2026-01-01';
+/** An aid is declared within 20 working days (regulation (EU) 2023/2831, art. 6; décret 2025-1361). */
 const workingDays = 20;
 
 export interface Declaration {
@@ -19,7 +19,9 @@ export interface Declaration {
 /** An award, as the de minimis register needs it. */
 export interface Aid {
   readonly award: Award;
-  /** Its current amount in the ledger. */
+  /** The one that it was declared under, or else Totem's. */
+  readonly number: string;
+  /** Its current amount in the ledger, less what was repaid. */
   readonly cents: Cents;
   readonly declaration: Declaration | null;
   /** `changed`: its amount is not the one that was declared. */
@@ -28,21 +30,20 @@ export interface Aid {
   readonly deadline: string | null;
 }
 
-export function isForRegister(application: Application): application is Award {
-  return (
-    isAward(application) && application.deMinimisCents !== null && application.decision.day >= registerOpens
-  );
-}
-
 const deadlineFrom = memoize((_award: Award, day: string) => addWorkingDays(day, workingDays));
 
-/** Null for an award that was cancelled before it was declared. */
+function changesAid({ instrument, recoveries }: Award, { id, kind, reverses }: Entry): boolean {
+  if (kind !== 'repayment') return kind === 'commitment' || kind === 'decommitment';
+  return instrument === 'grant' || recoveries.some((one) => one.entryIds.includes(reverses ?? id));
+}
+
+/** Null for an award that was cancelled or repaid before it was declared. */
 export function aidOf(award: Award, declaration: Declaration | null, today: string): Aid | null {
-  const cents = awardTotals(award).committed;
-  const aid = { award, cents, declaration };
+  const cents = aidAmount(award);
+  const aid = { award, cents, declaration, number: declaration?.aidNumber ?? suppliedAidNumber(award) };
   if (declaration?.cents === cents) return { ...aid, state: 'declared', deadline: null };
   if (declaration) {
-    const change = award.entries.findLast((one) => one.kind === 'commitment' || one.kind === 'decommitment');
+    const change = award.entries.findLast((one) => changesAid(award, one));
     return { ...aid, state: 'changed', deadline: deadlineFrom(award, (change ?? award.decision).day) };
   }
   const deadline = deadlineFrom(award, award.decision.day);

@@ -10,6 +10,7 @@ import { type Form, formOf } from '#kit/http/form.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import type { DocumentOptions } from '../agreements/content.actions.ts';
+import { withKnownDetails } from '../agreements/parties.queries.ts';
 import { countedTogether } from '../applications/queries.ts';
 import { planTerms } from '../applications/request.actions.ts';
 import { type StepResult, type StepScene, stepAction } from '../applications/step.actions.ts';
@@ -27,6 +28,16 @@ export interface Bulk {
   readonly lines: readonly Line[];
   readonly form: Form;
   readonly options: DocumentOptions;
+}
+
+/** The lines, with what is known of the parties to their agreements. */
+async function detailedLines({ ctx }: ActionContext, { lines, options }: Bulk): Promise<readonly Line[]> {
+  if (options.template.kind !== 'award') return lines;
+  const applications = await withKnownDetails(
+    ctx,
+    lines.map((one) => one.application),
+  );
+  return lines.map((line, rank) => ({ ...line, application: applications[rank] ?? line.application }));
 }
 
 function formWith(fields: Record<string, string>): Form {
@@ -124,7 +135,7 @@ export async function previewBulk(hand: ActionContext, bulk: Bulk): Promise<Prev
   const counted = countedTogether(ctx.db, applications);
   const lines: PreviewLine[] = [];
   let letter: DocumentContent | null = null;
-  for (const line of bulk.lines) {
+  for (const line of await detailedLines(hand, bulk)) {
     const { application, cents } = line;
     const row = { application_id: application.id, on_day: today, at: ctx.now() };
     const held = {
@@ -163,7 +174,7 @@ export async function decideBulk(
   const { kind } = bulk.options.template;
   const key = sha256(`${hand.viewer.acting?.id} ${kind} ${keyWithContent(sent)}`);
   const results = await Promise.all(
-    bulk.lines.map(async (line): Promise<RowResult> => {
+    (await detailedLines(hand, bulk)).map(async (line): Promise<RowResult> => {
       const { id } = line.application;
       // Proposing terms is open from the same states as a refusal, and to the same people as an award.
       const decide = stepAction(kind === 'award' ? 'propose' : 'refuse', (scene) =>

@@ -20,6 +20,7 @@ import { MailNotice } from '#people/parts.tsx';
 import { readDocumentOptions } from '../agreements/documents.actions.ts';
 import { documentQuestions } from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
+import { withKnownDetails } from '../agreements/parties.queries.ts';
 import { offeredTemplates } from '../agreements/queries.ts';
 import type { LetterKind, LetterTemplate } from '../agreements/template.rules.ts';
 import { applicationsList } from '../applications/lists.page.tsx';
@@ -112,7 +113,7 @@ async function loadSelection(visit: Visit, kind: LetterKind): Promise<Selection>
     query: asked.url.search,
     back: withParameters(list.path, queryParameters(readQuery(list, asked.url.searchParams))),
     lines: lines.filter((one) => mayTake(hand, one.application, 'award')),
-    open,
+    open: kind === 'award' ? await withKnownDetails(visit.ctx, open) : open,
     deMinimisWarning: kind === 'award' ? await selectionNotice(visit, open) : null,
     leftOut: others
       .slice(0, leftOutShown)
@@ -177,7 +178,7 @@ function questionsOf({ kind, open, templates }: Selection, lang: Lang): Question
       questions: open.map((one) => rowQuestion(kind, one, lang)),
     },
     ...(isAward && open.some(takesSimpleTerms) ? [termsQuestion(open, lang)] : []),
-    ...documentQuestions(kind, templates, lang),
+    ...documentQuestions(kind, templates, lang, open),
   ];
 }
 

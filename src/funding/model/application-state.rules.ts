@@ -3,6 +3,7 @@ import type { Cents } from '#kit/base/money.ts';
 import { type Balances, type Totals, totalsOf } from './accounts.rules.ts';
 import { pendingAmendment } from './amendment.rules.ts';
 import { type Application, isImported, type Report, type Tranche } from './application.rules.ts';
+import { hasOpenDebt } from './debt.rules.ts';
 import { balancesAfter, isStandingPayment, type Posting } from './entry.rules.ts';
 import { openRecovery, repaidByTranche } from './recovery.rules.ts';
 import type { MeasureName } from './results.rules.ts';
@@ -72,7 +73,7 @@ export function stateOf(application: Application): ApplicationState {
   if (agreedOn === null) return 'awarded';
   const needsNoReport =
     isImported(application) || acceptedReports(application).some((one) => one.kind === 'final');
-  return committed === paid && needsNoReport ? 'closed' : 'running';
+  return committed === paid && needsNoReport && !hasOpenDebt(application) ? 'closed' : 'running';
 }
 
 /** The state allows it, and there is something to do it to. */

@@ -5,6 +5,7 @@ import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import type { BankAccount } from './bank-account.rules.ts';
 import type { Call, Instrument, TrancheBasis } from './call.rules.ts';
 import type { Entry } from './entry.rules.ts';
+import type { Parties } from './parties.rules.ts';
 import type { ForeignReceipt } from './receipt.rules.ts';
 import type { Results } from './results.rules.ts';
 import type { SignedCopy } from './signed-copy.rules.ts';
@@ -181,6 +182,8 @@ export interface Amendment {
   readonly terms: Proposal;
   readonly holder: Holder;
   readonly before: { readonly terms: Proposal; readonly holder: Holder };
+  /** Null for a draft from before amendments named them. */
+  readonly parties: Parties | null;
   readonly reasons: string;
   readonly day: string;
   readonly at: string;
@@ -206,12 +209,15 @@ export interface Claim {
   readonly at: string;
 }
 
-/** A notice that paid money may be asked back, and what followed. Only its ledger entries are public. */
+/** A notice that paid money may be asked back, and what followed. `publicDebt` says what is public. */
 export interface Recovery {
   readonly id: string;
   readonly number: number;
   readonly cents: Cents;
   readonly grounds: string;
+  readonly calculation: string | null;
+  /** The overpayment when the notice was sent; null for a notice from before this was kept. */
+  readonly overpaidCents: Cents | null;
   readonly replyUntil: string;
   readonly day: string;
   readonly at: string;
@@ -229,6 +235,8 @@ export interface Recovery {
 /** An application with all that followed it. Lists go from the oldest. */
 export interface Application extends Request {
   readonly id: string;
+  /** Unique in the instance. */
+  readonly serial: number;
   /** In the version in force when it was submitted. */
   readonly call: Call;
   readonly organisationId: string;
@@ -263,6 +271,8 @@ export interface Application extends Request {
   readonly amendments: readonly Amendment[];
   readonly recoveries: readonly Recovery[];
   readonly insolvency: { readonly publishedOn: string | null; readonly declaredOn: string | null } | null;
+  /** Present after `withKnownDetails`, for the actions that write a letter or an agreement. */
+  readonly known?: { readonly parties: Parties; readonly declaredAidNumber: string | null };
 }
 
 /** An application that was granted: from then on it is public, save its answers, accounts, reports' texts, files and valuations. */

@@ -4,13 +4,16 @@ import type { Application, Claim, Recovery } from './application.rules.ts';
 
 export type RecoveryState = 'notified' | 'replied' | 'claimed' | 'repaid' | 'written_off' | 'abandoned';
 
+/** The days usually given to reply, and to repay. */
+export const usualDays = 30;
+
 export interface RecoveryNow extends Recovery {
   readonly state: RecoveryState;
   /** The last version. */
   readonly claim: Claim | null;
   readonly received: Cents;
   readonly writtenOff: Cents;
-  /** Of the claim; zero without one. */
+  /** Of the claim, or else of the notice. */
   readonly left: Cents;
 }
 
@@ -22,7 +25,7 @@ export function recoveriesNow({ recoveries, entries }: Application): RecoveryNow
       sumCents(standing.filter((one) => one.kind === kind).map((one) => one.cents));
     const claim = recovery.claims.at(-1) ?? null;
     const [received, writtenOff] = [total('repayment'), total('write_off')];
-    const left = claim && !recovery.abandonment ? claim.cents - received - writtenOff : 0n;
+    const left = recovery.abandonment ? 0n : (claim ?? recovery).cents - received - writtenOff;
     const figures = { ...recovery, claim, received, writtenOff, left };
     return { ...figures, state: recoveryState(figures) };
   });
@@ -30,14 +33,14 @@ export function recoveriesNow({ recoveries, entries }: Application): RecoveryNow
 
 function recoveryState(recovery: Omit<RecoveryNow, 'state'>): RecoveryState {
   if (recovery.abandonment) return 'abandoned';
-  if (!recovery.claim) return recovery.replies.length > 0 ? 'replied' : 'notified';
-  if (recovery.left > 0n) return 'claimed';
-  return recovery.writtenOff > 0n ? 'written_off' : 'repaid';
+  if (recovery.left === 0n) return recovery.writtenOff > 0n ? 'written_off' : 'repaid';
+  if (recovery.claim) return 'claimed';
+  return recovery.replies.length > 0 ? 'replied' : 'notified';
 }
 
 /** The oldest that is neither settled nor abandoned. */
 export function openRecovery(application: Application): RecoveryNow | null {
-  return recoveriesNow(application).find((one) => !one.abandonment && (!one.claim || one.left > 0n)) ?? null;
+  return recoveriesNow(application).find((one) => one.left > 0n) ?? null;
 }
 
 /** The recovery whose claim is not settled yet. */

@@ -89,13 +89,17 @@ export const measuresOf: Readonly<Record<Purpose, readonly MeasureName[]>> = {
 
 export const measureNames = Object.keys(measures) as MeasureName[];
 
+/** Those that the manager chose. An agreement binds the beneficiary to no other. */
+export function measuresChosen({ reportForm }: Pick<Call, 'reportForm'>): readonly MeasureName[] {
+  return measureNames.filter((name) => reportForm?.measures?.includes(name));
+}
+
 /** Those that the manager chose, or else those of the call's purpose. */
 export function measuresAsked({
   purpose,
   reportForm,
 }: Pick<Call, 'purpose' | 'reportForm'>): readonly MeasureName[] {
-  const chosen = reportForm?.measures;
-  return chosen ? measureNames.filter((name) => chosen.includes(name)) : measuresOf[purpose];
+  return reportForm?.measures ? measuresChosen({ reportForm }) : measuresOf[purpose];
 }
 
 /** Those that are asked today, and those that these reports gave before. */

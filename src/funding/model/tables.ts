@@ -8,6 +8,7 @@ import type { CallRules, Instrument, Purpose, TrancheBasis } from './call.rules.
 import type { DocumentContent, DocumentKind } from './document.rules.ts';
 import type { EntryKind } from './entry.rules.ts';
 import type { Axis, PaymentMethod, Standing } from './envelope.rules.ts';
+import type { Parties } from './parties.rules.ts';
 import type { Results } from './results.rules.ts';
 import type { CopyReview } from './signed-copy.rules.ts';
 
@@ -80,6 +81,7 @@ export type FundingTables = {
     at: Date;
   };
   'funding.application': Dated & {
+    serial: Defaulted<number>;
     call_version: Defaulted<number>;
     replies: Jsonb<Answers>;
     id: string;
@@ -178,6 +180,7 @@ export type FundingTables = {
   'funding.report_review': Dated & { report_id: string; outcome: 'accepted' | 'returned'; reasons: string };
   'funding.valuation': OfApplication & Ordered & { cents: bigint; method: string };
   'funding.amendment': OfApplication & {
+    parties: Jsonb<Parties> | null;
     proposal_id: string;
     reasons: string;
     organisation_id: string;
@@ -199,6 +202,8 @@ export type FundingTables = {
     number: number;
     cents: bigint;
     grounds: string;
+    calculation: string | null;
+    overpaid_cents: bigint | null;
     reply_until: string;
   };
   'funding.recovery_reply': Dated &

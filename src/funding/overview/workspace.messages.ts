@@ -26,6 +26,24 @@ export const decisionWords = {
   },
 } as const;
 
+/** For the manager, by the stage of a debt. */
+export const debtTaskWords = {
+  to_notify: { fr: 'Notifier un trop-perçu', en: 'Send notice of an overpayment' },
+  notified: {
+    fr: 'Suivre un recouvrement (réponse attendue)',
+    en: 'Follow up a recovery (awaiting a reply)',
+  },
+  replied: {
+    fr: 'Décider du recouvrement et du titre de recette (réponse reçue)',
+    en: 'Decide on the recovery and its claim (reply received)',
+  },
+  unanswered: {
+    fr: 'Décider du recouvrement et du titre de recette (délai de réponse écoulé)',
+    en: 'Decide on the recovery and its claim (time to reply ended)',
+  },
+  claimed: { fr: 'Suivre un remboursement attendu', en: 'Follow up an expected repayment' },
+} as const;
+
 export const taskWords = {
   credits: { fr: 'Ouvrir des crédits de paiement', en: 'Add payment appropriations' },
   authorisations: { fr: 'Compléter les autorisations d’engagement', en: 'Add commitment authorisations' },
@@ -34,14 +52,11 @@ export const taskWords = {
     en: 'Revise the terms or refuse the application',
   },
   late: { fr: 'Suivre un rapport en retard', en: 'Follow up a late report' },
-  repay: { fr: 'Rembourser le trop-perçu', en: 'Repay the overpayment' },
   payClaim: { fr: 'Rembourser la somme demandée', en: 'Repay the amount claimed' },
   voteAmendment: {
     fr: 'Faire voter puis approuver l’avenant',
     en: 'Put the amendment to a vote, then approve it',
   },
-  decideRecovery: { fr: 'Décider du recouvrement', en: 'Decide on the recovery' },
-  collect: { fr: 'Suivre un remboursement attendu', en: 'Follow up an expected repayment' },
   declareClaim: {
     fr: 'Déclarer la créance au mandataire judiciaire',
     en: 'File a claim in the insolvency proceedings',

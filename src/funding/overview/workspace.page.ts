@@ -11,7 +11,6 @@ import { stepTitles } from '../applications/messages.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { ownApplications } from '../applications/queries.ts';
 import { awardObstacle } from '../awards/obstacles.queries.ts';
-import { overpaid } from '../calls/ceilings.rules.ts';
 import { callWords } from '../calls/messages.ts';
 import { committeeWords } from '../committee/messages.ts';
 import { type CommitteeFile, committeeFiles, committeeOf } from '../committee/queries.ts';
@@ -35,6 +34,7 @@ import type { Call } from '../model/call.rules.ts';
 import { isPublished } from '../model/call.rules.ts';
 import { certificateStepPath, nextCertificateStep } from '../model/certificate.rules.ts';
 import { committeePath, mayConstitute } from '../model/committee.rules.ts';
+import { debtOf } from '../model/debt.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import {
   mayPay,
@@ -61,7 +61,7 @@ import { isSendable } from '../payments/pain-001.rules.ts';
 import { readPaymentObstacles } from '../payments/queries.ts';
 import { reconciledLines, selectStatements } from '../payments/statements.queries.ts';
 import { applyingTasks, intakeTasks } from './applying-tasks.page.ts';
-import { taskWords } from './workspace.messages.ts';
+import { debtTaskWords, taskWords } from './workspace.messages.ts';
 import { fundingChanges, fundingDecisions, fundingFigures, fundingTools } from './workspace-tools.page.ts';
 
 /** What waits for this person under the acting mandate. */
@@ -125,9 +125,6 @@ function applicantTasks({ today }: ActionContext, application: Application): Tas
     ...(isRejected ? [stepTask(application, 'sendCopy')] : []),
     ...(due && isOpenTo(application, 'report') ? [stepTask(application, 'report', due.day)] : []),
     ...holderTasks(application),
-    ...(overpaid(application) > 0n && !openRecovery(application)
-      ? [task(applicationPath(application.id), taskWords.repay, application)]
-      : []),
   ];
 }
 
@@ -146,7 +143,7 @@ function holderTasks(application: Application): Task[] {
 /** What the manager has to do about amendments, recoveries and insolvency. */
 function followUpTasks(application: Application, today: string): Task[] {
   const path = applicationPath(application.id);
-  const [recovery, deadlines] = [openRecovery(application), insolvencyDeadlines(application)];
+  const [debt, deadlines] = [debtOf(application, today), insolvencyDeadlines(application)];
   const tasks: Task[] = [];
   if (pendingAmendment(application)) {
     const needsVote = application.call.rules.demands.includes('committee');
@@ -156,9 +153,11 @@ function followUpTasks(application: Application, today: string): Task[] {
         : stepTask(application, 'approveAmendment'),
     );
   }
-  if (recovery?.claim) tasks.push(task(path, taskWords.collect, application, recovery.claim.dueOn));
-  else if (recovery && (recovery.state === 'replied' || today > recovery.replyUntil))
-    tasks.push(task(path, taskWords.decideRecovery, application));
+  if (debt) {
+    const target = debt.stage === 'to_notify' ? `${path}/${steps.notifyRecovery.noun}` : path;
+    const isWaiting = debt.stage === 'notified' || debt.stage === 'claimed';
+    tasks.push(task(target, debtTaskWords[debt.stage], application, isWaiting ? debt.until : null));
+  }
   if (deadlines) tasks.push(task(path, taskWords.declareClaim, application, deadlines.declareUntil));
   return tasks;
 }

@@ -1,38 +1,118 @@
 import { sql } from 'kysely';
+import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
+import type { MailAttachment } from '#people/writes.ts';
+import { agreementLang } from '../agreements/queries.ts';
+import type { News } from '../applications/notify.actions.ts';
 import { type StepScene, stepAction } from '../applications/step.actions.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
-import type { Application } from '../model/application.rules.ts';
+import { termsAsOf } from '../model/amendment.rules.ts';
+import { type Application, type Claim, isAward, type Recovery } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
+import { overpaymentOf, overpaymentToNotify } from '../model/debt.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
-import { openClaim, openRecovery, type RecoveryNow, recoveryVersion } from '../model/recovery.rules.ts';
-import { recoveryMails } from './messages.ts';
+import { managerOn } from '../model/envelope.rules.ts';
+import {
+  openClaim,
+  openRecovery,
+  type RecoveryNow,
+  recoveryVersion,
+  usualDays,
+} from '../model/recovery.rules.ts';
+import type { FundingTables } from '../model/tables.ts';
+import { claimDocument, claimFileName, noticeDocument, noticeFileName } from './documents.messages.ts';
+import { overpaymentText, recoveryMails } from './messages.ts';
 
 type Reader = FormReader<FundingRefusal>;
 
-/** The journal is public, and a recovery is not: all its steps have the same event. */
-const event = 'award.followed_up';
+/** The journal is public, and a recovery is not: all its steps have the event of any other private work on an application. */
+const event = 'application.examined';
+
+type Scene = Pick<StepScene, 'db' | 'application' | 'row'>;
+type Notice = Pick<Recovery, 'cents' | 'grounds' | 'calculation' | 'replyUntil'>;
+
+/** For the `rows` and the `news` of the step that sends a notice. */
+interface PlannedNotice {
+  readonly rows: { readonly recovery: readonly FundingTables['funding.recovery'][] };
+  readonly news: News;
+}
+
+function attached({ application, row }: Scene, name: string, document: PdfDocument): MailAttachment {
+  const issuerId = managerOn(application.call.envelope, row.on_day)?.organisationId ?? null;
+  return { name: `${name}.pdf`, content: JSON.stringify(document), issuerId, at: row.at.toISOString() };
+}
+
+function planNotice(scene: Scene, notice: Notice, lang: Lang): PlannedNotice {
+  const { application, row } = scene;
+  assert(isAward(application), 'only an award is paid');
+  const { cents, grounds, calculation, replyUntil } = notice;
+  const [id, number] = [newId(row.at), application.recoveries.length + 1];
+  const overpaidCents = overpaymentOf(application)?.cents ?? 0n;
+  const recovery: Recovery = {
+    ...notice,
+    ...{ id, number, overpaidCents, day: row.on_day, at: row.at.toISOString() },
+    ...{ replies: [], claims: [], abandonment: null, entryIds: [] },
+  };
+  const stored = {
+    id,
+    number,
+    cents,
+    grounds,
+    calculation,
+    overpaid_cents: overpaidCents,
+    reply_until: replyUntil,
+  };
+  return {
+    rows: { recovery: [{ ...row, ...stored }] },
+    news: {
+      to: ['applicant'],
+      says: recoveryMails.notified,
+      amount: cents,
+      day: replyUntil,
+      text: calculation ? `${grounds}\n\n${calculation}` : grounds,
+      attachment: attached(scene, noticeFileName(recovery), noticeDocument(application, recovery, lang)),
+    },
+  };
+}
+
+/**
+ * The notice of an overpayment, for the step that accepts a final report: `scene.application` has that report as accepted.
+ * Null when nothing is overpaid, or while another recovery is open: the manager gets a task once that one ends.
+ */
+export async function planOverpaymentNotice(
+  scene: Scene,
+  replyUntil: string = addDays(scene.row.on_day, usualDays),
+): Promise<PlannedNotice | null> {
+  const over = overpaymentToNotify(scene.application);
+  if (!over) return null;
+  const lang = await agreementLang(scene, scene.application.id);
+  return planNotice(scene, { cents: over.cents, replyUntil, ...overpaymentText(over, lang) }, lang);
+}
 
 /** Tells the beneficiary why money may be asked back, and until when they can reply. */
-export const notifyRecovery = stepAction('notifyRecovery', async ({ hand, form, application, row }) => {
+export const notifyRecovery = stepAction('notifyRecovery', async (scene) => {
+  const { hand, form, application } = scene;
   const read: Reader = new FormReader(form);
-  const [amount, day, grounds] = [read.amount('amount'), read.day('replyUntil'), read.text('grounds', 5000)];
+  const notice = {
+    cents: read.amount('amount'),
+    replyUntil: read.day('replyUntil'),
+    grounds: read.text('grounds', 5000),
+    calculation: read.has('calculation') ? read.text('calculation', 5000) : null,
+  };
   const limit = awardTotals(application).outstanding;
-  if (amount > limit) read.object('amount', 'OVER_OUTSTANDING', { amount, limit });
+  if (notice.cents > limit) read.object('amount', 'OVER_OUTSTANDING', { amount: notice.cents, limit });
   const earliest = addDays(hand.today, 1);
-  if (day < earliest) read.object('replyUntil', 'DAY_BEFORE', { day: earliest });
-  const number = application.recoveries.length + 1;
-  return read.result({
-    event,
-    rows: { recovery: [{ ...row, id: newId(row.at), number, cents: amount, grounds, reply_until: day }] },
-    news: { to: ['applicant'], says: recoveryMails.notified, amount, day, text: grounds },
-  });
+  if (notice.replyUntil < earliest) read.object('replyUntil', 'DAY_BEFORE', { day: earliest });
+  const typed = read.result(notice);
+  if (!typed.ok) return typed;
+  return ok({ event, ...planNotice(scene, notice, await agreementLang(scene, application.id)) });
 });
 
 /** The recovery that the form showed, with a reader that objects if it has changed since. */
@@ -91,16 +171,35 @@ export const issueClaim = stepAction('claim', async (scene) => {
   };
   const first = recovery.claims[0]?.day ?? on_day;
   if (claim.due_on < first) read.object('dueOn', 'DAY_BEFORE', { day: first });
+  const isSameCalculation = claim.calculation.replace(/\s/g, '') === recovery.calculation?.replace(/\s/g, '');
+  if (read.sound('amount') && amount < recovery.cents && isSameCalculation)
+    read.object('calculation', 'CALCULATION_UNCHANGED', { amount, limit: recovery.cents });
+  const typed = read.result(claim);
+  if (!typed.ok) return typed;
+  const replies = copied.map((said) => ({ id: newId(at), said, isCopied: true, day: on_day }));
+  const attachment = await claimAttachment(
+    scene,
+    { ...recovery, replies: [...recovery.replies, ...replies] },
+    { ...claim, dueOn: claim.due_on, day: on_day, at: at.toISOString() },
+  );
   const says = recovery.claim ? recoveryMails.corrected : recoveryMails.claimed;
-  return read.result({
+  return ok({
     event,
     rows: {
-      recovery_reply: copied.map((said) => ({ ...shared, id: newId(at), said, is_copied: true })),
+      recovery_reply: replies.map(({ id, said }) => ({ ...shared, id, said, is_copied: true })),
       recovery_claim: [claim],
     },
-    news: { to: ['applicant'], says, amount, day: claim.due_on, text: claim.reference },
+    news: { to: ['applicant'], says, amount, day: claim.due_on, text: claim.reference, attachment },
   });
 });
+
+async function claimAttachment(scene: Scene, recovery: Recovery, claim: Claim): Promise<MailAttachment> {
+  const { application } = scene;
+  assert(isAward(application), 'only an award is paid');
+  const lang = await agreementLang(scene, application.id);
+  const document = claimDocument(termsAsOf(application, recovery.day), recovery, claim, lang);
+  return attached(scene, claimFileName(recovery, claim), document);
+}
 
 /** Also withdraws a mistaken notice, or a claim on which nothing was received. */
 export const abandonRecovery = stepAction('abandonRecovery', async (scene) => {
@@ -127,7 +226,8 @@ export const noteInsolvency = stepAction('noteInsolvency', async ({ hand, form, 
 });
 
 /**
- * Sets a receipt or a write-off against the open claim, if the form's field `claim` asks for it. A grant is written off in no other way.
+ * Sets a receipt or a write-off against the open claim, or a receipt against the notice, if the form's field `claim` asks for it.
+ * A grant is written off in no other way.
  * `once` is the form's idempotency key, from which the entry's key is made.
  */
 export function setAgainstClaim(
@@ -139,7 +239,7 @@ export function setAgainstClaim(
   if (posting?.kind !== 'repayment' && posting?.kind !== 'write_off') return ok({});
   const asked = form.text('claim');
   if (asked === '' && (posting.kind === 'repayment' || application.instrument !== 'grant')) return ok({});
-  const recovery = openClaim(application);
+  const recovery = posting.kind === 'repayment' ? openRecovery(application) : openClaim(application);
   if (!recovery || (asked !== '' && asked !== recovery.id))
     return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
   if (posting.cents > recovery.left)

@@ -7,32 +7,32 @@ import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepWords } from '../applications/messages.ts';
-import { overpaid } from '../calls/ceilings.rules.ts';
 import { fundingWords } from '../core/messages.ts';
 import { typedAmount } from '../core/typed-amount.component.ts';
 import type { Application } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
-import { openClaim, openRecovery, recoveryVersion } from '../model/recovery.rules.ts';
-import { recoveryWords } from './messages.ts';
+import { overpaymentToNotify } from '../model/debt.rules.ts';
+import { openRecovery, recoveryVersion, usualDays } from '../model/recovery.rules.ts';
+import { overpaymentText, recoveryWords } from './messages.ts';
 import { RecoveryCard } from './section.component.tsx';
 
 type Page = FormContent & Pick<ActPage, 'before'>;
-
-/** Suggested for the reply and for the repayment. */
-const usualDays = 30;
 
 export function noticeForm({ visit, application }: Reading): Page {
   const { lang } = visit;
   const w = inLang(recoveryWords, lang);
   const hint = worded(stepWords.outstanding, { amount: awardTotals(application).outstanding }, lang);
+  const over = overpaymentToNotify(application);
   return {
     values: {
-      amount: typedAmount(overpaid(application) || null, lang),
+      ...(over && overpaymentText(over, lang)),
+      amount: typedAmount(over?.cents ?? null, lang),
       replyUntil: addDays(actionContextOf(visit).today, usualDays),
     },
     questions: [
       { kind: 'amount', name: 'amount', label: fundingWords.euros[lang], hint },
       { kind: 'long', name: 'grounds', label: w.grounds, hint: w.groundsHint },
+      { kind: 'long', name: 'calculation', label: w.calculation, lines: 4, optional: true },
       { kind: 'day', name: 'replyUntil', label: w.replyUntil },
     ],
   };
@@ -78,9 +78,9 @@ export function claimForm(reading: Reading): Page {
     ...aboutOpenRecovery(reading, [
       ...(claim ? [] : [reply]),
       { kind: 'text', name: 'reference', label: w.reference, width: 'medium' },
-      { kind: 'amount', name: 'amount', label: fundingWords.euros[lang] },
+      { kind: 'amount', name: 'amount', label: fundingWords.euros[lang], hint: w.lowerHint },
       { kind: 'long', name: 'grounds', label: w.decisionGrounds, hint: w.groundsHint },
-      { kind: 'long', name: 'calculation', label: w.calculation, lines: 3 },
+      { kind: 'long', name: 'calculation', label: w.calculation, lines: 5 },
       { kind: 'day', name: 'dueOn', label: w.dueOn },
       { kind: 'long', name: 'appeal', label: w.appeal, hint: w.appealHint, lines: 3 },
       { kind: 'text', name: 'capacity', label: w.capacity },
@@ -89,7 +89,7 @@ export function claimForm(reading: Reading): Page {
       reference: claim?.reference ?? '',
       amount: typedAmount((claim ?? recovery)?.cents ?? null, lang),
       grounds: (claim ?? recovery)?.grounds ?? '',
-      calculation: claim?.calculation ?? '',
+      calculation: (claim ?? recovery)?.calculation ?? '',
       dueOn: claim?.dueOn ?? addDays(actionContextOf(reading.visit).today, usualDays),
       appeal: claim?.appeal ?? w.usualAppeal,
       capacity: claim?.capacity ?? '',
@@ -109,20 +109,21 @@ export function insolvencyForm({ visit: { lang }, application: { insolvency } }:
   };
 }
 
-/** In the form of a return, the box that sets it against the open claim. */
+/** In the form of a return, the box that sets it against the open recovery. */
 export function claimQuestions(application: Application, lang: Lang): Question[] {
-  const recovery = openClaim(application);
+  const recovery = openRecovery(application);
   if (!recovery) return [];
-  const label = worded(
-    recoveryWords.againstClaim,
-    { text: recovery.claim.reference, amount: recovery.left },
-    lang,
-  );
-  return [{ kind: 'tick', name: 'claim', value: recovery.id, label, optional: true }];
+  const { id, claim, left: amount } = recovery;
+  const box = { kind: 'tick', name: 'claim', value: id, optional: true } as const;
+  if (claim)
+    return [{ ...box, label: worded(recoveryWords.againstClaim, { text: claim.reference, amount }, lang) }];
+  const hint = recoveryWords.againstNoticeHint[lang];
+  return [{ ...box, label: worded(recoveryWords.againstNotice, { amount }, lang), hint }];
 }
 
-/** That box starts ticked. */
+/** That box starts ticked, unless the money may be an instalment of a loan that nothing has been claimed of yet. */
 export function claimValues(application: Application): Record<string, string> {
-  const recovery = openClaim(application);
-  return recovery ? { kind: 'repayment', claim: recovery.id } : {};
+  const recovery = openRecovery(application);
+  const isExpected = recovery && (recovery.claim || application.instrument === 'grant');
+  return isExpected ? { kind: 'repayment', claim: recovery.id } : {};
 }

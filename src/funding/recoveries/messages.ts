@@ -1,3 +1,28 @@
+import type { Lang } from '#kit/base/i18n.ts';
+import { worded } from '#kit/http/objection.ts';
+import type { Overpayment } from '../model/debt.rules.ts';
+
+const overpaymentWords = {
+  grounds: {
+    fr: 'Les sommes versées dépassent l’aide due pour les dépenses retenues dans le rapport final, accepté le {day}. L’aide ne peut pas dépasser {share} de ces dépenses.',
+    en: 'The payments exceed the funding due for the costs accepted in the final report on {day}. The award may not exceed {share} of those costs.',
+  },
+  costs: { fr: 'Dépenses retenues : {amount}', en: 'Accepted costs: {amount}' },
+  due: {
+    fr: 'Aide due ({share} des dépenses retenues) : {amount}',
+    en: 'Funding due ({share} of the accepted costs): {amount}',
+  },
+  paid: { fr: 'Sommes versées et non remboursées : {amount}', en: 'Paid and not repaid: {amount}' },
+  cents: { fr: 'Trop-perçu : {amount}', en: 'Overpayment: {amount}' },
+} as const;
+
+export function overpaymentText(over: Overpayment, lang: Lang): { grounds: string; calculation: string } {
+  const lines = (['costs', 'due', 'paid', 'cents'] as const).map((name) =>
+    worded(overpaymentWords[name], { amount: over[name], share: over.share }, lang),
+  );
+  return { grounds: worded(overpaymentWords.grounds, over, lang), calculation: lines.join('\n') };
+}
+
 export const recoveryWords = {
   recoveries: { fr: 'Recouvrements', en: 'Recoveries' },
   none: {
@@ -94,6 +119,18 @@ export const recoveryWords = {
     fr: 'Déduire du titre de recette {text} (reste à recouvrer : {amount})',
     en: 'Deduct from claim {text} ({amount} left to recover)',
   },
+  againstNotice: {
+    fr: 'Déduire du remboursement envisagé ({amount})',
+    en: 'Deduct from the repayment being considered ({amount})',
+  },
+  againstNoticeHint: {
+    fr: 'Le bénéficiaire a remboursé sans attendre la décision. L’écriture et son motif sont publics.',
+    en: 'The beneficiary has repaid without waiting for the decision. The entry and its reason are public.',
+  },
+  lowerHint: {
+    fr: 'Vous pouvez demander moins que dans le courrier préalable. Modifiez alors le calcul. Pour ne rien demander, abandonnez le recouvrement.',
+    en: 'You can ask for less than the notice said. If you do, edit the calculation too. To ask for nothing, abandon the recovery.',
+  },
   publishedOn: { fr: 'Date de l’annonce au BODACC', en: 'Date of the BODACC notice' },
   publishedHint: {
     fr: 'Saisissez la date de publication, et non celle du jugement. Si la procédure a été signalée par erreur, effacez les deux dates.',
@@ -129,8 +166,8 @@ export const recoveryStateNames = {
 
 export const recoveryMails = {
   notified: {
-    fr: 'Le gestionnaire envisage de vous demander le remboursement de {amount}. Vous pouvez répondre jusqu’au {day} sur la page du dossier. Motifs : {text}',
-    en: 'The fund manager may ask you to repay {amount}. You can reply until {day} on the award’s page. Grounds: {text}',
+    fr: 'Le gestionnaire envisage de vous demander le remboursement de {amount}. Vous pouvez répondre jusqu’au {day} sur la page du dossier. Aucune décision n’est encore prise. Le courrier est joint à ce message.\n\nMotifs : {text}',
+    en: 'The fund manager may ask you to repay {amount}. You can reply until {day} on the award’s page. No decision has been made yet. The notice is attached.\n\nGrounds: {text}',
   },
   replied: {
     fr: 'Le bénéficiaire a envoyé ses observations sur le recouvrement.',

@@ -13,12 +13,11 @@ import type { Claim } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import {
   insolvencyDeadlines,
-  openClaim,
   openRecovery,
   type RecoveryNow,
   recoveriesNow,
 } from '../model/recovery.rules.ts';
-import { claimFileName, noticeFileName } from './documents.component.ts';
+import { claimFileName, noticeFileName } from './documents.messages.ts';
 import { recoveryStateNames, recoveryWords } from './messages.ts';
 
 export const recoverySteps = [
@@ -38,7 +37,7 @@ const tones = {
   abandoned: 'blank',
 };
 
-/** Never shown to the public, who read only the ledger entries. */
+/** Never shown to the public. */
 export function Recoveries(reading: Reading): VNode | null {
   const { application, reader, visit } = reading;
   const w = inLang(recoveryWords, visit.lang);
@@ -55,7 +54,7 @@ export function Recoveries(reading: Reading): VNode | null {
       {recoveries.length === 0 && <p class="muted">{w.none}</p>}
       <StepLinks
         {...reading}
-        among={openClaim(application) ? ['recover', ...recoverySteps] : recoverySteps}
+        among={openRecovery(application) ? ['recover', ...recoverySteps] : recoverySteps}
       />
       {recoveries.toReversed().map((one) => (
         <RecoveryCard key={one.id} {...reading} recovery={one} heading="h3" />
@@ -70,7 +69,7 @@ export function RecoveryNotice({ application, reader, visit: { lang } }: Reading
   if (reader === 'public' || !recovery) return null;
   const text = recovery.claim
     ? worded(recoveryWords.owed, { amount: recovery.left, day: recovery.claim.dueOn }, lang)
-    : worded(recoveryWords.considered, { amount: recovery.cents, day: recovery.replyUntil }, lang);
+    : worded(recoveryWords.considered, { amount: recovery.left, day: recovery.replyUntil }, lang);
   return (
     <Notice kind="warning" text={text}>
       <p>
@@ -114,6 +113,7 @@ export function RecoveryCard({ recovery, heading: Heading, ...reading }: CardPro
           {worded(recoveryWords.amountOn, { amount: recovery.cents, day: recovery.day }, lang)}
         </Fact>
         <TextFact term={w.grounds} text={recovery.grounds} />
+        {recovery.calculation && !claim && <TextFact term={w.calculation} text={recovery.calculation} />}
         <Fact term={w.replyUntil}>{formatPartialDate(recovery.replyUntil, lang)}</Fact>
         {recovery.replies.map(({ id, said, day, isCopied }) => (
           <Fact key={id} term={worded(recoveryWords[isCopied ? 'copiedOn' : 'repliedOn'], { day }, lang)}>
@@ -122,6 +122,9 @@ export function RecoveryCard({ recovery, heading: Heading, ...reading }: CardPro
           </Fact>
         ))}
         {claim && <ClaimFacts lang={lang} recovery={recovery} claim={claim} />}
+        {!claim && recovery.received > 0n && (
+          <Fact term={w.received}>{formatAmount(recovery.received, lang)}</Fact>
+        )}
         {abandonment && (
           <TextFact
             term={worded(recoveryWords.abandonedOn, { day: abandonment.day }, lang)}

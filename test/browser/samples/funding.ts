@@ -34,6 +34,7 @@ export const fundingSamples: Readonly<Record<string, string | null>> = {
   '/financements/dossiers/selection/retrait-refus':
     '/financements/dossiers/selection/retrait-refus?selection=tout',
   '/financements/dossiers/:id/retrait-refus': null,
+  '/financements/dossiers/:id/parties': `/financements/dossiers/${exampleId('application/equity')}/parties`,
   '/financements/dossiers/:id/reedition': `/financements/dossiers/${exampleId('application/equity')}/reedition`,
   '/financements/faits/:slug/ajout': '/financements/faits/ticket/ajout',
   '/financements/faits/:slug/modification': '/financements/faits/ticket/modification',

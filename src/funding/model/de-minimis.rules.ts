@@ -1,0 +1,43 @@
+import { type Cents, sumCents } from '#kit/base/money.ts';
+import { type Application, type Award, isAward } from './application.rules.ts';
+import { awardTotals } from './application-state.rules.ts';
+import { balancesAfter } from './entry.rules.ts';
+import { recoveriesNow } from './recovery.rules.ts';
+
+/** Aid granted from that day on is declared (regulation (EU) 2023/2831, art. 6; décret 2025-1361). */
+const registerOpens = '2026-01-01';
+
+export function isForRegister(application: Application): application is Award {
+  return (
+    isAward(application) && application.deMinimisCents !== null && application.decision.day >= registerOpens
+  );
+}
+
+/**
+ * The aid that the beneficiary gave back: any repayment of a grant, and what a recovery brought in of another instrument.
+ * A loan's instalments do not reduce the aid, and neither does a write-off.
+ */
+export function aidRepaid(application: Application): Cents {
+  return application.instrument === 'grant'
+    ? balancesAfter(application.entries).repaid
+    : sumCents(recoveriesNow(application).map((one) => one.received));
+}
+
+/** What counts against the ceiling and is declared: the award, less what was released or repaid. */
+export function aidAmount(award: Application): Cents {
+  return awardTotals(award).committed - aidRepaid(award);
+}
+
+/**
+ * The granting body numbers each aid in the register (décret 2025-1361, art. 4). No part can change once the aid is granted,
+ * and the database keeps the last one unique.
+ */
+export function suppliedAidNumber({ call, decision, serial }: Award): string {
+  const siren = call.envelope.funder.siret.slice(0, 9);
+  return `DM-${siren}-${decision.day.slice(0, 4)}-${String(serial).padStart(6, '0')}`;
+}
+
+/** Such a number belongs to the aid that Totem gave it to, or will. */
+export function looksSupplied(number: string): boolean {
+  return /^DM-\d{9}-\d{4}-\d{6,}$/i.test(number);
+}
