@@ -5,9 +5,12 @@ import { sql } from 'kysely';
 import { applicationsById } from '#funding/applications/queries.ts';
 import { sign } from '#funding/ledger/locking.queries.ts';
 import { insertEntries } from '#funding/ledger/record.actions.ts';
-import { entryEvent, type SignedPosting } from '#funding/model/entry.rules.ts';
+import { aidAmount } from '#funding/model/de-minimis.rules.ts';
+import { hasOpenDebt } from '#funding/model/debt.rules.ts';
+import { entryEvent, type SignedPosting, signedCents } from '#funding/model/entry.rules.ts';
 import { recoveriesNow } from '#funding/model/recovery.rules.ts';
 import { record } from '#journal/record.ts';
+import { sumCents } from '#kit/base/money.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { addDays } from '#kit/dates/calendar.ts';
@@ -87,30 +90,56 @@ export async function playAmendment(ctx: Ctx, chance: Chance, model: Model): Pro
   return 'amendment';
 }
 
-/** Claims money from the first award or corrects the claim, then sets one of the entries against it. */
+const noticeCents = 100n;
+
+/** Sends the first award a notice, claims the money or corrects the claim, then sets an entry against it. The claim may come later. */
 export async function playRecovery(ctx: Ctx, chance: Chance, model: Model): Promise<string[]> {
   const { awardId } = model.ids.tranches[0];
-  const { claims, linked } = model.recovery;
-  const cents = chance.pick([1, 25, 50, 100, 101]);
-  const notice = `insert into funding.recovery values ('${awardId}', '${awardId}', 1, 100, '', '2024-06-01', '2024-05-01', now());`;
-  const claimed = await write(
-    ctx,
-    `${claims.length === 0 ? notice : ''} insert into funding.recovery_claim
-    values ('${awardId}', ${claims.length + 1}, ${cents}, '', '', '', '', '', '2024-07-01', '2024-06-02', now());`,
-  );
-  assert.equal(claimed === 'done', cents <= 100 && cents >= model.settled(), `claim of ${cents}: ${claimed}`);
-  if (claimed === 'done') claims.push(BigInt(cents));
-  const limit = claims.at(-1);
+  const { claims, linked, isNotified } = model.recovery;
+  const notice = `insert into funding.recovery
+    values ('${awardId}', '${awardId}', 1, ${noticeCents}, '', '2024-06-01', '2024-05-01', now(), 'Calcul', ${noticeCents});`;
+  if (!isNotified) assert.equal(await write(ctx, notice), 'done');
+  model.recovery.isNotified = true;
+  const claimed = claims.length === 0 && chance.below(2) === 0 ? [] : [await playClaim(ctx, chance, model)];
+  const limit = claims.at(-1) ?? noticeCents;
   const free = model.list.filter(
     (one) => /repayment|write_off|interest/.test(one.kind) && !linked.has(one.id),
   );
-  if (limit === undefined || free.length === 0) return [claimed];
+  if (free.length === 0) return claimed;
   const entry = chance.pick(free);
   const answer = await write(ctx, `insert into funding.recovery_entry values ('${entry.id}', '${awardId}');`);
-  const fits = entry.awardId === awardId && entry.kind !== 'interest' && !entry.reverses;
+  const isOfKind = entry.kind === 'repayment' || (entry.kind === 'write_off' && claims.length > 0);
+  const fits = entry.awardId === awardId && isOfKind && !entry.reverses;
   assert.equal(answer === 'done', fits && model.settled(entry.id) <= limit, `${entry.kind}: ${answer}`);
   if (answer === 'done') linked.add(entry.id);
   const [award] = await applicationsById(ctx, [awardId]);
-  assert.equal(award && recoveriesNow(award)[0]?.left, limit - model.settled());
-  return [claimed, answer === 'done' ? 'receipt' : answer];
+  assert.ok(award);
+  assert.equal(recoveriesNow(award)[0]?.left, limit - model.settled());
+  assert.equal(hasOpenDebt(award), limit > model.settled());
+  const repaid = model.list.filter(
+    (one) =>
+      one.kind === 'repayment' &&
+      one.awardId === awardId &&
+      (award.instrument === 'grant' || linked.has(one.reverses ?? one.id)),
+  );
+  assert.equal(aidAmount(award), figures(model.list, awardId).committed - sumCents(repaid.map(signedCents)));
+  return [...claimed, answer === 'done' ? 'receipt' : answer];
+}
+
+async function playClaim(ctx: Ctx, chance: Chance, model: Model): Promise<string> {
+  const { awardId } = model.ids.tranches[0];
+  const { claims } = model.recovery;
+  const cents = chance.pick([1, 25, 50, 100, 101]);
+  const claimed = await write(
+    ctx,
+    `insert into funding.recovery_claim
+    values ('${awardId}', ${claims.length + 1}, ${cents}, '', '', '', '', '', '2024-07-01', '2024-06-02', now());`,
+  );
+  assert.equal(
+    claimed === 'done',
+    cents <= noticeCents && cents >= model.settled(),
+    `claim of ${cents}: ${claimed}`,
+  );
+  if (claimed === 'done') claims.push(BigInt(cents));
+  return claimed;
 }

@@ -41,7 +41,7 @@ interface Amendment {
 export class Model {
   readonly amendments: Amendment[] = [];
   /** Of the first award: the amount of each version of its claim, and the entries set against it. */
-  readonly recovery = { claims: [] as bigint[], linked: new Set<string>() };
+  readonly recovery = { isNotified: false, claims: [] as bigint[], linked: new Set<string>() };
   readonly list: Noted[] = [];
   readonly closed = new Map<string, string>();
   readonly approved = new Set<string>();

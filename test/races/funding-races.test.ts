@@ -14,7 +14,7 @@ import { findEnvelope } from '#funding/ledger/envelopes.queries.ts';
 import type { Application } from '#funding/model/application.rules.ts';
 import { sendOrders } from '#funding/payments/orders.actions.ts';
 import { sendableOrders } from '#funding/payments/queries.ts';
-import { issueClaim, notifyRecovery } from '#funding/recoveries/actions.ts';
+import { abandonRecovery, issueClaim, notifyRecovery } from '#funding/recoveries/actions.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { codesOf, crowdVerbs, fileCrowd, readyTo } from '../ledger/crowd.ts';
@@ -167,6 +167,25 @@ test('whole acts from two programs, each with its own lines, leave books that ve
         take(recordReturn, one, { ...receipt, bankReference: `R${rank}` }, from),
       );
       assert.deepEqual(await tally(receipts), { done: 1, OVER_CLAIM: 1 });
+    }
+  });
+
+  await t.test('a notice is repaid or abandoned, never both, and repayments never pass it', async () => {
+    const paid = await readyTo(ctx, 'pay', await fileCrowd(ctx, 6));
+    await tally(paid.map((one) => here.pay(one)));
+    const notice = { amount: '6', grounds: 'Essai', replyUntil: stage.day(30) };
+    await tally(paid.map((one) => take(notifyRecovery, one, notice)));
+    for (const [rank, one] of (await again(paid)).entries()) {
+      const id = `${one.recoveries[0]?.id}`;
+      const receipt = { kind: 'repayment', amount: '4', day: stage.day(0), act: 'Essai', claim: id };
+      const acts = [
+        () => take(recordReturn, one, { ...receipt, bankReference: 'R1' }),
+        () => take(recordReturn, one, { ...receipt, bankReference: 'R2' }, other.ctx),
+        () => take(abandonRecovery, one, { reasons: 'Essai', seen: `${id}/0/0` }, other.ctx),
+      ];
+      const { done, ...refused } = await tally((rank % 2 ? acts : acts.toReversed()).map((act) => act()));
+      assert.equal(done, 1);
+      assert.match(Object.keys(refused).sort().join(), /^(NOT_NOW,OVER_CLAIM|CHANGED_MEANWHILE)$/);
     }
   });
 
