@@ -133,3 +133,13 @@ test('a refused recipient, and a server that is not there, are errors', async ()
   const nowhere = smtpMailer('smtp://127.0.0.1:1', 'totem@example.org');
   await assert.rejects(nowhere.send({ to: 'a@example.org', subject: 's', text: 't' }), /ECONNREFUSED/);
 });
+
+test('an attachment leaves with its name, its media type and its bytes', async () => {
+  const content = Buffer.from('%PDF-1.7');
+  const attachments = [{ filename: 'lettre.pdf', content }];
+  const mail = { to: 'a@exemple.invalid', subject: 'Décision', text: 'Voici la lettre.', attachments };
+  await smtpMailer(`smtp://${host}`, 'Totem <totem@exemple.invalid>').send(mail);
+  const lines = taken.at(-1)?.lines ?? [];
+  assert.ok(lines.includes('Content-Type: application/pdf; name=lettre.pdf'));
+  assert.ok(lines.includes(content.toString('base64')));
+});
