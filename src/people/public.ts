@@ -2,6 +2,14 @@ export { isEmail } from '#kit/base/email.ts';
 export { formerNames } from './account/former-names.queries.ts';
 export { hiddenFromDemo, mayInvite } from './core/demo.queries.ts';
 export { isDemoAddress, isLoopbackUrl } from './core/demo.rules.ts';
+export {
+  findOrganisation,
+  findScope,
+  findScopeBySlug,
+  listOrganisations,
+  mainOrganisation,
+  type Organisation,
+} from './core/organisations.queries.ts';
 export { mayKeepMandate, peoplePermissions } from './core/permissions.ts';
 export { addressesOf, type PersonCard, personCards, personName } from './core/persons.queries.ts';
 export {
@@ -37,14 +45,6 @@ export {
   teamOf,
 } from './mandates/holders.queries.ts';
 export { findMandate, hasAdministrator, type MandateHeld } from './mandates/mandates.queries.ts';
-export {
-  findOrganisation,
-  findScope,
-  findScopeBySlug,
-  listOrganisations,
-  mainOrganisation,
-  type Organisation,
-} from './mandates/organisations.queries.ts';
 export type { SentMailing } from './outbox/mailing.rules.ts';
 export { type MessageState, messageStates } from './outbox/queries.ts';
 export { unsubscribedAmong } from './outbox/unsubscribe.queries.ts';

@@ -25,11 +25,11 @@ export const features: Readonly<Record<string, readonly string[]>> = {
 
   people: [
     'core',
+    'letterhead',
     'outbox',
     'mandates',
     'handover',
     'functions',
-    'letterhead',
     'sign-in',
     'passkeys',
     'oidc',

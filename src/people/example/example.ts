@@ -6,12 +6,12 @@ import { exampleId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { nobody, type Role, type Viewer } from '#kit/context/viewer.ts';
+import { listOrganisations } from '../core/organisations.queries.ts';
 import type { InstitutionalFunction, OrganisationKind } from '../core/roles.rules.ts';
 import type { FactSource } from '../core/tables.ts';
 import { saveEntry } from '../functions/actions.ts';
 import { grantMandates } from '../mandates/mandates.actions.ts';
 import { addOrganisation } from '../mandates/organisations.actions.ts';
-import { listOrganisations } from '../mandates/organisations.queries.ts';
 
 interface ExampleMandate {
   readonly key: string;

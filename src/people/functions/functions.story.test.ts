@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
+import { findOrganisation } from '../core/organisations.queries.ts';
 import { personName } from '../core/persons.queries.ts';
-import { findOrganisation } from '../mandates/organisations.queries.ts';
 import { listFunctions, listPublicRoles } from './queries.ts';
 
 story(

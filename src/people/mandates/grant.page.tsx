@@ -12,6 +12,7 @@ import { withMandate } from '#kit/http/with-mandate.ts';
 import { roleWithOrganisation } from '#kit/ui/organisation-name.ts';
 import { mayInvite } from '../core/demo.queries.ts';
 import { peopleWords } from '../core/messages.ts';
+import { listOrganisations, type Organisation } from '../core/organisations.queries.ts';
 import { keptRoles, listsMandatesOf, mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
 import { roleTitle } from '../core/roles.messages.ts';
 import { firstRoles, roleFits } from '../core/roles.rules.ts';
@@ -19,7 +20,6 @@ import { MailNotice } from '../outbox/mail-notice.component.tsx';
 import { type Granted, grantMandates } from './mandates.actions.ts';
 import { mandateRefusals, mandateWords } from './messages.ts';
 import { organisationChoices } from './organisations.component.ts';
-import { listOrganisations, type Organisation } from './organisations.queries.ts';
 import { type Position, readGrants } from './rules.ts';
 
 const boxesPerRoleMax = 3;

@@ -3,9 +3,9 @@ import { type AreaState, isRoleOffered } from '#kit/context/areas.ts';
 import type { Choice } from '#kit/forms/fields.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { organisationNameIn } from '#kit/ui/organisation-name.ts';
+import type { Organisation } from '../core/organisations.queries.ts';
 import { firstRoles, type OrganisationKind, organisationKinds } from '../core/roles.rules.ts';
 import { mandateWords } from './messages.ts';
-import type { Organisation } from './organisations.queries.ts';
 
 /** Organisations to choose among; those that share a name also show their kind. */
 export function organisationChoices(organisations: readonly Organisation[], lang: Lang): Choice[] {

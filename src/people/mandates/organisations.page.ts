@@ -10,13 +10,13 @@ import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { withMandate } from '#kit/http/with-mandate.ts';
 import { mayInvite } from '../core/demo.queries.ts';
+import { listOrganisations } from '../core/organisations.queries.ts';
 import { mayRename } from '../core/permissions.ts';
 import { firstRoles, organisationKinds } from '../core/roles.rules.ts';
 import type { Granted } from './mandates.actions.ts';
 import { mandateRefusals, mandateWords } from './messages.ts';
 import { addOrganisation, changeOrganisationName, type NewOrganisation } from './organisations.actions.ts';
 import { organisationChoices, organisationKindQuestion } from './organisations.component.ts';
-import { listOrganisations } from './organisations.queries.ts';
 import { organisationSlug } from './rules.ts';
 
 /** /mandats/organisation: adds an organisation, with its first person if one is named, then goes on to the mandates. */

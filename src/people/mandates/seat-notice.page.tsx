@@ -4,10 +4,10 @@ import { linkScope, scopedPath } from '#kit/context/scope.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { findScope } from '../core/organisations.queries.ts';
 import { peoplePermissions } from '../core/permissions.ts';
 import type { MandateHeld } from './mandates.queries.ts';
 import { mandateWords } from './messages.ts';
-import { findScope } from './organisations.queries.ts';
 
 /** Warns that ending these roles frees no seat. Only the assembly's secretariat records a departure, so only it gets the link. */
 export async function seatNotice(visit: Visit, rows: readonly MandateHeld[]): Promise<VNode | null> {

@@ -2,8 +2,8 @@ import { type RawBuilder, sql } from 'kysely';
 import { cached } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope, ScopeKind } from '#kit/context/scope.ts';
-import type { OrganisationKind } from '../core/roles.rules.ts';
-import type { PeopleTables } from '../core/tables.ts';
+import type { OrganisationKind } from './roles.rules.ts';
+import type { PeopleTables } from './tables.ts';
 
 export interface Organisation {
   readonly id: string;
