@@ -16,7 +16,7 @@ import { eventRoutes } from '#events/routes.ts';
 import { evidenceRoutes } from '#evidence/routes.ts';
 import { grantSignUps } from '#funding/applicants/sign-up.actions.ts';
 import { fundingHandover } from '#funding/applications/handover.queries.ts';
-import { grantCalls } from '#funding/jury/application.component.tsx';
+import { grantCalls } from '#funding/decisions/ranking.page.tsx';
 import { signUpLinksPath } from '#funding/model/paths.rules.ts';
 import { fundingFiles } from '#funding/overview/download.page.ts';
 import { whyVoteApprovesNothing } from '#funding/public.ts';

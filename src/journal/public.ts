@@ -1,3 +1,4 @@
+export { nextBatch } from './batch.rules.ts';
 export { cached } from './cache.queries.ts';
 export {
   type ChainedRow,

@@ -1,6 +1,6 @@
 import { lateFilingWords } from '#intake/parts.tsx';
 import { sharedJuryWords } from '#jury/parts.tsx';
-import { juryPath, ownApplicant } from '#jury/public.ts';
+import { decisionPath, juryPath, ownApplicant } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -130,7 +130,12 @@ async function managerActions(visit: Visit, call: Call): Promise<Crumb[]> {
     { path: `${path}/rapport`, label: reportFormWords.title[visit.lang] },
     { path: `${path}/modification`, label: w.correct },
     { path: `${path}/invitation`, label: w.invite },
-    ...(hasInterest ? [] : [{ path: juryPath(jury), label: sharedJuryWords.jury[visit.lang] }]),
+    ...(hasInterest
+      ? []
+      : [
+          { path: juryPath(jury), label: sharedJuryWords.jury[visit.lang] },
+          { path: decisionPath(jury), label: sharedJuryWords.deciding[visit.lang] },
+        ]),
     ...(call.closesOn === null
       ? []
       : [{ path: `${path}/depot-tardif`, label: lateFilingWords.title[visit.lang] }]),

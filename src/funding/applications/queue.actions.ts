@@ -2,6 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { Insertable } from 'kysely';
 import { contentHash } from '#journal/action.ts';
 import { onceConstraint } from '#journal/once.ts';
+import { nextBatch } from '#journal/public.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { type Accepted, recordTogether } from '#journal/record-together.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -19,7 +20,7 @@ import type { Application } from '../model/application.rules.ts';
 import { documentFileNames } from '../model/document.rules.ts';
 import { entryEvent, type SignedPosting } from '../model/entry.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
-import { type Held, holdApplications, legalUnitsOf } from './locking.queries.ts';
+import { type Held, holdApplications, legalUnitsOf, lockLegalUnits } from './locking.queries.ts';
 import { type Letter, readRecipients } from './notify.actions.ts';
 
 /** Each after those that it refers to. */
@@ -84,7 +85,7 @@ export interface Outcome {
 type Planned<Code extends string = string> = Result<Outcome, Objection<Code>>;
 
 /** Work on an application, planned from its state under the lock. */
-interface ApplicationJob<Code extends string = string> {
+export interface ApplicationJob<Code extends string = string> {
   readonly application: Application;
   /** Reads and never writes: it runs again if its batch is rolled back. */
   readonly plan: (held: Held) => Promise<Planned<Code>>;
@@ -144,6 +145,31 @@ const enqueue = recordTogether<Job, void, Batch, Outcome, Objection<string>>({
   reused: { field: null, code: 'KEY_REUSED' },
   full: { field: null, code: 'BUSY' },
 });
+
+/**
+ * Runs jobs in the caller's transaction instead of the queue, for a caller that may have to undo them all. It holds their envelopes,
+ * and journals the events that each job answers.
+ */
+export async function runJobs(
+  tx: Tx,
+  jobs: readonly ApplicationJob[],
+): Promise<Map<ApplicationJob, Awaited<Answer<string>>>> {
+  const line = jobs.map((job) => ({ job, act: { apart: legalUnitsOf(job.application) } }));
+  // All at once, since locks taken batch by batch would not be in everybody's order.
+  await lockLegalUnits(tx, [...new Set(line.flatMap((one) => one.act.apart))]);
+  const answers = new Map<ApplicationJob, Awaited<Answer<string>>>();
+  while (line.length > 0) {
+    const next = nextBatch(line).map((one) => one.job);
+    const batch = await planBatch(tx, null, next);
+    const accepted = next.flatMap((job) => {
+      const booked = bookJob(batch, job);
+      answers.set(job, booked.ok ? ok(booked.value.events) : booked);
+      return booked.ok ? booked.value.rows : [];
+    });
+    if (accepted.length > 0) await writeBatch(tx, accepted, batch);
+  }
+  return answers;
+}
 
 /** 1. Locks the envelope, or both envelopes of a transfer. */
 async function lockEnvelopes(tx: Tx, queueKey: string): Promise<void> {

@@ -14,7 +14,7 @@ import { applicationSubject } from '../model/paths.rules.ts';
 import { stopUnlessMayTake } from '../model/rights.rules.ts';
 import type { Held } from './locking.queries.ts';
 import type { News } from './notify.actions.ts';
-import { enqueueForApplication, type Outcome } from './queue.actions.ts';
+import { type ApplicationJob, enqueueForApplication, type Outcome } from './queue.actions.ts';
 
 /** What an act on an application comes to. */
 interface Decided
@@ -74,12 +74,29 @@ export function whyClosed({ decision }: Application, step: Step): Objection<Fund
 
 export type StepAction = ReturnType<typeof stepAction>;
 
+type StepWork = (scene: StepScene) => Promise<StepResult>;
+
 /** A verb of the table of steps: who may, from which state, its files, its entries and its message are seen to here, once. */
-export function stepAction(step: Step, work: (scene: StepScene) => Promise<StepResult>) {
+export function stepAction(step: Step, work: StepWork) {
   return async (hand: ActionContext, seen: Application, sent: Sent) => {
-    stopUnlessMayTake(hand, seen, step);
+    const { plan } = stepJob(step, work, hand, seen, sent);
     await storeFiles(hand.ctx, sent.files);
-    return enqueueForApplication<FundingRefusal>(hand, seen, sent, async (held) => {
+    return enqueueForApplication(hand, seen, sent, plan);
+  };
+}
+
+/** A step as a job for the envelope. Throws for whoever may not take it. */
+export function stepJob(
+  step: Step,
+  work: StepWork,
+  hand: ActionContext,
+  seen: Application,
+  sent: Sent,
+): ApplicationJob<FundingRefusal> {
+  stopUnlessMayTake(hand, seen, step);
+  return {
+    application: seen,
+    plan: async (held) => {
       if (!isOpenTo(held.application, step)) return refuse(whyClosed(held.application, step));
       if (held.application.version !== seen.version)
         return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
@@ -99,6 +116,6 @@ export function stepAction(step: Step, work: (scene: StepScene) => Promise<StepR
         await attachFiles(tx, sent.files, kept);
       };
       return ok(outcomeOf(hand, seen, sent, { ...decided, elsewhere }));
-    });
+    },
   };
 }

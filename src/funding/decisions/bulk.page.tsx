@@ -1,5 +1,4 @@
 import type { VNode } from 'preact';
-import { DocumentBlocks } from '#council/parts.tsx';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { formatAmount } from '#kit/base/money.ts';
@@ -7,7 +6,7 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
-import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Button } from '#kit/forms/form-spec.ts';
 import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import { type Objection, worded } from '#kit/http/objection.ts';
@@ -36,6 +35,7 @@ import { isOpenTo } from '../model/application-state.rules.ts';
 import { templatesPath } from '../model/paths.rules.ts';
 import { isInterested, manages, mayTake, withAnyMandate } from '../model/rights.rules.ts';
 import { decideBulk, faultText, type Preview, previewBulk } from './bulk.actions.ts';
+import { LetterPreview } from './letter.component.tsx';
 import { bulkRefusals, bulkWords, templateWords } from './messages.ts';
 import { Rows, type ShownRow } from './rows.component.tsx';
 import {
@@ -73,8 +73,6 @@ interface Previewed extends Preview {
   /** The person pressed the confirm button after changing an answer. */
   readonly isOutdated: boolean;
 }
-
-type Refusal = Objection<keyof typeof bulkRefusals | FieldRefusal>;
 
 /** Selecting a whole list leaves out every application that was ever decided. */
 const leftOutShown = 50;
@@ -137,7 +135,7 @@ function rowQuestion(kind: LetterKind, application: Application, lang: Lang): Qu
   return { ...field, kind: 'amount', hint: `${w.asked(formatAmount(askedCents, lang))}${proposed}` };
 }
 
-function termsQuestion(open: readonly Application[], lang: Lang): Question {
+export function termsQuestion(open: readonly Application[], lang: Lang): Question {
   const w = inLang(bulkWords, lang);
   const schedules = open.filter(takesSimpleTerms).map(scheduleOf);
   const sentences = new Set(
@@ -189,17 +187,13 @@ function PreviewSection({ visit, preview }: { readonly visit: Visit; readonly pr
   return (
     <>
       <Notice kind={isOutdated ? 'warning' : 'info'} role="status" text={isOutdated ? w.changed : w.notYet} />
+      {preview.shortfalls.map((one) => (
+        <Notice key={one.text} kind="error" text={worded(bulkRefusals.SHORTFALL, one, visit.lang)} />
+      ))}
       <h2>{w.preview}</h2>
       <Rows visit={visit} caption={w.blocked(blocked.length)} note={w.blockedNote} rows={blocked} />
       <Rows visit={visit} caption={w.ready(ready.length)} rows={ready} />
-      {letter && (
-        <section>
-          <h2>{w.firstLetter}</h2>
-          <div class="panel" lang={letter.lang}>
-            <DocumentBlocks blocks={[{ kind: 'facts', rows: letter.meta }, ...letter.blocks]} />
-          </div>
-        </section>
-      )}
+      <LetterPreview title={w.firstLetter} letter={letter} />
       <h2>{w.settings}</h2>
     </>
   );
@@ -209,10 +203,12 @@ function buttonsOf(kind: LetterKind, preview: Previewed | null, lang: Lang): But
   const w = inLang(bulkWords, lang);
   if (!preview) return [{ label: w.preview }];
   const label = kind === 'award' ? w.confirmAward : w.confirmRefusal;
+  const [short] = preview.shortfalls;
+  const blocked = preview.letter ? short && worded(bulkRefusals.SHORTFALL, short, lang) : w.noneReady;
   // Enter presses the first button, which decides nothing.
   return [
     { label: w.previewAgain, kind: 'secondary' },
-    { label, name: 'confirm', value: preview.hash, blocked: preview.letter ? undefined : w.noneReady },
+    { label, name: 'confirm', value: preview.hash, blocked },
   ];
 }
 
@@ -261,7 +257,7 @@ async function previewOrDecide(
   visit: Visit,
   selection: Selection,
   sent: Sent,
-): Promise<Result<string | Previewed, Refusal>> {
+): Promise<Result<string | Previewed, Objection>> {
   const hand = actionContextOf(visit);
   const { kind, lines, open } = selection;
   const { form } = sent;
@@ -271,7 +267,7 @@ async function previewOrDecide(
   const obstacle = obstacleOf(lines.length);
   if (obstacle) return refuse(obstacle);
   if (!typed.ok || !options.ok)
-    return refuse<Refusal>(...(typed.ok ? [] : typed.refusals), ...(options.ok ? [] : options.refusals));
+    return refuse<Objection>(...(typed.ok ? [] : typed.refusals), ...(options.ok ? [] : options.refusals));
   // The fields of every line, so that a row that somebody else has just decided does not outdate the preview.
   const shown = lines.map((one) => one.application);
   const names = ['advance', 'onSignature', 'dueOn', 'condition', 'finalReportOn', 'eligible'].concat(
@@ -291,7 +287,7 @@ function screensOf(
   load: (visit: Visit) => Promise<Selection>,
   preview: Previewed | null,
 ): ActScreens {
-  return actScreens({
+  return actScreens<Selection, string, string | Previewed>({
     refusals: bulkRefusals,
     load,
     page: (visit, selection) => bulkPage(visit, selection, preview),

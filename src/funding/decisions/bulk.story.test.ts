@@ -41,9 +41,10 @@ story(
     says(
       preview,
       200,
-      w.ready.fr(499),
-      '24 980 €',
-      w.blocked.fr(1),
+      w.ready.fr(498),
+      '24 930 €',
+      w.blocked.fr(2),
+      '300 030 €',
       'dépasse le montant demandé',
       'vous est attribuée',
     );

@@ -125,6 +125,10 @@ export const bulkRefusals = {
     fr: 'Saisissez une avance inférieure à 100 %.',
     en: 'Enter an advance of less than 100%.',
   },
+  SHORTFALL: {
+    fr: 'Il manque {amount} dans l’enveloppe « {text} ». Aucune aide n’est attribuée. Réduisez des montants ou retenez moins de dossiers.',
+    en: 'The budget “{text}” is short of {amount}. No award is made. Reduce some amounts or choose fewer applications.',
+  },
   NONE_SELECTED: {
     fr: 'Aucun dossier de cette sélection n’est en attente de décision. Revenez à la liste et cochez des dossiers en attente de décision.',
     en: 'There is nothing to decide in this selection. Go back to the list and tick applications that are awaiting a decision.',
@@ -133,6 +137,29 @@ export const bulkRefusals = {
     fr: 'Vous pouvez traiter {text} dossiers à la fois. Filtrez la liste.',
     en: 'You can process up to {text} applications at a time. Filter the list to select fewer.',
   },
+} as const;
+
+export const rankingWords = {
+  awardReasons: { fr: 'Motifs des attributions', en: 'Reasons for the awards' },
+  awardReasonsHint: {
+    fr: 'À remplir s’il y a des attributions. Ils deviennent publics, avec les conditions de chaque aide.',
+    en: 'Needed if you award any. They become public, with the terms of each award.',
+  },
+  refusalTemplate: { fr: 'Modèle de la lettre de refus', en: 'Template for the refusal letter' },
+  award: { fr: 'Première lettre d’attribution', en: 'First award letter' },
+  refusal: { fr: 'Première lettre de refus', en: 'First refusal letter' },
+  cost: { fr: 'Coût du projet : {amount}.', en: 'Project cost: {amount}.' },
+  rateMax: { fr: 'Taux maximal : {share}.', en: 'Maximum rate: {share}.' },
+  cap: { fr: 'Plafond : {limit}.', en: 'Ceiling: {limit}.' },
+  deMinimis: {
+    fr: 'De minimis : {amount} déjà reçus, sur {limit}.',
+    en: 'De minimis: {amount} already received, out of {limit}.',
+  },
+  waitlisted: {
+    fr: 'Votre demande est placée en liste d’attente. Elle n’est ni retenue ni refusée. Vous recevrez un message dès qu’une décision sera prise.',
+    en: 'Your application is on the waiting list. It has been neither accepted nor refused. You will get a message as soon as a decision is made.',
+  },
+  task: { fr: 'Examiner la liste d’attente', en: 'Review the waiting list' },
 } as const;
 
 export const templateWords = {

@@ -42,7 +42,7 @@ export async function filedApplication(
 }
 
 /** Grant calls, for the jury. */
-export const grantCalls: CallKind = {
+export const assessedCalls: CallKind = {
   key: juryKind,
   calls: async (ctx) => (await publishedCalls(ctx)).map((call) => juryCallOf(call, ctx.now())),
   show: async (visit, id, filePath) =>

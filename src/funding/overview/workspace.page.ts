@@ -61,6 +61,7 @@ import { isSendable } from '../payments/pain-001.rules.ts';
 import { readPaymentObstacles } from '../payments/queries.ts';
 import { reconciledLines, selectStatements } from '../payments/statements.queries.ts';
 import { applyingTasks, intakeTasks } from './applying-tasks.page.ts';
+import { waitingListTasks } from './waiting-tasks.page.ts';
 import { debtTaskWords, taskWords } from './workspace.messages.ts';
 import { fundingChanges, fundingDecisions, fundingFigures, fundingTools } from './workspace-tools.page.ts';
 
@@ -85,6 +86,7 @@ export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
   tasks.push(
     ...(await intakeTasks(hand, calls, examined)),
     ...(await envelopeTasks(hand, envelopes, calls)),
+    ...(await waitingListTasks(hand, calls, applications)),
     ...(await paymentTasks(hand, envelopes, examined)),
     ...(await declarationTasks(hand, examined)),
   );

@@ -56,6 +56,9 @@ export interface Sheet extends Managed {
 
 type Refusal = FormRefusal<string>;
 
+const fieldOf = (refusal: Refusal): string | null =>
+  typeof refusal === 'string' ? null : (refusal.field ?? null);
+
 function chosenOf({ limit }: Deciding, { id, size }: PlannedRow): Chosen {
   return { id, cents: limit?.unit === 'cents' ? size : null };
 }
@@ -171,7 +174,11 @@ export async function submitSheet(
   if (step === 'recompute' || step === 'redraw' || !typed.ok) return typed;
   const obstacles = obstaclesOf(sheet, round);
   const previewed = (await deciding.preview?.(round)) ?? ok({});
-  if (!previewed.ok) obstacles.push(...previewed.refusals.map((one) => withSentence(visit, deciding, one)));
+  const faulty = new Set(obstacles.map(fieldOf));
+  const others = previewed.ok
+    ? []
+    : previewed.refusals.filter((one) => !fieldOf(one) || !faulty.has(fieldOf(one)));
+  obstacles.push(...others.map((one) => withSentence(visit, deciding, one)));
   if (!previewed.ok || obstacles.length > 0) return refuse(...obstacles);
   const hash = answersHash(sent, previewed.value);
   const waiting = waitingListOf(rows, form, deciding.limit, totalOf(rows));

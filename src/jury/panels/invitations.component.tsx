@@ -36,13 +36,16 @@ interface Props {
   readonly jurors: readonly { readonly id: string; readonly label: string }[];
 }
 
-export function InvitedNotice({ visit: { url, lang }, jurors }: Props): VNode | null {
+export function InvitedNotice({ visit: { url, lang, site }, jurors }: Props): VNode | null {
   const count = url.searchParams.get('invites') ?? '';
   if (!/^\d{1,3}$/.test(count)) return null;
   const ids = new Set(url.searchParams.getAll('doublon'));
   const twice = jurors.filter((one) => ids.has(one.id)).map((one) => one.label);
   return (
-    <Notice kind="success" text={worded(juryWords.invited, { text: count }, lang)}>
+    <Notice
+      kind="success"
+      text={worded(juryWords[site.mail === 'none' ? 'added' : 'invited'], { text: count }, lang)}
+    >
       {twice.length > 0 && <p>{worded(juryWords.duplicates, { text: twice.join(', ') }, lang)}</p>}
     </Notice>
   );

@@ -6,6 +6,14 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 /** How long a juror's link works. */
 export const linkDays = 60;
 
+export interface IssuedLink {
+  /** The juror's. */
+  readonly id: string;
+  readonly name: string | null;
+  readonly email: string;
+  readonly token: string;
+}
+
 const openings = {
   invitation: {
     subject: { fr: 'Invitation au jury', en: 'Invitation to the jury' },

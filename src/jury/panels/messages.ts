@@ -18,6 +18,10 @@ export const juryWords = {
   },
   invite: { fr: 'Envoyer les invitations', en: 'Send the invitations' },
   invited: { fr: 'Invitations envoyées : {text}.', en: 'Invitations sent: {text}.' },
+  added: {
+    fr: 'Jurés ajoutés : {text}. Aucun courriel n’est parti.',
+    en: 'Jurors added: {text}. No email was sent.',
+  },
   duplicates: {
     fr: 'En double ou déjà dans le jury, sans seconde invitation : {text}.',
     en: 'Listed twice or already on the jury, so not invited again: {text}.',

@@ -15,13 +15,28 @@ import {
   keyOf,
   tasksByJuror,
 } from '../model/jury.rules.ts';
-import { jurorMail, linkDays, type MailKind } from './mail.rules.ts';
+import { type IssuedLink, jurorMail, linkDays, type MailKind } from './mail.rules.ts';
 import { type PlanMode, planOf } from './plan.rules.ts';
 
 export interface Moment {
   readonly at: Date;
   /** Null while the example is loaded, which writes to nobody. */
   readonly publicUrl: string | null;
+}
+
+const expiryOf = (at: Date): Date => new Date(at.getTime() + linkDays * 86_400_000);
+
+/** A new link for each of these jurors who has an address. */
+export async function issueLinks(tx: Tx, at: Date, jurors: readonly Juror[]): Promise<IssuedLink[]> {
+  const links = jurors.flatMap(({ id, name, email }) =>
+    email === null ? [] : [{ id, name, email, token: newSecret() }],
+  );
+  await sql`insert into jury.link (token_hash, juror_id, expires_at)
+    select *, ${expiryOf(at)}::timestamptz
+    from unnest(${links.map((one) => sha256(one.token))}::text[], ${links.map((one) => one.id)}::uuid[])`.execute(
+    tx,
+  );
+  return links;
 }
 
 /** Mails each of these jurors a new link. Their earlier links keep working until they expire. */
@@ -32,14 +47,8 @@ export async function mailJurors(
   kind: MailKind,
   jurors: readonly Juror[],
 ): Promise<void> {
-  const sent = jurors.flatMap(({ id, email }) => (email === null ? [] : [{ id, email, token: newSecret() }]));
-  if (publicUrl === null || sent.length === 0) return;
-  const usefulUntil = new Date(at.getTime() + linkDays * 86_400_000);
-  await sql`insert into jury.link (token_hash, juror_id, expires_at)
-    select *, ${usefulUntil}::timestamptz
-    from unnest(${sent.map((one) => sha256(one.token))}::text[], ${sent.map((one) => one.id)}::uuid[])`.execute(
-    tx,
-  );
+  if (publicUrl === null || jurors.length === 0) return;
+  const [sent, usefulUntil] = [await issueLinks(tx, at, jurors), expiryOf(at)];
   const tasksOf = tasksByJuror(jury);
   const { call, panel } = jury;
   const messages = sent.map(({ id, email, token }) => {

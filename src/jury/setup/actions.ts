@@ -21,10 +21,11 @@ import {
 } from '../model/jury.rules.ts';
 import { type Invited, jurorsMax, type PastedAddresses } from '../panels/addresses.rules.ts';
 import { readEmployer } from '../panels/employer.rules.ts';
+import type { IssuedLink } from '../panels/mail.rules.ts';
 import type { PlanMode } from '../panels/plan.rules.ts';
 import { lockJury, readJury } from '../panels/queries.ts';
 import type { Settings } from '../panels/settings.rules.ts';
-import { mailJurors, updateAssignments } from '../panels/writes.ts';
+import { issueLinks, mailJurors, updateAssignments } from '../panels/writes.ts';
 
 type Done<T = null> = Promise<Result<T, Objection>>;
 
@@ -169,6 +170,16 @@ export function remind(asked: Submission): Done<number> {
     await sql`update jury.juror set reminded_on = ${asked.today} where ${among('id', ids)}`.execute(tx);
     await mailJurors(tx, { at: asked.ctx.now(), publicUrl: asked.publicUrl }, jury, 'reminder', due);
     return ok(due.length);
+  });
+}
+
+/** For an instance that sends no mail: a new link for the juror named, or else for all. It can be asked again with the same form. */
+export function handOutLinks(asked: Submission): Done<IssuedLink[]> {
+  const repeatable = { ...asked, sent: { ...asked.sent, once: newId(asked.ctx.now()) } };
+  return onJury<IssuedLink[]>(repeatable, 'jury.links_downloaded', async (tx, jury) => {
+    const named = asked.sent.form.text('juror');
+    const jurors = activeJurors(jury).filter((one) => named === '' || one.id === named);
+    return jurors.length === 0 ? jurorGone : ok(await issueLinks(tx, asked.ctx.now(), jurors));
   });
 }
 

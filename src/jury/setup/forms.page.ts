@@ -1,18 +1,21 @@
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { toCsv } from '#kit/formats/csv.ts';
 import { type DeclaredForm, declareForm, type Sent } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { FormSpec } from '#kit/forms/form-spec.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { csvDownload } from '#kit/http/answers.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import { found } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { type CallKind, juryPath } from '../model/call.rules.ts';
+import { type CallKind, jurorPath, juryPath } from '../model/call.rules.ts';
 import { activeJurors } from '../model/jury.rules.ts';
 import { type Managed, managedCall } from '../panels/access.page.ts';
 import type { Invited } from '../panels/addresses.rules.ts';
 import { invitedQuery, jurorsQuestion, readInvitees } from '../panels/invitations.component.tsx';
+import type { IssuedLink } from '../panels/mail.rules.ts';
 import { addressRefusals, juryWords, sirenRefusal } from '../panels/messages.ts';
 import { readSettings, type Settings, settingsValues } from '../panels/settings.rules.ts';
 import {
@@ -20,6 +23,7 @@ import {
   completeAssignments,
   correctJuror,
   correctSettings,
+  handOutLinks,
   remind,
   removeJuror,
   type Submission,
@@ -38,6 +42,8 @@ interface ManagerForm<Done> {
   act(asked: Submission, visit: Visit): Promise<Result<Done, Objection>>;
   /** The query that confirms it on the jury's page. */
   query?(done: Done): string;
+  /** Answered instead of that page. */
+  file?(done: Done, visit: Visit): Response;
 }
 
 export const managerRefusals = { ...setupRefusals, ...addressRefusals, ...sirenRefusal };
@@ -192,6 +198,27 @@ const reminder: ManagerForm<number> = {
   query: (count) => `?rappels=${count}`,
 };
 
+/** Whoever holds a link can score as its juror, so the manager gets them only where no mail can carry them. */
+const links: ManagerForm<IssuedLink[]> = {
+  form: (lang, { jurorId }) => ({
+    button: { label: setupWords[jurorId ? 'downloadLink' : 'downloadLinks'][lang], kind: 'secondary' },
+    data: { turbo: 'false' },
+  }),
+  act: (asked, { site }) => {
+    if (site.mail !== 'none') throw new Stop('FORBIDDEN');
+    return handOutLinks(asked);
+  },
+  file: (issued, { lang, site }) => {
+    const heads = [setupWords.name, setupWords.email, setupWords.link].map((one) => one[lang]);
+    const rows = issued.map(({ name, email, token }) => [
+      name,
+      email,
+      site.publicUrl + addressIn(lang, jurorPath(token)),
+    ]);
+    return csvDownload(toCsv(heads, rows), 'liens.csv');
+  },
+};
+
 function button(label: 'close' | 'reopen' | 'assign', act: ManagerForm<null>['act']): ManagerForm<null> {
   return { form: (lang) => ({ button: { label: setupWords[label][lang], kind: 'secondary' } }), act };
 }
@@ -210,7 +237,8 @@ export function managerForms(kinds: readonly CallKind[]) {
         hidden: { act, ...(shown.jurorId && { juror: shown.jurorId }) },
       }),
       act: (visit, shown, sent) => one.act(submissionOf(visit, shown, sent), visit),
-      next: (done, _visit, { call }) => juryPath(call) + (one.query?.(done) ?? '?fait=1'),
+      next: (done, visit, { call }) =>
+        one.file?.(done, visit) ?? juryPath(call) + (one.query?.(done) ?? '?fait=1'),
       refusals: managerRefusals,
       reloads: true,
       back: (_visit, { call }) => juryPath(call),
@@ -221,6 +249,7 @@ export function managerForms(kinds: readonly CallKind[]) {
     add: declared('add', add),
     remove: declared('remove', remove),
     correct: declared('correct', correct),
+    links: declared('links', links),
     remind: declared('remind', reminder),
     close: declared(
       'close',

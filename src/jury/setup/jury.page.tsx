@@ -9,7 +9,6 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { MailNotice } from '#people/parts.tsx';
 import {
   criteriaOf,
   currentAssignments,
@@ -48,11 +47,17 @@ function progressOf({ lang }: Visit, tasks: readonly Task[]): string {
   return rankingWords.outOf[lang](tasks.filter((one) => !isPending(one)).length, tasks.length);
 }
 
+/** Without mail, the manager downloads the links that a reminder would carry. */
+function reminderOf({ site }: Visit, forms: ManagerForms): ManagerForms['remind']['Form'] {
+  return forms[site.mail === 'none' ? 'links' : 'remind'].Form;
+}
+
 function JurorActions({ visit, jury, forms, juror }: Props & { readonly juror: Juror }): VNode {
   const row = { visit, thing: { call: jury.call, jury, jurorId: juror.id }, about: jurorName(juror) };
+  const Reminder = reminderOf(visit, forms);
   return (
     <div class="jury-actions">
-      {juror.email !== null && jury.panel.closedAt === null && <forms.remind.Form {...row} />}
+      {juror.email !== null && jury.panel.closedAt === null && <Reminder {...row} />}
       {juror.email !== null && <forms.correct.Form {...row} />}
       <forms.remove.Form {...row} />
     </div>
@@ -138,7 +143,7 @@ function Notices({ visit, jury, forms }: Props): VNode {
   const canAssign = closedAt === null && planOf(jury, 'complete').added.length > 0;
   return (
     <>
-      {visit.site.mail === 'none' && <MailNotice visit={visit} />}
+      {visit.site.mail === 'none' && <Notice kind="info" text={w.noMail} />}
       <InvitedNotice
         visit={visit}
         jurors={jury.jurors.map(({ id, email }) => ({ id, label: email ?? '' }))}
@@ -171,12 +176,13 @@ export function showJury(visit: Visit, { call, jury }: Managed, forms: ManagerFo
       heading: { ...frame.heading, lead: w.lead },
       body: (
         <>
-          {visit.site.mail === 'none' && <MailNotice visit={visit} />}
+          {visit.site.mail === 'none' && <Notice kind="info" text={w.noMail} />}
           <forms.setUp.Form visit={visit} thing={thing} />
         </>
       ),
     });
   const props = { visit, jury, forms };
+  const Reminder = reminderOf(visit, forms);
   const tasksOf = tasksByJuror(jury);
   const tasks = seatedJurors(jury).flatMap((one) => tasksOf(one.id));
   return page(visit, {
@@ -194,7 +200,7 @@ export function showJury(visit: Visit, { call, jury }: Managed, forms: ManagerFo
             <forms.reopen.Form visit={visit} thing={thing} />
           ) : (
             <>
-              <forms.remind.Form visit={visit} thing={thing} />
+              <Reminder visit={visit} thing={thing} />
               <forms.close.Form visit={visit} thing={thing} />
             </>
           )}

@@ -65,6 +65,14 @@ export const setupWords = {
   finished: { fr: 'A tout noté', en: 'Finished' },
   remindedOn: { fr: 'Relancé le {day}', en: 'Reminded on {day}' },
   actions: { fr: 'Actions', en: 'Actions' },
+  noMail: {
+    fr: 'Ce site n’envoie pas de courriel. Une fois le jury constitué, téléchargez les liens, puis envoyez à chaque juré le sien depuis votre messagerie.',
+    en: 'This site does not send email. Once the jury is set up, download the links, then send each juror their own from your email account.',
+  },
+  downloadLinks: { fr: 'Télécharger les liens', en: 'Download the links' },
+  downloadLink: { fr: 'Télécharger son lien', en: 'Download their link' },
+  email: { fr: 'Adresse électronique', en: 'Email address' },
+  link: { fr: 'Lien personnel', en: 'Personal link' },
   remind: { fr: 'Relancer', en: 'Remind' },
   remindAll: { fr: 'Relancer les retardataires', en: 'Remind those who have not finished' },
   reminded: {

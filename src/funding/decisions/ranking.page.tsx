@@ -1,0 +1,169 @@
+// Grant calls on the jury's decision page.
+import type { CallKind, Deciding, JuryCall, Round, RowCheck, Standing } from '#jury/public.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import type { Question } from '#kit/forms/questions.tsx';
+import { worded } from '#kit/http/objection.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { MailNotice } from '#people/parts.tsx';
+import { documentQuestions } from '../agreements/documents.component.tsx';
+import { agreementWords } from '../agreements/messages.ts';
+import { withKnownDetails } from '../agreements/parties.queries.ts';
+import { offeredTemplates } from '../agreements/queries.ts';
+import type { LetterTemplate } from '../agreements/template.rules.ts';
+import { stepTitles, stepWords } from '../applications/messages.ts';
+import { countedTogether, ownApplications } from '../applications/queries.ts';
+import { UnansweredNotice } from '../applications/unanswered.component.tsx';
+import { deMinimisCount, deMinimisOn } from '../calls/ceilings.rules.ts';
+import { scheduleSentence } from '../calls/schedule.messages.ts';
+import { scheduleOf } from '../calls/schedule.rules.ts';
+import { selectionNotice } from '../de-minimis/notice.component.tsx';
+import { assessedCalls } from '../jury/application.component.tsx';
+import { balancesOn } from '../ledger/entries.queries.ts';
+import { publishedCalls } from '../ledger/envelopes.queries.ts';
+import { type Application, isAward } from '../model/application.rules.ts';
+import { awardTotals, isOpenTo, stateOf, steps } from '../model/application-state.rules.ts';
+import { applicationPath } from '../model/paths.rules.ts';
+import { previewBulk } from './bulk.actions.ts';
+import { termsQuestion } from './bulk.page.tsx';
+import { LetterPreview } from './letter.component.tsx';
+import { bulkRefusals, bulkWords, rankingWords } from './messages.ts';
+import { type Applications, bulksOf, checkAwards, decideGrants, rowFaults } from './ranking.actions.ts';
+import { areScheduled, takesSimpleTerms, usualAmount } from './rules.ts';
+
+function standingOf(application: Application | undefined, lang: Lang): Standing {
+  if (!application) return {};
+  const { id, askedCents, decision, version, proposal } = application;
+  if (!decision)
+    return { askedCents, cents: usualAmount(application), version: `${version} ${proposal?.id}` };
+  const corrections = (['withdrawRefusal', 'amend', 'decommit'] as const)
+    .filter((step) => isOpenTo(application, step))
+    .map((step) => ({ path: `${applicationPath(id)}/${steps[step].noun}`, label: stepTitles[step][lang] }));
+  if (!isAward(application)) return { outcome: 'refused', corrections };
+  const outcome = stateOf(application) === 'cancelled' ? 'released' : 'chosen';
+  return { outcome, cents: awardTotals(application).committed, corrections };
+}
+
+/** The limits of its call, and the de minimis aid that its legal unit already has. */
+function limitsOf(
+  application: Application,
+  counted: readonly Application[],
+  today: string,
+  lang: Lang,
+): string[] {
+  const { costShareMax: share, tracks } = application.call.rules;
+  const cap = tracks[application.track]?.maxCents ?? null;
+  const received = deMinimisCount(application, counted, today);
+  return [
+    share !== null && worded(rankingWords.cost, { amount: application.costCents }, lang),
+    share !== null && worded(rankingWords.rateMax, { share }, lang),
+    cap !== null && worded(rankingWords.cap, { limit: BigInt(cap) }, lang),
+    received &&
+      worded(rankingWords.deMinimis, { amount: received.total, limit: deMinimisOn(today).limit }, lang),
+  ].filter((one) => typeof one === 'string');
+}
+
+/** Where the call has its payment schedule, the manager only attests that the applications are eligible. */
+function termsOf(open: readonly Application[], lang: Lang): Question {
+  if (!areScheduled(open)) return termsQuestion(open, lang);
+  const schedules = new Set(
+    open.filter(takesSimpleTerms).map((one) => scheduleSentence(scheduleOf(one), lang)),
+  );
+  return { kind: 'tick', name: 'eligible', label: bulkWords.eligible[lang], hint: [...schedules].join(' ') };
+}
+
+function questionsOf(
+  open: readonly Application[],
+  templates: readonly LetterTemplate[],
+  lang: Lang,
+): Question[] {
+  const w = inLang(rankingWords, lang);
+  const choices = templates
+    .filter((one) => one.kind === 'refusal')
+    .map(({ id, title }) => ({ value: id, label: title }));
+  return [
+    { kind: 'long', name: 'reasons', label: w.awardReasons, hint: w.awardReasonsHint },
+    { kind: 'text', name: 'act', label: stepWords.reference[lang], hint: agreementWords.referenceHint[lang] },
+    ...(open.some(takesSimpleTerms) ? [termsOf(open, lang)] : []),
+    { kind: 'choice', name: 'refusalTemplate', label: w.refusalTemplate, choices, prompt: false },
+    ...documentQuestions('award', templates, lang, open),
+  ];
+}
+
+async function checkRows(
+  visit: Visit,
+  applications: Applications,
+  rows: Parameters<typeof checkAwards>[2],
+): Promise<Map<string, RowCheck>> {
+  const hand = actionContextOf(visit);
+  const lines = await checkAwards(hand, applications, rows);
+  const declaring = lines.map((one) => one.application).filter((one) => one.deMinimisCents !== null);
+  const counted = countedTogether(visit.ctx.db, declaring);
+  const checks = new Map<string, RowCheck>();
+  for (const { application, fault } of lines) {
+    const others = application.deMinimisCents === null ? [] : await counted(application);
+    const notes = limitsOf(application, others, hand.today, visit.lang);
+    checks.set(application.id, { obstacle: fault?.[visit.lang], notes });
+  }
+  return checks;
+}
+
+async function previewRound(
+  visit: Visit,
+  applications: Applications,
+  round: Round,
+): ReturnType<NonNullable<Deciding['preview']>> {
+  const hand = actionContextOf(visit);
+  const bulks = await bulksOf(hand, applications, round);
+  if (!bulks.ok) return bulks;
+  const [awards, refusals] = [
+    await previewBulk(hand, bulks.value[0]),
+    await previewBulk(hand, bulks.value[1]),
+  ];
+  const results = [...awards.lines, ...refusals.lines].map(({ application, fault }) => ({
+    id: application.id,
+    fault,
+  }));
+  const faults = rowFaults(results, visit.lang);
+  if (faults.length > 0) return refuse(...faults);
+  return ok({
+    version: JSON.stringify(bulks.value.map((one) => one.options.template)),
+    view: (
+      <>
+        <LetterPreview title={rankingWords.award[visit.lang]} letter={awards.letter} />
+        <LetterPreview title={rankingWords.refusal[visit.lang]} letter={refusals.letter} />
+      </>
+    ),
+  });
+}
+
+async function deciding(visit: Visit, { slug }: JuryCall): Promise<Deciding> {
+  const { ctx, lang } = visit;
+  const hand = actionContextOf(visit);
+  const { id, envelope } = found((await publishedCalls(ctx)).find((one) => one.slug === slug));
+  const all = (await ownApplications(hand)).filter((one) => one.call.id === id);
+  const open = all.filter((one) => one.decision === null);
+  const applications = new Map(all.map((one) => [one.id, one]));
+  const balancesOf = await balancesOn(ctx, [envelope.id], hand.today);
+  return {
+    limit: { unit: 'cents', left: balancesOf(envelope.id).available },
+    standing: (applicationId) => standingOf(applications.get(applicationId), lang),
+    questions: questionsOf(await withKnownDetails(ctx, open), await offeredTemplates(ctx, hand), lang),
+    values: { onSignature: 'yes' },
+    refusals: bulkRefusals,
+    notices: (
+      <>
+        {await selectionNotice(visit, open)}
+        <UnansweredNotice visit={visit} applications={open} />
+        <MailNotice visit={visit} forNews />
+      </>
+    ),
+    check: (rows) => checkRows(visit, applications, rows),
+    preview: (round) => previewRound(visit, applications, round),
+    decide: (joined, round) => decideGrants(actionContextOf(joined), applications, round, lang),
+  };
+}
+
+export const grantCalls: CallKind = { ...assessedCalls, deciding };

@@ -1,0 +1,161 @@
+import assert from 'node:assert/strict';
+import { createApp } from '#app/app.ts';
+import { choiceNames, decidingRefusals, decidingWords as w } from '#jury/deciding/messages.ts';
+import { meetingWords } from '#jury/meetings/messages.ts';
+import { juryWords } from '#jury/panels/messages.ts';
+import { scoringWords } from '#jury/scoring/messages.ts';
+import { setupWords } from '#jury/setup/messages.ts';
+import { issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
+import { call, form, mailsTo, openCall, request } from '../../../test/harness/applying-steps.ts';
+import { fills, says } from '../../../test/harness/funding-steps.ts';
+import { applicant, jury, promised, setUp } from '../../../test/harness/grant-jury-steps.ts';
+import { storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
+import { filled } from '../../../test/harness/wording.ts';
+import { onEmpty, type World } from '../../../test/harness/world.ts';
+import { stepTitles } from '../applications/messages.ts';
+import { applicationsById } from '../applications/queries.ts';
+import { verifyBooks } from '../audit/verification.queries.ts';
+import { applicationPath, bulkPaths } from '../model/paths.rules.ts';
+import { bulkRefusals, bulkWords, rankingWords } from './messages.ts';
+
+const page = `${jury}/decision`;
+const decision = { act: 'Décision 1', reasons: 'Bon projet.' };
+const terms = { dueOn: '2027-06-30', condition: 'Bilan remis', finalReportOn: '2027-12-31', eligible: true };
+const scores = (score: string) => ({ 'score-C1': score, 'score-C2': score });
+
+/** Each asks for 240,000 €, of an envelope of 900,000 €. */
+async function applications(world: World, count: number): Promise<string[]> {
+  const ids: string[] = [];
+  for (let number = 1; number <= count; number += 1) {
+    const title = `Projet ${number}`;
+    await fills(await applicant(world, number), form, { ...request, title, asked: '240 000' });
+    ids.push(String((await storedRow(world, 'funding.application', { title }))['id']));
+  }
+  return ids;
+}
+
+function choicesOn(seen: SeenPage, ids: readonly string[]): (string | undefined)[] {
+  const { fields } = seen.form(w.preview);
+  return ids.map((id) => fields[`choice-${id}`]);
+}
+
+/** Euros for an award. */
+async function outcomes(world: World, ids: readonly string[]): Promise<(number | string | null)[]> {
+  const all = await applicationsById(world.ctx, ids);
+  return ids.map((id) => {
+    const { decision: made, proposal } = all.find((one) => one.id === id) ?? {};
+    return made?.outcome === 'awarded' ? Number(proposal?.cents) / 100 : (made?.outcome ?? null);
+  });
+}
+
+onEmpty('a call is decided from its ranking, then from its waiting list', async (world) => {
+  const { manager, person } = await openCall(world);
+  const ids = await applications(world, 6);
+  const [one = '', two = '', three = '', four = '', five = ''] = ids;
+  const unranked = await manager.follow(await manager.get(call), juryWords.deciding);
+  assert.deepEqual(new Set(choicesOn(unranked, ids)), new Set(['later']));
+  assert.equal((await (await person('Odile', ['fund_manager', 'agency'])).get(page)).status, 404);
+
+  await setUp(manager, { jurors: 'ana@jury.invalid' });
+  const juror = await promised(world, 'ana@jury.invalid');
+  for (const [rank, score] of ['5', '4', '3', '3', '1'].entries())
+    await juror.score(ids[rank] ?? '', scores(score));
+  const present = [String((await storedRow(world, 'jury.juror'))['id'])];
+  await manager.send((await manager.get(`${jury}/reunion`)).form(meetingWords.save), {
+    heldOn: '2026-11-20',
+    present,
+  });
+  const drawn = await manager.get(page);
+  assert.deepEqual(choicesOn(drawn, ids), ['chosen', 'chosen', '', '', 'refused', 'later']);
+  assert.equal(drawn.root.querySelectorAll('.shell-menu [aria-current]').length, 1);
+  const unsettled = await manager.send(drawn.form(w.preview), { ...decision, ...terms });
+  assert.deepEqual(unsettled.refusals(decidingRefusals), {
+    [`choice-${three}`]: 'UNSETTLED',
+    [`choice-${four}`]: 'UNSETTLED',
+    refusalReasons: 'REQUIRED',
+  });
+  const both = {
+    [`choice-${three}`]: 'chosen',
+    [`choice-${four}`]: 'chosen',
+    refusalReasons: 'Budget épuisé.',
+  };
+  const short = await manager.send(unsettled.form(w.preview), both);
+  says(short, 422, 'Il manque 60 000 €');
+  const over = await manager.send(short.form(w.recompute), { [`amount-${one}`]: '260 000' });
+  says(over, 200, 'dépasse le montant demandé', 'Il manque : 80 000 €');
+  const preview = await manager.send(over.form(w.preview), {
+    [`amount-${one}`]: '200 000,50',
+    [`choice-${four}`]: 'waiting',
+    [`amount-${four}`]: '230 000',
+    [`reasons-${five}`]: 'Hors du thème.',
+  });
+  preview.shows(w.notYet, rankingWords.award, rankingWords.refusal, `${choiceNames.waiting.fr} (1)`);
+
+  await juror.score(five, scores('2'));
+  const stale = await manager.send(preview.form(w.confirm));
+  assert.deepEqual([stale.status, stale.refusals(decidingRefusals)], [409, { _form: 'RANKING_CHANGED' }]);
+  const again = await manager.send(stale.form(w.preview));
+  const changed = await manager.send(again.form(w.confirm), { [`amount-${two}`]: '239 000' });
+  changed.shows(w.previewChanged);
+  assert.deepEqual(new Set(await outcomes(world, ids)), new Set([null]));
+  const done = await manager.send(changed.form(w.confirm));
+  done.shows(w.done, filled(w.waitingAt, 1), stepTitles.withdrawRefusal);
+  assert.equal((await manager.send(changed.form(w.confirm))).path, done.path);
+  assert.deepEqual(await outcomes(world, ids), [200_000.5, 239_000, 240_000, null, 'refused', null]);
+  assert.match(
+    String((await storedRow(world, 'funding.decision', { application_id: five }))['reasons']),
+    /^Vu l’avis du jury réuni le 20.novembre.2026 \(relevé, version 1\)\.\nHors du thème\.$/,
+  );
+  assert.partialDeepStrictEqual(await storedRow(world, 'jury.waiting'), {
+    application_id: four,
+    position: 1,
+  });
+  const notices = async (): Promise<number> =>
+    (await mailsTo(world, 'societe-4@candidat.invalid')).filter((body) => body.includes('liste d’attente'))
+      .length;
+  assert.equal(await notices(), 1);
+  assert.deepEqual(choicesOn(done, ids).slice(3), ['waiting', undefined, 'later']);
+
+  const task = `${rankingWords.task.fr} : Amorçage`;
+  (await manager.get('/mon-espace')).lacks(task);
+  says(
+    await fills(manager, `${applicationPath(one)}/degagement`, { tranche: 'all', act: 'Renonciation' }),
+    200,
+  );
+  const offered = await manager.follow(await manager.get('/mon-espace'), task);
+  assert.deepEqual(choicesOn(offered, [four]), ['chosen']);
+  const kept = await manager.send(offered.form(w.preview), { [`choice-${four}`]: 'waiting' });
+  await manager.send(kept.form(w.confirm));
+  (await manager.get('/mon-espace')).lacks(task);
+  assert.equal(await notices(), 1);
+  const next = await manager.send((await manager.get(page)).form(w.preview), { ...decision, ...terms });
+  await manager.send(next.form(w.confirm));
+  assert.deepEqual(await outcomes(world, [four]), [230_000]);
+  assert.deepEqual(await storedRows(world, 'jury.waiting'), []);
+  assert.equal((await verifyBooks(world.ctx)).intact, true);
+});
+
+onEmpty('a selection that the budget cannot pay for is not awarded at all', async (world) => {
+  const { manager } = await openCall(world);
+  const ids = await applications(world, 4);
+  const previewOf = async (some: readonly string[]): Promise<SeenPage> => {
+    const selection = await manager.get(`${bulkPaths.award}?${some.map((id) => `ligne=${id}`).join('&')}`);
+    return manager.send(selection.form(bulkWords.preview), { ...decision, ...terms });
+  };
+  says(await previewOf(ids), 200, 'Il manque 60 000 €');
+  const [first, second] = [await previewOf(ids.slice(0, 2)), await previewOf(ids.slice(2))];
+  await manager.send(first.form(bulkWords.confirmAward));
+  const refused = await manager.send(second.form(bulkWords.confirmAward));
+  assert.deepEqual(refused.refusals(bulkRefusals), { _form: 'SHORTFALL' });
+  says(refused, 422, 'Il manque 60 000 €');
+  assert.deepEqual(await outcomes(world, ids), [240_000, 240_000, null, null]);
+
+  await setUp(manager, { jurors: 'Ana Roy <ana@jury.invalid>' });
+  assert.equal((await manager.post(jury, { act: 'links' })).status, 403);
+  const withoutMail = new Visitor(createApp({ ...world.parts, demo: false }));
+  await withoutMail.post((await issuePersonalLinks(world.ctx, 'bruno@cap.invalid', '')).link ?? '', {});
+  const file = await withoutMail.send((await withoutMail.get(jury)).form(setupWords.downloadLinks));
+  const [, link = ''] = /Ana Roy.+ana@jury\.invalid.+(\/evaluation\/[\w-]+)/.exec(file.body) ?? [];
+  (await world.visitor().get(link)).shows(scoringWords.promiseText);
+});

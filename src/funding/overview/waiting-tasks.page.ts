@@ -1,0 +1,45 @@
+import { decisionPath, hasFreedRoom, waitingLists } from '#jury/public.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
+import type { Task } from '#kit/http/workspace.ts';
+import { rankingWords } from '../decisions/messages.ts';
+import { balancesOn } from '../ledger/entries.queries.ts';
+import type { Application } from '../model/application.rules.ts';
+import type { Call } from '../model/call.rules.ts';
+import { callSubject, juryKind } from '../model/paths.rules.ts';
+import { isInterested, manages } from '../model/rights.rules.ts';
+
+/** One task for each call whose envelope has more left than when its waiting list was confirmed. */
+export async function waitingListTasks(
+  hand: ActionContext,
+  calls: readonly Call[],
+  applications: readonly Application[],
+): Promise<Task[]> {
+  const open = applications.filter((one) => one.decision === null);
+  const openCalls = new Set(open.map((one) => one.call.id));
+  const barred = new Set(applications.filter((one) => isInterested(hand, one)).map((one) => one.call.id));
+  const managed = calls.filter(
+    ({ id, envelope }) => openCalls.has(id) && !barred.has(id) && manages(hand, envelope),
+  );
+  const listOf = await waitingLists(
+    hand.ctx,
+    managed.map((one) => callSubject(one.id)),
+  );
+  const listed = managed.filter((one) => listOf(callSubject(one.id)).length > 0);
+  if (listed.length === 0) return [];
+  const balancesOf = await balancesOn(
+    hand.ctx,
+    listed.map((one) => one.envelope.id),
+    hand.today,
+  );
+  const openIds = new Set(open.map((one) => one.id));
+  const { fr, en } = rankingWords.task;
+  return listed
+    .filter(({ id, envelope }) =>
+      hasFreedRoom(listOf(callSubject(id)), balancesOf(envelope.id).available, (one) => openIds.has(one)),
+    )
+    .map(({ slug, title }) => ({
+      path: decisionPath({ kind: juryKind, slug }),
+      label: { fr: `${fr} : ${title.fr}`, en: `${en}: ${title.en}` },
+      due: null,
+    }));
+}
