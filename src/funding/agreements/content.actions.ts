@@ -72,6 +72,11 @@ function paragraph(text: string): PdfBlock {
   return { kind: 'paragraph', text };
 }
 
+/** So that the signatures are never alone on a page. */
+function beforeSignatures(text: string): PdfBlock {
+  return { kind: 'paragraph', text, keepWithNext: true };
+}
+
 function clausesIn(lang: Lang): (name: keyof typeof clauses, particulars?: Particulars) => PdfBlock {
   return (name, particulars = {}) => paragraph(worded(clauses[name], particulars, lang));
 }
@@ -358,7 +363,7 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
       say('recovery'),
     ],
     deMinimisSection(award, lang, award.decision.day),
-    [w.duration, say('duration')],
+    [w.duration, beforeSignatures(clauses.duration[lang])],
   ];
   const body = {
     ...frame(award, lang, isGrant ? w.grantAgreement : w.fundingAgreement),
@@ -386,7 +391,7 @@ export function amendmentContent(award: Award, amendment: AmendmentText, lang: L
     ],
     [applicationWords.terms[lang], ...amountClauses(award, lang, null), schedule(award, lang)],
     deMinimisSection(award, lang, day),
-    [w.otherClauses, say('unchanged')],
+    [w.otherClauses, beforeSignatures(clauses.unchanged[lang])],
   ];
   const approved = { ...award, decision: { ...award.decision, act, day, vote: null } };
   const body = {
