@@ -8,6 +8,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
+import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import type { Edit } from '#kit/questionnaire/editor/owner.ts';
 import { contactRetentionYears } from '#people/public.ts';
 import { owned, territoryOf } from '../core/territory.queries.ts';
@@ -80,7 +81,7 @@ export function editQuestions(
   ctx: Ctx,
   id: string,
   sent: Sent,
-  edit: Edit,
+  edit: (current: Questionnaire, isAnswered: boolean) => ReturnType<Edit>,
   links?: readonly ColumnLink[],
 ): Promise<Result<unknown, Objection>> {
   return runAction<null, Objection>(ctx, {
@@ -89,9 +90,10 @@ export function editQuestions(
     events: { event: 'survey.saved', subject: `register/survey/${id}` },
     work: async (tx) => {
       const stored = await lockCampaign(tx, ctx, id);
-      const edited = edit(stored.questionnaire);
+      const hasAnswers = await isAnswered(tx, id);
+      const edited = edit(stored.questionnaire, hasAnswers);
       if (!edited.ok) return edited;
-      if (!keepsAnswers(stored.questionnaire, edited.value) && (await isAnswered(tx, id)))
+      if (!keepsAnswers(stored.questionnaire, edited.value) && hasAnswers)
         return refuse({ field: null, code: 'HAS_ANSWERS' });
       const keys = answerable(edited.value).map(valueKey);
       const kept = (links ?? stored.questions)

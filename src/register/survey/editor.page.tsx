@@ -1,15 +1,19 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { ok, refuse } from '#kit/base/result.ts';
+import { refuse } from '#kit/base/result.ts';
 import { byField, declareForm } from '#kit/forms/declare-form.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Item } from '#kit/questionnaire/definition.ts';
+import { checked } from '#kit/questionnaire/editor/edits.ts';
+import { editorRefusals } from '#kit/questionnaire/editor/messages.ts';
 import { questionnaireEditor } from '#kit/questionnaire/editor/screens.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import type { Field } from '../fields/field.rules.ts';
 import { ownFields } from '../fields/queries.ts';
 import { editQuestions } from './campaign.actions.ts';
 import { loadCampaign } from './campaign.page.tsx';
 import { campaignPath, surveysPath } from './campaign.rules.ts';
+import { questionsUnlikeColumns, withColumnChoices } from './columns.rules.ts';
 import { campaignWords, surveyRefusals } from './messages.ts';
 import { valueKey } from './own-questions.rules.ts';
 import { readCampaigns } from './queries.ts';
@@ -30,7 +34,7 @@ async function load(visit: Visit): Promise<Linking> {
 
 const columnsForm = declareForm<Linking, string, unknown>({
   load,
-  refusals: surveyRefusals,
+  refusals: { ...editorRefusals, ...surveyRefusals },
   form: ({ lang }, { campaign, columns, items }) => {
     const w = inLang(campaignWords, lang);
     const choices = columns.map((one) => ({ value: one.key, label: one.label[lang] }));
@@ -51,7 +55,7 @@ const columnsForm = declareForm<Linking, string, unknown>({
       button: w.save,
     };
   },
-  act: async ({ ctx }, { campaign, columns, items }, sent) => {
+  act: async ({ ctx, lang }, { campaign, columns, items }, sent) => {
     const links = items
       .map(valueKey)
       .map((key) => ({ key, column: columns.find((one) => one.key === sent.form.text(key))?.key ?? null }));
@@ -60,7 +64,14 @@ const columnsForm = declareForm<Linking, string, unknown>({
     );
     return twice
       ? refuse({ field: twice.key, code: 'COLUMN_TWICE' })
-      : editQuestions(ctx, campaign.id, sent, ok, links);
+      : editQuestions(
+          ctx,
+          campaign.id,
+          sent,
+          (current, isAnswered) =>
+            checked(current, withColumnChoices(current, links, columns, isAnswered), [], lang),
+          links,
+        );
   },
   back: (_, { campaign }) => campaignPath(campaign, 'questionnaire'),
 });
@@ -71,6 +82,7 @@ const editor = questionnaireEditor({
     const linking = await load(visit);
     const { campaign, columns, items } = linking;
     const w = inLang(campaignWords, visit.lang);
+    const unlike = questionsUnlikeColumns(campaign.questionnaire, campaign.questions, columns);
     return {
       campaign,
       path: campaignPath(campaign, 'questionnaire'),
@@ -80,7 +92,14 @@ const editor = questionnaireEditor({
         { path: campaignPath(campaign, 'invitations'), label: campaign.title },
       ],
       intro: w.questionsHint,
-      settings: columns.length > 0 && items.length > 0 && <columnsForm.Form visit={visit} thing={linking} />,
+      settings: columns.length > 0 && items.length > 0 && (
+        <>
+          {unlike.map(({ key, label }) => (
+            <Notice key={key} kind="warning" text={w.unlikeColumn(label[visit.lang])} />
+          ))}
+          <columnsForm.Form visit={visit} thing={linking} />
+        </>
+      ),
       questionnaire: campaign.questionnaire,
       ownFields: [],
       withoutFiles: true,

@@ -46,9 +46,15 @@ export const campaignWords = {
     en: 'The survey always asks for the directory’s information, logo, headcount, turnover and funds raised.',
   },
   column: { fr: 'Colonne à remplir', en: 'Column to fill' },
+  unlikeColumn: {
+    fr: (question: string) =>
+      `Les choix de « ${question} » diffèrent de ceux de sa colonne. Enregistrez « Colonne à remplir » pour reprendre ceux de la colonne.`,
+    en: (question: string) =>
+      `The choices of “${question}” differ from those of its column. Save “Column to fill” to take the column’s choices.`,
+  },
   columnHint: {
-    fr: 'Une réponse acceptée remplit la colonne si elle convient à son type et à ses choix. Une réponse confidentielle n’y est pas copiée.',
-    en: 'An accepted answer fills the column if it fits the column’s type and choices. Confidential answers are not copied to the column.',
+    fr: 'La question prend les choix de sa colonne. Une réponse acceptée remplit la colonne si elle convient à son type et à ses choix. Une réponse confidentielle n’y est pas copiée.',
+    en: 'The question takes its column’s choices. An accepted answer fills the column if it fits the column’s type and choices. Confidential answers are not copied to the column.',
   },
   noColumn: { fr: 'Aucune', en: 'None' },
   invited: { fr: 'Organisations invitées', en: 'Organisations invited' },
