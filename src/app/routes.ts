@@ -39,6 +39,7 @@ import { applicationFiles } from '#label/overview/download.page.ts';
 import { candidatureThread } from '#label/overview/thread.page.ts';
 import { agendaCandidatures } from '#label/public.ts';
 import { labelRoutes } from '#label/routes.ts';
+import { labelSignUps } from '#label/sign-up/actions.ts';
 import { showOpenData } from '#opendata/datasets.page.tsx';
 import { acceleratorSection } from '#outreach/accelerators/section.page.tsx';
 import { outreachRoutes } from '#outreach/routes.ts';
@@ -86,7 +87,7 @@ const fixedRoutes: readonly Route[] = [
   ...apiRoutes,
   ...fundingRoutes,
   ...juryRoutesOf([grantCalls], [labelSessions]),
-  ...signUpRoutes([grantSignUps], [signUpLinksPath]),
+  ...signUpRoutes([grantSignUps, labelSignUps], [signUpLinksPath]),
   ...handoverRoutes([labelHandover, fundingHandover]),
   ...eventRoutes,
   ...outreachRoutes,

@@ -1,3 +1,4 @@
+export { documentFiles, uploadFault } from './documents/rules.ts';
 export { latePermissions, lateUntil } from './late-filing/queries.ts';
 export type { LateFilingCall } from './late-filing/rules.ts';
 export { listRequests } from './requests/queries.ts';
@@ -20,7 +21,7 @@ export {
   type TurnKind,
   waitsForTeam,
 } from './requests/rules.ts';
-export { pendingSignUps } from './sign-up/queries.ts';
+export { pendingSignUps, signedUpOrganisations } from './sign-up/queries.ts';
 export {
   type Applicant,
   type MailSite,

@@ -23,6 +23,7 @@ import { overviewRoutes } from './overview/routes.ts';
 import { pastRoutes } from './past/routes.ts';
 import { rehearsalRoutes } from './rehearsal/routes.ts';
 import { scoringRoutes } from './scoring/routes.ts';
+import { signUpRoutes } from './sign-up/routes.ts';
 import { siteVisitsRoutes } from './site-visits/routes.ts';
 import { teamRoutes } from './team/routes.ts';
 
@@ -51,6 +52,7 @@ export const labelRoutes: readonly Route[] = guarded([
   ...pastRoutes,
   ...rehearsalRoutes,
   ...scoringRoutes,
+  ...signUpRoutes,
   ...siteVisitsRoutes,
   ...teamRoutes,
 ]);

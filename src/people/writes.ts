@@ -18,6 +18,7 @@ export {
   endMandates,
   enterOrganisation,
   enterPerson,
+  enterSecondaryTerritory,
   entrustMandate,
   openMandate,
   renameOrganisation,

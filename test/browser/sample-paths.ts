@@ -193,6 +193,8 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/appels/brouillons/:slug/:page': null,
   '/appels/:slug/imprimer': '/appels/french-tech-2019/imprimer',
   '/appels/:slug/depot-tardif': '/appels/french-tech-2019/depot-tardif',
+  '/appels/:slug/inscription': '/appels/french-tech-2014/inscription',
+  '/appels/:slug/inscriptions': '/appels/french-tech-2014/inscriptions',
   '/appels/:slug/edition.pdf': null,
   '/appels/:slug/gouvernance':
     '/appels/french-tech-2019/gouvernance?pour=capitale&fullTimeStaff=2&champions=3&legalPerson=oui',

@@ -31,6 +31,7 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/territoire/ajouter-mon-entreprise': 'anybody may ask to be listed',
   '/financements/appels/:slug/inscription': 'anybody may sign up for an open call',
   '/financements/inscriptions/:token': 'the secret link is the right',
+  '/appels/:slug/inscription': 'anybody may sign up for a call that offers it',
   '/inscriptions/:token': 'the secret link is the right',
   '/installation/:token': 'the secret link is the right',
   '/evaluation': 'asks for a juror’s link, sent to its owner only',

@@ -8,6 +8,7 @@ import {
   type BudgetItem,
   budgetSides,
   type Entry,
+  emptyQuestionnaire,
   fieldOf,
   type Item,
   type QuestionItem,
@@ -67,6 +68,17 @@ export function itemDetails(item: Item, fields: readonly Field[], lang: Lang): s
     ...(item.kind === 'budget' ? budgetDetails(item, lang) : []),
     item.when ? w.shownIf(conditionText(item.when, fields, lang)) : '',
   ].filter((line) => line !== '');
+}
+
+/** What each item asks and whom each rule excludes, for somebody who has not begun to answer. */
+export function questionnaireSummary(
+  questionnaire: Questionnaire | undefined,
+  lang: Lang,
+  ownFields: readonly Field[] = [],
+): { readonly label: string; readonly value: string }[] {
+  return questionnaireDifferences(emptyQuestionnaire, questionnaire ?? emptyQuestionnaire, ownFields).map(
+    ({ where, now }) => ({ label: where[lang], value: now?.[lang].replace(`${where[lang]}\n`, '') ?? '' }),
+  );
 }
 
 /** Each item and rule that was added, changed or removed, then the order if it differs. */

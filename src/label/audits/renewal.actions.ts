@@ -152,7 +152,7 @@ async function write(
     .execute();
   const from = earlier.find((one) => one.filed === 'yes')?.id ?? label.id;
   const ground = await db
-    .selectFrom('label.candidature_territory')
+    .selectFrom('label.standing_territory')
     .selectAll()
     .where('candidature_id', '=', from)
     .execute();

@@ -2,6 +2,8 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfBlock, PdfFact } from '#kit/pdf/pdf-document.ts';
+import { fillingWords } from '#kit/questionnaire/messages.ts';
+import { questionnaireSummary } from '#kit/questionnaire/summary.ts';
 import { eventNames, labelWords } from '../core/messages.ts';
 import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
 import {
@@ -135,6 +137,7 @@ export function callArticles(call: Call, lang: Lang): CallArticle[] {
     { title: w.criteria, blocks: criteriaBlocks(composed) },
     { title: w.scoring, blocks: scoringBlocks(composed) },
     ...indicatorArticle(composed),
+    ...questionnaireArticle(composed),
     { title: w.pieces, blocks: pieceBlocks(composed) },
     ...ruleArticles(composed),
     ...aboutArticle(label.facts, facts, composed),
@@ -258,6 +261,13 @@ function indicatorArticle({ call, lang, sources }: Composed): CallArticle[] {
     ...[one.name[lang], one.criterion, one.definition[lang], one.unit[lang], sources.cite(one.sources)],
   ]);
   return [{ title: w.indicators, blocks: [{ kind: 'table', caption: w.indicators, head, rows }] }];
+}
+
+function questionnaireArticle({ call, lang }: Composed): CallArticle[] {
+  const rows = questionnaireSummary(call.content.questionnaire, lang);
+  return rows.length === 0
+    ? []
+    : [{ title: fillingWords.questionnaire[lang], blocks: [{ kind: 'facts', rows }] }];
 }
 
 function pieceBlocks({ call, lang, sources }: Composed): PdfBlock[] {

@@ -105,6 +105,19 @@ export const frameFields: readonly DraftField[] = [
       },
       {
         kind: 'choice',
+        name: 'selfSignUp',
+        label: said('Inscription des territoires', 'Sign-up for territories'),
+        hint: said(
+          'Un territoire qui s’inscrit reçoit tous les outils d’un territoire, dont un annuaire public. Vous pouvez lui retirer l’accès.',
+          'A territory that signs up gets all a territory’s tools, including a public directory. You can withdraw its access.',
+        ),
+        choices: [
+          { value: null, label: said('sur invitation', 'by invitation') },
+          { value: true, label: said('ouverte à tous', 'open to all') },
+        ],
+      },
+      {
+        kind: 'choice',
         name: 'outsideAdvice',
         label: said('Avis du comité', 'Committee’s opinion'),
         choices: [

@@ -70,6 +70,7 @@ export const callFile = z.object({
     replyDays: years.optional(),
     summaryFirst: z.boolean().default(false),
     outsideAdvice: z.boolean().nullish(),
+    selfSignUp: z.boolean().nullish(),
     auditReportDays: years.optional(),
     visitReplyDays: years.optional(),
     validUntil: partialDate.default(null),

@@ -9,11 +9,11 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { QuestionsView } from '#kit/questionnaire/reading/questions-view.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
-import { page } from '#kit/ui/page.tsx';
+import { type Crumb, page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Cited } from '../core/citation.component.tsx';
 import { labelWords } from '../core/messages.ts';
-import { callPermissions } from '../core/permissions.ts';
+import { callPermissions, labelPermissions } from '../core/permissions.ts';
 import {
   activeValue,
   type CallCase,
@@ -24,6 +24,7 @@ import {
 } from '../model/call-content.rules.ts';
 import { weightsSum } from './call-scoring.rules.ts';
 import { callWords } from './messages.ts';
+import { callDoor } from './opening-period.rules.ts';
 import { printCallWords } from './print.messages.ts';
 import { type Call, findCall } from './queries.ts';
 import { CallTerms, needSaid } from './terms.component.tsx';
@@ -241,6 +242,7 @@ export const showCall: Screen = async (visit) => {
     crumbs: [{ path: '/appels', label: callWords.calls[lang] }],
     heading: { kicker: w.call, lead: w.callLead(call.content.territory[lang]) },
     actions: [
+      ...(call.version === versions.at(-1) ? signUpActions(visit, call) : []),
       { path: printed, label: printCallWords.print[lang] },
       ...(call.closes !== null && mayWithAny(visit.viewer, callPermissions, 'call.publish')
         ? [{ path: `/appels/${call.slug}/depot-tardif`, label: lateFilingWords.title[lang] }]
@@ -283,6 +285,17 @@ export const showCall: Screen = async (visit) => {
     ),
   });
 };
+
+/** The list of sign-ups for the office; for anybody else, the way into a call that is open to all. */
+function signUpActions({ ctx, lang, viewer }: Visit, call: Call): (Crumb & { main?: true })[] {
+  const path = `/appels/${call.slug}`;
+  if (mayWithAny(viewer, callPermissions, 'call.publish'))
+    return [{ path: `${path}/inscriptions`, label: callWords.signUps[lang] }];
+  if (!call.content.parameters.selfSignUp || callDoor(call, ctx.now()).kind !== 'open') return [];
+  const isLead = mayWithAny(viewer, labelPermissions, 'candidature.open');
+  const next = isLead ? `/candidatures/nouvelle?appel=${call.slug}` : `${path}/inscription`;
+  return [{ path: next, label: callWords.apply[lang], main: true }];
+}
 
 function Criteria({ visit, call }: CallRulesProps) {
   const { lang } = visit;

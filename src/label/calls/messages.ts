@@ -2,6 +2,8 @@ import { counted } from '#kit/base/grammar.ts';
 
 /** What the pages of calls say: their list, their rules, and what a declared governance keeps of them. */
 export const callWords = {
+  apply: { fr: 'Répondre à cet appel', en: 'Apply to this call' },
+  signUps: { fr: 'Inscriptions', en: 'Sign-ups' },
   calls: { fr: 'Les appels', en: 'Calls' },
   callsLead: {
     fr: 'Consultez les critères, les règles et les durées de chaque édition du programme, avec leurs sources.',

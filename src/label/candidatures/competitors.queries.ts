@@ -51,7 +51,7 @@ export async function onTheMap(
       case when city is not null then jsonb_build_object('city', city, 'country', country) end as abroad
     from label.candidature as candidature
     join label.edition as e on e.id = candidature.edition_id
-    left join label.candidature_territory as t on t.candidature_id = candidature.id
+    left join label.standing_territory as t on t.candidature_id = candidature.id
     where candidature.id = ${id} or (e.slug = ${call.slug} and standing = ${standing} and state not in ('abandoned', 'closed') and ${isKnownTo(eyes)})
     group by candidature.id order by title_fr, candidature.slug`.execute(ctx.db);
   const { codes: own = [], abroad = null, variant } = rows.find((row) => row.id === id) ?? {};

@@ -4,27 +4,33 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
-import { listDeposits } from '../candidatures/deposits.queries.ts';
+import { mayCorrectOpening } from '../candidatures/corrections.queries.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { labelPermissions, lifePermissions } from '../core/permissions.ts';
 import { isOpenFinding, readAudit } from '../decisions/audit.queries.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import type { JuryTables } from '../model/jury.tables.ts';
-import type { CandidatureRow, LabelTables } from '../model/tables.ts';
+import type { CandidatureRow, CandidatureTables, LabelTables } from '../model/tables.ts';
+import type { Aim } from '../opening/form.rules.ts';
 
 const office = those(officePermissions, 'instruction.keep');
 const jury = those(officePermissions, 'jury.keep');
 
 type Titles = Pick<CandidatureRow, 'title_fr' | 'title_en' | 'about_fr' | 'about_en' | 'carrier'>;
 
-/** Until the first submission, which freezes them in its receipt. */
+type Places = {
+  readonly corrected_territories?: readonly { readonly kind: string; readonly code: string }[];
+};
+
+/** Each submitted version keeps its own title. Without `aim`, what is asked for and where stay as they are. */
 export function correctTitle(
   ctx: Ctx,
   id: string,
   request: CorrectionRequest,
+  aim: Aim | null,
 ): CorrectionResult<'ALREADY_SUBMITTED'> {
-  return correctRecord<'ALREADY_SUBMITTED', Titles>(ctx, request, {
+  return correctRecord<'ALREADY_SUBMITTED', Titles & Places>(ctx, request, {
     allowed: those(labelPermissions, 'candidature.file'),
     subject: `label/candidature/${id}`,
     read: (read) => {
@@ -37,19 +43,29 @@ export function correctTitle(
         about_fr: about.fr,
         about_en: about.en,
         carrier: read.text('carrier', 150),
+        // `label.standing_territory` reads them from the correction.
+        ...(aim && { corrected_territories: aim.territories.map(({ kind, code }) => ({ kind, code })) }),
       };
     },
     apply: async (tx, { content }) => {
-      await holdCandidature(tx, id);
-      if ((await listDeposits({ db: readOnly(tx) }, id)).length > 0)
+      const { state } = await holdCandidature(tx, id);
+      if (!(await mayCorrectOpening({ db: readOnly(tx) }, { id, state })))
         return { field: null, code: 'ALREADY_SUBMITTED' };
-      if (content)
-        await tx
-          .withTables<LabelTables>()
-          .updateTable('label.candidature')
-          .set(content)
-          .where('id', '=', id)
-          .execute();
+      if (!content) return undefined;
+      const { corrected_territories: _, ...titles } = content;
+      const place = aim && {
+        variant: aim.variant,
+        city: aim.abroad?.city ?? null,
+        country: aim.abroad?.country ?? null,
+      };
+      await tx
+        .withTables<{
+          'label.candidature': LabelTables['label.candidature'] & CandidatureTables['label.candidature'];
+        }>()
+        .updateTable('label.candidature')
+        .set({ ...titles, ...place })
+        .where('id', '=', id)
+        .execute();
       return undefined;
     },
   });

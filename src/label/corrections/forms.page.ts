@@ -1,15 +1,20 @@
 import { correctionScreens } from '#evidence/parts.tsx';
 import { saidFields } from '#evidence/public.ts';
+import type { Said } from '#kit/base/i18n.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import { refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { perimeterText } from '#register/public.ts';
 import { auditWords } from '../audits/messages.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
+import { territoryCodes } from '../candidatures/corrections.queries.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
-import { type Candidature, findCandidature } from '../candidatures/queries.ts';
+import { type Candidature, findAim, findCandidature } from '../candidatures/queries.ts';
 import { listWaivers } from '../candidatures/waivers.queries.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { pastWords } from '../core/past.messages.ts';
@@ -20,6 +25,9 @@ import { followUpWords } from '../follow-up/messages.ts';
 import { listMeetings } from '../follow-up/queries.ts';
 import { findSession } from '../jury/sessions.queries.ts';
 import { callItems } from '../model/call-items.rules.ts';
+import { readTerritories } from '../model/territory.rules.ts';
+import { readAim } from '../opening/form.rules.ts';
+import { aimQuestions, wordedFault } from '../opening/new.page.tsx';
 import { whatIfWords } from '../scoring/results.messages.ts';
 import { keptWhatIfs } from '../scoring/results.queries.ts';
 import {
@@ -45,27 +53,55 @@ async function onDesk({ ctx, params: { slug = '' } }: Visit): Promise<Candidatur
   return found(await findCandidature(ctx, slug));
 }
 
+/** What a candidature asks for and where, as the opening form takes them. */
+async function savedAim(ctx: Ctx, id: string): Promise<{ variant: string; territory: string }> {
+  const { variant, city, country } = await findAim(ctx, id);
+  const codes = (await territoryCodes(ctx, id)).join('\n');
+  const named = readTerritories(codes);
+  const places = named.ok ? perimeterText(named.value) : codes;
+  return { variant: variant ?? '', territory: city === null ? places : `${city}, ${country}` };
+}
+
+// The faults of a place come with their own sentence.
+const titleRefusals: Readonly<Record<string, Said>> = refusals;
+
 export const titleCorrection = correctionScreens({
   load: async ({ ctx, viewer, params: { slug = '' } }) => {
     const one = found(await findCandidature(ctx, slug));
     const isLead = may(viewer, labelPermissions, 'candidature.file', one.organisationId);
-    return found(isLead && one.standing !== 'historical' && !one.isExternal ? one : null);
+    found(isLead && one.standing !== 'historical' && !one.isExternal ? one : null);
+    return { ...one, aim: await savedAim(ctx, one.id) };
   },
-  page: ({ lang, path }, { id, slug, title, about, carrier }) => ({
+  page: ({ lang, path }, { id, slug, title, about, carrier, call, aim }) => ({
     // A draft is the team's own, so its earlier titles are listed nowhere else.
     record: { kind: 'label/candidature', id, title, listedOn: path },
     crumbs: publicCrumbs(lang, slug, title),
     questions: [
       { kind: 'said', name: 'title', label: words.title[lang] },
       { kind: 'text', name: 'carrier', label: pastWords.carrier[lang] },
+      ...aimQuestions(lang, call).map((one) => ({ ...one, optional: aim.territory === '' })),
       { kind: 'said', name: 'about', label: pastWords.about[lang], lines: 4, optional: true },
     ],
-    saved: { ...saidFields('title', title), ...saidFields('about', about), carrier },
+    saved: { ...saidFields('title', title), ...saidFields('about', about), carrier, ...aim },
     withdrawable: false,
     isPrivate: true,
   }),
-  act: ({ ctx }, { id }, request) => correctTitle(ctx, id, request),
-  refusals,
+  act: async ({ ctx, lang }, { id, call, aim }, request) => {
+    const { values, text } = request.form;
+    // A program written before these fields existed sends neither.
+    const isChanged = Object.entries(aim).some(
+      ([name, saved]) => name in values && text(name).replaceAll('\r', '') !== saved,
+    );
+    if (!isChanged) {
+      const { variant: _, territory: __, ...former } = request.former;
+      return correctTitle(ctx, id, { ...request, former }, null);
+    }
+    const read = readAim(request.form, call.content);
+    return read.ok
+      ? correctTitle(ctx, id, request, read.value)
+      : refuse(...read.refusals.map((fault) => wordedFault(fault, lang)));
+  },
+  refusals: titleRefusals,
 });
 
 export const noteCorrection = correctionScreens({

@@ -1,5 +1,5 @@
 export const recordWords = {
-  editTitle: { fr: 'Modifier le titre', en: 'Edit the title' },
+  editTitle: { fr: 'Modifier le titre ou le territoire', en: 'Edit the title or territory' },
   title: { fr: 'Titre', en: 'Title' },
   name: { fr: 'Nom', en: 'Name' },
   text: { fr: 'Texte', en: 'Text' },
@@ -20,8 +20,8 @@ export const recordWords = {
 
 export const recordRefusals = {
   ALREADY_SUBMITTED: {
-    fr: 'La candidature est déposée : son titre ne peut plus être modifié.',
-    en: 'The application has been submitted, so its title can no longer be changed.',
+    fr: 'La candidature est déposée : son titre et son territoire ne se corrigent plus qu’à la demande de l’équipe du programme.',
+    en: 'The application has been submitted, so its title and territory can only be corrected when the programme office asks.',
   },
   ALREADY_REPORTED: {
     fr: 'Ce constat a été envoyé au territoire, ou l’audit est terminé. Si l’audit est en cours, ajoutez un nouveau constat.',

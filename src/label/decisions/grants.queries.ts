@@ -37,7 +37,7 @@ export async function grantedLabels(ctx: Pick<Ctx, 'db'>, slug?: string): Promis
       jsonb_build_object('fr', c.title_fr, 'en', c.title_en) as title,
       jsonb_build_object('fr', e.name_fr, 'en', e.name_en) as call,
       e.parameters, coalesce(e.variants, '[]') as variants,
-      (select coalesce(jsonb_agg(code order by code), '[]') from label.candidature_territory where candidature_id = c.id) as territory
+      (select coalesce(jsonb_agg(code order by code), '[]') from label.standing_territory where candidature_id = c.id) as territory
     from label.candidature as c
     join e on e.id = c.edition_id
     join lateral (

@@ -63,7 +63,7 @@ export async function candidatureIdentities(
     .execute();
   const declared = await ctx.db
     .withTables<CandidatureTables>()
-    .selectFrom('label.candidature_territory')
+    .selectFrom('label.standing_territory')
     .select(['candidature_id', 'code'])
     .where('candidature_id', 'in', ids)
     .orderBy('code')

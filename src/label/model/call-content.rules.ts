@@ -206,6 +206,8 @@ export interface CallParameters {
   readonly summaryFirst?: boolean;
   /** The committee may meet outside Totem; the office then records its advice. */
   readonly outsideAdvice?: boolean | null | undefined;
+  /** A territory without an account may create one while the call is open. */
+  readonly selfSignUp?: boolean | null | undefined;
   /** For how many days an audit’s report may be replaced (JRY-24); see `auditDelays`. */
   readonly auditReportDays?: number | null;
   /** How long a team may answer the draft report of a site visit, in days; absent where the edition says nothing. */

@@ -154,6 +154,8 @@ export type CandidatureTables = {
     kind: 'commune' | 'epci' | 'department';
     code: string;
   };
+  /** A view: those of the opening, or of the latest correction. */
+  'label.standing_territory': CandidatureTables['label.candidature_territory'];
   'label.summary': Signed & { candidature_id: string; content: Jsonb<SummaryContent>; sha256: string };
   'label.counted_figure': Signed & { id: string; candidature_id: string; content: Jsonb<CitedFigure> };
   'label.reading_link': Signed & {

@@ -128,7 +128,7 @@ export async function listNetwork(ctx: Pick<Ctx, 'db'>, day: string): Promise<Ne
     .orderBy('place.department')
     .execute();
   const declared = await db
-    .selectFrom('label.candidature_territory as territory')
+    .selectFrom('label.standing_territory as territory')
     .innerJoin('label.candidature as candidature', 'candidature.id', 'territory.candidature_id')
     .select(['candidature.slug', 'territory.code'])
     .execute();

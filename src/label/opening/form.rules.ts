@@ -68,10 +68,10 @@ export function readOpening(form: Form, call: CallContent): Result<Opening, Open
   });
 }
 
-type Aim = Pick<Opening, 'variant' | 'territories' | 'abroad'>;
+export type Aim = Pick<Opening, 'variant' | 'territories' | 'abroad'>;
 
 /** What is asked for and where: the variant says how the place is read. */
-function readAim(form: Form, { variants }: CallContent): Result<Aim, OpeningFault> {
+export function readAim(form: Form, { variants }: CallContent): Result<Aim, OpeningFault> {
   const chosen =
     variants.length === 1 ? variants[0] : variants.find((one) => one.key === form.text('variant'));
   if (!chosen && variants.length > 0) return refuse({ field: 'variant', code: 'VARIANT_REQUIRED' });

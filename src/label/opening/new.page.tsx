@@ -94,7 +94,7 @@ const openingForm = declareForm<Opening, string, string>({
 });
 
 /** What is asked for, where the call gives several things, and where. */
-function aimQuestions(lang: Lang, { content: { variants } }: Call): Question[] {
+export function aimQuestions(lang: Lang, { content: { variants } }: Call): Question[] {
   const w = inLang(openingWords, lang);
   const choices = variants.map((one) => ({ value: one.key, label: one.name[lang] }));
   const hint = [...new Set(variants.map((one) => (one.abroad ? w.abroadHint : w.territoryHint)))].join(' ');
@@ -154,7 +154,7 @@ function choicesOf(figures: readonly OfferedFigure[], lang: Lang) {
 }
 
 /** A territory that is not understood is named in its own sentence. */
-function wordedFault({ field, code, territory }: OpeningFault, lang: Lang): FormRefusal<string> {
+export function wordedFault({ field, code, territory }: OpeningFault, lang: Lang): FormRefusal<string> {
   const w = inLang(openingWords, lang);
   if (territory === undefined) return { field, code, sentence: sentenceOf({ field, code }, w) };
   const { typed, choices } = territory;

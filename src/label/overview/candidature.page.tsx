@@ -20,6 +20,7 @@ import { labelActWords, renewalWords } from '../audits/renewal.messages.ts';
 import { eyesOf, knownCandidature } from '../candidatures/access.page.ts';
 import { WhereItApplies } from '../candidatures/competitors.component.tsx';
 import { onTheMap } from '../candidatures/competitors.queries.ts';
+import { mayCorrectOpening } from '../candidatures/corrections.queries.ts';
 import { type DepositStub, listDeposits } from '../candidatures/deposits.queries.ts';
 import { candidatureHistory, type RecordedStep } from '../candidatures/history.queries.ts';
 import { openingWords } from '../candidatures/messages.ts';
@@ -267,7 +268,7 @@ export const showCandidature: Screen = async (visit) => {
       ),
     },
     actions: [
-      correctionAction(visit, candidature, deposits.length > 0),
+      await correctionAction(visit, candidature),
       ours && { path: `/candidatures/${candidature.slug}/dossier`, label: w.openDossier, main: true },
       { path: `/candidatures/${candidature.slug}/fil`, label: dossierNavWords.thread[lang] },
     ],
@@ -311,18 +312,18 @@ function carrierLine({ carrier }: Candidature, lang: Lang): ComponentChildren {
   );
 }
 
-/** The office corrects a past label; a team's lead corrects its title until it is submitted. */
-function correctionAction(
-  { viewer, lang }: Visit,
-  candidature: Candidature,
-  isSubmitted: boolean,
-): PageAction {
+/** The office corrects a past label; a team's lead corrects its title and its territory. */
+async function correctionAction({ ctx, viewer, lang }: Visit, candidature: Candidature): Promise<PageAction> {
   const { slug, standing, organisationId } = candidature;
   if (standing === 'historical')
     return mayInstruct(viewer) && { path: correctionPath(slug), label: pastWords.correct[lang] };
   const isLead = !candidature.isExternal && may(viewer, labelPermissions, 'candidature.file', organisationId);
   return (
-    isLead && !isSubmitted && { path: `/candidatures/${slug}/intitule`, label: recordWords.editTitle[lang] }
+    isLead &&
+    (await mayCorrectOpening(ctx, candidature)) && {
+      path: `/candidatures/${slug}/intitule`,
+      label: recordWords.editTitle[lang],
+    }
   );
 }
 

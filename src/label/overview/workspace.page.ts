@@ -1,3 +1,5 @@
+import { signUpWords } from '#intake/parts.tsx';
+import { pendingSignUps } from '#intake/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
 import { hasArea } from '#kit/context/areas.ts';
@@ -18,6 +20,7 @@ import { listOrganisations } from '#people/public.ts';
 import { draftName } from '../call-editor/draft.component.tsx';
 import { listEditionDrafts } from '../call-editor/queries.ts';
 import { publishCallWords } from '../calls/editor.messages.ts';
+import { callKey } from '../calls/late-filing.queries.ts';
 import { callDoor } from '../calls/opening-period.rules.ts';
 import { lastEdition, listCalls } from '../calls/queries.ts';
 import type { ExpectedAct } from '../candidatures/expected-now.rules.ts';
@@ -207,6 +210,7 @@ export const workspace: WorkspaceSource = {
     );
     const slugs = new Set(files.map((one) => one.slug));
     const tasks = await callTasks(ctx, role, files);
+    if (role === 'programme_office') tasks.push(...(await signUpTasks(ctx)));
     if (inTeam) tasks.push(...(await externalTasks(ctx, acting.organisationId)));
     for (const file of files) tasks.push(...(await fileTasks(ctx, role, file)));
     for (const line of await listDecisionFiles(ctx))
@@ -282,6 +286,16 @@ async function callTasks(ctx: Ctx, role: Role, files: readonly FileNow[]): Promi
         closes && lastDay(closes),
       ),
     );
+}
+
+/** Where no mail leaves, the office confirms each sign-up. */
+async function signUpTasks(ctx: Ctx): Promise<Task[]> {
+  const waiting = await pendingSignUps(ctx, 'needs_approval', true);
+  return (waiting.length === 0 ? [] : await listCalls(ctx)).flatMap(({ slug, name }) => {
+    const count = waiting.filter((one) => one.call === callKey(slug)).length;
+    const path = '/appels/:slug/inscriptions';
+    return count === 0 ? [] : [{ ...task(signUpWords.toApprove, { slug, title: name }, path), count }];
+  });
 }
 
 async function fileTasks(ctx: Ctx, role: Role, file: FileNow): Promise<Task[]> {

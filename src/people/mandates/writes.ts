@@ -22,6 +22,21 @@ export async function enterOrganisation(
   return id;
 }
 
+/** A territory that does not become the site's main one, even if it is the first: nobody who runs the site chose it. */
+export async function enterSecondaryTerritory(
+  tx: Tx,
+  territory: { readonly slug: string; readonly name: string },
+  at: Date,
+  id: string,
+): Promise<void> {
+  await enterOrganisation(tx, { ...territory, kind: 'territory' }, at, id);
+  await tx
+    .withTables<PeopleTables>()
+    .deleteFrom('people.main_organisation')
+    .where('organisation_id', '=', id)
+    .execute();
+}
+
 /** Changes the name only: the slug stays, so published links keep working. */
 export async function renameOrganisation(tx: Tx, id: string, name: string, at: Date): Promise<void> {
   const db = tx.withTables<PeopleTables>();

@@ -164,7 +164,7 @@ export async function registerCount(
   if ((await findAim(ctx, candidatureId)).country !== null) return null;
   const rows = await ctx.db
     .withTables<CandidatureTables>()
-    .selectFrom('label.candidature_territory')
+    .selectFrom('label.standing_territory')
     .select('code')
     .where('candidature_id', '=', candidatureId)
     .orderBy('code')

@@ -1,0 +1,54 @@
+export const territorySignUpWords = {
+  territory: { fr: 'Nom du territoire', en: 'Name of the territory' },
+  knownTitle: {
+    fr: 'Votre territoire a déjà un compte ?',
+    en: 'Does your territory already have an account?',
+  },
+  knownText: {
+    fr: 'Une inscription crée un nouveau territoire et ne donne accès à aucun dossier existant. Demandez à votre équipe de vous inviter. Si plus personne n’a accès au compte, écrivez au contact de l’appel.',
+    en: 'Signing up creates a new territory and gives no access to existing applications. Ask your team to invite you. If nobody can access the account any more, write to the contact person for the call.',
+  },
+  notOffered: {
+    fr: 'Pour cet appel, les comptes sont créés sur invitation. Écrivez au contact de l’appel.',
+    en: 'For this call, accounts are created by invitation. Write to the contact person for the call.',
+  },
+  isOpen: {
+    fr: 'Tant que l’appel est ouvert, un territoire peut créer son compte depuis la page de l’appel.',
+    en: 'While the call is open, a territory can create its account from the call’s page.',
+  },
+  isClosed: {
+    fr: 'Cet appel ne propose pas d’inscription : l’administrateur crée les comptes des territoires.',
+    en: 'This call does not offer sign-up: the administrator creates the territories’ accounts.',
+  },
+  howToChange: {
+    fr: 'Pour changer ce choix, préparez un erratum et modifiez « Inscription des territoires ».',
+    en: 'To change this, prepare a correction of the call and edit “Sign-up for territories”.',
+  },
+  signedUp: { fr: 'Territoires inscrits', en: 'Territories that signed up' },
+  signedUpNote: {
+    fr: 'Vérifiez que ces personnes représentent bien leur territoire.',
+    en: 'Check that these people do represent their territory.',
+  },
+  none: { fr: 'Aucun territoire ne s’est inscrit.', en: 'No territory has signed up.' },
+  name: { fr: 'Territoire', en: 'Territory' },
+  leads: { fr: 'Responsables', en: 'Leads' },
+  on: { fr: 'Inscrit le', en: 'Signed up on' },
+  noAccess: { fr: 'Plus personne n’a accès', en: 'Nobody has access any more' },
+  unconfirmed: { fr: 'En attente de confirmation par courriel', en: 'Waiting for confirmation by e-mail' },
+  withdraw: { fr: 'Retirer l’accès', en: 'Withdraw access' },
+  withdrawIntro: {
+    fr: 'Toute l’équipe perd son accès, et une autre personne pourra s’inscrire sous ce nom. L’administrateur peut rétablir l’accès.',
+    en: 'The whole team loses access, and someone else will be able to sign up under this name. The administrator can restore access.',
+  },
+  withdrawNow: { fr: 'Confirmer le retrait', en: 'Confirm the withdrawal' },
+  withdrawn: { fr: 'L’accès est retiré.', en: 'Access has been withdrawn.' },
+  accepted: { fr: 'Le compte du territoire est créé.', en: 'The territory’s account has been created.' },
+  rejected: { fr: 'L’inscription est refusée.', en: 'The sign-up has been rejected.' },
+} as const;
+
+export const territorySignUpRefusals = {
+  HAS_FILED: {
+    fr: 'Ce territoire a déposé une candidature. Seul l’administrateur peut modifier son équipe.',
+    en: 'This territory has submitted an application. Only the administrator can change its team.',
+  },
+} as const;
