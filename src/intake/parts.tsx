@@ -1,3 +1,10 @@
+export {
+  type Documents,
+  documentForms,
+  documentQuestions,
+  documentWords,
+  missingDocuments,
+} from './documents/forms.component.tsx';
 export { lateFilingScreens, lateFilingWords } from './late-filing/screens.component.tsx';
 export { followUpForms } from './requests/forms.component.ts';
 export {

@@ -1,5 +1,6 @@
 export { attachFiles, storeFiles } from './core/attachments.writes.ts';
 export { mailTeams } from './core/mail.writes.ts';
+export { attachDocuments, withdrawDocuments } from './documents/writes.ts';
 export { recordLateFiling } from './late-filing/writes.ts';
 export { requestWrites } from './requests/writes.ts';
 export { answerSignUp, enterApplicant, takeSignUp } from './sign-up/admission.writes.ts';

@@ -143,7 +143,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'example',
   ],
 
-  intake: ['core', 'requests', 'late-filing', 'sign-up', 'versions'],
+  intake: ['core', 'requests', 'late-filing', 'sign-up', 'documents', 'versions'],
 
   jury: [
     'calibration',
@@ -171,6 +171,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'filing',
     'downloads',
     'opening',
+    'sign-up',
     'team',
     'examination',
     'jury',

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createApp } from '#app/app.ts';
+import { documentWords } from '#intake/parts.tsx';
 import { deleteExpiredSignUps } from '#intake/sign-up/actions.ts';
 import { signUpWords } from '#intake/sign-up/messages.ts';
 import {
@@ -98,9 +99,9 @@ onEmpty('a start-up signs up, drafts with a colleague, submits, and answers the 
     'Qui sont vos clients ? — Ce champ',
   );
   let documents = await presses(lea, await lea.get(form), draftWords.saveAndAttach.fr, request);
-  documents = await presses(lea, documents, draftWords.attach.fr, {}, 'erreur.pdf');
-  documents = await presses(lea, documents, draftWords.remove.fr);
-  documents = await presses(lea, documents, draftWords.attach.fr, {}, 'kbis.pdf');
+  documents = await presses(lea, documents, documentWords.attach.fr, {}, 'erreur.pdf');
+  documents = await presses(lea, documents, documentWords.remove.fr);
+  documents = await presses(lea, documents, documentWords.attach.fr, {}, 'kbis.pdf');
   assert.equal((await sam.raw(hrefOf(documents, 'a.piece-name'))).status, 200);
   const filed = await fills(lea, form, { attests: 'yes' });
   const { path } = filed;
@@ -336,7 +337,7 @@ else
     assert.match(await pdfAt(world.visitor(), `${call}/reglement.pdf`), /Moins de trois ans.*Kbis/);
     const lea = await signUp(world, 'lea@ondine.invalid');
     const documents = await presses(lea, await lea.get(form), draftWords.saveAndAttach.fr);
-    await presses(lea, documents, draftWords.attach.fr, {}, 'kbis.pdf');
+    await presses(lea, documents, documentWords.attach.fr, {}, 'kbis.pdf');
     const { path } = await fills(lea, form, request);
     says(await fills(lea, `${path}/correction`, { title: 'Bouées' }), 200, 'Bouées');
     assert.match(

@@ -1,12 +1,12 @@
 import { sql } from 'kysely';
-import { withdrawPiece } from '#evidence/writes.ts';
-import { attachFiles, storeFiles } from '#intake/writes.ts';
+import { uploadFault } from '#intake/public.ts';
+import { attachDocuments, storeFiles, withdrawDocuments } from '#intake/writes.ts';
 import { keyWithContent, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { may } from '#kit/context/viewer.ts';
-import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
@@ -15,11 +15,9 @@ import type { FundingAnswer, FundingRefusal } from '../core/refusals.messages.ts
 import { recordAct } from '../ledger/record.actions.ts';
 import { type Call, callState } from '../model/call.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
-import { documentSlots } from '../model/questionnaire.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { attachedFiles, type Draft } from './drafts.queries.ts';
-
-const filesMax = 40;
 
 /** Creates or replaces the organisation's draft on a call, and answers its id. */
 export async function storeDraft(tx: Tx, draft: Omit<Draft, 'id' | 'savedAt'>, at: Date): Promise<string> {
@@ -69,65 +67,32 @@ function changeDraft(
   });
 }
 
-/** Why these files cannot join the draft or the application with this id, if they cannot. */
-export async function uploadFault(
-  { ctx }: ActionContext,
-  call: Call,
-  id: string,
-  sent: Sent,
-): Promise<Objection<FundingRefusal> | null> {
-  if (!documentSlots(call).some((one) => one.slot === sent.form.text('slot')))
-    return { field: 'slot', code: 'NOT_OFFERED' };
-  if (sent.files.length === 0) return { field: 'files', code: 'FILE_REQUIRED' };
-  const count = (await attachedFiles(ctx, id)).length + sent.files.length;
-  return count > filesMax ? { field: 'files', code: 'TOO_MANY_FILES' } : null;
-}
-
-export async function attachDocuments(
+export async function attachToDraft(
   hand: ActionContext,
   call: Call,
   draft: Draft,
   sent: Sent,
 ): FundingAnswer {
-  const fault = await uploadFault(hand, call, draft.id, sent);
+  const fault = uploadFault(questionnaireOf(call.rules), await attachedFiles(hand.ctx, draft.id), sent);
   if (fault) return refuse(fault);
   await storeFiles(hand.ctx, sent.files);
   return changeDraft(hand, draft, sent, async (tx) => {
-    await attachFiles(tx, sent.files, {
-      subject: applicationSubject(draft.id),
-      slot: sent.form.text('slot'),
-      at: hand.ctx.now(),
-      addedBy: `person/${hand.viewer.personId}`,
-    });
+    await attachDocuments(tx, hand, applicationSubject(draft.id), sent);
     return ok('piece.added');
   });
 }
 
 export function removeDocument(hand: ActionContext, draft: Draft, sent: Sent): FundingAnswer {
   return changeDraft(hand, draft, sent, async (tx) => {
-    const count = await withdrawFiles(tx, hand, draft, sent.form.text('piece'));
+    const count = await withdrawDocuments(tx, hand, applicationSubject(draft.id), sent.form.text('piece'));
     return count > 0 ? ok('piece.withdrawn') : refuse({ field: null, code: 'ALREADY_DONE' });
   });
 }
 
 export function deleteDraft(hand: ActionContext, draft: Draft, sent: Sent): FundingAnswer {
   return changeDraft(hand, draft, sent, async (tx) => {
-    await withdrawFiles(tx, hand, draft, null);
+    await withdrawDocuments(tx, hand, applicationSubject(draft.id), null);
     await sql`delete from funding.draft where id = ${draft.id}`.execute(tx);
     return ok('draft.deleted');
   });
-}
-
-/** Withdraws one file, or all of them; the retention job deletes their bytes later. Answers how many. */
-async function withdrawFiles(
-  tx: Tx,
-  hand: ActionContext,
-  draft: Draft,
-  only: string | null,
-): Promise<number> {
-  const attached = await attachedFiles({ db: readOnly(tx) }, draft.id);
-  const files = attached.filter((one) => only === null || one.id === only);
-  for (const { id } of files)
-    await withdrawPiece(tx, { pieceId: id, at: hand.ctx.now(), by: `person/${hand.viewer.personId}` });
-  return files.length;
 }

@@ -4,6 +4,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { documentSlots, filesIn } from '#kit/questionnaire/files.ts';
 import { evaluateFilling, type Filling } from '#kit/questionnaire/filling.ts';
 import { stillToDo } from '#kit/questionnaire/filling-view.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
@@ -11,7 +12,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { readCalls } from '../ledger/envelopes.queries.ts';
 import type { Call } from '../model/call.rules.ts';
 import { applyPath, draftPath } from '../model/paths.rules.ts';
-import { documentSlots, filesIn } from '../model/questionnaire.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { applicantMandates } from '../model/rights.rules.ts';
 import { draftWords } from './drafts.messages.ts';
 import { deadlineFor, draftsOf } from './drafts.queries.ts';
@@ -60,7 +61,7 @@ export function OtherDocuments(
 ): VNode | null {
   const { visit, filling, call, files } = props;
   const { shown } = evaluateFilling(filling);
-  const rows = documentSlots(call, files).filter(
+  const rows = documentSlots(questionnaireOf(call.rules), files).filter(
     ({ key, slot }) => !shown.has(key ?? '') && filesIn(files, slot).length > 0,
   );
   if (rows.length === 0) return null;

@@ -22,18 +22,6 @@ export const draftWords = {
     en: 'Attach the documents, then return to the form to submit the application.',
   },
   backToForm: { fr: 'Revenir au formulaire', en: 'Return to the form' },
-  addDocument: { fr: 'Ajouter un document', en: 'Add a document' },
-  document: { fr: 'Document', en: 'Document' },
-  files: { fr: 'Fichiers', en: 'Files' },
-  filesHint: {
-    fr: 'PDF, image, traitement de texte ou tableur ; 10 fichiers de 20 Mo au plus.',
-    en: 'PDF, image, text document or spreadsheet. Up to 10 files of up to 20 MB each.',
-  },
-  attach: { fr: 'Joindre', en: 'Attach' },
-  toAttach: { fr: 'À joindre', en: 'Not attached yet' },
-  attached: { fr: 'Le document est joint.', en: 'The document has been attached.' },
-  remove: { fr: 'Retirer', en: 'Remove' },
-  removed: { fr: 'Le document est retiré.', en: 'The document has been removed.' },
   delete: { fr: 'Supprimer le brouillon', en: 'Delete the draft' },
   deleteWarning: {
     fr: 'Les réponses et les documents seront supprimés pour toute votre équipe.',

@@ -3,6 +3,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { afterFiling, documentSlots, filesIn, slotOf } from '#kit/questionnaire/files.ts';
 import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -13,13 +14,7 @@ import { takesRequests } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
 import { applicationPath, exchangesPath, teamPath, versionPath } from '../model/paths.rules.ts';
-import {
-  afterFiling,
-  documentSlots,
-  filesIn,
-  questionnaireOf,
-  slotOf,
-} from '../model/questionnaire.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { fundingPermissions, isApplicant, mayQuestion, withAnyMandate } from '../model/rights.rules.ts';
 import { filingWords } from './drafts.messages.ts';
 import { mayCorrect } from './forms.rules.ts';
@@ -125,7 +120,9 @@ export function Replies(reading: Reading): VNode | null {
   const { lang } = reading.visit;
   const { call, replies } = reading.application;
   const pieces = reading.pieces.filter((one) => !one.withdrawal);
-  const slots = documentSlots(call, pieces).filter(({ slot }) => filesIn(pieces, slot).length > 0);
+  const slots = documentSlots(questionnaireOf(call.rules), pieces).filter(
+    ({ slot }) => filesIn(pieces, slot).length > 0,
+  );
   if (slots.length === 0 && Object.keys(replies).length === 0) return null;
   const files = (slot: string): VNode | null =>
     filesIn(pieces, slot).length === 0 ? null : (

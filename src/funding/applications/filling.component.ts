@@ -1,11 +1,12 @@
 // A call's questionnaire in the application form and in a correction.
 import type { Piece } from '#evidence/public.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { filesIn, slotOf } from '#kit/questionnaire/files.ts';
 import type { FillingSetup } from '#kit/questionnaire/filling.ts';
 import { unitFacts } from '#sirene/public.ts';
 import { ownFieldsOf } from '../calls/own-fields.messages.ts';
 import type { Call } from '../model/call.rules.ts';
-import { filesIn, questionnaireOf, slotOf } from '../model/questionnaire.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import type { Draft } from './drafts.queries.ts';
 
 export function fillingSetup({ ctx }: Visit, { rules }: Call, files: readonly Piece[]): FillingSetup {

@@ -3,7 +3,7 @@ import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { requestForm } from './apply.page.tsx';
-import { deletion, downloadDocument, postDocuments, removal, showDraft } from './draft.page.tsx';
+import { deletion, downloadDocument, postDocumentRemoval, postDocuments, showDraft } from './draft.page.tsx';
 import { showCall, showCalls } from './list.page.tsx';
 import { applicationsList, awardsList, showApplications, showAwards } from './lists.page.tsx';
 
@@ -19,7 +19,7 @@ export const applicationRoutes: readonly Route[] = [
   at('GET', '/financements/brouillons/:id', applicant, showDraft),
   at('POST', '/financements/brouillons/:id/pieces', applicant, postDocuments, { upload: true }),
   at('GET', '/financements/brouillons/:id/pieces/:piece', applicant, downloadDocument),
-  at('POST', '/financements/brouillons/:id/retrait', applicant, removal.postOn(showDraft)),
+  at('POST', '/financements/brouillons/:id/retrait', applicant, postDocumentRemoval),
   at('POST', '/financements/brouillons/:id/suppression', applicant, deletion.postOn(showDraft)),
   at('GET', '/financements/dossiers', concerned, showApplications),
   ...listRoutes('/financements/dossiers', { readers: concerned, writers, load: applicationsList }),

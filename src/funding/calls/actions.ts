@@ -4,26 +4,38 @@ import { slugOf } from '#kit/base/slug-of.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { Stop } from '#kit/http/stop.ts';
+import { publishable } from '#kit/questionnaire/editor/edits.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { callSubject } from '../model/paths.rules.ts';
+import { questionnaireOf, withQuestionnaire } from '../model/questionnaire.rules.ts';
 import { manages } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
+import { takeDraft } from './drafts.actions.ts';
 import { readCall } from './form.rules.ts';
+import { ownFieldsOf } from './own-fields.messages.ts';
 
-/** Publishes a call on an envelope, as its version 1. Answers its address. */
-export async function publishCall(hand: ActionContext, envelope: Envelope, sent: Sent) {
+/** Publishes a call on an envelope, as its version 1, with the questionnaire of its draft if it has one. Answers its address. */
+export async function publishCall(
+  hand: ActionContext,
+  envelope: Envelope,
+  sent: Sent,
+  draftId: string | null = null,
+) {
   if (!manages(hand, envelope)) throw new Stop('FORBIDDEN');
   const typed = readCall(sent.form);
   if (!typed.ok) return typed;
   const { title, purpose, opensOn, closesOn, rules } = typed.value;
   const at = hand.ctx.now();
-  const [id, slug] = [newId(at), slugOf(title.fr)];
-  const done = await recordAct<'NAME_TAKEN'>(
+  const [id, slug] = [draftId ?? newId(at), slugOf(title.fr)];
+  const done = await recordAct<string>(
     hand,
     'envelope.manage',
     sent,
     async (tx) => {
+      const held = draftId === null ? ok(questionnaireOf(rules)) : await takeDraft(tx, { id, envelope });
+      const questionnaire = held.ok ? publishable(held.value, ownFieldsOf(rules), 'fr') : held;
+      if (!questionnaire.ok) return questionnaire;
       await tx
         .withTables<FundingTables>()
         .insertInto('funding.call')
@@ -35,7 +47,7 @@ export async function publishCall(hand: ActionContext, envelope: Envelope, sent:
           purpose,
           opens_on: opensOn,
           closes_on: closesOn,
-          rules: JSON.stringify(rules),
+          rules: JSON.stringify(withQuestionnaire(rules, questionnaire.value)),
           at,
         })
         .execute();

@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { formOf } from '#kit/http/form.ts';
 import { evaluate } from '#kit/questionnaire/evaluate.ts';
-import type { Call, CallRules } from '../model/call.rules.ts';
-import { documentSlots, questionnaireOf } from '../model/questionnaire.rules.ts';
+import { documentSlots } from '#kit/questionnaire/files.ts';
+import type { CallRules } from '../model/call.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { readCall } from './form.rules.ts';
 
 const text = (fr: string) => ({ fr, en: fr });
@@ -27,7 +28,7 @@ test('a call stored with rows keeps its keys, its field names and its slots', ()
     ['REQUIRED', 'DOCUMENT_MISSING'],
   );
   assert.deepEqual(
-    documentSlots({ rules: stored } as Call, [{ slot: 'document-7' }, { slot: 'document-1-later' }]).map(
+    documentSlots(questionnaireOf(stored), [{ slot: 'document-7' }, { slot: 'document-1-later' }]).map(
       (one) => one.slot,
     ),
     ['document-1', 'document-other', 'document-7'],

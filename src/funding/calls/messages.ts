@@ -23,8 +23,8 @@ export const callWords = {
     en: 'The department’s e-mail address or phone number. This text is public.',
   },
   questionsNext: {
-    fr: 'Vous ajouterez vos questions et les documents à fournir depuis la page de l’appel, avec le bouton « Questionnaire ». Pour que personne ne dépose avant, choisissez une date d’ouverture à venir.',
-    en: 'You will add your questions and required documents from the call’s page, with the “Questionnaire” button. To stop anyone applying before then, choose a future opening date.',
+    fr: 'Pour écrire vos questions et la liste des documents avant que l’appel soit public, choisissez « Garder en brouillon » en bas de page.',
+    en: 'To write your questions and the list of documents before the call is public, choose “Keep as a draft” at the bottom of the page.',
   },
   alreadyAsked: {
     fr: 'Le formulaire demande déjà le SIRET, la raison sociale, le territoire, le titre et la description du projet, son coût, le montant demandé et une explication pour chaque condition d’éligibilité.',

@@ -3,9 +3,9 @@ import { memoize } from '#kit/base/memoize.ts';
 import { describeField } from '#kit/fields/describe.ts';
 import type { OwnField } from '#kit/questionnaire/conditions.ts';
 import type { AnswerContext } from '#kit/questionnaire/evaluate.ts';
+import { filesIn, slotOf } from '#kit/questionnaire/files.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import type { CallRules } from '../model/call.rules.ts';
-import { filesIn, slotOf } from '../model/questionnaire.rules.ts';
 import { callWords } from './messages.ts';
 
 /** The fields of every application form that a questionnaire may test or fill in, under their labels. */

@@ -1,21 +1,57 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { CopySource } from '#kit/questionnaire/editor/owner.ts';
 import { questionnaireEditor } from '#kit/questionnaire/editor/screens.tsx';
 import { unitFacts } from '#sirene/public.ts';
+import { fundingCrumb } from '../core/layout.component.tsx';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
-import { callPath } from '../model/paths.rules.ts';
+import { callDraftPath, callPath, draftQuestionnairePath, draftSlugPrefix } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { callCrumbs } from './call.component.tsx';
+import { editDraftQuestionnaire } from './drafts.actions.ts';
+import { callDraftRefusals, callDraftWords } from './drafts.messages.ts';
+import { managedDrafts } from './drafts.queries.ts';
 import { callWords } from './messages.ts';
 import { ownFieldsOf } from './own-fields.messages.ts';
 import { editQuestionnaire, publishQuestionnaire } from './questionnaire.actions.ts';
 import { managedCall } from './versions.page.ts';
 import { workingCopy } from './versions.queries.ts';
 
-/** /financements/appels/:slug/questionnaire */
-export const questionnaireScreens: ActScreens = questionnaireEditor({
+async function otherCalls({ ctx, lang }: Visit, ownId: string): Promise<CopySource[]> {
+  return (await publishedCalls(ctx))
+    .filter(({ id }) => id !== ownId)
+    .map(({ id, title, rules }) => ({ id, name: title[lang], questionnaire: questionnaireOf(rules) }));
+}
+
+/** Each change applies at once: the questionnaire is published with its call. */
+const ofDraft = questionnaireEditor({
+  refusals: callDraftRefusals,
+  load: async (visit) => {
+    const { lang, params } = visit;
+    const drafts = await managedDrafts(actionContextOf(visit));
+    const draft = found(drafts.find(({ id }) => draftSlugPrefix + id === params['slug']));
+    const name = draft.call.title[lang];
+    return {
+      draft,
+      path: draftQuestionnairePath(draft.id),
+      name,
+      crumbs: [fundingCrumb(lang), { path: callDraftPath(draft), label: name }],
+      actions: [{ path: callDraftPath(draft), label: callDraftWords.finish[lang] }],
+      intro: callWords.alreadyAsked[lang],
+      questionnaire: draft.questionnaire,
+      ownFields: ownFieldsOf(draft.call.rules),
+    };
+  },
+  save: (visit, { draft }, sent, edit) => editDraftQuestionnaire(actionContextOf(visit), draft, sent, edit),
+  sources: (visit, { draft }) => otherCalls(visit, draft.id),
+  lookUp: ({ ctx, lang }, siret) => unitFacts(ctx, siret, lang),
+});
+
+const ofPublishedCall = questionnaireEditor({
   refusals: fundingRefusals,
   load: async (visit) => {
     const call = await managedCall(visit);
@@ -31,10 +67,7 @@ export const questionnaireScreens: ActScreens = questionnaireEditor({
     };
   },
   save: (visit, { call }, sent, edit) => editQuestionnaire(actionContextOf(visit), call, sent, edit),
-  sources: async ({ ctx, lang }, { call }) =>
-    (await publishedCalls(ctx))
-      .filter(({ id }) => id !== call.id)
-      .map(({ id, title, rules }) => ({ id, name: title[lang], questionnaire: questionnaireOf(rules) })),
+  sources: (visit, { call }) => otherCalls(visit, call.id),
   lookUp: ({ ctx, lang }, siret) => unitFacts(ctx, siret, lang),
   publication: {
     form: ({ lang }) => {
@@ -49,3 +82,14 @@ export const questionnaireScreens: ActScreens = questionnaireEditor({
     next: ({ call }) => `${callPath(call)}?fait=version`,
   },
 });
+
+function editorAt({ params }: Visit): ActScreens {
+  return params['slug']?.startsWith(draftSlugPrefix) ? ofDraft : ofPublishedCall;
+}
+
+/** /financements/appels/:slug/questionnaire */
+export const questionnaireScreens: ActScreens = {
+  upload: false,
+  show: (visit) => editorAt(visit).show(visit),
+  post: (visit) => editorAt(visit).post(visit),
+};

@@ -1,7 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
-import { callForm } from './form.page.ts';
+import { callForm } from './form.page.tsx';
 import { questionnaireScreens } from './questionnaire.page.ts';
 import { reportFormScreens } from './report-form.page.tsx';
 import { correctionForm, downloadRules, rulesForm } from './versions.page.ts';

@@ -5,6 +5,7 @@ import {
   repeatRefusals,
   resolutionRefusal,
   saidMax,
+  uploadFault,
 } from '#intake/public.ts';
 import { attachFiles, requestWrites, storeFiles } from '#intake/writes.ts';
 import type { Lang } from '#kit/base/i18n.ts';
@@ -15,7 +16,7 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import { uploadFault } from '../applications/drafts.actions.ts';
+import { afterFiling } from '#kit/questionnaire/files.ts';
 import { attachedFiles } from '../applications/drafts.queries.ts';
 import { endsTerms, mayCorrect, readCorrection } from '../applications/forms.rules.ts';
 import { type News, tell } from '../applications/notify.actions.ts';
@@ -27,7 +28,7 @@ import { type Application, storedStatements } from '../model/application.rules.t
 import { takesRequests } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
-import { afterFiling } from '../model/questionnaire.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { isApplicant, mayQuestion, stopIfInterested } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { exchangeMails } from './messages.ts';
@@ -199,7 +200,7 @@ export function correctApplication(hand: ActionContext, seen: Application, sent:
 
 /** Attaches a document to an application that may be corrected. The files that were submitted stay. */
 export async function attachLater(hand: ActionContext, seen: Application, sent: Sent): Answer {
-  const fault = await uploadFault(hand, seen.call, seen.id, sent);
+  const fault = uploadFault(questionnaireOf(seen.call.rules), await attachedFiles(hand.ctx, seen.id), sent);
   if (fault) return refuse(fault);
   await storeFiles(hand.ctx, sent.files);
   return exchange(hand, 'applicant', seen, sent, async ({ tx, at, application }) => {

@@ -1,4 +1,6 @@
 import type { Piece } from '#evidence/public.ts';
+import { documentQuestions, documentWords } from '#intake/parts.tsx';
+import { documentFiles } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
@@ -9,8 +11,7 @@ import { answerTexts } from '#kit/questionnaire/answers.ts';
 import { type Filling, openFilling } from '#kit/questionnaire/filling.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { applicationQuestions } from '../applications/apply.page.tsx';
-import { documentFiles, documentQuestions } from '../applications/draft.page.tsx';
-import { draftWords, filingWords } from '../applications/drafts.messages.ts';
+import { filingWords } from '../applications/drafts.messages.ts';
 import { attachedFiles } from '../applications/drafts.queries.ts';
 import { fillingSetup } from '../applications/filling.component.ts';
 import { mayCorrect, statementValues } from '../applications/forms.rules.ts';
@@ -18,6 +19,7 @@ import { findApplication } from '../applications/queries.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { type Application, storedStatements } from '../model/application.rules.ts';
 import { applicationPath, exchangesPath } from '../model/paths.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { attachLater, correctApplication, stopUnlessSide } from './actions.ts';
 import { exchangeWords, exchangeRefusals as refusals } from './messages.ts';
 
@@ -34,10 +36,10 @@ const upload = declareForm<Application, string, unknown>({
   load: ownApplication,
   form: ({ lang }, { id, call }) => ({
     path: `${applicationPath(id)}/correction/pieces`,
-    folded: draftWords.addDocument[lang],
+    folded: documentWords.addDocument[lang],
     intro: exchangeWords.attachFirst[lang],
-    questions: documentQuestions(call, lang),
-    button: { label: draftWords.attach[lang], kind: 'secondary' },
+    questions: documentQuestions(questionnaireOf(call.rules), lang),
+    button: { label: documentWords.attach[lang], kind: 'secondary' },
   }),
   act: (visit, application, sent) => attachLater(actionContextOf(visit), application, sent),
   back: (_, { id }) => `${applicationPath(id)}/correction?fait=ajout`,
@@ -80,7 +82,7 @@ export const correctionForm = actScreens<Correcting, string, unknown>({
         ...callCrumbs(lang, application.call),
         { path: applicationPath(application.id), label: application.title },
       ],
-      notice: visit.url.searchParams.has('fait') && { kind: 'success', text: draftWords.attached[lang] },
+      notice: visit.url.searchParams.has('fait') && { kind: 'success', text: documentWords.attached[lang] },
       before: isOpen && application.proposal && <Notice kind="warning" text={w.termsWouldLapse} />,
       closed: isOpen ? null : refusals.NO_CORRECTION_ASKED[lang],
       saved: filling.saved,

@@ -1,13 +1,14 @@
 import type { VNode } from 'preact';
 import {
   DifferenceTable,
+  documentWords,
   followUpForms,
   formDifferences,
   RequestSigns,
   RequestTurns,
   threadWords,
 } from '#intake/parts.tsx';
-import { type AskedRequest, saidMax } from '#intake/public.ts';
+import { type AskedRequest, documentFiles, saidMax } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatDay } from '#kit/dates/instant.ts';
@@ -19,8 +20,7 @@ import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { applicationQuestions } from '../applications/apply.page.tsx';
-import { documentFiles } from '../applications/draft.page.tsx';
-import { draftWords, filingWords } from '../applications/drafts.messages.ts';
+import { filingWords } from '../applications/drafts.messages.ts';
 import { mayCorrect, statementValues } from '../applications/forms.rules.ts';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { readingOf } from '../awards/detail.page.tsx';
@@ -107,8 +107,8 @@ const answer = declareForm<Thread, string, unknown>({
         {
           kind: 'files',
           name: 'files',
-          label: draftWords.files[lang],
-          hint: draftWords.filesHint[lang],
+          label: documentWords.files[lang],
+          hint: documentWords.filesHint[lang],
           optional: request.reason !== 'missing',
         },
       ],

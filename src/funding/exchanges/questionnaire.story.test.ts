@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { documentWords } from '#intake/parts.tsx';
 import { editorRefusals, editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { answerRefusals, fillingWords } from '#kit/questionnaire/messages.ts';
 import { smallPdf } from '../../../test/browser/walk.ts';
@@ -142,7 +143,7 @@ async function applies(world: World, lea: Visitor, manager: Visitor): Promise<st
     reply14: '12',
     'reply22.resources.l24': '400 000',
   });
-  await lea.send(page.form(draftWords.attach), { files: pdf('devis.pdf') });
+  await lea.send(page.form(documentWords.attach), { files: pdf('devis.pdf') });
   assert.partialDeepStrictEqual(await storedRow(world, 'funding.draft'), {
     fields: { reply18: 'Texte masqué', 'former.1': 'Qui sont vos clients ?\nLes ports.' },
   });
@@ -202,7 +203,7 @@ onEmpty(
     await terms('200 000');
     await manager.post(`${path}/echanges`, { reason: 'incorrect', said: 'Le volet' });
     let correction = await lea.get(`${path}/correction`);
-    correction = await lea.send(correction.form(draftWords.attach), {
+    correction = await lea.send(correction.form(documentWords.attach), {
       slot: 'document-q25',
       files: pdf('signe.pdf'),
     });

@@ -1,9 +1,11 @@
+import { documentWords } from '#intake/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { download } from '#kit/http/answers.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import { documentSlots } from '#kit/questionnaire/files.ts';
 import { answerBlocks } from '#kit/questionnaire/reading/shown.ts';
 import { draftWords, filingWords } from '../applications/drafts.messages.ts';
 import { receivedSaid } from '../applications/filing.component.tsx';
@@ -14,7 +16,7 @@ import { fundingWords } from '../core/messages.ts';
 import { isImported, type Request, revivedStatements } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
-import { documentSlots, questionnaireOf } from '../model/questionnaire.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { privateReading } from './exchanges.page.tsx';
 import { correctionsOf } from './queries.ts';
 
@@ -33,7 +35,7 @@ export async function receiptPdf({ visit, application, pieces }: Reading): Promi
   const earlier = (await correctionsOf(ctx, id)).toReversed().map((one) => revivedStatements(one.previous));
   const filed: Request = Object.assign({}, application, ...earlier);
   const { title, beneficiary } = filed;
-  const rows = documentSlots(call, pieces).flatMap(({ slot, text }) =>
+  const rows = documentSlots(questionnaireOf(call.rules), pieces).flatMap(({ slot, text }) =>
     pieces
       .filter((one) => one.slot === slot && !one.withdrawal)
       .map((one) => [text[lang], one.filename, one.sha256]),
@@ -45,7 +47,7 @@ export async function receiptPdf({ visit, application, pieces }: Reading): Promi
     blocks.push({
       kind: 'table',
       caption: draftWords.documents[lang],
-      head: [draftWords.document[lang], draftWords.files[lang], w.checksum],
+      head: [documentWords.document[lang], documentWords.files[lang], w.checksum],
       rows,
     });
   const answers = answerBlocks(questionnaireOf(call.rules), filed.replies, lang);

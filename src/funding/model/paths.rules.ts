@@ -22,6 +22,17 @@ export const draftPath = (id: string): string => `${fundingPath}/brouillons/${id
 export const signUpLinksPath = `${fundingPath}/inscriptions`;
 
 type Slugged = { readonly slug: string };
+export const callDraftPath = ({
+  id,
+  envelope,
+}: {
+  readonly id: string;
+  readonly envelope: Slugged;
+}): string => `${envelopePath(envelope)}/appel?brouillon=${id}`;
+/** A draft has no slug yet, and a slug has no underscore. */
+export const draftSlugPrefix = 'brouillon_';
+export const draftQuestionnairePath = (id: string): string =>
+  `${callsPath}/${draftSlugPrefix}${id}/questionnaire`;
 export const versionPath = (call: Slugged, version: number): string => `${callPath(call)}?version=${version}`;
 export const applyPath = (call: Slugged, organisationId: string): string =>
   `${callPath(call)}/demande?pour=${organisationId}`;

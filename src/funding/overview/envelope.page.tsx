@@ -12,6 +12,8 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { findApplication } from '../applications/queries.ts';
+import { CallDrafts } from '../calls/drafts.component.tsx';
+import { managedDrafts } from '../calls/drafts.queries.ts';
 import { fundingCrumb, rehearsalNotice } from '../core/layout.component.tsx';
 import { accountNames, axisNames, fundingWords } from '../core/messages.ts';
 import { methodWords } from '../envelopes/messages.ts';
@@ -42,6 +44,7 @@ export const showEnvelope: Screen = async (visit) => {
   const balances = (await balancesOn(ctx, [envelope.id], look.day))(envelope.id);
   const { entries, older } = await pageEntries(ctx, envelope.id, before === null ? null : BigInt(before));
   const calls = (await publishedCalls(ctx)).filter((one) => one.envelope.id === envelope.id);
+  const drafts = (await managedDrafts(hand)).filter((one) => one.envelope.id === envelope.id);
   const nouns = [
     ...(withAnyMandate(hand, keepsBooks)
       ? (['dotation', 'cloture', 'gestion', 'paiement', 'correction'] as const)
@@ -63,6 +66,7 @@ export const showEnvelope: Screen = async (visit) => {
     actions: nouns.map((noun, rank) => ({ path: `${path}/${noun}`, label: w[noun], main: rank === 0 })),
     body: (
       <>
+        <CallDrafts visit={visit} drafts={drafts} />
         <LookForm visit={visit} look={look} />
         <TotalFigures lang={lang} totals={totalsOf(balances)} of="envelopes" />
         <p class="muted">{ledgerSource(look.day, lang)}</p>

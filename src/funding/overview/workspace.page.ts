@@ -11,6 +11,8 @@ import { stepTitles } from '../applications/messages.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { ownApplications } from '../applications/queries.ts';
 import { awardObstacle } from '../awards/obstacles.queries.ts';
+import { callDraftWords } from '../calls/drafts.messages.ts';
+import { managedDrafts } from '../calls/drafts.queries.ts';
 import { callWords } from '../calls/messages.ts';
 import { committeeWords } from '../committee/messages.ts';
 import { type CommitteeFile, committeeFiles, committeeOf } from '../committee/queries.ts';
@@ -46,6 +48,7 @@ import {
 } from '../model/order.rules.ts';
 import {
   applicationPath,
+  callDraftPath,
   deMinimisPath,
   envelopePath,
   inBooks,
@@ -194,10 +197,14 @@ async function envelopeTasks(
     envelopes.map((one) => one.id),
     hand.today,
   );
+  const drafts = await managedDrafts(hand);
   return envelopes.flatMap((envelope) => {
     const { authorised, available, funded } = balancesOf(envelope.id);
     if (keepsBooks(hand) && authorised !== 0n && funded === 0n)
       return endowmentTask(envelope, taskWords.credits, envelope.promised.day);
+    const own = drafts.filter((one) => one.envelope.id === envelope.id);
+    if (own.length > 0)
+      return own.map((one) => task(callDraftPath(one), callDraftWords.finish, one.call.title));
     const needsCall = available > 0n && !calls.some((one) => one.envelope.id === envelope.id);
     return needsCall && manages(hand, envelope)
       ? task(`${envelopePath(envelope)}/appel`, callWords.publish, envelope.name)

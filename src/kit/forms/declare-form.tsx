@@ -30,6 +30,8 @@ const faultsShownMax = 1000;
 export interface Sent {
   readonly form: Form;
   readonly files: readonly IncomingFile[];
+  /** The files of `otherFileFields`, by field. */
+  readonly otherFiles?: ReadonlyMap<string, readonly IncomingFile[]>;
   readonly once: string;
 }
 
@@ -68,6 +70,8 @@ export interface FormHandling<Thing, Code extends string, Done> {
   readonly files?: FileFields[string];
   /** The name of the file question; `files` unless said. */
   readonly fileField?: string;
+  /** More file questions, which take the same files. */
+  readonly otherFileFields?: ((thing: Thing) => readonly string[]) | undefined;
 }
 
 export interface FormDeclaration<Thing, Code extends string, Done> extends FormHandling<Thing, Code, Done> {
@@ -107,10 +111,15 @@ export function declareForm<Thing, Code extends string, Done>(
       if (revision) return answerRevised({ ...submission, posted: await visit.form() }, revision, []);
       if (!files) return answer({ ...submission, posted: await visit.form() }, []);
       const texts = new URLSearchParams();
-      const read = await readUpload(visit.request, { [fileField]: files }, texts);
+      const others = declaration.otherFileFields?.(thing) ?? [];
+      const fields = Object.fromEntries([fileField, ...others].map((name) => [name, files]));
+      const read = await readUpload(visit.request, fields, texts);
       const posted = formOf(texts);
       if (!read.ok) return refuse({ ...submission, posted }, read.refusals, posted);
-      return answerUpload({ ...submission, posted }, read.value.files(fileField)).finally(read.value.discard);
+      const otherFiles = new Map(others.map((name) => [name, read.value.files(name)]));
+      return answerUpload({ ...submission, posted, otherFiles }, read.value.files(fileField)).finally(
+        read.value.discard,
+      );
     },
   };
 }
@@ -131,6 +140,7 @@ interface Submission<Thing, Done> {
   readonly visit: Visit;
   readonly thing: Thing;
   readonly posted: Form;
+  readonly otherFiles?: Sent['otherFiles'];
 }
 
 async function answerUpload<Thing, Done>(
@@ -177,7 +187,7 @@ async function answer<Thing, Done>(
   submission: Submission<Thing, Done>,
   files: readonly IncomingFile[],
 ): Promise<Response> {
-  const { declaration, visit, posted } = submission;
+  const { declaration, visit, posted, otherFiles } = submission;
   const { lang } = visit;
   // Actions append a hash to the key, and the journal stores 200 characters.
   const key = idempotencyKey(visit, posted.text('once'));
@@ -194,7 +204,12 @@ async function answer<Thing, Done>(
   if (merged) return drawAgain(current, spec, merged, 409);
   let done: Awaited<ReturnType<typeof declaration.act>>;
   try {
-    done = await declaration.act(edit ? { ...visit, ctx: edit.ctx } : visit, thing, { form, files, once });
+    done = await declaration.act(edit ? { ...visit, ctx: edit.ctx } : visit, thing, {
+      form,
+      files,
+      otherFiles,
+      once,
+    });
   } catch (error) {
     if (error instanceof EditedMeanwhile) return answer(submission, files);
     throw error;

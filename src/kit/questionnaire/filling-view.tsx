@@ -253,7 +253,21 @@ function ItemView(props: ItemProps<Item>): VNode {
 }
 
 function FileQuestion(props: ItemProps<QuestionItem>): VNode {
-  const { item, lang, filling } = props;
+  const { item, lang, filling, ask } = props;
+  if (filling.fileHint !== undefined) {
+    const hint = `${item.hint?.[lang] ?? ''} ${filling.fileHint}`.trim();
+    return (
+      <>
+        {ask({
+          kind: 'files',
+          name: answerName(item.key),
+          label: item.label[lang],
+          hint,
+          optional: !item.required,
+        })}
+      </>
+    );
+  }
   const [names = [], attach] = [filling.files?.(item.key), filling.attach?.(item.key)];
   return (
     <ItemFrame {...props}>

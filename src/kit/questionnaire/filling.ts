@@ -42,6 +42,8 @@ export interface FillingSetup {
   readonly lookUp?: SiretLookUp;
   /** The names of the files of a file question. Without it, no file is required. */
   readonly files?: (key: string) => readonly string[];
+  /** The file questions are fields of the form itself, which names them with `fileFields`. This is their hint. */
+  readonly fileHint?: string;
   /** Beside each file question: the owner's button that leads to its upload page, or a sentence. */
   readonly attach?: (key: string) => Button | string;
 }

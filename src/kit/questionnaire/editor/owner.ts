@@ -19,6 +19,8 @@ export interface Editing {
   /** Of what the questionnaire belongs to. */
   readonly name: string;
   readonly crumbs: readonly Crumb[];
+  /** Links beside the title, such as the owner's next step. */
+  readonly actions?: readonly Crumb[];
   /** Above the questions, such as what the owner's form asks already. */
   readonly intro?: string;
   /** The owner's own form, below the questions. */

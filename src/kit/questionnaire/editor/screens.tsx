@@ -181,6 +181,7 @@ function tabPage(
       lead: thing.published && (count > 0 ? w.unpublished : w.lead),
     },
     crumbs: thing.crumbs,
+    actions: thing.actions,
     tabs: tabs.map((one) => ({
       ...one,
       path: one.view ? `${thing.path}?vue=${one.view}` : thing.path,

@@ -1,0 +1,18 @@
+export const documentWords = {
+  addDocument: { fr: 'Ajouter un document', en: 'Add a document' },
+  document: { fr: 'Document', en: 'Document' },
+  files: { fr: 'Fichiers', en: 'Files' },
+  filesHint: {
+    fr: 'PDF, image, traitement de texte ou tableur ; 10 fichiers de 20 Mo au plus.',
+    en: 'PDF, image, text document or spreadsheet. Up to 10 files of up to 20 MB each.',
+  },
+  attach: { fr: 'Joindre', en: 'Attach' },
+  toAttach: { fr: 'À joindre', en: 'Not attached yet' },
+  attached: { fr: 'Le document est joint.', en: 'The document has been attached.' },
+  remove: { fr: 'Retirer', en: 'Remove' },
+  removed: { fr: 'Le document est retiré.', en: 'The document has been removed.' },
+} as const;
+
+export const documentRefusals = {
+  FILE_REQUIRED: { fr: 'Choisissez un fichier.', en: 'Choose a file.' },
+} as const;

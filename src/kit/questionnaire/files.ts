@@ -1,0 +1,41 @@
+// Where the files of a questionnaire's file questions are kept: one slot of the owner's record for each question.
+import type { Said } from '../base/i18n.ts';
+import { answerName } from './answers.ts';
+import { isFile, type Questionnaire } from './definition.ts';
+
+export interface DocumentSlot {
+  readonly slot: string;
+  readonly text: Said;
+  /** Of its question; null for any other document. */
+  readonly key: string | null;
+}
+
+/** Ends the slot of a file that was attached with a correction, and that the receipt therefore leaves out. */
+export const afterFiling = '-later';
+
+export function slotOf(key: string): string {
+  return /^d\d+$/.test(key) ? `document-${key.slice(1)}` : `document-q${key}`;
+}
+
+type Attached = { readonly slot: string };
+
+export function filesIn<File extends Attached>(files: readonly File[], slot: string): File[] {
+  return files.filter((one) => one.slot === slot || one.slot === slot + afterFiling);
+}
+
+/** The file questions, then a slot for any other. Files attached for a document that a later version dropped keep theirs. */
+export function documentSlots({ items }: Questionnaire, files: readonly Attached[] = []): DocumentSlot[] {
+  const asked = items.filter(isFile).map(({ key, label }) => ({ key, slot: slotOf(key), text: label }));
+  const others = new Set(['document-other', ...files.map((one) => one.slot.replace(afterFiling, ''))]);
+  return [
+    ...asked,
+    ...[...others]
+      .filter((slot) => slot.startsWith('document-') && !asked.some((one) => one.slot === slot))
+      .map((slot) => ({ key: null, slot, text: { fr: 'Autre document', en: 'Other document' } })),
+  ];
+}
+
+/** For a form whose file questions are its own fields: their names, for its `otherFileFields`. */
+export function fileFields({ items }: Questionnaire): string[] {
+  return items.filter(isFile).map(({ key }) => answerName(key));
+}
