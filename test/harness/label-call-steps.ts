@@ -22,6 +22,9 @@ export async function publishLabelCall(
     opens: '2026-01-01',
     closes: null,
     sources: {},
+    facts: [],
+    conflicts: [],
+    unknowns: [],
     effect: version > 1 ? { fr: 'Un changement.', en: 'A change.' } : null,
     parameters: { ...template.parameters, ...parameters },
     ...fields,
@@ -31,5 +34,5 @@ export async function publishLabelCall(
     once: `publish-${version}`,
     file: JSON.stringify(file),
   });
-  assert.equal(page.status, 200, page.text);
+  assert.equal(page.status, 200, page.root.querySelector('main')?.text.slice(0, 1500));
 }
