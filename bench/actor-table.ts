@@ -75,7 +75,7 @@ async function fill(database: Database, first: number, count: number): Promise<v
   await sql`analyze`.execute(database);
 }
 
-async function save(
+export async function save(
   lead: Visitor,
   typed: readonly { readonly id: string | null; readonly cells: Readonly<Record<string, string>> }[],
 ): Promise<void> {

@@ -3,6 +3,7 @@ import { availableParallelism, loadavg } from 'node:os';
 import { benchActorList } from './actor-list.ts';
 import { benchActorPage } from './actor-page.ts';
 import { benchActorTable } from './actor-table.ts';
+import { benchApplicationList } from './application-list.ts';
 import { benchAssignment } from './assignment.ts';
 import { benchCalibration } from './calibration.ts';
 import { benchCampaign } from './campaign.ts';
@@ -60,6 +61,7 @@ const benches = {
   assignment: benchAssignment,
   calibration: benchCalibration,
   champions: benchChampions,
+  'application-list': benchApplicationList,
   instruction: benchInstructionList,
   ledger: benchLedger,
   'ledger-balances': benchLedgerBalances,

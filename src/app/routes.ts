@@ -17,10 +17,12 @@ import { evidenceRoutes } from '#evidence/routes.ts';
 import { grantSignUps } from '#funding/applicants/sign-up.actions.ts';
 import { fundingHandover } from '#funding/applications/handover.queries.ts';
 import { grantCalls } from '#funding/decisions/ranking.page.tsx';
+import { grantDeskKind } from '#funding/desk/kind.page.ts';
 import { signUpLinksPath } from '#funding/model/paths.rules.ts';
 import { fundingFiles } from '#funding/overview/download.page.ts';
 import { whyVoteApprovesNothing } from '#funding/public.ts';
 import { fundingRoutes } from '#funding/routes.ts';
+import { deskRoutes } from '#intake/routes.ts';
 import { signUpRoutes } from '#intake/sign-up/routes.ts';
 import { checkpointRoutes } from '#journal/checkpoints/routes.ts';
 import { showJournal, showVerification } from '#journal/journal.page.tsx';
@@ -33,9 +35,11 @@ import type { Visit } from '#kit/http/visit.ts';
 import { waitingCountsPath } from '#kit/http/workspace.ts';
 import { eyesOf } from '#label/candidatures/access.page.ts';
 import { listCandidatures } from '#label/candidatures/queries.ts';
+import { guarded } from '#label/candidatures/route-guards.page.ts';
 import { labelSessions } from '#label/committee/meeting.page.ts';
 import { labelHandover } from '#label/examination/handover.actions.ts';
 import { applicationFiles } from '#label/overview/download.page.ts';
+import { labelDeskKind } from '#label/overview/files-kind.page.ts';
 import { candidatureThread } from '#label/overview/thread.page.ts';
 import { agendaCandidatures } from '#label/public.ts';
 import { labelRoutes } from '#label/routes.ts';
@@ -81,11 +85,13 @@ const fixedRoutes: readonly Route[] = [
   ...withActorChecks(championsRoutes),
   ...showcaseRoutes(credentialLink),
   ...labelRoutes,
+  ...guarded(deskRoutes(labelDeskKind)),
   ...councilRoutes({ dossiers: agendaCandidatures, mayOpenSubject, recount: whyVoteApprovesNothing }),
   ...sireneRoutes,
   at('GET', '/donnees', everybody(), showOpenData(openDataFiles), steady),
   ...apiRoutes,
   ...fundingRoutes,
+  ...deskRoutes(grantDeskKind),
   ...juryRoutesOf([grantCalls], [labelSessions]),
   ...signUpRoutes([grantSignUps, labelSignUps], [signUpLinksPath]),
   ...handoverRoutes([labelHandover, fundingHandover]),

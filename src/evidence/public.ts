@@ -58,5 +58,5 @@ export {
   type IndicatorInLang,
   listIndicators,
 } from './figures/queries.ts';
-export { findPiece, type Piece, pieceStream, piecesOf } from './pieces/queries.ts';
+export { findPiece, type Piece, pieceStream, piecesBySubject, piecesOf } from './pieces/queries.ts';
 export { listSources } from './sources/queries.ts';

@@ -8,6 +8,7 @@ import { certificateRoutes } from './certificates/routes.ts';
 import { committeeRoutes } from './committee/routes.ts';
 import { deMinimisRoutes } from './de-minimis/routes.ts';
 import { decisionRoutes } from './decisions/routes.ts';
+import { grantDeskRoutes } from './desk/routes.ts';
 import { envelopeRoutes } from './envelopes/routes.ts';
 import { exchangeRoutes } from './exchanges/routes.ts';
 import { exportRoutes } from './exports/routes.ts';
@@ -23,6 +24,7 @@ export const fundingRoutes: readonly Route[] = [
   ...applicationRoutes,
   ...applicantRoutes,
   ...exchangeRoutes,
+  ...grantDeskRoutes,
   ...committeeRoutes,
   ...envelopeRoutes,
   ...paymentRoutes,

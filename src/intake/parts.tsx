@@ -1,3 +1,6 @@
+export { completenessRefusals, completenessWords, missingQuestions } from './completeness/form.component.ts';
+export { deskList, ownerColumns } from './desk/list.component.ts';
+export { deskPanel, Examination } from './desk/panel.component.tsx';
 export {
   type Documents,
   documentForms,
@@ -6,6 +9,7 @@ export {
   missingDocuments,
 } from './documents/forms.component.tsx';
 export { lateFilingScreens, lateFilingWords } from './late-filing/screens.component.tsx';
+export { notesSection } from './notes/notes.component.tsx';
 export { followUpForms } from './requests/forms.component.ts';
 export {
   RequestSigns,

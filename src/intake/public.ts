@@ -1,6 +1,19 @@
+export { storedCompleteness } from './completeness/queries.ts';
+export {
+  type Check,
+  type Completeness,
+  type Missing,
+  type MissingRefusal,
+  missingRefusals,
+  missingRequests,
+  missingText,
+  readMissing,
+} from './completeness/rules.ts';
+export type { AnsweredCall, Desk, DeskKind, DeskList, JuryResult, RequestDraft } from './desk/rules.ts';
 export { documentFiles, uploadFault } from './documents/rules.ts';
 export { latePermissions, lateUntil } from './late-filing/queries.ts';
 export type { LateFilingCall } from './late-filing/rules.ts';
+export type { NotedApplication, NoteStore } from './notes/rules.ts';
 export { listRequests } from './requests/queries.ts';
 export {
   type AnswerRefusal,

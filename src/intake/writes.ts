@@ -1,3 +1,4 @@
+export { recordCompleteness } from './completeness/writes.ts';
 export { attachFiles, storeFiles } from './core/attachments.writes.ts';
 export { mailTeams } from './core/mail.writes.ts';
 export { attachDocuments, withdrawDocuments } from './documents/writes.ts';

@@ -86,6 +86,7 @@ const usual: Readonly<Record<string, string>> = {
     piece: exampleId('none'),
     id: exampleId('none'),
     answer: exampleId('none'),
+    note: exampleId('none'),
     invitation: exampleId('none'),
     siren: '552032534',
     holder: 'label_digital-grenoble-2014',

@@ -12,15 +12,30 @@ export async function rowsIn(bytes: Uint8Array): Promise<string[][]> {
   return rows;
 }
 
-/** Follows the page's export link, and gives each row by heading. */
+/** Each sheet of a workbook by name, with each row by heading. */
+export async function sheetsIn(response: Response): Promise<Map<string, Record<string, string>[]>> {
+  assert.equal(response.status, 200);
+  const sheets = new Map<string, Record<string, string>[]>();
+  for (const sheet of await openSheets(new Uint8Array(await response.arrayBuffer()))) {
+    const lines: string[][] = [];
+    for await (const row of sheet.rows()) lines.push([...row.cells]);
+    const [heads = [], ...rows] = lines;
+    sheets.set(
+      sheet.name ?? '',
+      rows.map((row) => Object.fromEntries(heads.map((head, index) => [head, row[index] ?? '']))),
+    );
+  }
+  return sheets;
+}
+
+/** Follows the page's export link, and gives each row of the first sheet by heading. */
 export async function exported(reader: Visitor, page: SeenPage, format: 'xlsx' | 'csv' = 'xlsx') {
   const link = page.root
     .querySelectorAll('.list-exports a')
     .find((one) => one.attributes['href']?.includes(`.${format}`));
   const response = await reader.raw(link?.attributes['href'] ?? assert.fail(`no export on ${page.path}`));
-  assert.equal(response.status, 200);
-  const [heads = [], ...rows] = await rowsIn(new Uint8Array(await response.arrayBuffer()));
-  return rows.map((row) => Object.fromEntries(heads.map((head, index) => [head, row[index] ?? ''])));
+  const [rows = []] = (await sheetsIn(response)).values();
+  return rows;
 }
 
 /** What names each row on the page. */

@@ -143,7 +143,17 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'example',
   ],
 
-  intake: ['core', 'requests', 'late-filing', 'sign-up', 'documents', 'versions'],
+  intake: [
+    'core',
+    'requests',
+    'late-filing',
+    'sign-up',
+    'documents',
+    'versions',
+    'notes',
+    'completeness',
+    'desk',
+  ],
 
   jury: [
     'calibration',
@@ -214,6 +224,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'certificates',
     'decisions',
     'exchanges',
+    'desk',
     'past',
     'in-kind',
     'exports',

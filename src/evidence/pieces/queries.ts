@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { EvidenceTables } from '../core/tables.ts';
@@ -19,22 +20,31 @@ export interface Piece {
 
 /** The pieces of one subject (`label/candidature/<id>`), oldest first, withdrawn ones included. */
 export function piecesOf(ctx: Pick<Ctx, 'db'>, subject: string): Promise<Piece[]> {
-  return read(ctx, 'subject', subject);
+  return read(ctx, 'subject', [subject]);
+}
+
+/** The same for many subjects, in one statement. */
+export async function piecesBySubject(
+  ctx: Pick<Ctx, 'db'>,
+  subjects: readonly string[],
+): Promise<Map<string, Piece[]>> {
+  return Map.groupBy(await read(ctx, 'subject', subjects), (one) => one.subject);
 }
 
 /** One piece, or null. The module that owns the subject decides who may see it. */
 export async function findPiece(ctx: Pick<Ctx, 'db'>, id: string): Promise<Piece | null> {
-  return isId(id) ? ((await read(ctx, 'id', id))[0] ?? null) : null;
+  return isId(id) ? ((await read(ctx, 'id', [id]))[0] ?? null) : null;
 }
 
-async function read(ctx: Pick<Ctx, 'db'>, by: 'subject' | 'id', value: string): Promise<Piece[]> {
+async function read(ctx: Pick<Ctx, 'db'>, by: 'subject' | 'id', values: readonly string[]): Promise<Piece[]> {
+  const column = by === 'id' ? 'p.id' : 'p.subject';
   const rows = await ctx.db
     .withTables<EvidenceTables>()
     .selectFrom('evidence.piece as p')
     .leftJoin('evidence.piece_withdrawal as w', 'w.piece_id', 'p.id')
     .selectAll('p')
     .select(['w.withdrawn_at', 'w.withdrawn_by', 'w.reason'])
-    .where(by === 'id' ? 'p.id' : 'p.subject', '=', value)
+    .where(column, '=', values.length === 1 ? (values[0] ?? '') : sql<string>`any(${values}::text[])`)
     .orderBy('p.added_at')
     .orderBy('p.id')
     .execute();

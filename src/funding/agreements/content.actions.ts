@@ -33,6 +33,7 @@ import {
   unknownParties,
 } from '../model/parties.rules.ts';
 import { measures, measuresChosen } from '../model/results.rules.ts';
+import { quotedAnswer } from './answer-fields.rules.ts';
 import { clauses, deMinimisRegulations, documentNames, documentWords } from './documents.messages.ts';
 import { missingWords, toComplete } from './parties.messages.ts';
 import { incompleteSides, partiesWith } from './parties.rules.ts';
@@ -292,7 +293,7 @@ export function letterContent(application: Decided, options: DocumentOptions): D
   const w = inLang(documentWords, lang);
   const { call, decision } = application;
   const award = isAward(application) ? application : null;
-  const body = mergedLetter(template, {
+  const values = {
     beneficiary: application.beneficiary,
     project: application.title,
     call: call.title[lang],
@@ -302,7 +303,8 @@ export function letterContent(application: Decided, options: DocumentOptions): D
     reference: decision.act ?? '',
     reasons: decision.reasons,
     date: formatPartialDate(decision.day, lang),
-  });
+  };
+  const body = mergedLetter(template, values, (name) => quotedAnswer(name, application, lang));
   const person = award ? representedBy(partiesWith(award, options.parties).funder, signatory) : signatory;
   const signer = { capacity: w.forFunder, name: person ?? call.envelope.funder.name };
   const notices: (Section | Absent)[] = [

@@ -11,6 +11,7 @@ import { type Application, type Award, isAward } from '../model/application.rule
 import type { DocumentContent, DocumentKind } from '../model/document.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { readParties } from '../model/parties.rules.ts';
+import { letterRefusal } from './answer-fields.rules.ts';
 import {
   type AmendmentText,
   agreementContent,
@@ -80,6 +81,8 @@ export const reissueDocuments = stepAction('reissue', async (scene) => {
   const { application, row } = scene;
   const options = await readDocumentOptions(scene, isAward(application) ? 'award' : 'refusal');
   if (!options.ok) return options;
+  const foreign = letterRefusal(options.value.template.body, application.call);
+  if (foreign) return refuse(foreign);
   const decided = {
     ...(await withOwnDetails(scene, application)),
     decision: present(application.decision, 'it was decided'),

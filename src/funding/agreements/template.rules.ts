@@ -1,5 +1,7 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { fieldKey, fillPlaceholders, placeholdersIn } from '#kit/base/merge-fields.ts';
+import type { Call } from '../model/call.rules.ts';
+import { namesAnswer } from './answer-fields.rules.ts';
 
 export const letterKinds = ['award', 'refusal'] as const;
 export type LetterKind = (typeof letterKinds)[number];
@@ -44,8 +46,9 @@ export function placeholders(kind: LetterKind, lang: Lang): string[] {
   return fieldsFor(kind).map((one) => `{${fieldNames[one][lang]}}`);
 }
 
-export function unknownPlaceholders(body: string, kind: LetterKind): string[] {
-  const unknown = placeholdersIn(body).filter((name) => !fieldNamed(name, kind));
+/** A template may also quote the answers to `calls`. */
+export function unknownPlaceholders(body: string, kind: LetterKind, calls: readonly Call[] = []): string[] {
+  const unknown = placeholdersIn(body).filter((name) => !fieldNamed(name, kind) && !namesAnswer(name, calls));
   return [...new Set(unknown.map((name) => `{${name}}`))];
 }
 
@@ -53,10 +56,14 @@ export function usesField({ body, kind }: LetterTemplate, field: Field): boolean
   return placeholdersIn(body).some((name) => fieldNamed(name, kind) === field);
 }
 
-export function mergedLetter({ body, kind }: LetterTemplate, values: LetterValues): string {
+export function mergedLetter(
+  { body, kind }: LetterTemplate,
+  values: LetterValues,
+  answer: (name: string) => string | null = () => null,
+): string {
   return fillPlaceholders(body, (name) => {
     const field = fieldNamed(name, kind);
-    return field ? values[field] : null;
+    return field ? values[field] : answer(name);
   });
 }
 

@@ -31,7 +31,9 @@ const batchSize = 200;
 const readAll = cached({
   load: async (ctx: Db) => withNames(ctx, await withApplications(ctx, null, await allIds(ctx))),
   update: async (before, since, ctx) => {
-    const subjects = (await subjectsAfter(ctx, since)).filter((one) => !one.startsWith('register/'));
+    const subjects = (await subjectsAfter(ctx, since)).filter(
+      (one) => !/^(register|jury|intake\/(note|check))\//.test(one),
+    );
     if (subjects.length === 0) return before;
     const ids = await changedIds(
       ctx,

@@ -1,3 +1,5 @@
+import { deskList } from '#intake/parts.tsx';
+import type { DeskList } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
@@ -5,40 +7,31 @@ import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { List, ListColumn } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
-import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { callWords } from '../calls/messages.ts';
 import { fundingTabs } from '../core/layout.component.tsx';
 import { fundingWords, totalNames } from '../core/messages.ts';
-import { DoneNotice } from '../core/selection.page.tsx';
 import { type Application, isAward, isImported } from '../model/application.rules.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
 import { isKnownByName } from '../model/beneficiary.rules.ts';
 import { applicationPath, applicationsPath, awardsPath, bulkPaths, callsPath } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
-import { replyColumns } from './answer-columns.component.ts';
-import { draftList } from './drafts.component.tsx';
-import { draftWords } from './drafts.messages.ts';
+import { grantDesk } from './desk.component.tsx';
 import { expectedNow, StateBadge, turnOf } from './list.component.tsx';
-import { applicationWords, bulkDone, bulkTitles, countWords, stateNames } from './messages.ts';
+import { applicationWords, bulkTitles, countWords, stateNames } from './messages.ts';
 import { ownApplications } from './queries.ts';
 import { applicantRecipients } from './recipients.component.ts';
 
 const turnIds = { late: 'en-retard', manager: 'gestionnaire', applicant: 'demandeur', nobody: 'autres' };
 
 /** What this person filed or oversees, by whose turn it is; missing reports first. */
-export async function applicationsList(visit: Visit): Promise<List<Application>> {
+export async function applicationsList(visit: Visit): Promise<DeskList<Application>> {
   const { lang } = visit;
   const w = inLang(applicationWords, lang);
   const hand = actionContextOf(visit);
   const rows = await ownApplications(hand);
-  const columns = columnsOf(visit, rows, 'applications');
-  const calls =
-    visit.url.searchParams.get('filtres') === 'ou'
-      ? []
-      : visit.url.searchParams.getAll('appel').filter(Boolean);
   const turns = ['late', 'manager', 'applicant', 'nobody'] as const;
-  return {
+  const list: List<Application> = {
     path: applicationsPath,
     title: w.list,
     fileName: lang === 'fr' ? 'dossiers-de-financement' : 'funding-applications',
@@ -46,15 +39,7 @@ export async function applicationsList(visit: Visit): Promise<List<Application>>
     rows,
     key: (one) => one.id,
     name: (one) => one.title,
-    columns: [
-      ...columns,
-      ...replyColumns(
-        rows,
-        calls,
-        columns.map((one) => one.head),
-        lang,
-      ),
-    ],
+    columns: columnsOf(visit, rows, 'applications'),
     sections: {
       all: turns.map((turn) => ({ id: turnIds[turn], caption: w[turn] })),
       of: (one) => turnIds[turnOf(one, hand.today)],
@@ -69,6 +54,7 @@ export async function applicationsList(visit: Visit): Promise<List<Application>>
     empty: { title: w.none, text: w.noneHint, action: { path: callsPath, label: w.seeCalls } },
     recipients: applicantRecipients(visit, (one: Application) => one),
   };
+  return deskList(visit, list, await grantDesk(visit, rows));
 }
 
 /** Those that were granted, whatever the instrument. */
@@ -208,27 +194,6 @@ function abroadColumns(lang: Lang): ListColumn<Application>[] {
     },
   ];
 }
-
-/** GET /financements/dossiers */
-export const showApplications: Screen = async (visit) => {
-  const w = inLang(applicationWords, visit.lang);
-  const body = (
-    <>
-      {visit.url.searchParams.get('fait') === 'suppression' && (
-        <Notice kind="success" text={draftWords.deleted[visit.lang]} />
-      )}
-      <DoneNotice visit={visit} messages={bulkDone} />
-      {await draftList(visit)}
-      {await listView(visit, await applicationsList(visit))}
-    </>
-  );
-  return page(visit, {
-    title: w.list,
-    heading: { lead: w.listLead },
-    tabs: fundingTabs(visit),
-    body,
-  });
-};
 
 /** GET /financements/aides */
 export const showAwards: Screen = async (visit) => {

@@ -5,7 +5,7 @@ import { fundingPermissions } from '../model/rights.rules.ts';
 import { requestForm } from './apply.page.tsx';
 import { deletion, downloadDocument, postDocumentRemoval, postDocuments, showDraft } from './draft.page.tsx';
 import { showCall, showCalls } from './list.page.tsx';
-import { applicationsList, awardsList, showApplications, showAwards } from './lists.page.tsx';
+import { applicationsList, awardsList, showAwards } from './lists.page.tsx';
 
 const steady = { steady: true } as const;
 const concerned = those(fundingPermissions, 'applications.list');
@@ -21,7 +21,6 @@ export const applicationRoutes: readonly Route[] = [
   at('GET', '/financements/brouillons/:id/pieces/:piece', applicant, downloadDocument),
   at('POST', '/financements/brouillons/:id/retrait', applicant, postDocumentRemoval),
   at('POST', '/financements/brouillons/:id/suppression', applicant, deletion.postOn(showDraft)),
-  at('GET', '/financements/dossiers', concerned, showApplications),
   ...listRoutes('/financements/dossiers', { readers: concerned, writers, load: applicationsList }),
   at('GET', '/financements/aides', concerned, showAwards),
   ...listRoutes('/financements/aides', { readers: concerned, writers, load: awardsList }),

@@ -1,7 +1,8 @@
 import { newId } from '#kit/base/ids.ts';
 import { sumCents } from '#kit/base/money.ts';
-import { assert, ok, present } from '#kit/base/result.ts';
+import { assert, ok, present, refuse } from '#kit/base/result.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import { letterRefusal } from '../agreements/answer-fields.rules.ts';
 import type { DocumentOptions } from '../agreements/content.actions.ts';
 import { decisionDocuments, readDocumentOptions } from '../agreements/documents.actions.ts';
 import { stepWithCopy } from '../agreements/signed-copy.actions.ts';
@@ -38,6 +39,8 @@ export const refuseApplication = stepAction('refuse', async (scene) => {
 /** With its reasons and its letter, which the applicant reads. */
 export async function planRefusal(scene: StepScene, options: DocumentOptions): Promise<StepResult> {
   const { application, form, row } = scene;
+  const foreign = letterRefusal(options.template.body, application.call);
+  if (foreign) return refuse(foreign);
   const ended = await planEnd(scene, 'refused');
   if (!ended.ok) return ended;
   const decision = {
@@ -57,6 +60,8 @@ export async function planRefusal(scene: StepScene, options: DocumentOptions): P
 export async function planAward(scene: StepScene, options: DocumentOptions): Promise<StepResult> {
   const { hand, db, form, application, counted, row } = scene;
   const { call } = application;
+  const foreign = letterRefusal(options.template.body, application.call);
+  if (foreign) return refuse(foreign);
   const proposal = present(application.proposal, 'a proposed application has terms');
   const read = new FormReader<FundingRefusal>(form);
   if (form.text('seen') !== proposal.id) read.object(null, 'CHANGED_MEANWHILE');

@@ -23,6 +23,7 @@ import { draftDocument } from '../amendments/document.actions.ts';
 import { amendmentWords } from '../amendments/messages.ts';
 import { Amendments } from '../amendments/section.component.tsx';
 import { abroadWords } from '../applications/abroad.messages.ts';
+import { managerNotes } from '../applications/desk.component.tsx';
 import { filingWords } from '../applications/drafts.messages.ts';
 import { filingDetails, filingNotice } from '../applications/filing.component.tsx';
 import { expectedNow, Pieces, type Reading, StateBadge } from '../applications/list.component.tsx';
@@ -300,6 +301,7 @@ export const showApplication: Screen = async (visit) => {
         )}
         <RequestFacts {...reading} />
         {await filingDetails(reading)}
+        {await managerNotes(reading)}
         <p class="no-print">
           <a href={visit.href(`/journal?sujet=${applicationSubject(application.id)}`)}>{w.history}</a>
         </p>

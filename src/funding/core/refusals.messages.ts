@@ -232,6 +232,10 @@ export const fundingRefusals = {
     en: 'Known private contributions are {amount} out of a total of {limit}, but the call requires a private share of at least {share}.',
   },
   ...voidVotes,
+  LETTER_FIELD_UNKNOWN: {
+    fr: 'Le modèle de lettre cite une question que cet appel ne pose pas : {text}. Choisissez un autre modèle.',
+    en: 'The letter template quotes a question that this call does not ask: {text}. Choose another template.',
+  },
   NO_VOTE: {
     fr: 'Le comité d’engagement n’a pas approuvé ces conditions.',
     en: 'The investment committee has not approved these terms.',

@@ -183,6 +183,11 @@ export const templateWords = {
   kind: { fr: 'Type', en: 'Type' },
   lang: { fr: 'Langue', en: 'Language' },
   body: { fr: 'Texte de la lettre', en: 'Text of the letter' },
+  answerFields: { fr: 'Insérer une réponse du demandeur', en: 'Insert one of the applicant’s answers' },
+  answerFieldsHint: {
+    fr: 'Copiez un champ dans le texte. Sans réponse, la lettre indique « non renseigné », ou ce que vous ajoutez après une barre verticale, avant l’accolade fermante.',
+    en: 'Copy a field into the text. Without an answer, the letter says “not provided”, or what you add after a vertical bar, before the closing brace.',
+  },
   bodyHint: {
     fr: (fields: string) => `Champs remplacés pour chaque dossier : ${fields}.`,
     en: (fields: string) => `Fields filled in for each application: ${fields}.`,

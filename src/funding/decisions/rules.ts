@@ -6,6 +6,7 @@ import { type LetterKind, type LetterTemplate, unknownPlaceholders } from '../ag
 import { shareOf } from '../calls/ceilings.rules.ts';
 import { basisNames, scheduledFinalReport, scheduledTranches, scheduleOf } from '../calls/schedule.rules.ts';
 import type { Application, Tranche } from '../model/application.rules.ts';
+import type { Call } from '../model/call.rules.ts';
 import { fundingPath } from '../model/paths.rules.ts';
 
 export const resultsPath = `${fundingPath}/decisions`;
@@ -183,8 +184,9 @@ export function readTemplate(
   read: FormReader<'UNKNOWN_FIELD'>,
   form: Form,
   kind: LetterKind,
+  calls: readonly Call[],
 ): Pick<LetterTemplate, 'title' | 'lang' | 'body'> {
-  const unknown = unknownPlaceholders(form.text('body'), kind);
+  const unknown = unknownPlaceholders(form.text('body'), kind, calls);
   const template = {
     title: read.text('title', 100),
     lang: read.choice<Lang>('lang', ['fr', 'en']),

@@ -8,6 +8,7 @@ import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import type { TemplateTables } from '../agreements/tables.ts';
 import type { LetterKind } from '../agreements/template.rules.ts';
+import type { Call } from '../model/call.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { readTemplate } from './rules.ts';
 
@@ -20,6 +21,7 @@ export function saveTemplate(
   { ctx, viewer }: ActionContext,
   kind: LetterKind,
   savedId: string | null,
+  calls: readonly Call[],
   sent: Sent,
 ): Promise<Result<unknown, Refusal>> {
   const id = savedId ?? newId(ctx.now());
@@ -29,7 +31,7 @@ export function saveTemplate(
     once: keyWithContent(sent),
     work: async (tx) => {
       const read = new FormReader<'UNKNOWN_FIELD'>(sent.form);
-      const typed = read.result(readTemplate(read, sent.form, kind));
+      const typed = read.result(readTemplate(read, sent.form, kind, calls));
       if (!typed.ok) return typed;
       await tx
         .withTables<TemplateTables>()

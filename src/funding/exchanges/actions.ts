@@ -1,13 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   type AskedRequest,
+  type Check,
+  missingText,
   type Resolution,
   repeatRefusals,
   resolutionRefusal,
   saidMax,
   uploadFault,
 } from '#intake/public.ts';
-import { attachFiles, requestWrites, storeFiles } from '#intake/writes.ts';
+import { attachFiles, recordCompleteness, requestWrites, storeFiles } from '#intake/writes.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -109,6 +111,32 @@ export function askApplicant(hand: ActionContext, seen: Application, sent: Sent)
       { reason, said, due, item: null, about: null, clock: null },
     ]);
     return ok({ event: 'request.opened', ...askedNews(said, due) });
+  });
+}
+
+/** Until the decision. A result closes the open requests for documents; an incomplete application gets one for all that it lacks. */
+export function checkApplication(hand: ActionContext, seen: Application, sent: Sent, check: Check): Answer {
+  stopUnlessSide(hand, seen, 'manager');
+  return recordAct<string>(hand, 'envelope.manage', sent, async (tx) => {
+    await holdEnvelopes(tx, [seen.call.envelope.id]);
+    const [application] = await applicationsById({ db: readOnly(tx) }, [seen.id]);
+    if (application?.decision !== null) return refuse({ field: null, code: 'NOT_NOW' });
+    const at = hand.ctx.now();
+    for (const { id, reason, state } of await requestsOf({ db: readOnly(tx) }, seen.id)) {
+      if (check.outcome === 'unchecked' || reason !== 'missing' || state === 'resolved') continue;
+      const resolution = state === 'answered' ? 'modification' : 'withdrawn';
+      await resolveRequests(tx, at, hand.viewer, seen.id, { requestId: id, resolution });
+    }
+    if (check.outcome === 'incomplete') {
+      const [said, due] = [missingText(check.missing), check.missing.due];
+      await storeRequests(tx, at, hand.viewer, seen.id, [
+        { reason: 'missing', said, due, item: null, about: null, clock: null },
+      ]);
+      await tell(tx, [{ ...askedNews(said, due), hand, application, to: ['applicant'] }]);
+    }
+    const also = [await recordCompleteness(tx, at, hand.viewer, seen.id, check.outcome)];
+    // The journal is public, and does not tell the result.
+    return ok({ event: 'application.examined', subject: applicationSubject(seen.id), also });
   });
 }
 

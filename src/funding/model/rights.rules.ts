@@ -25,6 +25,7 @@ export const fundingPermissions = {
   'awards.import': ['fund_manager', 'operator'],
   'applicants.write': ['fund_manager', 'operator'],
   'funding.apply': ['beneficiary', 'territory_lead'],
+  'applications.oversee': ['fund_manager', 'operator', 'auditor', 'programme_office'],
   'applications.list': [
     'fund_manager',
     'operator',

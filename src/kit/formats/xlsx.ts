@@ -1,5 +1,5 @@
 // Import this file with `await import()`: the library is large, and most processes never write a workbook.
-import { writeXlsxStream } from 'hucre/xlsx';
+import { type ColumnDef, writeXlsx, writeXlsxStream } from 'hucre/xlsx';
 import { isPlainDate } from '../dates/calendar.ts';
 
 const layouts = {
@@ -28,14 +28,57 @@ export function xlsxStream(
   }
   return writeXlsxStream(typedRows(), {
     name: sheetName,
-    columns: columns.map(({ head, type }) => ({
-      ...layouts[type],
-      header: head,
-      width: Math.max(layouts[type].width, head.length + 2),
-    })),
+    columns: columns.map(columnOf),
     freezePane: { rows: 1 },
     compress: canDeflate(),
   });
+}
+
+export interface Sheet {
+  readonly name: string;
+  readonly columns: readonly SheetColumn[];
+  readonly rows: readonly (readonly Cell[])[];
+}
+
+/** A workbook of several sheets. The library streams only one, so this one is made in memory. */
+export function xlsxOfSheets(sheets: readonly Sheet[]): Promise<Uint8Array> {
+  const names = sheetNames(sheets.map((one) => one.name));
+  return writeXlsx({
+    sheets: sheets.map(({ columns, rows }, rank) => ({
+      name: names[rank] ?? '',
+      columns: columns.map(columnOf),
+      rows: [
+        columns.map((one) => typedCell(one.head, undefined)),
+        ...rows.map((row) => row.map((cell, index) => typedCell(cell, columns[index]))),
+      ],
+      freezePane: { rows: 1 },
+    })),
+  });
+}
+
+/** A spreadsheet refuses a file whose sheet names repeat, pass 31 characters or hold one of these signs. */
+export function sheetNames(titles: readonly string[]): string[] {
+  const taken = new Set(['', 'history']);
+  return titles.map((title) => {
+    const plain = title
+      .replace(/[[\]:*?/\\\s\p{Cc}]+/gu, ' ')
+      .replaceAll("'", '’')
+      .trim();
+    for (let count = 1; ; count += 1) {
+      const suffix = count === 1 ? '' : ` (${count})`;
+      const name = `${plain
+        .slice(0, 31 - suffix.length)
+        .toWellFormed()
+        .trimEnd()}${suffix}`.trim();
+      if (taken.has(name.toLowerCase())) continue;
+      taken.add(name.toLowerCase());
+      return name;
+    }
+  });
+}
+
+function columnOf({ head, type }: SheetColumn): ColumnDef {
+  return { ...layouts[type], header: head, width: Math.max(layouts[type].width, head.length + 2) };
 }
 
 function typedCell(cell: Cell, column: SheetColumn | undefined): Cell | Date {

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { rowsIn } from '../../../test/harness/list-steps.ts';
+import { sheetNames } from '../formats/xlsx.ts';
 import { exportList } from './export.ts';
 
 const rows = [
@@ -80,4 +81,18 @@ test('LibreOffice reads numbers, dates and empty cells as such, and no formula',
   assert.deepEqual([...(await file('csv')).slice(0, 3)], [0xef, 0xbb, 0xbf]);
   assert.match(text[0] ?? '', /^string (&apos;)?=1\+1$/);
   assert.deepEqual(text.slice(1), book.with(8, 'float 2014').slice(1));
+});
+
+test('sheet names are short, distinct and free of the signs that a spreadsheet refuses', () => {
+  const long = 'Budget prévisionnel de la première année';
+  assert.deepEqual(sheetNames(['Liste', 'liste', 'A/B: [c]?', "'x'", long, long, '?', 'History']), [
+    'Liste',
+    'liste (2)',
+    'A B c',
+    '’x’',
+    'Budget prévisionnel de la premi',
+    'Budget prévisionnel de la p (2)',
+    '(2)',
+    'History (2)',
+  ]);
 });

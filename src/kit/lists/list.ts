@@ -3,6 +3,7 @@ import type { ChoiceColour } from '../base/colours.ts';
 import type { Lang } from '../base/i18n.ts';
 import type { Cents } from '../base/money.ts';
 import type { PartialDate } from '../dates/partial-date.ts';
+import type { Sheet } from '../formats/xlsx.ts';
 import type { Choice } from '../forms/fields.tsx';
 
 /** Between the labels of a cell that holds several. */
@@ -184,6 +185,16 @@ export interface MergeField {
 export interface BulkAction {
   readonly path: string;
   readonly label: string;
+  /** Added to the query, where several actions share a path. */
+  readonly act?: string;
+}
+
+/** One more sheet of the workbook, with several lines for each exported row. See `sheetOf`. */
+export interface ListSheet<Row> {
+  readonly title: string;
+  /** The ids of the columns that it details. A reader who chooses columns gets it only with one of them. */
+  readonly details: readonly string[];
+  readonly read: (rows: readonly Row[]) => Promise<Omit<Sheet, 'name'>>;
 }
 
 /** A working list as one reader may see it. The page, the exports and the bulk actions all start from it. */
@@ -213,6 +224,8 @@ export interface List<Row> {
   readonly filters?: readonly ChoiceFilter<Row>[];
   /** Replaces the search through the text and choice columns. */
   readonly search?: (row: Row, text: string) => boolean;
+  /** More text for that search, already passed through `foldedText`. For columns that are too many to fold at each request. */
+  readonly alsoSearched?: (row: Row) => string;
   /** The id of the column by which `rows` are already sorted, ascending. */
   readonly sortedBy?: string;
   /** For rows given as an array. */
@@ -226,6 +239,9 @@ export interface List<Row> {
   /** What belongs in the list, and how to add the first row. */
   readonly empty: { readonly title: string; readonly text: string; readonly action?: BulkAction | false };
   readonly actions?: readonly BulkAction[];
+  readonly sheets?: readonly ListSheet<Row>[];
+  /** Other files of what is filtered or selected, offered beside the exports. */
+  readonly downloads?: readonly BulkAction[];
   /** The ids of the columns that a mailing does not offer as merge fields, because their heading would mislead. */
   readonly notMerged?: readonly string[];
   /** Offers « Écrire à la sélection »: one recipient for each row, in order. False for a reader who may not write. */

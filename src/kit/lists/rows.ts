@@ -119,8 +119,14 @@ export async function orderedKeys<Row>(
 }
 
 async function rowsWithKeys<Row>(list: List<Row>, keys: ReadonlySet<string>): Promise<Row[]> {
+  return allRows(list.batches?.(keys) ?? []);
+}
+
+export async function allRows<Row>(
+  batches: AsyncIterable<readonly Row[]> | Iterable<readonly Row[]>,
+): Promise<Row[]> {
   const rows: Row[] = [];
-  for await (const batch of list.batches?.(keys) ?? []) rows.push(...batch);
+  for await (const batch of batches) for (const row of batch) rows.push(row);
   return rows;
 }
 
@@ -232,7 +238,7 @@ function searchFor<Row>(list: List<Row>, search: string): (row: Row) => boolean 
   if (words[0] === '') return (row) => texts.some((text) => text(row)?.includes(search));
   return (row) => {
     const whole = foldedText(texts.map((text) => text(row) ?? '').join(' '));
-    return words.every((word) => whole.includes(word));
+    return words.every((word) => whole.includes(word) || list.alsoSearched?.(row).includes(word));
   };
 }
 

@@ -42,14 +42,26 @@ export function SelectionBar<Row>({ visit, list, query, total, pages }: Props<Ro
         <input id="list-all" type="checkbox" name="selection" value="tout" />
         <span>{w.selectAll(formatNumber(total, visit.lang))}</span>
       </label>
-      {actions.map(({ path, label }) => (
-        <button key={path} class="tool" type="submit" formaction={visit.href(path)}>
+      {actions.map(({ path, label, act }) => (
+        <button
+          key={label}
+          class="tool"
+          type="submit"
+          name={act && 'act'}
+          value={act}
+          formaction={visit.href(path)}
+        >
           {label}
         </button>
       ))}
       <button class="tool" type="submit" formaction={visit.href(`${list.path}.xlsx`)} data-turbo="false">
         {w.exportSelection}
       </button>
+      {list.downloads?.map(({ path, label }) => (
+        <button key={path} class="tool" type="submit" formaction={visit.href(path)} data-turbo="false">
+          {label}
+        </button>
+      ))}
       <button class="tool" type="reset" aria-label={w.clearSelection}>
         <Icon name="close" />
       </button>

@@ -37,8 +37,8 @@ export function Toolbar<Row>(props: Props<Row>): VNode {
   const suggested = unused
     .filter((one) => one.type === 'choice' && one.filter)
     .slice(0, Math.max(0, suggestedMax - query.conditions.length));
-  const file = (format: string): string =>
-    visit.href(withParameters(`${list.path}.${format}`, queryParameters(query)));
+  const filtered = (path: string): string => visit.href(withParameters(path, queryParameters(query)));
+  const file = (format: string): string => filtered(`${list.path}.${format}`);
   return (
     <div id="list-toolbar" class="list-toolbar" data-keep-focus="">
       {/* biome-ignore lint/a11y/useSemanticElements: these are links and several forms, not one form's fields */}
@@ -84,6 +84,11 @@ export function Toolbar<Row>(props: Props<Row>): VNode {
               <a href={file('csv')} data-turbo="false" rel="nofollow">
                 {w.exportCsv}
               </a>
+              {list.downloads?.map(({ path, label }) => (
+                <a key={path} href={filtered(path)} data-turbo="false" rel="nofollow">
+                  {label}
+                </a>
+              ))}
             </div>
             {props.viewLinks}
           </Menu>

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { present } from '#kit/base/result.ts';
+import { exported } from '../../../test/harness/list-steps.ts';
 import { fileEverything, openDraft, territoryLead } from '../../../test/harness/territories.ts';
 import { story } from '../../../test/harness/world.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
 import { missingFrom } from '../dossier/tasks.rules.ts';
-import { candidatureAnswers } from '../filing/answer-columns.queries.ts';
 import { questionnaireIn } from './draft-file.rules.ts';
 import { findEditionDraft } from './queries.ts';
 
@@ -133,14 +133,14 @@ story('a draft follows the questionnaire of an erratum, and a deposit keeps its 
   await publish('Bénévoles');
   assert.match((await office.get(deposit)).text, /Adhérents\s*42/);
   assert.doesNotMatch((await lead.get(`${dossier}/dossier/questionnaire`)).text, /Bénévoles/);
-  const { columns } = await candidatureAnswers(world.ctx, call.slug, [{ id }], 'fr');
-  assert.deepEqual(
-    columns.map((one) => [one.head, one.value({ id })]),
-    [
-      ['Adhérents', 42],
-      ['Sites', null],
-    ],
-  );
+  const listed = async (query: string) =>
+    (await exported(office, await office.get(`/instruction?${query}`))).map((row) => [
+      row['Adhérents'],
+      row['Sites'],
+    ]);
+  const column = `reponse-${call.slug}-1`;
+  assert.deepEqual(await listed(`${column}-min=42&tri=-${column}`), [['42', '']]);
+  assert.deepEqual(await listed(`${column}-min=43`), []);
 
   await office.post('/appels/brouillons', { act: 'erratum', kind: 'erratum', of: call.slug });
   const editor = `/appels/brouillons/${call.slug}/questionnaire`;

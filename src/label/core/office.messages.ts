@@ -56,32 +56,15 @@ export const instructionWords = {
   entrust: { fr: 'Confier le dossier', en: 'Assign the application' },
   entrustSelected: { fr: 'Confier les dossiers', en: 'Assign the applications' },
   chooseContact: { fr: 'Choisir une personne', en: 'Choose a person' },
-  notes: { fr: 'Notes de la Mission', en: 'Programme office notes' },
-  notesHint: {
-    fr: 'Notes internes : ni l’équipe candidate ni les experts ne les voient. Une note ne peut pas être supprimée.',
-    en: 'Internal notes: the applicant and the experts cannot see them. A note cannot be deleted.',
-  },
-  noNote: { fr: 'Aucune note.', en: 'No notes.' },
-  note: { fr: 'Nouvelle note', en: 'New note' },
-  addNote: { fr: 'Ajouter la note', en: 'Add the note' },
   // Completeness.
   checkLead: {
     fr: 'Si le dossier est complet, désignez un interlocuteur pour commencer l’instruction. Sinon, envoyez à l’équipe la liste des éléments manquants.',
     en: 'If the application is complete, assign a contact person to work on it with the team. If not, send the team the list of missing items.',
   },
-  isComplete: { fr: 'Le dossier est complet', en: 'The application is complete' },
   contactHint: {
     fr: 'L’équipe saura à qui s’adresser pendant toute l’instruction.',
     en: 'This person will be the team’s contact throughout the review.',
   },
-  accept: { fr: 'Déclarer le dossier complet', en: 'Mark as complete' },
-  isMissing: { fr: 'Le dossier est incomplet', en: 'The application is incomplete' },
-  missingItems: { fr: 'Éléments manquants', en: 'Missing items' },
-  otherMissing: { fr: 'Autres éléments manquants', en: 'Other missing items' },
-  otherMissingHint: { fr: 'Un élément par ligne.', en: 'One item per line.' },
-  missingSaid: { fr: 'Message à l’équipe', en: 'Message to the team' },
-  missingDue: { fr: 'Date limite pour compléter', en: 'Deadline for the missing items' },
-  refuse: { fr: 'Demander les éléments manquants', en: 'Request the missing items' },
   readVersion: {
     fr: (number: number) => `Lire la version ${number}`,
     en: (number: number) => `Read version ${number}`,
@@ -159,10 +142,6 @@ export const instructionRefusals = {
     fr: 'Désignez le premier interlocuteur en déclarant le dossier complet.',
     en: 'To assign the first contact, mark the application as complete.',
   },
-  MISSING_ITEM_REQUIRED: {
-    fr: 'Indiquez au moins un élément manquant.',
-    en: 'Enter at least one missing item.',
-  },
   ITEM_REQUIRED: { fr: 'Choisissez un point du dossier.', en: 'Choose an item from the application.' },
   ITEM_UNKNOWN: { fr: 'Ce point ne figure pas dans l’appel.', en: 'This item is not in the call.' },
   ALREADY_WAIVED: { fr: 'Ce point fait déjà l’objet d’une dispense.', en: 'This item is already waived.' },
@@ -171,7 +150,6 @@ export const instructionRefusals = {
     fr: 'Saisissez l’acte sur lequel repose la dispense.',
     en: 'Enter the document on which the waiver is based.',
   },
-  NOTE_REQUIRED: { fr: 'La note est vide.', en: 'The note is empty.' },
   TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
   DUE_INVALID: {
     fr: 'Saisissez une date, par exemple 31/12/2026.',

@@ -71,15 +71,6 @@ export function correctTitle(
   });
 }
 
-/** The journal is public: it does not say which application a note is about. */
-export function correctNote(ctx: Ctx, request: CorrectionRequest): CorrectionResult {
-  return correctRecord(ctx, request, {
-    allowed: office,
-    subject: `label/note/${request.record.id}`,
-    read: (read) => ({ said: read.text('said', 5000) }),
-  });
-}
-
 export function correctWaiver(
   ctx: Ctx,
   id: string,

@@ -20,7 +20,6 @@ import { instructionWords } from '../core/office.messages.ts';
 import { pastWords } from '../core/past.messages.ts';
 import { followedCandidature, labelPermissions } from '../core/permissions.ts';
 import { readAudit } from '../decisions/audit.queries.ts';
-import { listNotes } from '../examination/queries.ts';
 import { followUpWords } from '../follow-up/messages.ts';
 import { listMeetings } from '../follow-up/queries.ts';
 import { findSession } from '../jury/sessions.queries.ts';
@@ -33,7 +32,6 @@ import { keptWhatIfs } from '../scoring/results.queries.ts';
 import {
   correctFinding,
   correctMeeting,
-  correctNote,
   correctSession,
   correctTitle,
   correctWaiver,
@@ -102,22 +100,6 @@ export const titleCorrection = correctionScreens({
       : refuse(...read.refusals.map((fault) => wordedFault(fault, lang)));
   },
   refusals: titleRefusals,
-});
-
-export const noteCorrection = correctionScreens({
-  load: async (visit) => {
-    const file = await onDesk(visit);
-    return { file, note: named(visit, await listNotes(visit.ctx, file.id, all)) };
-  },
-  page: ({ lang }, { file, note }) => ({
-    record: { kind: 'label/note', id: note.id, title: words.note, listedOn: `/instruction/${file.slug}` },
-    crumbs: [{ path: `/instruction/${file.slug}`, label: file.title[lang] }],
-    questions: [{ kind: 'long', name: 'said', label: words.text[lang], lines: 6 }],
-    saved: { said: note.said },
-    isPrivate: true,
-  }),
-  act: ({ ctx }, _, request) => correctNote(ctx, request),
-  refusals,
 });
 
 export const waiverCorrection = correctionScreens({

@@ -8,7 +8,6 @@ export const recordWords = {
     fr: 'Si le comité est déjà convoqué, changez aussi la date de sa séance.',
     en: 'If the committee has already been convened, also change the date of its meeting.',
   },
-  note: { fr: 'Note interne', en: 'Internal note' },
   finding: { fr: 'Constat d’audit', en: 'Audit finding' },
   meeting: { fr: (day: string) => `Réunion du ${day}`, en: (day: string) => `Meeting of ${day}` },
   waiver: { fr: (item: string) => `Dispense : ${item}`, en: (item: string) => `Waiver: ${item}` },

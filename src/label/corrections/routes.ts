@@ -5,7 +5,6 @@ import { lifePermissions } from '../core/permissions.ts';
 import {
   findingCorrection,
   meetingCorrection,
-  noteCorrection,
   sessionCorrection,
   titleCorrection,
   waiverCorrection,
@@ -22,7 +21,6 @@ export const correctionsRoutes: readonly Route[] = [
     those(lifePermissions, 'follow-up.write'),
     meetingCorrection,
   ),
-  ...form('/instruction/:slug/notes/:id', office, noteCorrection),
   ...form('/instruction/:slug/dispenses/:key', office, waiverCorrection),
   ...form('/instruction/:slug/audit/constats/:id', office, findingCorrection),
   ...form('/jury/:session/correction', jury, sessionCorrection),

@@ -1,3 +1,4 @@
+import { type Missing, type MissingRefusal, missingRefusals, missingRequests } from '#intake/public.ts';
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
 import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -68,25 +69,15 @@ export async function acceptCompleteness(
   });
 }
 
-export interface MissingListed {
-  /** Keys of the call: criteria, questions, indicators, pieces. */
-  readonly items: readonly string[];
-  /** What the call has no word for. */
-  readonly others: readonly string[];
-  readonly said: string;
-  readonly due: string | null;
-}
-
-export type RefuseCompletenessRefusal = 'NOT_NOW' | 'MISSING_ITEM_REQUIRED' | 'ITEM_UNKNOWN' | 'DUE_PAST';
+export type RefuseCompletenessRefusal = 'NOT_NOW' | MissingRefusal;
 
 /** T6: the file is to be completed, with the list of what is missing, at least one thing (F1.12). */
 export async function refuseCompleteness(
   ctx: Ctx,
   viewer: Viewer,
-  input: ActionInput & MissingListed,
+  input: ActionInput & Missing,
 ): Promise<Result<null, RefuseCompletenessRefusal | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
-  const { items, others, said, due } = input;
   const at = ctx.now();
   const event = { event: 'completeness.refused', subject: `label/candidature/${id}` };
   return runAction<null, RefuseCompletenessRefusal>(ctx, {
@@ -99,9 +90,7 @@ export async function refuseCompleteness(
       const refusals: RefuseCompletenessRefusal[] = [];
       if (!eventsFor('programme_office', file.state).includes('completeness_refused'))
         refusals.push('NOT_NOW');
-      if (items.length + others.length === 0) refusals.push('MISSING_ITEM_REQUIRED');
-      if (items.some((key) => !known.includes(key))) refusals.push('ITEM_UNKNOWN');
-      if (due !== null && due < civilDay(at)) refusals.push('DUE_PAST');
+      refusals.push(...missingRefusals(input, known, civilDay(at)));
       if (refusals.length > 0) return refuse(...refusals);
       const basis = instructionWords.refusedBasis;
       const step = await takeStep(tx, at, viewer, {
@@ -112,11 +101,7 @@ export async function refuseCompleteness(
       assert(step.ok, 'a file held since it was decided is still being checked');
       // What was missing before and is not listed again has arrived; what is listed again is asked anew.
       await resolveRequests(tx, at, viewer, id, { reason: 'missing', resolution: 'modification' });
-      const shared = { reason: 'missing', said, due, clock: null } as const;
-      await storeRequests(tx, at, viewer, id, [
-        ...[...new Set(items)].map((item) => ({ ...shared, item, about: null })),
-        ...others.map((about) => ({ ...shared, item: null, about })),
-      ]);
+      await storeRequests(tx, at, viewer, id, missingRequests(input));
       const link = input.linkTo(`/candidatures/${slug}/dossier/echanges`);
       await tellTeam(tx, at, file, instructionMail('refused', file.title, link));
       return ok(null);

@@ -1,6 +1,7 @@
+import { completenessWords, missingQuestions } from '#intake/parts.tsx';
+import { readMissing } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
-import { readForm } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -12,7 +13,6 @@ import { actionInput, contactsOf, deskOf, deskWithItems } from './access.page.ts
 import { acceptCompleteness, refuseCompleteness } from './completeness.actions.ts';
 import { deskFrame } from './desk.component.tsx';
 import { requestRefusals } from './messages.ts';
-import { missingForm } from './requests.rules.ts';
 
 export const acceptance = declareForm({
   load: async (visit) => {
@@ -34,7 +34,7 @@ export const acceptance = declareForm({
           choices,
         },
       ],
-      button: w.accept,
+      button: completenessWords.accept[lang],
     };
   },
   act: (visit, _, { form, once }) =>
@@ -50,23 +50,17 @@ export const acceptance = declareForm({
 export const missing = declareForm({
   load: deskWithItems,
   form: ({ lang }, { file, items }) => {
-    const w = inLang(instructionWords, lang);
     const choices = items.map(({ key, name }) => ({ value: key, label: name[lang] }));
     return {
       path: `/instruction/${file.slug}/completude/manque`,
-      questions: [
-        { kind: 'ticks', name: 'item', label: w.missingItems, choices },
-        { kind: 'long', name: 'others', label: w.otherMissing, hint: w.otherMissingHint },
-        { kind: 'long', name: 'said', label: w.missingSaid, optional: true, lines: 4 },
-        { kind: 'day', name: 'due', label: w.missingDue, optional: true },
-      ],
-      button: { label: w.refuse, kind: 'secondary' },
+      questions: missingQuestions(lang, choices),
+      button: { label: completenessWords.refuse[lang], kind: 'secondary' },
     };
   },
   act: async (visit, _, { form, once }) => {
-    const read = readForm(form, missingForm);
+    const read = readMissing(form);
     if (!read.ok) return read;
-    const input = { ...actionInput(visit, once), ...read.value, items: form.all('item') };
+    const input = { ...actionInput(visit, once), ...read.value };
     return refuseCompleteness(visit.ctx, visit.viewer, input);
   },
   refusals: requestRefusals,
@@ -95,14 +89,14 @@ export async function showCheck(visit: Visit): Promise<Response> {
         {possible ? (
           <>
             <section aria-labelledby="complete">
-              <h2 id="complete">{w.isComplete}</h2>
+              <h2 id="complete">{completenessWords.isComplete[lang]}</h2>
               <acceptance.Form
                 visit={visit}
                 thing={{ slug: file.slug, people: await contactsOf(visit, file) }}
               />
             </section>
             <section aria-labelledby="missing">
-              <h2 id="missing">{w.isMissing}</h2>
+              <h2 id="missing">{completenessWords.isMissing[lang]}</h2>
               <missing.Form visit={visit} thing={{ file, items }} />
             </section>
           </>

@@ -1,4 +1,4 @@
-import { threadRefusals, threadWords } from '#intake/parts.tsx';
+import { completenessRefusals, threadRefusals, threadWords } from '#intake/parts.tsx';
 import type { RequestState, TurnKind } from '#intake/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { instructionRefusals } from '../core/office.messages.ts';
@@ -98,6 +98,7 @@ export const requestWords = {
 /** The refusals of the review's forms, by code. */
 export const requestRefusals: Readonly<Record<string, Said>> = {
   ...threadRefusals,
+  ...completenessRefusals,
   ...instructionRefusals,
   MESSAGE_REQUIRED: { fr: 'Saisissez un message pour l’équipe.', en: 'Enter a message for the team.' },
   CLOCK_REQUIRED: {

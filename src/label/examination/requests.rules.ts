@@ -1,5 +1,11 @@
 import { z } from 'zod';
-import { correctionReasons, dueField, optionalText, requiredText } from '#intake/public.ts';
+import {
+  correctionReasons,
+  dueField,
+  optionalText,
+  type RequestReason,
+  requiredText,
+} from '#intake/public.ts';
 
 const noneWhenEmpty = (typed: string) => (typed === '' ? null : typed);
 
@@ -11,16 +17,7 @@ export const requestForm = z.object({
   due: dueField,
   clock: z.enum(['continue', 'reset'], { error: 'CLOCK_REQUIRED' }).default('continue'),
 });
-export type RequestDraft = z.output<typeof requestForm>;
-
-/** What is missing besides the items ticked: one thing a line. */
-export const missingForm = z.object({
-  others: optionalText().transform((typed) =>
-    typed.split('\n').flatMap((line) => noneWhenEmpty(line.trim()) ?? []),
-  ),
-  said: optionalText(),
-  due: dueField,
-});
+export type RequestDraft = Omit<z.output<typeof requestForm>, 'reason'> & { readonly reason: RequestReason };
 
 /** The team's answer: `how` is « explained », « promised », or « version-3 » for a version already filed. */
 export const answerForm = z
@@ -51,5 +48,3 @@ export const waiverForm = z.object({
   basis: requiredText('BASIS_REQUIRED', 500),
 });
 export type WaiverDraft = z.output<typeof waiverForm>;
-
-export const noteForm = z.object({ note: requiredText('NOTE_REQUIRED') });

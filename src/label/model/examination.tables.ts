@@ -40,7 +40,6 @@ export type InstructionTables = {
     version: number | null;
     due: string | null;
   };
-  'label.office_note': Signed & { id: string; candidature_id: string; said: string };
 };
 
 /** The tables of migration 0122, which says what each column holds. Days are YYYY-MM-DD. */

@@ -1,13 +1,10 @@
-import { CorrectionLink } from '#evidence/parts.tsx';
+import { notesSection } from '#intake/parts.tsx';
 import { inLang, type Said } from '#kit/base/i18n.ts';
-import { ok } from '#kit/base/result.ts';
-import { formatDay, formatInstant } from '#kit/dates/instant.ts';
+import { formatDay } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
-import { readForm } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { TypedText } from '#kit/ui/typed-text.tsx';
 import { personName } from '#people/public.ts';
 import { listDeposits } from '../candidatures/deposits.queries.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
@@ -18,27 +15,10 @@ import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
 import { actionInput, contactsOf, deskOf } from '../examination/access.page.ts';
 import { changeContact } from '../examination/contact.actions.ts';
 import { DeskHead } from '../examination/desk.component.tsx';
-import { addOfficeNote } from '../examination/notes.actions.ts';
-import { listNotes, type OfficeNote } from '../examination/queries.ts';
-import { noteForm } from '../examination/requests.rules.ts';
 import { DepositList } from '../filing/deposit-list.component.tsx';
 import type { CandidatureEvent } from '../model/candidature-states.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
-
-export const noteAddition = declareForm({
-  load: ({ params }) => params['slug'] ?? '',
-  form: ({ lang }, slug) => ({
-    path: `/instruction/${slug}/notes`,
-    questions: [{ kind: 'long', name: 'note', label: instructionWords.note[lang], maxlength: 5000 }],
-    button: { label: instructionWords.addNote[lang], kind: 'secondary' },
-  }),
-  act: async ({ ctx, viewer }, slug, { form, once }) => {
-    const read = readForm(form, noteForm);
-    return read.ok ? ok(await addOfficeNote(ctx, viewer, { slug, once, said: read.value.note })) : read;
-  },
-  refusals: instructionRefusals as Readonly<Record<string, Said>>,
-  back: (_, slug) => `/instruction/${slug}#notes`,
-});
+import { notedCandidature } from './files-desk.component.ts';
 
 export const contactChange = declareForm({
   load: async (visit) => {
@@ -70,40 +50,6 @@ export const contactChange = declareForm({
   refusals: instructionRefusals as Readonly<Record<string, Said>>,
   back: (_, { slug }) => `/instruction/${slug}`,
 });
-
-type Props = {
-  readonly visit: Visit;
-  readonly slug: string;
-  readonly notes: readonly OfficeNote[];
-};
-
-/** What the office writes for itself on a file, and a place to write. */
-export function OfficeNotes({ visit, slug, notes }: Props) {
-  const { lang } = visit;
-  const w = inLang(instructionWords, lang);
-  return (
-    <section aria-labelledby="notes">
-      <h2 id="notes">{w.notes}</h2>
-      <p class="muted">{w.notesHint}</p>
-      {notes.length === 0 && <p>{w.noNote}</p>}
-      {notes.map((note) => (
-        <article key={note.id} class="panel">
-          <p class="muted">
-            {note.by ?? w.erased},{' '}
-            <time datetime={note.at.toISOString()}>{formatInstant(note.at, lang)}</time>{' '}
-            <CorrectionLink
-              visit={visit}
-              path={`/instruction/${slug}/notes/${note.id}`}
-              about={formatInstant(note.at, lang)}
-            />
-          </p>
-          <TypedText text={note.said} />
-        </article>
-      ))}
-      <noteAddition.Form visit={visit} thing={slug} />
-    </section>
-  );
-}
 
 /** GET /instruction/:slug: the desk of one file: where it stands, who follows it, what may be done now, the notes of the office. */
 export const showDesk: Screen = async (visit) => {
@@ -137,9 +83,7 @@ export const showDesk: Screen = async (visit) => {
           <contactChange.Form visit={visit} thing={{ slug: file.slug, people: office }} />
         )}
         <DepositList visit={visit} slug={file.slug} deposits={deposits} />
-        {mayInstruct(viewer) && (
-          <OfficeNotes visit={visit} slug={file.slug} notes={await listNotes(ctx, file.id)} />
-        )}
+        {mayInstruct(viewer) && (await notesSection(visit, notedCandidature(file, lang)))}
       </>
     ),
   });

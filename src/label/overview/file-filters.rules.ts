@@ -7,7 +7,7 @@ export const filedStates = candidatureStates.filter(
 );
 
 /** The orders of the office's list: what is due first (so the latest of all on top), longest in its state, by name, by state. */
-const fileSorts = ['echeance', 'depuis', 'nom', 'etat'] as const;
+export const fileSorts = ['echeance', 'depuis', 'nom', 'etat'] as const;
 export type FileSort = (typeof fileSorts)[number];
 
 /** What the office asks of its list; each is « any » when null. */

@@ -1,4 +1,6 @@
 import type { VNode } from 'preact';
+import { deskList } from '#intake/parts.tsx';
+import type { DeskList } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
@@ -9,9 +11,18 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Choice } from '#kit/forms/fields.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Condition, isOneOf } from '#kit/lists/filters.ts';
-import type { ChoiceFilter, List, ListColumn, Recipient, RowReader, Slice } from '#kit/lists/list.ts';
+import {
+  type ChoiceFilter,
+  dataColumns,
+  type List,
+  type ListColumn,
+  type Recipient,
+  type RowReader,
+  type Slice,
+} from '#kit/lists/list.ts';
 import { queryParameters, readQuery } from '#kit/lists/query.ts';
 import { readFiltered } from '#kit/lists/rows.ts';
+import { sortedRows } from '#kit/lists/values.ts';
 import { addressesByOrganisation, personName } from '#people/public.ts';
 import { candidatureConflicts, type TeamConflicts } from '../candidatures/membership.queries.ts';
 import { OfficeLink } from '../candidatures/navigation.component.tsx';
@@ -21,37 +32,35 @@ import { stateNames } from '../core/messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { FileBadges } from '../examination/desk.component.tsx';
-import { type FileFilters, filedStates, fileListAddress, readFileFilters } from './file-filters.rules.ts';
+import {
+  type FileFilters,
+  filedStates,
+  fileListAddress,
+  fileSorts,
+  readFileFilters,
+} from './file-filters.rules.ts';
 import { fileContactIds, listFiles } from './files.queries.ts';
+import { labelDesk } from './files-desk.component.ts';
+import { depositSheets } from './files-sheets.component.ts';
 
 export interface FileRow extends FileNow {
   readonly contactName: string | null;
 }
 
 /** The filed candidatures: where each stands, since when, who follows it, what is expected and of whom. */
-export async function filesList(visit: Visit): Promise<List<FileRow>> {
+export async function filesList(visit: Visit): Promise<DeskList<FileRow>> {
   const { ctx, lang, viewer } = visit;
   const w = inLang(instructionWords, lang);
   const filters = readFileFilters(visit.url.searchParams);
   const conflicts = await candidatureConflicts(ctx, viewer);
   const keeps = mayWithAny(viewer, officePermissions, 'instruction.keep');
   const me = present(viewer.personId, 'the gate lets nobody else in');
-  const list: List<FileRow> = {
+  const own: List<FileRow> = {
     path: '/instruction',
     title: w.title,
     fileName: lang === 'fr' ? 'candidatures' : 'applications',
     count: (count) => w.count(formatNumber(count, lang), count > 1),
-    rows: (slice) => {
-      const query = readQuery(list, visit.url.searchParams);
-      const withClosed = query.conditions.some(
-        (one) => one.filter.id === 'etat' && one.oneOf.includes('closed'),
-      );
-      const isOneValue = (one: Condition<FileRow>): boolean => isOneOf(one) && one.oneOf.length === 1;
-      return readFiltered(query, slice, isOneValue, (conditions, part) => {
-        const applied = readFileFilters(new URLSearchParams(queryParameters({ ...query, conditions })));
-        return readFileRows(visit, { ...applied, withClosed }, me, part);
-      });
-    },
+    rows: (slice) => readListed(visit, list, me, slice),
     key: (file) => file.slug,
     name: (file) => file.title[lang],
     columns: columnsOf(visit, filters, conflicts),
@@ -61,7 +70,36 @@ export async function filesList(visit: Visit): Promise<List<FileRow>> {
     actions: keeps ? [{ path: '/instruction/selection/affectation', label: w.changeContact }] : [],
     recipients: keeps && ((files) => teamLeads(visit, files, conflicts)),
   };
+  const options = { reads: true, examines: keeps, hidesCompleteness: true };
+  const desk = await labelDesk(visit, conflicts);
+  const sheets = depositSheets(visit, own, desk.mayRead);
+  const list: DeskList<FileRow> = deskList<FileRow>(visit, { ...own, sheets }, desk, options);
   return list;
+}
+
+const sqlFilters = ['etat', 'interlocuteur', 'retard'];
+
+/** SQL reads one page. A filter or an order that it does not know, such as an answer's, is applied to all the rows that it keeps. */
+async function readListed(
+  visit: Visit,
+  list: List<FileRow>,
+  me: string,
+  slice: Slice | null,
+): ReturnType<RowReader<FileRow>> {
+  const query = readQuery(list, visit.url.searchParams);
+  const withClosed = query.conditions.some((one) => one.filter.id === 'etat' && one.oneOf.includes('closed'));
+  const isInSql = (one: Condition<FileRow>): boolean =>
+    sqlFilters.includes(one.filter.id) && isOneOf(one) && one.oneOf.length === 1;
+  const read: RowReader<FileRow> = (wanted) =>
+    readFiltered(query, wanted, isInSql, (conditions, part) => {
+      const applied = readFileFilters(new URLSearchParams(queryParameters({ ...query, conditions })));
+      return readFileRows(visit, { ...applied, withClosed }, me, part);
+    });
+  const { sort } = query;
+  const column = dataColumns(list).find(({ id }) => id === sort?.id && !fileSorts.some((one) => one === id));
+  if (!sort || !column) return read(slice);
+  const rows = sortedRows((await read(null)).rows, column, sort.descending, visit.lang);
+  return { rows: slice ? rows.slice(slice.offset, slice.offset + slice.limit) : rows, total: rows.length };
 }
 
 async function readFileRows(
@@ -153,7 +191,7 @@ function columnsOf(visit: Visit, filters: FileFilters, conflicts: TeamConflicts)
         ),
       sortable: false,
     },
-    { type: 'number', id: 'demandes', head: w.open, value: (file) => file.open, sortable: false },
+    { type: 'number', id: 'demandes', head: w.open, value: (file) => file.open },
   ];
 }
 

@@ -10,6 +10,7 @@ import { type WaitingSummary, waitingSummaries } from '../opening/summary.querie
 import { waveRehearsed } from '../rehearsal/queries.ts';
 import { WaveRehearsal } from '../rehearsal/wave.page.tsx';
 import { filesList } from './files-list.page.tsx';
+import { filePanel } from './files-panel.page.tsx';
 
 type Props = { readonly visit: Visit; readonly summaries: readonly WaitingSummary[] };
 
@@ -38,6 +39,7 @@ export const showFiles: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(instructionWords, lang);
   const conflicts = await candidatureConflicts(ctx, visit.viewer);
+  const list = await filesList(visit);
   return page(visit, {
     title: w.title,
     headers: { 'cache-control': 'private, no-store' },
@@ -48,7 +50,7 @@ export const showFiles: Screen = async (visit) => {
           visit={visit}
           summaries={(await waitingSummaries(ctx)).filter((one) => !conflicts.has(one.slug))}
         />
-        {await listView(visit, await filesList(visit))}
+        {await listView(visit, { ...list, panel: (slug) => filePanel(visit, list, slug) })}
         {visit.site.demo && visit.site.example && mayInstruct(visit.viewer) && (
           <WaveRehearsal visit={visit} rehearsed={await waveRehearsed(ctx)} />
         )}

@@ -1,17 +1,29 @@
 import assert from 'node:assert/strict';
+import { unzipSync } from 'fflate';
+import { completenessNames, completenessWords } from '#intake/completeness/messages.ts';
+import { deskWords } from '#intake/desk/messages.ts';
+import { noteWords } from '#intake/notes/messages.ts';
+import { threadWords } from '#intake/requests/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
+import { smallPdf } from '../../../test/browser/walk.ts';
+import { fileRehearsal, rehearsalFile } from '../../../test/harness/filed-candidature.ts';
 import {
   exported,
   mailedTo,
   openMail,
   rowNames,
   sendMail,
+  sheetsIn,
   sortLink,
 } from '../../../test/harness/list-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { attachFile } from '../../../test/harness/piece-steps.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { requestRefusals } from '../examination/messages.ts';
 import { readFileFilters } from './file-filters.rules.ts';
 import { listFiles } from './files.queries.ts';
+import { sheetWords } from './files-sheets.messages.ts';
 
 /** Sixty filed candidatures, one a day from 1 January 2027, at an hour when Paris is already the next day; a draft among them. */
 async function fill({ source }: World): Promise<void> {
@@ -139,5 +151,61 @@ story(
     const authority = await world.enter('mandate/deciding-authority');
     assert.doesNotMatch((await authority.get('/instruction')).text, /Écrire à la sélection/);
     assert.equal((await authority.get(form.path)).status, 404);
+  },
+);
+
+story(
+  'the office reads, checks and questions a selection from the list, and exports its deposits',
+  async (world) => {
+    const file = new File([new Uint8Array(smallPdf())], 'statuts.pdf');
+    await attachFile(
+      await world.enter('mandate/territory-lead'),
+      `${rehearsalFile}/dossier/pieces`,
+      'dossier-type',
+      file,
+    );
+    const lead = await fileRehearsal(world);
+    const office = await world.enter('mandate/programme-office');
+    const slug = 'digital-grenoble-repetition';
+    const panel = `/instruction?fiche=${slug}`;
+    const noted = await office.send((await office.get(panel)).form(noteWords.add), { note: 'À revoir' });
+    assert.equal(noted.path, panel);
+    noted.shows('À revoir');
+    const authority = await world.enter('mandate/deciding-authority');
+    (await authority.get(panel))
+      .shows(completenessNames.unchecked)
+      .lacks('À revoir', completenessWords.check);
+
+    const sheets = await sheetsIn(await office.raw('/instruction.xlsx'));
+    const answers = sheets.get(sheetWords.answers.fr) ?? [];
+    assert.ok(
+      answers.some((one) => one[sheetWords.answer.fr] !== '' && /\s/.test(one[sheetWords.question.fr] ?? '')),
+    );
+    assert.ok(sheets.get(sheetWords.figures.fr)?.every((one) => one[deskWords.key.fr] === slug));
+    const { pieces } = await storedRow(world, 'label.deposit', {
+      candidature_id: exampleId(`candidature/${slug}`),
+    });
+    const zip = await office.raw(`/instruction.zip?selection=lignes&ligne=${slug}`);
+    assert.equal(zip.status, 200);
+    assert.equal(
+      Object.keys(unzipSync(new Uint8Array(await zip.arrayBuffer()))).length,
+      (pieces as unknown[]).length,
+    );
+    for (const reader of [lead, await world.enter('mandate/expert')])
+      for (const path of ['/instruction.zip', panel, '/instruction/selection/examen?selection=tout'])
+        assert.equal((await reader.get(path)).status, 404, path);
+
+    const refused = await office.send(
+      (await office.follow(noted, completenessWords.check)).form(completenessWords.save),
+    );
+    assert.deepEqual(refused.refusals(requestRefusals), { contact: 'CONTACT_REQUIRED' });
+    await office.send(refused.form(completenessWords.save), {
+      contact: exampleId('person/programme-office'),
+    });
+    assert.equal(rowNames(await office.get('/instruction?completude=complete')).length, 1);
+    assert.equal(rowNames(await office.get('/instruction?completude=unchecked')).length, 0);
+    const asking = await office.get('/instruction/selection/examen?act=demande&selection=tout');
+    await office.send(asking.form(threadWords.send), { said: 'Quel calendrier ?' });
+    (await lead.get(`${rehearsalFile}/dossier/echanges`)).shows('Quel calendrier ?');
   },
 );

@@ -5,7 +5,7 @@ import { officePermissions } from '../core/office.permissions.ts';
 import { bulkContactForm } from './bulk-contact.page.ts';
 import { redirectCandidature, showCandidature } from './candidature.page.tsx';
 import { showCandidatures } from './candidatures.page.tsx';
-import { contactChange, noteAddition, showDesk } from './desk.page.tsx';
+import { contactChange, showDesk } from './desk.page.tsx';
 import { showDossier } from './dossier.page.tsx';
 import { showFiles } from './files.page.tsx';
 import { filesList } from './files-list.page.tsx';
@@ -23,5 +23,4 @@ export const overviewRoutes: readonly Route[] = [
   ...form('/instruction/selection/affectation', instructionKeep, bulkContactForm),
   at('GET', '/instruction/:slug', instructionRead, showDesk),
   at('POST', '/instruction/:slug/interlocuteur', instructionKeep, contactChange.postOn(showDesk)),
-  at('POST', '/instruction/:slug/notes', instructionKeep, noteAddition.postOn(showDesk)),
 ];

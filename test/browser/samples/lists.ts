@@ -33,6 +33,11 @@ const bulkForms = [
 export const listSamples: Readonly<Record<string, string | null>> = {
   ...sharedSamples,
   ...Object.fromEntries(bulkForms.map((path) => [path, `${path}?selection=page`])),
+  '/instruction.zip': null,
+  '/instruction/selection/examen': '/instruction/selection/examen?act=demande&selection=page',
+  '/financements/dossiers.zip': null,
+  '/financements/dossiers/selection/examen': '/financements/dossiers/selection/examen?selection=tout',
+  '/financements/dossiers/:id/notes/:note': null,
   '/territoire/acteurs/lignes.json': null,
   '/listes/vue': '/listes/vue?liste=/territoire/acteurs',
   '/territoire/archives.xlsx': null,

@@ -1,0 +1,45 @@
+import { piecesBySubject } from '#evidence/public.ts';
+import type { DeskKind } from '#intake/public.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { choicesOf } from '#kit/forms/questions.tsx';
+import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
+import { notedApplication } from '../applications/desk.component.tsx';
+import { applicationsList } from '../applications/lists.page.tsx';
+import { findApplication } from '../applications/queries.ts';
+import { askApplicant, askedReasons, checkApplication, stopUnlessSide } from '../exchanges/actions.ts';
+import { exchangeRefusals, exchangeWords } from '../exchanges/messages.ts';
+import type { Application } from '../model/application.rules.ts';
+import { applicationSubject, applicationsPath } from '../model/paths.rules.ts';
+import { fundingPermissions } from '../model/rights.rules.ts';
+
+/** Grant calls, for the desk. */
+export const grantDeskKind: DeskKind<Application> = {
+  path: applicationsPath,
+  keyParameter: 'id',
+  readers: those(fundingPermissions, 'applications.oversee'),
+  examiners: those(fundingPermissions, 'envelope.manage'),
+  list: applicationsList,
+  noted: async (visit) => {
+    const hand = actionContextOf(visit);
+    const application = found(await findApplication(hand, visit.params['id']));
+    stopUnlessSide(hand, application, 'manager');
+    return notedApplication(application);
+  },
+  attachments: async (ctx, rows) => {
+    const subjects = rows.map((one) => applicationSubject(one.id));
+    const pieces = await piecesBySubject(ctx, subjects);
+    return ({ id }) => (pieces.get(applicationSubject(id)) ?? []).filter((one) => !one.withdrawal);
+  },
+  outcomes: ['complete', 'incomplete', 'unchecked'],
+  reasons: ({ lang }) => {
+    const { question, missing, incorrect } = inLang(exchangeWords, lang);
+    return choicesOf({ question, missing, incorrect }, askedReasons);
+  },
+  check: (visit, application, check, sent) =>
+    checkApplication(actionContextOf(visit), application, sent, check),
+  ask: (visit, application, _request, sent) => askApplicant(actionContextOf(visit), application, sent),
+  lockOrder: (one) => one.call.envelope.id,
+  refusals: exchangeRefusals,
+};

@@ -1,0 +1,62 @@
+import { piecesOf } from '#evidence/public.ts';
+import { deskPanel } from '#intake/parts.tsx';
+import type { DeskList } from '#intake/public.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Panel } from '#kit/lists/list.ts';
+import { listView } from '#kit/lists/list-view.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { notedApplication } from '../applications/desk.component.tsx';
+import { draftList } from '../applications/drafts.component.tsx';
+import { draftWords, filingWords } from '../applications/drafts.messages.ts';
+import { Replies } from '../applications/filing.component.tsx';
+import { StateBadge } from '../applications/list.component.tsx';
+import { applicationsList } from '../applications/lists.page.tsx';
+import { applicationWords, bulkDone } from '../applications/messages.ts';
+import { RequestFacts } from '../awards/summary.component.tsx';
+import { fundingTabs } from '../core/layout.component.tsx';
+import { DoneNotice } from '../core/selection.page.tsx';
+import type { Application } from '../model/application.rules.ts';
+import { applicationSubject, exchangesPath } from '../model/paths.rules.ts';
+
+async function panelOf(visit: Visit, list: DeskList<Application>, id: string): Promise<Panel | null> {
+  const application = typeof list.rows === 'function' ? undefined : list.rows.find((one) => one.id === id);
+  if (!application) return null;
+  const reader = list.desk.mayRead(application) ? 'overseer' : 'applicant';
+  const pieces = await piecesOf(visit.ctx, applicationSubject(id));
+  const reading = { visit, application, pieces, reader } as const;
+  const content = (
+    <>
+      <p class="row">
+        <StateBadge lang={visit.lang} application={application} />
+        <a href={visit.href(exchangesPath(id))}>{filingWords.exchanges[visit.lang]}</a>
+      </p>
+      <RequestFacts {...reading} />
+      <Replies {...reading} />
+    </>
+  );
+  return deskPanel(visit, list, application, notedApplication(application), content);
+}
+
+/** GET /financements/dossiers */
+export const showApplications: Screen = async (visit) => {
+  const w = inLang(applicationWords, visit.lang);
+  const list = await applicationsList(visit);
+  const body = (
+    <>
+      {visit.url.searchParams.get('fait') === 'suppression' && (
+        <Notice kind="success" text={draftWords.deleted[visit.lang]} />
+      )}
+      <DoneNotice visit={visit} messages={bulkDone} />
+      {await draftList(visit)}
+      {await listView(visit, { ...list, panel: (id) => panelOf(visit, list, id) })}
+    </>
+  );
+  return page(visit, {
+    title: w.list,
+    heading: { lead: w.listLead },
+    tabs: fundingTabs(visit),
+    body,
+  });
+};

@@ -1,0 +1,32 @@
+export const deskWords = {
+  rank: { fr: 'Rang du jury', en: 'Jury rank' },
+  mean: { fr: 'Moyenne du jury', en: 'Jury mean' },
+  openRequests: { fr: 'Demandes ouvertes', en: 'Open requests' },
+  application: { fr: 'Dossier', en: 'Application' },
+  applicant: { fr: 'Candidat', en: 'Applicant' },
+  key: { fr: 'Identifiant du dossier', en: 'Application ID' },
+  ask: { fr: 'Envoyer une demande', en: 'Send a request' },
+  askLead: {
+    fr: 'Chaque candidat reçoit sa propre demande, et y répond dans son dossier.',
+    en: 'Each applicant gets their own request, and answers it in their application.',
+  },
+  message: { fr: 'Message', en: 'Message' },
+  attachments: { fr: 'Pièces jointes (ZIP)', en: 'Attachments (ZIP)' },
+  attachmentsFile: { fr: 'pieces', en: 'attachments' },
+  noAttachment: {
+    fr: 'Ces dossiers n’ont aucune pièce jointe.',
+    en: 'These applications have no attachments.',
+  },
+  archiveTooLarge: {
+    fr: 'Une archive contient au plus 4 Go et 65 000 fichiers. Filtrez la liste ou sélectionnez moins de dossiers.',
+    en: 'An archive holds at most 4 GB and 65,000 files. Filter the list or select fewer applications.',
+  },
+} as const;
+
+export const deskRefusals = {
+  MESSAGE_REQUIRED: { fr: 'Saisissez le message.', en: 'Enter the message.' },
+  OUTCOME_REQUIRED: {
+    fr: 'Choisissez le résultat de la vérification.',
+    en: 'Choose the result of the check.',
+  },
+} as const;

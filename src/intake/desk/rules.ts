@@ -1,0 +1,95 @@
+// What a kind of call gives the desk. See docs/reference/desk.md.
+
+import type { Piece } from '#evidence/public.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import type { Result } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import type { FormRefusal } from '#kit/forms/faults.ts';
+import type { Choice } from '#kit/forms/fields.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
+import type { Gate } from '#kit/http/route.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { List } from '#kit/lists/list.ts';
+import type { AnswerSource } from '#kit/questionnaire/reading/columns.ts';
+import type { Check, Completeness } from '../completeness/rules.ts';
+import type { NotedApplication } from '../notes/rules.ts';
+import type { RequestReason } from '../requests/rules.ts';
+
+export interface AnsweredCall<Row> {
+  /** Starts its headings when the list has several calls. */
+  readonly title: string;
+  readonly source: AnswerSource<Row>;
+}
+
+export interface JuryResult {
+  readonly rank: number | null;
+  readonly mean: number | null;
+}
+
+/** What one reader may know of a list's applications. */
+export interface Desk<Row> {
+  /** Its attachments, its completeness and its side panel. Never true for its applicant. */
+  mayRead(row: Row): boolean;
+  /** Under the mandate with which `viewer` acts: its notes, its completeness check and its requests. */
+  mayExamine(viewer: Viewer, row: Row): boolean;
+  /** Whether its state allows a completeness check, or a request. */
+  takes(step: DeskStep, row: Row): boolean;
+  applicant(row: Row): string | null;
+  /** Only answers that the reader may see. */
+  readonly calls: readonly AnsweredCall<Row>[];
+  /** By the row's key, and only what the reader may see. Null without a jury. */
+  readonly jury: ReadonlyMap<string, JuryResult> | null;
+  completeness(row: Row): Completeness | null;
+  /** Left out for a list that has its own column. */
+  openRequests?(row: Row): number;
+}
+
+export interface DeskList<Row> extends List<Row> {
+  readonly desk: Desk<Row>;
+}
+
+/** The values of `act` in the address of a selection's form. */
+export const deskSteps = ['completude', 'demande'] as const;
+export type DeskStep = (typeof deskSteps)[number];
+
+export interface RequestDraft {
+  readonly reason: RequestReason;
+  readonly said: string;
+  readonly due: string | null;
+}
+
+type Done = Promise<Result<unknown, FormRefusal<string>>>;
+
+/** `app/` mounts one for each kind of call, with `deskRoutes`. */
+export interface DeskKind<Row> {
+  /** The list's route. */
+  readonly path: string;
+  /** The name of the route parameter that holds a row's key. */
+  readonly keyParameter: string;
+  /** Who may download attachments, and who may examine. `Desk` then decides for each row. */
+  readonly readers: Gate;
+  readonly examiners: Gate;
+  list(visit: Visit): Promise<DeskList<Row>>;
+  /** The application at `<path>/<key>`. Throws `Stop` unless the acting mandate may examine it. */
+  noted(visit: Visit): Promise<NotedApplication>;
+  /** The files that go in the zip. */
+  attachments(ctx: Ctx, rows: readonly Row[]): Promise<(row: Row) => readonly Piece[]>;
+  /** The first is proposed. */
+  readonly outcomes: readonly Completeness[];
+  /** More fields for a complete application, which `check` reads in `sent`. */
+  completeQuestions?(visit: Visit): Promise<readonly Question[]>;
+  reasons(visit: Visit): readonly Choice[];
+  /** One-record actions. A selection's run in one transaction, each with its own `sent.once`. */
+  check(visit: Visit, row: Row, check: Check, sent: Sent): Done;
+  ask(visit: Visit, row: Row, request: RequestDraft, sent: Sent): Done;
+  /** Sorts a selection, if its actions lock something else than the row. */
+  lockOrder?(row: Row): string;
+  readonly refusals: Readonly<Record<string, Said>>;
+  readonly faultFields?: Readonly<Record<string, string>>;
+}
+
+export function examinationPath(listPath: string): string {
+  return `${listPath}/selection/examen`;
+}

@@ -1,0 +1,62 @@
+import { correctionScreens } from '#evidence/parts.tsx';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { Gate } from '#kit/http/route.ts';
+import type { ActScreens } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { page } from '#kit/ui/page.tsx';
+import { addNote, correctNote } from './actions.ts';
+import { noteRefusals, noteWords } from './messages.ts';
+import { noteForm } from './notes.component.tsx';
+import { listNotes } from './queries.ts';
+import { type NotedApplication, noteMax, notesPath, pageOf, sharedNotes } from './rules.ts';
+
+type Load = (visit: Visit) => Promise<NotedApplication>;
+
+/** A refused note comes back alone on its page. */
+export function noteAddition(allowed: Gate, load: Load): Screen {
+  const { Form, postOn } = declareForm({
+    load: async (visit) => ({ application: await load(visit), query: (await visit.form()).text('list') }),
+    form: ({ lang }, { application, query }) => noteForm(lang, application, query),
+    act: (visit, { application }, sent) => addNote(visit, allowed, application, sent),
+    refusals: noteRefusals,
+    back: (_, { application, query }) =>
+      query === ''
+        ? `${pageOf(application)}#notes`
+        : `${application.path.replace(/\/[^/]+$/, '')}?${new URLSearchParams(query)}`,
+  });
+  return postOn((visit, thing) =>
+    page(visit, {
+      title: noteWords.note[visit.lang],
+      heading: { lead: noteWords.hint[visit.lang] },
+      crumbs: [{ path: pageOf(thing.application), label: thing.application.title }],
+      body: <Form visit={visit} thing={thing} />,
+    }),
+  );
+}
+
+/** `parameter` names the note in the address. */
+export function noteCorrection(allowed: Gate, load: Load, parameter: string): ActScreens {
+  return correctionScreens({
+    load: async (visit) => {
+      const application = await load(visit);
+      const notes = await listNotes(visit.ctx, application, { withdrawn: true });
+      return { application, note: found(notes.find((one) => one.id === visit.params[parameter])) };
+    },
+    page: ({ lang }, { application, note }) => ({
+      record: {
+        kind: (application.store ?? sharedNotes).subject,
+        id: note.id,
+        title: noteWords.note,
+        // No page lists these corrections: the application's own may be public.
+        listedOn: notesPath(application),
+      },
+      crumbs: [{ path: pageOf(application), label: application.title }],
+      questions: [{ kind: 'long', name: 'said', label: noteWords.text[lang], lines: 6, maxlength: noteMax }],
+      saved: { said: note.said },
+      isPrivate: true,
+    }),
+    act: ({ ctx }, _, request) => correctNote(ctx, allowed, request),
+    refusals: {},
+  });
+}

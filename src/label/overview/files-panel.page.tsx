@@ -1,0 +1,38 @@
+import { deskPanel } from '#intake/parts.tsx';
+import type { DeskList } from '#intake/public.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { Panel } from '#kit/lists/list.ts';
+import { answeredCall } from '../calls/queries.ts';
+import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
+import { fileOnDesk } from '../candidatures/progress.queries.ts';
+import { ExpectedLine } from '../candidatures/status.component.tsx';
+import { instructionWords } from '../core/office.messages.ts';
+import { FrozenAnswers } from '../filing/deposit-content.component.tsx';
+import { notedCandidature } from './files-desk.component.ts';
+import type { FileRow } from './files-list.page.tsx';
+
+/** The last deposit of a candidature, beside the list. Null for the reader's own team. */
+export async function filePanel(visit: Visit, list: DeskList<FileRow>, slug: string): Promise<Panel | null> {
+  const { ctx, lang } = visit;
+  const file = await fileOnDesk(ctx, slug);
+  const row = file && { ...file, contactName: null };
+  if (!row || !list.desk.mayRead(row)) return null;
+  const deposit = await findDeposit(ctx, row.id, (await lastDeposit(ctx, row.id)) ?? 0);
+  const call = deposit && (await answeredCall(ctx, deposit.content.call));
+  const content = (
+    <>
+      <ExpectedLine visit={visit} expected={row.expected} />
+      {deposit && call && (
+        <>
+          <p>
+            <a href={visit.href(`/candidatures/${slug}/depots/${deposit.number}`)}>
+              {instructionWords.readVersion[lang](deposit.number)}
+            </a>
+          </p>
+          <FrozenAnswers visit={visit} slug={slug} call={call.content} content={deposit.content} />
+        </>
+      )}
+    </>
+  );
+  return deskPanel(visit, list, row, notedCandidature(row, lang), content);
+}
