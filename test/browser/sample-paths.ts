@@ -65,6 +65,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/financements/dossiers/:id/rapport': null,
   '/financements/dossiers/:id/compte': null,
   '/financements/dossiers/:id/examen': null,
+  '/financements/dossiers/:id/depenses': null,
   '/financements/dossiers/:id/pieces/:piece': null,
   '/financements/ecritures/:id/contrepassation': null,
   '/acteurs/:slug/liens': '/acteurs/minalogic/liens',

@@ -12,11 +12,13 @@ import { type Fields, rehearseCalls, Stage } from '#funding/example/example.ts';
 import { balancesOn } from '#funding/ledger/entries.queries.ts';
 import { findEnvelope } from '#funding/ledger/envelopes.queries.ts';
 import type { Application } from '#funding/model/application.rules.ts';
+import { awardTotals } from '#funding/model/application-state.rules.ts';
 import { sendOrders } from '#funding/payments/orders.actions.ts';
 import { sendableOrders } from '#funding/payments/queries.ts';
 import { abandonRecovery, issueClaim, notifyRecovery } from '#funding/recoveries/actions.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { fileFinal, rejectCosts, signedCrowd } from '../ledger/closings.ts';
 import { codesOf, crowdVerbs, fileCrowd, readyTo } from '../ledger/crowd.ts';
 import { assertIntact, freshLedger } from '../ledger/fresh-ledger.ts';
 import { openLedger } from '../ledger/open-ledger.ts';
@@ -188,6 +190,27 @@ test('whole acts from two programs, each with its own lines, leave books that ve
       assert.match(Object.keys(refused).sort().join(), /^(NOT_NOW,OVER_CLAIM|CHANGED_MEANWHILE)$/);
     }
   });
+
+  await t.test(
+    'a final report is accepted once, and its costs are corrected or paid on, never both',
+    async () => {
+      const reported = await Promise.all(
+        (await signedCrowd(ctx, 10)).map((one) => fileFinal(ctx, one, 1500n)),
+      );
+      const both = [ctx, other.ctx];
+      const reviews = reported.flatMap((one) => both.map((from) => rejectCosts(from, one, 0n)));
+      assert.deepEqual(await tally(reviews), { done: 10, NOT_NOW: 10 });
+      assert.deepEqual(await tally((await again(reported)).map((one) => here.approve(one))), { done: 10 });
+      for (const [rank, one] of (await again(reported)).entries()) {
+        const acts = [() => there.pay(one), ...both.map((from) => () => rejectCosts(from, one, 100n))];
+        assert.equal((await tally((rank % 2 ? acts : acts.toReversed()).map((act) => act())))['done'], 1);
+      }
+      for (const one of await again(reported)) {
+        const { committed, paid } = awardTotals(one);
+        assert.equal(committed, paid === 0n ? 840n : 900n);
+      }
+    },
+  );
 
   await t.test('300 awards take what is left, and those refused leave no decision', async () => {
     const seen = await readyTo(ctx, 'award', await fileCrowd(ctx, 300, { euros: 5000 }));

@@ -14,6 +14,7 @@ import { filesFolder } from '../harness/files-folder.ts';
 import { memoryKeyFile } from '../harness/key-file.ts';
 import type { World } from '../harness/world.ts';
 import { losses, read } from './answers.ts';
+import { assertAwardFigures } from './award-figures.ts';
 import { fixture, lostRows, postgresMajor, readSnapshot, type Snapshot } from './snapshot.ts';
 import { assertSplit, splitLists } from './split-lists.ts';
 import { upgraded } from './upgraded.ts';
@@ -39,6 +40,7 @@ const checks: Readonly<Record<string, (upgrade: Upgrade) => Promise<void>>> = {
   'every row keeps the value of every column': async ({ snapshot, world }) =>
     assert.deepEqual(await lostRows(world.source, snapshot), []),
   'the records are intact, and what the upgrade sealed bears its date': assertSeals,
+  'awards keep their figures, and an accepted report’s costs are what it claimed': assertAwardFigures,
   'every uploaded file is found by its hash, byte for byte': assertFiles,
   'pages, exports and downloads give what they gave': assertAnswers,
 };

@@ -91,7 +91,7 @@ function sections(all: readonly (Section | Absent)[], numbered: boolean): PdfBlo
     ]);
 }
 
-function identities(application: Application, lang: Lang, addressee: string): Record<Side, PdfFact> {
+export function identities(application: Application, lang: Lang, addressee: string): Record<Side, PdfFact> {
   const { funder } = application.call.envelope;
   return {
     funder: {
@@ -105,7 +105,7 @@ function identities(application: Application, lang: Lang, addressee: string): Re
   };
 }
 
-function references(application: Decided, lang: Lang): PdfFact[] {
+export function references(application: Decided, lang: Lang): PdfFact[] {
   const w = inLang(documentWords, lang);
   const { call, decision } = application;
   const { vote } = decision;
@@ -133,7 +133,7 @@ function amendedNotice(application: Application, lang: Lang): PdfBlock[] {
   return [clausesIn(lang)('amended', { amount: terms.cents, text })];
 }
 
-function frame(
+export function frame(
   application: Application,
   lang: Lang,
   title: string,

@@ -47,7 +47,7 @@ function amendmentMarks(
   documents: readonly IssuedDocument[],
   lang: Lang,
 ): string[] {
-  if (document.kind === 'amendment') return [];
+  if (document.kind === 'amendment' || document.kind === 'cost_statement') return [];
   const later = amendmentsOf(document, documents);
   return documents
     .filter((one) => one.kind === 'amendment')

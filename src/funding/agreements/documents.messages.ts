@@ -5,6 +5,7 @@ export const documentNames = {
   refusal_letter: { fr: 'Lettre de refus', en: 'Refusal letter' },
   agreement: { fr: 'Convention', en: 'Agreement' },
   amendment: { fr: 'Avenant n° {text}', en: 'Amendment no. {text}' },
+  cost_statement: { fr: 'Décompte des dépenses', en: 'Statement of costs' },
 } as const;
 
 export const documentWords = {

@@ -7,6 +7,7 @@ import { findApplication, readAwards } from '../applications/queries.ts';
 import { type Award, isAward } from '../model/application.rules.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
 import { sirenOf } from '../model/beneficiary.rules.ts';
+import { publicCosts } from '../model/debt.rules.ts';
 import { contextOf, projectOf, projectShape } from './records.page.ts';
 
 const awardRecord = projectShape.extend({
@@ -17,6 +18,12 @@ const awardRecord = projectShape.extend({
   awardedCents: z.int().describe('By the decision, or by its last amendment'),
   committedCents: z.int(),
   paidCents: z.int(),
+  costs: z
+    .object({ claimedCents: z.int(), rejectedCents: z.int(), acceptedCents: z.int() })
+    .nullable()
+    .describe(
+      'Since the project began, by the last accepted report that claims costs. Null without one, or while they are not public',
+    ),
   source: z
     .literal('ledger')
     .describe('The committed and paid amounts are sums of this site’s ledger entries'),
@@ -25,6 +32,7 @@ const awardRecord = projectShape.extend({
 
 function recordOf(award: Award, publicUrl: string): z.output<typeof awardRecord> {
   const { committed, paid } = awardTotals(award);
+  const costs = publicCosts(award);
   const days = award.entries.map((entry) => entry.day).sort();
   return {
     ...projectOf(award, publicUrl),
@@ -35,6 +43,11 @@ function recordOf(award: Award, publicUrl: string): z.output<typeof awardRecord>
     awardedCents: Number(award.proposal.cents),
     committedCents: Number(committed),
     paidCents: Number(paid),
+    costs: costs && {
+      claimedCents: Number(costs.claimed),
+      rejectedCents: Number(costs.rejected),
+      acceptedCents: Number(costs.accepted),
+    },
     source: 'ledger',
     lastEntryOn: days.at(-1) ?? null,
   };

@@ -1,4 +1,4 @@
-import { type Cents, sumCents } from '#kit/base/money.ts';
+import { sumCents } from '#kit/base/money.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { type Form, formOf } from '#kit/http/form.ts';
@@ -10,20 +10,22 @@ import { hundredthsText } from '../calls/form.rules.ts';
 import { checkBases, type ScheduleRefusal, scheduleOf, splitBySchedule } from '../calls/schedule.rules.ts';
 import type { Application, Award, Report, Request, StoredStatements } from '../model/application.rules.ts';
 import { storedStatements } from '../model/application.rules.ts';
-import { acceptedReports, awardTotals, nextTranche } from '../model/application-state.rules.ts';
+import { acceptedReports, nextTranche } from '../model/application-state.rules.ts';
 import { type IdentityRefusal, legalUnitOf, readIdentity } from '../model/beneficiary.rules.ts';
 import { type Call, callAt, callState, type Instrument, trancheBases } from '../model/call.rules.ts';
+import { costShare } from '../model/costs.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { type ReceiptRefusal, readForeignReceipts } from '../model/receipt.rules.ts';
 import { openClaim } from '../model/recovery.rules.ts';
 import { measures, measuresAsked, measuresOf, type Results } from '../model/results.rules.ts';
+import { readClaimedCosts, spentField } from './costs.rules.ts';
 
-/** The final report comes once every tranche is claimed; a guarantee may end without being called. */
+/** Aid that is paid on costs may end at any time, and a guarantee without being called. Other aid ends once its tranches are claimed. */
 export function reportKinds(application: Application): Report['kind'][] {
   const hasTranche = nextTranche(application) !== null;
   const mayEnd =
-    (!hasTranche || application.instrument === 'guarantee') &&
+    (!hasTranche || isOnCosts(application) || application.instrument === 'guarantee') &&
     !acceptedReports(application).some((one) => one.kind === 'final');
   return [...(hasTranche ? (['tranche'] as const) : []), ...(mayEnd ? (['final'] as const) : []), 'progress'];
 }
@@ -35,40 +37,33 @@ export function isAdvance(application: Application, rank = nextTranche(applicati
   return basis ? basis === 'signature' : rank === 1 && tranches.filter((one) => one.cents > 0n).length !== 1;
 }
 
-export function isOnCosts({ instrument, call }: Application): boolean {
-  return instrument === 'grant' || call.rules.costShareMax !== null;
+export function isOnCosts(application: Application): boolean {
+  return costShare(application) !== null;
 }
 
 /** A report from its form. A grant, and any aid that is a share of costs, says what was spent and keeps the receipts (F2.15). */
 export function readReport(form: Form, application: Application, fileCount: number, today: string) {
   const read = new FormReader<
-    'RECEIPTS_REQUIRED' | 'SPENT_REQUIRED' | 'SPENT_BELOW_RECEIPTS' | ReceiptRefusal
+    'RECEIPTS_REQUIRED' | 'SPENT_REQUIRED' | 'SPENT_BELOW_RECEIPTS' | 'SPENT_NOT_SUM' | ReceiptRefusal
   >(form);
   const kind = read.choice('kind', reportKinds(application));
   const said = read.text('said', 10_000);
-  const spentCents = read.optional('amountOrZero', 'spent');
+  const { spentCents, costs } = readClaimedCosts(read, application);
   if (isOnCosts(application) && (kind === 'final' || (kind === 'tranche' && !isAdvance(application)))) {
-    if (spentCents === null) read.object('spent', 'SPENT_REQUIRED');
+    if (spentCents === null) read.object(spentField(application), 'SPENT_REQUIRED');
     if (fileCount === 0) read.object('files', 'RECEIPTS_REQUIRED');
   }
   const foreignReceipts = readForeignReceipts(read, today);
   const abroad = sumCents(foreignReceipts.map((one) => one.cents));
-  if (abroad > (spentCents ?? 0n)) read.object('spent', 'SPENT_BELOW_RECEIPTS', { amount: abroad });
+  if (abroad > (spentCents ?? 0n))
+    read.object(spentField(application), 'SPENT_BELOW_RECEIPTS', { amount: abroad });
   const results: Results = Object.fromEntries(
     [...new Set([...measuresOf[application.call.purpose], ...measuresAsked(application.call)])]
       .filter((name) => read.has(name))
       .map((name) => [name, measures[name].unit ? read.count(name) : Number(read.amountOrZero(name))]),
   );
   const trancheId = kind === 'tranche' ? (nextTranche(application)?.id ?? null) : null;
-  return read.result({ kind, trancheId, said, spentCents, results, foreignReceipts });
-}
-
-/** The most that this report may make payable under the call's share of costs (FND-06); null where no share binds it. */
-export function payableOnCosts(application: Application, { spentCents }: Report): Cents | null {
-  const share = application.call.rules.costShareMax ?? (application.instrument === 'grant' ? 10_000 : null);
-  if (share === null || isAdvance(application)) return null;
-  const left = shareOf(spentCents ?? 0n, share) - awardTotals(application).payable;
-  return left > 0n ? left : 0n;
+  return read.result({ kind, trancheId, said, spentCents, costs, results, foreignReceipts });
 }
 
 type RequestRefusal =

@@ -14,8 +14,10 @@ import { fundingWords, totalNames } from '../core/messages.ts';
 import { type Application, isAward, isImported } from '../model/application.rules.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
 import { isKnownByName } from '../model/beneficiary.rules.ts';
+import { awardCosts } from '../model/costs.rules.ts';
 import { applicationPath, applicationsPath, awardsPath, bulkPaths, callsPath } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
+import { costNames } from './costs.messages.ts';
 import { grantDesk } from './desk.component.tsx';
 import { expectedNow, StateBadge, turnOf } from './list.component.tsx';
 import { applicationWords, bulkTitles, countWords, stateNames } from './messages.ts';
@@ -170,7 +172,19 @@ function columnsOf(
       exportOnly: true,
     },
     ...abroadColumns(lang),
+    ...(isAwards ? costColumns(lang) : []),
   ];
+}
+
+function costColumns(lang: Lang): ListColumn<Application>[] {
+  const ids = { claimed: 'declare', rejected: 'ecarte', accepted: 'retenu' };
+  return (['claimed', 'rejected', 'accepted'] as const).map((name) => ({
+    type: 'money',
+    id: ids[name],
+    head: costNames[name][lang],
+    value: (one) => awardCosts(one)?.[name] ?? null,
+    exportOnly: true,
+  }));
 }
 
 /** What identifies a beneficiary abroad, whose SIRET is an empty cell. */

@@ -188,6 +188,7 @@ export const stepTitles = {
   report: { fr: 'Remettre un rapport', en: 'Submit a report' },
   changeAccount: { fr: 'Changer de compte bancaire', en: 'Change bank account' },
   review: { fr: 'Examiner le rapport', en: 'Review the report' },
+  correctCosts: { fr: 'Corriger les dépenses retenues', en: 'Correct the accepted costs' },
   recover: { fr: 'Enregistrer un encaissement ou une perte', en: 'Record money received or a loss' },
   value: { fr: 'Enregistrer une valorisation', en: 'Record a valuation' },
   decommit: { fr: 'Dégager le solde non utilisé', en: 'Release the unused balance' },
@@ -211,6 +212,10 @@ export const stepDone = {
   amend: {
     fr: 'Le projet d’avenant est enregistré. L’aide ne changera qu’après son approbation.',
     en: 'The draft amendment is saved. The award will change only once it is approved.',
+  },
+  correctCosts: {
+    fr: 'Les dépenses retenues sont corrigées.',
+    en: 'The accepted costs have been corrected.',
   },
   approveAmendment: { fr: 'L’avenant est approuvé.', en: 'The amendment has been approved.' },
   abandonAmendment: {
@@ -293,8 +298,12 @@ export const stepLeads = {
     en: 'Your team and the manager will be notified.',
   },
   review: {
-    fr: 'Si vous acceptez le rapport, ses chiffres sont publiés et la tranche demandée peut être payée.',
-    en: 'If you accept the report, its figures are published and the instalment claimed can be paid.',
+    fr: 'Si vous acceptez le rapport, ses chiffres sont publiés et la tranche demandée peut être payée. Un rapport final arrête le montant de l’aide.',
+    en: 'If you accept the report, its figures are published and the instalment claimed can be paid. A final report fixes the amount of the award.',
+  },
+  correctCosts: {
+    fr: 'Vous pouvez corriger les dépenses tant que rien n’a été payé ni réclamé sur ce rapport. Le bénéficiaire reçoit un nouveau décompte.',
+    en: 'You can correct the costs as long as nothing has been paid or claimed back on this report. The beneficiary gets a new statement.',
   },
   recover: {
     fr: 'Les sommes encaissées sont comptées à part. Elles ne sont pas reversées à l’enveloppe.',
@@ -403,10 +412,6 @@ export const stepWords = {
     en: 'Leave blank if you do not know. The result will be shown as “not known”.',
   },
   outcome: { fr: 'Décision sur le rapport', en: 'Decision on the report' },
-  payableHint: {
-    fr: 'Si le rapport est accepté, le paiement sera de {limit} au plus. Le reste de la tranche demeure engagé.',
-    en: 'If the report is accepted, up to {limit} will be paid. The rest of the instalment stays committed.',
-  },
   conclude: { fr: 'Enregistrer la décision', en: 'Save the decision' },
   sale: { fr: 'Cession', en: 'Sale' },
   outstanding: { fr: 'Encours : {amount}.', en: 'Outstanding: {amount}.' },

@@ -63,7 +63,9 @@ const columns = `
   ${one(`select on_day as day, reason, highest_cents as "highestCents", counted_cents as "countedCents"
     from funding.de_minimis_check ${its} order by seq desc limit 1`)} as "deMinimisCheck",
   ${all(`select on_day as day, cents, method from funding.valuation ${its} order by on_day, seq`)} as valuations,
-  ${all(`select id, kind, said, results, replies, on_day as day, tranche_id as "trancheId", spent_cents as "spentCents",
+  ${all(`select id, kind, said, results, replies, on_day as day, tranche_id as "trancheId", spent_cents as "spentCents", costs,
+      ${all(`select version, rejections, reasons, entry_key as "entryKey", recovery_id as "recoveryId", on_day as day, at
+        from funding.cost_review where report_id = report.id order by version`)} as "costReviews",
       ${all(`select label, currency, amount::text, rate::text, on_day as day, cents
         from funding.foreign_receipt where report_id = report.id order by rank`)} as "foreignReceipts",
       ${one('select outcome, reasons, on_day as day from funding.report_review where report_id = report.id')} as review

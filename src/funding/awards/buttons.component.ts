@@ -28,6 +28,7 @@ const sectionSteps: readonly Step[] = [
   'sendCopy',
   'reopenCopy',
   'reissue',
+  'correctCosts',
 ];
 
 /** The steps that the application waits for, the most pressing first. */

@@ -172,12 +172,13 @@ story(
       'Engagé 6 000 €',
     );
     await report('9 000');
-    says(await fills(manager, `${file}/examen`, accepted), 200, 'à rembourser : 600 €');
+    says(await fills(manager, `${file}/examen`, accepted), 200, 'peut présenter ses observations', '600 €');
     assert.match(await figures(), /137/);
     const repaid = await fills(manager, `${file}/retour`, {
       amount: '600',
       bankReference: 'R1',
       act: 'Trop-versé',
+      claim: '',
     });
     says(repaid, 200, 'Soldé');
     assert.doesNotMatch(repaid.text, /au-delà/);

@@ -1,5 +1,5 @@
-import { inLang } from '#kit/base/i18n.ts';
-import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { answerTexts } from '#kit/questionnaire/answers.ts';
@@ -8,16 +8,16 @@ import { fillingQuestion } from '#kit/questionnaire/filling-view.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { unitFacts } from '#sirene/public.ts';
 import { receiptQuestion } from '../applications/abroad.component.tsx';
-import { isAdvance, isOnCosts, payableOnCosts, reportKinds } from '../applications/forms.rules.ts';
-import type { Reading } from '../applications/list.component.tsx';
+import { costWords } from '../applications/costs.messages.ts';
+import { plannedCosts } from '../applications/costs.rules.ts';
+import { isAdvance, isOnCosts, reportKinds } from '../applications/forms.rules.ts';
 import { applicationWords, reportNames, stepWords } from '../applications/messages.ts';
+import { fundingWords } from '../core/messages.ts';
 import { typedAmount } from '../core/typed-amount.component.ts';
-import { entryQuestions } from '../ledger/entries.component.tsx';
-import type { Application } from '../model/application.rules.ts';
-import { nextTranche, tranchesNow, waitingReport } from '../model/application-state.rules.ts';
+import type { Application, Report } from '../model/application.rules.ts';
+import { nextTranche } from '../model/application-state.rules.ts';
 import { measures, measuresAsked } from '../model/results.rules.ts';
 import type { StepPage, StepReading } from './step-content.component.ts';
-import { Reports, Terms } from './summary.component.tsx';
 
 /** Null where the call has no question of its own for reports. */
 export async function reportFilling(visit: Visit, { call, reports }: Application): Promise<Filling | null> {
@@ -46,6 +46,9 @@ export function reportForm({ visit: { lang }, application, filling }: StepReadin
     label: worded(reportNames[value], { text: `${next?.rank}` }, lang),
   }));
   const last = application.reports.at(-1);
+  const returned = last?.review?.outcome === 'returned' ? last : null;
+  const mayEndNow =
+    next && application.instrument !== 'guarantee' && choices.some((one) => one.value === 'final');
   const results: Question & { kind: 'group' } = {
     kind: 'group',
     name: 'results',
@@ -66,11 +69,18 @@ export function reportForm({ visit: { lang }, application, filling }: StepReadin
     hidden: filling ? { typedIn: lang } : {},
     values: {
       ...filling?.values,
-      kind: choices[0]?.value ?? '',
-      said: last?.review?.outcome === 'returned' ? last.said : '',
+      kind: choices.find((one) => one.value === returned?.kind)?.value ?? choices[0]?.value ?? '',
+      said: returned?.said ?? '',
+      ...(returned && spentValues(application, returned, lang)),
     },
     questions: [
-      { kind: 'choice', name: 'kind', label: w.about, choices },
+      {
+        kind: 'choice',
+        name: 'kind',
+        label: w.about,
+        choices,
+        ...(mayEndNow && { hint: costWords.oneReport[lang] }),
+      },
       {
         kind: 'long',
         name: 'said',
@@ -79,42 +89,61 @@ export function reportForm({ visit: { lang }, application, filling }: StepReadin
       },
       ...(filling ? [fillingQuestion(filling)] : []),
       ...(results.questions.length > 0 ? [results] : []),
-      { kind: 'amount', name: 'spent', label: applicationWords.spent[lang], hint: w.spentHint },
+      ...spentQuestions(application, lang),
       receiptQuestion(lang),
       { kind: 'files', name: 'files', label: w.receipts, hint: w.fileHint },
     ],
   };
 }
 
-export function reviewForm(reading: Reading): StepPage {
-  const { application } = reading;
-  const { lang } = reading.visit;
-  const w = inLang(applicationWords, lang);
-  const report = waitingReport(application);
-  const left = tranchesNow(application).find((one) => one.id === report?.trancheId)?.balances.committed ?? 0n;
-  const onCosts = (report && payableOnCosts(application, report)) ?? left;
-  const limit = onCosts < left ? onCosts : left;
-  return {
-    before: report && (
-      <>
-        <Terms {...reading} />
-        <Reports {...reading} reports={[report]} />
-      </>
-    ),
-    hidden: { seen: report?.id ?? '' },
-    values: { amount: typedAmount(limit, lang) },
-    button: stepWords.conclude[lang],
+/** The lines of the application's budget, or else one total. Free lines can be added to either. */
+function spentQuestions(application: Application, lang: Lang): Question[] {
+  const w = inLang(costWords, lang);
+  const planned = plannedCosts(application);
+  const [label, hint] = [applicationWords.spent[lang], stepWords.spentHint[lang]];
+  const free: Question = {
+    kind: 'rows',
+    name: 'cost',
+    label: w.otherLine,
+    more: planned.length > 0 ? w.addOther : w.addLine,
+    optional: true,
+    ...(planned.length === 0 && { hint: w.linesHint }),
     questions: [
-      {
-        kind: 'choice',
-        name: 'outcome',
-        label: stepWords.outcome[lang],
-        choices: choicesOf(w, ['accepted', 'returned']),
-      },
-      ...(report?.trancheId
-        ? [{ ...entryQuestions(lang).amount, hint: worded(stepWords.payableHint, { limit }, lang) }]
-        : []),
-      { kind: 'long', name: 'reasons', label: w.reasons },
+      { kind: 'text', name: 'label', label: w.label },
+      { kind: 'amount', name: 'amount', label: fundingWords.euros[lang] },
     ],
   };
+  if (planned.length === 0) return [{ kind: 'amount', name: 'spent', label, hint }, free];
+  const lines = planned.map(
+    ({ field, label, cents }): Question => ({
+      kind: 'amount',
+      name: field,
+      label: label[lang],
+      hint: worded(costWords.plannedHint, { amount: cents }, lang),
+      optional: true,
+    }),
+  );
+  return [{ kind: 'group', name: 'spending', label, hint: w.budgetHint, questions: [...lines, free] }];
+}
+
+/** The costs of a report that was returned, to be corrected. */
+function spentValues(
+  application: Application,
+  { spentCents, costs }: Report,
+  lang: Lang,
+): Record<string, string> {
+  const planned = plannedCosts(application);
+  if (!costs) return planned.length > 0 ? {} : { spent: typedAmount(spentCents, lang) };
+  return Object.fromEntries(
+    costs.flatMap(({ label, cents }, index) => {
+      const [field, amount] = [planned[index]?.field, typedAmount(BigInt(cents), lang)];
+      const row = `cost-${index - planned.length + 1}-`;
+      return field
+        ? [[field, amount]]
+        : [
+            [`${row}label`, label[lang]],
+            [`${row}amount`, amount],
+          ];
+    }),
+  );
 }

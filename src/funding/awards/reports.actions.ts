@@ -1,18 +1,16 @@
 import { addFigure, addSource, enterIndicator } from '#evidence/writes.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, present, refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { textsOf } from '#kit/questionnaire/answers.ts';
 import { emptyQuestionnaire } from '#kit/questionnaire/definition.ts';
 import { evaluate } from '#kit/questionnaire/evaluate.ts';
-import { payableOnCosts, readReport } from '../applications/forms.rules.ts';
+import { readReport } from '../applications/forms.rules.ts';
 import { type StepScene, stepAction } from '../applications/step.actions.ts';
 import { mailWords } from '../core/mail.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import type { Report } from '../model/application.rules.ts';
-import { tranchesNow, waitingReport } from '../model/application-state.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { indicatorSlug, type MeasureName, measures } from '../model/results.rules.ts';
 
@@ -28,7 +26,7 @@ export const fileReport = stepAction('report', async ({ hand, form, files, appli
   const worded = faults as readonly Objection[] as readonly Objection<FundingRefusal>[];
   if (!typed.ok) return refuse(...typed.refusals, ...worded);
   if (worded.length > 0) return refuse(...worded);
-  const { kind, said, trancheId, spentCents, results, foreignReceipts } = typed.value;
+  const { kind, said, trancheId, spentCents, costs, results, foreignReceipts } = typed.value;
   const id = newId(row.at);
   const report = {
     ...row,
@@ -37,6 +35,7 @@ export const fileReport = stepAction('report', async ({ hand, form, files, appli
     said,
     tranche_id: trancheId,
     spent_cents: spentCents,
+    costs: costs && JSON.stringify(costs),
     results: JSON.stringify(results),
     replies: items.length > 0 ? JSON.stringify({ asked, answers }) : null,
   };
@@ -103,37 +102,3 @@ export async function publishResults(
     });
   }
 }
-
-/**
- * Accepts the report that waits, or returns it with reasons. Accepted, its results become evidence and its tranche is payable (FND-08),
- * wholly or in part: the rest stays committed, to be claimed by another report or released.
- */
-export const reviewReport = stepAction('review', async (scene) => {
-  const { form, application, row } = scene;
-  const report = present(waitingReport(application), 'a report waits');
-  const read = new FormReader<FundingRefusal>(form);
-  if (form.text('seen') !== report.id) read.object(null, 'CHANGED_MEANWHILE');
-  const outcome = read.choice('outcome', ['accepted', 'returned']);
-  const reasons = read.text('reasons', 2000);
-  const tranche =
-    outcome === 'accepted' ? tranchesNow(application).find((one) => one.id === report.trancheId) : undefined;
-  const amount = tranche ? read.amount('amount') : 0n;
-  const limit = payableOnCosts(application, report);
-  if (limit !== null && amount > limit)
-    read.object('amount', 'OVER_SPENT_SHARE', {
-      amount,
-      limit,
-      share: application.call.rules.costShareMax ?? 10_000,
-    });
-  const typed = read.result({ report_id: report.id, outcome, reasons, on_day: row.on_day, at: row.at });
-  if (!typed.ok) return typed;
-  return ok({
-    event: 'report.reviewed',
-    rows: { report_review: [typed.value] },
-    ...(outcome === 'accepted' && { elsewhere: (tx: Tx) => publishResults(tx, scene, report) }),
-    postings: tranche
-      ? [{ kind: 'validation', trancheId: tranche.id, cents: amount, act: tranche.condition }]
-      : [],
-    news: { to: ['applicant'], says: mailWords[outcome], text: reasons },
-  });
-});

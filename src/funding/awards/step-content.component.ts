@@ -1,12 +1,23 @@
 import type { ActPage } from '#kit/forms/act-screens.tsx';
+import type { Revision } from '#kit/forms/declare-form.tsx';
 import type { Filling } from '#kit/questionnaire/filling.ts';
 import type { IssuedDocument } from '../agreements/queries.ts';
 import type { LetterTemplate } from '../agreements/template.rules.ts';
 import type { PossibleHolder } from '../amendments/queries.ts';
 import type { Reading } from '../applications/list.component.tsx';
+import type { Report } from '../model/application.rules.ts';
+import type { ReviewOutcome } from './settlement.queries.ts';
 
 /** What differs from the form of one step to another. */
 export type StepPage = Omit<ActPage, 'title' | 'lead' | 'crumbs'>;
+
+/** What a review's form shows of its outcome. */
+export interface ReviewPreview {
+  readonly report: Report;
+  readonly outcome: ReviewOutcome;
+  /** The posted form, if it comes back with this outcome and is not saved. */
+  readonly revision: Revision | null;
+}
 
 /** What the forms that issue or show documents need as well. */
 export interface StepReading extends Reading {
@@ -14,5 +25,6 @@ export interface StepReading extends Reading {
   readonly documents: readonly IssuedDocument[];
   /** The call's own questions, in a report's form. */
   readonly filling: Filling | null;
+  readonly preview: ReviewPreview | null;
   readonly holders: readonly PossibleHolder[];
 }

@@ -21,6 +21,7 @@ import { applicationPath } from '../model/paths.rules.ts';
 import { stopUnlessMayTake } from '../model/rights.rules.ts';
 import { readingOf } from './detail.page.tsx';
 import { reportFilling } from './report-forms.component.tsx';
+import { reviewPreview } from './review-form.component.tsx';
 import type { StepPage, StepReading } from './step-content.component.ts';
 
 function wordsIn(lang: Lang) {
@@ -38,6 +39,7 @@ const files = {
 const issuingSteps: readonly Step[] = ['award', 'refuse', 'reissue'];
 const partySteps: readonly Step[] = ['award', 'reissue', 'amend'];
 const signingSteps: readonly Step[] = ['agree', 'sendCopy', 'reviewCopy'];
+const revisedSteps: readonly Step[] = ['report', 'review', 'correctCosts'];
 /** Their author expects the other side to get a mail. */
 const mailingSteps: readonly Step[] = [
   ...issuingSteps,
@@ -45,6 +47,7 @@ const mailingSteps: readonly Step[] = [
   'reopenCopy',
   'changeAccount',
   'review',
+  'correctCosts',
   'decommit',
   'approveAmendment',
   'notifyRecovery',
@@ -78,10 +81,13 @@ export function stepForm(
         templates: issuingSteps.includes(step) ? await offeredTemplates(visit.ctx, hand) : [],
         documents: signingSteps.includes(step) ? await documentsOf(visit.ctx, reading.application.id) : [],
         filling: step === 'report' ? await reportFilling(visit, reading.application) : null,
+        preview: step === 'review' || step === 'correctCosts' ? await reviewPreview(reading, step) : null,
         holders: step === 'amend' ? await possibleHolders(visit.ctx, reading.application, hand.today) : [],
       };
     },
-    revise: step === 'report' ? ({ filling }) => filling?.revision ?? null : undefined,
+    revise: revisedSteps.includes(step)
+      ? ({ filling, preview }) => (filling ?? preview)?.revision ?? null
+      : undefined,
     page: ({ lang }, reading) => {
       const { application, visit, reader } = reading;
       // An applicant reads no terms before they are decided.

@@ -45,8 +45,10 @@ import {
   refuseApplication,
 } from './award.actions.ts';
 import { recordReturn, valueHolding } from './investment.actions.ts';
-import { reportForm, reviewForm } from './report-forms.component.tsx';
-import { fileReport, reviewReport } from './reports.actions.ts';
+import { reportForm } from './report-forms.component.tsx';
+import { fileReport } from './reports.actions.ts';
+import { correctCosts, reviewReport } from './review.actions.ts';
+import { costCorrectionForm, reviewForm } from './review-form.component.tsx';
 import { copyContext, copyReviewForm } from './signed-copy-forms.component.tsx';
 import { stepForm } from './step-form.page.tsx';
 import { Terms } from './summary.component.tsx';
@@ -123,6 +125,7 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
   })),
   report: stepForm('report', fileReport, reportForm),
   review: stepForm('review', reviewReport, reviewForm),
+  correctCosts: stepForm('correctCosts', correctCosts, costCorrectionForm),
   recover: stepForm('recover', recordReturn, ({ application, visit }, { ask, w, lang }) => ({
     values: { day: actionContextOf(visit).today, ...claimValues(application) },
     questions: [

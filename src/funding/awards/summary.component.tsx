@@ -8,6 +8,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { ForeignReceipts } from '../applications/abroad.component.tsx';
+import { costNames } from '../applications/costs.messages.ts';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { applicationWords, reportNames, trancheStateNames } from '../applications/messages.ts';
 import { leverageOf } from '../calls/ceilings.rules.ts';
@@ -17,8 +18,10 @@ import { fundingWords } from '../core/messages.ts';
 import { isImported, type Report } from '../model/application.rules.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
+import { costsOf } from '../model/costs.rules.ts';
 import { withholdsCosts } from '../model/debt.rules.ts';
 import { indicatorSlug, type MeasureName, measures, measuresShown } from '../model/results.rules.ts';
+import { CostDetails } from './costs.component.tsx';
 
 const reportTones = { accepted: 'success', returned: 'warning', waiting: 'info' };
 
@@ -40,6 +43,7 @@ function ReportCard({ report, ...reading }: Reading & { readonly report: Report 
   const { lang } = visit;
   const { call, proposal } = application;
   const w = inLang(applicationWords, lang);
+  const costs = costsOf(report);
   const state = report.review?.outcome ?? 'waiting';
   const rank = proposal?.tranches.find((one) => one.id === report.trancheId)?.rank;
   const showsCosts = reader !== 'public' || !withholdsCosts(application);
@@ -71,6 +75,14 @@ function ReportCard({ report, ...reading }: Reading & { readonly report: Report 
         {showsCosts && report.spentCents !== null && (
           <Fact term={w.spent}>{formatAmount(report.spentCents, lang)}</Fact>
         )}
+        {showsCosts &&
+          state === 'accepted' &&
+          costs &&
+          (['rejected', 'accepted'] as const).map((name) => (
+            <Fact key={name} term={costNames[name][lang]}>
+              {formatAmount(costs[name], lang)}
+            </Fact>
+          ))}
         {measuresShown(call, [report]).map((name) => (
           <Fact key={name} term={measures[name].name[lang]}>
             {result(name)}
@@ -82,6 +94,7 @@ function ReportCard({ report, ...reading }: Reading & { readonly report: Report 
           </Fact>
         )}
       </dl>
+      {reader !== 'public' && <CostDetails {...reading} report={report} />}
       {reader !== 'public' && <ForeignReceipts lang={lang} receipts={report.foreignReceipts} />}
       <Pieces {...reading} slot={report.id} />
     </article>

@@ -8,11 +8,13 @@ import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
 import type { IssuedDocument } from '../agreements/queries.ts';
 import { receiptColumns } from '../applications/abroad.component.tsx';
 import { abroadWords } from '../applications/abroad.messages.ts';
+import { costNames, costTable, costWords, rejectionReasons } from '../applications/costs.messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import { approvedAmendments, holderAt } from '../model/amendment.rules.ts';
 import type { ApprovedAmendment } from '../model/application.rules.ts';
 import { accountNumber } from '../model/bank-account.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
+import { type Costs, costsOf } from '../model/costs.rules.ts';
 import { certificateReference } from '../model/order.rules.ts';
 import { paymentWords } from '../payments/messages.ts';
 import { documentWords } from './messages.ts';
@@ -50,6 +52,7 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
       ...notes.map((text): PdfBlock => ({ kind: 'note', text })),
       { kind: 'heading', level: 1, text: w.award },
       { kind: 'facts', rows: awardFacts(certificate, lang) },
+      ...costLines(certificate, lang),
       statementOfPayments(certificate, lang),
       ...foreignReceipts(certificate, lang),
       { kind: 'heading', level: 1, text: w.documents },
@@ -103,7 +106,7 @@ function awardFacts(certificate: IssuedCertificate, lang: Lang): PdfFact[] {
   const w = inLang(documentWords, lang);
   const { decision } = award;
   const report = award.reports.find((one) => one.id === content.reportIds.at(-1));
-  const spent = report?.spentCents ?? null;
+  const costs = certifiedCosts(certificate);
   return [
     {
       label: w.decision,
@@ -116,9 +119,43 @@ function awardFacts(certificate: IssuedCertificate, lang: Lang): PdfFact[] {
     { label: w.purpose, value: `${award.title} (${instrumentNames[award.instrument][lang]})` },
     { label: w.acceptedOn, value: formatPartialDate(award.agreedOn, lang) },
     { label: w.condition, value: content.condition },
-    { label: w.reportAcceptedOn, value: formatPartialDate(report?.review?.day ?? null, lang) },
-    ...(spent === null ? [] : [{ label: w.spent, value: formatAmount(spent, lang) }]),
+    ...(report
+      ? [{ label: w.reportAcceptedOn, value: formatPartialDate(report.review?.day ?? null, lang) }]
+      : []),
+    ...(costs && content.costVersion
+      ? (['claimed', 'rejected'] as const).map((name) => ({
+          label: costNames[name][lang],
+          value: formatAmount(costs[name], lang),
+        }))
+      : []),
+    ...(costs
+      ? [
+          {
+            label: content.costVersion ? w.acceptedCosts : w.spent,
+            value: formatAmount(costs.accepted, lang),
+          },
+        ]
+      : []),
   ];
+}
+
+/** As they stood when the certificate was issued. */
+function certifiedCosts({ order, content }: IssuedCertificate): Costs | null {
+  const report = order.award.reports.find((one) => one.id === content.reportIds.at(-1));
+  const review = report?.costReviews.find((one) => one.version === content.costVersion);
+  return report ? costsOf(report, review?.rejections ?? []) : null;
+}
+
+function costLines(certificate: IssuedCertificate, lang: Lang): PdfBlock[] {
+  const costs = certifiedCosts(certificate);
+  if (!costs) return [];
+  const reasons = rejectionReasons(costs, lang);
+  const table: PdfBlock = { kind: 'table', caption: costWords.table[lang], ...costTable(costs, lang) };
+  const rejections: PdfBlock = {
+    kind: 'facts',
+    rows: [{ label: costWords.reasons[lang], value: reasons.join('\n') }],
+  };
+  return [...(costs.lines.length > 1 ? [table] : []), ...(reasons.length > 0 ? [rejections] : [])];
 }
 
 function statementOfPayments({ order, content }: IssuedCertificate, lang: Lang): PdfBlock {

@@ -57,6 +57,7 @@ export const documentWords = {
   condition: { fr: 'Condition de versement', en: 'Condition for payment' },
   reportAcceptedOn: { fr: 'Rapport accepté le', en: 'Report accepted on' },
   spent: { fr: 'Dépenses justifiées', en: 'Documented costs' },
+  acceptedCosts: { fr: 'Dépenses justifiées et retenues', en: 'Documented and accepted costs' },
   statement: { fr: 'Décompte', en: 'Statement of payments' },
   item: { fr: 'Libellé', en: 'Item' },
   awarded: { fr: 'Montant attribué', en: 'Amount awarded' },

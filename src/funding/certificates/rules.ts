@@ -1,6 +1,7 @@
 import { sha256 } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
+import { entriesOfReview } from '../model/costs.rules.ts';
 import { isWithAccountant, mandateOf, type Order } from '../model/order.rules.ts';
 
 /** What a certificate says that could change after it is issued. Amounts are whole cents, as JSON holds them. */
@@ -11,8 +12,10 @@ export interface CertificateContent {
   readonly beneficiary: string;
   readonly awardedCents: number;
   readonly condition: string;
-  /** The accepted reports of its tranche. */
+  /** The accepted reports of its tranche, and the final report if that made it payable. */
   readonly reportIds: readonly string[];
+  /** The version of the last report's accepted costs; 1 in a certificate that does not say. */
+  readonly costVersion?: number;
   readonly documentIds: readonly string[];
   readonly pieceIds: readonly string[];
   /** The award's other orders that were paid, or were on their way (`paidOn` is then null). */
@@ -31,6 +34,13 @@ export function figuresOf(
   issuedWith: readonly Order[],
 ): Omit<CertificateContent, 'signatory' | 'issuerId' | 'documentIds' | 'pieceIds'> {
   const { award, trancheId } = order;
+  const reports = acceptedReports(award).filter(
+    (one) =>
+      one.trancheId === trancheId ||
+      entriesOfReview(award, one).some(
+        (entry) => entry.kind === 'validation' && entry.trancheId === trancheId,
+      ),
+  );
   const hasLeft = (one: Order): boolean =>
     issuedWith.some(({ id }) => id === one.id)
       ? one.seq < order.seq
@@ -42,9 +52,8 @@ export function figuresOf(
       award.proposal?.tranches.find((one) => one.id === trancheId),
       'an order pays a tranche',
     ).condition,
-    reportIds: acceptedReports(award)
-      .filter((one) => one.trancheId === trancheId)
-      .map((one) => one.id),
+    reportIds: reports.map((one) => one.id),
+    costVersion: reports.at(-1)?.costReviews.at(-1)?.version ?? 1,
     earlier: orders.filter(hasLeft).map((one) => ({
       rank: one.rank,
       cents: Number(one.cents),

@@ -186,6 +186,30 @@ export const fundingRefusals = {
     fr: 'Le nombre de tranches diffère de l’échéancier de l’appel. Videz ce champ et saisissez le montant de chaque tranche.',
     en: 'The number of instalments differs from the call’s schedule. Clear this field and enter the amount of each instalment.',
   },
+  SPENT_NOT_SUM: {
+    fr: 'Les postes de dépense totalisent {amount}. Corrigez le total, ou laissez-le vide.',
+    en: 'The cost items add up to {amount}. Correct the total, or leave it blank.',
+  },
+  OVER_CLAIMED: {
+    fr: 'Vous écartez {amount}, mais le rapport ne déclare que {limit} pour ce poste.',
+    en: 'You are rejecting {amount}, but the report claims only {limit} for this item.',
+  },
+  REJECTED_REQUIRED: {
+    fr: 'Saisissez le montant écarté, ou effacez son motif.',
+    en: 'Enter the amount rejected, or clear its reason.',
+  },
+  OUTCOME_CHANGED: {
+    fr: 'Le résultat a changé depuis son affichage. Vérifiez-le, puis enregistrez de nouveau.',
+    en: 'The outcome has changed since it was shown. Check it, then save again.',
+  },
+  PAYMENT_UNDER_WAY: {
+    fr: 'Un ordre de paiement de {amount} est déjà à la banque ou chez le comptable public. Enregistrez d’abord son paiement, ou annulez-le.',
+    en: 'A payment order for {amount} is already with the bank or the public accountant. Record its payment or cancel it first.',
+  },
+  COSTS_AS_BEFORE: {
+    fr: 'Les dépenses écartées et leurs motifs n’ont pas changé.',
+    en: 'The rejected costs and their reasons have not changed.',
+  },
   OVER_SPENT_SHARE: {
     fr: 'Le montant à payer est de {amount}, mais l’appel finance au plus {share} des dépenses justifiées. Vous pouvez encore payer {limit}.',
     en: 'The amount to pay is {amount}, but the call funds at most {share} of the documented costs, so only {limit} can still be paid.',

@@ -15,7 +15,8 @@ import { fileApplication, proposeTerms } from '../applications/request.actions.t
 import type { StepAction } from '../applications/step.actions.ts';
 import { acceptAward, awardApplication } from '../awards/award.actions.ts';
 import { recordReturn, valueHolding } from '../awards/investment.actions.ts';
-import { fileReport, reviewReport } from '../awards/reports.actions.ts';
+import { fileReport } from '../awards/reports.actions.ts';
+import { reviewReport } from '../awards/review.actions.ts';
 import { publishCall } from '../calls/actions.ts';
 import { endowEnvelope, openEnvelope } from '../envelopes/envelope.actions.ts';
 import { addFactSheets } from '../facts/actions.ts';

@@ -1,8 +1,10 @@
 // What the database refuses by itself: entries come by bare inserts, past every rule of the program.
+
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { playClosing, signedCrowd } from '../../../test/ledger/closings.ts';
 import { assertIntact } from '../../../test/ledger/fresh-ledger.ts';
 import { paidBooks } from '../../../test/ledger/paid-books.ts';
 import { playHistory } from '../../../test/ledger/play-history.ts';
@@ -17,6 +19,7 @@ import {
   someBooks,
 } from '../../../test/ledger/some-books.ts';
 import { ways } from '../../../test/ledger/ways.ts';
+import { rehearseCalls, Stage } from '../example/example.ts';
 import { moves } from '../model/entry.rules.ts';
 import { verifyBooks } from '../public.ts';
 
@@ -182,3 +185,43 @@ onPeople('random histories with amendments and recoveries go as the model says',
   );
   await assertIntact(ctx);
 });
+
+onPeople(
+  'random histories of advances, final reports and corrected costs go as plain arithmetic says',
+  async ({ ctx }) => {
+    await rehearseCalls(new Stage(ctx));
+    const seen: string[] = [];
+    for (const [rank, award] of (await signedCrowd(ctx, 12)).entries())
+      seen.push(...(await playClosing(ctx, award, rank + 1)));
+    const outcomes = ['payment', 'nothing', 'recovery', 'paid', 'OVER_CLAIMED', 'COSTS_AS_BEFORE'];
+    assert.deepEqual(
+      outcomes.filter((one) => !seen.includes(one)),
+      [],
+    );
+    await assertIntact(ctx);
+  },
+);
+
+onPeople(
+  'a tranche without a report is validated only by an accepted final report, whose rejections stay within its claim',
+  async ({ ctx }) => {
+    const ids = await someBooks(ctx);
+    const { awardId } = ids.unmet;
+    for (const kind of ['authorisation', 'commitment'] as const)
+      await ways.raw(ctx, posting(ids, kind, 100, ids.unmet));
+    const validate = (): Promise<string> => ways.raw(ctx, posting(ids, 'validation', 50, ids.unmet));
+    const dated = `'2015-01-01', now()`;
+    await runSealed(
+      ctx,
+      `insert into funding.report values ('${awardId}', default, '${awardId}', 'final', null, '', 100, '{}', ${dated})`,
+    );
+    assert.equal(await validate(), 'CONDITION_NOT_MET');
+    await runSealed(ctx, `insert into funding.report_review values ('${awardId}', 'accepted', '', ${dated})`);
+    assert.match(await validate(), /^[\da-f-]{36}$/);
+    await refused(
+      ctx,
+      `insert into funding.cost_review values ('${awardId}', 1, '[{"cents": 60}, {"cents": 41}]', '', '', null, ${dated})`,
+      /OVER_CLAIMED/,
+    );
+  },
+);

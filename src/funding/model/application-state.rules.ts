@@ -1,8 +1,9 @@
 import { memoize } from '#kit/base/memoize.ts';
-import type { Cents } from '#kit/base/money.ts';
+import { type Cents, sumCents } from '#kit/base/money.ts';
 import { type Balances, type Totals, totalsOf } from './accounts.rules.ts';
-import { pendingAmendment } from './amendment.rules.ts';
+import { approvedAmendments, pendingAmendment } from './amendment.rules.ts';
 import { type Application, isImported, type Report, type Tranche } from './application.rules.ts';
+import { entriesOfReview, lastCostReport } from './costs.rules.ts';
 import { hasOpenDebt } from './debt.rules.ts';
 import { balancesAfter, isStandingPayment, type Posting } from './entry.rules.ts';
 import { openRecovery, repaidByTranche } from './recovery.rules.ts';
@@ -36,6 +37,7 @@ export const steps = {
   report: { by: 'applicant', from: ['running', 'closed'], noun: 'rapport' },
   changeAccount: { by: 'applicant', from: ['running'], noun: 'compte' },
   review: { by: 'manager', from: ['running', 'closed'], noun: 'examen' },
+  correctCosts: { by: 'manager', from: ['running', 'closed', 'cancelled'], noun: 'depenses' },
   recover: { by: 'manager', from: ['running', 'closed'], noun: 'retour' },
   value: { by: 'manager', from: ['running', 'closed'], noun: 'valorisation' },
   decommit: { by: 'manager', from: ['awarded', 'running'], noun: 'degagement' },
@@ -90,6 +92,7 @@ export function isOpenTo(application: Application, step: Step): boolean {
     reopenCopy: copy !== null && copy !== 'waiting' && paid === 0n,
     report: waitingReport(application) === null,
     review: waitingReport(application) !== null,
+    correctCosts: step === 'correctCosts' && correctableReport(application) !== null,
     recover: paid > 0n,
     value: outstanding > 0n && application.instrument !== 'grant',
     decommit: committed > payable,
@@ -110,6 +113,33 @@ export function waitingReport({ reports }: Application): Report | null {
 
 export function acceptedReports({ reports }: Application): Report[] {
   return reports.filter((one) => one.review?.outcome === 'accepted');
+}
+
+/**
+ * The last accepted report with costs, until money has moved on them: a payment of what it made payable, a repayment, or the
+ * claim of its overpayment. An amendment approved since has fixed the amounts too.
+ */
+export function correctableReport(application: Application): Report | null {
+  const report = lastCostReport(application);
+  if (!report?.review) return null;
+  const { day } = report.review;
+  const last = report.costReviews.at(-1);
+  const validations = entriesOfReview(application, report).filter((one) => one.kind === 'validation');
+  const isPaid = tranchesNow(application).some(
+    ({ id, balances }) =>
+      sumCents(validations.filter((one) => one.trancheId === id).map((one) => one.cents)) >
+      balances.payable + balances.ordered,
+  );
+  const isRepaid = application.entries.some(
+    (one) => one.kind === 'repayment' && !one.reverses && !one.reversedBy && one.day >= day,
+  );
+  const isClaimed = application.recoveries.some(
+    (one) => one.claims.length > 0 && !one.abandonment && (one.id === last?.recoveryId || one.day > day),
+  );
+  const isAmended = approvedAmendments(application).some(({ decision }) =>
+    last ? new Date(decision.at) > new Date(last.at) : decision.day >= day,
+  );
+  return isPaid || isRepaid || isClaimed || isAmended ? null : report;
 }
 
 /** Reports count from the beginning: the last accepted one that gives the measure says it. */

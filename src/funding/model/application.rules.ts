@@ -133,12 +133,42 @@ interface WithdrawnRefusal {
   readonly day: string;
 }
 
+/** One line of the costs that a report claims. Amounts are whole cents, as JSON holds them. */
+export interface ClaimedLine {
+  readonly label: Said;
+  readonly cents: number;
+  /** In the application's budget; null for a line that it does not have. */
+  readonly plannedCents: number | null;
+}
+
+export interface CostRejection {
+  /** From 1. A report with one total has one line. */
+  readonly line: number;
+  readonly cents: number;
+  readonly reason: string;
+}
+
+/** What the manager rejected of a report's costs, when accepting it (version 1) or in a correction. */
+export interface CostReview {
+  readonly version: number;
+  readonly rejections: readonly CostRejection[];
+  readonly reasons: string;
+  /** The keys of its entries start with this. */
+  readonly entryKey: string;
+  readonly recoveryId: string | null;
+  readonly day: string;
+  readonly at: string;
+}
+
 export interface Report {
   readonly id: string;
   readonly kind: 'tranche' | 'progress' | 'final';
   readonly trancheId: string | null;
   readonly said: string;
+  /** As claimed. `costsOf` gives what is accepted. */
   readonly spentCents: Cents | null;
+  readonly costs: readonly ClaimedLine[] | null;
+  readonly costReviews: readonly CostReview[];
   readonly results: Results;
   /** The call's own questions as they were then, with the answers. Never public. */
   readonly replies?: { readonly asked: Questionnaire; readonly answers: Answers } | null;

@@ -3,6 +3,7 @@
 import { memoize } from '#kit/base/memoize.ts';
 import type { Cents } from '#kit/base/money.ts';
 import type { Application } from './application.rules.ts';
+import { awardCosts, type CostFigures, costShare } from './costs.rules.ts';
 import { balancesAfter } from './entry.rules.ts';
 import { openClaim, openRecovery } from './recovery.rules.ts';
 
@@ -20,17 +21,16 @@ export interface Overpayment {
 }
 
 /** A grant whose call sets no share may cover all its costs, and no more. */
-export const overpaymentOf = memoize(
-  ({ call, instrument, reports, entries }: Application): Overpayment | null => {
-    const share = call.rules.costShareMax ?? (instrument === 'grant' ? 10_000 : null);
-    const final = reports.findLast((one) => one.kind === 'final' && one.review?.outcome === 'accepted');
-    const costs = final?.spentCents ?? null;
-    if (share === null || costs === null || !final?.review) return null;
-    const paid = balancesAfter(entries).outstanding;
-    const due = (costs * BigInt(share)) / 10_000n;
-    return paid > due ? { paid, costs, share, due, cents: paid - due, day: final.review.day } : null;
-  },
-);
+export const overpaymentOf = memoize((application: Application): Overpayment | null => {
+  const { reports, entries } = application;
+  const share = costShare(application);
+  const final = reports.findLast((one) => one.kind === 'final' && one.review?.outcome === 'accepted');
+  const costs = awardCosts(application)?.accepted ?? null;
+  if (share === null || costs === null || !final?.review) return null;
+  const paid = balancesAfter(entries).outstanding;
+  const due = (costs * BigInt(share)) / 10_000n;
+  return paid > due ? { paid, costs, share, due, cents: paid - due, day: final.review.day } : null;
+});
 
 /**
  * The overpayment that the beneficiary has not been told of. What the manager lowered or dropped after a notice is not asked again.
@@ -87,4 +87,9 @@ export function publicDebt(application: Application): Cents {
 /** The costs would give away an overpayment on which the manager has not decided. */
 export function withholdsCosts(application: Application): boolean {
   return overpaymentOf(application) !== null && hasOpenDebt(application) && openClaim(application) === null;
+}
+
+/** The award's costs as the public may read them. */
+export function publicCosts(application: Application): CostFigures | null {
+  return withholdsCosts(application) ? null : awardCosts(application);
 }

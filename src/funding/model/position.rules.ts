@@ -34,6 +34,7 @@ export const awardAsOf = memoize((award: Award, day: string): Award => {
     entries: entries.map((one) => (reversed.has(one.id) ? one : { ...one, reversedBy: null })),
     reports: award.reports
       .filter(happened)
+      .map((one) => ({ ...one, costReviews: one.costReviews.filter(happened) }))
       .map((one) => (one.review && happened(one.review) ? one : { ...one, review: null })),
     valuations: award.valuations.filter(happened),
   };

@@ -3,7 +3,15 @@ import type { Defaulted } from '#kit/db/defaulted.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
 import type { Answers } from '#kit/questionnaire/answers.ts';
 import type { Account } from './accounts.rules.ts';
-import type { CitedVote, Decision, Report, StoredCorrection, StoredStatements } from './application.rules.ts';
+import type {
+  CitedVote,
+  ClaimedLine,
+  CostRejection,
+  Decision,
+  Report,
+  StoredCorrection,
+  StoredStatements,
+} from './application.rules.ts';
 import type { CallRules, Instrument, Purpose, TrancheBasis } from './call.rules.ts';
 import type { DocumentContent, DocumentKind } from './document.rules.ts';
 import type { EntryKind } from './entry.rules.ts';
@@ -162,6 +170,7 @@ export type FundingTables = {
       tranche_id: string | null;
       said: string;
       spent_cents: bigint | null;
+      costs: Jsonb<ClaimedLine[]> | null;
       replies: string | null;
       results: Jsonb<Results>;
     };
@@ -178,6 +187,14 @@ export type FundingTables = {
   'funding.de_minimis_check': OfApplication &
     Ordered & { highest_cents: bigint; counted_cents: bigint; reason: string };
   'funding.report_review': Dated & { report_id: string; outcome: 'accepted' | 'returned'; reasons: string };
+  'funding.cost_review': Dated & {
+    report_id: string;
+    version: number;
+    rejections: Jsonb<CostRejection[]>;
+    reasons: string;
+    entry_key: string;
+    recovery_id: string | null;
+  };
   'funding.valuation': OfApplication & Ordered & { cents: bigint; method: string };
   'funding.amendment': OfApplication & {
     parties: Jsonb<Parties> | null;

@@ -225,6 +225,14 @@ export const noteInsolvency = stepAction('noteInsolvency', async ({ hand, form, 
   return read.result({ event, rows: { insolvency: [{ ...row, ...dates }] } });
 });
 
+/** The id of the notice that came with a final report, if this repayment fits it; else blank. Any repayment reduces an overpayment. */
+function noticeRepaidBy(application: Application, { cents, day }: Pick<Posting, 'cents' | 'day'>): string {
+  const open = openRecovery(application);
+  if (!open || open.claim || cents > open.left || day < open.day) return '';
+  const reviews = application.reports.flatMap((one) => one.costReviews);
+  return reviews.some((one) => one.recoveryId === open.id) ? open.id : '';
+}
+
 /**
  * Sets a receipt or a write-off against the open claim, or a receipt against the notice, if the form's field `claim` asks for it.
  * A grant is written off in no other way.
@@ -237,7 +245,8 @@ export function setAgainstClaim(
   [posting]: readonly Pick<Posting, 'kind' | 'cents' | 'day'>[],
 ): Result<{ readonly elsewhere?: (tx: Tx) => Promise<void> }, Objection<FundingRefusal>> {
   if (posting?.kind !== 'repayment' && posting?.kind !== 'write_off') return ok({});
-  const asked = form.text('claim');
+  const asked =
+    form.text('claim') || (posting.kind === 'repayment' ? noticeRepaidBy(application, posting) : '');
   if (asked === '' && (posting.kind === 'repayment' || application.instrument !== 'grant')) return ok({});
   const recovery = posting.kind === 'repayment' ? openRecovery(application) : openClaim(application);
   if (!recovery || (asked !== '' && asked !== recovery.id))

@@ -57,11 +57,9 @@ onPeople(
     assert.match(`${declared[registerWords.aidNumber.fr]}`, /^DM-000000109-\d{4}-\d{6}$/);
     await fills(holder, `${file}/rapport`, { kind: 'final', said: 'Fini.', spent: '17 000' }, 'factures.pdf');
     await fills(manager, `${file}/examen`, { outcome: 'accepted', reasons: 'Vu.' });
-    await hasTask('to_notify');
-    await isPrivate();
-
-    await fills(manager, `${file}/recouvrement`, {});
-    const [notice] = await mailWithAttachments(world);
+    const notice = (await mailWithAttachments(world)).find(
+      (one) => one.attachments?.[0]?.filename === 'courrier-1.pdf',
+    );
     assert.match(notice?.text ?? '', /4\s800\s€.*jusqu’au.*17\s000\s€.*10\s200\s€.*15\s000\s€/s);
     assert.deepEqual(
       Buffer.from(notice?.attachments?.[0]?.content ?? []),
