@@ -18,6 +18,7 @@ import { assessmentRoutes } from './jury/routes.ts';
 import { overviewRoutes } from './overview/routes.ts';
 import { pastRoutes } from './past/routes.ts';
 import { paymentRoutes } from './payments/routes.ts';
+import { selectionRoutes } from './selections/routes.ts';
 
 export const fundingRoutes: readonly Route[] = [
   ...callRoutes,
@@ -31,6 +32,7 @@ export const fundingRoutes: readonly Route[] = [
   ...awardRoutes,
   ...assessmentRoutes,
   ...certificateRoutes,
+  ...selectionRoutes,
   ...deMinimisRoutes,
   ...decisionRoutes,
   ...pastRoutes,

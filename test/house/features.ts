@@ -222,6 +222,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'awards',
     'jury',
     'certificates',
+    'selections',
     'decisions',
     'exchanges',
     'desk',

@@ -5,13 +5,14 @@ import { proposeTerms } from '#funding/applications/request.actions.ts';
 import { acceptAward, awardApplication } from '#funding/awards/award.actions.ts';
 import { fileReport } from '#funding/awards/reports.actions.ts';
 import { reviewReport } from '#funding/awards/review.actions.ts';
-import { type Fields, played, rehearsalIbans, Stage } from '#funding/example/example.ts';
+import { type Fields, played, Stage } from '#funding/example/example.ts';
 import type { Application } from '#funding/model/application.rules.ts';
 import { approveOrder, confirmPayment, prepareOrder, voidOrder } from '#funding/payments/orders.actions.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import type { Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { fictitiousIban } from '../harness/fictitious-numbers.ts';
 import { runSealed } from './some-books.ts';
 
 /** From the filing to the payment of a single tranche. */
@@ -75,7 +76,10 @@ export async function crowdVerbs(ctx: Ctx): Promise<Verbs> {
       act,
       reasons: act,
     })),
-    accept: verb(acceptAward.bind(null, applicant), () => ({ iban: rehearsalIbans[1], attests: 'yes' })),
+    accept: verb(acceptAward.bind(null, applicant), (seen) => ({
+      iban: fictitiousIban(Number(seen.siret?.slice(0, 9))),
+      attests: 'yes',
+    })),
     report: verb(fileReport.bind(null, applicant), () => ({ kind: 'tranche', said: act })),
     review: verb(reviewReport.bind(null, manager), (seen) => ({
       seen: `${seen.reports.at(-1)?.id}`,

@@ -10,13 +10,15 @@ import { listView } from '#kit/lists/list-view.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { callWords } from '../calls/messages.ts';
 import { fundingTabs } from '../core/layout.component.tsx';
-import { fundingWords, totalNames } from '../core/messages.ts';
+import { actsDone, fundingWords, totalNames } from '../core/messages.ts';
+import { DoneNotice } from '../core/selection.page.tsx';
 import { type Application, isAward, isImported } from '../model/application.rules.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
 import { isKnownByName } from '../model/beneficiary.rules.ts';
 import { awardCosts } from '../model/costs.rules.ts';
 import { applicationPath, applicationsPath, awardsPath, bulkPaths, callsPath } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
+import { awaitedColumn, awardActions } from './award-steps.component.ts';
 import { costNames } from './costs.messages.ts';
 import { grantDesk } from './desk.component.tsx';
 import { expectedNow, StateBadge, turnOf } from './list.component.tsx';
@@ -71,7 +73,8 @@ export async function awardsList(visit: Visit): Promise<List<Application>> {
     rows,
     key: (one) => one.id,
     name: (one) => one.title,
-    columns: columnsOf(visit, rows, 'awards'),
+    columns: [...columnsOf(visit, rows, 'awards'), awaitedColumn(visit)],
+    actions: awardActions(visit, rows),
     empty: {
       title: w.noAward,
       text: w.noAwardHint,
@@ -212,7 +215,12 @@ function abroadColumns(lang: Lang): ListColumn<Application>[] {
 /** GET /financements/aides */
 export const showAwards: Screen = async (visit) => {
   const w = inLang(applicationWords, visit.lang);
-  const body = await listView(visit, await awardsList(visit));
+  const body = (
+    <>
+      <DoneNotice visit={visit} messages={actsDone} />
+      {await listView(visit, await awardsList(visit))}
+    </>
+  );
   return page(visit, {
     title: w.awards,
     heading: { lead: w.awardsLead },

@@ -1,10 +1,12 @@
 import { sql } from 'kysely';
 import { prepared } from '#kit/db/connection.ts';
 import { type ReadDb, readOnly, sendAhead, type Tx } from '#kit/db/database.ts';
+import type { RelatedAccount } from '../model/account-check.rules.ts';
 import { awaitingDecision } from '../model/amendment.rules.ts';
 import { type Application, type Award, isAward } from '../model/application.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Order } from '../model/order.rules.ts';
+import { readRelatedAccounts } from './accounts.queries.ts';
 import { readOrders } from './orders.queries.ts';
 import { countedIds, countedTogether } from './queries.ts';
 import { readSequels } from './rows.queries.ts';
@@ -18,6 +20,11 @@ export interface Held {
   /** The applications of its legal unit that `ceilingsPassed` counts. */
   readonly counted: () => Promise<Application[]>;
   readonly orders: () => Promise<Order[]>;
+}
+
+/** What the queue gives a job. */
+export interface HeldInQueue extends Held {
+  readonly relatedAccounts: () => Promise<RelatedAccount[]>;
 }
 
 /** Its legal unit, and the one to which a draft amendment would move it. */
@@ -39,7 +46,7 @@ export async function lockLegalUnits(tx: Tx, units: readonly string[]): Promise<
 export async function holdApplications(
   tx: Tx,
   seen: readonly Application[],
-): Promise<(one: Application) => Held> {
+): Promise<(one: Application) => HeldInQueue> {
   await sendAhead(tx, (ahead) => lockLegalUnits(ahead, seen.flatMap(legalUnitsOf)));
   // Only terms that wait for a decision are sure to be checked against the ceilings.
   const ids = seen.some((one) => one.proposal && !one.decision)
@@ -53,6 +60,7 @@ export async function holdApplications(
   const now = (one: Application) => ({ ...one, ...sequelOf(one.id) });
   const counted = countedTogether(db, seen, ids);
   let orders: Order[] | undefined;
+  let relatedTo: ((award: Application) => RelatedAccount[]) | undefined;
   return (one) => ({
     db,
     application: now(one),
@@ -61,6 +69,10 @@ export async function holdApplications(
     orders: async () => {
       orders ??= await readOrders({ db }, seen.map(now));
       return orders.filter((order) => order.awardId === one.id);
+    },
+    relatedAccounts: async () => {
+      relatedTo ??= await readRelatedAccounts({ db }, seen.map(now));
+      return relatedTo(one);
     },
   });
 }

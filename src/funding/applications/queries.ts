@@ -125,6 +125,17 @@ export async function applicationsOfUnits(
   return found.filter((one) => asked.has(legalUnitOf(one)));
 }
 
+/** The ids that `idsOfUnits` finds for the columns `unit` and `registered`, as an array. */
+export function unitApplicationIds(where: Expression<boolean>): Expression<string[]> {
+  return sql`case when unit ~ '^[0-9]'
+      then array(select id from funding.application where left(siret, 9) = unit and ${where}) end
+      || array(select id from funding.application where country is not null and ${where}
+        and country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C") = registered)
+      || array(select application_id from funding.application_version where content ->> 'legalUnit' = unit)
+      || array(select application_id from funding.amendment
+        where coalesce(left(siret, 9), country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C")) in (unit, registered))`;
+}
+
 /** The applications that these legal units submitted, or that a correction or an amendment names them in. */
 async function idsOfUnits(
   ctx: Db,
@@ -134,13 +145,7 @@ async function idsOfUnits(
   const keys = [...units].join();
   // By key and without a join, whose plan would be as good as the statistics are fresh.
   const { rows } = await sql<{ id: string }>`
-    ${prepared} select unnest(case when unit ~ '^[0-9]'
-      then array(select id from funding.application where left(siret, 9) = unit and ${where}) end
-      || array(select id from funding.application where country is not null and ${where}
-        and country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C") = registered)
-      || array(select application_id from funding.application_version where content ->> 'legalUnit' = unit)
-      || array(select application_id from funding.amendment
-        where coalesce(left(siret, 9), country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C")) in (unit, registered))) as id
+    ${prepared} select unnest(${unitApplicationIds(where)}) as id
     from unnest((select string_to_array(${keys}, ','))) as unit, regexp_replace(unit, '^(?=[0-9])', 'FR-') as registered`.execute(
     ctx.db,
   );

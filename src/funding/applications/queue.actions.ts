@@ -20,7 +20,7 @@ import type { Application } from '../model/application.rules.ts';
 import { documentFileNames } from '../model/document.rules.ts';
 import { entryEvent, type SignedPosting } from '../model/entry.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
-import { type Held, holdApplications, legalUnitsOf, lockLegalUnits } from './locking.queries.ts';
+import { type HeldInQueue, holdApplications, legalUnitsOf, lockLegalUnits } from './locking.queries.ts';
 import { type Letter, readRecipients } from './notify.actions.ts';
 
 /** Each after those that it refers to. */
@@ -89,7 +89,7 @@ type Planned<Code extends string = string> = Result<Outcome, Objection<Code>>;
 export interface ApplicationJob<Code extends string = string> {
   readonly application: Application;
   /** Reads and never writes: it runs again if its batch is rolled back. */
-  readonly plan: (held: Held) => Promise<Planned<Code>>;
+  readonly plan: (held: HeldInQueue) => Promise<Planned<Code>>;
 }
 
 /** Work that depends on balances alone is planned before it is queued. */

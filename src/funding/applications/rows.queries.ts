@@ -242,7 +242,8 @@ export async function readApprovals(
   const ids = [...awardOf.keys()];
   if (ids.length === 0) return new Map();
   const { rows } = await sql<Approval>`
-    ${prepared} select order_id as "orderId", person_id as "personId", on_day as day, account_id as "accountId", ${certificate} as certificate,
+    ${prepared} select order_id as "orderId", person_id as "personId", on_day as day, account_id as "accountId",
+      account_reason as "accountReason", ${certificate} as certificate,
       (select file_id from funding.sending where order_id = approval.order_id) as "fileId"
     from unnest(${idArray(ids)}) as asked, lateral (select * from funding.approval where order_id = asked limit 1) as approval`.execute(
     ctx.db,

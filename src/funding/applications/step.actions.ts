@@ -80,7 +80,7 @@ type StepWork = (scene: StepScene) => Promise<StepResult>;
 export function stepAction(step: Step, work: StepWork) {
   return async (hand: ActionContext, seen: Application, sent: Sent) => {
     const { plan } = stepJob(step, work, hand, seen, sent);
-    await storeFiles(hand.ctx, sent.files);
+    await storeFiles(hand.ctx, [...sent.files, ...[...(sent.otherFiles?.values() ?? [])].flat()]);
     return enqueueForApplication(hand, seen, sent, plan);
   };
 }

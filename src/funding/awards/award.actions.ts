@@ -1,6 +1,8 @@
+import { attachFiles } from '#intake/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import { sumCents } from '#kit/base/money.ts';
 import { assert, ok, present, refuse } from '#kit/base/result.ts';
+import type { Tx } from '#kit/db/database.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { letterRefusal } from '../agreements/answer-fields.rules.ts';
 import type { DocumentOptions } from '../agreements/content.actions.ts';
@@ -18,9 +20,13 @@ import { ceilingsPassed, reachesThreshold } from '../calls/ceilings.rules.ts';
 import { favourableVote } from '../committee/queries.ts';
 import { mailWords } from '../core/mail.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
+import { hasAccount, statementSlot } from '../model/account-check.rules.ts';
 import { decisionRound, isAward } from '../model/application.rules.ts';
 import { advancePostings, unclaimedTranches } from '../model/application-state.rules.ts';
-import { accountEnding, readAccount } from '../model/bank-account.rules.ts';
+import { accountEnding, isSameAccount, readAccount } from '../model/bank-account.rules.ts';
+import { accountInForce } from '../model/order.rules.ts';
+import { applicationSubject } from '../model/paths.rules.ts';
+import { accountWords } from '../payments/account.messages.ts';
 
 /** Reads the template before the envelope is locked. */
 export const awardApplication: StepAction = async (hand, seen, sent) => {
@@ -108,21 +114,24 @@ export const acceptAward = stepWithCopy('agree', async (scene, fault) => {
   const day = acceptBy(application);
   if (day !== null && hand.today > day) read.object(null, 'TOO_LATE', { day });
   const account = readAccount(read, application);
+  checkStatement(read, scene);
   if (!read.has('attests')) read.object('attests', 'NOT_ATTESTED');
   if (fault) read.object(fault.field, fault.code, fault);
   if (files.length === 0 && reachesThreshold(application, await awards()))
     read.object('files', 'AGREEMENT_REQUIRED', { limit: BigInt(application.call.rules.threshold.cents) });
   const typed = read.result(account);
   if (!typed.ok) return typed;
+  const given = accountRow(scene, account);
   return ok({
     event: 'award.accepted',
     rows: {
       agreement: [row],
       signed_copy: files.length > 0 ? [{ ...row, number: 1 }] : [],
-      bank_account: [accountRow(scene, account)],
+      bank_account: [given],
     },
     // With a signed copy, the advance waits until the manager accepts it.
     postings: files.length > 0 ? [] : advancePostings(application),
+    elsewhere: (tx: Tx) => attachStatement(tx, scene, given),
     news: { to: ['manager'], says: files.length > 0 ? mailWords.agreedWithCopy : mailWords.agreed },
   });
 });
@@ -130,18 +139,39 @@ export const acceptAward = stepWithCopy('agree', async (scene, fault) => {
 /** Both sides are told: a changed account is how payments are stolen. */
 export const changeAccount = stepAction('changeAccount', async (scene) => {
   const read = new FormReader<FundingRefusal>(scene.form);
+  checkStatement(read, scene);
   const account = read.result(readAccount(read, scene.application));
   if (!account.ok) return account;
+  const { application } = scene;
+  const given = accountRow(scene, account.value);
+  const isSame = hasAccount(application) && isSameAccount(given, accountInForce(application), application);
   return ok({
     event: 'account.changed',
-    rows: { bank_account: [accountRow(scene, account.value)] },
+    rows: { bank_account: [given] },
+    elsewhere: (tx: Tx) => attachStatement(tx, scene, given),
     news: {
       to: ['applicant', 'manager'],
-      says: mailWords.accountChanged,
+      says: isSame ? accountWords.givenAgain : mailWords.accountChanged,
       text: accountEnding(account.value),
     },
   });
 });
+
+function checkStatement(read: FormReader<FundingRefusal>, { otherFiles }: StepScene): void {
+  const [file, another] = otherFiles?.get('statement') ?? [];
+  if (another) read.object('statement', 'TOO_MANY_FILES');
+  if (file && !['pdf', 'png', 'jpeg'].includes(file.type)) read.object('statement', 'FILE_TYPE_NOT_ALLOWED');
+}
+
+async function attachStatement(tx: Tx, scene: StepScene, account: { readonly id: string }): Promise<void> {
+  const { hand, application, row, otherFiles } = scene;
+  await attachFiles(tx, otherFiles?.get('statement') ?? [], {
+    subject: applicationSubject(application.id),
+    slot: statementSlot(account),
+    at: row.at,
+    addedBy: `person/${hand.viewer.personId}`,
+  });
+}
 
 function accountRow({ hand, row }: StepScene, account: ReturnType<typeof readAccount>) {
   return {
@@ -154,10 +184,12 @@ function accountRow({ hand, row }: StepScene, account: ReturnType<typeof readAcc
 
 /** Gives back to the envelope what is left of one tranche, or of all. What is already payable is owed, and stays. */
 export const decommitAward = stepAction('decommit', async ({ form, application }) => {
-  const read = new FormReader(form);
+  const read = new FormReader<FundingRefusal>(form);
   const left = unclaimedTranches(application);
   const chosen = read.choice('tranche', ['all', ...left.map((one) => one.id)]);
   const act = read.text('act');
+  if (read.has('seen') && form.text('seen') !== `${sumCents(left.map((one) => one.balances.committed))}`)
+    read.object(null, 'CHANGED_MEANWHILE');
   const postings = left
     .filter((one) => chosen === 'all' || one.id === chosen)
     .map((one) => ({ kind: 'decommitment' as const, trancheId: one.id, cents: one.balances.committed, act }));

@@ -22,7 +22,6 @@ import { documentFile, documentsOf } from '../agreements/queries.ts';
 import { draftDocument } from '../amendments/document.actions.ts';
 import { amendmentWords } from '../amendments/messages.ts';
 import { Amendments } from '../amendments/section.component.tsx';
-import { abroadWords } from '../applications/abroad.messages.ts';
 import { managerNotes } from '../applications/desk.component.tsx';
 import { filingWords } from '../applications/drafts.messages.ts';
 import { filingDetails, filingNotice } from '../applications/filing.component.tsx';
@@ -42,7 +41,6 @@ import { EntryTable } from '../ledger/entries.component.tsx';
 import { ledgerSource, TotalFigures } from '../ledger/position.component.tsx';
 import { type Application, type Award, isAward, isImported } from '../model/application.rules.ts';
 import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
-import { accountNumber, holderOf } from '../model/bank-account.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
 import { minutesPath } from '../model/committee.rules.ts';
 import { type DocumentFormat, documentFileNames } from '../model/document.rules.ts';
@@ -56,10 +54,13 @@ import {
   withAnyMandate,
 } from '../model/rights.rules.ts';
 import { copySlot } from '../model/signed-copy.rules.ts';
+import { AccountNotice } from '../payments/account.component.tsx';
+import type { Accounts } from '../payments/account.queries.ts';
 import { recoveryDocuments } from '../recoveries/documents.component.ts';
 import { recoveryWords } from '../recoveries/messages.ts';
 import { Recoveries, RecoveryNotice } from '../recoveries/section.component.tsx';
 import { WithdrawnRefusals } from '../refusal-withdrawals/section.component.tsx';
+import { AccountFacts, accountsFor } from './account.component.tsx';
 import { applicationActions } from './buttons.component.ts';
 import { awardObstacle } from './obstacles.queries.ts';
 import { Reports, RequestFacts, Terms } from './summary.component.tsx';
@@ -95,7 +96,11 @@ export function AwardThread({ visit, award }: { readonly visit: Visit; readonly 
   );
 }
 
-export function DecisionFacts({ linksMinutes, ...reading }: Reading & { readonly linksMinutes: boolean }) {
+export function DecisionFacts({
+  linksMinutes,
+  accounts,
+  ...reading
+}: Reading & { readonly linksMinutes: boolean; readonly accounts: Accounts | null }) {
   const { visit, application, reader } = reading;
   const { decision, agreedOn } = application;
   if (decision === null) return null;
@@ -103,7 +108,6 @@ export function DecisionFacts({ linksMinutes, ...reading }: Reading & { readonly
   const w = inLang(applicationWords, lang);
   const { vote } = decision;
   const imported = isImported(application);
-  const account = application.accounts.at(-1);
   const copies = application.signedCopies.length;
   return (
     <section id="decision">
@@ -136,12 +140,7 @@ export function DecisionFacts({ linksMinutes, ...reading }: Reading & { readonly
           </Fact>
         )}
         {agreedOn && !imported && <Fact term={w.agreedOn}>{formatPartialDate(agreedOn, lang)}</Fact>}
-        {account && reader !== 'public' && (
-          <>
-            <Fact term={fundingWords.holder[lang]}>{holderOf(account, application)}</Fact>
-            <Fact term={account.iban ? 'IBAN' : abroadWords.noIban[lang]}>{accountNumber(account)}</Fact>
-          </>
-        )}
+        <AccountFacts {...reading} accounts={accounts} />
       </dl>
       {(reader === 'public' || copies === 0) && <Pieces {...reading} slot={copySlot(copies || 1)} />}
     </section>
@@ -223,6 +222,7 @@ export const showApplication: Screen = async (visit) => {
   const hasConflict =
     isInterested(hand, application) &&
     withAnyMandate(hand, (one) => keepsBooks(one) || manages(one, application.call.envelope));
+  const accounts = await accountsFor(reading);
   const [amendments, recoveries] = [Amendments(reading), Recoveries(reading)];
   const parties = await partiesParts(reading);
   return page(visit, {
@@ -256,6 +256,7 @@ export const showApplication: Screen = async (visit) => {
         {hasConflict && <Notice kind="info" text={conflictOfInterest(application.organisationName)[lang]} />}
         {obstacle && <Notice kind="info" text={worded(fundingRefusals[obstacle.code], obstacle, lang)} />}
         {await deMinimisNotice(reading)}
+        {accounts && <AccountNotice visit={visit} accounts={accounts} award={application} />}
         {award && reader !== 'public' && (
           <SectionLinks
             label={w.sections}
@@ -272,7 +273,7 @@ export const showApplication: Screen = async (visit) => {
         {award && <p class="muted">{ledgerSource(actionContextOf(visit).today, lang)}</p>}
         {award && !isImported(award) && <AwardThread visit={visit} award={award} />}
         {(award || reader === 'overseer') && <Terms {...reading} />}
-        <DecisionFacts {...reading} linksMinutes={await mayReadMinutes(reading)} />
+        <DecisionFacts {...reading} accounts={accounts} linksMinutes={await mayReadMinutes(reading)} />
         <WithdrawnRefusals {...reading} />
         {await decisionFiles(reading, parties.link)}
         {amendments}

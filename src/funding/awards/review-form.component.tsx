@@ -45,7 +45,7 @@ export async function reviewPreview(
   return { report, outcome, revision };
 }
 
-function consequences({ report, outcome }: ReviewPreview, lang: Lang): string[] {
+export function consequences({ report, outcome }: ReviewPreview, lang: Lang): string[] {
   const { ordered, notOrdered, voided, toPay, overpaid, opensRecovery, withdrawnRecovery, obstacle } =
     outcome;
   const say = (name: keyof typeof reviewWords, amount: bigint): string =>

@@ -54,6 +54,7 @@ export async function reviewOutcome(
   application: Application,
   report: Report,
   assessment: Assessment,
+  known?: PaymentObstacles,
 ): Promise<ReviewOutcome> {
   const hasOrders = tranchesNow(application).some((one) => one.balances.ordered > 0n);
   const settlement = settle(
@@ -64,7 +65,9 @@ export async function reviewOutcome(
   );
   const { toOrder, voided, overpaid } = settlement;
   const obstacles =
-    toOrder.length + voided.length > 0 ? await readPaymentObstacles(hand, [application.call.envelope]) : null;
+    toOrder.length + voided.length > 0
+      ? (known ?? (await readPaymentObstacles(hand, [application.call.envelope])))
+      : null;
   const ordered = sumCents(toOrder.map((one) => one.cents));
   // The cancelled orders give their appropriations back.
   const payable = ordered - sumCents(voided.map((one) => one.cents));

@@ -1,5 +1,5 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { actionContextOf } from '#kit/context/action-context.ts';
+import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { MailNotice } from '#people/parts.tsx';
@@ -8,17 +8,21 @@ import { withOwnDetails } from '../agreements/parties.queries.ts';
 import { documentsOf, offeredTemplates } from '../agreements/queries.ts';
 import { possibleHolders } from '../amendments/queries.ts';
 import { applicationWords, stepDone, stepLeads, stepWords } from '../applications/messages.ts';
+import { ownApplications } from '../applications/queries.ts';
 import { stepTitle } from '../applications/section.component.tsx';
 import type { StepAction } from '../applications/step.actions.ts';
 import { UnansweredNotice } from '../applications/unanswered.component.tsx';
 import { callCrumbs } from '../calls/call.component.tsx';
+import { pathAfter, withNextButton } from '../core/next-file.component.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { deMinimisNotice } from '../de-minimis/notice.component.tsx';
 import { entryQuestions } from '../ledger/entries.component.tsx';
-import { isAward } from '../model/application.rules.ts';
-import { isOpenTo, type Step } from '../model/application-state.rules.ts';
+import { type Application, isAward } from '../model/application.rules.ts';
+import { isOpenTo, type Step, steps } from '../model/application-state.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
-import { stopUnlessMayTake } from '../model/rights.rules.ts';
+import { mayTake, stopUnlessMayTake } from '../model/rights.rules.ts';
+import { nextWaiting } from '../model/selection.rules.ts';
+import { accountNotice } from './account.component.tsx';
 import { readingOf } from './detail.page.tsx';
 import { reportFilling } from './report-forms.component.tsx';
 import { reviewPreview } from './review-form.component.tsx';
@@ -55,6 +59,20 @@ const mailingSteps: readonly Step[] = [
   'abandonRecovery',
 ];
 
+/** The same form for the next application that waits for this person's check. */
+async function nextPathOf(hand: ActionContext, current: Application, step: Step): Promise<string | null> {
+  if (step !== 'reviewCopy' && step !== 'review') return null;
+  const next = nextWaiting(
+    await ownApplications(hand),
+    current.id,
+    (one) =>
+      one.call.envelope.standing === current.call.envelope.standing &&
+      isOpenTo(one, step) &&
+      mayTake(hand, one, step),
+  );
+  return next && `${applicationPath(next.id)}/${steps[step].noun}`;
+}
+
 /** The form of one step: its rights, files, title and notices, around the questions that `own` gives. */
 export function stepForm(
   step: Step,
@@ -65,6 +83,8 @@ export function stepForm(
     refusals: fundingRefusals,
     ...(['agree', 'sendCopy', 'report', 'replyToRecovery'].includes(step) && { files }),
     ...(step === 'approveAmendment' && { files: { ...files, maxCount: 1, allowed: ['pdf'] as const } }),
+    ...((step === 'agree' || step === 'changeAccount') && { files, otherFileFields: () => ['statement'] }),
+    takesPlainPost: step === 'changeAccount',
     load: async (visit) => {
       const reading = await readingOf(visit);
       const hand = actionContextOf(visit);
@@ -78,6 +98,8 @@ export function stepForm(
           step === 'agree' || step === 'sendCopy'
             ? (await partiesParts(reading)).notice
             : (step === 'propose' || step === 'award') && (await deMinimisNotice(reading)),
+        accountNotice: (step === 'reviewCopy' || step === 'review') && (await accountNotice(reading)),
+        nextPath: await nextPathOf(hand, reading.application, step),
         templates: issuingSteps.includes(step) ? await offeredTemplates(visit.ctx, hand) : [],
         documents: signingSteps.includes(step) ? await documentsOf(visit.ctx, reading.application.id) : [],
         filling: step === 'report' ? await reportFilling(visit, reading.application) : null,
@@ -104,9 +126,12 @@ export function stepForm(
         closed: isOpenTo(application, step) ? null : fundingRefusals.NOT_NOW[lang],
         values: { day: actionContextOf(visit).today },
         ...content,
+        ...(reading.nextPath &&
+          content.button && { button: withNextButton(visit, content.button, reading.nextPath) }),
         before: (
           <>
             {reading.notice}
+            {reading.accountNotice}
             {(step === 'award' || step === 'refuse') && (
               <UnansweredNotice visit={visit} applications={[application]} />
             )}
@@ -117,7 +142,11 @@ export function stepForm(
       };
     },
     act: (visit, { application }, sent) => action(actionContextOf(visit), application, sent),
-    next: (_done, _visit, { application }) =>
-      `${applicationPath(application.id)}${step in stepDone ? `?fait=${step}` : ''}`,
+    next: async (_done, visit, { application, nextPath }) =>
+      pathAfter(
+        visit,
+        nextPath,
+        `${applicationPath(application.id)}${step in stepDone ? `?fait=${step}` : ''}`,
+      ),
   });
 }

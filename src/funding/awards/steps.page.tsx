@@ -18,6 +18,7 @@ import { fundingWords, kindNames } from '../core/messages.ts';
 import { isAward } from '../model/application.rules.ts';
 import { awardTotals, type Step, unclaimedTranches } from '../model/application-state.rules.ts';
 import { copyVersion } from '../model/signed-copy.rules.ts';
+import { statementQuestion } from '../payments/account.component.tsx';
 import {
   abandonRecovery,
   issueClaim,
@@ -99,6 +100,7 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
       ),
       questions: [
         ...accountQuestions(reading.application, lang),
+        statementQuestion(lang),
         { kind: 'tick', name: 'attests', label: w.accepts },
         {
           kind: 'files',
@@ -121,7 +123,7 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
     questions: [{ ...ask.reasons, hint: agreementWords.reasonHint[lang] }],
   })),
   changeAccount: stepForm('changeAccount', changeAccount, ({ application }, { lang }) => ({
-    questions: accountQuestions(application, lang),
+    questions: [...accountQuestions(application, lang), statementQuestion(lang)],
   })),
   report: stepForm('report', fileReport, reportForm),
   review: stepForm('review', reviewReport, reviewForm),

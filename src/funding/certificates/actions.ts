@@ -81,7 +81,7 @@ export const issueCertificates = ordersAction(
     for (const order of orders) {
       const { award } = order;
       const figures = figuresOf(order, byAward.get(award.id) ?? [], orders);
-      const pieces = await supportingPieces({ db: readOnly(tx) }, award, figures.reportIds);
+      const pieces = await supportingPieces({ db: readOnly(tx) }, order, figures.reportIds);
       const content: CertificateContent = {
         ...figures,
         signatory: signatory.value,

@@ -87,6 +87,7 @@ export function pieceName(
   index: number,
   lang: Lang,
 ): string {
+  if (slot.startsWith('account-')) return `${index + 1} - ${documentWords.bankDetails[lang]} - ${filename}`;
   const signed = slot.startsWith('agree') ? 'agreement' : 'signedAmendment';
   return `${index + 1} - ${documentWords[content.reportIds.includes(slot) ? 'receipt' : signed][lang]} - ${filename}`;
 }

@@ -1,4 +1,6 @@
-import { inLang } from '#kit/base/i18n.ts';
+import type { VNode } from 'preact';
+import { inLang, type Said } from '#kit/base/i18n.ts';
+import { formatAmount, sumCents } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
@@ -6,14 +8,70 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { fundingWords, selectionWords } from '../core/messages.ts';
 import { selectionForm } from '../core/selection.page.tsx';
-import { type CertificateStep, certificateSteps } from '../model/certificate.rules.ts';
-import { mandateOf, type Order } from '../model/order.rules.ts';
+import {
+  type CertificateStep,
+  certificateStepPath,
+  certificateSteps,
+  hasCertificate,
+  nextCertificateStep,
+} from '../model/certificate.rules.ts';
+import {
+  hasAccountChanged,
+  isPaidByCertificate,
+  mandateOf,
+  mayPay,
+  type Order,
+} from '../model/order.rules.ts';
+import { nextWaiting } from '../model/selection.rules.ts';
+import { AccountLines, AccountNotice } from '../payments/account.component.tsx';
+import { readAccounts } from '../payments/account.queries.ts';
 import { type Payment, paymentsList } from '../payments/list.page.tsx';
 import { certificateStepLabel, orderStateCell, owedColumns } from '../payments/lists.component.tsx';
-import { paymentWords } from '../payments/messages.ts';
+import { bankRefusals, orderStateWords, paymentWords } from '../payments/messages.ts';
 import { issueCertificates, recordMandates, rejectMandates } from './actions.ts';
 import { certificateRefusals, certificateWords } from './messages.ts';
 import { numberField, versionOf } from './rules.ts';
+
+function whyNot(row: Payment): Said {
+  if (row.state === 'payable' || row.state === 'prepared') return bankRefusals.NOT_APPROVED;
+  if (!isPaidByCertificate(row)) return certificateWords.paidByTransfer;
+  if (row.settlement) return bankRefusals.ORDER_SETTLED;
+  if (hasAccountChanged(row)) return orderStateWords.blocked;
+  return hasCertificate(row) ? certificateWords.hasMandate : certificateWords.noCertificate;
+}
+
+async function ordersTable(visit: Visit, orders: readonly Order[]): Promise<VNode> {
+  const { lang } = visit;
+  const accounts = await readAccounts(
+    visit,
+    orders.map((one) => one.award),
+  );
+  const account = (order: Order): VNode => (
+    <div>
+      <AccountLines visit={visit} accounts={accounts} award={order.award} order={order} />
+      <AccountNotice visit={visit} accounts={accounts} award={order.award} order={order} />
+    </div>
+  );
+  const total = formatAmount(sumCents(orders.map((one) => one.cents)), lang);
+  return (
+    <>
+      <DataTable
+        caption={certificateWords.orders[lang]}
+        columns={[
+          ...owedColumns(visit),
+          { head: paymentWords.account[lang], text: true, cell: account },
+          { head: fundingWords.state[lang], cell: orderStateCell(visit, orders) },
+        ]}
+        rows={orders}
+      />
+      {orders.length > 1 && (
+        <p>
+          <strong>{selectionWords.total[lang](orders.length, total)}</strong>
+        </p>
+      )}
+    </>
+  );
+}
 
 function stepForm(
   step: CertificateStep,
@@ -24,22 +82,25 @@ function stepForm(
   return selectionForm({
     list: (visit) => paymentsList(visit),
     applies: (row: Payment): row is Order => row.state !== 'payable' && allows(row),
+    whyNot,
     version: versionOf,
+    summary: ordersTable,
+    nextPath: (hand, all, { id }) => {
+      const orders = all.filter((one): one is Order => one.state !== 'payable');
+      const next = nextWaiting(
+        orders,
+        id,
+        (one) => nextCertificateStep(one) === step && mayPay(hand, one.award),
+      );
+      return next && certificateStepPath(step, next);
+    },
     page: (visit, orders) => {
       const { lang } = visit;
-      const state = { head: fundingWords.state[lang], cell: orderStateCell(visit, orders) };
       // The link of one order's mandate is named after the order's state.
       const only = step === 'mandate' && orders.length === 1 ? orders[0] : undefined;
       return {
         title: (only ? certificateStepLabel(step, only) : paymentWords[step])[lang],
         lead: certificateWords[only?.state === 'mandated' ? 'paymentLead' : (`${step}Lead` as const)][lang],
-        before: (
-          <DataTable
-            caption={certificateWords.orders[lang]}
-            columns={[...owedColumns(visit), state]}
-            rows={orders}
-          />
-        ),
         ...asks(visit, orders),
       };
     },

@@ -1,6 +1,15 @@
 import { type FundingRefusal, fundingRefusals } from '../core/refusals.messages.ts';
 
 export const certificateWords = {
+  paidByTransfer: {
+    fr: 'Cet ordre se paie par virement.',
+    en: 'This payment order is paid by bank transfer.',
+  },
+  noCertificate: {
+    fr: 'Cet ordre n’a pas encore de certificat.',
+    en: 'This payment order has no certificate yet.',
+  },
+  hasMandate: { fr: 'Cet ordre a déjà un mandat.', en: 'This payment order already has a payment warrant.' },
   orders: { fr: 'Ordres de paiement', en: 'Payment orders' },
   certifyLead: {
     fr: 'Chaque ordre de paiement nécessite un certificat. Faites-le signer, puis transmettez-le au comptable public avec les justificatifs.',
@@ -79,6 +88,7 @@ export const documentWords = {
   amendment: { fr: 'Avenant', en: 'Amendment' },
   agreement: { fr: 'Convention signée', en: 'Signed agreement' },
   signedAmendment: { fr: 'Avenant signé', en: 'Signed amendment' },
+  bankDetails: { fr: 'Relevé d’identité bancaire', en: 'Statement of account details' },
   receipt: { fr: 'Justificatif', en: 'Receipt' },
   law: {
     fr: 'Ce certificat ne remplace pas les pièces exigées par le comptable public (pour une collectivité : code général des collectivités territoriales, art. D1617-19 et annexe I, rubrique 72).',

@@ -5,6 +5,7 @@ import { documentsOf, type IssuedDocument } from '../agreements/queries.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { findApplication } from '../applications/queries.ts';
 import { findEntry } from '../ledger/entries.queries.ts';
+import { statementOf } from '../model/account-check.rules.ts';
 import { approvedAmendments } from '../model/amendment.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import { hasCertificate } from '../model/certificate.rules.ts';
@@ -61,14 +62,18 @@ export async function supportingDocuments(
   return all.filter((one) => one === letter || one.kind === 'amendment');
 }
 
-/** The signed agreement and amendments, then the receipts of these reports. */
+/** The signed agreement and amendments, the receipts of these reports, then the bank's statement of the order's account. */
 export async function supportingPieces(
   ctx: Pick<Ctx, 'db'>,
-  award: Application,
+  { award, account }: Order,
   reportIds: readonly string[],
 ): Promise<Piece[]> {
   const amendments = approvedAmendments(award).map((one) => one.terms.id);
   const slots = [copySlot(award.signedCopies.length || 1), ...amendments, ...reportIds];
   const pieces = await piecesOf(ctx, applicationSubject(award.id));
-  return slots.flatMap((slot) => pieces.filter((one) => !one.withdrawal && one.slot === slot));
+  const statement = statementOf(award, account, pieces);
+  return [
+    ...slots.flatMap((slot) => pieces.filter((one) => !one.withdrawal && one.slot === slot)),
+    ...(statement ? [statement] : []),
+  ];
 }

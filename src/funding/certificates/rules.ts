@@ -2,7 +2,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
 import { entriesOfReview } from '../model/costs.rules.ts';
-import { isWithAccountant, mandateOf, type Order } from '../model/order.rules.ts';
+import { accountInForce, isWithAccountant, mandateOf, type Order } from '../model/order.rules.ts';
 
 /** What a certificate says that could change after it is issued. Amounts are whole cents, as JSON holds them. */
 export interface CertificateContent {
@@ -63,10 +63,16 @@ export function figuresOf(
   };
 }
 
-/** Changes whenever something is done to one of these orders. */
+/** Changes whenever something is done to one of these orders, or to its award's account. */
 export function versionOf(orders: readonly Order[]): string {
   const lines = orders.map((one) =>
-    [one.id, one.settlement?.id, one.approval?.certificate?.version, mandateOf(one)?.version].join(),
+    [
+      one.id,
+      one.settlement?.id,
+      one.approval?.certificate?.version,
+      mandateOf(one)?.version,
+      accountInForce(one.award).id,
+    ].join(),
   );
   return sha256(lines.sort().join('\n'));
 }

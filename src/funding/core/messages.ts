@@ -1,3 +1,5 @@
+import { counted } from '#kit/base/grammar.ts';
+
 /** The names that every page of the module shares. */
 export const fundingWords = {
   funding: { fr: 'Les financements', en: 'Funding' },
@@ -33,7 +35,56 @@ export const fundingWords = {
   total: { fr: 'Total', en: 'Total' },
 } as const;
 
+/** The steps that work on a selection, by `act`. */
+export const actTitles = {
+  convention: { fr: 'Accepter les conventions signées', en: 'Accept the signed agreements' },
+  rapport: { fr: 'Accepter les rapports', en: 'Accept the reports' },
+  cloture: { fr: 'Solder les aides', en: 'Close the awards' },
+  ordre: { fr: 'Préparer les ordres', en: 'Prepare the orders' },
+  approbation: { fr: 'Approuver les ordres', en: 'Approve the orders' },
+  confirmation: { fr: 'Confirmer les paiements', en: 'Confirm the payments' },
+} as const;
+
+export const actsDone = {
+  convention: {
+    fr: 'Conventions acceptées. Ce qui peut être payé est dans les paiements.',
+    en: 'Agreements accepted. What can be paid is listed under payments.',
+  },
+  rapport: {
+    fr: 'Rapports acceptés. Ce qui peut être payé est dans les paiements.',
+    en: 'Reports accepted. What can be paid is listed under payments.',
+  },
+  cloture: { fr: 'Les soldes sont dégagés.', en: 'The balances are released.' },
+  ordre: {
+    fr: 'Ordres préparés. Une autre personne doit les approuver.',
+    en: 'Payment orders prepared. Another person must approve them.',
+  },
+  approbation: { fr: 'Ordres approuvés.', en: 'Payment orders approved.' },
+  confirmation: { fr: 'Paiements enregistrés.', en: 'Payments recorded.' },
+} as const;
+
+export const awaitedNames = {
+  convention: { fr: 'Convention à vérifier', en: 'Agreement to check' },
+  rapport: { fr: 'Rapport à examiner', en: 'Report to review' },
+  cloture: { fr: 'Solde à dégager', en: 'Balance to release' },
+} as const;
+
 export const selectionWords = {
+  awaited: { fr: 'Étape attendue', en: 'Step awaited' },
+  notYours: {
+    fr: 'Vous ne gérez pas cette enveloppe, ou vous avez un intérêt dans ce dossier.',
+    en: 'You do not manage this budget, or you have an interest in this application.',
+  },
+  saveAndNext: { fr: 'Enregistrer et passer au suivant', en: 'Save and go to the next' },
+  seeLeftOut: { fr: 'Voir ces lignes et leur cause', en: 'See these rows and why' },
+  others: {
+    fr: (count: number) => `Autres lignes : ${count}.`,
+    en: (count: number) => `Other rows: ${count}.`,
+  },
+  total: {
+    fr: (count: number, amount: string) => `Total (${counted(count, 'fr', 'ligne')}) : ${amount}`,
+    en: (count: number, amount: string) => `Total (${counted(count, 'en', 'row')}): ${amount}`,
+  },
   save: { fr: 'Enregistrer', en: 'Save' },
   noneApplies: {
     fr: 'Cette action ne s’applique à aucune des lignes sélectionnées.',

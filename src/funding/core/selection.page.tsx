@@ -16,7 +16,10 @@ import { mayPay } from '../model/order.rules.ts';
 import { inBooks } from '../model/paths.rules.ts';
 import { stopIfInterested } from '../model/rights.rules.ts';
 import { fundingCrumb, RehearsalNotice } from './layout.component.tsx';
+import { LeftOut } from './left-out.component.tsx';
 import { selectionWords } from './messages.ts';
+import { pathAfter, withNextButton } from './next-file.component.ts';
+import { fundingRefusals } from './refusals.messages.ts';
 
 type ListRow = Application | { readonly award: Application };
 
@@ -28,10 +31,16 @@ interface SelectionForm<Listed extends ListRow, Row extends Listed, Code extends
   list(visit: Visit): Promise<List<Listed>>;
   /** Who may act on a row. By default, the operator or its manager. */
   may?(hand: ActionContext, application: Application): boolean;
-  /** Whether the action applies to this row. The others are left out, and counted. */
+  /** Whether the action applies to this row. The others are left out, and named. */
   applies(row: Listed): row is Row;
   /** Sent back as `seen`. The action compares it with that of the rows that it locked. */
   version(rows: readonly Row[]): string;
+  /** Why the action does not apply to this row. */
+  whyNot?(row: Listed): Said;
+  /** Shown above the form, once what it needs is read. */
+  summary?(visit: Visit, rows: readonly Row[]): Promise<VNode>;
+  /** On the form of one row: the same form for the next row that waits. */
+  nextPath?(hand: ActionContext, all: readonly Listed[], row: Row): string | null;
   page(visit: Visit, rows: readonly Row[]): Omit<ActPage, 'crumbs' | 'closed' | 'hidden'>;
   act(
     hand: ActionContext,
@@ -63,15 +72,26 @@ export function selectionForm<Listed extends ListRow, Row extends Listed, Code e
       }
       const standing = first?.call.envelope.standing;
       const back = { path: standing ? inBooks(list.path, standing) : list.path, label: list.title };
+      const rows = allowed.filter(form.applies);
+      const [kept, theirs] = [new Set<Listed>(rows), new Set(allowed)];
+      const whyNot = (row: Listed): Said =>
+        theirs.has(row) ? (form.whyNot?.(row) ?? fundingRefusals.NOT_NOW) : selectionWords.notYours;
+      const only = selected.length === 1 ? rows[0] : undefined;
+      const all = typeof list.rows === 'function' ? [] : list.rows;
       return {
-        rows: allowed.filter(form.applies),
+        rows,
+        leftOut: selected
+          .filter((one) => !kept.has(one))
+          .map((one) => ({ award: applicationOf(one), reason: whyNot(one)[visit.lang] })),
+        summary: rows.length > 0 && (await form.summary?.(visit, rows)),
+        nextPath: (only && form.nextPath?.(hand, all, only)) ?? null,
         count: selected.length,
         standing,
         back,
         query: visit.url.search,
       };
     },
-    page: (visit, { rows, count, standing, back, query }) => {
+    page: (visit, { rows, leftOut, summary, nextPath, count, standing, back, query }) => {
       const { lang } = visit;
       const shown = form.page(visit, rows);
       const nothing = count === 0 ? listWords.noneSelected : selectionWords.noneApplies;
@@ -80,19 +100,21 @@ export function selectionForm<Listed extends ListRow, Row extends Listed, Code e
         crumbs: [fundingCrumb(lang), back],
         closed: rows.length === 0 ? nothing[lang] : null,
         hidden: { list: query, seen: form.version(rows) },
-        before: rows.length > 0 && (
+        ...(nextPath && {
+          button: withNextButton(visit, shown.button ?? shown.title, nextPath),
+        }),
+        before: (
           <>
             {standing === 'rehearsal' && <RehearsalNotice lang={lang} />}
-            {count > rows.length && (
-              <Notice kind="info" text={selectionWords.leftOut[lang](count - rows.length)} />
-            )}
-            {shown.before}
+            <LeftOut visit={visit} rows={leftOut} />
+            {summary}
+            {rows.length > 0 && shown.before}
           </>
         ),
       };
     },
     act: (visit, { rows }, sent) => form.act(actionContextOf(visit), rows, sent),
-    next: (_done, _visit, { back }) => `${back.path}&fait=${form.done}`,
+    next: (_done, visit, { back, nextPath }) => pathAfter(visit, nextPath, `${back.path}&fait=${form.done}`),
   });
 }
 

@@ -26,7 +26,14 @@ export function holderOf({ holder }: AccountFields, { beneficiary }: Owner): str
   return holder ?? beneficiary;
 }
 
-export function accountNumber({ iban, details }: AccountFields): string {
+type Numbered = Pick<AccountFields, 'iban' | 'details'>;
+
+/** The number alone, however it was typed. */
+export function accountKey({ iban, details }: Numbered): string {
+  return iban ?? (details?.split('\n')[0] ?? '').replace(/[^A-Za-z0-9]/g, '').toUpperCase();
+}
+
+export function accountNumber({ iban, details }: Numbered): string {
   return iban === null ? (details ?? '').replace(/\s*\n\s*/g, ', ') : formatIban(iban);
 }
 

@@ -12,6 +12,8 @@ export interface Approval {
   readonly orderId: string;
   readonly personId: string;
   readonly accountId: string;
+  /** How a shared or changed account was checked. */
+  readonly accountReason: string | null;
   readonly day: string;
   readonly fileId: string | null;
   /** The last version. */

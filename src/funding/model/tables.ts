@@ -256,6 +256,11 @@ export type FundingTables = {
       signed_cents: Defaulted<bigint>;
       person_id: string | null;
     };
-  'funding.approval': Dated & { order_id: string; account_id: string; person_id: string };
+  'funding.approval': Dated & {
+    order_id: string;
+    account_id: string;
+    person_id: string;
+    account_reason: string | null;
+  };
   'funding.balance': { holder_id: string; account: Account; cents: bigint };
 };

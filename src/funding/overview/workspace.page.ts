@@ -16,6 +16,7 @@ import { managedDrafts } from '../calls/drafts.queries.ts';
 import { callWords } from '../calls/messages.ts';
 import { committeeWords } from '../committee/messages.ts';
 import { type CommitteeFile, committeeFiles, committeeOf } from '../committee/queries.ts';
+import { actTitles } from '../core/messages.ts';
 import { registerWords } from '../de-minimis/messages.ts';
 import { readAids } from '../de-minimis/queries.ts';
 import { inKindWords } from '../in-kind/messages.ts';
@@ -57,6 +58,7 @@ import {
 } from '../model/paths.rules.ts';
 import { insolvencyDeadlines, openRecovery } from '../model/recovery.rules.ts';
 import { fundingPermissions, isInterested, keepsBooks, manages } from '../model/rights.rules.ts';
+import { waitsFor } from '../model/selection.rules.ts';
 import { copyState } from '../model/signed-copy.rules.ts';
 import { certificateStepLabel, isUnexplained } from '../payments/lists.component.tsx';
 import { paymentWords } from '../payments/messages.ts';
@@ -64,6 +66,7 @@ import { isSendable } from '../payments/pain-001.rules.ts';
 import { readPaymentObstacles } from '../payments/queries.ts';
 import { reconciledLines, selectStatements } from '../payments/statements.queries.ts';
 import { applyingTasks, intakeTasks } from './applying-tasks.page.ts';
+import { type FileTask, groupTasks, inAwardList, inPaymentList } from './grouped-tasks.page.ts';
 import { waitingListTasks } from './waiting-tasks.page.ts';
 import { debtTaskWords, taskWords } from './workspace.messages.ts';
 import { fundingChanges, fundingDecisions, fundingFigures, fundingTools } from './workspace-tools.page.ts';
@@ -100,7 +103,7 @@ export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
     if (proposed.length > 0) tasks.push(...(await decisionTasks(hand, envelope, proposed)));
   }
   // Several applications may wait for the same thing, such as their envelope's committee.
-  return [...new Map(tasks.map((one) => [`${one.path} ${one.label.fr}`, one])).values()];
+  return groupTasks([...new Map(tasks.map((one) => [`${one.path} ${one.label.fr}`, one])).values()]);
 }
 
 function task(path: string, what: Said, about: Said | Application, due: string | null = null): Task {
@@ -179,11 +182,15 @@ const lateTasks = memoize((application: Application, today: string): readonly Ta
 const managerTasks = memoize((application: Application, today: string): readonly Task[] => {
   const tasks = [...lateTasks(application, today)];
   if (stateOf(application) === 'filed') tasks.push(stepTask(application, 'propose'));
-  if (isOpenTo(application, 'reviewCopy')) tasks.push(stepTask(application, 'reviewCopy'));
+  if (isOpenTo(application, 'reviewCopy'))
+    tasks.push(inAwardList(stepTask(application, 'reviewCopy'), 'convention'));
+  if (waitsFor(application, 'cloture')) tasks.push(inAwardList(stepTask(application, 'decommit'), 'cloture'));
   tasks.push(...followUpTasks(application, today));
   const report = waitingReport(application);
   if (report && isOpenTo(application, 'review'))
-    tasks.push(stepTask(application, 'review', trancheDue(application, report.trancheId)));
+    tasks.push(
+      inAwardList(stepTask(application, 'review', trancheDue(application, report.trancheId)), 'rapport'),
+    );
   return tasks;
 });
 
@@ -257,8 +264,14 @@ async function paymentTasks(
         const obstacle = obstacles.toPrepare(award, tranche);
         if (obstacle?.code === 'OVER_CREDITS' && keepsBooks(hand))
           return endowmentTask(award.call.envelope, taskWords.credits, tranche.dueOn);
+        const own = task(
+          `${paymentsPath}/tranches/${tranche.id}`,
+          paymentWords.prepare,
+          award,
+          tranche.dueOn,
+        );
         return !obstacle && mayPrepare(hand, award)
-          ? task(`${paymentsPath}/tranches/${tranche.id}`, paymentWords.prepare, award, tranche.dueOn)
+          ? inPaymentList(own, award, 'payable', actTitles.ordre)
           : [];
       }),
   );
@@ -276,12 +289,21 @@ function orderTasks(hand: ActionContext, order: Order): Task[] {
   const { award, id } = order;
   const due = trancheDue(award, order.trancheId);
   const step = nextCertificateStep(order);
-  if (step) return [task(certificateStepPath(step, order), certificateStepLabel(step, order), award, due)];
+  if (step) {
+    const label = certificateStepLabel(step, order);
+    return [
+      inPaymentList(task(certificateStepPath(step, order), label, award, due), award, order.state, label),
+    ];
+  }
   const verb = nextVerbs[order.state];
   if (!verb || orderObstacle(hand, order, verb)) return [];
-  if (isSendable(order))
-    return [task(`${paymentsPath}/envois/${order.envelopeId}`, paymentWords.send, award, due)];
-  return [task(`${paymentsPath}/ordres/${id}/${orderVerbs[verb]}`, paymentWords[verb], award, due)];
+  if (isSendable(order)) {
+    const list = { path: `${paymentsPath}/envois/${order.envelopeId}`, label: paymentWords.send };
+    const own: FileTask = { ...task(list.path, list.label, award, due), list };
+    return [own];
+  }
+  const own = task(`${paymentsPath}/ordres/${id}/${orderVerbs[verb]}`, paymentWords[verb], award, due);
+  return [verb === 'void' ? own : inPaymentList(own, award, order.state, actTitles[orderVerbs[verb]])];
 }
 
 /** One task for each envelope, due when its first aid is. */

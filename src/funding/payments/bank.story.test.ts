@@ -90,9 +90,8 @@ onPeople('an order needs its condition, a second person, and the account that th
   await moveTo(rehearsalIbans[2]);
   const again = await operator.submit(seen, approve);
   assert.match(again.text, /Le dossier a changé.*Cochez.*1 261.*Le précédent était.*1 164/);
-  const ready = await operator.get(
-    linkTo(await operator.submit(again, approve, { 'J’ai vérifié': 'yes' }), sendFile),
-  );
+  const checked = { 'J’ai vérifié': 'yes', 'Motif de la confirmation': 'Confirmé par la gérante.' };
+  const ready = await operator.get(linkTo(await operator.submit(again, approve, checked), sendFile));
   await moveTo('CH9300762011623852957');
   assert.match((await operator.submit(ready, sendFile)).text, /Aucun ordre n’est prêt/);
   assert.match((await operator.get(paymentsPath)).text, /Bloqué/);
@@ -100,10 +99,7 @@ onPeople('an order needs its condition, a second person, and the account that th
   assert.match((await manager.post(confirmation, {})).text, /déjà payé ou annulé/);
 
   await press(manager, prepare);
-  assert.match(
-    (await press(operator, approve, { 'J’ai vérifié': 'yes' })).text,
-    /ne peut pas figurer dans un fichier/,
-  );
+  assert.match((await press(operator, approve, checked)).text, /ne peut pas figurer dans un fichier/);
   assert.match(
     (await press(manager, confirm, { Date: stage.day(-1) })).text,
     /Recopiez la référence.*ou une date ultérieure/,

@@ -6,7 +6,7 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import type { List, ListColumn } from '#kit/lists/list.ts';
+import type { BulkAction, List, ListColumn } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { applicationWords } from '../applications/messages.ts';
@@ -14,15 +14,22 @@ import { readOrders } from '../applications/orders.queries.ts';
 import { readAwards } from '../applications/queries.ts';
 import { applicantRecipients } from '../applications/recipients.component.ts';
 import { fundingTabs, rehearsalNotice } from '../core/layout.component.tsx';
-import { fundingWords } from '../core/messages.ts';
+import { actsDone, actTitles, fundingWords } from '../core/messages.ts';
 import { DoneNotice } from '../core/selection.page.tsx';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
 import { certificateStepPath } from '../model/certificate.rules.ts';
 import { booksShown, type Envelope, type Standing } from '../model/envelope.rules.ts';
-import { isPaidByCertificate, mandateOf, mayPrepare, type Order } from '../model/order.rules.ts';
+import {
+  isPaidByCertificate,
+  mandateOf,
+  mayPrepare,
+  type Order,
+  orderObstacle,
+} from '../model/order.rules.ts';
 import { applicationPath, awardsPath, inBooks, paymentsPath, statementsPath } from '../model/paths.rules.ts';
 import { fundingPermissions, isInterested, oversees, withAnyMandate } from '../model/rights.rules.ts';
+import { paymentActs, selectionPath } from '../model/selection.rules.ts';
 import { Links, linksOf, type Owed, orderStateCell } from './lists.component.tsx';
 import { bankRefusals, doneWords, paymentStateNames, paymentWords, statementWords } from './messages.ts';
 import { type PaymentObstacles, readPaymentObstacles } from './queries.ts';
@@ -74,7 +81,7 @@ export const showPayments: Screen = async (visit) => {
     actions,
     body: (
       <>
-        <DoneNotice visit={visit} messages={doneWords} />
+        <DoneNotice visit={visit} messages={{ ...doneWords, ...actsDone }} />
         {await listView(visit, await paymentsList(visit, books))}
       </>
     ),
@@ -136,15 +143,28 @@ export async function paymentsList(visit: Visit, books?: Books): Promise<List<Pa
       text: w.noneHint,
       action: { path: awardsPath, label: applicationWords.awards[lang] },
     },
-    actions:
-      mayWithAny(visit.viewer, fundingPermissions, 'orders.answer') && orders.some(isPaidByCertificate)
-        ? (['certify', 'mandate', 'reject'] as const).map((step) => ({
-            path: certificateStepPath(step),
-            label: w[step],
-          }))
-        : [],
+    actions: bulkActions(visit, payable.length > 0, orders),
     recipients: applicantRecipients(visit, (one: Payment) => one.award),
   };
+}
+
+/** Only the steps for which some row waits. */
+function bulkActions(visit: Visit, hasPayable: boolean, orders: readonly Order[]): BulkAction[] {
+  const { viewer, lang } = visit;
+  if (!mayWithAny(viewer, fundingPermissions, 'orders.answer')) return [];
+  const hand = actionContextOf(visit);
+  const waits = {
+    ordre: hasPayable && mayWithAny(viewer, fundingPermissions, 'envelope.manage'),
+    approbation: orders.some((one) => !orderObstacle(hand, one, 'approve')),
+    confirmation: orders.some((one) => !orderObstacle(hand, one, 'confirm')),
+  };
+  const forAccountant = orders.some(isPaidByCertificate) ? (['certify', 'mandate', 'reject'] as const) : [];
+  return [
+    ...paymentActs
+      .filter((act) => waits[act])
+      .map((act) => ({ path: selectionPath, act, label: actTitles[act][lang] })),
+    ...forAccountant.map((step) => ({ path: certificateStepPath(step), label: paymentWords[step][lang] })),
+  ];
 }
 
 function columnsOf(

@@ -179,6 +179,10 @@ export const bankRefusals = {
     fr: 'Une seconde personne doit d’abord approuver cet ordre.',
     en: 'A second person must approve this payment order first.',
   },
+  ACCOUNT_REPLACED: {
+    fr: 'Le compte du bénéficiaire a changé depuis l’approbation. Si la banque a déjà payé l’ancien compte, attestez-le sur la page de l’ordre. Sinon, annulez l’ordre.',
+    en: 'The beneficiary’s account has changed since the approval. If the bank has already paid the former account, confirm this on the payment order’s page. Otherwise, cancel the order.',
+  },
   MAY_BE_EXECUTED: {
     fr: 'Cet ordre est dans un fichier de virements. Cochez l’attestation pour éviter que la tranche soit payée deux fois.',
     en: 'This payment order is in a transfer file. To avoid paying the instalment twice, tick the box to confirm that it has not been paid.',

@@ -10,13 +10,14 @@ import { enqueueForApplication } from '../applications/queue.actions.ts';
 import { outcomeOf } from '../applications/step.actions.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
+import { type AccountCheck, checkAccount, warningsVersion } from '../model/account-check.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import { tranchesNow } from '../model/application-state.rules.ts';
 import { accountEnding } from '../model/bank-account.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import {
   accountInForce,
-  formerAccount,
+  hasAccountChanged,
   isWithAccountant,
   mayPay,
   mayPrepare,
@@ -78,7 +79,20 @@ async function lockedOrder(held: Held, id: string): Promise<Order> {
   );
 }
 
-/** The second pair of eyes, on the very account that the page showed. */
+/** A shared or changed account is confirmed with the box `checked` and a reason. */
+function readAccountReason(
+  read: FormReader<BankRefusal>,
+  { warnings, needsReason }: AccountCheck,
+): string | null {
+  if (!needsReason) return null;
+  if (!read.has('checked')) read.object('checked', 'NOT_ATTESTED');
+  // Programs written before the reason existed tick the box for a change of account: its sentence is then the reason.
+  const isOlderForm = !read.has('warnings') && !read.has('accountReason');
+  if (isOlderForm && warnings.every((one) => one.kind === 'changed')) return paymentWords.checked.fr;
+  return read.text('accountReason', 500);
+}
+
+/** The second pair of eyes, on the very account that the page showed. The approval also confirms that account. */
 export async function approveOrder(hand: ActionContext, { id, award }: OrderRef, sent: Sent) {
   stopUnlessMayPay(hand, award);
   return enqueueForApplication<BankRefusal>(hand, award, sent, async (held) => {
@@ -88,11 +102,14 @@ export async function approveOrder(hand: ActionContext, { id, award }: OrderRef,
     const read = new FormReader<BankRefusal>(sent.form);
     const account = accountInForce(order.award);
     if (read.optional('text', 'seen') !== account.id) read.object(null, 'CHANGED_MEANWHILE');
-    if (formerAccount(order.award) && !read.has('checked')) read.object('checked', 'NOT_ATTESTED');
+    const check = checkAccount(order.award, await held.orders(), await held.relatedAccounts());
+    const hasNewWarning = read.has('warnings') && sent.form.text('warnings') !== warningsVersion(check);
+    if (hasNewWarning && sent.form.text('seen') === account.id) read.object(null, 'CHANGED_MEANWHILE');
     const person_id = present(hand.viewer.personId, 'a mandate is a person’s');
     const approval = {
       order_id: id,
       account_id: account.id,
+      account_reason: readAccountReason(read, check),
       person_id,
       on_day: hand.today,
       at: hand.ctx.now(),
@@ -107,7 +124,7 @@ export async function approveOrder(hand: ActionContext, { id, award }: OrderRef,
   });
 }
 
-/** Also when the account has changed since: a transfer that was made is a fact, and hiding it would have it made again. */
+/** Also, with the box `toFormer`, when the account has changed since: a transfer that was made is a fact, and hiding it would have it made again. */
 export async function confirmPayment(hand: ActionContext, { id, award }: OrderRef, sent: Sent) {
   stopUnlessMayPay(hand, award);
   return enqueueForApplication<BankRefusal>(hand, award, sent, async (held) => {
@@ -115,6 +132,7 @@ export async function confirmPayment(hand: ActionContext, { id, award }: OrderRe
     const code = orderObstacle(hand, order, 'confirm');
     if (code) return refuse({ field: null, code });
     const read = new FormReader<BankRefusal>(sent.form);
+    if (hasAccountChanged(order) && !read.has('toFormer')) read.object('toFormer', 'ACCOUNT_REPLACED');
     if (!read.has('bankReference')) read.object('bankReference', 'BANK_REFERENCE_REQUIRED');
     const [reference, day] = [read.text('bankReference', 140), read.day('day', hand.today)];
     if (day < order.since) read.object('day', 'DAY_BEFORE', { day: order.since });

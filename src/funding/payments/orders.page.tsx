@@ -10,22 +10,23 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
-import { Notice } from '#kit/ui/notice.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { hiddenFromDemo, personName } from '#people/public.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { readAwards } from '../applications/queries.ts';
 import { fundingCrumb, RehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
+import { pathAfter, withNextButton } from '../core/next-file.component.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
-import { tranchesNow } from '../model/application-state.rules.ts';
-import { accountNumber, holderOf } from '../model/bank-account.rules.ts';
+import { warningsVersion } from '../model/account-check.rules.ts';
+import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
+import { accountEnding, accountNumber, holderOf } from '../model/bank-account.rules.ts';
 import type { Standing } from '../model/envelope.rules.ts';
 import { formatIban } from '../model/identifiers.rules.ts';
 import {
   accountInForce,
   bankId,
-  formerAccount,
+  hasAccountChanged,
   isPaidByCertificate,
   isWithAccountant,
   mayPay,
@@ -33,15 +34,20 @@ import {
   type Order,
   type OrderVerb,
   orderObstacle,
+  orderVerbs,
   trancheObstacle,
 } from '../model/order.rules.ts';
 import { inBooks, paymentsPath } from '../model/paths.rules.ts';
 import { keepsBooks, manages, oversees, stopIfInterested } from '../model/rights.rules.ts';
+import { nextWaiting } from '../model/selection.rules.ts';
 import { sepaName } from '../model/sepa-text.rules.ts';
+import { AccountLines, AccountNotice } from './account.component.tsx';
+import { accountWords } from './account.messages.ts';
+import { type Accounts, readAccounts } from './account.queries.ts';
 import { type Owed, owedColumns } from './lists.component.tsx';
 import { bankRefusals, paymentWords } from './messages.ts';
 import { approveOrder, confirmPayment, prepareOrder, sendOrders, voidOrder } from './orders.actions.ts';
-import { findPaymentFile, sendableOrders } from './queries.ts';
+import { findPaymentFile, readPaymentObstacles, sendableOrders } from './queries.ts';
 
 export function paymentCrumbs(lang: Lang, standing: Standing): Crumb[] {
   return [fundingCrumb(lang), { path: inBooks(paymentsPath, standing), label: paymentWords.payments[lang] }];
@@ -62,18 +68,18 @@ const overseenAwards = (visit: Visit) =>
 function about(
   visit: Visit,
   verb: OrderVerb | 'prepare',
-  owed: Owed,
+  owed: Owed & { readonly accounts: Accounts; readonly nextPath: string | null; readonly order?: Order },
   obstacle: keyof typeof bankRefusals | null,
   facts?: ComponentChildren,
 ) {
   const { lang } = visit;
   const { standing } = owed.award.call.envelope;
-  const former = formerAccount(owed.award);
-  const change = former && { day: accountInForce(owed.award).day, text: accountNumber(former) };
+  const account = { visit, accounts: owed.accounts, award: owed.award, order: owed.order };
   return {
     title: paymentWords[verb][lang],
     lead: paymentWords[`${verb}Lead`][lang],
     crumbs: paymentCrumbs(lang, standing),
+    button: withNextButton(visit, paymentWords[verb][lang], owed.nextPath),
     closed: obstacle && bankRefusals[obstacle][lang],
     before: (
       <>
@@ -84,12 +90,63 @@ function about(
               {cell(owed, 0)}
             </Fact>
           ))}
+          <Fact term={paymentWords.account[lang]}>
+            <AccountLines {...account} />
+          </Fact>
           {facts}
         </dl>
-        {change && <Notice kind="warning" text={worded(paymentWords.changed, change, lang)} />}
+        <AccountNotice {...account} />
       </>
     ),
   };
+}
+
+type OwedTranche = TrancheNow & Pick<Owed, 'award'>;
+
+const standingOf = ({ award }: Pick<Owed, 'award'>): Standing => award.call.envelope.standing;
+
+/** The next one that this person can order. */
+async function nextTranche(
+  visit: Visit,
+  all: readonly OwedTranche[],
+  current: OwedTranche,
+): Promise<OwedTranche | null> {
+  if (all.length === 1) return null;
+  const hand = actionContextOf(visit);
+  const envelopes = new Map(all.map(({ award: { call } }) => [call.envelope.id, call.envelope]));
+  const obstacles = await readPaymentObstacles(hand, [...envelopes.values()]);
+  return nextWaiting(
+    all,
+    current.id,
+    (one) =>
+      standingOf(one) === standingOf(current) &&
+      mayPrepare(hand, one.award) &&
+      !obstacles.toPrepare(one.award, one),
+  );
+}
+
+/** The same form for the next order that this person can approve or confirm. */
+function nextOrderPath(
+  visit: Visit,
+  orders: readonly Order[],
+  current: Order,
+  verb: OrderVerb,
+): string | null {
+  const hand = actionContextOf(visit);
+  const waits = (one: Order): boolean =>
+    standingOf(one) === standingOf(current) &&
+    mayPay(hand, one.award) &&
+    !orderObstacle(hand, one, verb) &&
+    one.state !== 'blocked';
+  const next = verb === 'void' ? null : nextWaiting(orders, current.id, waits);
+  return next && `${paymentsPath}/ordres/${next.id}/${orderVerbs[verb]}`;
+}
+
+function afterSaving(
+  visit: Visit,
+  owed: Pick<Owed, 'award'> & { readonly nextPath: string | null },
+): Promise<string> {
+  return pathAfter(visit, owed.nextPath, inBooks(paymentsPath, standingOf(owed)));
 }
 
 export const prepareForm = actScreens({
@@ -97,13 +154,16 @@ export const prepareForm = actScreens({
   load: async (visit) => {
     const all = (await overseenAwards(visit)).flatMap((award) =>
       tranchesNow(award)
-        .filter((one) => one.id === visit.params['id'])
+        .filter((one) => one.id === visit.params['id'] || one.balances.payable > 0n)
         .map((one) => ({ ...one, award })),
     );
-    const tranche = found(all[0]);
+    const tranche = found(all.find((one) => one.id === visit.params['id']));
     stopIfInterested(actionContextOf(visit), tranche.award);
     if (!mayPrepare(actionContextOf(visit), tranche.award)) throw new Stop('FORBIDDEN');
-    return { ...tranche, cents: tranche.balances.payable || tranche.cents };
+    const accounts = await readAccounts(visit, [tranche.award]);
+    const next = await nextTranche(visit, all, tranche);
+    const nextPath = next && `${paymentsPath}/tranches/${next.id}`;
+    return { ...tranche, accounts, nextPath, cents: tranche.balances.payable || tranche.cents };
   },
   page: (visit, tranche) => ({
     ...about(visit, 'prepare', tranche, trancheObstacle(tranche, tranche.award)),
@@ -111,15 +171,17 @@ export const prepareForm = actScreens({
     questions: [],
   }),
   act: (visit, { award, id }, sent) => prepareOrder(actionContextOf(visit), award, id, sent),
+  next: (_done, visit, tranche) => afterSaving(visit, tranche),
 });
 
 function orderForm(
   verb: OrderVerb,
   action: typeof approveOrder,
-  asks: (visit: Visit, order: Order) => Pick<ActPage, 'questions' | 'hidden' | 'values'>,
+  asks: (visit: Visit, order: Order, accounts: Accounts) => Pick<ActPage, 'questions' | 'hidden' | 'values'>,
 ) {
   return actScreens({
     refusals: bankRefusals,
+    reloads: true,
     load: async (visit) => {
       const orders = await readOrders(visit.ctx, await overseenAwards(visit));
       const order = found(orders.find((one) => one.id === visit.params['id']));
@@ -129,41 +191,71 @@ function orderForm(
       const signatories = [order.personId ?? '', order.approval?.personId ?? ''].filter(
         (id) => !hidden.has(id),
       );
-      return { order, names: await personName(visit.ctx, signatories) };
+      return {
+        order,
+        nextPath: nextOrderPath(visit, orders, order, verb),
+        accounts: await readAccounts(visit, [order.award]),
+        names: await personName(visit.ctx, signatories),
+      };
     },
-    page: (visit, { order, names }) => {
+    page: (visit, { order, names, accounts, nextPath }) => {
       const w = inLang(paymentWords, visit.lang);
       const name = (id: string | null) => names.get(id ?? '') ?? fundingWords.unknown[visit.lang];
       const facts = (
         <>
-          <Fact term={fundingWords.holder[visit.lang]}>{holderOf(order.account, order.award)}</Fact>
-          <Fact term={w.account}>{accountNumber(order.account)}</Fact>
           <Fact term={w.preparedBy}>{name(order.personId)}</Fact>
           {order.approval && <Fact term={w.approvedBy}>{name(order.approval.personId)}</Fact>}
           {order.approval && !isPaidByCertificate(order) && <Fact term={w.endToEnd}>{bankId(order.id)}</Fact>}
         </>
       );
       return {
-        ...about(visit, verb, order, orderObstacle(actionContextOf(visit), order, verb), facts),
-        ...asks(visit, order),
+        ...about(
+          visit,
+          verb,
+          { ...order, order, accounts, nextPath },
+          orderObstacle(actionContextOf(visit), order, verb),
+          facts,
+        ),
+        ...asks(visit, order, accounts),
       };
     },
     act: (visit, { order }, sent) => action(actionContextOf(visit), order, sent),
+    next: (_done, visit, { order, nextPath }) => afterSaving(visit, { ...order, nextPath }),
   });
 }
 
-export const approveForm = orderForm('approve', approveOrder, ({ lang }, { award }) => ({
-  hidden: { seen: accountInForce(award).id },
-  questions: formerAccount(award)
-    ? [{ kind: 'tick', name: 'checked', label: paymentWords.checked[lang] }]
-    : [],
-}));
+export const approveForm = orderForm('approve', approveOrder, ({ lang }, { award }, accounts) => {
+  const check = accounts.accountOf(award);
+  return {
+    hidden: { seen: accountInForce(award).id, warnings: check ? warningsVersion(check) : '' },
+    questions: check?.needsReason
+      ? [
+          { kind: 'tick', name: 'checked', label: paymentWords.checked[lang] },
+          {
+            kind: 'text',
+            name: 'accountReason',
+            label: accountWords.reason[lang],
+            hint: accountWords.reasonHint[lang],
+          },
+        ]
+      : [],
+  };
+});
 
-export const confirmForm = orderForm('confirm', confirmPayment, (visit) => ({
+export const confirmForm = orderForm('confirm', confirmPayment, (visit, order) => ({
   values: { day: actionContextOf(visit).today },
   questions: [
     { kind: 'text', name: 'bankReference', label: fundingWords.bankReference[visit.lang] },
     { kind: 'day', name: 'day', label: fundingWords.day[visit.lang] },
+    ...(hasAccountChanged(order)
+      ? [
+          {
+            kind: 'tick',
+            name: 'toFormer',
+            label: worded(accountWords.paidToFormer, { text: accountEnding(order.account) }, visit.lang),
+          } as const,
+        ]
+      : []),
   ],
 }));
 
@@ -186,13 +278,29 @@ export const sendForm = actScreens({
     const envelope = found(
       envelopes.find((one) => one.id === visit.params['id'] && (keepsBooks(hand) || manages(hand, one))),
     );
-    return { envelope, orders: await sendableOrders(visit.ctx, hand, envelope) };
+    const orders = await sendableOrders(visit.ctx, hand, envelope);
+    return {
+      envelope,
+      orders,
+      accounts: await readAccounts(
+        visit,
+        orders.map((one) => one.award),
+      ),
+    };
   },
-  page: (visit, { envelope: { funder, standing }, orders }) => {
+  page: (visit, { envelope: { funder, standing }, orders, accounts }) => {
     const { lang } = visit;
     const w = inLang(paymentWords, lang);
     const amount = sumCents(orders.map((one) => one.cents));
-    const account = { head: w.account, cell: (one: Order) => accountNumber(one.account) };
+    const account = {
+      head: w.account,
+      cell: (one: Order) => (
+        <>
+          <p>{accountNumber(one.account)}</p>
+          <AccountNotice visit={visit} accounts={accounts} award={one.award} />
+        </>
+      ),
+    };
     const holder = { head: w.nameInFile, cell: (one: Order) => sepaName(holderOf(one.account, one.award)) };
     return {
       title: w.send,

@@ -51,6 +51,23 @@ export async function readUpload(
   return reading.outcome();
 }
 
+/** Reads a form without files, sent to an address that also takes uploads and so has no limit of its own. */
+export async function readPlainForm(
+  request: Request,
+  texts: URLSearchParams,
+): Promise<Result<UploadedForm, UploadRefusal>> {
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  for await (const chunk of request.body ?? []) {
+    size += chunk.byteLength;
+    if (size > textBytesMax) return refuse({ field: null, code: 'FORM_UNREADABLE' });
+    chunks.push(chunk);
+  }
+  for (const [name, value] of new URLSearchParams(Buffer.concat(chunks).toString()))
+    texts.append(name, value);
+  return ok({ texts, files: () => [], discard: async () => {} });
+}
+
 /** Where to say that the whole is too large: at the one file field there is, else nowhere in particular. */
 function soleField(fields: FileFields): string | null {
   const [first, ...others] = Object.keys(fields);

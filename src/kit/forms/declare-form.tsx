@@ -3,7 +3,7 @@ import type { Lang, Said } from '../base/i18n.ts';
 import { sha256 } from '../base/ids.ts';
 import type { Result } from '../base/result.ts';
 import type { IncomingFile } from '../files/incoming-file.ts';
-import { type FileFields, readUpload } from '../files/multipart.ts';
+import { type FileFields, readPlainForm, readUpload } from '../files/multipart.ts';
 import { redirect } from '../http/answers.ts';
 import { type Form, type FormState, formOf } from '../http/form.ts';
 import { markSaved } from '../http/just-saved.ts';
@@ -55,7 +55,7 @@ export interface FormHandling<Thing, Code extends string, Done> {
   /** The field beside which a refusal with this code is shown, for an action that names none. */
   readonly faultFields?: Readonly<Record<string, string>>;
   /** Where to go once it is done, or the answer itself; back, unless said. */
-  next?(done: Done, visit: Visit, thing: Thing): string | Response | Promise<Response>;
+  next?(done: Done, visit: Visit, thing: Thing): string | Response | Promise<string | Response>;
   /** Headers of the redirection, such as a cookie. */
   headers?(visit: Visit, done: Done): Record<string, string>;
   /** The status of a refusal with this code, where it is not 422. */
@@ -70,6 +70,8 @@ export interface FormHandling<Thing, Code extends string, Done> {
   readonly files?: FileFields[string];
   /** The name of the file question; `files` unless said. */
   readonly fileField?: string;
+  /** It can also be posted without `multipart/form-data`, as it was before it took files. */
+  readonly takesPlainPost?: boolean;
   /** More file questions, which take the same files. */
   readonly otherFileFields?: ((thing: Thing) => readonly string[]) | undefined;
 }
@@ -113,7 +115,11 @@ export function declareForm<Thing, Code extends string, Done>(
       const texts = new URLSearchParams();
       const others = declaration.otherFileFields?.(thing) ?? [];
       const fields = Object.fromEntries([fileField, ...others].map((name) => [name, files]));
-      const read = await readUpload(visit.request, fields, texts);
+      const isPlain =
+        declaration.takesPlainPost && !/^multipart/i.test(visit.request.headers.get('content-type') ?? '');
+      const read = await (isPlain
+        ? readPlainForm(visit.request, texts)
+        : readUpload(visit.request, fields, texts));
       const posted = formOf(texts);
       if (!read.ok) return refuse({ ...submission, posted }, read.refusals, posted);
       const otherFiles = new Map(others.map((name) => [name, read.value.files(name)]));
