@@ -118,7 +118,7 @@ onEmpty('a call is decided from its ranking, then from its waiting list', async 
   assert.deepEqual(choicesOn(done, ids).slice(3), ['waiting', undefined, 'later']);
 
   const task = `${rankingWords.task.fr} : Amorçage`;
-  (await manager.get('/mon-espace')).lacks(task);
+  (await manager.get('/mon-espace')).lacks(task, `${stepTitles.propose.fr} : Projet 4`);
   says(
     await fills(manager, `${applicationPath(one)}/degagement`, { tranche: 'all', act: 'Renonciation' }),
     200,

@@ -67,7 +67,7 @@ import { readPaymentObstacles } from '../payments/queries.ts';
 import { reconciledLines, selectStatements } from '../payments/statements.queries.ts';
 import { applyingTasks, intakeTasks } from './applying-tasks.page.ts';
 import { type FileTask, groupTasks, inAwardList, inPaymentList } from './grouped-tasks.page.ts';
-import { waitingListTasks } from './waiting-tasks.page.ts';
+import { withWaitingLists } from './waiting-tasks.page.ts';
 import { debtTaskWords, taskWords } from './workspace.messages.ts';
 import { fundingChanges, fundingDecisions, fundingFigures, fundingTools } from './workspace-tools.page.ts';
 
@@ -92,7 +92,6 @@ export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
   tasks.push(
     ...(await intakeTasks(hand, calls, examined)),
     ...(await envelopeTasks(hand, envelopes, calls)),
-    ...(await waitingListTasks(hand, calls, applications)),
     ...(await paymentTasks(hand, envelopes, examined)),
     ...(await declarationTasks(hand, examined)),
   );
@@ -103,7 +102,8 @@ export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
     if (proposed.length > 0) tasks.push(...(await decisionTasks(hand, envelope, proposed)));
   }
   // Several applications may wait for the same thing, such as their envelope's committee.
-  return groupTasks([...new Map(tasks.map((one) => [`${one.path} ${one.label.fr}`, one])).values()]);
+  const distinct = new Map(tasks.map((one) => [`${one.path} ${one.label.fr}`, one]));
+  return groupTasks(await withWaitingLists(hand, calls, applications, [...distinct.values()]));
 }
 
 function task(path: string, what: Said, about: Said | Application, due: string | null = null): Task {

@@ -61,6 +61,13 @@ function formOf(visit: Visit, sheet: Sheet): FormSpec {
   const cite: Question = { kind: 'tick', name: 'lineAdvice', label: w.cite, optional: true };
   const confirm: Button[] = preview ? [{ label: w.confirm, name: 'lineConfirm', value: preview.hash }] : [];
   const isPosted = 'seen' in form.values;
+  const asked: Question[] = [
+    lineQuestion(sheet, lang),
+    rowsQuestion({ visit, rows, limit, checks }),
+    { kind: 'long', name: 'refusalReasons', label: w.refusalReasons, hint: w.refusalReasonsHint },
+    ...(sheet.state.meeting ? [cite] : []),
+    ...questions,
+  ];
   return {
     path: decisionPath(call),
     hidden: { seen: sheet.seen },
@@ -72,13 +79,10 @@ function formOf(visit: Visit, sheet: Sheet): FormSpec {
         </button>
       </p>
     ),
-    questions: [
-      lineQuestion(sheet, lang),
-      rowsQuestion({ visit, rows, limit, checks }),
-      { kind: 'long', name: 'refusalReasons', label: w.refusalReasons, hint: w.refusalReasonsHint },
-      ...(sheet.state.meeting ? [cite] : []),
-      ...questions,
-    ],
+    // Folded under a preview, so that the button that confirms comes right after it.
+    questions: preview
+      ? [{ kind: 'group', name: 'answers', label: w.change, folded: 'always', questions: asked }]
+      : asked,
     values: {
       ...(isPosted ? typedTexts(form, fieldsOf(questions, lang)) : { lineAdvice: 'yes', ...deciding.values }),
       lineBelow: settings.below,

@@ -76,6 +76,7 @@ export const decidingWords = {
       `Having regard to the advice of the jury that met on ${day} (record, version ${version}).`,
   },
   preview: { fr: 'Aperçu', en: 'Preview' },
+  change: { fr: 'Modifier les choix', en: 'Change the choices' },
   confirm: { fr: 'Confirmer les décisions', en: 'Confirm the decisions' },
   notYet: {
     fr: 'Rien n’est encore enregistré. Vérifiez l’aperçu, puis confirmez en bas de la page.',
