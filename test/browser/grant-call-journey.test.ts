@@ -254,8 +254,9 @@ test('30 applications and 5 jurors reach 12 award letters in 15 submissions by s
   assert.equal(rows.length, 12);
   for (const { number, user } of founders.slice(16)) {
     const letter = await awardLetter(user, number);
-    const amount = number === 30 ? '12 345,67' : askedBy(number).toLocaleString('fr').replace(/\s/, ' ');
+    const amount = number === 30 ? '12345,67' : askedBy(number);
     if (number === 17 || number === 19) assert.equal(letter, null);
-    else assert.ok(letter?.includes(`${amount} €`), `${titleOf(number)}: ${letter}`);
+    else
+      assert.ok(letter?.replace(/\s/g, '').includes(`uneaidede${amount}€`), `${titleOf(number)}: ${letter}`);
   }
 });

@@ -104,7 +104,7 @@ const toolPages: readonly (readonly [tool: Tool, roles: readonly Role[]])[] = [
   [tab('calls', '/appels', workspaceWords.published, ['/appels']), office],
   [tab('calls', '/appels/nouveau', publishCallWords.title), office],
   [tab('candidatures', '/instruction', workspaceWords.examine), examiners],
-  [tab('candidatures', '/jury', workspaceWords.jury), office],
+  [tab('candidatures', '/jury', workspaceWords.jury, ['/jurys/label']), office],
   [tab('candidatures', '/jury/experts', juryWords.experts), office],
   [tab('candidatures', '/decisions', workspaceWords.decisions), examiners],
   [
