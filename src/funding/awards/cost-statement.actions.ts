@@ -29,7 +29,10 @@ export function costStatement(
     ...frame(award, lang, documentNames.cost_statement[lang]),
     meta: [...Object.values(identities(award, lang, w.recipient)), ...references(award, lang)],
     blocks: [
-      ...paragraphs(worded(opening, { day: report.day }, lang), reasons),
+      ...paragraphs(
+        worded(opening, { day: report.day }, lang),
+        worded(clauses.amendmentReasons, { text: reasons }, lang),
+      ),
       { kind: 'table', caption: costWords.table[lang], ...costTable(costs, lang) },
       ...(rejections.length > 0
         ? [heading(costWords.reasons[lang]), { kind: 'list', items: rejections } as const]

@@ -64,7 +64,7 @@ export const settlementNames = {
   paid: { fr: 'Déjà versé', en: 'Already paid' },
   toPay: { fr: 'Reste à verser', en: 'Left to pay' },
   payable: { fr: 'À verser sur ce rapport', en: 'Payable on this report' },
-  released: { fr: 'Solde dégagé, qui ne sera pas versé', en: 'Balance released, which will not be paid' },
+  released: { fr: 'Solde dégagé, non versé', en: 'Balance released, not paid' },
   overpaid: { fr: 'Trop-perçu', en: 'Overpayment' },
 } as const;
 

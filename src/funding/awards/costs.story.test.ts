@@ -165,7 +165,7 @@ onPeople('one final report pays the rest on the accepted costs, which every pape
   );
   assert.match(Object.keys(zip).join(), /factures\.pdf/);
   const certificate = pdfText(Object.values(zip)[0] ?? new Uint8Array()).replace(/(\d)\s(\d)/g, '$1$2');
-  assert.match(certificate, new RegExp(`${figures.source}.*Hors période.*6480,24 €`));
+  assert.match(certificate, new RegExp(`${figures.source}.*Hors période.*33600,01 €.*3599,77 €.*6480,24 €`));
   const late = await fills(manager, `${file}/depenses`, { 'rejected-2': '0', reasons: 'Trop tard' });
   assert.deepEqual(late.refusals(fundingRefusals), { _form: 'PAYMENT_UNDER_WAY' });
   await assertIntact(world.ctx);

@@ -75,6 +75,11 @@ function ceilingOf({ totals, releases }: Part): Cents {
   return totals.committed + total(releases);
 }
 
+/** Without what this review made payable, which a correction changes first. */
+function payableBefore({ totals, validated }: Part): Cents {
+  return totals.payable - validated;
+}
+
 type Figures = Pick<Settlement, 'due' | 'toPay' | 'released' | 'overpaid'>;
 
 /** Spreads what is due over what is paid, then ordered, then payable, then committed, so that as little as possible is undone. */
@@ -84,15 +89,15 @@ function settleAward(application: Application, parts: readonly Part[], onCosts: 
   const { paid, outstanding } = awardTotals(application);
   const toPay = positive(due - paid);
   const levels = [
-    (one: Part): Cents => one.totals.paid + one.tranche.balances.ordered,
-    (one: Part): Cents => one.totals.payable,
+    (one: Part): Cents => least(one.totals.paid + one.tranche.balances.ordered, payableBefore(one)),
+    payableBefore,
     ceilingOf,
   ];
   let rest = toPay;
   for (const part of parts) part.target = part.totals.paid;
   for (const level of levels)
     for (const part of parts) {
-      const added = least(rest, level(part) - part.target);
+      const added = least(rest, positive(level(part) - part.target));
       part.target += added;
       rest -= added;
     }
@@ -102,7 +107,7 @@ function settleAward(application: Application, parts: readonly Part[], onCosts: 
 /** `room` is what the accepted costs still allow; null where they set no limit. The rest of the tranche stays committed. */
 function settleClaim(part: Part | undefined, room: Cents | null, amount: Cents | null): Figures {
   if (!part) return { due: 0n, toPay: 0n, released: 0n, overpaid: 0n };
-  const before = part.totals.payable - part.validated;
+  const before = payableBefore(part);
   const left = part.totals.committed - before;
   const due = least(left, room ?? left);
   part.target = before + (amount ?? due);

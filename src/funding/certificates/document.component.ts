@@ -132,7 +132,7 @@ function awardFacts(certificate: IssuedCertificate, lang: Lang): PdfFact[] {
     ...(costs
       ? [
           {
-            label: content.costVersion ? w.acceptedCosts : w.spent,
+            label: content.costVersion ? costNames.accepted[lang] : w.spent,
             value: formatAmount(costs.accepted, lang),
           },
         ]
@@ -152,16 +152,16 @@ function costLines(certificate: IssuedCertificate, lang: Lang): PdfBlock[] {
   if (!costs) return [];
   const reasons = rejectionReasons(costs, lang);
   const table: PdfBlock = { kind: 'table', caption: costWords.table[lang], ...costTable(costs, lang) };
-  const rejections: PdfBlock = {
-    kind: 'facts',
-    rows: [{ label: costWords.reasons[lang], value: reasons.join('\n') }],
-  };
-  return [...(costs.lines.length > 1 ? [table] : []), ...(reasons.length > 0 ? [rejections] : [])];
+  const rejections: PdfBlock[] = [
+    { kind: 'heading', level: 2, text: costWords.reasons[lang] },
+    { kind: 'list', items: reasons },
+  ];
+  return [...(costs.lines.length > 1 ? [table] : []), ...(reasons.length > 0 ? rejections : [])];
 }
 
 function statementOfPayments({ order, content }: IssuedCertificate, lang: Lang): PdfBlock {
   const w = inLang(documentWords, lang);
-  const awarded = BigInt(content.awardedCents);
+  const [awarded, released] = [BigInt(content.awardedCents), BigInt(content.releasedCents ?? 0)];
   const earlier = content.earlier.map(({ rank, cents, paidOn, mandate }) => {
     const what = worded(
       documentWords[paidOn ? 'paid' : 'pending'],
@@ -172,7 +172,8 @@ function statementOfPayments({ order, content }: IssuedCertificate, lang: Lang):
     return { label, cents: BigInt(cents) };
   });
   const lines = [
-    { label: w.awarded, cents: awarded },
+    { label: w.awarded, cents: awarded + released },
+    ...(released > 0n ? [{ label: w.released, cents: released }] : []),
     ...(earlier.length > 0 ? earlier : [{ label: w.nonePaid, cents: 0n }]),
     { label: worded(documentWords.due, { text: `${order.rank}` }, lang), cents: order.cents },
     { label: w.balance, cents: awarded - sumCents(earlier.map((one) => one.cents)) - order.cents },

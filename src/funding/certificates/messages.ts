@@ -66,7 +66,10 @@ export const documentWords = {
   condition: { fr: 'Condition de versement', en: 'Condition for payment' },
   reportAcceptedOn: { fr: 'Rapport accepté le', en: 'Report accepted on' },
   spent: { fr: 'Dépenses justifiées', en: 'Documented costs' },
-  acceptedCosts: { fr: 'Dépenses justifiées et retenues', en: 'Documented and accepted costs' },
+  released: {
+    fr: 'Solde dégagé selon le rapport final',
+    en: 'Balance released according to the final report',
+  },
   statement: { fr: 'Décompte', en: 'Statement of payments' },
   item: { fr: 'Libellé', en: 'Item' },
   awarded: { fr: 'Montant attribué', en: 'Amount awarded' },

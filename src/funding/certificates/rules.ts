@@ -1,4 +1,5 @@
 import { sha256 } from '#kit/base/ids.ts';
+import { sumCents } from '#kit/base/money.ts';
 import { present } from '#kit/base/result.ts';
 import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
 import { entriesOfReview } from '../model/costs.rules.ts';
@@ -11,6 +12,8 @@ export interface CertificateContent {
   readonly issuerId: string | null;
   readonly beneficiary: string;
   readonly awardedCents: number;
+  /** What the final report released. `awardedCents` is without it. */
+  readonly releasedCents?: number;
   readonly condition: string;
   /** The accepted reports of its tranche, and the final report if that made it payable. */
   readonly reportIds: readonly string[];
@@ -41,6 +44,9 @@ export function figuresOf(
         (entry) => entry.kind === 'validation' && entry.trancheId === trancheId,
       ),
   );
+  const releases = acceptedReports(award)
+    .flatMap((one) => entriesOfReview(award, one))
+    .filter((one) => one.kind === 'decommitment');
   const hasLeft = (one: Order): boolean =>
     issuedWith.some(({ id }) => id === one.id)
       ? one.seq < order.seq
@@ -48,6 +54,7 @@ export function figuresOf(
   return {
     beneficiary: award.beneficiary,
     awardedCents: Number(awardTotals(award).committed),
+    releasedCents: Number(sumCents(releases.map((one) => one.cents))),
     condition: present(
       award.proposal?.tranches.find((one) => one.id === trancheId),
       'an order pays a tranche',
