@@ -33,7 +33,7 @@ const size = Number(process.env['APPLICATIONS'] ?? 2000);
 const rounds = Number(process.env['ROUNDS'] ?? 15);
 const homes = (process.env['HOMES'] ?? 'PostgreSQL,embedded').split(',');
 const warming = 3;
-const [list, actors] = ['/financements/dossiers', '/territoire/acteurs'];
+const [list, actors, directory] = ['/financements/dossiers', '/territoire/acteurs', '/acteurs'];
 
 /**
  * A manager's list of applications with 40 answers and a jury, against the team's list of as many actors: whole pages, signed in,
@@ -158,7 +158,8 @@ async function medianOf(
     const response = await reader.raw(path);
     const text = await response.text();
     taken.push(performance.now() - began);
-    if (response.status !== 200 || !text.includes('name="ligne"')) throw new Error(`${path}: no rows`);
+    if (response.status !== 200 || !text.includes(path === directory ? '/acteurs/actor-' : 'name="ligne"'))
+      throw new Error(`${path}: no rows`);
   }
   return quantile(taken.slice(warming), 0.5);
 }
@@ -179,6 +180,7 @@ async function measure(source: ConnectionSource, folder: string, say: (line: str
   const afterWrite = await medianOf(lead, actors, addActor);
   const unchanged = await medianOf(lead, actors);
   say(`${actors}: ${unchanged.toFixed(1)} ms; first read after a write ${afterWrite.toFixed(1)} ms`);
+  say(`${directory}, signed in, for comparison: ${(await medianOf(lead, directory)).toFixed(1)} ms`);
   const report = (what: string, time: number, base: number): void =>
     say(`${what}: ${time.toFixed(1)} ms, × ${(time / base).toFixed(2)}`);
 

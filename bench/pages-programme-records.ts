@@ -3,7 +3,7 @@
 import { draftWords } from '#funding/applications/drafts.messages.ts';
 import { bulkWords } from '#funding/decisions/messages.ts';
 import { rehearsalSirets } from '#funding/example/example.ts';
-import { bulkPaths, templatesPath } from '#funding/model/paths.rules.ts';
+import { applicationPath, bulkPaths, templatesPath } from '#funding/model/paths.rules.ts';
 import { pastWords } from '#funding/past/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { addDays } from '#kit/dates/calendar.ts';
@@ -97,13 +97,16 @@ export async function applying(as: Site): Promise<SeenPage[]> {
   ];
 }
 
-/** A letter template, and the results of a refusal made from the list. */
+/** A note, a letter template, and the results of a refusal made from the list. */
 export async function bulkDecision(as: Site): Promise<SeenPage[]> {
   const manager = as('fund_manager');
   const templates = await fills(manager, `${templatesPath}/refus`, { title: 'Essai', body: 'Bonjour.' });
+  const noted = await manager.post(`${applicationPath(exampleId('application/filed'))}/notes`, {
+    note: 'Essai',
+  });
   const selection = `${bulkPaths.refusal}?ligne=${exampleId('application/filed')}`;
   const preview = await fills(manager, selection, { act: 'Décision 1', reasons: 'Hors délai.' });
-  return [templates, await manager.submit(preview, bulkWords.confirmRefusal.fr)];
+  return [noted, templates, await manager.submit(preview, bulkWords.confirmRefusal.fr)];
 }
 
 export async function simulation(as: Site): Promise<SeenPage[]> {

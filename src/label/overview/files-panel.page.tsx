@@ -1,9 +1,11 @@
 import { deskPanel } from '#intake/parts.tsx';
 import type { DeskList } from '#intake/public.ts';
+import { conflictOfInterest } from '#kit/context/conflict.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Panel } from '#kit/lists/list.ts';
 import { answeredCall } from '../calls/queries.ts';
 import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
+import { candidatureConflicts } from '../candidatures/membership.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { instructionWords } from '../core/office.messages.ts';
@@ -11,12 +13,14 @@ import { FrozenAnswers } from '../filing/deposit-content.component.tsx';
 import { notedCandidature } from './files-desk.component.ts';
 import type { FileRow } from './files-list.page.tsx';
 
-/** The last deposit of a candidature, beside the list. Null for the reader's own team. */
+/** The last deposit of a candidature, beside the list. Not for a member of its team. */
 export async function filePanel(visit: Visit, list: DeskList<FileRow>, slug: string): Promise<Panel | null> {
   const { ctx, lang } = visit;
   const file = await fileOnDesk(ctx, slug);
   const row = file && { ...file, contactName: null };
-  if (!row || !list.desk.mayRead(row)) return null;
+  if (!row) return null;
+  const conflict = (await candidatureConflicts(ctx, visit.viewer)).get(slug);
+  if (conflict) return { title: row.title[lang], body: <p>{conflictOfInterest(conflict)[lang]}</p> };
   const deposit = await findDeposit(ctx, row.id, (await lastDeposit(ctx, row.id)) ?? 0);
   const call = deposit && (await answeredCall(ctx, deposit.content.call));
   const content = (
