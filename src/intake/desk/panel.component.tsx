@@ -47,7 +47,7 @@ export function Examination({ visit, listPath, rowKey, completeness, steps, filt
   );
 }
 
-/** The side panel of one row: its check, `content`, which is the application, and its notes for those who examine it. */
+/** The side panel of one row: its check, its notes for those who examine it, then `content`, which is the application. */
 export async function deskPanel<Row>(
   visit: Visit,
   list: DeskList<Row>,
@@ -75,8 +75,8 @@ export async function deskPanel<Row>(
           steps={deskSteps.filter((step) => examines && desk.takes(step, row))}
           filters={filters}
         />
-        {content}
         {examines && (await notesSection(visit, application, String(back)))}
+        {content}
       </div>
     ),
   };

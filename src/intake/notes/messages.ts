@@ -6,6 +6,7 @@ export const noteWords = {
   },
   none: { fr: 'Aucune note.', en: 'No notes.' },
   erased: { fr: 'compte supprimé', en: 'deleted account' },
+  write: { fr: 'Écrire une note', en: 'Write a note' },
   newNote: { fr: 'Nouvelle note', en: 'New note' },
   add: { fr: 'Ajouter la note', en: 'Add the note' },
   note: { fr: 'Note interne', en: 'Internal note' },

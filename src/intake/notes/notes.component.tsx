@@ -28,12 +28,14 @@ export async function notesSection(
 ): Promise<VNode> {
   const { lang } = visit;
   const w = inLang(noteWords, lang);
+  // The application comes below, and should stay in view.
+  const isInPanel = listQuery !== '';
   const notes = await listNotes(visit.ctx, application);
   return (
     <section aria-labelledby="notes" class="no-print">
       <h2 id="notes">{w.notes}</h2>
       <p class="muted">{w.hint}</p>
-      {notes.length === 0 && <p>{w.none}</p>}
+      {notes.length === 0 && !isInPanel && <p>{w.none}</p>}
       {notes.map((note) => (
         <article key={note.id} class="panel">
           <p class="muted">
@@ -51,7 +53,7 @@ export async function notesSection(
       <FormView
         visit={visit}
         declaration={noteForm}
-        spec={noteForm(lang, application, listQuery)}
+        spec={{ ...noteForm(lang, application, listQuery), folded: isInPanel ? w.write : undefined }}
         upload={false}
       />
     </section>

@@ -1,5 +1,5 @@
 // Candidatures, for the desk that every kind of call shares.
-import type { AnsweredCall, Completeness, Desk, NotedApplication } from '#intake/public.ts';
+import type { AnsweredCall, Completeness, Desk, NotedApplication, NoteStore } from '#intake/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -49,6 +49,10 @@ export async function labelDesk(visit: Visit, conflicts: TeamConflicts): Promise
 }
 
 export function notedCandidature({ id, slug, title }: FileNow, lang: Lang): NotedApplication {
-  const store = { table: 'label.office_note', ownerColumn: 'candidature_id', subject: 'label/note' };
+  const store: NoteStore = {
+    table: 'label.office_note',
+    ownerColumn: 'candidature_id',
+    subject: 'label/note',
+  };
   return { store, id, title: title[lang], path: `/instruction/${slug}` };
 }
