@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { exampleId } from '#kit/base/ids.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
@@ -34,7 +35,21 @@ test('a sitting is held, then closed', async () => {
   for (const name of ['Ouvrir la séance', 'Ouvrir le point 1', 'Mettre aux voix le point 1'])
     await send(president, name);
   await president.getByLabel('Contre', { exact: true }).fill('9');
+  // On a slow line, the next form is sent while this one's answer is still being read, and must not be cancelled by it.
+  await president.route('**/cloture', (route) => setTimeout(1000).then(() => route.continue()));
+  await president.evaluate(() => {
+    const { text } = Response.prototype;
+    const nextForm = () => new Promise((resolve) => document.addEventListener('turbo:submit-start', resolve));
+    Response.prototype.text = async function () {
+      Response.prototype.text = text;
+      const body = await text.call(this);
+      document.body.dataset.reading = '';
+      await nextForm();
+      return body;
+    };
+  });
   await send(president, 'Simuler les bulletins restants');
+  await president.locator('[data-reading]').waitFor();
   for (const name of ['Clore le scrutin du point 1', 'Proclamer le résultat du point 1', 'Lever la séance'])
     await send(president, name);
   await president.goto(base);

@@ -6,6 +6,30 @@ const longestPressMs = 1_000;
 export function keepClicks(): void {
   waitForRelease();
   replaceChangedButtons();
+  dropOvertakenAnswer();
+}
+
+/** When a form is sent while the answer to the previous one is being read, Turbo still draws that answer, which cancels the new form. */
+function dropOvertakenAnswer(): void {
+  let answered: string | undefined;
+  let isOvertaken = false;
+  document.addEventListener('turbo:submit-start', () => {
+    isOvertaken = answered !== undefined;
+  });
+  document.addEventListener('turbo:submit-end', (event) => {
+    const { fetchResponse } = (event as CustomEvent<{ fetchResponse?: { location: URL } }>).detail;
+    answered = fetchResponse?.location.href;
+    isOvertaken = false;
+  });
+  // A link that is followed meanwhile is the reader's choice.
+  document.addEventListener('turbo:click', () => {
+    isOvertaken = false;
+  });
+  document.addEventListener('turbo:before-visit', (event) => {
+    if (isOvertaken && (event as CustomEvent<{ url: string }>).detail.url === answered)
+      event.preventDefault();
+    answered = undefined;
+  });
 }
 
 /** A browser fires no click when the button moves or goes between the press and the release. */
