@@ -16,6 +16,7 @@ export function startLists(): void {
   startPanel();
   startSelection();
   applyFormsAtOnce();
+  skipUnchangedLanguage();
   document.addEventListener('turbo:click', followOwnLink, true);
   document.addEventListener('turbo:before-fetch-request', (event) => {
     const { url, fetchOptions } = (event as CustomEvent<FetchDetail>).detail;
@@ -33,6 +34,15 @@ export function startLists(): void {
   addEventListener('resize', fitRows);
   document.addEventListener('focusin', showFocused);
   fitRows();
+}
+
+/** Turbo sets `lang` on the root at each visit, and Chromium then restyles every element, even for the same value. */
+function skipUnchangedLanguage(): void {
+  const root = document.documentElement;
+  const setAttribute = root.setAttribute.bind(root);
+  root.setAttribute = (name, value) => {
+    if (name !== 'lang' || value !== root.lang) setAttribute(name, value);
+  };
 }
 
 /** A browser leaves a link where it is if some of it shows, even when the rest is cut off or under the frozen column. */
@@ -124,8 +134,10 @@ function redraw(current: HTMLElement, fresh: HTMLElement): void {
   morphChildren(main, freshMain, {
     ignoreActiveValue: focused?.matches('[type=search], [type=text]') ?? false,
     callbacks: {
-      beforeNodeMorphed: (node) =>
-        node !== editor && !node.matches?.('.menu-search, .menu-options:has([hidden])'),
+      beforeNodeMorphed: (node, freshNode) =>
+        node !== editor &&
+        !node.matches?.('.menu-search, .menu-options:has([hidden])') &&
+        !isUnchanged(node, freshNode),
     },
   });
   main.removeEventListener('turbo:before-morph-attribute', keepOpen);
@@ -135,6 +147,16 @@ function redraw(current: HTMLElement, fresh: HTMLElement): void {
   showAddress(main.querySelector<HTMLElement>('.list')?.dataset['address']);
   placeEditor();
   if (focused?.isConnected === false) main.querySelector<HTMLElement>('#list-add > summary')?.focus();
+}
+
+/** Most of a toolbar is the same after a filter or a sort, and Turbo sends an event for each attribute that it compares. */
+function isUnchanged(node: Partial<Element>, fresh: Node | undefined): boolean {
+  if (!(node instanceof Element) || !fresh || !node.isEqualNode(fresh)) return false;
+  return [node, ...node.querySelectorAll('input, select, textarea')].every((one) =>
+    one instanceof HTMLInputElement
+      ? one.checked === one.defaultChecked && one.value === one.defaultValue
+      : !one.matches('select, textarea'),
+  );
 }
 
 function clearFault(form: Element): void {
@@ -153,5 +175,7 @@ function showAddress(address: string | undefined): void {
 /** Tells the style sheet where the rows start, so that they end with the window. */
 function fitRows(): void {
   const top = document.querySelector('.list-toolbar')?.getBoundingClientRect().bottom;
-  if (top !== undefined) document.body.style.setProperty('--list-top', `${Math.round(top + scrollY)}px`);
+  if (top === undefined) return;
+  for (const rows of document.querySelectorAll<HTMLElement>('.list-rows .table-scroll, .grid-frame'))
+    rows.style.setProperty('--list-top', `${Math.round(top + scrollY)}px`);
 }

@@ -74,6 +74,8 @@ function drawNotice(): void {
   const onPage = document.getElementById(notice.id);
   // A page from Turbo's cache may hold a copy.
   if (onPage !== notice || shown.size === 0) onPage?.remove();
+  if (isShownAsLost()) document.documentElement.dataset['connection'] = 'lost';
+  else delete document.documentElement.dataset['connection'];
   if (shown.size === 0) return;
   const lang = document.documentElement.lang === 'en' ? 'en' : 'fr';
   const text = [...shown].map((name) => words[name][lang]).join(' ');

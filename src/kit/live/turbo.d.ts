@@ -13,7 +13,7 @@ declare module '@hotwired/turbo' {
     fresh: Element,
     options: {
       ignoreActiveValue: boolean;
-      callbacks: { beforeNodeMorphed(node: Partial<Element>): boolean };
+      callbacks: { beforeNodeMorphed(node: Partial<Element>, fresh?: Node): boolean };
     },
   ): void;
 }

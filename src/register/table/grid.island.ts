@@ -77,7 +77,10 @@ const settings: GridOptions<SheetRow> = {
   defaultColDef: { cellDataType: false },
   rowHeight: 32,
   headerHeight: 32,
+  rowBuffer: 5,
   animateRows: false,
+  // It would restyle every cell twice at each sort.
+  suppressColumnMoveAnimation: true,
   ensureDomOrder: true,
   suppressDragLeaveHidesColumns: true,
   suppressMultiSort: true,
@@ -146,7 +149,7 @@ class ActorGrid {
     const add = page.canAddRows ? [button(words.addRow, () => this.#addRow())] : [];
     const bar = element('div', { className: 'grid-bar' }, ...add, this.#status, this.#undo);
     this.#frame.append(this.#box, this.#faults, bar);
-    this.say(words.hint);
+    this.#sayHint();
     this.#takeUndo();
     const columnDefs = [
       this.#ticks.definition(words),
@@ -295,12 +298,13 @@ class ActorGrid {
       if (hasUndo || /[?&](?:modification|fait)=/.test(location.search)) this.sheet.readAgain();
     } else {
       api.stopEditing(true);
+      // Before the new rows come, which the scroll would lay out half drawn.
+      if (!isSameView && this.sheet.rows.length > 0) api.ensureIndexVisible(0);
       this.sheet.reset(page, foldedGroups());
       this.#ticks.setAll(false);
       this.#range?.clear();
-      this.say(this.words.hint);
+      this.#sayHint();
       this.changed(this.sheet.rows);
-      if (!isSameView && this.sheet.rows.length > 0) api.ensureIndexVisible(0);
     }
     if (JSON.stringify(page.columns) !== JSON.stringify(before.columns)) this.#drawColumns();
     else if (!isSameView) this.#headings.showSort();
@@ -359,9 +363,17 @@ class ActorGrid {
     );
   }
 
-  /** The grid reads the rows' classes again only when it is given the rows. */
+  /** The grid reads a row's classes again only when it is given the row, and then draws all its cells. */
   #markRows(): void {
-    for (const node of this.#api.getRenderedNodes()) if (node.data) node.updateData(node.data);
+    const key = openKey();
+    const marked = new Set(
+      [...this.#box.querySelectorAll('.grid-open, .grid-ticked')].map((row) => row.getAttribute('row-index')),
+    );
+    for (const node of this.#api.getRenderedNodes()) {
+      const { data, rowIndex } = node;
+      if (data && (marked.has(String(rowIndex)) || data.saved?.key === key || this.#ticks.has(data)))
+        node.updateData(data);
+    }
   }
 
   #drawTicks(): void {
@@ -396,6 +408,11 @@ class ActorGrid {
   say(message: string, canUndo = false): void {
     this.#status.textContent = message;
     this.#undo.hidden = !canUndo;
+  }
+
+  /** It is about the mouse, and would take three lines of a phone. */
+  #sayHint(): void {
+    this.say(innerWidth >= 768 ? this.words.hint : '');
   }
 
   changed(rows: readonly SheetRow[]): void {
