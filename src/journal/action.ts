@@ -97,11 +97,13 @@ export async function runForEach<Row, Refusal>(
   ctx: Ctx,
   rows: readonly Row[],
   action: (ctx: Ctx, row: Row) => Promise<Result<unknown, Refusal>>,
+  { isLong }: Pick<Action<unknown, Refusal, never>, 'isLong'> = {},
 ): Promise<EachResult<Row, Refusal>> {
   if (rows.length === 0) return ok(0);
   const refusals: { row: Row; refusal: Refusal }[] = [];
   try {
-    return await recordAsOne(ctx, async (joined) => {
+    return await recordAsOne(ctx, async (joined, tx) => {
+      if (isLong) await shareConnection(tx);
       for (const row of rows) {
         const done = await action(joined, row);
         if (!done.ok) refusals.push(...done.refusals.map((refusal) => ({ row, refusal })));

@@ -6,3 +6,11 @@ export {
   juryWords as sharedJuryWords,
   readInvitees,
 } from './panels/invitations.component.tsx';
+export {
+  criterionColumns,
+  numberColumn,
+  rankingDefinition,
+  scoreColumns,
+} from './ranking/columns.component.tsx';
+export { ReviewFacts, scoreText } from './ranking/reviews.component.tsx';
+export { gridValues, reasonQuestion, ScoringGrid, scoreQuestion } from './scoring/grid.component.tsx';

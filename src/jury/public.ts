@@ -32,18 +32,21 @@ export type { Invited, PastedAddresses } from './panels/addresses.rules.ts';
 export { ownApplicant } from './panels/interest.queries.ts';
 export { lockJury } from './panels/queries.ts';
 export { type Ranking, rankingOf } from './ranking/queries.ts';
-export type { RankedApplication } from './ranking/ranking.rules.ts';
+export {
+  hundredths,
+  type Placing,
+  type RankedApplication,
+  rankScored,
+  type Scored,
+} from './ranking/ranking.rules.ts';
 export {
   type CountedReview,
   type DossierFigures,
-  type DossierResult,
   type JuryResults,
   juryResults,
   meanOf,
   resultsJson,
   resultsTable,
-  reviewScore,
-  sharedRanks,
 } from './ranking/results.rules.ts';
 export { reviewLines } from './reviews/queries.ts';
 export {
@@ -52,18 +55,16 @@ export {
   type ReviewLine,
   type ReviewState,
   readReview,
-  reasonMost,
   reviewState,
   type SentLine,
   saysTheSame,
-  scoreField,
   wholeKey,
 } from './reviews/review-form.rules.ts';
 export {
   keptScore,
+  type NamedCriterion,
   pointsOf,
   type ScoreScale,
-  scoreChoices,
   scoresOf,
   shareOf,
   type WeighedCriterion,

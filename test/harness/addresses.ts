@@ -68,6 +68,8 @@ function wordOf(
   if (name === 'number') return '1';
   if (name === 'key') return before === 'chiffres' ? 'emplois' : 'directeur';
   if (name === 'page') return 'criteres';
+  if (name === 'list') return `seance-${session}`;
+  if (name === 'step') return 'decision';
   if (name === 'token') return 'jeton-que-personne-n-a-recu';
   if (before === 'experts') return exampleId('person/expert-2');
   if (before === 'candidature') return exampleId(`candidature/${owner}`);

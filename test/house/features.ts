@@ -199,6 +199,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'past',
     'corrections',
     'rehearsal',
+    'selection',
     'overview',
     'api',
     'example',

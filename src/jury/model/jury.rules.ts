@@ -1,11 +1,10 @@
 import { type Pair, pairKey } from '../assignment/cover.rules.ts';
 import type { Ground } from '../conflicts/find-conflicts.rules.ts';
-import type { ScoreScale, WeighedCriterion } from '../reviews/scale.rules.ts';
+import type { NamedCriterion, ScoreScale } from '../reviews/scale.rules.ts';
 import type { SavedLine } from '../reviews/store.rules.ts';
 import type { JuryApplication, JuryCall } from './call.rules.ts';
 
-export interface Criterion extends WeighedCriterion {
-  readonly name: string;
+export interface Criterion extends NamedCriterion {
   readonly guidance: string;
   /** Kept so that its key is never reused, and its scores count again if its name comes back. */
   readonly isRemoved: boolean;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { formOf } from '#kit/http/form.ts';
-import { readSettings, type Settings } from './settings.rules.ts';
+import { criterionRows, readSettings, type Settings } from './settings.rules.ts';
 
 /** Each row is `name:weight`. */
 function read(rows: readonly string[], before: Settings | null = null) {
@@ -46,4 +46,10 @@ test('scores follow a criterion that is renamed, moved or restored, and never pa
   assert.equal(keys(saved(['A:1', 'B:4'], without)), 'C1 A 1, C2 B 4');
   assert.equal(read([':1', ':2'], first).ok, false);
   assert.equal(read([], first).ok, false);
+});
+
+test('a jury keeps forty criteria, and its form offers rows for more', () => {
+  const settings = saved(Array.from({ length: 40 }, (_, rank) => `Critère ${rank + 1}`));
+  assert.partialDeepStrictEqual(settings.grid.criteria.at(-1), { key: 'C40', name: 'Critère 40' });
+  assert.deepEqual([criterionRows(null), criterionRows(settings)], [30, 70]);
 });

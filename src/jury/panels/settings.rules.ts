@@ -10,9 +10,17 @@ export interface TypedCriterion extends Pick<Criterion, 'name' | 'weight' | 'gui
   readonly row: number;
 }
 
+/** As many as a label's call may have. */
+const criteriaMax = 200;
+
+/** How many rows the form offers: thirty more than the jury has. */
+export function criterionRows(before: Settings | null): number {
+  return Math.min(criteriaMax, (before ? criteriaOf(before).length : 0) + 30);
+}
+
 /** Reads the criteria, the scale and who reads what. `before` is null for a new jury. */
 export function readSettings(read: FormReader<string>, before: Settings | null): Settings {
-  const rows = read.rows('criterion', 1).filter((row, rank, all) => {
+  const rows = read.rows('criterion', 1, criteriaMax).filter((row, rank, all) => {
     // Emptying its name removes a criterion that exists.
     const isSaved = rowIndex(row) < (before ? criteriaOf(before).length : 0);
     return !isSaved || read.has(`${row}name`) || (rank === 0 && !all.some((one) => read.has(`${one}name`)));

@@ -3,7 +3,6 @@ import { addressIn } from '#kit/base/i18n.ts';
 import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { among, rowsAsJson } from '#kit/db/parameters.ts';
 import { addMessages } from '#people/writes.ts';
 import { jurorPath } from '../model/call.rules.ts';
 import {
@@ -13,8 +12,10 @@ import {
   type JurorAssignment,
   type Jury,
   keyOf,
+  pairOf,
   tasksByJuror,
 } from '../model/jury.rules.ts';
+import { addAssignments, closeAssignments } from '../reviews/pairs.writes.ts';
 import { type IssuedLink, jurorMail, linkDays, type MailKind } from './mail.rules.ts';
 import { type PlanMode, planOf } from './plan.rules.ts';
 
@@ -80,14 +81,13 @@ export async function updateAssignments(
     const fresh = { id: newId(at), jurorId, applicationId, byHand: false, givenAt: null, lines: [] };
     return { ...(known.get(keyOf(fresh)) ?? fresh), endedAt: null };
   });
-  if (plan.endedIds.length > 0)
-    await sql`update jury.assignment set ended_at = ${at} where ${among('id', plan.endedIds)}`.execute(tx);
-  if (added.length > 0)
-    await sql`insert into jury.assignment (id, juror_id, application_id, by_hand, at)
-      select id, "jurorId", "applicationId", false, ${at}::timestamptz
-      from jsonb_to_recordset(${rowsAsJson(added.map(({ lines: _, ...row }) => row))}::jsonb)
-        as added (id uuid, "jurorId" uuid, "applicationId" uuid)
-      on conflict on constraint assignment_once do update set ended_at = null`.execute(tx);
+  await closeAssignments(tx, 'jury', plan.endedIds, at);
+  await addAssignments(
+    tx,
+    'jury',
+    added.map((one) => ({ ...pairOf(one), id: one.id, by_hand: false })),
+    at,
+  );
   const ended = new Set(plan.endedIds);
   for (const one of added) known.set(keyOf(one), one);
   const assignments = [...known.values()].map((one) => (ended.has(one.id) ? { ...one, endedAt: at } : one));

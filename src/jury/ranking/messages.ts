@@ -2,10 +2,10 @@ import { counted } from '#kit/base/grammar.ts';
 
 export const rankingWords = {
   definition: {
-    fr: (min: number, max: number) =>
-      `Notes de ${min} à ${max}. La note d’un juré est la moyenne pondérée des critères qu’il a notés : « Sans objet » ne compte pas. La moyenne d’un dossier est celle de ses jurés, à deux décimales. Les ex æquo ont le même rang.`,
-    en: (min: number, max: number) =>
-      `Scores run from ${min} to ${max}. A juror’s score is the weighted mean of the criteria they scored, leaving out “Not applicable”. An application’s mean is that of its jurors, to two decimals. Ties share a rank.`,
+    fr: (min: number, max: number, abstention: string) =>
+      `Notes de ${min} à ${max}. La note d’un juré est la moyenne pondérée des critères qu’il a notés : « ${abstention} » ne compte pas. La moyenne d’un dossier est celle de ses jurés, à deux décimales. Les ex æquo ont le même rang.`,
+    en: (min: number, max: number, abstention: string) =>
+      `Scores run from ${min} to ${max}. A juror’s score is the weighted mean of the criteria they scored, leaving out “${abstention}”. An application’s mean is that of its jurors, to two decimals. Ties share a rank.`,
   },
   provisional: {
     fr: 'Classement provisoire : la notation est ouverte.',
@@ -43,6 +43,10 @@ export const rankingWords = {
   highest: { fr: 'Note la plus haute', en: 'Highest score' },
   comments: { fr: 'Commentaires', en: 'Comments' },
   score: { fr: 'Note', en: 'Score' },
+  scoreOutOf: {
+    fr: (score: string, max: string) => `${score} sur ${max}`,
+    en: (score: string, max: string) => `${score} out of ${max}`,
+  },
   calibrate: { fr: 'Compenser la sévérité des jurés', en: 'Correct for jurors’ severity' },
   uncalibrate: { fr: 'Masquer les notes corrigées', en: 'Hide the corrected scores' },
   calibrated: { fr: 'Moyenne corrigée', en: 'Corrected mean' },

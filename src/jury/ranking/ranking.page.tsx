@@ -1,7 +1,6 @@
-import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
+import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { List, ListColumn } from '#kit/lists/list.ts';
+import type { List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -10,96 +9,12 @@ import { criteriaOf, type Jury, jurorName } from '../model/jury.rules.ts';
 import { juryFrame } from '../panels/access.page.ts';
 import { juryWords } from '../panels/messages.ts';
 import { wholeKey } from '../reviews/review-form.rules.ts';
+import { criterionColumns, numberColumn, rankingDefinition, scoreColumns } from './columns.component.tsx';
 import { rankingWords } from './messages.ts';
-import {
-  type Calibrated,
-  calibrated,
-  hundredths,
-  type RankedApplication,
-  rank,
-  type Summary,
-} from './ranking.rules.ts';
-import { ApplicationReviews, scoreText } from './reviews.component.tsx';
-
-type Column = ListColumn<RankedApplication>;
+import { type Calibrated, calibrated, type RankedApplication, rank } from './ranking.rules.ts';
+import { ApplicationReviews } from './reviews.component.tsx';
 
 const isCalibrated = ({ url }: Visit): boolean => url.searchParams.get('calage') === 'oui';
-
-function spreadOf(summary: Summary | undefined): number | null {
-  const { lowest = null, highest = null } = summary ?? {};
-  return lowest === null || highest === null ? null : hundredths(highest - lowest);
-}
-
-function Range({ lang, summary }: { readonly lang: Lang; readonly summary: Summary | undefined }) {
-  if (!summary || !spreadOf(summary)) return null;
-  const range = rankingWords.range[lang](scoreText(summary.lowest, lang), scoreText(summary.highest, lang));
-  return <small class="jury-range"> ({range})</small>;
-}
-
-function number(
-  id: string,
-  head: string,
-  value: (row: RankedApplication) => number | null,
-): Column & { type: 'number' } {
-  return { id, head, type: 'number', value };
-}
-
-function scoreColumns(lang: Lang): Column[] {
-  const w = inLang(rankingWords, lang);
-  return [
-    {
-      ...number('rang', w.rank, (row) => row.rank),
-      cell: (row) => (
-        <>
-          {row.rank ?? '–'}
-          {row.isTied && <small class="jury-range"> {w.tied}</small>}
-        </>
-      ),
-    },
-    {
-      ...number('moyenne', w.mean, (row) => row.mean),
-      cell: (row) => <strong>{scoreText(row.mean, lang)}</strong>,
-    },
-    {
-      ...number('avis', w.reviews, (row) => row.reviews.length),
-      cell: (row) => w.outOf(row.reviews.length, row.assigned),
-    },
-    { ...number('jures', w.assigned, (row) => row.assigned), exportOnly: true },
-    {
-      ...number('ecart', w.spread, spreadOf),
-      cell: (row) => (
-        <>
-          {scoreText(spreadOf(row), lang)}
-          <Range lang={lang} summary={row} />
-        </>
-      ),
-    },
-    { ...number('basse', w.lowest, (row) => row.lowest), exportOnly: true },
-    { ...number('haute', w.highest, (row) => row.highest), exportOnly: true },
-  ];
-}
-
-function criterionColumns(lang: Lang, { panel }: Jury): Column[] {
-  const w = inLang(rankingWords, lang);
-  return criteriaOf(panel).flatMap(({ key, name, weight }): Column[] => {
-    const [id, head] = [key.toLowerCase(), w.weighted(name, formatNumber(weight, lang))];
-    return [
-      {
-        ...number(id, head, (row) => row.criteria.get(key)?.mean ?? null),
-        cell: (row) => (
-          <>
-            {scoreText(row.criteria.get(key)?.mean ?? null, lang)}
-            <Range lang={lang} summary={row.criteria.get(key)} />
-          </>
-        ),
-      },
-      {
-        ...number(`ecart_${id}`, w.spreadOf(name), (row) => spreadOf(row.criteria.get(key))),
-        exportOnly: true,
-      },
-    ];
-  });
-}
 
 function commentsOf({ jurors, panel }: Jury): (row: RankedApplication) => string | null {
   const names = new Map(jurors.map((one) => [one.id, jurorName(one)]));
@@ -144,14 +59,18 @@ function listOf(visit: Visit, jury: Jury): { list: List<RankedApplication>; corr
       },
       ...scoreColumns(lang),
       corrected !== null &&
-        number('corrigee', w.calibrated, (row) => corrected.scores.get(row.application.id) ?? null),
+        numberColumn<RankedApplication>(
+          'corrigee',
+          w.calibrated,
+          (row) => corrected.scores.get(row.application.id) ?? null,
+        ),
       corrected !== null &&
-        number(
+        numberColumn<RankedApplication>(
           'rang_corrige',
           w.calibratedRank,
           (row) => corrected.ranks.get(row.application.id)?.rank ?? null,
         ),
-      ...criterionColumns(lang, jury),
+      ...criterionColumns(lang, criteriaOf(jury.panel)),
       { id: 'candidat', head: names.applicant, type: 'text', value: (row) => row.application.applicant },
       { id: 'commentaires', head: w.comments, type: 'text', value: commentsOf(jury), exportOnly: true },
     ],
@@ -191,7 +110,7 @@ export async function showRanking(visit: Visit, jury: Jury): Promise<Response> {
           </Notice>
         )}
         {await listView(visit, list)}
-        <p class="muted">{w.definition(panel.grid.scale.min, panel.grid.scale.max)}</p>
+        <p class="muted">{rankingDefinition(visit.lang, panel.grid.scale)}</p>
       </>
     ),
   });

@@ -1,7 +1,8 @@
 import { calibrate } from '../calibration/calibrate.rules.ts';
 import type { JuryApplication } from '../model/call.rules.ts';
 import { criteriaOf, currentAssignments, type JurorAssignment, type Jury } from '../model/jury.rules.ts';
-import { pointsOf, type ScoreScale } from '../reviews/scale.rules.ts';
+import type { ReviewLine } from '../reviews/review-form.rules.ts';
+import { pointsOf, type ScoreScale, type WeighedCriterion } from '../reviews/scale.rules.ts';
 import { type CountedReview, meanOf, reviewScore, sharedRanks } from './results.rules.ts';
 
 /** Scores in points. All three are null when there is none. */
@@ -18,17 +19,26 @@ export interface RankedReview {
   readonly score: number | null;
 }
 
-export interface RankedApplication extends Summary {
-  readonly application: JuryApplication;
+/** An application's figures and its place among the others. */
+export interface Placing extends Summary {
   /** Shared by equal means; null without a score. */
   readonly rank: number | null;
   readonly isTied: boolean;
+  /** By criterion key. */
+  readonly criteria: ReadonlyMap<string, Summary>;
+}
+
+/** An application with the reviews that count. */
+export interface Scored {
+  readonly reviews: readonly Pick<CountedReview, 'scores'>[];
+}
+
+export interface RankedApplication extends Placing {
+  readonly application: JuryApplication;
   /** The reviews that count. */
   readonly reviews: readonly RankedReview[];
   /** How many jurors it is assigned to. */
   readonly assigned: number;
-  /** By criterion key. */
-  readonly criteria: ReadonlyMap<string, Summary>;
 }
 
 /** Means are shown, exported and ranked to two decimals, so that two equal figures never have different ranks. */
@@ -46,7 +56,7 @@ function summaryOf(scores: readonly number[]): Summary {
 }
 
 export function scoresIn(
-  { lines }: Pick<JurorAssignment, 'lines'>,
+  { lines }: { readonly lines: readonly ReviewLine[] },
   scale: ScoreScale,
 ): CountedReview['scores'] {
   return Object.fromEntries(
@@ -54,7 +64,28 @@ export function scoresIn(
   );
 }
 
-/** Every application, the best first, then those without a score. Equals stay in the order of filing. */
+/** The ranking of every kind of call: the best first, then those without a score. Equals keep their order. */
+export function rankScored<Row extends Scored>(
+  rows: readonly Row[],
+  criteria: readonly WeighedCriterion[],
+): (Row & Placing)[] {
+  const summed = rows.map((row) => ({
+    ...row,
+    ...summaryOf(row.reviews.flatMap((one) => reviewScore(one.scores, criteria) ?? [])),
+    criteria: new Map(
+      criteria.map(({ key }) => [key, summaryOf(row.reviews.flatMap((one) => one.scores[key] ?? []))]),
+    ),
+  }));
+  const ranks = sharedRanks(new Map(summed.map((one, index) => [String(index), one.mean])));
+  return summed
+    .map((row, index) => {
+      const place = ranks.get(String(index));
+      return { ...row, rank: place?.rank ?? null, isTied: (place?.equals ?? 0) > 1 };
+    })
+    .sort((a, b) => (a.rank ?? rows.length + 1) - (b.rank ?? rows.length + 1));
+}
+
+/** Every application of a jury. Equals stay in the order of filing. */
 export function rank(jury: Jury): RankedApplication[] {
   const criteria = criteriaOf(jury.panel);
   const byApplication = Map.groupBy(currentAssignments(jury), (one) => one.applicationId);
@@ -66,23 +97,9 @@ export function rank(jury: Jury): RankedApplication[] {
         const scores = scoresIn(assignment, jury.panel.grid.scale);
         return { assignment, scores, score: reviewScore(scores, criteria) };
       });
-    return {
-      ...summaryOf(reviews.flatMap((one) => one.score ?? [])),
-      application,
-      reviews,
-      assigned: assignments.length,
-      criteria: new Map(
-        criteria.map(({ key }) => [key, summaryOf(reviews.flatMap((one) => one.scores[key] ?? []))]),
-      ),
-    };
+    return { application, reviews, assigned: assignments.length };
   });
-  const ranks = sharedRanks(new Map(rows.map((one) => [one.application.id, one.mean])));
-  return rows
-    .map((row) => {
-      const place = ranks.get(row.application.id);
-      return { ...row, rank: place?.rank ?? null, isTied: (place?.equals ?? 0) > 1 };
-    })
-    .sort((a, b) => (a.rank ?? rows.length + 1) - (b.rank ?? rows.length + 1));
+  return rankScored(rows, criteria);
 }
 
 export interface Calibrated {

@@ -3,16 +3,10 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import {
-  criteriaOf,
-  currentAssignments,
-  type JurorAssignment,
-  type Jury,
-  jurorName,
-  type Panel,
-} from '../model/jury.rules.ts';
+import { criteriaOf, currentAssignments, type Jury, jurorName } from '../model/jury.rules.ts';
 import { juryWords, taskStateNames } from '../panels/messages.ts';
-import { wholeKey } from '../reviews/review-form.rules.ts';
+import { type ReviewLine, wholeKey } from '../reviews/review-form.rules.ts';
+import type { NamedCriterion, ScoreScale } from '../reviews/scale.rules.ts';
 import { rankingWords } from './messages.ts';
 import { hundredths, scoresIn } from './ranking.rules.ts';
 import { reviewScore } from './results.rules.ts';
@@ -23,28 +17,39 @@ export function scoreText(score: number | null, lang: Lang): string {
 
 interface ReviewProps {
   readonly lang: Lang;
-  readonly panel: Panel;
-  readonly assignment: JurorAssignment;
+  readonly criteria: readonly NamedCriterion[];
+  readonly scale: ScoreScale;
+  readonly lines: readonly ReviewLine[];
+  /** The call's own words for an abstention. */
+  readonly abstention?: string;
+  /** Only some of the review's lines: the other criteria and the overall score are left out. */
+  readonly isExcerpt?: boolean;
 }
 
 /** One review, to read. */
-export function ReviewFacts({ lang, panel, assignment }: ReviewProps): VNode {
-  const [criteria, scores] = [criteriaOf(panel), scoresIn(assignment, panel.grid.scale)];
-  const lineOf = (key: string) => assignment.lines.find((one) => one.criterion === key);
+export function ReviewFacts({ lang, criteria, scale, lines, abstention, isExcerpt }: ReviewProps): VNode {
+  const scores = scoresIn({ lines }, scale);
+  const lineOf = (key: string) => lines.find((one) => one.criterion === key);
   const comment = lineOf(wholeKey)?.reason;
+  const outOf = (score: number | null): string =>
+    score === null ? '–' : rankingWords.scoreOutOf[lang](scoreText(score, lang), scoreText(scale.max, lang));
   return (
     <dl class="facts">
-      <Fact term={rankingWords.score[lang]}>
-        <strong>{scoreText(hundredths(reviewScore(scores, criteria)), lang)}</strong> / {panel.grid.scale.max}
-      </Fact>
-      {criteria.map(({ key, name }) => (
-        <Fact key={key} term={name}>
-          {lineOf(key)?.stance === 'none'
-            ? juryWords.notApplicable[lang]
-            : scoreText(scores[key] ?? null, lang)}
-          {lineOf(key)?.reason && <TypedText text={lineOf(key)?.reason ?? ''} />}
+      {!isExcerpt && (
+        <Fact term={rankingWords.score[lang]}>
+          <strong>{outOf(hundredths(reviewScore(scores, criteria)))}</strong>
         </Fact>
-      ))}
+      )}
+      {criteria
+        .filter(({ key }) => !isExcerpt || lineOf(key))
+        .map(({ key, name }) => (
+          <Fact key={key} term={name}>
+            {lineOf(key)?.stance === 'none'
+              ? (abstention ?? juryWords.notApplicable[lang])
+              : outOf(scores[key] ?? null)}
+            {lineOf(key)?.reason && <TypedText text={lineOf(key)?.reason ?? ''} />}
+          </Fact>
+        ))}
       {comment && (
         <Fact term={rankingWords.comments[lang]}>
           <TypedText text={comment} />
@@ -74,7 +79,12 @@ export function ApplicationReviews({ lang, jury, applicationId }: Props): VNode 
             <article key={assignment.id} class="stack" data-gap="small">
               <h3>{jurorName(juror)}</h3>
               {assignment.givenAt ? (
-                <ReviewFacts lang={lang} panel={jury.panel} assignment={assignment} />
+                <ReviewFacts
+                  lang={lang}
+                  criteria={criteriaOf(jury.panel)}
+                  scale={jury.panel.grid.scale}
+                  lines={assignment.lines}
+                />
               ) : (
                 <p class="muted">{assignment.lines.length > 0 ? states.started : states.to_score}</p>
               )}

@@ -47,6 +47,10 @@ export interface WeighedCriterion {
   readonly weight: number;
 }
 
+export interface NamedCriterion extends WeighedCriterion {
+  readonly name: string;
+}
+
 function tidy(points: number): number {
   return Math.round(points * 1e6) / 1e6 + 0;
 }

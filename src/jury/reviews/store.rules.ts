@@ -1,7 +1,38 @@
+import type { Pair } from '../assignment/cover.rules.ts';
+import type { Ground } from '../conflicts/find-conflicts.rules.ts';
 import { type ReviewLine, type SentLine, saysTheSame } from './review-form.rules.ts';
 
-/** The schema of a `review` and a `review_revision` table. The label's rows were sealed in its own. */
+/** The schema of the tables `assignment`, `conflict`, `review` and `review_revision`. The label's rows were sealed in its own. */
 export type ReviewStore = 'jury' | 'label';
+
+/** Null for what Totem found by itself. */
+interface Author {
+  readonly person_id: string | null;
+  readonly mandate_id: string | null;
+}
+
+/** A pair, with the other columns that each store has. */
+export interface NewConflict {
+  readonly jury: Pair & { readonly origin: 'declared' | 'imposed'; readonly reason: string };
+  readonly label: Pair &
+    Author & {
+      readonly id: string;
+      readonly origin: 'declared_by_expert' | 'declared_by_candidate' | 'computed' | 'imposed';
+      readonly ground: Ground;
+      readonly reason: string;
+    };
+}
+
+export interface NewAssignment {
+  readonly jury: Pair & { readonly id?: string; readonly by_hand: boolean };
+  readonly label: Pair &
+    Author & {
+      readonly session_id: string;
+      readonly why_fr: string;
+      readonly why_en: string;
+      readonly seed: number | null;
+    };
+}
 
 /** A line as it is saved. */
 export interface SavedLine extends ReviewLine {

@@ -1,7 +1,6 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { isEmail } from '#kit/base/email.ts';
-import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
@@ -18,6 +17,7 @@ import { readEmployer } from '../panels/employer.rules.ts';
 import { linkDays } from '../panels/mail.rules.ts';
 import { lockJury, readJury } from '../panels/queries.ts';
 import { mailJurors, updateAssignments } from '../panels/writes.ts';
+import { recordConflicts } from '../reviews/pairs.writes.ts';
 import { readReview } from '../reviews/review-form.rules.ts';
 import { reviewChanges } from '../reviews/store.rules.ts';
 import { saveReviewLines } from '../reviews/writes.ts';
@@ -122,10 +122,8 @@ export async function declareConflict(
     const at = context.ctx.now();
     if (own.conflicts.some((one) => one.applicationId === applicationId && one.origin !== 'computed'))
       return refuse({ field: null, code: 'ALREADY_DONE' });
-    await sql`insert into jury.conflict (id, juror_id, application_id, origin, reason, at)
-      values (${newId(at)}, ${seat.jurorId}, ${applicationId}, 'declared', ${reason.value}, ${at})`.execute(
-      tx,
-    );
+    const pair = { expert: seat.jurorId, dossier: applicationId };
+    await recordConflicts(tx, 'jury', [{ ...pair, origin: 'declared', reason: reason.value }], at);
     return reassign(tx, context, seat);
   });
 }

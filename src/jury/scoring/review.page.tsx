@@ -21,9 +21,9 @@ import {
 } from '../model/jury.rules.ts';
 import { juryWords } from '../panels/messages.ts';
 import { ReviewFacts } from '../ranking/reviews.component.tsx';
-import { reasonMost, scoreField, wholeKey } from '../reviews/review-form.rules.ts';
-import { scoreChoices } from '../reviews/scale.rules.ts';
+import { wholeKey } from '../reviews/review-form.rules.ts';
 import { declareConflict, saveScores, scaleField } from './actions.ts';
+import { gridValues, reasonQuestion, ScoringGrid, scoreQuestion } from './grid.component.tsx';
 import { doneNotice, type JurorDesk, jurorDesk, Progress, personalHeaders } from './juror.page.tsx';
 import { scoringRefusals, scoringWords } from './messages.ts';
 
@@ -43,33 +43,25 @@ function reviewFile({ params }: Visit, desk: JurorDesk): ReviewFile {
   return { desk, assignment, task, path: `${desk.path}/${assignment.applicationId}` };
 }
 
-/** Above this, a list is easier to use than one button for each score. */
-const buttonsMax = 22;
-
 function gridQuestions(lang: Lang, panel: Panel): Question[] {
   const w = inLang(scoringWords, lang);
   const criteria = criteriaOf(panel);
-  const choices = scoreChoices(panel.grid.scale, lang, juryWords.notApplicable[lang]);
   const isWeighted = new Set(criteria.map((one) => one.weight)).size > 1;
-  const comment = { kind: 'long', optional: true, maxlength: reasonMost } as const;
+  const abstention = juryWords.notApplicable[lang];
   return [
-    ...criteria.map(({ key, name, weight, guidance }): Question => {
+    ...criteria.map(({ key, name, weight, guidance }) => {
       const hint = [guidance, isWeighted && w.weight(formatNumber(weight, lang))].filter(Boolean).join(' ');
-      const kind = choices.length > buttonsMax ? 'choice' : 'radio';
-      return { kind, name: `score-${key}`, label: name, hint, choices };
+      return scoreQuestion(lang, key, panel.grid.scale, { label: name, hint, abstention });
     }),
-    { ...comment, name: `reason-${wholeKey}`, label: w.comment, lines: 3 },
+    reasonQuestion(wholeKey, { label: w.comment, lines: 3, optional: true }),
     {
       kind: 'group',
       name: 'reasons',
       label: w.perCriterion,
       folded: true,
-      questions: criteria.map(({ key, name }) => ({
-        ...comment,
-        name: `reason-${key}`,
-        label: w.commentOn(name),
-        lines: 2,
-      })),
+      questions: criteria.map(({ key, name }) =>
+        reasonQuestion(key, { label: w.commentOn(name), lines: 2, optional: true }),
+      ),
     },
   ];
 }
@@ -92,15 +84,11 @@ function reviewForms(load: (visit: Visit) => Promise<ReviewFile>): ReviewForms {
         `version-${key}`,
         String(lines.find((one) => one.criterion === key)?.version ?? 0),
       ]);
-      const values = lines.flatMap((line) => [
-        [`score-${line.criterion}`, scoreField(line, jury.panel.grid.scale)],
-        [`reason-${line.criterion}`, line.reason],
-      ]);
       return {
         path,
         hidden: { act: 'score', scale: scaleField(jury), ...Object.fromEntries(versions) },
         questions: gridQuestions(lang, jury.panel),
-        values: Object.fromEntries(values),
+        values: gridValues(lines, jury.panel.grid.scale),
         button: [
           { label: scoringWords.saveAndNext[lang], name: 'after', value: 'next' },
           { label: juryWords.save[lang], name: 'after', value: 'stay', kind: 'secondary' },
@@ -162,30 +150,29 @@ async function drawReview(visit: Visit, file: ReviewFile, forms: ReviewForms): P
     heading: { kicker: desk.call.title[lang], lead: applicant },
     notice: noticeOf(visit, file),
     body: (
-      <div class="jury-review">
-        <div class="stack">
-          <Progress visit={visit} tasks={desk.tasks} />
-          <a class="button jury-to-grid" data-kind="secondary" href="#notes">
-            {w.toGrid}
-          </a>
-          {await desk.kind.show(visit, id, (fileId) => `${file.path}/pieces/${fileId}`)}
-        </div>
-        <section class="review-side jury-grid" aria-labelledby="notes">
-          <h2 id="notes">{w.grid}</h2>
-          {ended && !hasRefusedForm(visit) ? (
-            <>
-              <Notice kind="info" text={ended} />
-              <ReviewFacts lang={lang} panel={panel} assignment={assignment} />
-            </>
-          ) : (
-            <>
-              <p class="field-hint">{w.gridHint(panel.grid.scale.min, panel.grid.scale.max)}</p>
-              <forms.grid.Form visit={visit} thing={file} />
-            </>
-          )}
-          <forms.conflict.Form visit={visit} thing={file} />
-        </section>
-      </div>
+      <ScoringGrid
+        lang={lang}
+        progress={<Progress visit={visit} tasks={desk.tasks} />}
+        application={await desk.kind.show(visit, id, (fileId) => `${file.path}/pieces/${fileId}`)}
+      >
+        {ended && !hasRefusedForm(visit) ? (
+          <>
+            <Notice kind="info" text={ended} />
+            <ReviewFacts
+              lang={lang}
+              criteria={criteriaOf(panel)}
+              scale={panel.grid.scale}
+              lines={assignment.lines}
+            />
+          </>
+        ) : (
+          <>
+            <p class="field-hint">{w.gridHint(panel.grid.scale.min, panel.grid.scale.max)}</p>
+            <forms.grid.Form visit={visit} thing={file} />
+          </>
+        )}
+        <forms.conflict.Form visit={visit} thing={file} />
+      </ScoringGrid>
     ),
   });
 }

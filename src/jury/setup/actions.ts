@@ -26,6 +26,7 @@ import type { PlanMode } from '../panels/plan.rules.ts';
 import { lockJury, readJury } from '../panels/queries.ts';
 import type { Settings } from '../panels/settings.rules.ts';
 import { issueLinks, mailJurors, updateAssignments } from '../panels/writes.ts';
+import { addAssignments, recordConflicts } from '../reviews/pairs.writes.ts';
 
 type Done<T = null> = Promise<Result<T, Objection>>;
 
@@ -234,17 +235,18 @@ export async function changePair(asked: Submission, applicationId: string): Done
       jury.conflicts.some((one) => one.jurorId === juror.id && one.applicationId === applicationId)
     )
       return refuse({ field: 'juror', code: 'IN_CONFLICT' });
-    const pair = sql`juror_id = ${juror.id} and application_id = ${applicationId}`;
-    const statements = {
-      add: sql`insert into jury.assignment (id, juror_id, application_id, by_hand, at)
-        values (${newId(at)}, ${juror.id}, ${applicationId}, true, ${at})
-        on conflict on constraint assignment_once do update set by_hand = true, ended_at = null`,
-      release: sql`update jury.assignment set by_hand = false, ended_at = ${at} where ${pair} and by_hand`,
-      bar: sql`insert into jury.conflict (id, juror_id, application_id, origin, reason, at)
-        values (${newId(at)}, ${juror.id}, ${applicationId}, 'imposed', ${reason.value}, ${at})`,
-      lift: sql`delete from jury.conflict where ${pair}`,
+    const pair = { expert: juror.id, dossier: applicationId };
+    const isPair = sql`juror_id = ${juror.id} and application_id = ${applicationId}`;
+    const changes = {
+      add: () => addAssignments(tx, 'jury', [{ ...pair, by_hand: true }], at),
+      release: () =>
+        sql`update jury.assignment set by_hand = false, ended_at = ${at} where ${isPair} and by_hand`.execute(
+          tx,
+        ),
+      bar: () => recordConflicts(tx, 'jury', [{ ...pair, origin: 'imposed', reason: reason.value }], at),
+      lift: () => sql`delete from jury.conflict where ${isPair}`.execute(tx),
     };
-    await statements[change].execute(tx);
+    await changes[change]();
     await settle(tx, asked, 'complete', jury);
     return ok(null);
   });

@@ -17,7 +17,7 @@ import type { Invited } from '../panels/addresses.rules.ts';
 import { invitedQuery, jurorsQuestion, readInvitees } from '../panels/invitations.component.tsx';
 import type { IssuedLink } from '../panels/mail.rules.ts';
 import { addressRefusals, juryWords, sirenRefusal } from '../panels/messages.ts';
-import { readSettings, type Settings, settingsValues } from '../panels/settings.rules.ts';
+import { criterionRows, readSettings, type Settings, settingsValues } from '../panels/settings.rules.ts';
 import {
   addJurors,
   completeAssignments,
@@ -52,7 +52,7 @@ export function submissionOf(visit: Visit, { call }: Pick<Managed, 'call'>, sent
   return { ...actionContextOf(visit), call, sent };
 }
 
-function settingsQuestions(lang: Lang): Question[] {
+function settingsQuestions(lang: Lang, before: Settings | null): Question[] {
   const w = inLang(setupWords, lang);
   const criterion: Question[] = [
     { kind: 'text', name: 'name', label: w.criterionName },
@@ -64,6 +64,7 @@ function settingsQuestions(lang: Lang): Question[] {
     name: 'criterion',
     label: w.criterion,
     more: w.addCriterion,
+    most: criterionRows(before),
     questions: criterion,
   };
   const lowest = choicesOf({ '0': '0', '1': '1' });
@@ -108,7 +109,7 @@ function checkedSettings(
 
 const setUp: ManagerForm<Invited> = {
   form: (lang) => ({
-    questions: [jurorsQuestion(lang), ...settingsQuestions(lang)],
+    questions: [jurorsQuestion(lang), ...settingsQuestions(lang, null)],
     values: { scaleMin: '0', scaleMax: '5', sharing: 'all', readers: '2' },
     data: { jury: 'settings' },
     button: juryWords.invite[lang],
@@ -129,7 +130,7 @@ const settings: ManagerForm<null> = {
       ...setupWords.effects[lang].map(
         (label, rank): Question => ({ kind: 'note', name: `effect-${rank}`, label }),
       ),
-      ...settingsQuestions(lang),
+      ...settingsQuestions(lang, found(jury).panel),
     ],
     saved: settingsValues(found(jury).panel),
     data: { jury: 'settings' },

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { draftWords } from '#funding/applications/drafts.messages.ts';
+import { exampleId } from '#kit/base/ids.ts';
 import { smallPdf } from '../../../test/browser/walk.ts';
 import { form, openCall, presses } from '../../../test/harness/applying-steps.ts';
 import { fills } from '../../../test/harness/funding-steps.ts';
@@ -12,6 +13,11 @@ import {
   setUp,
   sirenOf,
 } from '../../../test/harness/grant-jury-steps.ts';
+import {
+  assertNoJuryLeak,
+  assertNothingForApplicant,
+  type SecretJury,
+} from '../../../test/harness/jury-leaks.ts';
 import { exported } from '../../../test/harness/list-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
@@ -218,64 +224,58 @@ onEmpty('no juror, applicant or other manager reads what is not theirs', async (
     reason: 'Motif caché',
   });
   await a.score(one, { ...scores('1', '1'), 'reason-whole': 'Avis caché' });
-  const secrets = /Ana Roy|ana@jury|Avis caché|Motif caché|FR76SECRET|RIB_societe/;
 
   const pieces = await sqlOn<{ id: string }>(
     world,
     "select id from evidence.piece order by filename = 'plan.pdf' desc",
   );
-  const status = async (who: Visitor, path: string): Promise<number> => (await who.raw(path)).status;
   const [plan, bank] = pieces.map(({ id }) => `/${one}/pieces/${id}`);
-  const own = await b.visitor.get(`${b.path}/${one}`);
-  own.shows('plan.pdf', 'Les ports.');
-  for (const page of [own, await b.visitor.get(b.path)])
-    assert.doesNotMatch(page.body, new RegExp(`${secrets.source}|Projet 2|candidat.invalid`));
+  (await b.visitor.get(`${b.path}/${one}`)).shows('plan.pdf', 'Les ports.');
+  assert.equal((await b.visitor.raw(b.path + plan)).status, 200);
   const [unpromised = ''] = await linksOf(world, cyd);
-  assert.equal(await status(b.visitor, b.path + plan), 200);
-  for (const path of [
+  assert.doesNotMatch((await b.visitor.get(unpromised)).body, /Projet/);
+  assert.doesNotMatch(JSON.stringify(await outbox(world, { to: bob })), /Projet/);
+  const barred = [
     b.path + bank,
     `${b.path}/${two}`,
     `${a.path}/${two}/pieces/${pieces[0]?.id}`,
     unpromised + plan,
     `${unpromised}/${one}`,
-  ])
-    assert.equal(await status(b.visitor, path), 404, path);
-  assert.doesNotMatch((await b.visitor.get(unpromised)).body, /Projet/);
-  assert.doesNotMatch(
-    JSON.stringify(await outbox(world, { to: bob })),
-    new RegExp(`${secrets.source}|Projet`),
-  );
+  ];
+  const secret: SecretJury = {
+    reviewer: new RegExp(`Ana Roy|ana@jury|Avis caché|Motif caché|${await idOf(world, ana)}`),
+    colleague: {
+      ...{ visitor: b.visitor, email: bob, pages: [b.path, `${b.path}/${one}`] },
+      barred: barred.map((path) => [path, `${b.path}/${exampleId('nowhere')}`]),
+      hidden: /FR76SECRET|RIB_societe|Projet 2|candidat.invalid/,
+    },
+    paths: [jury, '/jurys/financements/nulle-part'],
+    managerPages: [
+      '',
+      '/classement',
+      '/classement.csv',
+      '/classement.xlsx',
+      `/dossiers/${one}`,
+      '/reunion',
+      '/reunion.pdf',
+    ],
+    outsiders: [
+      team,
+      await person('Zoé', ['fund_manager', 'agency']),
+      await person('Yan', ['auditor', 'audit']),
+    ],
+    applicant: {
+      ...{ visitor: team, email: 'societe-1@candidat.invalid' },
+      pages: [`/financements/dossiers/${one}`, '/financements/dossiers.csv'],
+    },
+  };
+  await assertNoJuryLeak(world, secret);
 
   await fills(manager, `/financements/dossiers/${one}/refus`, {
     act: 'Décision 1',
     reasons: 'Hors du champ.',
   });
   assert.deepEqual(await b.ids(), []);
-  const others = [
-    team,
-    await person('Zoé', ['fund_manager', 'agency']),
-    await person('Yan', ['auditor', 'audit']),
-  ];
-  for (const path of [
-    '',
-    '/classement',
-    '/classement.csv',
-    '/classement.xlsx',
-    `/dossiers/${one}`,
-    '/reunion',
-    '/reunion.pdf',
-  ]) {
-    for (const who of others) assert.equal(await status(who, jury + path), 404, path);
-    assert.equal(await status(b.visitor, jury + path), 303, path);
-  }
-  const named = new RegExp(`Ana Roy|Bob Lin|jury.invalid|Avis caché|${await idOf(world, ana)}`);
-  for (const path of [
-    `/financements/dossiers/${one}`,
-    '/financements/dossiers.csv',
-    '/journal',
-    '/api/v1/applications',
-    '/api/v1/calls',
-  ])
-    assert.doesNotMatch(await (await team.raw(path)).text(), named, path);
-  assert.doesNotMatch(JSON.stringify(await outbox(world, { to: 'societe-1@candidat.invalid' })), named);
+  const anyJuror = new RegExp(`${secret.reviewer.source}|Bob Lin|jury.invalid`);
+  await assertNothingForApplicant(world, secret.applicant, anyJuror);
 });

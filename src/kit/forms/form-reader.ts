@@ -103,9 +103,9 @@ export class FormReader<Code extends string = never> {
   }
 
   /** The prefixes (`tranche-2-`) of the rows in which something was typed, in their order. */
-  rows(name: string, least: 0 | 1 = 0): string[] {
+  rows(name: string, least: 0 | 1 = 0, most: number = rowsMax): string[] {
     const typed = Object.keys(this.#form.values).filter((field) => this.has(field));
-    const all = Array.from({ length: rowsMax }, (_, rank) => `${name}-${rank + 1}-`);
+    const all = Array.from({ length: most }, (_, rank) => `${name}-${rank + 1}-`);
     const filled = all.filter((prefix) => typed.some((field) => field.startsWith(prefix)));
     return filled.length > 0 ? filled : all.slice(0, least);
   }

@@ -52,8 +52,13 @@ export type Question = {
   | { readonly kind: 'radio' | 'ticks'; readonly choices: readonly Choice[]; readonly keepsOthers?: boolean }
   /** A `group` frames a few questions; a `section` is a titled part of a long form. */
   | { readonly kind: 'group' | 'section'; readonly questions: readonly Question[] }
-  /** Repeats its questions, as `<name>-<rank>-<their name>`. */
-  | { readonly kind: 'rows'; readonly questions: readonly Question[]; readonly more: string }
+  /** Repeats its questions, as `<name>-<rank>-<their name>`: twelve times at most, unless `most` is given. */
+  | {
+      readonly kind: 'rows';
+      readonly questions: readonly Question[];
+      readonly more: string;
+      readonly most?: number;
+    }
   /** Lays out its own fields. `questions` lists them, for the faults, the dates and the version check. */
   | {
       readonly kind: 'custom';
@@ -93,8 +98,8 @@ export function fieldsOf(questions: readonly Question[] = [], lang: Lang): Quest
     if (question.kind === 'said') return bothLanguages(question, lang);
     if (question.kind !== 'rows')
       return 'questions' in question ? fieldsOf(question.questions, lang) : [question];
-    return Array.from({ length: rowsMax }, (_, index) => rowOf(question, index + 1)).flatMap((row) =>
-      fieldsOf([row], lang).map((field) => ({ ...field, label: `${row.label}, ${field.label}` })),
+    return Array.from({ length: question.most ?? rowsMax }, (_, index) => rowOf(question, index + 1)).flatMap(
+      (row) => fieldsOf([row], lang).map((field) => ({ ...field, label: `${row.label}, ${field.label}` })),
     );
   });
 }
@@ -282,7 +287,7 @@ function Rows({ rank, ...props }: Props<Repeated> & { readonly rank: number; rea
   const rest = (
     <div class="form">
       <Asked {...props} question={rowOf(question, rank)} />
-      {rank < rowsMax && <Rows {...props} rank={rank + 1} />}
+      {rank < (question.most ?? rowsMax) && <Rows {...props} rank={rank + 1} />}
     </div>
   );
   if (rank <= lastUsed || (rank === 1 && !question.optional)) return rest;

@@ -17,6 +17,8 @@ interface Bulk<Row> {
   applies(row: Row): boolean;
   /** Whether the row is already as the form asks. For an action that changes its rows' keys, so that a repeat is recognised. */
   isDone?(row: Row, sent: Sent): boolean;
+  /** What the form showed of the row. If it has changed when the form is sent, nothing is done. */
+  versionOf?(row: Row): string;
   readonly page: Omit<ActPage, 'crumbs' | 'closed' | 'hidden' | 'before'>;
   /** An action built on `runForEach`. Answers how many rows changed. */
   act(
@@ -62,7 +64,12 @@ export function bulkForm<Row>({ load, refusals, faultFields }: Options<Row>): Ac
         bulk,
         rows,
         leftOut: selected.filter((row) => !bulk.applies(row)),
-        seen: sha256(rows.map(list.key).sort().join()),
+        seen: sha256(
+          rows
+            .map((row) => list.key(row) + (bulk.versionOf?.(row) ?? ''))
+            .sort()
+            .join(),
+        ),
         query: visit.url.search,
         filters: queryParameters(readQuery(list, visit.url.searchParams)),
       };

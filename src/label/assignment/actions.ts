@@ -1,5 +1,6 @@
 import { runAction } from '#journal/action.ts';
 import { type Pair, pairKey } from '#jury/public.ts';
+import { addAssignments } from '#jury/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -15,8 +16,8 @@ import { signature } from '../core/permissions.ts';
 import { endAssignments, withdrawnEvents } from '../jury/end-assignments.actions.ts';
 import { juryMessage } from '../jury/messages.ts';
 import { findSession, toldSession } from '../jury/sessions.queries.ts';
-import type { ExpertsTables, JuryTables } from '../model/jury.tables.ts';
-import { type ProposedPair, proposalPrint, propose, type Terms } from './propose.rules.ts';
+import type { ExpertsTables } from '../model/jury.tables.ts';
+import { proposalPrint, propose, type Terms } from './propose.rules.ts';
 import { readJury } from './queries.ts';
 
 /** `PROPOSAL_CHANGED`: what would be written is not what was read. */
@@ -55,13 +56,12 @@ export async function applyAssignment(
       if (proposalPrint(terms, proposal) !== seen) return refuse('PROPOSAL_CHANGED');
       const fresh = proposal.pairs.filter((one) => one.standing !== 'kept');
       if (fresh.length === 0) return refuse('NOTHING_NEW');
-      await tx
-        .withTables<JuryTables>()
-        .insertInto('label.assignment')
-        .values(
-          fresh.map((one) => ({ ...rowOf(one, terms, at), session_id: held.id, ...signature(viewer, at) })),
-        )
-        .execute();
+      const rows = fresh.map(({ dossier, expert, standing, why }) => ({
+        ...{ dossier, expert, session_id: held.id, why_fr: why.fr, why_en: why.en },
+        seed: standing === 'chosen' ? terms.seed : null,
+        ...signature(viewer, at),
+      }));
+      await addAssignments(tx, 'label', rows, at);
       const session = present(await findSession(reading, slug), 'a held session exists');
       const experts = [...new Set(fresh.map((one) => one.expert))];
       await tell(tx, at, experts, juryMessage('entrust', toldSession(session), publicUrl));
@@ -69,13 +69,6 @@ export async function applyAssignment(
     },
     constraints: { assignment_once: 'PROPOSAL_CHANGED' },
   });
-}
-
-function rowOf({ dossier, expert, standing, why }: ProposedPair, { seed }: Terms, at: Date) {
-  return {
-    ...{ id: newId(at), candidature_id: dossier, expert_id: expert, why_fr: why.fr, why_en: why.en },
-    ...{ seed: standing === 'chosen' ? seed : null, ended_at: null, ended_why: null },
-  };
 }
 
 async function tell(

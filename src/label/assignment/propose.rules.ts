@@ -36,6 +36,7 @@ export function affinityOf(
   const place = distance(expert.territories, dossier.territories);
   const missing = dossier.needs.length - known.length;
   const cost = affinityCosts.missing * missing + (place === 'elsewhere' ? 0 : affinityCosts.sameRegion);
+  if (dossier.needs.length === 0) return { cost, why: places[place] };
   const [fr, en] = [expertiseNames(known, 'fr'), expertiseNames(known, 'en')];
   return {
     cost,

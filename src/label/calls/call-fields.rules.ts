@@ -121,7 +121,14 @@ export const frameFields: readonly DraftField[] = [
         name: 'outsideAdvice',
         label: said('Avis du comité', 'Committee’s opinion'),
         choices: [
-          { value: null, label: said('délibéré dans Totem', 'decided in Totem') },
+          {
+            value: null,
+            label: said(
+              'en séance, ou par un relevé de réunion dans Totem',
+              'at a sitting, or by a meeting record in Totem',
+            ),
+          },
+          { value: false, label: said('délibéré en séance dans Totem', 'decided at a sitting in Totem') },
           { value: true, label: said('peut être rendu hors de Totem', 'may be given outside Totem') },
         ],
       },

@@ -33,7 +33,7 @@ import {
 } from '../model/advice.rules.ts';
 import type { CommitteeTables, OutsideAdviceTables } from '../model/jury.tables.ts';
 import type { LabelTables } from '../model/tables.ts';
-import { takesOutsideAdvice } from './advice.queries.ts';
+import { advisedAtMeeting, takesOutsideAdvice } from './advice.queries.ts';
 import { agendaWords } from './messages.ts';
 
 export interface AdviceTyped {
@@ -215,10 +215,11 @@ export async function recordOutsideAdvice(
       await holdCandidature(tx, candidatureId);
       if (!(await takesOutsideAdvice({ db: readOnly(tx) }, slug)))
         return refuse({ field: null, code: 'NOT_NOW' });
+      const isAtMeeting = (await advisedAtMeeting({ db: readOnly(tx) }, candidatureId)) !== null;
       await takeStep(tx, at, viewer, {
         candidatureId,
         event: 'put_on_session',
-        basis: outsideAdviceWords.met,
+        basis: isAtMeeting ? outsideAdviceWords.metOnRecord : outsideAdviceWords.met,
       });
       const step = await takeStep(tx, at, viewer, {
         candidatureId,

@@ -124,10 +124,15 @@ export async function advisedAtMeeting(
     : null;
 }
 
-/** Only where the published call allows it. A dossier that a session has needs its advice in that session's meeting record. */
+/**
+ * A dossier that a session has needs its advice in that session's meeting record, unless its call requires a sitting. Any other
+ * needs a call that lets the committee meet outside Totem.
+ */
 export async function takesOutsideAdvice(ctx: Pick<Ctx, 'db'>, slug: string): Promise<boolean> {
   const candidature = await findCandidature(ctx, slug);
-  if (candidature?.state !== 'proposed' || !candidature.call.content.parameters.outsideAdvice) return false;
+  if (candidature?.state !== 'proposed') return false;
+  const { outsideAdvice } = candidature.call.content.parameters;
   const isOnSession = (await sessionDossiers(ctx, null)).some((one) => one.slug === slug);
-  return !isOnSession || (await advisedAtMeeting(ctx, candidature.id)) !== null;
+  if (!isOnSession) return outsideAdvice === true;
+  return outsideAdvice !== false && (await advisedAtMeeting(ctx, candidature.id)) !== null;
 }

@@ -26,7 +26,7 @@ export const labelSessions: MeetingKind = {
       dossiers.map((one) => one.id),
     );
     const hidden = await hiddenFromDemo(visit);
-    const isAllowed = content.parameters.outsideAdvice === true;
+    const isAllowed = content.parameters.outsideAdvice !== false;
     return {
       kind: meetingKind,
       slug,

@@ -38,12 +38,7 @@ story('a label jury is invited by pasted addresses, reads everything, and meets 
   assert.equal((await storedRows(world, 'label.assignment', { candidature_id: lille })).length, 3);
 
   const meeting = await office.follow(await office.get(session), juryWords.meeting);
-  meeting.shows(outsideAdviceWords.notAllowed);
-  await sqlOn(world, 'alter table label.edition disable trigger user');
-  await sqlOn(
-    world,
-    `update label.edition set content = jsonb_set(content, '{parameters,outsideAdvice}', 'true')`,
-  );
+  meeting.lacks(outsideAdviceWords.notAllowed);
   (await office.get('/instruction/lille/avis')).shows(outsideAdviceRefusals.NOT_NOW);
   const recorded = await office.send(meeting.form(meetingWords.save), {
     present: [expertId(2), expertId(4)],
@@ -52,6 +47,13 @@ story('a label jury is invited by pasted addresses, reads everything, and meets 
   });
   assert.equal((await (await enterExpert(world, 2)).get(meeting.path)).status, 404);
   assert.equal((await (await world.enter('mandate/lille-lead')).raw(`${meeting.path}.pdf`)).status, 404);
+  // A call may require a sitting. One that says nothing does not.
+  await sqlOn(world, 'alter table label.edition disable trigger user');
+  const setRule = `update label.edition set content = jsonb_set(content, '{parameters,outsideAdvice}', $1::text::jsonb)`;
+  await sqlOn(world, setRule, ['false']);
+  (await office.get(meeting.path)).shows(outsideAdviceWords.notAllowed);
+  (await office.get('/instruction/lille/avis')).shows(outsideAdviceRefusals.NOT_NOW);
+  await sqlOn(world, setRule, ['null']);
   const advice = await office.follow(
     recorded.row(meetingWords.advices, 'Un projet solide.'),
     outsideAdviceWords.title,

@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
 import { findConflicts } from '#jury/public.ts';
+import { recordConflicts } from '#jury/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -149,15 +150,13 @@ export async function imposeConflict(
       const isHere = dossiers.some((one) => one.candidatureId === input.candidatureId);
       const expert = (await knownExperts(held)).find((one) => one.id === input.expertId);
       if (!isHere || !expert) throw new Stop('NOT_FOUND');
-      await tx
-        .withTables<JuryTables>()
-        .insertInto('label.conflict')
-        .values({
-          ...{ id, expert_id: expert.id, candidature_id: input.candidatureId, origin: 'imposed' },
-          ...{ ground: 'other', reason: input.reason },
-          ...signature(viewer, at),
-        })
-        .execute();
+      const pair = { id, expert: expert.id, dossier: input.candidatureId, ...signature(viewer, at) };
+      await recordConflicts(
+        tx,
+        'label',
+        [{ ...pair, origin: 'imposed', ground: 'other', reason: input.reason }],
+        at,
+      );
       withdrawn.push(...(await refreshConflicts(tx, at)).withdrawn);
       return ok(null);
     },

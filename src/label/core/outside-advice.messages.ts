@@ -25,6 +25,10 @@ export const outsideAdviceWords = {
     fr: 'Le comité s’est réuni hors de Totem, comme l’appel le permet.',
     en: 'The committee met outside Totem, as the call allows.',
   },
+  metOnRecord: {
+    fr: 'Le comité s’est réuni. Le relevé de sa réunion est conservé dans Totem.',
+    en: 'The committee met. The record of its meeting is kept in Totem.',
+  },
   recorded: {
     fr: 'L’avis est consigné d’après le compte rendu de la réunion.',
     en: 'The opinion is recorded from the minutes of the meeting.',
@@ -33,8 +37,8 @@ export const outsideAdviceWords = {
 
 export const outsideAdviceRefusals = {
   NOT_NOW: {
-    fr: 'Vous ne pouvez enregistrer un avis que si l’appel le permet. Le dossier doit avoir été présenté au jury. S’il est inscrit à une séance, notez d’abord son avis dans le relevé de la réunion du jury.',
-    en: 'You can record an opinion only if the call allows it. The application must have been sent to the jury. If it is on a meeting’s agenda, first enter its advice in the record of the jury’s meeting.',
+    fr: 'Le dossier doit avoir été présenté au jury. S’il est inscrit à une séance, notez d’abord son avis dans le relevé de la réunion du jury. Sinon, vous ne pouvez enregistrer un avis que si l’appel le permet. Un appel peut aussi exiger une séance du comité.',
+    en: 'The application must have been sent to the jury. If it is on a meeting’s agenda, first enter its advice in the record of the jury’s meeting. Otherwise, you can record an opinion only if the call allows it. A call may also require a committee sitting.',
   },
   BEFORE_FILING: {
     fr: 'La réunion ne peut pas précéder le dépôt de la version examinée, le {day}.',

@@ -76,7 +76,7 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
       ],
       hidden: { seen: String(text?.version ?? 0) },
       saved: isGone ? undefined : stored,
-      questions: questionsOf(lang, candidature),
+      questions: decisionQuestions(lang, candidature),
       button: [
         { label: steps.length === 1 ? w.handOnAlone : w.handOn, name: 'act', value: 'hand-on' },
         { label: w.save, name: 'act', value: 'save', kind: 'secondary' },
@@ -103,7 +103,7 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
   },
 });
 
-function questionsOf(lang: Lang, candidature: Candidature): Question[] {
+export function decisionQuestions(lang: Lang, candidature: Candidature): Question[] {
   const w = inLang(writeDecisionWords, lang);
   const outcomes = outcomesFor(candidature).map((value) => ({
     value,

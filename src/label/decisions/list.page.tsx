@@ -5,7 +5,9 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { candidatureConflicts } from '../candidatures/membership.queries.ts';
 import { OfficeLink } from '../candidatures/navigation.component.tsx';
+import { stepPathFor } from '../candidatures/selection.component.ts';
 import { StandingBadge, StateBadge } from '../candidatures/status.component.tsx';
+import { selectionStepNames } from '../core/selection.messages.ts';
 import { silenceDay } from './appeal-clock.rules.ts';
 import type { DecisionWaits } from './decision-signing.rules.ts';
 import { chainStepName } from './draft.page.tsx';
@@ -24,7 +26,16 @@ export const showDecisions: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
-    actions: [{ path: '/decisions/circuit', label: w.chainLink }],
+    actions: [
+      ...(toDecide.length > 1 ? (['decision', 'signature'] as const) : []).map((step) => ({
+        path: stepPathFor(
+          step,
+          toDecide.map((one) => one.candidature.slug),
+        ),
+        label: selectionStepNames[step][visit.lang],
+      })),
+      { path: '/decisions/circuit', label: w.chainLink },
+    ],
     body: (
       <>
         {all

@@ -1,5 +1,6 @@
 import { runAction } from '#journal/action.ts';
 import { findConflicts } from '#jury/public.ts';
+import { closeAssignments, recordConflicts } from '#jury/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -14,6 +15,8 @@ import { keepOut } from './exclusions.actions.ts';
 import { candidatureIdentities, knownExperts } from './identities.queries.ts';
 import { activeConflicts } from './jury.queries.ts';
 import { sessionDossiers } from './sessions.queries.ts';
+
+const reasonMax = 2000;
 
 /** Looks for conflicts again, everywhere: before an invitation, before an assignment, or when the office asks (J5.4). */
 export async function recomputeConflicts(ctx: Ctx): Promise<Result<Refreshed, never>> {
@@ -84,7 +87,11 @@ export async function refreshConflicts(tx: Tx, at: Date): Promise<Refreshed> {
     findConflicts(expert, identity).map((found) => ({ expertId: expert.id, candidatureId, ...found })),
   );
   const fresh = computed.filter((one) => !known.has(keyOf(one)));
-  for (const one of fresh) await write(tx, at, { ...one, origin: 'computed' });
+  const rows = fresh.map(({ expertId, candidatureId, ground, reason }) => ({
+    ...{ id: newId(at), expert: expertId, dossier: candidatureId, origin: 'computed' as const },
+    ...{ ground, reason: reason.slice(0, reasonMax), person_id: null, mandate_id: null },
+  }));
+  await recordConflicts(tx, 'label', rows, at);
   await writeDeclared(tx, at, pairs(experts, identities));
   const standing = await activeConflicts(ctx, ids);
   // Those of this very act, one that the office has just imposed among them.
@@ -95,16 +102,13 @@ export async function refreshConflicts(tx: Tx, at: Date): Promise<Refreshed> {
   );
   const apart = new Set(standing.map((one) => `${one.expertId} ${one.candidatureId}`));
   const withdrawn = entrusted.filter((one) => apart.has(`${one.expert_id} ${one.candidature_id}`));
-  if (withdrawn.length > 0)
-    await db
-      .updateTable('label.assignment')
-      .set({ ended_at: at, ended_why: 'conflict' })
-      .where(
-        'id',
-        'in',
-        withdrawn.map((one) => one.id),
-      )
-      .execute();
+  await closeAssignments(
+    tx,
+    'label',
+    withdrawn.map((one) => one.id),
+    at,
+    'conflict',
+  );
   const told = new Set(
     standing
       .filter((one) => one.origin !== 'declared_by_candidate')
@@ -125,39 +129,16 @@ function keyOf(one: { expertId: string; candidatureId: string; ground: string; r
 async function writeDeclared(tx: Tx, at: Date, met: readonly Met[]): Promise<void> {
   const db = tx.withTables<ExpertsTables>();
   for (const { one, expert, candidatureId } of await newlyDeclared({ db: readOnly(tx) }, met)) {
-    const conflictId = await write(tx, at, {
-      ...{ expertId: expert.id, candidatureId, ground: 'other', reason: `${one.named}. ${one.reason}` },
+    const conflict = {
+      ...{ id: newId(at), expert: expert.id, dossier: candidatureId, ground: 'other' as const },
       origin: one.expert_id === null ? 'declared_by_candidate' : 'declared_by_expert',
-      author: one,
-    });
+      reason: `${one.named}. ${one.reason}`.slice(0, reasonMax),
+      ...{ person_id: one.person_id, mandate_id: one.mandate_id },
+    } as const;
+    await recordConflicts(tx, 'label', [conflict], at);
     await db
       .insertInto('label.declared_conflict')
-      .values({ conflict_id: conflictId, declaration_id: one.id })
+      .values({ conflict_id: conflict.id, declaration_id: one.id })
       .execute();
   }
-}
-
-type ConflictRow = JuryTables['label.conflict'];
-
-async function write(
-  tx: Tx,
-  at: Date,
-  one: Pick<ConflictRow, 'origin' | 'ground' | 'reason'> & {
-    readonly expertId: string;
-    readonly candidatureId: string;
-    readonly author?: { readonly person_id: string; readonly mandate_id: string };
-  },
-): Promise<string> {
-  const id = newId(at);
-  await tx
-    .withTables<JuryTables>()
-    .insertInto('label.conflict')
-    .values({
-      ...{ id, expert_id: one.expertId, candidature_id: one.candidatureId, at },
-      ...{ origin: one.origin, ground: one.ground, reason: one.reason.slice(0, 2000) },
-      person_id: one.author?.person_id ?? null,
-      mandate_id: one.author?.mandate_id ?? null,
-    })
-    .execute();
-  return id;
 }

@@ -21,8 +21,10 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { candidatureConflicts } from '../candidatures/membership.queries.ts';
+import { stepPathFor } from '../candidatures/selection.component.ts';
 import { idIn } from '../core/id-param.page.ts';
 import { stateNames, stateTones } from '../core/messages.ts';
+import { selectionLinkWords } from '../core/selection.messages.ts';
 import { expertiseNames } from '../model/expertises.rules.ts';
 import { juryResultsWords } from '../scoring/results.messages.ts';
 import { recomputeConflicts } from './conflict-refresh.actions.ts';
@@ -83,6 +85,22 @@ export function SessionDossiers({
             </li>
           ))}
         </ul>
+      )}
+      {awaiting.length > 1 && (
+        <p>
+          <a
+            class="button"
+            data-kind="secondary"
+            href={visit.href(
+              `${stepPathFor(
+                'presentation',
+                awaiting.map((one) => one.slug),
+              )}&seance=${visit.params['session']}`,
+            )}
+          >
+            {selectionLinkWords.placeAll[lang]}
+          </a>
+        </p>
       )}
     </section>
   );

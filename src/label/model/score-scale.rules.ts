@@ -1,4 +1,5 @@
-import type { ScoreScale, WeighedCriterion } from '#jury/public.ts';
+import type { NamedCriterion, ScoreScale, WeighedCriterion } from '#jury/public.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import type { CallContent } from './call-content.rules.ts';
 
 /** Where the edition says nothing: 0 to 5, by halves. */
@@ -17,6 +18,14 @@ export function weightsOf({ criteria }: Pick<CallContent, 'criteria'>): WeighedC
   const said = criteria.map((one) => one.weight);
   const weighed = said.every((weight) => weight !== null);
   return criteria.map(({ key }, at) => ({ key, weight: weighed ? (said[at] ?? 1) : 1 }));
+}
+
+/** The same, each with its key and name: « C1. Écosystème ». */
+export function namedCriteria(content: Pick<CallContent, 'criteria'>, lang: Lang): NamedCriterion[] {
+  return weightsOf(content).map((one, at) => ({
+    ...one,
+    name: `${one.key}. ${content.criteria[at]?.name[lang]}`,
+  }));
 }
 
 /** What the office asks « what if » about: it ranks again on paper, and never changes a score. Null is « not asked ». */

@@ -28,6 +28,7 @@ import { candidatureConflicts, type TeamConflicts } from '../candidatures/member
 import { OfficeLink } from '../candidatures/navigation.component.tsx';
 import { expectedSentence, expectedWords } from '../candidatures/progress.messages.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
+import { stepActions } from '../candidatures/selection.component.ts';
 import { stateNames } from '../core/messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
@@ -67,7 +68,10 @@ export async function filesList(visit: Visit): Promise<DeskList<FileRow>> {
     filters: await filtersOf(visit, me),
     sortedBy: 'echeance',
     empty: { title: w.none, text: w.noneHint, action: { path: '/appels', label: w.seeCalls } },
-    actions: keeps ? [{ path: '/instruction/selection/affectation', label: w.changeContact }] : [],
+    actions: [
+      ...(keeps ? [{ path: '/instruction/selection/affectation', label: w.changeContact }] : []),
+      ...stepActions(visit, ['completude', 'presentation', 'avis', 'decision', 'signature']),
+    ],
     recipients: keeps && ((files) => teamLeads(visit, files, conflicts)),
   };
   const options = { reads: true, examines: keeps, hidesCompleteness: true };

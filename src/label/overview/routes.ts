@@ -3,6 +3,7 @@ import { at, everybody, form, hidden, signedIn } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { bulkContactForm } from './bulk-contact.page.ts';
+import { bulkStepForm } from './bulk-steps.page.ts';
 import { redirectCandidature, showCandidature } from './candidature.page.tsx';
 import { showCandidatures } from './candidatures.page.tsx';
 import { contactChange, showDesk } from './desk.page.tsx';
@@ -21,6 +22,7 @@ export const overviewRoutes: readonly Route[] = [
   at('GET', '/instruction', instructionRead, showFiles),
   ...listRoutes('/instruction', { readers: instructionRead, writers: instructionKeep, load: filesList }),
   ...form('/instruction/selection/affectation', instructionKeep, bulkContactForm),
+  ...form('/instruction/selection/etapes/:list/:step', instructionRead, bulkStepForm),
   at('GET', '/instruction/:slug', instructionRead, showDesk),
   at('POST', '/instruction/:slug/interlocuteur', instructionKeep, contactChange.postOn(showDesk)),
 ];

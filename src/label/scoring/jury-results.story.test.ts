@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
+import { rankingWords } from '#jury/ranking/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { readOnly } from '#kit/db/database.ts';
 import { correct, linkWith } from '../../../test/harness/corrections.ts';
@@ -11,7 +12,9 @@ import {
   gridOf,
   jurySlug,
 } from '../../../test/harness/jury-rows.ts';
+import { exported } from '../../../test/harness/list-steps.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { juryResultsWords } from './results.messages.ts';
 import { reasonsFor } from './results.queries.ts';
 
 const results = `/jury/${jurySlug}/resultats`;
@@ -39,25 +42,23 @@ story(
     await give(world, jury, [2, 1], ['3']);
     const page = await mission.get(results);
     assert.match(page.text, /3 avis rendus sur 5 attendus/);
-    assert.match(page.text, /Aucun avis pris en compte : Dossier 3/);
-    const cells = page.root
-      .querySelectorAll('[aria-labelledby=figures] tbody tr')
-      .map((row) => row.querySelectorAll('th,td').map((cell) => cell.text.trim()));
+    const heads = [rankingWords.rank, rankingWords.mean, rankingWords.spread, rankingWords.reviews];
+    const rows = await exported(mission, page);
     assert.deepEqual(
-      cells.map(([dossier, count, raw, rank]) => [dossier, count, raw, rank]),
+      rows.map((row) => [row[juryResultsWords.dossier.fr], ...heads.map((head) => row[head.fr])]),
       [
-        ['Digital Grenoble, répétition', '2', '4,0', '1'],
-        ['Dossier 2', '1', '3,0', '2'],
+        ['Digital Grenoble, répétition', '1', '4', '2', '2'],
+        ['Dossier 2', '2', '3', '0', '1'],
+        ['Dossier 3', '', '', '', '0'],
       ],
     );
-    for (const [, , , , calibrated = '', interval = ''] of cells) {
-      assert.match(calibrated, /^\d,\d$/);
-      assert.match(interval, /^-?\d,\d à \d,\d$/);
+    for (const row of rows.slice(0, 2)) {
+      assert.match(row[juryResultsWords.calibrated.fr] ?? '', /^\d(\.\d\d?)?$/);
+      assert.match(row[juryResultsWords.interval.fr] ?? '', /^-?[\d,]+ à [\d,]+$/);
     }
-    const byCriterion = page.root.querySelectorAll('[aria-labelledby=criteria] tbody tr');
     assert.deepEqual(
-      byCriterion[0]?.querySelectorAll('td').map((cell) => cell.text.trim()),
-      ['4,0', '4,0', '4,0', '4,0', '5,0'],
+      Object.entries(rows[0] ?? {}).flatMap(([head, mean]) => (/^C\d\./.test(head) ? [mean] : [])),
+      ['4', '4', '4', '4', '5'],
       'who does not pronounce is left out, and is no zero',
     );
 
@@ -93,9 +94,11 @@ story(
     ]);
     await give(world, jury, [1, 1], ['5']);
     await give(world, jury, [2, 2], ['2']);
-    const { text, root } = await (await office(world)).get(results);
-    assert.match(text, /Ces groupes ne sont pas comparables/);
-    assert.equal(root.querySelectorAll('[aria-labelledby=figures] table').length, 2);
+    const page = await (await office(world)).get(results);
+    assert.match(page.text, /Ces groupes ne sont pas comparables/);
+    page.shows('Groupe 1, évalué par Expert 1 (fictif)', 'Groupe 2, évalué par Expert 2 (fictif)');
+    const ranks = (await exported(await office(world), page)).map((row) => row[rankingWords.rank.fr]);
+    assert.deepEqual(ranks, ['1', '1']);
     const whatIf = await (await office(world)).get(`/jury/${jurySlug}/hypotheses`);
     assert.match(whatIf.text, /leurs notes ne sont pas comparables/);
   },
@@ -115,7 +118,7 @@ story(
     world.source.release(connection);
     const { text, root } = await (await office(world)).get(results);
     assert.match(text, /1 avis rendu sur 3 attendus/);
-    assert.match(root.querySelector('[aria-labelledby=figures] tbody')?.text ?? '', /5,0/);
+    assert.equal(root.querySelector('[aria-labelledby=figures] tbody strong')?.text, '5');
     const apart = root.querySelector('[aria-labelledby=withdrawn]')?.text ?? '';
     assert.match(apart, /Expert 2 \(fictif\)/);
     assert.match(apart, /1 sur 5/);
@@ -211,8 +214,8 @@ story(
     assert.deepEqual(rows(await mission.get(address))[0]?.slice(0, 2), ['Dossier 2', '1']);
     const asked = await mission.get(`${address}?poids-C1=10&seuil=3,5&places=1`);
     assert.deepEqual(rows(asked), [
-      ['Digital Grenoble, répétition', '1', '3,9', '2', '1,8', 'serait retenu'],
-      ['Dossier 2', '2', '2,3', '1', '2,8', 'sous le seuil'],
+      ['Digital Grenoble, répétition', '1', '3,86', '2', '1,8', 'serait retenu'],
+      ['Dossier 2', '2', '2,29', '1', '2,8', 'sous le seuil'],
       ['Dossier 3', '–', '–', '–', '–', 'sans avis'],
     ]);
     const unnamed = await mission.submit(asked, 'Enregistrer cette simulation');

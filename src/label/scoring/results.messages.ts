@@ -71,9 +71,7 @@ export const juryResultsWords = {
     en: 'These groups have no expert in common, so each is ranked separately. To compare them, assign the same application to experts from each group.',
   },
   dossier: { fr: 'Dossier', en: 'Application' },
-  counted: { fr: 'Avis comptés', en: 'Reviews counted' },
-  raw: { fr: 'Note brute', en: 'Raw score' },
-  rawRank: { fr: 'Rang brut', en: 'Raw rank' },
+  group: { fr: 'Groupe d’experts', en: 'Group of experts' },
   calibrated: { fr: 'Note ajustée', en: 'Adjusted score' },
   interval: { fr: 'Intervalle à 95 %', en: '95% confidence interval' },
   rank: { fr: 'Rang ajusté', en: 'Adjusted rank' },
@@ -82,12 +80,6 @@ export const juryResultsWords = {
     en: (low: string, high: string) => `${low} to ${high}`,
   },
   noFigure: { fr: 'Aucun avis pris en compte', en: 'No reviews counted' },
-  perCriterion: { fr: 'Par critère', en: 'By criterion' },
-  perCriterionNote: {
-    fr: 'Moyenne des notes données. Un tiret signifie qu’aucun expert n’a noté ce critère : ce n’est pas un zéro.',
-    en: 'Average of the scores given. A dash means that no expert scored this criterion. It is not a zero.',
-  },
-  weight: { fr: (weight: string) => `poids ${weight}`, en: (weight: string) => `weight ${weight}` },
   opinions: { fr: 'Avis par dossier', en: 'Reviews by application' },
   told: { fr: 'Texte destiné au candidat', en: 'Text for the applicant' },
   toldHint: {

@@ -1,12 +1,14 @@
-import { resultsJson, resultsTable, wholeKey } from '#jury/public.ts';
+import { resultsJson, resultsTable } from '#jury/public.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { csvDownload, download, jsonText } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { exportList } from '#kit/lists/export.ts';
+import { listView } from '#kit/lists/list-view.tsx';
+import { matchingRows } from '#kit/lists/rows.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { Empty } from '../core/empty.component.tsx';
@@ -14,15 +16,14 @@ import { officeJury } from '../jury/access.page.ts';
 import { atField } from '../jury/reason-form.page.ts';
 import type { JuryDossier, ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
+import { JuryFigures, JuryWatch, sessionRanking } from './ranking.component.tsx';
 import type { CriterionReasons } from './reasons-per-criterion.rules.ts';
 import { remindExpert } from './reminder.actions.ts';
 import { juryResultsWords, reminderMail, reopeningMail, resultsRefusals } from './results.messages.ts';
 import { type ReadResults, readResults, reasonsAmong, remindersOf } from './results.queries.ts';
 import { reopenReview } from './review.actions.ts';
-import { SaidLine } from './review.component.tsx';
-import { reviewWords } from './review.messages.ts';
-import type { Review } from './reviews.queries.ts';
-import { JuryCriteria, JuryFigures, JuryWatch } from './scores.component.tsx';
+import { ExpertReview } from './review.component.tsx';
+import { everyLine, type Review } from './reviews.queries.ts';
 
 type JuryOpinionsProps = {
   readonly visit: Visit;
@@ -92,30 +93,15 @@ type OpinionProps = Omit<JuryOpinionsProps, 'reasons'> & {
   readonly dossier: JuryDossier;
 };
 
-function Opinion({ visit, results, review, dossier }: OpinionProps) {
+function Opinion({ visit, jury, results, review, dossier }: OpinionProps) {
   const w = inLang(juryResultsWords, visit.lang);
   const name = results.names.get(review.expertId) ?? w.erased;
   return (
     <article class="stack">
       <h3>{w.by(name, review.step ? formatInstant(review.step.at, visit.lang) : '')}</h3>
-      <Lines visit={visit} results={results} review={review} />
+      <ExpertReview lang={visit.lang} call={jury.content} lines={everyLine(review)} />
       {takesReviews(dossier.state) && <reopening.Form visit={visit} thing={review.assignmentId} />}
     </article>
-  );
-}
-
-function Lines({ visit, results, review }: Pick<OpinionProps, 'visit' | 'results' | 'review'>) {
-  return (
-    <dl class="facts">
-      {[...review.lines, ...(review.whole ? [review.whole] : [])].map((line) => (
-        <Fact
-          key={line.criterion}
-          term={line.criterion === wholeKey ? reviewWords.whole[visit.lang] : line.criterion}
-        >
-          <SaidLine visit={visit} line={line} scale={results.scale} />
-        </Fact>
-      ))}
-    </dl>
   );
 }
 
@@ -135,7 +121,7 @@ export function WithdrawnOpinions({ visit, jury, results }: Omit<JuryOpinionsPro
             {jury.dossiers.find((one) => one.id === review.candidatureId)?.title[visit.lang]} (
             {w[review.withdrawnWhy ?? 'removed']})
           </summary>
-          <Lines visit={visit} results={results} review={review} />
+          <ExpertReview lang={visit.lang} call={jury.content} lines={everyLine(review)} />
         </details>
       ))}
     </section>
@@ -248,10 +234,9 @@ export async function showJuryResults(visit: Visit): Promise<Response> {
     body: (
       <>
         {visit.site.mail === 'none' && <MailNotice visit={visit} />}
-        <JuryProgress {...shown} reminders={reminders} />
+        <JuryFigures {...shown} list={await listView(visit, sessionRanking(shown), { isSection: true })} />
         <JuryWatch {...shown} />
-        <JuryFigures {...shown} />
-        <JuryCriteria {...shown} />
+        <JuryProgress {...shown} reminders={reminders} />
         <JuryOpinions {...shown} reasons={reasons} />
         <WithdrawnOpinions {...shown} />
       </>
@@ -319,10 +304,24 @@ export const reopening = declareForm<string, string, unknown>({
   back: resultsPath,
 });
 
-/** GET /jury/:session/resultats.csv: what the page of results says, one row a dossier. */
+/** GET /jury/:session/resultats.xlsx: the ranking as its list shows it. */
+export const downloadRanking: Screen = async (visit) => {
+  const jury = await officeJury(visit);
+  const results = await readResults(visit.ctx, jury);
+  return exportList(visit, sessionRanking({ visit, jury, results }), 'xlsx');
+};
+
+/** GET /jury/:session/resultats.csv: fixed columns for programs, one row for each dossier that the list's filters keep. */
 export const downloadResultsCsv: Screen = async (visit) => {
   const jury = await officeJury(visit);
-  const { head, rows } = resultsTable(await readResults(visit.ctx, jury));
+  const results = await readResults(visit.ctx, jury);
+  const kept = new Set(
+    (await matchingRows(visit, sessionRanking({ visit, jury, results }))).map((one) => one.slug),
+  );
+  const { head, rows } = resultsTable({
+    ...results,
+    dossiers: results.dossiers.filter((one) => kept.has(one.id)),
+  });
   return csvDownload(toCsv(head, rows), `${jury.slug}-resultats.csv`);
 };
 

@@ -15,7 +15,7 @@ import { entrustedReview, officePermissions } from '../core/office.permissions.t
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
-import { findReview } from './reviews.queries.ts';
+import { everyLine, findReview } from './reviews.queries.ts';
 
 /** Why an opinion is no longer written: it is given, or the committee has advised, or no longer has the dossier. */
 export type ReviewClosed = 'ALREADY_GIVEN' | 'COMMITTEE_OVER';
@@ -85,7 +85,7 @@ export async function saveReview(
 
 async function linesOf(ctx: Pick<Ctx, 'db'>, assignmentId: string): Promise<SavedLine[]> {
   const review = await findReview(ctx, assignmentId);
-  return review ? [...review.lines, ...(review.whole ? [review.whole] : [])] : [];
+  return review ? everyLine(review) : [];
 }
 
 export type GiveReviewRefusal =
@@ -116,7 +116,7 @@ export async function giveReview(
       const review = present(await findReview({ db: readOnly(tx) }, id), 'a review that is held exists');
       const refusals: GiveReviewRefusal[] = [...missingInReview(given.criteria, review.lines)];
       const read = new Map(given.seen.map((line) => [line.criterion, line.version]));
-      const kept = [...review.lines, ...(review.whole ? [review.whole] : [])];
+      const kept = everyLine(review);
       if (kept.some((line) => read.get(line.criterion) !== line.version))
         refusals.push({ code: 'CHANGED_SINCE' });
       if (refusals.length > 0) return refuse(...refusals);

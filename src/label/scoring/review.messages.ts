@@ -28,13 +28,8 @@ export const reviewWords = {
     fr: (min: string, max: string) => `Note, de ${min} à ${max}`,
     en: (min: string, max: string) => `Score, from ${min} to ${max}`,
   },
-  noScoreYet: { fr: 'Pas encore de note', en: 'Not scored yet' },
   noOpinion: { fr: 'Je ne me prononce pas', en: 'No opinion' },
   noOpinionShort: { fr: 'ne se prononce pas', en: 'no opinion' },
-  outOf: {
-    fr: (score: string, max: string) => `${score} sur ${max}`,
-    en: (score: string, max: string) => `${score} out of ${max}`,
-  },
   reason: { fr: 'Justification', en: 'Reasons' },
   whoReads: {
     fr: 'Le candidat pourra lire vos justifications sur chaque critère, sans votre nom.',

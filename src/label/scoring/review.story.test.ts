@@ -1,17 +1,18 @@
 import assert from 'node:assert/strict';
-import { exampleId, newId } from '#kit/base/ids.ts';
+import { exampleId } from '#kit/base/ids.ts';
 import { sampleFiles } from '#kit/files/sample-files.ts';
-import { addJury, expertMandate, gridOf, type JuryRows, jurySlug } from '../../../test/harness/jury-rows.ts';
+import { assertAbsent, assertNoJuryLeak } from '../../../test/harness/jury-leaks.ts';
+import { addJury, dossierSlug, expertMandate, gridOf, jurySlug } from '../../../test/harness/jury-rows.ts';
 import { inviteLetter, signLetter } from '../../../test/harness/letter-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 
 const one = async (world: World) => {
   const jury = await addJury(world, [[1, 1]]);
   return {
-    jury,
     address: `/expertise/${jury.assignment(1, 1)}`,
     expert: await world.enter(expertMandate(1)),
   };
@@ -163,55 +164,76 @@ story('after it is given a second window saves nothing, and shows what it had to
   assert.ok(!(await expert.get(address)).text.includes('Remords'));
 });
 
-/** Everything that hides an assignment from the expert who had it. */
-const hidings: Readonly<Record<string, (world: World, jury: JuryRows) => Promise<unknown>>> = {
-  withdrawn: (world) => rowsOf(world, "update label.assignment set ended_at = now(), ended_why = 'removed'"),
-  'in conflict': (world) =>
-    rowsOf(
+story(
+  'no expert, team or authority reads what is not theirs, and a withdrawn expert reads nothing',
+  async (world) => {
+    const jury = await addJury(world, [
+      [1, 1],
+      [1, 2],
+      [2, 2],
+      [3, 1],
+      [4, 1],
+      [5, 1],
+    ]);
+    const addressOf = (dossier: number, expert: number): string =>
+      `/expertise/${jury.assignment(dossier, expert)}`;
+    const nowhere = `/expertise/${exampleId('nowhere')}`;
+    const [colleague, reviewer] = [await world.enter(expertMandate(1)), await world.enter(expertMandate(2))];
+    const late = gridOf(await colleague.get(addressOf(3, 1)), ['4']);
+    await reviewer.post(addressOf(1, 2), gridOf(await reviewer.get(addressOf(1, 2)), ['1'], 'Avis caché'));
+    await rowsOf(world, "update label.assignment set ended_at = now(), ended_why = 'removed' where id = $1", [
+      jury.assignment(3, 1),
+    ]);
+    await rowsOf(
       world,
       `insert into label.conflict (id, expert_id, candidature_id, origin, ground, reason, at)
-       select $1, expert_id, candidature_id, 'imposed', 'other', 'Test', now() from label.assignment`,
-      [newId(new Date('2026-11-23'))],
-    ),
-  'off the session': (world) =>
-    rowsOf(world, "update label.session_candidature set ended_at = now(), ended_why = 'removed'"),
-};
-for (const [name, hide] of Object.entries(hidings)) {
-  story(`an expert ${name} finds nothing, as if it had never existed, and saves nothing`, async (world) => {
-    const { expert, address, jury } = await one(world);
-    const before = gridOf(await expert.get(address), ['4']);
-    await hide(world, jury);
-    const absent = await expert.get(`/expertise/${exampleId('nowhere')}`);
-    const page = await expert.get(address);
-    assert.deepEqual([page.status, page.text], [404, absent.text]);
-    assert.equal((await expert.post(address, before)).status, 404);
-    assert.deepEqual(await rowsOf(world, 'select 1 from label.review'), []);
-  });
-}
+     select id, expert_id, candidature_id, 'imposed', 'other', 'Motif caché', now() from label.assignment where id = $1`,
+      [jury.assignment(4, 1)],
+    );
+    await rowsOf(
+      world,
+      "update label.session_candidature set ended_at = now(), ended_why = 'removed' where candidature_id = $1",
+      [exampleId('candidature/dossier-5')],
+    );
+    const withdrawn = [3, 4, 5].map((dossier) => addressOf(dossier, 1));
+    for (const address of withdrawn) assert.equal((await colleague.post(address, late)).status, 404);
+    assert.deepEqual(await rowsOf(world, 'select distinct assignment_id from label.review'), [
+      { assignment_id: jury.assignment(1, 2) },
+    ]);
 
-story('nobody else learns that an opinion, a session or its results exist', async (world) => {
-  const jury = await addJury(world, [
-    [1, 1],
-    [2, 2],
-  ]);
-  const address = `/expertise/${jury.assignment(1, 1)}`;
-  const pages = [
-    [address, `/expertise/${exampleId('nowhere')}`],
-    ...['resultats', 'hypotheses', 'resultats.csv', 'resultats.json'].map((page) => [
-      `/jury/${jurySlug}/${page}`,
-      `/jury/nulle-part/${page}`,
-    ]),
-  ] as const;
-  const others = ['territory-lead', 'territory-editor', 'deciding-authority', 'expert-2', 'programme-office'];
-  for (const mandate of others) {
-    const other = await world.enter(`mandate/${mandate}`);
-    for (const [path = '', nowhere = ''] of pages) {
-      if (mandate === 'programme-office' && path !== address) continue;
-      const [seen, absent] = [await other.get(path), await other.get(nowhere)];
-      assert.deepEqual([seen.status, seen.text], [404, absent.text], `${mandate} ${path}`);
-    }
-  }
-});
+    const team = await world.enter('mandate/territory-lead');
+    const others = [
+      team,
+      await world.enter('mandate/territory-editor'),
+      await world.enter('mandate/deciding-authority'),
+    ];
+    for (const other of [...others, await world.enter('mandate/programme-office')])
+      await assertAbsent(other, addressOf(1, 2), nowhere);
+    const emailOf = async (who: string): Promise<string> =>
+      String((await storedRow(world, 'people.person', { id: exampleId(`person/${who}`) }))['email']);
+    await assertNoJuryLeak(world, {
+      reviewer: new RegExp(
+        `Expert 2 \\(fictif|expert-2@|Avis caché|Motif caché|${exampleId('person/expert-2')}`,
+      ),
+      colleague: {
+        ...{ visitor: colleague, email: await emailOf('expert'), pages: ['/expertise', addressOf(1, 1)] },
+        barred: [addressOf(1, 2), addressOf(2, 2), ...withdrawn].map((path) => [path, nowhere]),
+        hidden: /Dossier [2-5]/,
+      },
+      paths: [`/jury/${jurySlug}`, '/jury/nulle-part'],
+      managerPages: ['/resultats', '/hypotheses', '/resultats.csv', '/resultats.xlsx', '/resultats.json'],
+      outsiders: [...others, colleague],
+      applicant: {
+        ...{ visitor: team, email: await emailOf('territory-lead') },
+        pages: [`/candidatures/${dossierSlug(1)}`, `/candidatures/${dossierSlug(1)}/dossier`],
+      },
+    });
+    const fromRanking = (session: string): string =>
+      `/instruction/selection/etapes/seance-${session}/signature?selection=tout`;
+    for (const other of [...others, colleague])
+      await assertAbsent(other, fromRanking(jurySlug), fromRanking('nulle-part'));
+  },
+);
 
 story('files and letters of the deposited version open for the expert, and no others do', async (world) => {
   const { team, link } = await inviteLetter(world);

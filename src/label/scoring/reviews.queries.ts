@@ -1,7 +1,7 @@
 import { type ReviewState, reviewLines, reviewState, type SavedLine, wholeKey } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Deposit, findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
-import type { CommitteeTables, ReviewTables } from '../model/jury.tables.ts';
+import type { ReviewTables } from '../model/jury.tables.ts';
 import type { LabelTables } from '../model/tables.ts';
 
 /** What one expert makes of one dossier. */
@@ -16,6 +16,11 @@ export interface Review {
   /** Of the criteria, without the words on the whole. */
   readonly lines: readonly SavedLine[];
   readonly whole: SavedLine | null;
+}
+
+/** The criteria's lines, then the overall comment. */
+export function everyLine({ lines, whole }: Review): SavedLine[] {
+  return whole ? [...lines, whole] : [...lines];
 }
 
 type Db = Pick<Ctx, 'db'>;
@@ -82,28 +87,10 @@ export async function expertScores(
   ctx: Pick<Ctx, 'db'>,
   of: { readonly sessionId: string; readonly candidatureId: string },
 ): Promise<ReadonlyMap<string, readonly number[]>> {
-  const rows = await ctx.db
-    .withTables<CommitteeTables>()
-    .selectFrom('label.assignment as assignment')
-    .innerJoin('label.review as review', 'review.assignment_id', 'assignment.id')
-    .innerJoin(
-      (steps) =>
-        steps
-          .selectFrom('label.review_step')
-          .select(['assignment_id', 'step'])
-          .distinctOn('assignment_id')
-          .orderBy('assignment_id')
-          .orderBy('at', 'desc')
-          .orderBy('id', 'desc')
-          .as('last'),
-      (join) => join.onRef('last.assignment_id', '=', 'assignment.id').on('last.step', '=', 'given'),
-    )
-    .select(['review.criterion', 'review.score'])
-    .where('assignment.session_id', '=', of.sessionId)
-    .where('assignment.candidature_id', '=', of.candidatureId)
-    .where('assignment.ended_at', 'is', null)
-    .orderBy('review.score')
-    .execute();
+  const rows = (await sessionReviews(ctx, of.sessionId))
+    .filter((one) => one.candidatureId === of.candidatureId && one.state === 'given')
+    .flatMap((one) => one.lines)
+    .sort((a, b) => (a.score ?? 0) - (b.score ?? 0));
   const scores = new Map<string, number[]>();
   for (const { criterion, score } of rows)
     if (score !== null) scores.set(criterion, [...(scores.get(criterion) ?? []), score]);

@@ -5,6 +5,7 @@ import { officePermissions } from '../core/office.permissions.ts';
 import { downloadRoutes } from '../downloads/routes.ts';
 import { invitationAnswer, showExpertise } from './expertise.page.tsx';
 import {
+  downloadRanking,
   downloadResultsCsv,
   downloadResultsJson,
   reminder,
@@ -35,6 +36,7 @@ export const scoringRoutes: readonly Route[] = [
   at('GET', '/expertise/:assignment/pieces/:id', reviewWriteHidden, downloadEntrustedPiece),
   at('GET', '/expertise/:assignment/lettres/:id', reviewWriteHidden, showEntrustedLetter),
   at('GET', '/jury/:session/resultats', juryKeep, showJuryResults),
+  at('GET', '/jury/:session/resultats.xlsx', juryKeep, downloadRanking),
   at('GET', '/jury/:session/resultats.csv', juryKeep, downloadResultsCsv),
   at('GET', '/jury/:session/resultats.json', juryKeep, downloadResultsJson),
   at('POST', '/jury/:session/resultats/rappels', juryKeep, reminder.postOn(showJuryResults)),

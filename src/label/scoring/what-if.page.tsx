@@ -1,4 +1,5 @@
 import { CorrectionLink } from '#evidence/parts.tsx';
+import { scoreText } from '#jury/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
@@ -13,9 +14,9 @@ import { page } from '#kit/ui/page.tsx';
 import { officeJury } from '../jury/access.page.ts';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { scaleOf, type WhatIf, weightsOf } from '../model/score-scale.rules.ts';
+import { titleOf } from './ranking.component.tsx';
 import { whatIfWords } from './results.messages.ts';
 import { type KeptWhatIf, keptWhatIfs, type ReadResults, readResults } from './results.queries.ts';
-import { meanSaid, titleOf } from './scores.component.tsx';
 import { keepWhatIf } from './what-if.actions.ts';
 import {
   rankedIf,
@@ -145,9 +146,9 @@ export function WhatIfRanking({ visit, jury, results, asked }: WhatIfRankingProp
         columns={[
           { head: w.dossier, cell: (row) => titleOf(jury, row.id, visit) },
           { head: w.rankIf, num: true, cell: (row) => row.rankIf ?? '–' },
-          { head: w.meanIf, num: true, cell: (row) => meanSaid(row.meanIf, lang) },
+          { head: w.meanIf, num: true, cell: (row) => scoreText(row.meanIf, lang) },
           { head: w.rank, num: true, cell: (row) => row.rank ?? '–' },
-          { head: w.mean, num: true, cell: (row) => meanSaid(row.mean, lang) },
+          { head: w.mean, num: true, cell: (row) => scoreText(row.mean, lang) },
           limited && { head: w.outcome, cell: (row) => <Outcome visit={visit} outcome={row.outcome} /> },
         ]}
       />

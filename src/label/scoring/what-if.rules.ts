@@ -1,5 +1,5 @@
 import type { ScoreScale, WeighedCriterion } from '#jury/public.ts';
-import { type CountedReview, meanOf, reviewScore, sharedRanks } from '#jury/public.ts';
+import { type CountedReview, rankScored } from '#jury/public.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Fault } from '#kit/http/form.ts';
 import type { WhatIf } from '../model/score-scale.rules.ts';
@@ -114,21 +114,24 @@ function ranked(
   criteria: readonly WeighedCriterion[],
   reviews: readonly CountedReview[],
 ): ReadonlyMap<string, Ranked> {
-  const meanFor = (id: string): number | null =>
-    meanOf(
-      reviews.filter((one) => one.dossier === id).flatMap((one) => reviewScore(one.scores, criteria) ?? []),
-    );
-  return sharedRanks(new Map(dossiers.map((id) => [id, meanFor(id)])));
+  const rows = rankScored(
+    dossiers.map((id) => ({ id, reviews: reviews.filter((one) => one.dossier === id) })),
+    criteria,
+  );
+  return new Map(
+    rows.flatMap(({ id, mean, rank }) =>
+      mean === null || rank === null
+        ? []
+        : [[id, { mean, rank, equals: rows.filter((one) => one.rank === rank).length }]],
+    ),
+  );
 }
-
-/** Means nearer than this are the same. */
-const near = 1e-9;
 
 function outcomeOf(whatIf: WhatIf, at: Ranked | undefined): WhatIfRow['outcome'] {
   const room = roomOf(whatIf);
   if (whatIf.threshold === null && room === null) return null;
   if (!at) return 'unknown';
-  if (whatIf.threshold !== null && at.mean < whatIf.threshold - near) return 'below';
+  if (whatIf.threshold !== null && at.mean < whatIf.threshold) return 'below';
   if (room === null || at.rank + at.equals - 1 <= room) return 'kept';
   return at.rank <= room ? 'tie' : 'full';
 }

@@ -22,6 +22,8 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   '/expertise/:assignment/dossier.pdf': null,
   '/expertise/:assignment/dossier.docx': null,
   '/expertise/:assignment/dossier.zip': null,
+  '/jury/:session/resultats.xlsx': null,
+  '/instruction/selection/etapes/:list/:step': '/instruction/selection/etapes/dossiers/completude',
   // Needs a filed dossier; the journey opens it.
   '/instruction/:slug/avis': null,
 };

@@ -1,0 +1,99 @@
+// The columns of a ranking, for every kind of call.
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import type { ListColumn } from '#kit/lists/list.ts';
+import { juryWords } from '../panels/messages.ts';
+import type { NamedCriterion, ScoreScale } from '../reviews/scale.rules.ts';
+import { rankingWords } from './messages.ts';
+import { hundredths, type Placing, type Scored, type Summary } from './ranking.rules.ts';
+import { scoreText } from './reviews.component.tsx';
+
+type Ranked = Placing & Scored & { readonly assigned: number };
+type Column = ListColumn<Ranked>;
+
+function spreadOf(summary: Summary | undefined): number | null {
+  const { lowest = null, highest = null } = summary ?? {};
+  return lowest === null || highest === null ? null : hundredths(highest - lowest);
+}
+
+function Range({ lang, summary }: { readonly lang: Lang; readonly summary: Summary | undefined }) {
+  if (!summary || !spreadOf(summary)) return null;
+  const range = rankingWords.range[lang](scoreText(summary.lowest, lang), scoreText(summary.highest, lang));
+  return <small class="jury-range"> ({range})</small>;
+}
+
+export function numberColumn<Row>(
+  id: string,
+  head: string,
+  value: (row: Row) => number | null,
+): ListColumn<Row> & { type: 'number' } {
+  return { id, head, type: 'number', value, summed: false };
+}
+
+/** The rank, the mean, the number of reviews and the spread. */
+export function scoreColumns(lang: Lang): Column[] {
+  const w = inLang(rankingWords, lang);
+  return [
+    {
+      ...numberColumn<Ranked>('rang', w.rank, (row) => row.rank),
+      cell: (row) => (
+        <>
+          {row.rank ?? '–'}
+          {row.isTied && <small class="jury-range"> {w.tied}</small>}
+        </>
+      ),
+    },
+    {
+      ...numberColumn<Ranked>('moyenne', w.mean, (row) => row.mean),
+      cell: (row) => <strong>{scoreText(row.mean, lang)}</strong>,
+    },
+    {
+      ...numberColumn<Ranked>('avis', w.reviews, (row) => row.reviews.length),
+      cell: (row) => w.outOf(row.reviews.length, row.assigned),
+    },
+    { ...numberColumn<Ranked>('jures', w.assigned, (row) => row.assigned), exportOnly: true },
+    {
+      ...numberColumn<Ranked>('ecart', w.spread, spreadOf),
+      cell: (row) => (
+        <>
+          {scoreText(spreadOf(row), lang)}
+          <Range lang={lang} summary={row} />
+        </>
+      ),
+    },
+    { ...numberColumn<Ranked>('basse', w.lowest, (row) => row.lowest), exportOnly: true },
+    { ...numberColumn<Ranked>('haute', w.highest, (row) => row.highest), exportOnly: true },
+  ];
+}
+
+/** Each criterion's mean and spread. */
+export function criterionColumns(lang: Lang, criteria: readonly NamedCriterion[]): Column[] {
+  const w = inLang(rankingWords, lang);
+  return criteria.flatMap(({ key, name, weight }): Column[] => {
+    const [id, head] = [key.toLowerCase(), w.weighted(name, formatNumber(weight, lang))];
+    return [
+      {
+        ...numberColumn<Ranked>(id, head, (row) => row.criteria.get(key)?.mean ?? null),
+        cell: (row) => (
+          <>
+            {scoreText(row.criteria.get(key)?.mean ?? null, lang)}
+            <Range lang={lang} summary={row.criteria.get(key)} />
+          </>
+        ),
+      },
+      {
+        ...numberColumn<Ranked>(`ecart_${id}`, w.spreadOf(name), (row) => spreadOf(row.criteria.get(key))),
+        exportOnly: true,
+      },
+    ];
+  });
+}
+
+/** How the figures are worked out. */
+export function rankingDefinition(
+  lang: Lang,
+  { min, max }: ScoreScale,
+  abstention: string = juryWords.notApplicable[lang],
+): string {
+  return rankingWords.definition[lang](min, max, abstention);
+}

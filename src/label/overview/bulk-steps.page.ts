@@ -1,0 +1,98 @@
+import { conflictOfInterest } from '#kit/context/conflict.ts';
+import { may } from '#kit/context/viewer.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { found, Stop } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { bulkForm } from '#kit/lists/bulk-form.tsx';
+import type { List } from '#kit/lists/list.ts';
+import { selectedRows } from '#kit/lists/rows.ts';
+import { candidatureConflicts, sessionConflicts } from '../candidatures/membership.queries.ts';
+import { type Candidature, findCandidature } from '../candidatures/queries.ts';
+import { isOfficeStep, sessionListPrefix } from '../candidatures/selection.component.ts';
+import { instructionRefusals } from '../core/office.messages.ts';
+import { officePermissions, onlyOffice } from '../core/office.permissions.ts';
+import { outsideAdviceRefusals } from '../core/outside-advice.messages.ts';
+import { type SelectionStep, selectionStepNames } from '../core/selection.messages.ts';
+import { writeDecisionRefusals } from '../decisions/messages.ts';
+import { requestRefusals } from '../examination/messages.ts';
+import { juryRefusals } from '../jury/messages.ts';
+import { findJury } from '../jury/sessions.queries.ts';
+import { sessionRanking } from '../scoring/ranking.component.tsx';
+import { readResults } from '../scoring/results.queries.ts';
+import { decisionStep, signatureStep } from '../selection/decisions.page.tsx';
+import { adviceStep, completenessStep, proposalStep } from '../selection/examination.page.tsx';
+import { selectionRefusals } from '../selection/messages.ts';
+import { type Step, takeEach } from '../selection/step.page.ts';
+import { filesList } from './files-list.page.tsx';
+
+const steps: Readonly<
+  Record<SelectionStep, (visit: Visit, selected: readonly Candidature[]) => Promise<Step>>
+> = {
+  completude: completenessStep,
+  presentation: proposalStep,
+  avis: adviceStep,
+  decision: decisionStep,
+  signature: signatureStep,
+};
+
+function stepName({ params, viewer }: Visit): SelectionStep {
+  const name = found((Object.keys(steps) as SelectionStep[]).find((one) => one === params['step']));
+  if (isOfficeStep(name) && !may(viewer, officePermissions, 'instruction.keep')) throw new Stop('NOT_FOUND');
+  return name;
+}
+
+function stepForm<Row extends Pick<Candidature, 'slug'>>(
+  listOf: (visit: Visit) => Promise<List<Row>>,
+): ActScreens {
+  return bulkForm<Row>({
+    load: async (visit) => {
+      const { ctx, viewer, lang } = visit;
+      const [name, list] = [stepName(visit), await listOf(visit)];
+      // The routes' guard finds a conflict of interest by the slug in the address, and this one has none.
+      const conflicts = await candidatureConflicts(ctx, viewer);
+      const selected: Candidature[] = [];
+      for (const { slug } of await selectedRows(visit, list))
+        if (!conflicts.has(slug)) selected.push(found(await findCandidature(ctx, slug)));
+      const step = await steps[name](visit, selected);
+      return {
+        list,
+        applies: ({ slug }) => step.ready.has(slug),
+        versionOf: ({ slug }) => ` ${step.ready.get(slug)?.version}`,
+        page: { title: selectionStepNames[name][lang], ...step.page },
+        act: (_posted, rows, sent) => takeEach(step, rows, sent),
+      };
+    },
+    refusals: {
+      ...{ ...juryRefusals, ...outsideAdviceRefusals, ...requestRefusals, ...instructionRefusals },
+      ...{ ...writeDecisionRefusals, ...selectionRefusals },
+    },
+    faultFields: {
+      ...{ FINDING_REQUIRED: 'finding', CONTACT_REQUIRED: 'contact', CONTACT_NOT_OF_OFFICE: 'contact' },
+      ...{ MISSING_ITEM_REQUIRED: 'others', DUE_PAST: 'due', SESSION_REQUIRED: 'session' },
+      ...{ ADVICE_REASONS_REQUIRED: 'synthesis', OUTCOME_REQUIRED: 'outcome', COMMENT_REQUIRED: 'comment' },
+      ...{ RECOMMENDATION_REQUIRED: 'recommendations' },
+    },
+  });
+}
+
+const fromFiles = stepForm(filesList);
+
+const fromRanking = stepForm(async (visit) => {
+  const { ctx, viewer, params } = visit;
+  onlyOffice(viewer);
+  const list = params['list'] ?? '';
+  const slug = list.startsWith(sessionListPrefix) ? list.slice(sessionListPrefix.length) : '';
+  const conflict = (await sessionConflicts(ctx, viewer)).get(slug);
+  if (conflict) throw new Stop('FORBIDDEN', conflictOfInterest(conflict));
+  const jury = found(await findJury(ctx, 'slug', slug));
+  return sessionRanking({ visit, jury, results: await readResults(ctx, jury) });
+});
+
+const formOf = ({ params }: Visit): ActScreens => (params['list'] === 'dossiers' ? fromFiles : fromRanking);
+
+/** /instruction/selection/etapes/:list/:step */
+export const bulkStepForm: ActScreens = {
+  upload: false,
+  show: (visit) => formOf(visit).show(visit),
+  post: (visit) => formOf(visit).post(visit),
+};

@@ -1,0 +1,179 @@
+import type { VNode } from 'preact';
+import { criterionColumns, numberColumn, rankingDefinition, scoreColumns, scoreText } from '#jury/parts.tsx';
+import { type DossierFigures, hundredths, type Placing, rankScored, type Scored } from '#jury/public.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { List, ListColumn } from '#kit/lists/list.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { stepActions } from '../candidatures/selection.component.ts';
+import { stateNames } from '../core/messages.ts';
+import { instructionWords } from '../core/office.messages.ts';
+import type { JuryDossier, ReviewedJurySession } from '../jury/sessions.queries.ts';
+import { namedCriteria } from '../model/score-scale.rules.ts';
+import { juryResultsWords } from './results.messages.ts';
+import type { ReadResults } from './results.queries.ts';
+import { reviewWords } from './review.messages.ts';
+
+type Props = { readonly visit: Visit; readonly jury: ReviewedJurySession; readonly results: ReadResults };
+
+export interface RankedDossier extends JuryDossier, Placing, Scored {
+  readonly assigned: number;
+  /** Of experts who share applications, from 1; 0 without a score. */
+  readonly group: number;
+  readonly figures: DossierFigures | null;
+}
+
+/** Groups that have no expert in common are ranked apart. */
+function rankedDossiers({ jury, results }: Props): RankedDossier[] {
+  const groups = results.calibration?.groups ?? [];
+  const rows = jury.dossiers.map((dossier) => ({
+    ...dossier,
+    reviews: results.counted.filter((one) => one.dossier === dossier.slug),
+    assigned: results.reviews.filter((one) => one.candidatureId === dossier.id && one.state !== 'withdrawn')
+      .length,
+    group: groups.findIndex((group) => group.dossiers.includes(dossier.slug)) + 1,
+    figures: results.dossiers.find((one) => one.id === dossier.slug)?.figures ?? null,
+  }));
+  return [...groups.map((_, index) => index + 1), 0].flatMap((group) =>
+    rankScored(
+      rows.filter((one) => one.group === group),
+      results.weights,
+    ),
+  );
+}
+
+/** A session's ranking: the columns of every jury, with the adjusted scores. */
+export function sessionRanking(props: Props): List<RankedDossier> {
+  const { visit, jury, results } = props;
+  const { lang } = visit;
+  const [w, office] = [inLang(juryResultsWords, lang), inLang(instructionWords, lang)];
+  const groups = results.calibration?.groups ?? [];
+  const sections = groups.map(({ experts }, index) => ({
+    id: `groupe${index + 1}`,
+    caption: w.groupOf(index + 1, experts.join(', ')),
+  }));
+  return {
+    path: `/jury/${jury.slug}/resultats`,
+    title: w.figures,
+    fileName: `classement-${jury.slug}`,
+    count: (count) => office.count(formatNumber(count, lang), count > 1),
+    rows: rankedDossiers(props),
+    key: (row) => row.slug,
+    name: (row) => row.title[lang],
+    empty: { title: w.nobody, text: w.nobodyHint },
+    actions: stepActions(visit, ['avis', 'decision', 'signature'], jury.slug),
+    sections:
+      groups.length > 1
+        ? { all: [...sections, { id: 'groupe0', caption: w.noFigure }], of: (row) => `groupe${row.group}` }
+        : undefined,
+    columns: [
+      {
+        id: 'dossier',
+        head: w.dossier,
+        type: 'text',
+        value: (row) => row.title[lang],
+        cell: (row) => <a href={visit.href(`/instruction/${row.slug}`)}>{row.title[lang]}</a>,
+      },
+      groups.length > 1 && {
+        ...numberColumn<RankedDossier>('experts', w.group, (row) => row.group || null),
+        exportOnly: true,
+      },
+      ...scoreColumns(lang),
+      { id: 'etat', head: office.state, type: 'text', value: (row) => stateNames[row.state][lang] },
+      ...adjustedColumns(lang),
+      ...criterionColumns(lang, namedCriteria(jury.content, lang)),
+    ],
+  };
+}
+
+function adjustedColumns(lang: Lang): ListColumn<RankedDossier>[] {
+  const w = inLang(juryResultsWords, lang);
+  const said = (score: number | null): string => scoreText(hundredths(score), lang);
+  return [
+    numberColumn('corrigee', w.calibrated, ({ figures }) => hundredths(figures?.calibrated ?? null)),
+    {
+      id: 'intervalle',
+      head: w.interval,
+      type: 'text',
+      sortable: false,
+      value: ({ figures }) =>
+        figures && figures.low !== null ? w.fromTo(said(figures.low), said(figures.high)) : null,
+    },
+    {
+      ...numberColumn<RankedDossier>('rang_corrige', w.rank, ({ figures }) => figures?.rank ?? null),
+      cell: ({ figures }) => (figures ? rankSaid(figures, lang) : '–'),
+    },
+  ];
+}
+
+/** The ranking's list, with what must be known to read it. */
+export function JuryFigures({
+  visit: { lang },
+  results,
+  list,
+}: Props & { readonly list: VNode | null }): VNode | null {
+  const w = inLang(juryResultsWords, lang);
+  const { calibration } = results;
+  if (!calibration) return null;
+  return (
+    <section aria-labelledby="figures">
+      <h2 id="figures">{w.figures}</h2>
+      {!calibration.identifiable && <Notice kind="warning" title={w.apart} text={w.apartHint} />}
+      {list}
+      <p class="muted">{rankingDefinition(lang, results.scale, reviewWords.noOpinion[lang])}</p>
+      {calibration.notes
+        .filter((note) => note.code !== 'GROUPS_APART')
+        .map((note) => (
+          <p key={note.code} class="muted">
+            {note[lang]}
+          </p>
+        ))}
+    </section>
+  );
+}
+
+/** The calibrated rank, with those that intervals leave open: « 2 (1 à 3) ». */
+function rankSaid({ rank, rankLow, rankHigh }: DossierFigures, lang: Lang): string {
+  if (rank === null) return '–';
+  if (rankLow === rankHigh) return String(rank);
+  return `${rank} (${juryResultsWords.fromTo[lang](String(rankLow), String(rankHigh))})`;
+}
+
+/** What calibration flags (J7.10): ranks that move, experts far from the others, dossiers on which they disagree. */
+export function JuryWatch({ visit, jury, results }: Props) {
+  const { lang } = visit;
+  const w = inLang(juryResultsWords, lang);
+  const { calibration } = results;
+  if (!calibration) return null;
+  const signed = (offset: number) =>
+    `${offset > 0 ? '+' : '−'}${scoreText(hundredths(Math.abs(offset)), lang)}`;
+  const said = [
+    ...results.dossiers.flatMap(({ id, figures }) =>
+      (figures?.flags ?? []).map((flag) =>
+        w[flag](titleOf(jury, id, visit), figures?.rawRank ?? 0, figures?.rank ?? 0),
+      ),
+    ),
+    ...calibration.experts
+      .filter((one) => one.flags.includes('FAR_FROM_CONSENSUS'))
+      .map((one) => w.FAR_FROM_CONSENSUS(one.id, signed(one.offset))),
+  ];
+  return (
+    <section aria-labelledby="watch">
+      <h2 id="watch">{w.watch}</h2>
+      {said.length === 0 ? (
+        <p>{w.watchNone}</p>
+      ) : (
+        <ul class="prose">
+          {said.map((one) => (
+            <li key={one}>{one}</li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}
+
+export function titleOf(jury: ReviewedJurySession, slug: string, visit: Visit): string {
+  return jury.dossiers.find((one) => one.slug === slug)?.title[visit.lang] ?? slug;
+}

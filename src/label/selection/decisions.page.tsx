@@ -1,0 +1,276 @@
+// Decisions for a selection. Each goes through its own approval chain and right of reply, as from its own page.
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { refuse } from '#kit/base/result.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import type { Button } from '#kit/forms/form-spec.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { TypedText } from '#kit/ui/typed-text.tsx';
+import type { Candidature } from '../candidatures/queries.ts';
+import { forStep } from '../candidatures/route-guards.page.ts';
+import { outcomeNames as adviceNames } from '../committee/advice.messages.ts';
+import { isAdverse, outcomesFor, readDecisionForm, textFaults } from '../decisions/decision.rules.ts';
+import { isLast, isProposed, signFaults } from '../decisions/decision-signing.rules.ts';
+import { keepAct } from '../decisions/document.page.ts';
+import { writeDecision } from '../decisions/draft.actions.ts';
+import { decisionQuestions } from '../decisions/edit.page.tsx';
+import { tellIntention } from '../decisions/intention.actions.ts';
+import { decisionPlace } from '../decisions/mail-link.page.ts';
+import { decisionWords, writeDecisionWords } from '../decisions/messages.ts';
+import {
+  chainFor,
+  type Decision,
+  type DecisionFile,
+  findDecisionFile,
+  presentText,
+  signaturesBy,
+  standingOf,
+  stepsToWrite,
+  writtenChains,
+} from '../decisions/queries.ts';
+import { decisionRecord } from '../decisions/record.queries.ts';
+import { signDecision } from '../decisions/signing.actions.ts';
+import { noticeWords, outcomeNames } from '../decisions/team.messages.ts';
+import {
+  answersFor,
+  type ChainAnswer,
+  type ChainStep,
+  mandateFor,
+  stepWaited,
+} from '../model/approval-chain.rules.ts';
+import { selectionWords } from './messages.ts';
+import type { Done, Ready, Step } from './step.page.ts';
+
+async function filesOf({ ctx }: Visit, selected: readonly Candidature[]): Promise<DecisionFile[]> {
+  const files: (DecisionFile | null)[] = [];
+  for (const { slug } of selected) files.push(await findDecisionFile(ctx, slug));
+  return files.filter((one) => one !== null);
+}
+
+/** One transaction has one mandate: that of the first row that waits for the reader. Rows that wait for another are left out. */
+function underOneMandate<Row extends { readonly step: ChainStep | null | undefined }>(
+  asked: Visit,
+  all: readonly Row[],
+): { readonly visit: Visit; readonly rows: Row[] } {
+  const visit = forStep(asked, all.find(({ step }) => mandateFor(step, asked.viewer))?.step);
+  return { visit, rows: all.filter(({ step }) => step && answersFor(step, visit.viewer.acting)) };
+}
+
+function answer(
+  visit: Visit,
+  candidature: Candidature,
+  version: number,
+  given: { answer: ChainAnswer; comment: string },
+): Done {
+  const input = { ...given, slug: candidature.slug, version, place: decisionPlace(visit, candidature) };
+  return signDecision(visit.ctx, visit.viewer, input, keepAct(visit));
+}
+
+function tell(visit: Visit, candidature: Candidature, version: number): Done {
+  return tellIntention(visit.ctx, visit.viewer, {
+    slug: candidature.slug,
+    version,
+    place: decisionPlace(visit, candidature),
+  });
+}
+
+const approval = { answer: 'approved', comment: '' } as const;
+
+function DecisionLink({ visit, candidature }: { visit: Visit; candidature: Candidature }): VNode {
+  return <a href={visit.href(`/decisions/${candidature.slug}`)}>{candidature.title[visit.lang]}</a>;
+}
+
+interface ToWrite extends DecisionFile {
+  readonly isAlone: boolean;
+  readonly seen: number;
+}
+
+async function write(visit: Visit, { candidature, isAlone, seen }: ToWrite, { form }: Sent): Done {
+  const { text, faults } = readDecisionForm(form, candidature.call.content.criteria);
+  const lacks = faults.length > 0 ? faults : textFaults(text, outcomesFor(candidature));
+  if (lacks.length > 0) return refuse<(typeof lacks)[number]>(...lacks);
+  const saved = await writeDecision(visit.ctx, visit.viewer, { slug: candidature.slug, text, seen });
+  if (!saved.ok) return saved;
+  const mustTell = isAlone && text.outcome !== null && isAdverse(text.outcome);
+  const { version } = saved.value;
+  return mustTell ? tell(visit, candidature, version) : answer(visit, candidature, version, approval);
+}
+
+const criteriaOf = ({ candidature }: DecisionFile): string =>
+  candidature.call.content.criteria.map(({ key, name }) => `${key} ${name.fr}`).join();
+
+export async function decisionStep(asked: Visit, selected: readonly Candidature[]): Promise<Step> {
+  const { ctx, lang } = asked;
+  const [w, names] = [inLang(selectionWords, lang), inLang(decisionWords, lang)];
+  const chains = await writtenChains(ctx);
+  const files = await filesOf(
+    asked,
+    selected.filter((one) => one.state === 'advised'),
+  );
+  // A draft whose grounds the applicant was given is rewritten on its own page.
+  const open = files.filter(
+    ({ draft }) => !draft || (draft.state === 'writing' && draft.notices.length === 0),
+  );
+  const { visit, rows: own } = underOneMandate(
+    asked,
+    open.map((file) => {
+      const steps = stepsToWrite(
+        file.draft?.steps,
+        chainFor(chains, file.candidature.call.slug),
+        asked.viewer,
+      );
+      const seen = file.draft ? presentText(file.draft).version : 0;
+      return { ...file, step: steps[0], isAlone: steps.length === 1, seen };
+    }),
+  );
+  const [first] = own;
+  const rows = own.filter((one) => first && criteriaOf(one) === criteriaOf(first));
+  const advices = new Map<string, string>();
+  for (const { candidature } of rows) {
+    const { written, outside } = await decisionRecord(ctx, candidature);
+    const outcome = (written ?? outside)?.outcome;
+    advices.set(candidature.slug, outcome ? adviceNames[outcome][lang] : names.adviceNone);
+  }
+  const isAlone = rows.some((one) => one.isAlone);
+  const intro = (
+    <>
+      {rows.length < own.length && <Notice kind="info" text={w.otherCriteria} />}
+      <DataTable
+        caption={names.toDecide}
+        hideCaption
+        rows={rows}
+        columns={[
+          {
+            head: names.candidature,
+            cell: (row) => <DecisionLink visit={visit} candidature={row.candidature} />,
+          },
+          { head: names.advice, cell: (row) => advices.get(row.candidature.slug) },
+          rows.some((one) => one.draft) && {
+            head: names.draft,
+            text: true,
+            cell: (row) => row.draft && w.replacesDraft,
+          },
+        ]}
+      />
+      {isAlone && <Notice kind="warning" text={w.decidesAlone} />}
+    </>
+  );
+  const shown = rows.find((one) => one.candidature.renews === null) ?? first;
+  return {
+    visit,
+    ready: new Map(
+      rows.map((row): [string, Ready] => [
+        row.candidature.slug,
+        { version: `${row.seen} ${row.isAlone}`, take: (joined, sent) => write(joined, row, sent) },
+      ]),
+    ),
+    page: {
+      lead: w.decisionLead,
+      intro,
+      questions: shown ? decisionQuestions(lang, shown.candidature) : [],
+      button: writeDecisionWords[isAlone ? 'handOnAlone' : 'handOn'][lang],
+    },
+  };
+}
+
+interface ToSign {
+  readonly candidature: Candidature;
+  readonly draft: Decision;
+  readonly step: ChainStep | null;
+  /** What confirming does. */
+  readonly effect: 'approve' | 'sign' | 'tell';
+}
+
+/** The draft, if the reader can approve it, sign it or notify its applicant now. */
+function toSign({ ctx, viewer }: Visit, { candidature, draft, reports }: DecisionFile): ToSign[] {
+  if (!draft || !isProposed(draft) || signaturesBy(draft, viewer.personId).length > 0) return [];
+  const standing = standingOf(draft, candidature, reports);
+  const step = stepWaited(standing.steps, standing.signed);
+  const faults = signFaults(standing, mandateFor(step, viewer), approval, ctx.now());
+  if (faults.length === 0)
+    return [{ candidature, draft, step, effect: isLast(standing) ? 'sign' : 'approve' }];
+  const mustTell = faults.every((one) => one === 'NOT_TOLD' || one === 'GROUND_NOT_TOLD');
+  return mustTell ? [{ candidature, draft, step, effect: 'tell' }] : [];
+}
+
+function DraftText({ visit: { lang }, draft }: { visit: Visit; draft: Decision }): VNode {
+  const [w, sides] = [inLang(decisionWords, lang), inLang(writeDecisionWords, lang)];
+  const { outcome, until, reasons, recommendations, considerations } = presentText(draft);
+  const notice = draft.notices.at(-1);
+  const texts = [
+    until && noticeWords.until[lang](formatPartialDate(until, lang)),
+    ...reasons.map(
+      (one) => `${one.criterion} (${one.weighs === 'for' ? sides.sideFor : sides.sideAgainst}) ${one.text}`,
+    ),
+    ...recommendations.map((one) => `- ${one}`),
+    considerations,
+  ];
+  return (
+    <>
+      <strong>{outcome && outcomeNames[outcome][lang]}</strong>
+      <TypedText text={texts.filter(Boolean).join('\n')} />
+      {notice && (
+        <>
+          <strong>{w.reply}</strong>
+          <TypedText text={notice.reply?.text ?? w.repliedNever} />
+        </>
+      )}
+    </>
+  );
+}
+
+export async function signatureStep(asked: Visit, selected: readonly Candidature[]): Promise<Step> {
+  const { lang } = asked;
+  const [w, names] = [inLang(selectionWords, lang), inLang(decisionWords, lang)];
+  const files = await filesOf(asked, selected);
+  const { visit, rows } = underOneMandate(
+    asked,
+    files.flatMap((file) => toSign(asked, file)),
+  );
+  const ready = rows.map(({ candidature, draft, effect }): [string, Ready] => {
+    const { version } = presentText(draft);
+    const take: Ready['take'] = (joined, { form }) => {
+      const comment = form.text('comment');
+      if (form.text('answer') !== 'approved')
+        return answer(joined, candidature, version, { answer: 'requires_modification', comment });
+      return effect === 'tell'
+        ? tell(joined, candidature, version)
+        : answer(joined, candidature, version, { ...approval, comment });
+    };
+    const replies = draft.notices.filter((one) => one.reply).length;
+    return [candidature.slug, { version: `${draft.id} ${version} ${effect} ${replies}`, take }];
+  });
+  const button: Button[] = [{ label: w.confirm, name: 'answer', value: 'approved' }];
+  if (rows.every(({ step }) => step?.answers.includes('requires_modification')))
+    button.push({ label: names.sendBack, name: 'answer', value: 'requires_modification', kind: 'secondary' });
+  const intro = (
+    <DataTable
+      caption={names.draft}
+      hideCaption
+      rows={rows}
+      columns={[
+        {
+          head: names.candidature,
+          cell: (row) => <DecisionLink visit={visit} candidature={row.candidature} />,
+        },
+        { head: names.outcome, text: true, cell: (row) => <DraftText visit={visit} draft={row.draft} /> },
+        { head: w.effect, text: true, cell: (row) => w[row.effect] },
+      ]}
+    />
+  );
+  return {
+    visit,
+    ready: new Map(ready),
+    page: {
+      lead: w.signatureLead,
+      intro,
+      questions: [
+        { kind: 'long', name: 'comment', label: names.comment, hint: names.commentHint, maxlength: 5000 },
+      ],
+      button,
+    },
+  };
+}

@@ -1,0 +1,68 @@
+export const selectionWords = {
+  completenessLead: {
+    fr: 'Pour les dossiers déposés dont la complétude reste à vérifier. Chaque équipe est prévenue.',
+    en: 'For submitted applications that have not been checked yet. Each team is notified.',
+  },
+  finding: { fr: 'Résultat de la vérification', en: 'Result of the check' },
+  complete: { fr: 'Complets : l’instruction commence', en: 'Complete: the examination begins' },
+  incomplete: { fr: 'À compléter par leur équipe', en: 'To be completed by their team' },
+  missing: { fr: 'Ce qui manque', en: 'What is missing' },
+  proposalLead: {
+    fr: 'Pour les dossiers instruits, et ceux qui attendent une séance. Le jury lit la dernière version déposée. Chaque équipe est prévenue que son dossier est présenté.',
+    en: 'For applications that have been examined, and those awaiting a meeting. The jury reads the last submitted version. Each team is told that its application goes to the jury.',
+  },
+  session: { fr: 'Séance du comité', en: 'Committee meeting' },
+  sessionHint: {
+    fr: 'Sur la page de la séance, vous pourrez préciser les SIREN, le territoire et les compétences de chaque dossier, qui servent à repérer les conflits et à choisir les experts.',
+    en: 'On the meeting’s page, you can then add each application’s SIREN numbers, territory and skills, which are used to find conflicts and choose experts.',
+  },
+  noSession: { fr: 'À choisir plus tard', en: 'Choose later' },
+  adviceLead: {
+    fr: 'Pour les dossiers dont l’avis est noté dans le relevé de la réunion du jury. Les avis ne seront plus modifiables. Chaque équipe lira le sien avec la décision : il ne doit nommer aucun expert.',
+    en: 'For applications whose advice is in the record of the jury’s meeting. The opinions cannot be edited afterwards. Each team will read its own with the decision, so it must not name any expert.',
+  },
+  commonReasons: {
+    fr: 'Motifs, pour les avis qui n’en ont pas dans le relevé',
+    en: 'Reasons, for the opinions that have none in the record',
+  },
+  decisionLead: {
+    fr: 'Pour les dossiers qui ont l’avis du comité, si vous êtes la première étape de leur circuit d’approbation. Tous reçoivent la même décision et les mêmes motifs, qui seront publics. La suite du circuit s’applique à chacun.',
+    en: 'For applications that have the committee’s opinion, if you are the first of their approval steps. They all get the same decision and the same reasons, which will be public. The other approval steps apply to each one.',
+  },
+  otherCriteria: {
+    fr: 'Les dossiers dont l’appel a d’autres critères sont laissés de côté : sélectionnez-les à part.',
+    en: 'Applications whose call has other criteria are left out. Select them separately.',
+  },
+  decidesAlone: {
+    fr: 'Vous décidez sans autre approbation. Un label ou un renvoi est signé, notifié et publié aussitôt. Pour un refus, le candidat est d’abord prévenu et peut répondre.',
+    en: 'No other approval is needed. A label or a return is signed, notified and published at once. For a refusal, the applicant is notified first and can reply.',
+  },
+  replacesDraft: { fr: 'Son projet actuel sera remplacé.', en: 'Its current draft will be replaced.' },
+  signatureLead: {
+    fr: 'Pour les projets qui attendent votre réponse. Une décision signée est aussitôt notifiée et publiée. Un projet que vous avez déjà approuvé, ou auquel le candidat peut encore répondre, est laissé de côté.',
+    en: 'For drafts awaiting your answer. A signed decision is notified and published at once. Drafts that you have already approved, or that the applicant can still reply to, are left out.',
+  },
+  effect: { fr: 'Si vous confirmez', en: 'If you confirm' },
+  approve: { fr: 'Le projet passe à l’étape suivante.', en: 'The draft goes to the next step.' },
+  sign: { fr: 'La décision est signée et notifiée.', en: 'The decision is signed and notified.' },
+  tell: {
+    fr: 'Le candidat reçoit les motifs et peut répondre. Vous signerez ensuite.',
+    en: 'The applicant gets the reasons and can reply. You sign afterwards.',
+  },
+  confirm: { fr: 'Confirmer', en: 'Confirm' },
+} as const;
+
+export const selectionRefusals = {
+  FINDING_REQUIRED: {
+    fr: 'Indiquez si ces dossiers sont complets.',
+    en: 'Choose whether these applications are complete.',
+  },
+  SESSION_REQUIRED: {
+    fr: 'Choisissez une séance pour les dossiers déjà présentés au jury.',
+    en: 'Choose a meeting for the applications that have already been sent to the jury.',
+  },
+  ADVICE_REASONS_REQUIRED: {
+    fr: 'Le relevé ne motive pas ces avis. Saisissez leurs motifs ici, ou dans le relevé.',
+    en: 'The record gives no reasons for these opinions. Enter them here, or in the record.',
+  },
+} as const;
