@@ -61,6 +61,6 @@ export async function assertNothingForApplicant(
   reviewer: RegExp,
 ): Promise<void> {
   for (const path of [...applicant.pages, '/journal', '/api/v1/applications', '/api/v1/calls'])
-    assert.doesNotMatch(await (await applicant.visitor.raw(path)).text(), reviewer, path);
+    assert.equal(reviewer.exec(await (await applicant.visitor.raw(path)).text())?.[0], undefined, path);
   assert.doesNotMatch(JSON.stringify(await outbox(world, { to: applicant.email })), reviewer);
 }

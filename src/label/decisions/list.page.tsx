@@ -8,6 +8,7 @@ import { OfficeLink } from '../candidatures/navigation.component.tsx';
 import { stepPathFor } from '../candidatures/selection.component.ts';
 import { StandingBadge, StateBadge } from '../candidatures/status.component.tsx';
 import { selectionStepNames } from '../core/selection.messages.ts';
+import { mandateFor } from '../model/approval-chain.rules.ts';
 import { silenceDay } from './appeal-clock.rules.ts';
 import type { DecisionWaits } from './decision-signing.rules.ts';
 import { chainStepName } from './draft.page.tsx';
@@ -26,16 +27,7 @@ export const showDecisions: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
-    actions: [
-      ...(toDecide.length > 1 ? (['decision', 'signature'] as const) : []).map((step) => ({
-        path: stepPathFor(
-          step,
-          toDecide.map((one) => one.candidature.slug),
-        ),
-        label: selectionStepNames[step][visit.lang],
-      })),
-      { path: '/decisions/circuit', label: w.chainLink },
-    ],
+    actions: [...selectionActions(visit, toDecide), { path: '/decisions/circuit', label: w.chainLink }],
     body: (
       <>
         {all
@@ -61,6 +53,24 @@ export const showDecisions: Screen = async (visit) => {
     ),
   });
 };
+
+/** The forms for all the drafts to write, or to answer, where several wait for the reader. */
+function selectionActions(
+  { viewer, lang }: Visit,
+  lines: readonly DecisionLine[],
+): { path: string; label: string }[] {
+  const own = lines.filter(({ waits }) => waits && 'step' in waits && mandateFor(waits.step, viewer));
+  const byStep = Map.groupBy(own, ({ waits }) => (waits?.kind === 'writer' ? 'decision' : 'signature'));
+  return [...byStep]
+    .filter(([, waiting]) => waiting.length > 1)
+    .map(([step, waiting]) => ({
+      path: stepPathFor(
+        step,
+        waiting.map((one) => one.candidature.slug),
+      ),
+      label: selectionStepNames[step][lang],
+    }));
+}
 
 type CardsProps = { readonly visit: Visit; readonly lines: readonly DecisionLine[] };
 

@@ -7,6 +7,7 @@ import {
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ExpertsTables, JuryTables } from '../model/jury.tables.ts';
 import { candidatureIdentities, type KnownExpert, knownExperts } from './identities.queries.ts';
+import { givesAccess } from './jury.queries.ts';
 
 /** Those of these dossiers that the next look would take from this expert: asked before one is shown to them (JRY-06). Writes nothing. */
 export async function conflictedNow(
@@ -77,19 +78,7 @@ export async function isEntrusted(
     .select('assignment.id')
     .where('assignment.expert_id', '=', expertId)
     .where('assignment.candidature_id', '=', candidatureId)
-    .where('assignment.ended_at', 'is', null)
-    .where(({ not, exists, selectFrom }) =>
-      not(
-        exists(
-          selectFrom('label.conflict as conflict')
-            .leftJoin('label.conflict_end as ended', 'ended.conflict_id', 'conflict.id')
-            .select('conflict.id')
-            .where('conflict.expert_id', '=', expertId)
-            .where('conflict.candidature_id', '=', candidatureId)
-            .where('ended.conflict_id', 'is', null),
-        ),
-      ),
-    )
+    .where(givesAccess)
     .executeTakeFirst();
   return row !== undefined && (await conflictedNow(ctx, expertId, [candidatureId])).size === 0;
 }

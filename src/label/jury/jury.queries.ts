@@ -89,3 +89,14 @@ export const notAdvised = sql<boolean>`not coalesce((
   select place.ended_why = 'advised' from label.session_candidature as place
   where place.session_id = assignment.session_id and place.candidature_id = assignment.candidature_id
   order by place.ended_at desc nulls first limit 1), false)`;
+
+/** Of a row of `label.assignment`: it stands, its dossier is on the session or was advised on there, and no conflict is in force. */
+export const givesAccess = sql<boolean>`(assignment.ended_at is null
+  and exists (
+    select from label.session_candidature as place
+    where place.session_id = assignment.session_id and place.candidature_id = assignment.candidature_id
+      and (place.ended_why is null or place.ended_why = 'advised'))
+  and not exists (
+    select from label.conflict as conflict
+    where conflict.expert_id = assignment.expert_id and conflict.candidature_id = assignment.candidature_id
+      and not exists (select from label.conflict_end where conflict_id = conflict.id)))`;

@@ -2,6 +2,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { conflictedNow } from '../jury/conflicts.queries.ts';
 import { promiseVersion } from '../jury/expert-profile.rules.ts';
+import { givesAccess } from '../jury/jury.queries.ts';
 import type { ExpertsTables, JuryTables } from '../model/jury.tables.ts';
 import type { LabelTables } from '../model/tables.ts';
 
@@ -37,20 +38,7 @@ export async function entrustedTo(ctx: Pick<Ctx, 'db' | 'now'>, expertId: string
     ])
     .select(['session.title_fr as session_fr', 'session.title_en as session_en', 'session.sits_on'])
     .where('assignment.expert_id', '=', expertId)
-    .where('assignment.ended_at', 'is', null)
-    .where((where) =>
-      where.not(
-        where.exists(
-          where
-            .selectFrom('label.conflict as conflict')
-            .leftJoin('label.conflict_end as end', 'end.conflict_id', 'conflict.id')
-            .select('conflict.id')
-            .where('conflict.expert_id', '=', expertId)
-            .whereRef('conflict.candidature_id', '=', 'assignment.candidature_id')
-            .where('end.conflict_id', 'is', null),
-        ),
-      ),
-    )
+    .where(givesAccess)
     .orderBy('candidature.title_fr')
     .orderBy('candidature.slug')
     .execute();

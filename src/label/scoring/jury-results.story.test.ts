@@ -57,7 +57,7 @@ story(
       assert.match(row[juryResultsWords.interval.fr] ?? '', /^-?[\d,]+ à [\d,]+$/);
     }
     assert.deepEqual(
-      Object.entries(rows[0] ?? {}).flatMap(([head, mean]) => (/^C\d\./.test(head) ? [mean] : [])),
+      Object.entries(rows[0] ?? {}).flatMap(([head, mean]) => (/^C\d /.test(head) ? [mean] : [])),
       ['4', '4', '4', '4', '5'],
       'who does not pronounce is left out, and is no zero',
     );

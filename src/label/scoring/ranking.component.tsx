@@ -1,5 +1,12 @@
 import type { VNode } from 'preact';
-import { criterionColumns, numberColumn, rankingDefinition, scoreColumns, scoreText } from '#jury/parts.tsx';
+import {
+  criterionColumns,
+  numberColumn,
+  rankingDefinition,
+  scoreColumns,
+  scoreText,
+  sharedJuryWords,
+} from '#jury/parts.tsx';
 import { type DossierFigures, hundredths, type Placing, rankScored, type Scored } from '#jury/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
@@ -55,7 +62,7 @@ export function sessionRanking(props: Props): List<RankedDossier> {
   }));
   return {
     path: `/jury/${jury.slug}/resultats`,
-    title: w.figures,
+    title: sharedJuryWords.ranking[lang],
     fileName: `classement-${jury.slug}`,
     count: (count) => office.count(formatNumber(count, lang), count > 1),
     rows: rankedDossiers(props),
@@ -82,7 +89,10 @@ export function sessionRanking(props: Props): List<RankedDossier> {
       ...scoreColumns(lang),
       { id: 'etat', head: office.state, type: 'text', value: (row) => stateNames[row.state][lang] },
       ...adjustedColumns(lang),
-      ...criterionColumns(lang, namedCriteria(jury.content, lang)),
+      ...criterionColumns(
+        lang,
+        results.weights.map((one) => ({ ...one, name: one.key })),
+      ),
     ],
   };
 }
@@ -110,6 +120,7 @@ function adjustedColumns(lang: Lang): ListColumn<RankedDossier>[] {
 /** The ranking's list, with what must be known to read it. */
 export function JuryFigures({
   visit: { lang },
+  jury,
   results,
   list,
 }: Props & { readonly list: VNode | null }): VNode | null {
@@ -121,6 +132,11 @@ export function JuryFigures({
       <h2 id="figures">{w.figures}</h2>
       {!calibration.identifiable && <Notice kind="warning" title={w.apart} text={w.apartHint} />}
       {list}
+      <ul class="prose muted">
+        {namedCriteria(jury.content, lang).map(({ key, name }) => (
+          <li key={key}>{name}</li>
+        ))}
+      </ul>
       <p class="muted">{rankingDefinition(lang, results.scale, reviewWords.noOpinion[lang])}</p>
       {calibration.notes
         .filter((note) => note.code !== 'GROUPS_APART')

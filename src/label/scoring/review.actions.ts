@@ -8,14 +8,33 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import { addressesOf } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
-import { entrustedReview, officePermissions } from '../core/office.permissions.ts';
+import { officePermissions, onlyExpert } from '../core/office.permissions.ts';
+import { givesAccess } from '../jury/jury.queries.ts';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
 import { everyLine, findReview } from './reviews.queries.ts';
+
+/** What was entrusted to this expert, and still is. For anybody else it is not found, as if it had never existed. */
+export async function entrustedReview(
+  ctx: Pick<Ctx, 'db'>,
+  viewer: Viewer,
+  id: string,
+): Promise<{ readonly id: string; readonly sessionId: string; readonly candidatureId: string }> {
+  if (!isId(id)) throw new Stop('NOT_FOUND');
+  const row = await ctx.db
+    .withTables<ReviewTables>()
+    .selectFrom('label.assignment as assignment')
+    .select(['id', 'session_id as sessionId', 'candidature_id as candidatureId'])
+    .where('id', '=', id)
+    .where('expert_id', '=', onlyExpert(viewer))
+    .where(givesAccess)
+    .executeTakeFirst();
+  return found(row);
+}
 
 /** Why an opinion is no longer written: it is given, or the committee has advised, or no longer has the dossier. */
 export type ReviewClosed = 'ALREADY_GIVEN' | 'COMMITTEE_OVER';

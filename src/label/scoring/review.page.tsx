@@ -10,7 +10,6 @@ import { page } from '#kit/ui/page.tsx';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { DownloadLinks } from '../core/download-links.component.tsx';
-import { entrustedReview } from '../core/office.permissions.ts';
 import type { DossierVersion } from '../downloads/queries.ts';
 import { conflictedNow } from '../jury/conflicts.queries.ts';
 import { expertiseWords } from '../jury/experts.messages.ts';
@@ -19,6 +18,7 @@ import { LetterSheet } from '../letters/letter.component.tsx';
 import { letterVersions } from '../letters/queries.ts';
 import { scaleOf } from '../model/score-scale.rules.ts';
 import {
+  entrustedReview,
   giveReview,
   type ReviewClosed,
   type ReviewSaved,

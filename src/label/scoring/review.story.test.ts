@@ -212,8 +212,9 @@ story(
     const emailOf = async (who: string): Promise<string> =>
       String((await storedRow(world, 'people.person', { id: exampleId(`person/${who}`) }))['email']);
     await assertNoJuryLeak(world, {
+      // The journal says that each expert has a profile, which tells nothing of what they review.
       reviewer: new RegExp(
-        `Expert 2 \\(fictif|expert-2@|Avis caché|Motif caché|${exampleId('person/expert-2')}`,
+        `Expert 2 \\(fictif|expert-2@|Avis caché|Motif caché|(?<!label/expert/)${exampleId('person/expert-2')}`,
       ),
       colleague: {
         ...{ visitor: colleague, email: await emailOf('expert'), pages: ['/expertise', addressOf(1, 1)] },
