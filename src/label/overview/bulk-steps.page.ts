@@ -19,10 +19,11 @@ import { juryRefusals } from '../jury/messages.ts';
 import { findJury } from '../jury/sessions.queries.ts';
 import { sessionRanking } from '../scoring/ranking.component.tsx';
 import { readResults } from '../scoring/results.queries.ts';
+import { takeEach } from '../selection/actions.ts';
 import { decisionStep, signatureStep } from '../selection/decisions.page.tsx';
 import { adviceStep, completenessStep, proposalStep } from '../selection/examination.page.tsx';
 import { selectionRefusals } from '../selection/messages.ts';
-import { type Step, takeEach } from '../selection/step.page.ts';
+import type { Step } from '../selection/step.page.ts';
 import { filesList } from './files-list.page.tsx';
 
 const steps: Readonly<
@@ -59,7 +60,10 @@ function stepForm<Row extends Pick<Candidature, 'slug'>>(
         applies: ({ slug }) => step.ready.has(slug),
         versionOf: ({ slug }) => ` ${step.ready.get(slug)?.version}`,
         page: { title: selectionStepNames[name][lang], ...step.page },
-        act: (_posted, rows, sent) => takeEach(step, rows, sent),
+        act: (_posted, rows, sent) =>
+          takeEach(step.visit.ctx, rows, sent.once, (joined, slug, once) =>
+            found(step.ready.get(slug)).take({ ...step.visit, ctx: joined }, { ...sent, once }),
+          ),
       };
     },
     refusals: {

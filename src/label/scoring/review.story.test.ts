@@ -212,9 +212,9 @@ story(
     const emailOf = async (who: string): Promise<string> =>
       String((await storedRow(world, 'people.person', { id: exampleId(`person/${who}`) }))['email']);
     await assertNoJuryLeak(world, {
-      // The journal says that each expert has a profile, which tells nothing of what they review.
+      // The journal has an entry for anybody's profile or sign-in, under their id.
       reviewer: new RegExp(
-        `Expert 2 \\(fictif|expert-2@|Avis caché|Motif caché|(?<!label/expert/)${exampleId('person/expert-2')}`,
+        `Expert 2 \\(fictif|expert-2@|Avis caché|Motif caché|(?<!(expert|person)(/|%2F))${exampleId('person/expert-2')}`,
       ),
       colleague: {
         ...{ visitor: colleague, email: await emailOf('expert'), pages: ['/expertise', addressOf(1, 1)] },

@@ -1,10 +1,7 @@
-import { type EachResult, runForEach } from '#journal/action.ts';
-import { sha256 } from '#kit/base/ids.ts';
-import { present, type Result } from '#kit/base/result.ts';
+import type { Result } from '#kit/base/result.ts';
 import type { ActPage, Sent } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { Candidature } from '../candidatures/queries.ts';
 
 export type Done = Promise<Result<unknown, FormRefusal<string>>>;
 
@@ -22,18 +19,4 @@ export interface Ready {
   readonly version: string;
   /** Runs the actions of its own page. */
   take(visit: Visit, sent: Sent): Done;
-}
-
-/** Takes the step for each row in one transaction: if one is refused, none changes. */
-export function takeEach<Row extends Pick<Candidature, 'slug'>>(
-  { visit, ready }: Step,
-  rows: readonly Row[],
-  sent: Sent,
-): Promise<EachResult<Row, FormRefusal<string>>> {
-  const take = (ctx: Visit['ctx'], { slug }: Row): Done =>
-    present(ready.get(slug), 'a row that applies is ready').take(
-      { ...visit, ctx },
-      { ...sent, once: sha256(`${sent.once} ${slug}`) },
-    );
-  return runForEach(visit.ctx, rows, take, { isLong: true });
 }
