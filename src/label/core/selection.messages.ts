@@ -1,6 +1,5 @@
 /** The steps that a selection of candidatures can take, by their word in the address. */
 export const selectionStepNames = {
-  completude: { fr: 'Noter la complétude', en: 'Record completeness' },
   presentation: { fr: 'Envoyer au jury', en: 'Send to the experts' },
   avis: { fr: 'Enregistrer les avis', en: 'Record the opinions' },
   decision: { fr: 'Rédiger les décisions', en: 'Write the decisions' },

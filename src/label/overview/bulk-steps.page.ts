@@ -14,14 +14,13 @@ import { officePermissions, onlyOffice } from '../core/office.permissions.ts';
 import { outsideAdviceRefusals } from '../core/outside-advice.messages.ts';
 import { type SelectionStep, selectionStepNames } from '../core/selection.messages.ts';
 import { writeDecisionRefusals } from '../decisions/messages.ts';
-import { requestRefusals } from '../examination/messages.ts';
 import { juryRefusals } from '../jury/messages.ts';
 import { findJury } from '../jury/sessions.queries.ts';
 import { sessionRanking } from '../scoring/ranking.component.tsx';
 import { readResults } from '../scoring/results.queries.ts';
 import { takeEach } from '../selection/actions.ts';
 import { decisionStep, signatureStep } from '../selection/decisions.page.tsx';
-import { adviceStep, completenessStep, proposalStep } from '../selection/examination.page.tsx';
+import { adviceStep, proposalStep } from '../selection/examination.page.tsx';
 import { selectionRefusals } from '../selection/messages.ts';
 import type { Step } from '../selection/step.page.ts';
 import { filesList } from './files-list.page.tsx';
@@ -29,7 +28,6 @@ import { filesList } from './files-list.page.tsx';
 const steps: Readonly<
   Record<SelectionStep, (visit: Visit, selected: readonly Candidature[]) => Promise<Step>>
 > = {
-  completude: completenessStep,
   presentation: proposalStep,
   avis: adviceStep,
   decision: decisionStep,
@@ -67,14 +65,15 @@ function stepForm<Row extends Pick<Candidature, 'slug'>>(
       };
     },
     refusals: {
-      ...{ ...juryRefusals, ...outsideAdviceRefusals, ...requestRefusals, ...instructionRefusals },
+      ...{ ...juryRefusals, ...outsideAdviceRefusals, ...instructionRefusals },
       ...{ ...writeDecisionRefusals, ...selectionRefusals },
     },
     faultFields: {
-      ...{ FINDING_REQUIRED: 'finding', CONTACT_REQUIRED: 'contact', CONTACT_NOT_OF_OFFICE: 'contact' },
-      ...{ MISSING_ITEM_REQUIRED: 'others', DUE_PAST: 'due', SESSION_REQUIRED: 'session' },
-      ...{ ADVICE_REASONS_REQUIRED: 'synthesis', OUTCOME_REQUIRED: 'outcome', COMMENT_REQUIRED: 'comment' },
-      ...{ RECOMMENDATION_REQUIRED: 'recommendations' },
+      SESSION_REQUIRED: 'session',
+      ADVICE_REASONS_REQUIRED: 'synthesis',
+      OUTCOME_REQUIRED: 'outcome',
+      RECOMMENDATION_REQUIRED: 'recommendations',
+      COMMENT_REQUIRED: 'comment',
     },
   });
 }

@@ -70,7 +70,7 @@ export async function filesList(visit: Visit): Promise<DeskList<FileRow>> {
     empty: { title: w.none, text: w.noneHint, action: { path: '/appels', label: w.seeCalls } },
     actions: [
       ...(keeps ? [{ path: '/instruction/selection/affectation', label: w.changeContact }] : []),
-      ...stepActions(visit, ['completude', 'presentation', 'avis', 'decision']),
+      ...stepActions(visit, ['presentation', 'avis', 'decision']),
       ...stepActions(visit, mayWithAny(viewer, officePermissions, 'decision.take') ? ['signature'] : []),
     ],
     recipients: keeps && ((files) => teamLeads(visit, files, conflicts)),

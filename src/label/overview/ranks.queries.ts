@@ -4,7 +4,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { sessionConflicts } from '../candidatures/membership.queries.ts';
 import { findJury, listSessions } from '../jury/sessions.queries.ts';
-import { readResults } from '../scoring/results.queries.ts';
+import { rankedDossiers, readResults } from '../scoring/results.queries.ts';
 
 type Db = Pick<Ctx, 'db'>;
 
@@ -21,10 +21,8 @@ const lastResults = cached({
     const results = new Map<string, SessionResult>();
     for (const { id, slug } of (await listSessions(ctx)).toReversed()) {
       const jury = await findJury(ctx, 'id', id);
-      for (const { id: key, figures } of jury ? (await readResults(ctx, jury)).dossiers : []) {
-        const mean = figures && Math.round(figures.raw * 100) / 100;
-        results.set(key, { session: slug, mean, rank: figures?.rawRank ?? null });
-      }
+      for (const { slug: key, mean, rank } of jury ? rankedDossiers(jury, await readResults(ctx, jury)) : [])
+        results.set(key, { session: slug, mean, rank });
     }
     return results;
   },

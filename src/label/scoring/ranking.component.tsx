@@ -7,7 +7,7 @@ import {
   scoreText,
   sharedJuryWords,
 } from '#jury/parts.tsx';
-import { type DossierFigures, hundredths, type Placing, rankScored, type Scored } from '#jury/public.ts';
+import { type DossierFigures, hundredths } from '#jury/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -16,43 +16,16 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { stepActions } from '../candidatures/selection.component.ts';
 import { stateNames } from '../core/messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
-import type { JuryDossier, ReviewedJurySession } from '../jury/sessions.queries.ts';
+import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { namedCriteria } from '../model/score-scale.rules.ts';
 import { juryResultsWords } from './results.messages.ts';
-import type { ReadResults } from './results.queries.ts';
+import { type RankedDossier, type ReadResults, rankedDossiers } from './results.queries.ts';
 import { reviewWords } from './review.messages.ts';
 
 type Props = { readonly visit: Visit; readonly jury: ReviewedJurySession; readonly results: ReadResults };
 
-export interface RankedDossier extends JuryDossier, Placing, Scored {
-  readonly assigned: number;
-  /** Of experts who share applications, from 1; 0 without a score. */
-  readonly group: number;
-  readonly figures: DossierFigures | null;
-}
-
-/** Groups that have no expert in common are ranked apart. */
-function rankedDossiers({ jury, results }: Props): RankedDossier[] {
-  const groups = results.calibration?.groups ?? [];
-  const rows = jury.dossiers.map((dossier) => ({
-    ...dossier,
-    reviews: results.counted.filter((one) => one.dossier === dossier.slug),
-    assigned: results.reviews.filter((one) => one.candidatureId === dossier.id && one.state !== 'withdrawn')
-      .length,
-    group: groups.findIndex((group) => group.dossiers.includes(dossier.slug)) + 1,
-    figures: results.dossiers.find((one) => one.id === dossier.slug)?.figures ?? null,
-  }));
-  return [...groups.map((_, index) => index + 1), 0].flatMap((group) =>
-    rankScored(
-      rows.filter((one) => one.group === group),
-      results.weights,
-    ),
-  );
-}
-
 /** A session's ranking: the columns of every jury, with the adjusted scores. */
-export function sessionRanking(props: Props): List<RankedDossier> {
-  const { visit, jury, results } = props;
+export function sessionRanking({ visit, jury, results }: Props): List<RankedDossier> {
   const { lang } = visit;
   const [w, office] = [inLang(juryResultsWords, lang), inLang(instructionWords, lang)];
   const groups = results.calibration?.groups ?? [];
@@ -65,7 +38,7 @@ export function sessionRanking(props: Props): List<RankedDossier> {
     title: sharedJuryWords.ranking[lang],
     fileName: `classement-${jury.slug}`,
     count: (count) => office.count(formatNumber(count, lang), count > 1),
-    rows: rankedDossiers(props),
+    rows: rankedDossiers(jury, results),
     key: (row) => row.slug,
     name: (row) => row.title[lang],
     empty: { title: w.nobody, text: w.nobodyHint },

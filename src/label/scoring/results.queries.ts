@@ -1,16 +1,20 @@
 import { corrected } from '#evidence/public.ts';
 import {
   type CountedReview,
+  type DossierFigures,
   type JuryResults,
   juryResults,
+  type Placing,
   pointsOf,
+  rankScored,
+  type Scored,
   type ScoreScale,
   type WeighedCriterion,
 } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { personName } from '#people/public.ts';
-import { lastJuryOf, type ReviewedJurySession } from '../jury/sessions.queries.ts';
+import { type JuryDossier, lastJuryOf, type ReviewedJurySession } from '../jury/sessions.queries.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
 import { scaleOf, type WhatIf, weightsOf } from '../model/score-scale.rules.ts';
 import { type CriterionReasons, reasonsPerCriterion } from './reasons-per-criterion.rules.ts';
@@ -48,6 +52,32 @@ export async function readResults(ctx: Pick<Ctx, 'db'>, jury: ReviewedJurySessio
   const dossiers = [...slugs.values()];
   const results = juryResults({ dossiers, criteria: weights, scale, reviews: counted });
   return { ...results, scale, weights, reviews, counted, names };
+}
+
+export interface RankedDossier extends JuryDossier, Placing, Scored {
+  readonly assigned: number;
+  /** Of experts who share applications, from 1; 0 without a score. */
+  readonly group: number;
+  readonly figures: DossierFigures | null;
+}
+
+/** Groups that have no expert in common are ranked apart. */
+export function rankedDossiers(jury: ReviewedJurySession, results: ReadResults): RankedDossier[] {
+  const groups = results.calibration?.groups ?? [];
+  const rows = jury.dossiers.map((dossier) => ({
+    ...dossier,
+    reviews: results.counted.filter((one) => one.dossier === dossier.slug),
+    assigned: results.reviews.filter((one) => one.candidatureId === dossier.id && one.state !== 'withdrawn')
+      .length,
+    group: groups.findIndex((group) => group.dossiers.includes(dossier.slug)) + 1,
+    figures: results.dossiers.find((one) => one.id === dossier.slug)?.figures ?? null,
+  }));
+  return [...groups.map((_, index) => index + 1), 0].flatMap((group) =>
+    rankScored(
+      rows.filter((one) => one.group === group),
+      results.weights,
+    ),
+  );
 }
 
 /** When each expert of a session was last reminded. */

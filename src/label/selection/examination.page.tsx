@@ -1,15 +1,11 @@
-// The office's steps for a selection: completeness, sending to the jury, the committee's opinions.
+// The office's steps for a selection: sending to the jury, and recording the committee's opinions.
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
-import { choicesOf } from '#kit/forms/questions.tsx';
-import { formOf, readForm } from '#kit/http/form.ts';
-import { found } from '#kit/http/stop.ts';
+import { formOf } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import { teamOf } from '#people/public.ts';
 import { lastDeposit } from '../candidatures/deposits.queries.ts';
 import { sessionConflicts } from '../candidatures/membership.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -20,71 +16,12 @@ import { proposeCandidature } from '../committee/proposal.actions.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
 import { actionInput } from '../examination/access.page.ts';
-import { acceptCompleteness, refuseCompleteness } from '../examination/completeness.actions.ts';
-import { missingForm } from '../examination/requests.rules.ts';
 import { candidatureIdentities } from '../jury/identities.queries.ts';
 import { placeDossier } from '../jury/sessions.actions.ts';
 import { lastJuryOf, listSessions, sessionDossiers } from '../jury/sessions.queries.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { selectionWords } from './messages.ts';
 import type { Done, Ready, Step } from './step.page.ts';
-
-function checkCompleteness(visit: Visit, slug: string, { form, once }: Sent): Done {
-  const { ctx, viewer } = visit;
-  const input = { ...actionInput(visit, once), slug };
-  if (form.text('finding') === 'complete')
-    return acceptCompleteness(ctx, viewer, { ...input, contactId: form.text('contact') });
-  if (form.text('finding') !== 'incomplete') return Promise.resolve(refuse('FINDING_REQUIRED'));
-  const read = readForm(form, missingForm);
-  return read.ok
-    ? refuseCompleteness(ctx, viewer, { ...input, ...read.value, items: [] })
-    : Promise.resolve(read);
-}
-
-export async function completenessStep(visit: Visit, selected: readonly Candidature[]): Promise<Step> {
-  const { ctx, viewer, lang } = visit;
-  const [w, office] = [inLang(selectionWords, lang), inLang(instructionWords, lang)];
-  const choices = (await teamOf(ctx, found(viewer.acting).organisationId))
-    .filter((one) => one.role === 'programme_office')
-    .map((one) => ({ value: one.personId, label: one.name ?? office.erased }));
-  const ready = new Map<string, Ready>();
-  for (const { id, slug, state } of selected)
-    if (eventsFor('programme_office', state).includes('completeness_accepted'))
-      ready.set(slug, {
-        version: String(await lastDeposit(ctx, id)),
-        take: (joined, sent) => checkCompleteness(joined, slug, sent),
-      });
-  const [isComplete, when] = [
-    { name: 'finding', is: ['complete'] },
-    { name: 'finding', is: ['incomplete'] },
-  ];
-  return {
-    visit,
-    ready,
-    page: {
-      lead: w.completenessLead,
-      questions: [
-        {
-          kind: 'radio',
-          name: 'finding',
-          label: w.finding,
-          choices: choicesOf({ complete: w.complete, incomplete: w.incomplete }),
-        },
-        {
-          kind: 'picker',
-          name: 'contact',
-          label: office.contact,
-          prompt: office.chooseContact,
-          choices,
-          when: isComplete,
-        },
-        { kind: 'long', name: 'others', label: w.missing, hint: office.otherMissingHint, when },
-        { kind: 'long', name: 'said', label: office.missingSaid, optional: true, when },
-        { kind: 'day', name: 'due', label: office.missingDue, optional: true, when },
-      ],
-    },
-  };
-}
 
 /** Keeps the SIRENs and territories already known, and asks for no skill. */
 async function place({ ctx, viewer }: Visit, { id, slug }: Candidature, session: string): Done {

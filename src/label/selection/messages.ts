@@ -1,12 +1,4 @@
 export const selectionWords = {
-  completenessLead: {
-    fr: 'Pour les dossiers déposés dont la complétude reste à vérifier. Chaque équipe est prévenue.',
-    en: 'For submitted applications that have not been checked yet. Each team is notified.',
-  },
-  finding: { fr: 'Résultat de la vérification', en: 'Result of the check' },
-  complete: { fr: 'Complets : l’instruction commence', en: 'Complete: the examination begins' },
-  incomplete: { fr: 'À compléter par leur équipe', en: 'To be completed by their team' },
-  missing: { fr: 'Ce qui manque', en: 'What is missing' },
   proposalLead: {
     fr: 'Pour les dossiers instruits, et ceux qui attendent une séance. Le jury lit la dernière version déposée. Chaque équipe est prévenue que son dossier est présenté.',
     en: 'For applications that have been examined, and those awaiting a meeting. The jury reads the last submitted version. Each team is told that its application goes to the jury.',
@@ -53,10 +45,6 @@ export const selectionWords = {
 } as const;
 
 export const selectionRefusals = {
-  FINDING_REQUIRED: {
-    fr: 'Indiquez si ces dossiers sont complets.',
-    en: 'Choose whether these applications are complete.',
-  },
   SESSION_REQUIRED: {
     fr: 'Choisissez une séance pour les dossiers déjà présentés au jury.',
     en: 'Choose a meeting for the applications that have already been sent to the jury.',

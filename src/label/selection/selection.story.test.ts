@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { completenessWords } from '#intake/completeness/messages.ts';
 import { meetingWords } from '#jury/meetings/messages.ts';
 import { juryWords } from '#jury/panels/messages.ts';
 import { rankingWords } from '#jury/ranking/messages.ts';
@@ -72,18 +73,15 @@ story(
       rows: string[] | undefined,
       answers: Record<string, string | boolean>,
     ) => office.send((await select(office, list, step, rows)).form(step), answers);
-    await take('/instruction', steps.completude, ['lens'], { finding: 'incomplete', others: 'Le budget' });
-    await take('/instruction', steps.completude, undefined, {
-      finding: 'complete',
-      contact: exampleId('person/programme-office'),
-    });
-    assert.equal(await states(world, slugs), 'co_construction co_construction co_construction to_complete');
+    const check = await select(office, '/instruction', completenessWords.check, ['lille', 'douai', 'arras']);
+    await office.send(check.form(completenessWords.save), { contact: exampleId('person/programme-office') });
+    assert.equal(await states(world, slugs), 'co_construction co_construction co_construction filed');
     await take('/instruction', steps.presentation, ['lille', 'douai'], {});
     await take('/instruction', steps.presentation, ['arras'], { session: 'repetition' });
     const all = await office.follow(await office.get(session), selectionLinkWords.placeAll);
     await office.send(all.form(steps.presentation));
     assert.equal((await storedRows(world, 'label.session_candidature', { ended_at: null })).length, 3);
-    assert.deepEqual([await mailsTo('lille'), await mailsTo('lens')], [2, 1]);
+    assert.deepEqual([await mailsTo('lille'), await mailsTo('lens')], [2, 0]);
 
     await seat(world, office, 2, 4);
     await entrust(office, '?lecture=tous');
@@ -115,7 +113,7 @@ story(
     assert.deepEqual(await storedRows(world, 'label.outside_advice'), [], 'one refusal undoes the others');
     await office.send(unreasoned.form(steps.avis), { synthesis: 'Un projet solide.' });
     await storedRow(world, 'label.outside_advice', { candidature_id: idOf('arras'), synthesis: 'Trop tôt.' });
-    assert.equal(await states(world, slugs), 'advised advised advised to_complete');
+    assert.equal(await states(world, slugs), 'advised advised advised filed');
 
     const draft = async (rows: string[], answers: Record<string, string>) =>
       office.send(
@@ -125,7 +123,7 @@ story(
     (await draft(['arras'], { outcome: 'refused', ...strong })).shows(writeDecisionRefusals.GROUND_REQUIRED);
     await draft(['arras'], { outcome: 'refused', ...weak });
     await draft(['lille', 'douai'], { outcome: 'labelled', ...strong });
-    assert.equal(await states(world, slugs), 'advised advised advised to_complete');
+    assert.equal(await states(world, slugs), 'advised advised advised filed');
     (await select(office, ranking, steps.signature)).shows(listWords.noneApplies);
 
     const authority = await world.enter('mandate/deciding-authority');
@@ -141,7 +139,7 @@ story(
     changed.shows(listWords.selectionChanged, 'Texte revu.', selectionWords.tell);
     assert.deepEqual(await storedRows(world, 'label.decision_act'), []);
     for (const _twice of [1, 2]) await authority.send(changed.form(selectionWords.confirm));
-    assert.equal(await states(world, slugs), 'labelled_trial labelled_trial advised to_complete');
+    assert.equal(await states(world, slugs), 'labelled_trial labelled_trial advised filed');
     assert.partialDeepStrictEqual(await lastEntry(world), {
       event: 'decision.taken',
       role: 'deciding_authority',

@@ -23,7 +23,7 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   '/expertise/:assignment/dossier.docx': null,
   '/expertise/:assignment/dossier.zip': null,
   '/jury/:session/resultats.xlsx': null,
-  '/instruction/selection/etapes/:list/:step': '/instruction/selection/etapes/dossiers/completude',
+  '/instruction/selection/etapes/:list/:step': '/instruction/selection/etapes/dossiers/decision',
   // Needs a filed dossier; the journey opens it.
   '/instruction/:slug/avis': null,
 };
