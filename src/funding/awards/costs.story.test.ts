@@ -215,3 +215,25 @@ onPeople(
     await assertIntact(world.ctx);
   },
 );
+
+onPeople(
+  'the released form accepts a final report, and leaves the next steps to its program',
+  async (world) => {
+    const stage = new Stage(world.ctx);
+    await rehearseCalls(stage);
+    const file = await anotherFile(world, { until: 'paid', tranches: [15_000, 5000] });
+    const manager = await world.enter('mandate/fund-manager');
+    const report = { kind: 'final', said: 'Fini.', spent: '17 000' };
+    await fills(await world.enter('mandate/beneficiary-1'), `${file}/rapport`, report, 'factures.pdf');
+    const seen = `${(await stage.application(idOf(file))).reports.at(-1)?.id}`;
+    says(await manager.post(`${file}/examen`, { ...accepted, seen, once: 'released-review' }), 200);
+    says(await fills(manager, `${file}/degagement`, { tranche: 'all', act: 'Solde' }), 200);
+    says(await fills(manager, `${file}/recouvrement`, { amount: '4 800', grounds: 'Trop-perçu.' }), 200);
+    const award = await stage.application(idOf(file));
+    assert.equal(awardTotals(award).committed, 1_500_000n);
+    assert.deepEqual(
+      recoveriesNow(award).map((one) => one.cents),
+      [480_000n],
+    );
+  },
+);

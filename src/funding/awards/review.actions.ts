@@ -20,7 +20,12 @@ import { ceilingsPassed } from '../calls/ceilings.rules.ts';
 import { mailWords } from '../core/mail.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { type Application, isAward, type Report } from '../model/application.rules.ts';
-import { awardTotals, correctableReport, waitingReport } from '../model/application-state.rules.ts';
+import {
+  awardTotals,
+  correctableReport,
+  tranchesNow,
+  waitingReport,
+} from '../model/application-state.rules.ts';
 import { reviewVersion } from '../model/costs.rules.ts';
 import { planOverpaymentNotice } from '../recoveries/actions.ts';
 import { costStatement } from './cost-statement.actions.ts';
@@ -144,15 +149,27 @@ export const reviewReport = stepAction('review', async (scene) => {
   const read = readerOf(scene, report);
   const outcome = read.choice('outcome', ['accepted', 'returned']);
   const reasons = read.text('reasons', 2000);
+  const reviewed = {
+    event: 'report.reviewed',
+    rows: { report_review: [{ report_id: report.id, outcome, reasons, on_day: row.on_day, at: row.at }] },
+  } as const;
   if (outcome !== 'accepted')
-    return read.result({
-      event: 'report.reviewed',
-      rows: { report_review: [{ report_id: report.id, outcome, reasons, on_day: row.on_day, at: row.at }] },
-      news: { to: ['applicant'], says: mailWords.returned, text: reasons },
-    });
+    return read.result({ ...reviewed, news: { to: ['applicant'], says: mailWords.returned, text: reasons } });
   const typed = read.result({ ...readAssessment(read, report), reasons, shown: form.text('shown') });
-  return typed.ok ? planAcceptance(scene, report, typed.value) : typed;
+  if (!typed.ok) return typed;
+  if (!isReleasedClosing(application, report, typed.value)) return planAcceptance(scene, report, typed.value);
+  return ok({
+    ...reviewed,
+    elsewhere: (tx: Tx) => publishResults(tx, scene, report),
+    news: { to: ['applicant'], says: mailWords.accepted, text: reasons },
+  });
 });
+
+/** A program that posts only the released fields releases the balance or opens a recovery itself, with the requests that follow. */
+function isReleasedClosing(application: Application, report: Report, acceptance: Acceptance): boolean {
+  const hasSchedule = tranchesNow(application).some((one) => one.basis);
+  return report.kind === 'final' && !acceptance.shown && acceptance.rejections.length === 0 && !hasSchedule;
+}
 
 /** A new version of the accepted costs. It replaces the order or the notice that the last one gave. */
 export const correctCosts = stepAction('correctCosts', async (scene) => {
