@@ -21,7 +21,7 @@ export async function publishLabelCall(
     version,
     opens: '2026-01-01',
     closes: null,
-    sources: {},
+    sources: { reglement: { name: 'Règlement', url: null } },
     facts: [],
     conflicts: [],
     unknowns: [],
