@@ -61,6 +61,8 @@ export interface StepScene extends Sent, Held {
 interface StepDone extends Decided {
   /** Under which name the files that came are kept. */
   readonly slot?: string;
+  /** Which of `otherFiles` are kept, by slot. */
+  readonly otherSlots?: ReadonlyMap<string, Sent['files']>;
 }
 
 export type StepResult = Result<StepDone, Objection<FundingRefusal>>;
@@ -104,7 +106,7 @@ export function stepJob(
       const row = { application_id: seen.id, on_day: hand.today, at };
       const done = await work({ ...sent, ...held, hand, row });
       if (!done.ok) return done;
-      const { slot = step, ...decided } = done.value;
+      const { slot = step, otherSlots = [], ...decided } = done.value;
       const kept = {
         subject: applicationSubject(seen.id),
         slot,
@@ -114,6 +116,7 @@ export function stepJob(
       const elsewhere = async (tx: Tx) => {
         await decided.elsewhere?.(tx);
         await attachFiles(tx, sent.files, kept);
+        for (const [other, files] of otherSlots) await attachFiles(tx, files, { ...kept, slot: other });
       };
       return ok(outcomeOf(hand, seen, sent, { ...decided, elsewhere }));
     },

@@ -28,6 +28,7 @@ export async function reportFilling(visit: Visit, { call, reports }: Application
   return openFilling(visit, {
     questionnaire,
     isUpload: true,
+    fileHint: stepWords.fileHint[visit.lang],
     lookUp: (siret, lang) => unitFacts(visit.ctx, siret, lang),
     ...(returned && {
       stored: answerTexts(returned.asked, returned.answers, visit.lang),

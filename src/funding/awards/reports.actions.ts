@@ -3,7 +3,7 @@ import { newId } from '#kit/base/ids.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import { textsOf } from '#kit/questionnaire/answers.ts';
+import { answerName, textsOf } from '#kit/questionnaire/answers.ts';
 import { emptyQuestionnaire } from '#kit/questionnaire/definition.ts';
 import { evaluate } from '#kit/questionnaire/evaluate.ts';
 import { readReport } from '../applications/forms.rules.ts';
@@ -12,48 +12,55 @@ import { mailWords } from '../core/mail.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import type { Report } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
+import { reportSlot } from '../model/questionnaire.rules.ts';
 import { indicatorSlug, type MeasureName, measures } from '../model/results.rules.ts';
 
 /** The beneficiary reports, with receipts: to claim the next tranche, to end, or to give news. */
-export const fileReport = stepAction('report', async ({ hand, form, files, application, row }) => {
-  const typed = readReport(form, application, files.length, hand.today);
-  const { items, rules, lastKey } = application.call.reportForm?.questionnaire ?? emptyQuestionnaire;
-  const asked = { items, rules, lastKey };
-  const { answers, faults } = evaluate(asked, textsOf(form), {
-    lang: form.text('typedIn') === 'en' ? 'en' : 'fr',
-  });
-  // They come with their own sentence, which the form shows as it is.
-  const worded = faults as readonly Objection[] as readonly Objection<FundingRefusal>[];
-  if (!typed.ok) return refuse(...typed.refusals, ...worded);
-  if (worded.length > 0) return refuse(...worded);
-  const { kind, said, trancheId, spentCents, costs, results, foreignReceipts } = typed.value;
-  const id = newId(row.at);
-  const report = {
-    ...row,
-    id,
-    kind,
-    said,
-    tranche_id: trancheId,
-    spent_cents: spentCents,
-    costs: costs && JSON.stringify(costs),
-    results: JSON.stringify(results),
-    replies: items.length > 0 ? JSON.stringify({ asked, answers }) : null,
-  };
-  return ok({
-    event: 'report.filed',
-    rows: {
-      report: [report],
-      foreign_receipt: foreignReceipts.map(({ day, ...one }, index) => ({
-        ...one,
-        report_id: id,
-        rank: index + 1,
-        on_day: day,
-      })),
-    },
-    slot: id,
-    news: { to: ['manager'], says: mailWords.reported },
-  });
-});
+export const fileReport = stepAction(
+  'report',
+  async ({ hand, form, files, otherFiles, application, row }) => {
+    const typed = readReport(form, application, files.length, hand.today);
+    const { items, rules, lastKey } = application.call.reportForm?.questionnaire ?? emptyQuestionnaire;
+    const asked = { items, rules, lastKey };
+    const filesOf = (key: string): typeof files => otherFiles?.get(answerName(key)) ?? [];
+    const { answers, faults, shown } = evaluate(asked, textsOf(form), {
+      lang: form.text('typedIn') === 'en' ? 'en' : 'fr',
+      hasFile: (key) => filesOf(key).length > 0,
+    });
+    // They come with their own sentence, which the form shows as it is.
+    const worded = faults as readonly Objection[] as readonly Objection<FundingRefusal>[];
+    if (!typed.ok) return refuse(...typed.refusals, ...worded);
+    if (worded.length > 0) return refuse(...worded);
+    const { kind, said, trancheId, spentCents, costs, results, foreignReceipts } = typed.value;
+    const id = newId(row.at);
+    const report = {
+      ...row,
+      id,
+      kind,
+      said,
+      tranche_id: trancheId,
+      spent_cents: spentCents,
+      costs: costs && JSON.stringify(costs),
+      results: JSON.stringify(results),
+      replies: items.length > 0 ? JSON.stringify({ asked, answers }) : null,
+    };
+    return ok({
+      event: 'report.filed',
+      rows: {
+        report: [report],
+        foreign_receipt: foreignReceipts.map(({ day, ...one }, index) => ({
+          ...one,
+          report_id: id,
+          rank: index + 1,
+          on_day: day,
+        })),
+      },
+      slot: id,
+      otherSlots: new Map([...shown].map((key) => [reportSlot(id, key), filesOf(key)])),
+      news: { to: ['manager'], says: mailWords.reported },
+    });
+  },
+);
 
 /** Takes the results of an accepted report into evidence: each with its definition, the project as perimeter, the report as source. */
 export async function publishResults(

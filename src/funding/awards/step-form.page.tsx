@@ -2,6 +2,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
+import { fileFields } from '#kit/questionnaire/files.ts';
 import { MailNotice } from '#people/parts.tsx';
 import { partiesParts } from '../agreements/parties.component.tsx';
 import { withOwnDetails } from '../agreements/parties.queries.ts';
@@ -83,7 +84,7 @@ export function stepForm(
     refusals: fundingRefusals,
     ...(['agree', 'sendCopy', 'report', 'replyToRecovery'].includes(step) && { files }),
     ...(step === 'approveAmendment' && { files: { ...files, maxCount: 1, allowed: ['pdf'] as const } }),
-    ...((step === 'agree' || step === 'changeAccount') && { files, otherFileFields: () => ['statement'] }),
+    ...((step === 'agree' || step === 'changeAccount') && { files }),
     takesPlainPost: step === 'changeAccount',
     load: async (visit) => {
       const reading = await readingOf(visit);
@@ -106,6 +107,10 @@ export function stepForm(
         preview: step === 'review' || step === 'correctCosts' ? await reviewPreview(reading, step) : null,
         holders: step === 'amend' ? await possibleHolders(visit.ctx, reading.application, hand.today) : [],
       };
+    },
+    otherFileFields: ({ filling }) => {
+      if (step === 'agree' || step === 'changeAccount') return ['statement'];
+      return filling ? fileFields(filling.questionnaire) : [];
     },
     revise: revisedSteps.includes(step)
       ? ({ filling, preview }) => (filling ?? preview)?.revision ?? null

@@ -20,6 +20,7 @@ import { type TrancheNow, tranchesNow } from '../model/application-state.rules.t
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { costsOf } from '../model/costs.rules.ts';
 import { withholdsCosts } from '../model/debt.rules.ts';
+import { reportSlot } from '../model/questionnaire.rules.ts';
 import { indicatorSlug, type MeasureName, measures, measuresShown } from '../model/results.rules.ts';
 import { CostDetails } from './costs.component.tsx';
 
@@ -69,7 +70,15 @@ function ReportCard({ report, ...reading }: Reading & { readonly report: Report 
       </div>
       {reader !== 'public' && <TypedText text={report.said} />}
       {reader !== 'public' && report.replies && (
-        <AnswersView lang={lang} questionnaire={report.replies.asked} answers={report.replies.answers} />
+        <AnswersView
+          lang={lang}
+          questionnaire={report.replies.asked}
+          answers={report.replies.answers}
+          files={(key) => {
+            const slot = reportSlot(report.id, key);
+            return reading.pieces.some((one) => one.slot === slot) && <Pieces {...reading} slot={slot} />;
+          }}
+        />
       )}
       <dl class="facts">
         {showsCosts && report.spentCents !== null && (

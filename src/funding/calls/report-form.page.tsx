@@ -57,7 +57,6 @@ const editor = questionnaireEditor({
       settings: <indicators.Form visit={visit} thing={call} />,
       questionnaire: call.reportForm?.questionnaire ?? emptyQuestionnaire,
       ownFields: [],
-      withoutFiles: true,
     };
   },
   save: (visit, { call }, sent, edit) => editReportForm(actionContextOf(visit), call, sent, { edit }),

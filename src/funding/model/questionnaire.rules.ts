@@ -26,3 +26,8 @@ export function withQuestionnaire(rules: CallRules, questionnaire: Questionnaire
   const { questions: _, documents: __, ...others } = rules;
   return { ...others, questionnaire };
 }
+
+/** Of the files that answer one question of a report. Its receipts are under its id alone. */
+export function reportSlot(reportId: string, key: string): string {
+  return `${reportId}-q${key}`;
+}
