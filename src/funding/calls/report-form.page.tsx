@@ -57,6 +57,7 @@ const editor = questionnaireEditor({
       settings: <indicators.Form visit={visit} thing={call} />,
       questionnaire: call.reportForm?.questionnaire ?? emptyQuestionnaire,
       ownFields: [],
+      withoutEligibility: true,
     };
   },
   save: (visit, { call }, sent, edit) => editReportForm(actionContextOf(visit), call, sent, { edit }),

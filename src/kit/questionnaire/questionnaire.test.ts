@@ -34,7 +34,7 @@ import { prefill, siretSources } from './prefill.ts';
 import { answersShape, apiAnswers } from './reading/api.ts';
 import { answerColumns, answerMergeFields, answerSheets } from './reading/columns.ts';
 import { answerBlocks, answerDifferences } from './reading/shown.ts';
-import { questionnaireDifferences } from './summary.ts';
+import { questionnaireDifferences, questionnaireSummary } from './summary.ts';
 import { followVersion, itemChanges } from './versions.ts';
 
 const said = (fr: string): Said => ({ fr, en: fr });
@@ -397,4 +397,31 @@ test('readers get every version’s answers by key, and equal wordings stay apar
   assert.partialDeepStrictEqual(answerDifferences(first, answers, { ...answers, 3: 'onze' }), [
     { was: said('dix'), now: said('onze') },
   ]);
+});
+
+test('a summary lists each question, a column under its table’s name, then the rules', () => {
+  const name = {
+    kind: 'question',
+    key: '2',
+    type: 'text',
+    required: true,
+    label: { fr: 'Nom', en: 'Name' },
+  } as const;
+  const summary = questionnaireSummary(
+    {
+      items: [
+        { kind: 'rows', key: '1', required: true, label: { fr: 'Équipe', en: 'Team' }, columns: [name] },
+        { ...name, key: '3' },
+      ],
+      rules: [
+        { key: '4', when: { match: 'all', tests: [{ key: '3', op: 'answered' }] }, message: name.label },
+      ],
+      lastKey: 4,
+    },
+    'en',
+  );
+  assert.deepEqual(
+    summary.map((one) => one.label),
+    ['Team', 'Team, Name', 'Name', 'Eligibility'],
+  );
 });

@@ -76,9 +76,16 @@ export function questionnaireSummary(
   lang: Lang,
   ownFields: readonly Field[] = [],
 ): { readonly label: string; readonly value: string }[] {
-  return questionnaireDifferences(emptyQuestionnaire, questionnaire ?? emptyQuestionnaire, ownFields).map(
-    ({ where, now }) => ({ label: where[lang], value: now?.[lang].replace(`${where[lang]}\n`, '') ?? '' }),
-  );
+  const asked = questionnaire ?? emptyQuestionnaire;
+  // In the order of the differences: each item, then its columns, which are named after their table.
+  const prefixes = asked.items.flatMap((item) => [
+    '',
+    ...(item.kind === 'rows' ? item.columns.map(() => `${item.label[lang]}, `) : []),
+  ]);
+  return questionnaireDifferences(emptyQuestionnaire, asked, ownFields).map(({ where, now }, rank) => ({
+    label: `${prefixes[rank] ?? ''}${where[lang]}`,
+    value: now?.[lang].replace(`${where[lang]}\n`, '') ?? '',
+  }));
 }
 
 /** Each item and rule that was added, changed or removed, then the order if it differs. */

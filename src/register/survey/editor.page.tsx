@@ -103,6 +103,7 @@ const editor = questionnaireEditor({
       questionnaire: campaign.questionnaire,
       ownFields: [],
       withoutFiles: true,
+      withoutEligibility: true,
     };
   },
   save: ({ ctx }, { campaign }, sent, edit) => editQuestions(ctx, campaign.id, sent, edit),

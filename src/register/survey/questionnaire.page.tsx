@@ -135,6 +135,8 @@ function questionsOf(
     accept: '.png,.jpg,.jpeg,.webp,.gif,.svg',
     optional: true,
   };
+  // Questions that start with their own title need no other.
+  const [first] = campaign.questionnaire.items;
   const own: Question = {
     kind: 'section',
     name: 'own',
@@ -158,7 +160,7 @@ function questionsOf(
       hint: w.figuresHint,
       questions: figureFields(campaign).map(ask),
     },
-    ...(campaign.questionnaire.items.length > 0 ? [own] : []),
+    ...(first ? [first.kind === 'section' ? fillingQuestion(filling) : own] : []),
     {
       kind: 'ticks',
       name: 'confidential',

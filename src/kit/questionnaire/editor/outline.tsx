@@ -122,11 +122,12 @@ function ItemList(props: ListProps): VNode {
   );
 }
 
-export function Rules(props: OutlineProps): VNode {
+export function Rules(props: OutlineProps): VNode | null {
   const { visit, thing, buttons } = props;
   const { lang } = visit;
   const w = inLang(editorWords, lang);
   const { items, rules } = thing.questionnaire;
+  if (thing.withoutEligibility && rules.length === 0) return null;
   const fields = testableFields(items, thing.ownFields);
   return (
     <section class="stack" aria-labelledby="eligibilite">
@@ -149,7 +150,7 @@ export function Rules(props: OutlineProps): VNode {
           ))}
         </ol>
       )}
-      {fields.length > 0 && (
+      {fields.length > 0 && !thing.withoutEligibility && (
         <p>
           <a class="button" data-kind="secondary" href={visit.href(`${thing.path}?regle=`)}>
             {w.addRule}

@@ -44,7 +44,8 @@ export const questionnaireForm: ActScreens = actScreens<Answering, 'DRAFT_CLOSED
   page: ({ lang, url }, { candidature, version, filling }) => {
     const toDo = url.searchParams.has('fait') ? stillToDo(filling) : null;
     return {
-      ...dossierFrame(lang, candidature),
+      // It is none of the dossier's tabs, which would fill a phone's first screen.
+      crumbs: dossierFrame(lang, candidature).crumbs,
       title: fillingWords.questionnaire[lang],
       lead: questionnaireWords.lead[lang],
       notice: toDo && { kind: 'success', text: questionnaireWords.saved[lang] },
