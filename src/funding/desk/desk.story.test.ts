@@ -3,6 +3,7 @@ import { unzipSync } from 'fflate';
 import { completenessNames, completenessRefusals, completenessWords } from '#intake/completeness/messages.ts';
 import { deskRefusals, deskWords } from '#intake/desk/messages.ts';
 import { noteRefusals, noteWords } from '#intake/notes/messages.ts';
+import { documentWords } from '#intake/parts.tsx';
 import { threadRefusals, threadWords } from '#intake/requests/messages.ts';
 import { editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
@@ -52,7 +53,7 @@ async function files(
     ],
   );
   for (const name of names)
-    await presses(who, await who.get(`/financements/brouillons/${id}`), draftWords.attach.fr, {}, name);
+    await presses(who, await who.get(`/financements/brouillons/${id}`), documentWords.attach.fr, {}, name);
   await who.send((await who.get(form)).form(callWords.apply), { attests: true });
   return [who, String((await storedRow(world, 'funding.application', { title }))['id'])];
 }
