@@ -93,6 +93,7 @@ export async function applying(as: Site): Promise<SeenPage[]> {
   const form = await company.get(`${call}/demande`);
   return [
     await company.get(link),
+    await company.get(link.replace('/financements', '')),
     await presses(company, form, draftWords.save.fr, { title: 'Salon', act: 'attach' }),
   ];
 }
