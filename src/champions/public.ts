@@ -5,6 +5,7 @@ export {
   type CohortWithMembers,
   cohortPath,
   memberName,
+  type Owner,
 } from './core/cohort.rules.ts';
 
 export { followGoals } from './goals/queries.ts';

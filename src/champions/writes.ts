@@ -1,0 +1,1 @@
+export { replacePickedCohort } from './cohorts/picked.writes.ts';
