@@ -4,6 +4,7 @@ import { loadEvidenceExample } from '#evidence/example/example.ts';
 import { loadFundingExample, loadFundingFactsExample } from '#funding/example/example.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { loadLabelExample } from '#label/example/example.ts';
+import { loadCallExample } from '#outreach/example/call.example.ts';
 import { loadOutreachExample } from '#outreach/example/example.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
 import { loadRegisterExample } from '#register/example/actors.example.ts';
@@ -31,6 +32,7 @@ const parts: readonly { readonly name: string; readonly load: ExampleLoader }[] 
   { name: 'funding-facts', load: loadFundingFactsExample },
   { name: 'funding', load: loadFundingExample },
   { name: 'outreach', load: loadOutreachExample },
+  { name: 'call', load: loadCallExample },
   { name: 'site', load: loadSiteExample },
 ];
 

@@ -2,6 +2,7 @@ import { championHistory } from '#champions/showcase/history.component.ts';
 import { eventHistory } from '#events/registrations/history.component.ts';
 import { fundingHistory } from '#funding/overview/history.component.ts';
 import { missionHistory } from '#outreach/missions/history.component.ts';
+import { placeHistory } from '#outreach/review/history.component.ts';
 import type { HistorySource } from '#register/parts.tsx';
 
 /** What the modules above the register add to an organisation's history. */
@@ -10,4 +11,5 @@ export const historySources: readonly HistorySource[] = [
   fundingHistory,
   championHistory,
   missionHistory,
+  placeHistory,
 ];

@@ -46,6 +46,10 @@ import { labelRoutes } from '#label/routes.ts';
 import { labelSignUps } from '#label/sign-up/actions.ts';
 import { showOpenData } from '#opendata/datasets.page.tsx';
 import { acceleratorSection } from '#outreach/accelerators/section.page.tsx';
+import { placeSignUps } from '#outreach/applications/sign-up.actions.ts';
+import { placeCalls } from '#outreach/review/jury.page.ts';
+import { placeDesk, placeFiles } from '#outreach/review/list.page.tsx';
+import { placeRoutes } from '#outreach/review/routes.ts';
 import { outreachRoutes } from '#outreach/routes.ts';
 import { handoverRoutes } from '#people/handover/routes.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
@@ -58,6 +62,7 @@ import { credentialLink } from '#proof/credentials/card-link.component.tsx';
 import { proofRoutes } from '#proof/routes.ts';
 import { threadRoutes } from '#proof/thread/routes.ts';
 import { recordSentMail } from '#register/contacts/sent-mail.actions.ts';
+import { addNamedActor } from '#register/editing/actions.ts';
 import { registerRoutes, withActorChecks } from '#register/routes.ts';
 import { listViewRoutes } from '#register/saved-views/routes.ts';
 import { reportFiles } from '#reports/editing/overview.page.tsx';
@@ -92,11 +97,13 @@ const fixedRoutes: readonly Route[] = [
   ...apiRoutes,
   ...fundingRoutes,
   ...deskRoutes(grantDeskKind),
-  ...juryRoutesOf([grantCalls], [labelSessions]),
-  ...signUpRoutes([grantSignUps, labelSignUps], [signUpLinksPath]),
+  ...juryRoutesOf([grantCalls, placeCalls], [labelSessions]),
+  ...signUpRoutes([grantSignUps, labelSignUps, placeSignUps], [signUpLinksPath]),
   ...handoverRoutes([labelHandover, fundingHandover]),
   ...eventRoutes,
   ...outreachRoutes,
+  ...placeRoutes(addNamedActor),
+  ...deskRoutes(placeDesk),
   ...reportRoutes,
   ...proofRoutes,
   ...threadRoutes(candidatureThread),
@@ -113,7 +120,7 @@ export function routesWith(
     ...registerRoutes(
       online,
       [inArea('champions', championSection), inArea('funding', acceleratorSection)],
-      [applicationFiles, fundingFiles, eventFiles, reportFiles, championFiles],
+      [applicationFiles, fundingFiles, eventFiles, reportFiles, championFiles, placeFiles],
       ruleSetsUsing,
       historySources,
     ),

@@ -83,7 +83,7 @@ export function checkEntry(before: ChainLink, entry: ChainedEntry): ChainFault |
 
 /** Acts whose author the journal keeps and does not show: beside the entries around them, it would tell who examines what, or who applied. */
 export function withholdsAuthor(subject: string): boolean {
-  return /^(label\/(review|invitation|declaration)|funding\/application|\w+\/applicant|intake\/check|jury\/review)\//.test(
+  return /^(label\/(review|invitation|declaration)|(funding|outreach)\/application|\w+\/applicant|intake\/check|jury\/review)\//.test(
     subject,
   );
 }

@@ -10,6 +10,7 @@ import { jurySamples } from './samples/jury.ts';
 import { labelSamples } from './samples/label.ts';
 import { listSamples } from './samples/lists.ts';
 import { peopleSamples } from './samples/people.ts';
+import { placeSamples } from './samples/places.ts';
 import { registerSamples } from './samples/register.ts';
 import { reportSamples } from './samples/reports.ts';
 import { siteSamples } from './samples/site.ts';
@@ -360,6 +361,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   ...evidenceSamples,
   ...eventSamples,
   ...jurySamples,
+  ...placeSamples,
   ...reportSamples,
   ...siteSamples,
   ...peopleSamples,

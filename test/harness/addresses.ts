@@ -116,6 +116,7 @@ const slugs: Readonly<Record<string, string>> = {
     actualites: 'le-totem-ouvre',
     entreprises: 'minalogic',
     missions: 'las-vegas-repetition',
+    places: 'prix-de-l-export-fictif',
     vues: 'aucune',
     cohortes: 'aucune',
     enveloppes: 'acceleration-repetition',

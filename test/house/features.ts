@@ -239,7 +239,20 @@ export const features: Readonly<Record<string, readonly string[]>> = {
 
   events: ['core', 'registrations', 'editing', 'attendance', 'agenda', 'api'],
 
-  outreach: ['core', 'hubs', 'competitions', 'press', 'missions', 'accelerators', 'overview', 'example'],
+  outreach: [
+    'core',
+    'hubs',
+    'competitions',
+    'press',
+    'missions',
+    'calls',
+    'winners',
+    'applications',
+    'review',
+    'accelerators',
+    'overview',
+    'example',
+  ],
 
   reports: ['core', 'content', 'reading', 'editing'],
 

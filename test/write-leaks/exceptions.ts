@@ -33,6 +33,7 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/financements/inscriptions/:token': 'the secret link is the right',
   '/appels/:slug/inscription': 'anybody may sign up for a call that offers it',
   '/inscriptions/:token': 'the secret link is the right',
+  '/places/:slug/inscription': 'anybody may sign up for an open call',
   '/installation/:token': 'the secret link is the right',
   '/evaluation': 'asks for a juror’s link, sent to its owner only',
   '/evaluation/:token': 'the secret link is the right',
@@ -59,6 +60,7 @@ export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
 export const sharedReferences: ReadonlySet<string> = new Set([
   'funding.application.call_id',
   'funding.draft.call_id',
+  'outreach.application.call_id',
   'label.candidature.edition_id',
   // Any expert may keep themself away from a candidature.
   'label.conflict.candidature_id',

@@ -14,6 +14,7 @@ export const areaNames = [
   'surveys',
   'events',
   'champions',
+  'places',
   'reports',
   'applying',
   'posts',
@@ -32,6 +33,8 @@ interface AreaDeclaration {
 // Juries and investment committees meet on the council's pages, under its roles.
 const meetings = ['/conseil', '/convocations', '/assemblees'];
 const meetingRoles = ['council_secretariat', 'council_president', 'council_member'] as const;
+// Missions have one address, whether the programme or a territory runs them.
+const missions = ['/international/missions', '/international/nouvelle-mission'];
 const applications = ['/candidatures', '/lettres', '/lectures', '/engagements'];
 
 export const areas: Readonly<Record<Area, AreaDeclaration>> = {
@@ -78,7 +81,7 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
     ],
     roles: ['operator', 'fund_manager', 'auditor', 'beneficiary', ...meetingRoles],
   },
-  international: { needs: 'programme', paths: ['/international'] },
+  international: { needs: 'programme', paths: ['/international', ...missions] },
   council: {
     paths: [
       '/conseil/deliberations.csv',
@@ -103,6 +106,10 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
   },
   events: { paths: ['/territoire/evenements', '/agenda', '/integrer/agenda', '/api/v1/events'] },
   champions: { paths: ['/champions', '/integrer/champions', '/api/v1/cohorts', '/attestations'] },
+  places: {
+    paths: ['/places', '/jurys/places', '/evaluation', '/territoire/missions', ...missions],
+    roles: ['beneficiary'],
+  },
   reports: { paths: ['/territoire/rapports', '/rapports-annuels'] },
   applying: { paths: ['/candidatures/externes', ...applications] },
   posts: { paths: ['/actualites'] },

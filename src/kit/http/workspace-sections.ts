@@ -17,6 +17,7 @@ export const sections = {
   directory: { group: territory, label: { fr: 'Organisations', en: 'Organisations' } },
   surveys: { group: territory, label: { fr: 'Enquêtes', en: 'Surveys' } },
   events: { group: territory, label: { fr: 'Événements', en: 'Events' } },
+  places: { group: territory, label: { fr: 'Appels', en: 'Calls' } },
   champions: { group: territory, label: { fr: 'Champions', en: 'Champions' } },
   annualReports: { group: territory, label: { fr: 'Rapports annuels', en: 'Annual reports' } },
   figures: { group: territory, label: { fr: 'Chiffres clés', en: 'Key figures' } },

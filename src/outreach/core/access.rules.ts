@@ -1,10 +1,17 @@
 import { type Call, manages, withAnyMandate } from '#funding/public.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
+import type { Area } from '#kit/context/areas.ts';
 import { may, type PermissionTable } from '#kit/context/viewer.ts';
+import type { Mission, MissionPlan } from './model.rules.ts';
 
 export const outreachPermissions = {
   'outreach.steer': ['programme_office'],
   'outreach.write': ['programme_office', 'fund_manager'],
+  'mission.write': ['programme_office', 'fund_manager', 'territory_lead', 'territory_editor'],
+  'mission.own': ['territory_lead', 'territory_editor'],
+  'call.manage': ['territory_lead', 'territory_editor', 'programme_office'],
+  'call.apply': ['beneficiary'],
+  'call.file': ['territory_lead', 'territory_editor', 'programme_office', 'beneficiary'],
   'press.edit': ['territory_lead', 'territory_editor'],
 } as const satisfies PermissionTable;
 
@@ -19,8 +26,22 @@ export function mayWrite(hand: ActionContext, call: Call | null = null): boolean
   return withAnyMandate(hand, (one) => writes(one, call));
 }
 
+/** A territory's mission is its team's alone. */
+export function runsMission(
+  hand: ActionContext,
+  { owner, award }: Pick<Mission, 'owner' | 'award'>,
+): boolean {
+  return owner ? may(hand.viewer, outreachPermissions, 'mission.own', owner.id) : writes(hand, award?.call);
+}
+
+export function missionArea({ owner }: Pick<MissionPlan, 'owner'>): Area {
+  return owner ? 'places' : 'international';
+}
+
 export const abroadPath = '/international';
 export const pressPath = '/territoire/presse';
+export const ownMissionsPath = '/territoire/missions';
+export const newMissionPath = `${abroadPath}/nouvelle-mission`;
 export const hubsPath = `${abroadPath}/hubs`;
 export const competitionPath = ({ slug }: { readonly slug: string }) => `${abroadPath}/concours/${slug}`;
 export const missionPath = ({ slug }: { readonly slug: string }) => `${abroadPath}/missions/${slug}`;

@@ -34,15 +34,16 @@ export function writeAct(
   { slug, ...event }: OutreachEvent,
   write: (tx: Tx<OutreachTables>) => Promise<unknown>,
 ): Promise<Result<{ slug: string }, Refused>> {
+  const [kind] = event.event.split('.');
   return runAction<{ slug: string }, Refused>(ctx, {
-    allowed: those(outreachPermissions, 'outreach.write'),
+    allowed: those(outreachPermissions, kind === 'mission' ? 'mission.write' : 'outreach.write'),
     once: keyWithContent(sent),
     work: async (tx) => {
       const result = read.result({ slug });
       if (result.ok) await write(tx.withTables<OutreachTables>());
       return result;
     },
-    events: { ...event, subject: `outreach/${event.event.split('.')[0]}/${slug}` },
+    events: { ...event, subject: `outreach/${kind}/${slug}` },
     constraints,
   });
 }

@@ -5,19 +5,26 @@ import { type Award, applicationPath, lastResult, type MeasureName, measures } f
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { scopedPath } from '#kit/context/scope.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { placeSaid } from '#label/public.ts';
-import { abroadPath } from './access.rules.ts';
+import { abroadPath, ownMissionsPath } from './access.rules.ts';
 import { words } from './messages.ts';
-import type { Count, MissionPlan } from './model.rules.ts';
-import { outcomeOf, resultSaid, totalsOfAll } from './outcome.rules.ts';
+import type { Count, MissionMeasure, MissionPlan } from './model.rules.ts';
+import { missionMeasures, outcomeOf, resultSaid, totalsOfAll } from './outcome.rules.ts';
 
 export function crumbsOf(lang: Lang, ...more: Crumb[]): Crumb[] {
   return [fundingCrumb(lang), { path: abroadPath, label: words.abroad[lang] }, ...more];
+}
+
+/** The way back from a mission: to its territory's list, or to the programme's page. */
+export function missionCrumbs(lang: Lang, { owner }: Pick<MissionPlan, 'owner'>, ...more: Crumb[]): Crumb[] {
+  if (!owner) return crumbsOf(lang, ...more);
+  return [{ path: scopedPath('territory', owner, ownMissionsPath), label: words.ownMissions[lang] }, ...more];
 }
 
 export function cited(source: Count['source'], lang: Lang) {
@@ -49,8 +56,8 @@ export function cohortLinks(visit: Visit, cohorts: readonly Cohort[] = []): Comp
   ));
 }
 
-export function defined(name: MeasureName, lang: Lang) {
-  return noted(measures[name].name[lang], measures[name].definition[lang]);
+export function defined(name: MissionMeasure, lang: Lang) {
+  return noted(missionMeasures[name].name[lang], missionMeasures[name].definition[lang]);
 }
 
 interface Props {

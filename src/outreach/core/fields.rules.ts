@@ -17,11 +17,13 @@ export interface Tie {
   readonly standing: Standing;
   /** The call behind it, which decides who may write. */
   readonly call?: Call;
+  /** The territory that runs a mission on its own. */
+  readonly owner?: { readonly id: string; readonly name: string };
 }
 
 type Reader<Code extends string> = Pick<FormReader<Code>, 'text' | 'has' | 'choice' | 'object'>;
 
-export const tieKey = ({ id, standing }: Tie) => id ?? standing;
+export const tieKey = ({ id, owner, standing }: Tie) => id ?? owner?.id ?? standing;
 
 export function readTie(read: Reader<never>, ties: readonly Tie[]): Tie {
   const key = read.choice('tie', ties.map(tieKey));

@@ -1,10 +1,11 @@
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
+import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { withMandate } from '#kit/http/with-mandate.ts';
-import { writes } from './access.rules.ts';
+import { outreachPermissions, writes } from './access.rules.ts';
 import { type Source, type Tie, tieKey } from './fields.rules.ts';
 import { refusals, words } from './messages.ts';
 
@@ -24,7 +25,7 @@ export function tieQuestion(ties: readonly Tie[], lang: Lang): Question {
   const w = inLang(words, lang);
   const choices = ties.map((one) => ({
     value: tieKey(one),
-    label: `${one.title?.[lang] ?? w.untied}${one.standing === 'rehearsal' ? ` — ${w.rehearsal}` : ''}`,
+    label: `${one.owner ? w.ownFunds(one.owner.name) : (one.title?.[lang] ?? w.untied)}${one.standing === 'rehearsal' ? ` — ${w.rehearsal}` : ''}`,
   }));
   return { kind: 'choice', name: 'tie', label: w.tie, choices };
 }
@@ -35,8 +36,12 @@ export function partialDateQuestion(name: string, label: Said, lang: Lang): Ques
 
 /** Acts under the mandate that may write for the funding chosen in the form. */
 export function handForTie(visit: Visit, ties: readonly Tie[], { form }: Pick<Sent, 'form'>): ActionContext {
-  const call = ties.find((one) => tieKey(one) === form.text('tie'))?.call;
-  return actionContextOf(withMandate(visit, (viewer) => writes({ ...actionContextOf(visit), viewer }, call)));
+  const { call, owner } = ties.find((one) => tieKey(one) === form.text('tie')) ?? {};
+  const fits = (viewer: Viewer): boolean =>
+    owner
+      ? may(viewer, outreachPermissions, 'mission.own', owner.id)
+      : writes({ ...actionContextOf(visit), viewer }, call);
+  return actionContextOf(withMandate(visit, fits));
 }
 
 export function sourceFields({ name, url }: Source): Record<string, string> {

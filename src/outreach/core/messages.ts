@@ -9,6 +9,7 @@ export const words = {
     fr: 'Les actions du programme à l’étranger, leur coût et leurs résultats.',
     en: 'The programme’s activities abroad, their cost and their results.',
   },
+  ownMissions: { fr: 'Missions à l’étranger', en: 'Missions abroad' },
   cohorts: { fr: 'Promotions', en: 'Cohorts' },
   raised: { fr: 'Fonds levés', en: 'Funds raised' },
   unknown: { fr: 'non connu', en: 'not known' },
@@ -28,6 +29,10 @@ export const words = {
   ledger: { fr: 'Grand livre, hors aides annulées', en: 'Ledger, excluding cancelled awards' },
   tie: { fr: 'Financement', en: 'Funding' },
   untied: { fr: 'Aucun financement rattaché', en: 'No linked funding' },
+  ownFunds: {
+    fr: (name: string) => `Budget du territoire : ${name}`,
+    en: (name: string) => `The territory’s budget: ${name}`,
+  },
   nothingToTie: {
     fr: 'Aucun financement n’est disponible dans vos enveloppes d’attractivité pour l’instant.',
     en: 'No funding is available from your international promotion budgets yet.',
@@ -136,6 +141,7 @@ export const refusals = {
     fr: 'Ce décompte est déjà enregistré à cette date. S’il vient d’une autre source, précisez-la dans l’intitulé. S’il a été retiré, rétablissez-le.',
     en: 'This count is already recorded for that date. If your figure comes from a different source, include the source in the count’s name. If the existing count was withdrawn, restore it.',
   },
+  NO_AMOUNT: { fr: 'Saisissez au moins un montant.', en: 'Enter at least one amount.' },
   NO_RESULT: { fr: 'Saisissez au moins un résultat.', en: 'Enter at least one result.' },
 } as const;
 

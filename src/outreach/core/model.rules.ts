@@ -1,5 +1,6 @@
 import { type Award, type Call, type MeasureName, type Standing, stateOf } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import type { Scope } from '#kit/context/scope.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
 import { isSameCity, type LabelRow, type PlaceAbroad } from '#label/public.ts';
@@ -102,7 +103,14 @@ export function ratesOf(count: Count, counts: readonly Count[]): { of: Count; sh
     .map((of) => ({ of, share: Math.round((count.value * 10_000) / of.value) }));
 }
 
+export type NamedTerritory = Scope & { readonly name: string };
+
+export const budgetLines = ['planned', 'spent'] as const;
+export type MissionMeasure = MeasureName | (typeof budgetLines)[number];
+
 export interface MissionPlan extends PlaceAbroad {
+  /** The territory that runs it; null for the programme. */
+  readonly owner: NamedTerritory | null;
   readonly slug: string;
   readonly name: Said;
   readonly standing: Standing;
@@ -116,13 +124,13 @@ export interface Mission extends MissionPlan {
   readonly turns: readonly { actor: string; turn: number; goes: Actor | null }[];
   /** The last turn of each company that was added without a profile. An odd one is in the delegation. */
   readonly companies: readonly { siren: string; name: string; turn: number }[];
-  /** The latest count of each measure: each counts from the beginning. */
+  /** The latest count of each measure and of each line of the budget: each counts from the beginning. */
   readonly results: readonly MissionResult[];
 }
 
 export interface MissionResult {
   readonly id: string;
-  readonly measure: MeasureName;
+  readonly measure: MissionMeasure;
   readonly value: bigint;
   readonly asOf: string;
   readonly source: Source;

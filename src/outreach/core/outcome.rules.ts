@@ -9,6 +9,28 @@ import {
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatAmount, sumCents } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import type { MissionMeasure } from './model.rules.ts';
+
+/** A mission's budget is recorded like its results. */
+export const missionMeasures = {
+  ...measures,
+  planned: {
+    name: { fr: 'Budget prévu', en: 'Planned budget' },
+    definition: {
+      fr: 'Le coût total prévu de la mission, quels que soient ses financeurs.',
+      en: 'The mission’s total planned cost, whoever funds it.',
+    },
+    unit: null,
+  },
+  spent: {
+    name: { fr: 'Dépensé', en: 'Spent' },
+    definition: {
+      fr: 'Tout ce qui a été payé pour la mission, y compris avec une aide.',
+      en: 'Everything paid for the mission, including with an award.',
+    },
+    unit: null,
+  },
+} as const;
 
 export const isAbroad = ({ purpose }: Call) => purpose === 'event_abroad' || purpose === 'competition';
 
@@ -24,17 +46,16 @@ export function outcomeOf(awards: readonly Award[], name: MeasureName) {
   if (known.length === 0) return { name, known: 0, value: null, paid: null, cost: null };
   const value = sumCents(known.map((one) => BigInt(lastResult(one, name)?.value ?? 0)));
   const { paid } = totalsOfAll(known);
-  const per = measures[name].unit ? 1n : 100_000n;
-  return {
-    name,
-    known: known.length,
-    value,
-    paid,
-    cost: value > 0n ? (paid * per + value / 2n) / value : null,
-  };
+  return { name, known: known.length, value, paid, cost: costOf(name, value, paid) };
 }
 
-export function resultSaid(name: MeasureName, value: bigint | number | null, lang: Lang): string {
+/** Of one result, or of 1,000 € secured. Null for no result. */
+export function costOf(name: MeasureName, value: bigint, paid: bigint): bigint | null {
+  const per = measures[name].unit ? 1n : 100_000n;
+  return value > 0n ? (paid * per + value / 2n) / value : null;
+}
+
+export function resultSaid(name: MissionMeasure, value: bigint | number | null, lang: Lang): string {
   if (value === null) return formatAmount(null, lang);
-  return measures[name].unit ? formatNumber(value, lang) : formatAmount(BigInt(value), lang);
+  return missionMeasures[name].unit ? formatNumber(value, lang) : formatAmount(BigInt(value), lang);
 }

@@ -1,10 +1,10 @@
-import type { MeasureName, Standing } from '#funding/public.ts';
+import type { Standing } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Defaulted } from '#kit/db/defaulted.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
 import type { PlaceAbroad } from '#label/public.ts';
 import type { Source } from './fields.rules.ts';
-import type { FunnelStage, HubAct, Unit } from './model.rules.ts';
+import type { FunnelStage, HubAct, MissionMeasure, Unit } from './model.rules.ts';
 
 type Ordered = { seq: Defaulted<bigint> };
 type Sourced = { as_of: string; source: Jsonb<Source> };
@@ -23,7 +23,7 @@ export type OutreachTables = {
     source: Jsonb<Source>;
     replaces: string | null;
   };
-  'outreach.mission': { slug: string; standing: Standing };
+  'outreach.mission': { slug: string; standing: Standing; owner_id: string | null };
   'outreach.mission_plan': Ordered &
     PlaceAbroad & {
       mission: string;
@@ -34,5 +34,5 @@ export type OutreachTables = {
     };
   'outreach.delegate_turn': { mission: string; actor: string; turn: number };
   'outreach.company_turn': { mission: string; siren: string; turn: number; name: string };
-  'outreach.mission_result': Ordered & Sourced & { mission: string; measure: MeasureName; value: bigint };
+  'outreach.mission_result': Ordered & Sourced & { mission: string; measure: MissionMeasure; value: bigint };
 };

@@ -1,7 +1,7 @@
 import type { CohortWithMembers } from '#champions/public.ts';
 import type { CorrectionRequest } from '#evidence/public.ts';
 import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
-import { type MeasureName, measures, measuresOf } from '#funding/public.ts';
+import { measuresOf } from '#funding/public.ts';
 import { parseSiren } from '#kit/base/siren.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -13,7 +13,14 @@ import { outreachPermissions } from '../core/access.rules.ts';
 import { writeAct } from '../core/actions.ts';
 import { readPlace, readSource, readTie, type Tie } from '../core/fields.rules.ts';
 import type { Refusal } from '../core/messages.ts';
-import { type Delegate, delegatesOf, type Mission } from '../core/model.rules.ts';
+import {
+  budgetLines,
+  type Delegate,
+  delegatesOf,
+  type Mission,
+  type MissionMeasure,
+} from '../core/model.rules.ts';
+import { missionMeasures } from '../core/outcome.rules.ts';
 import { actorsCalled, actorsWithSiren } from './queries.ts';
 
 /** Announces a mission, or changes its plan: its address stays. */
@@ -27,12 +34,16 @@ export function planMission(
   const [name, place] = [read.said('name'), readPlace(read)];
   const [starts, ends] = [read.day('startsOn'), read.day('endsOn')];
   if (read.sound('startsOn') && ends < starts) read.object('endsOn', 'TOO_EARLY', { day: starts });
-  const { id, standing } = readTie(read, ties);
+  const { id, standing, owner } = readTie(read, ties);
 
   const slug = mission?.slug ?? newSlug ?? slugOf(name.fr);
   const data = { ...place, name: JSON.stringify(name), starts_on: starts, ends_on: ends, award_id: id };
   return writeAct(hand, sent, read, { event: 'mission.planned', slug, data }, async (tx) => {
-    if (!mission) await tx.insertInto('outreach.mission').values({ slug, standing }).execute();
+    if (!mission)
+      await tx
+        .insertInto('outreach.mission')
+        .values({ slug, standing, owner_id: owner?.id ?? null })
+        .execute();
     await tx
       .insertInto('outreach.mission_plan')
       .values({ ...data, mission: slug })
@@ -132,17 +143,32 @@ export function leaveMission(hand: ActionContext, { slug, turns, companies }: Mi
   );
 }
 
-export function recordResults(hand: ActionContext, { slug, startsOn }: Mission, sent: Sent) {
+export function recordResults(hand: ActionContext, mission: Mission, sent: Sent) {
+  return recordMeasures(hand, mission, sent, false);
+}
+
+/** A budget is planned, and deposits are paid, before the mission starts. */
+export function recordBudget(hand: ActionContext, mission: Mission, sent: Sent): ReturnType<typeof writeAct> {
+  return recordMeasures(hand, mission, sent, true);
+}
+
+function recordMeasures(
+  hand: ActionContext,
+  { slug, startsOn }: Mission,
+  sent: Sent,
+  isBudget: boolean,
+): ReturnType<typeof writeAct> {
   const read = new FormReader<Refusal>(sent.form);
-  const results = measuresOf.event_abroad
+  const asked: readonly MissionMeasure[] = isBudget ? budgetLines : measuresOf.event_abroad;
+  const results = asked
     .filter((measure) => read.has(measure))
     .map((measure) => ({
       measure,
       value: readMeasure(read, measure),
     }));
-  if (results.length === 0) read.object(null, 'NO_RESULT');
+  if (results.length === 0) read.object(null, isBudget ? 'NO_AMOUNT' : 'NO_RESULT');
   const told = { as_of: read.day('asOf', hand.today), source: JSON.stringify(readSource(read)) };
-  if (told.as_of < startsOn) read.object('asOf', 'TOO_EARLY', { day: startsOn });
+  if (!isBudget && told.as_of < startsOn) read.object('asOf', 'TOO_EARLY', { day: startsOn });
 
   const data = { ...told, ...Object.fromEntries(results.map((one) => [one.measure, String(one.value)])) };
   const rows = results.map((one) => ({ ...one, ...told, mission: slug }));
@@ -151,22 +177,23 @@ export function recordResults(hand: ActionContext, { slug, startsOn }: Mission, 
   );
 }
 
-function readMeasure(read: FormReader<Refusal>, measure: MeasureName): bigint {
-  return measures[measure].unit ? BigInt(read.count(measure)) : read.amountOrZero(measure);
+function readMeasure(read: FormReader<Refusal>, measure: MissionMeasure): bigint {
+  return missionMeasures[measure].unit ? BigInt(read.count(measure)) : read.amountOrZero(measure);
 }
 
 export function correctResult(
   { ctx, today }: ActionContext,
   { slug, startsOn }: Mission,
-  measure: MeasureName,
+  measure: MissionMeasure,
   request: CorrectionRequest,
 ): CorrectionResult<Refusal> {
   return correctRecord<Refusal>(ctx, request, {
-    allowed: those(outreachPermissions, 'outreach.write'),
+    allowed: those(outreachPermissions, 'mission.write'),
     subject: `outreach/mission/${slug}`,
     read: (read) => {
       const [value, asOf] = [readMeasure(read, measure), read.day('asOf', today)];
-      if (asOf < startsOn) read.object('asOf', 'TOO_EARLY', { day: startsOn });
+      const isBudget = budgetLines.some((line) => line === measure);
+      if (!isBudget && asOf < startsOn) read.object('asOf', 'TOO_EARLY', { day: startsOn });
       return { value, asOf, source: readSource(read) };
     },
   });
@@ -178,7 +205,7 @@ export function withdrawMission(
   request: CorrectionRequest,
 ): CorrectionResult {
   return correctRecord(ctx, request, {
-    allowed: those(outreachPermissions, 'outreach.write'),
+    allowed: those(outreachPermissions, 'mission.write'),
     subject: `outreach/mission/${slug}`,
   });
 }

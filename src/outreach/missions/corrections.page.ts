@@ -1,21 +1,20 @@
 import { correctionScreens } from '#evidence/parts.tsx';
-import { measures } from '#funding/public.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { missionPath, writes } from '../core/access.rules.ts';
-import { crumbsOf } from '../core/display.component.tsx';
+import { missionPath, runsMission } from '../core/access.rules.ts';
+import { missionCrumbs } from '../core/display.component.tsx';
 import { sourceFields, sourceQuestions } from '../core/forms.page.ts';
 import { refusals, words } from '../core/messages.ts';
 import type { Mission } from '../core/model.rules.ts';
-import { resultSaid } from '../core/outcome.rules.ts';
+import { missionMeasures, resultSaid } from '../core/outcome.rules.ts';
 import { correctResult, withdrawMission } from './actions.ts';
 import { missionWords } from './messages.ts';
 import { findMission, readResults } from './queries.ts';
 
 async function writable(visit: Visit): Promise<Mission> {
   const mission = await findMission(visit.ctx, visit.params['slug'], { withdrawn: true });
-  return found(writes(actionContextOf(visit), mission?.award?.call) ? mission : null);
+  return found(mission && runsMission(actionContextOf(visit), mission) ? mission : null);
 }
 
 export const missionWithdrawal = correctionScreens({
@@ -27,7 +26,7 @@ export const missionWithdrawal = correctionScreens({
       title: mission.name,
       listedOn: missionPath(mission),
     },
-    crumbs: crumbsOf(lang, { path: missionPath(mission), label: mission.name[lang] }),
+    crumbs: missionCrumbs(lang, mission, { path: missionPath(mission), label: mission.name[lang] }),
     ownsPage: true,
     lead: missionWords.withdrawLead[lang],
   }),
@@ -42,17 +41,17 @@ export const resultCorrection = correctionScreens({
     return { mission, result: found(results.find((one) => one.id === visit.params['id'])) };
   },
   page: ({ lang }, { mission, result: { id, measure, value, asOf, source } }) => {
-    const { name, definition } = measures[measure];
+    const { name, definition } = missionMeasures[measure];
     return {
       record: { kind: 'outreach/mission_result', id, title: name, listedOn: missionPath(mission) },
-      crumbs: crumbsOf(lang, { path: missionPath(mission), label: mission.name[lang] }),
+      crumbs: missionCrumbs(lang, mission, { path: missionPath(mission), label: mission.name[lang] }),
       questions: [
         { kind: 'number', name: measure, label: name[lang], hint: definition[lang] },
         { kind: 'day', name: 'asOf', label: words.date[lang] },
         ...sourceQuestions(lang),
       ],
       saved: {
-        [measure]: measures[measure].unit ? `${value}` : resultSaid(measure, value, lang),
+        [measure]: missionMeasures[measure].unit ? `${value}` : resultSaid(measure, value, lang),
         asOf,
         ...sourceFields(source),
       },

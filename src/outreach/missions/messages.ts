@@ -46,6 +46,27 @@ export const missionWords = {
     fr: 'Saisissez les totaux depuis le début de la mission : le décompte le plus récent remplace les autres. Laissez vide ce que vous ne savez pas.',
     en: 'Enter totals since the start of the mission. The latest count replaces earlier ones. If you do not know a figure, leave it blank.',
   },
+  recordBudget: { fr: 'Saisir le budget', en: 'Record the budget' },
+  budgetLead: {
+    fr: 'Ces montants sont publics. Saisissez les totaux de la mission : le plus récent remplace les autres. Laissez vide ce que vous ne savez pas.',
+    en: 'These amounts are public. Enter the mission’s totals: the latest replaces earlier ones. If you do not know a figure, leave it blank.',
+  },
+  budget: { fr: 'Budget de la mission', en: 'Budget of the mission' },
+  budgetNote: {
+    fr: 'Une aide qui finance la mission est déjà comprise dans ces montants : elle ne s’y ajoute pas.',
+    en: 'An award that funds the mission is already included in these amounts. It is not added to them.',
+  },
+  line: { fr: 'Poste', en: 'Line' },
+  amount: { fr: 'Montant', en: 'Amount' },
+  costNote: {
+    fr: 'Le coût par résultat est tout le montant dépensé, divisé par ce résultat : n’additionnez pas les lignes.',
+    en: 'The cost per result is the whole amount spent, divided by that result, so do not add the rows up.',
+  },
+  whereAndWhen: { fr: 'Lieu et dates', en: 'Place and dates' },
+  ownLead: {
+    fr: 'Les salons et les voyages du territoire, avec leur délégation, leur budget et leurs résultats.',
+    en: 'The territory’s trade shows and trips, with their delegation, budget and results.',
+  },
   results: { fr: 'Résultats de la mission', en: 'Results of the mission' },
   resultsNote: {
     fr: 'Résultats depuis le début de la mission. Ils ne sont pas ajoutés à ceux de l’aide qui la finance, car les rapports du bénéficiaire peuvent déjà les inclure.',

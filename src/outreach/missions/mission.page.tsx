@@ -1,41 +1,32 @@
-import type { VNode } from 'preact';
 import { findCohort, listCohorts } from '#champions/public.ts';
-import { CorrectionLink, Corrections } from '#evidence/parts.tsx';
+import { Corrections } from '#evidence/parts.tsx';
 import { correctionsOn } from '#evidence/public.ts';
 import { rehearsalNotice } from '#funding/parts.tsx';
-import { measures, measuresOf } from '#funding/public.ts';
+import { measuresOf, withAnyMandate } from '#funding/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatSiren } from '#kit/base/siren.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { type ActPage, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Screen } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { placeSaid } from '#label/public.ts';
 import { actorSuggestions } from '#register/parts.tsx';
 import { kindOf } from '#register/public.ts';
-import { mayWrite, missionPath, writes } from '../core/access.rules.ts';
+import { missionPath, runsMission } from '../core/access.rules.ts';
 import { cohortsByActor } from '../core/cohorts.queries.ts';
-import {
-  AwardTable,
-  cited,
-  cohortLinks,
-  crumbsOf,
-  defined,
-  noted,
-  whereAndWhen,
-} from '../core/display.component.tsx';
-import { handForTie, placeQuestion, sourceQuestions, tieQuestion } from '../core/forms.page.ts';
+import { AwardTable, cohortLinks, missionCrumbs, noted, whereAndWhen } from '../core/display.component.tsx';
+import { handForTie, placeQuestion, tieQuestion } from '../core/forms.page.ts';
 import { refusals, words } from '../core/messages.ts';
 import { delegatesOf, delegationOf, type Mission } from '../core/model.rules.ts';
-import { resultSaid } from '../core/outcome.rules.ts';
-import { joinFromCohort, joinMission, leaveMission, planMission, recordResults } from './actions.ts';
+import { crumbsTo, ownMission as load } from './access.page.ts';
+import { joinFromCohort, joinMission, leaveMission, planMission } from './actions.ts';
 import { missionWords, pressWords } from './messages.ts';
-import { findMission, missionTies } from './queries.ts';
+import { findMission, listTerritories, missionTies } from './queries.ts';
+import { Results } from './results.page.tsx';
 
 const all = { ...words, ...missionWords };
 
@@ -49,19 +40,20 @@ export const showMission: Screen = async (visit) => {
     ajout: w.join,
     ...(delegatesOf(mission).length > 0 && { retrait: w.leave }),
     ...(mission.startsOn <= actionContextOf(visit).today && { resultats: w.record }),
+    'resultats?saisie=budget': w.recordBudget,
     modification: w.change,
     annulation: w.withdraw,
   };
-  const mayEdit = mayWrite(actionContextOf(visit), award?.call);
+  const mayEdit = withAnyMandate(actionContextOf(visit), (hand) => runsMission(hand, mission));
   const links = {
     ...(mayEdit && forms),
     presse: pressWords.title[lang],
   };
   return page(visit, {
     title: mission.name[lang],
-    heading: { kicker: w.one, lead: whereAndWhen(mission, lang) },
+    heading: { kicker: mission.owner?.name ?? w.one, lead: whereAndWhen(mission, lang) },
     notice: rehearsalNotice(standing, visit.lang),
-    crumbs: crumbsOf(lang),
+    crumbs: missionCrumbs(lang, mission),
     actions: Object.entries(links).map(([noun, label], rank) => ({
       path: `${visit.path}/${noun}`,
       label,
@@ -95,8 +87,8 @@ export const showMission: Screen = async (visit) => {
           ]}
         />
         <Results visit={visit} results={results} mayEdit={mayEdit} />
-        <h2>{w.tie}</h2>
-        <p>{award ? w.wholeAward : w.noEuros}</p>
+        {!mission.owner && <h2>{w.tie}</h2>}
+        {!mission.owner && <p>{award ? w.wholeAward : w.noEuros}</p>}
         {award && <AwardTable visit={visit} awards={[award]} names={measuresOf[award.call.purpose]} />}
         <Corrections
           visit={visit}
@@ -108,71 +100,28 @@ export const showMission: Screen = async (visit) => {
   });
 };
 
-interface ResultsProps {
-  readonly visit: Visit;
-  readonly results: Mission['results'];
-  readonly mayEdit: boolean;
-}
-
-function Results({ visit, results, mayEdit }: ResultsProps): VNode {
-  const { lang } = visit;
-  const w = inLang(all, lang);
-  return (
-    <DataTable
-      caption={w.results}
-      note={w.resultsNote}
-      rows={measuresOf.event_abroad.map((name) => ({
-        name,
-        ...results.find((one) => one.measure === name),
-      }))}
-      columns={[
-        { head: w.result, cell: ({ name }) => defined(name, lang) },
-        { head: w.obtained, num: true, cell: ({ name, value }) => resultSaid(name, value ?? null, lang) },
-        { head: w.date, cell: ({ asOf }) => (asOf ? formatPartialDate(asOf, lang) : '—') },
-        { head: w.source, cell: ({ source }) => (source ? cited(source, lang) : '—') },
-        mayEdit && {
-          head: w.actions,
-          cell: ({ id, name }) =>
-            id ? (
-              <CorrectionLink
-                visit={visit}
-                path={`${visit.path}/resultats/${id}`}
-                about={measures[name].name[lang]}
-              />
-            ) : (
-              '—'
-            ),
-        },
-      ]}
-    />
-  );
-}
-
-async function load(visit: Visit): Promise<Mission> {
-  const mission = await findMission(visit.ctx, visit.params['slug']);
-  return found(writes(actionContextOf(visit), mission?.award?.call) ? mission : null);
-}
-
-function crumbsTo(mission: Mission, lang: Lang) {
-  return crumbsOf(lang, { path: missionPath(mission), label: mission.name[lang] });
-}
-
 export const missionForm = actScreens({
   load: async (visit) => {
     const mission = 'slug' in visit.params ? await load(visit) : null;
-    return { mission, ties: await missionTies(actionContextOf(visit), mission) };
+    const ties = await missionTies(actionContextOf(visit), mission);
+    const asked = ties.filter((one) => one.owner && one.owner.id === visit.url.searchParams.get('pour'));
+    const offered = asked.length > 0 ? asked : ties;
+    const only = offered.length === 1 ? offered[0]?.owner : undefined;
+    const owner = only && (await listTerritories(visit.ctx)).find((one) => one.id === only.id);
+    return { mission, ties: offered, owner: owner ?? null };
   },
-  page: ({ lang }, { mission, ties }) => {
+  page: ({ lang }, { mission, ties, owner }) => {
     const w = inLang(all, lang);
     const questions: Question[] = [
       { kind: 'said', name: 'name', label: w.name },
       placeQuestion(lang),
       { kind: 'day', name: 'startsOn', label: w.startsOn },
       { kind: 'day', name: 'endsOn', label: w.endsOn },
-      tieQuestion(ties, lang),
+      ...(owner ? [] : [tieQuestion(ties, lang)]),
     ];
+    const form = { questions, ...(owner ? { hidden: { tie: owner.id } } : { lead: w.planLead }) };
     const closed = ties.length === 0 ? w.nothingToTie : null;
-    if (!mission) return { title: w.create, lead: w.planLead, crumbs: crumbsOf(lang), questions, closed };
+    if (!mission) return { ...form, title: w.create, crumbs: missionCrumbs(lang, { owner }), closed };
     const { name, startsOn, endsOn, award, standing } = mission;
     const place = placeSaid(mission, lang);
     const values = {
@@ -181,9 +130,9 @@ export const missionForm = actScreens({
       place,
       startsOn,
       endsOn,
-      tie: award?.id ?? standing,
+      ...(!owner && { tie: award?.id ?? standing }),
     };
-    return { title: w.change, lead: w.planLead, crumbs: crumbsTo(mission, lang), questions, saved: values };
+    return { ...form, title: w.change, crumbs: crumbsTo(mission, lang), saved: values };
   },
   act: (visit, thing, sent) => planMission(handForTie(visit, thing.ties, sent), thing, sent),
   refusals,
@@ -277,16 +226,3 @@ export const leaveForm = formOn(leaveMission, (lang, mission) => {
     questions: [{ kind: 'picker', name: 'actor', label: all.actor[lang], choices }],
   };
 });
-
-export const resultsForm = formOn(recordResults, (lang) => ({
-  title: all.record[lang],
-  lead: all.recordLead[lang],
-  questions: [
-    ...measuresOf.event_abroad.map((name): Question => {
-      const { name: label, definition } = measures[name];
-      return { kind: 'number', name, label: label[lang], hint: definition[lang], optional: true };
-    }),
-    { kind: 'day', name: 'asOf', label: all.date[lang] },
-    ...sourceQuestions(lang),
-  ],
-}));

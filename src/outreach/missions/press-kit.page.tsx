@@ -29,7 +29,7 @@ import {
   sumSaid,
 } from '#register/public.ts';
 import { missionPath, outreachPermissions, pressPath } from '../core/access.rules.ts';
-import { crumbsOf, whereAndWhen } from '../core/display.component.tsx';
+import { missionCrumbs, whereAndWhen } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
 import { delegatesOf } from '../core/model.rules.ts';
 import { raisedText } from '../core/raised.rules.ts';
@@ -231,7 +231,7 @@ async function load(visit: Visit) {
   const own = visit.path.startsWith(pressPath) ? visit.ctx.territory : null;
   const territory = asked
     ? found(territories.find((one) => one.slug === asked))
-    : (territories.find((one) => one.id === (own?.id ?? cohort?.owner.id)) ??
+    : (territories.find((one) => one.id === (own?.id ?? mission?.owner?.id ?? cohort?.owner.id)) ??
       territories.find((one) => one.main));
   const scoped = { ...visit.ctx, ...(territory && { territory }) };
   const facts = await readPressFacts(scoped, mission, cohort && { cohort, picked });
@@ -243,10 +243,10 @@ async function load(visit: Visit) {
     mission,
     facts,
     territory,
-    issuerId: mission ? undefined : (cohort?.owner.id ?? territory?.id),
+    issuerId: mission ? mission.owner?.id : (cohort?.owner.id ?? territory?.id),
     kit: pressDocument(visit, facts, territory?.name),
     query: query.size > 0 ? `?${query}` : '',
-    others: own ? [] : territories.filter((one) => one !== territory),
+    others: own || mission?.owner ? [] : territories.filter((one) => one !== territory),
     cohorts: mission ? [] : await listCohorts(scoped),
   };
 }
@@ -322,7 +322,9 @@ export const showPressKit: Screen = async (visit) => {
   return page(visit, {
     title: kit.title,
     heading: { lead: kit.footer },
-    ...(mission && { crumbs: crumbsOf(lang, { path: missionPath(mission), label: mission.name[lang] }) }),
+    ...(mission && {
+      crumbs: missionCrumbs(lang, mission, { path: missionPath(mission), label: mission.name[lang] }),
+    }),
     actions: [
       mayEdit && {
         path: scopedPath('territory', territory, `${pressPath}/modifier`),

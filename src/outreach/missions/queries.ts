@@ -3,8 +3,9 @@ import type { CohortWithMembers } from '#champions/public.ts';
 import { corrected, isWithdrawn } from '#evidence/public.ts';
 import { readAwards, standings } from '#funding/public.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
+import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Scope } from '#kit/context/scope.ts';
+import { eachMandate, may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { listOrganisations, mainOrganisation } from '#people/public.ts';
 import {
@@ -22,15 +23,21 @@ import {
   survivorOf,
   totalledIndicators,
 } from '#register/public.ts';
-import { mayWrite } from '../core/access.rules.ts';
+import { mayWrite, missionArea, outreachPermissions } from '../core/access.rules.ts';
 import { cohortsByActor } from '../core/cohorts.queries.ts';
 import type { Tie } from '../core/fields.rules.ts';
-import { delegationOf, type Mission, type MissionResult } from '../core/model.rules.ts';
+import {
+  budgetLines,
+  delegationOf,
+  type Mission,
+  type MissionResult,
+  type NamedTerritory,
+} from '../core/model.rules.ts';
 import { isAbroad } from '../core/outcome.rules.ts';
 import type { OutreachTables } from '../core/tables.ts';
 import { readPressSettings } from '../press/queries.ts';
 
-export async function listTerritories(ctx: Ctx): Promise<(Scope & { readonly name: string })[]> {
+export async function listTerritories(ctx: Pick<Ctx, 'db'>): Promise<NamedTerritory[]> {
   const main = await mainOrganisation(ctx, 'territory');
   return (await listOrganisations(ctx))
     .filter((one) => one.kind === 'territory')
@@ -82,20 +89,24 @@ export async function readResults(
   return corrected(ctx, 'outreach/mission_result', rows, (one) => one.id, options);
 }
 
-/** The latest first. */
+/** The latest first, without those of an area that is off. */
 export async function listMissions(ctx: Ctx, options?: { withdrawn: true }) {
   const rows = await ctx.db
     .withTables<OutreachTables>()
     .selectFrom('outreach.mission_plan')
     .innerJoin('outreach.mission', 'slug', 'mission')
     .distinctOn('slug')
-    .select(['slug', 'standing', 'name', 'city', 'country', 'award_id'])
+    .select(['slug', 'standing', 'name', 'city', 'country', 'award_id', 'owner_id'])
     .select(['starts_on as startsOn', 'ends_on as endsOn'])
     .orderBy('slug')
     .orderBy('seq', 'desc')
     .execute();
   const standing = await corrected(ctx, 'outreach/mission', rows, (one) => one.slug, options);
-  return standing.sort((a, b) => b.startsOn.localeCompare(a.startsOn));
+  const territories = standing.some((one) => one.owner_id) ? await listTerritories(ctx) : [];
+  return standing
+    .map((one) => ({ ...one, owner: territories.find(({ id }) => id === one.owner_id) ?? null }))
+    .filter((one) => hasArea(ctx, missionArea(one)))
+    .sort((a, b) => b.startsOn.localeCompare(a.startsOn));
 }
 
 /** The missions whose delegation holds one of these profiles or SIRENs. An odd turn joins, an even one leaves. */
@@ -144,8 +155,20 @@ export async function findMission(
   return { ...plan, award, turns, companies, results };
 }
 
-/** What this person may tie a mission to. One that exists stays in its books. */
+/** What this person may tie a mission to. One that exists stays in its books, and with its territory. */
 export async function missionTies(hand: ActionContext, mission: Mission | null): Promise<Tie[]> {
+  const tieOf = (owner: Tie['owner'] & object): Tie => ({ id: null, title: null, standing: 'real', owner });
+  if (mission) return mission.owner ? [tieOf(mission.owner)] : programmeTies(hand, mission);
+  const own = eachMandate(hand.viewer)
+    .filter((viewer) => hasArea(hand.ctx, 'places') && may(viewer, outreachPermissions, 'mission.own'))
+    .flatMap(({ acting }) => (acting ? [[acting.organisationId, acting.organisationName] as const] : []));
+  return [
+    ...(hasArea(hand.ctx, 'international') ? await programmeTies(hand, null) : []),
+    ...[...new Map(own)].map(([id, name]) => tieOf({ id, name })),
+  ];
+}
+
+async function programmeTies(hand: ActionContext, mission: Mission | null): Promise<Tie[]> {
   const awards = await readAwards(hand.ctx, (call) => isAbroad(call) && mayWrite(hand, call));
   return [
     ...awards.map(({ id, title, beneficiary, call }) => {
@@ -162,6 +185,7 @@ export async function measuredMissions({ db }: Ctx): Promise<Set<string>> {
     .withTables<OutreachTables>()
     .selectFrom('outreach.mission_result')
     .select('mission')
+    .where('measure', 'not in', budgetLines)
     .where(({ not }) => not(isWithdrawn('outreach/mission_result', 'seq')))
     .distinct()
     .execute();

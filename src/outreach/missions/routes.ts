@@ -1,16 +1,19 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
-import { outreachPermissions, pressPath } from '../core/access.rules.ts';
+import { outreachPermissions, ownMissionsPath, pressPath } from '../core/access.rules.ts';
 import { pressSettingsForm } from '../press/form.page.ts';
 import { missionWithdrawal, resultCorrection } from './corrections.page.ts';
-import { cohortForm, joinForm, leaveForm, missionForm, resultsForm, showMission } from './mission.page.tsx';
+import { cohortForm, joinForm, leaveForm, missionForm, showMission } from './mission.page.tsx';
 import { showPressKit, showPressKitPdf } from './press-kit.page.tsx';
+import { resultsForm } from './results.page.tsx';
+import { showOwnMissions } from './territory.page.tsx';
 
 const steady = { steady: true } as const;
-const writers = those(outreachPermissions, 'outreach.write');
+const writers = those(outreachPermissions, 'mission.write');
 
 export const missionsRoutes: readonly Route[] = [
   ...form('/international/nouvelle-mission', writers, missionForm),
+  at('GET', ownMissionsPath, everybody(), showOwnMissions, steady),
   at('GET', '/international/missions/:slug', everybody(), showMission, steady),
   ...form('/international/missions/:slug/modification', writers, missionForm),
   ...form('/international/missions/:slug/ajout', writers, joinForm),

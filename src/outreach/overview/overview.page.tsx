@@ -27,9 +27,11 @@ import {
   hubsPath,
   mayWrite,
   missionPath,
+  newMissionPath,
   outreachPermissions,
+  ownMissionsPath,
   pressPath,
-  writes,
+  runsMission,
 } from '../core/access.rules.ts';
 import { AwardTable, CostTable, whereAndWhen } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
@@ -43,12 +45,12 @@ import { pressSettingsWords } from '../press/messages.ts';
 /** The forms for a new mission and a new competition, where this person has something to tie one to. */
 export async function creationForms(hand: ActionContext): Promise<Link[]> {
   if (!mayWithAny(hand.viewer, outreachPermissions, 'outreach.write')) return [];
-  const mission = { path: `${abroadPath}/nouvelle-mission`, label: missionWords.create };
+  const mission = { path: newMissionPath, label: missionWords.create };
   const competition = { path: `${abroadPath}/nouveau-concours`, label: competitionWords.create };
   if (mayWrite(hand)) return [mission, competition];
   const taken = (await listCompetitions(hand.ctx)).map((one) => one.call_id);
   return [
-    ...((await missionTies(hand, null)).length > 0 ? [mission] : []),
+    ...((await missionTies(hand, null)).some((one) => !one.owner) ? [mission] : []),
     ...((await competitionTies(hand)).some((one) => !taken.includes(one.id)) ? [competition] : []),
   ];
 }
@@ -62,11 +64,15 @@ export const showAbroad: Screen = async (visit) => {
   const calls = (await readCalls(ctx)).filter(isAbroad);
   const awards = await readAwards(ctx, (call) => isAbroad(call) && call.envelope.standing === books);
   const competitions = (await listCompetitions(ctx)).map((one) => ({ ...one, path: competitionPath(one) }));
-  const missions = (await listMissions(ctx)).map((one) => ({
-    ...one,
-    path: missionPath(one),
-    note: whereAndWhen(one, lang),
-  }));
+  const everyMission = await listMissions(ctx, { withdrawn: true });
+  const ofTerritories = new Set(everyMission.flatMap((one) => (one.owner ? missionPath(one) : [])));
+  const missions = (await listMissions(ctx))
+    .filter((one) => !one.owner)
+    .map((one) => ({
+      ...one,
+      path: missionPath(one),
+      note: whereAndWhen(one, lang),
+    }));
   return page(visit, {
     title: w.abroad,
     heading: { lead: w.lead },
@@ -85,7 +91,9 @@ export const showAbroad: Screen = async (visit) => {
         {mayWrite(hand) && (
           <Corrections
             visit={visit}
-            corrections={await withdrawalsOf(ctx, 'outreach/competition', 'outreach/mission')}
+            corrections={(await withdrawalsOf(ctx, 'outreach/competition', 'outreach/mission')).filter(
+              (one) => !ofTerritories.has(one.listedOn),
+            )}
             caption="withdrawals"
             mayEdit
           />
@@ -144,18 +152,23 @@ export const workspace: WorkspaceSource = {
       ? [tab('abroad', abroadPath, words.tool, [abroadPath])]
       : []),
     ...(may(viewer, outreachPermissions, 'outreach.steer') ? [tab('abroad', hubsPath, hubWords.title)] : []),
+    ...(may(viewer, outreachPermissions, 'mission.own')
+      ? [tab('places', ownMissionsPath, words.ownMissions, [`${abroadPath}/missions`, newMissionPath])]
+      : []),
     ...(may(viewer, outreachPermissions, 'press.edit')
       ? [setting(`${pressPath}/modifier`, pressSettingsWords.title, pressSettingsWords.lead)]
       : []),
   ],
   tasks: async (ctx, viewer) => {
-    if (!may(viewer, outreachPermissions, 'outreach.write')) return [];
+    if (!may(viewer, outreachPermissions, 'mission.write')) return [];
     const hand: ActionContext = { ctx, viewer, today: civilDay(ctx.now()), publicUrl: null };
     const measured = await measuredMissions(ctx);
     const tasks: Task[] = [];
-    for (const { slug } of await listMissions(ctx)) {
-      const mission = measured.has(slug) ? null : await findMission(ctx, slug);
-      if (mission && writes(hand, mission.award?.call)) tasks.push(...missionTasks(mission, hand.today));
+    const isTeam = may(viewer, outreachPermissions, 'mission.own');
+    for (const { slug, owner } of await listMissions(ctx)) {
+      const isOther = isTeam ? owner?.id !== viewer.acting?.organisationId : owner !== null;
+      const mission = isOther || measured.has(slug) ? null : await findMission(ctx, slug);
+      if (mission && runsMission(hand, mission)) tasks.push(...missionTasks(mission, hand.today));
     }
     return tasks;
   },

@@ -1,6 +1,5 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, present } from '#kit/base/result.ts';
-import { scopeKindOf } from '#kit/context/scope.ts';
 import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import type { Visit } from '#kit/http/visit.ts';
@@ -51,7 +50,7 @@ interface Loaded {
 /** « Écrire à la sélection ». The form carries the list's query, never addresses: the list finds them again when it is sent. */
 export function mailingForm(list: MailedList, recordMailing: MailingRecorder): ActScreens {
   // A territory's lists hold its contacts. The others hold people who must be told about their own role or application.
-  const isBulk = scopeKindOf(list.path) === 'territory';
+  const isBulk = list.path.startsWith('/territoire/');
   const screens: ActScreens = actScreens({
     refusals: mailingRefusals,
     load: (visit) => load(visit, list, isBulk),

@@ -167,6 +167,7 @@ const erasedReferences: readonly Reference[] = [
   erased('contact', 'register.submission.email', 'delete', 'rows', { omit: ['undo'] }),
   erased('contact', 'register.introduction.email', 'delete', 'rows'),
   erased('contact', 'outreach.press_contact.email', 'delete', 'rows'),
+  erased('contact', 'outreach.application.contact_email', { clear: 'contact_email' }, 'count'),
   erased('contact', 'register.note.contact_id', 'delete', 'rows', {
     through: ['register.contact', 'id', 'email'],
     omit: ['mandate_id'],
@@ -330,6 +331,7 @@ export const references: readonly Reference[] = [
   ...kept('funding', 'funding', 'count', 'entry.person_id approval.person_id bank_account.given_by'),
   ...signed('funding', 'funding', 'request request_turn'),
   ...signed('funding', 'intake', 'note'),
+  ...signed('label', 'outreach', 'request request_turn'),
   ...publishing,
   ...kept('unsubscription', 'people', 'rows', 'unsubscription.mailbox_hash'),
   // The export lists the journal's entries apart.

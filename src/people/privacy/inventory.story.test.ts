@@ -28,7 +28,7 @@ const unlisted: Readonly<Record<string, string>> = {
     council.group_position.group_name council.item.matter_name council.political_group.name funding.account.name
     funding.envelope.funder_name funding.envelope.name funding.fact_sheet.name funding.fact_sheet_revision.name
     label.letter.structure_name label.letter_invitation.structure_name label.what_if.name outreach.competition.name
-    outreach.company_turn.name label.past_import.file_name funding.past_import.file_name
+    outreach.application.name outreach.company_turn.name label.past_import.file_name funding.past_import.file_name
     outreach.mission_plan.name people.organisation.name register.actor.name register.actor.other_names
     register.actor.search_names register.actor.sort_name register.import.file_name register.import_file.name
     register.company_fact_import.file_name register.company_fact_party.name totem.migration.name`,
@@ -37,6 +37,7 @@ const unlisted: Readonly<Record<string, string>> = {
   'no person, in spite of its name or type': `council.closed_session.requested_by council.intervention.asked_by
     council.seat.begun_by council.seat.ended_by council.substitute.ended_by funding.balance.holder_id funding.proposal.seat
     jury.assignment.application_id jury.conflict.application_id jury.waiting.application_id
+    outreach.application.seat
     funding.questionnaire_copy.call_id funding.decision.first_of totem.import_choice.import_id
     register.membership.change_id events.registration.change_id register.contact.deletion_id register.note.deletion_id
     council.item_text.item_id champions.siren_choice.among champions.siren_choice.counted

@@ -30,6 +30,7 @@ const addressRows = sql`(
   union all select id, email from register.submission
   union all select id, email from register.introduction
   union all select id, email from outreach.press_contact
+  union all select id, contact_email from outreach.application
   union all select id, email from jury.juror
   union all select claim_id, email from register.claim_contact
   union all select id, lower(recipient) from people.outbox_message) as known`;

@@ -173,6 +173,26 @@ export async function saveActor(
   });
 }
 
+/** Adds an organisation of which another module knows only the name and the SIREN. */
+export function addNamedActor(
+  ctx: Ctx,
+  viewer: Viewer,
+  { name, kind, siren }: { readonly name: string; readonly kind: string; readonly siren: string | null },
+): Promise<Result<SavedActor, Refusal>> {
+  return saveActor(ctx, viewer, {
+    slug: null,
+    changes: () => ({
+      texts: { name: [name], kind: [kind], siren: siren ? [siren] : [] },
+      own: { values: new Map(), faults: [] },
+      postcode: '',
+      refusesPlaceholders: true,
+      isDistinct: true,
+    }),
+    source: { title: '', publisher: '', url: '', published: '', readOn: '', licence: '', mark: '' },
+    once: null,
+  });
+}
+
 async function createActor(
   tx: Tx,
   territoryId: string,

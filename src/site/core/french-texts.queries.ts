@@ -69,6 +69,8 @@ export const textGroups: readonly TextGroup[] = [
       { table: 'champions.cohort_withdrawal', french: 'reason' },
       { table: 'champions.goal', json: 'content' },
       { table: 'champions.rule_version', json: 'content' },
+      { table: 'outreach.call', json: 'title', french: 'cancel_reason', where: "state <> 'draft'" },
+      { table: 'outreach.call_version', json: 'questionnaire' },
       { table: 'outreach.competition', json: 'name' },
       { table: 'outreach.hub_act', json: 'source' },
       { table: 'outreach.hub_count', json: 'what source' },

@@ -23,6 +23,21 @@ const reportsSection: MenuEntry = {
   parent: '/territoire',
 };
 
+const agendaSection: MenuEntry = {
+  path: '/agenda',
+  label: { fr: 'Agenda', en: 'Events' },
+  about: { fr: 'Les prochains événements et les inscriptions.', en: 'Upcoming events and registration.' },
+};
+
+const callsSection: MenuEntry = {
+  path: '/places',
+  label: { fr: 'Appels aux entreprises', en: 'Calls for companies' },
+  about: {
+    fr: 'Candidater à un salon, à une promotion ou à un prix.',
+    en: 'Apply for a trade show, a cohort or a prize.',
+  },
+};
+
 /** Every section of a site: only those of what is run. */
 export function sectionsOf(
   runs: readonly Activity[],
@@ -30,6 +45,7 @@ export function sectionsOf(
   homeLabel?: Said,
   hasAgenda = false,
   hasReports = false,
+  hasCalls = false,
 ): MenuEntry[] {
   const territory = runs.includes('territory');
   const programme = runs.includes('programme');
@@ -102,11 +118,8 @@ export function sectionsOf(
       parent: '/territoire',
     },
     hasReports && reportsSection,
-    hasAgenda && {
-      path: '/agenda',
-      label: { fr: 'Agenda', en: 'Events' },
-      about: { fr: 'Les prochains événements et les inscriptions.', en: 'Upcoming events and registration.' },
-    },
+    hasCalls && callsSection,
+    hasAgenda && agendaSection,
     {
       path: '/actualites',
       label: { fr: 'Actualités', en: 'News' },
@@ -128,6 +141,7 @@ const menuSize = 6;
 const leaveFirst = [
   '/territoire/presse',
   '/',
+  '/places',
   '/candidatures',
   '/chiffres',
   '/financements',

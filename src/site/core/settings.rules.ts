@@ -22,6 +22,7 @@ export const optionalAreas = [
   'surveys',
   'events',
   'champions',
+  'places',
   'reports',
   'applying',
   'posts',

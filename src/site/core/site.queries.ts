@@ -11,6 +11,7 @@ import { defaultTimeZone, setTimeZone } from '#kit/dates/instant.ts';
 import { defaultIdentity, type NavLink, type SiteFrame, type Visit } from '#kit/http/visit.ts';
 import { withViewer } from '#kit/http/with-mandate.ts';
 import type { Live } from '#kit/live/live.ts';
+import { callsTopic, publicCallOwners } from '#outreach/public.ts';
 import { listOrganisations, mainOrganisation } from '#people/public.ts';
 import { reportsTopic, territoriesWithReports } from '#reports/public.ts';
 import { type Identity, paletteOf } from './identity.rules.ts';
@@ -35,13 +36,15 @@ export interface SiteState extends SiteSettings {
   readonly agendas: ReadonlySet<string>;
   /** Those that have a published annual report. */
   readonly reports: ReadonlySet<string>;
+  /** Those whose site has a call that gives a place; an instance without a territory is under ''. */
+  readonly calls: ReadonlySet<string>;
   /** By territory; the instance's own is under null. */
   readonly identities: ReadonlyMap<string | null, ShownIdentity>;
 }
 
 const cacheOf = memoize((_live: Live) => createCache<SiteState>(1));
 
-/** Read once, then again after a change of the settings, an identity, an organisation, an event or a report. */
+/** Read once, then again after a change of the settings, an identity, an organisation, an event, a report or a call. */
 export async function siteState(ctx: Pick<Ctx, 'db' | 'live' | 'territory'>): Promise<SiteState> {
   const { live, territory } = ctx;
   const version = Math.max(
@@ -49,6 +52,7 @@ export async function siteState(ctx: Pick<Ctx, 'db' | 'live' | 'territory'>): Pr
     live.version('people/organisations'),
     live.version(agendaTopic),
     live.version(reportsTopic),
+    live.version(callsTopic),
   );
   const cache = cacheOf(live);
   const read = (): Promise<SiteState> => cache.get('', String(version), () => readState(ctx));
@@ -73,15 +77,17 @@ export async function storedSettings(ctx: Pick<Ctx, 'db'>): Promise<SiteSettings
 }
 
 async function readState(ctx: Pick<Ctx, 'db'>): Promise<SiteState> {
-  const [settings, organisations, main, council, identities, agendas, reports] = await Promise.all([
-    storedSettings(ctx),
-    listOrganisations(ctx),
-    mainOrganisation(ctx, 'territory'),
-    mainOrganisation(ctx, 'council'),
-    ctx.db.withTables<SiteTables>().selectFrom('site.identity').selectAll().execute(),
-    territoriesWithAgenda(ctx),
-    territoriesWithReports(ctx),
-  ]);
+  const [settings, organisations, main, council, identities, agendas, reports, callOwners] =
+    await Promise.all([
+      storedSettings(ctx),
+      listOrganisations(ctx),
+      mainOrganisation(ctx, 'territory'),
+      mainOrganisation(ctx, 'council'),
+      ctx.db.withTables<SiteTables>().selectFrom('site.identity').selectAll().execute(),
+      territoriesWithAgenda(ctx),
+      territoriesWithReports(ctx),
+      publicCallOwners(ctx),
+    ]);
   const inUse: Activity[] = organisations.flatMap(({ id, kind }) => {
     if (kind === 'council') return id === council?.id ? ['council'] : [];
     return ['territory', 'instance', 'other'].includes(kind) ? [] : ['programme'];
@@ -93,6 +99,7 @@ async function readState(ctx: Pick<Ctx, 'db'>): Promise<SiteState> {
     stoppedCouncilId: areasOff.includes('council') ? council?.id : undefined,
     agendas,
     reports,
+    calls: new Set(callOwners.flatMap((id) => id ?? ['', main?.id ?? ''])),
     territories: organisations
       .filter((one) => one.kind === 'territory')
       .map((one) => ({ ...one, main: one.id === main?.id })),
@@ -161,6 +168,7 @@ export function siteSections(state: SiteState, territory: Scope | undefined): Me
     identityOf(state, territory).homeLabel,
     state.agendas.has(territory?.id ?? ''),
     state.reports.has(territory?.id ?? ''),
+    state.calls.has(territory?.id ?? ''),
   );
   return offered(state, sections);
 }

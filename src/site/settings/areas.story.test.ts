@@ -67,6 +67,7 @@ onEmpty('a territory alone sees nothing of a programme, a council or an unticked
   assert.deepEqual(roles.map((one) => one.getAttribute('value')).filter(Boolean), [
     'territory_lead',
     'territory_editor',
+    'beneficiary',
     'administrator',
   ]);
   assert.equal((await lead.post('/territoire/enquetes/nouvelle', {})).status, 404);

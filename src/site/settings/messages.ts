@@ -122,6 +122,13 @@ export const areaWords = {
     fr: ['Champions', 'Sélections d’entreprises et leur vitrine.'],
     en: ['Champions', 'Selections of companies and their showcase.'],
   },
+  places: {
+    fr: [
+      'Appels et missions',
+      'Vos appels pour un salon, une promotion ou un prix, et vos missions à l’étranger.',
+    ],
+    en: ['Calls and missions', 'Your calls for a trade show, a cohort or a prize, and your missions abroad.'],
+  },
   reports: {
     fr: ['Rapports annuels', 'Le bilan de l’année, sur le site et en PDF.'],
     en: ['Annual reports', 'The year’s results, on the site and as a PDF.'],

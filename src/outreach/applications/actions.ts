@@ -1,0 +1,259 @@
+// What is done to one application once it exists. Filing is in filing.actions.ts.
+import { type AskedRequest, type Check, missingText, type RequestDraft, saidMax } from '#intake/public.ts';
+import { mailTeams, recordCompleteness, requestWrites } from '#intake/writes.ts';
+import { keyWithContent, runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
+import { lockJury } from '#jury/public.ts';
+import { updateAssignments } from '#jury/writes.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { updateRow } from '#kit/fields/sql.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import { FormReader } from '#kit/forms/form-reader.ts';
+import { type Objection, worded } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import type { Done } from '../calls/actions.ts';
+import { type Application, isUndecided } from '../calls/application.rules.ts';
+import {
+  applicationPath,
+  applicationSubject,
+  type CallWithQuestions,
+  type PlaceCall,
+} from '../calls/call.rules.ts';
+import { mailApplicants } from '../calls/mail.actions.ts';
+import { findApplication, lockCall } from '../calls/queries.ts';
+import { outreachPermissions } from '../core/access.rules.ts';
+import { type AddActor, withAddedActors } from '../winners/actions.ts';
+import type { Candidate } from '../winners/links.rules.ts';
+import { readMatcher } from '../winners/queries.ts';
+import { updateSeats } from '../winners/seats.actions.ts';
+import { applicationMails } from './messages.ts';
+import { juryCallOf, requestsOf } from './queries.ts';
+import { asksCorrection, examines, isAuthor, placeRequests, stateOnLeaving, takesRequests } from './rules.ts';
+
+const requests: ReturnType<typeof requestWrites> = requestWrites(placeRequests);
+
+export interface Held {
+  readonly call: CallWithQuestions;
+  readonly application: Application;
+}
+
+type Events = readonly JournalEvent[];
+
+export function applicationEvent({ id }: Pick<Application, 'id'>, what: string): JournalEvent {
+  return { event: `place_application.${what}`, subject: applicationSubject(id) };
+}
+
+/** Runs a change on the application as it is under its call's lock. `work` answers the events to record. */
+export function changeApplication(
+  { ctx, viewer }: ActionContext,
+  by: 'author' | 'team' | 'either',
+  seen: Held,
+  sent: Sent,
+  work: (tx: Tx, held: Held) => Done<Events>,
+): Done {
+  const asAuthor = by !== 'team' && isAuthor(viewer, seen.call, seen.application);
+  const asTeam =
+    by !== 'author' && seen.application.state !== 'draft' && examines(viewer, seen.call, seen.application);
+  if (!asAuthor && !asTeam) throw new Stop('NOT_FOUND');
+  return runAction<Events, Objection, CallWithQuestions>(ctx, {
+    allowed: those(outreachPermissions, 'call.file'),
+    once: keyWithContent(sent),
+    lock: async (tx) => found(await lockCall(tx, seen.call.id)),
+    work: async (tx, call) =>
+      work(tx, {
+        call,
+        application: found(await findApplication({ db: readOnly(tx) }, seen.application.id)),
+      }),
+    events: (events) => events,
+  });
+}
+
+/** Gives an application that comes into play its jurors, if the call has a jury. */
+export async function assignToJury(
+  tx: Tx,
+  { ctx, publicUrl }: ActionContext,
+  call: PlaceCall,
+): Promise<void> {
+  const at = ctx.now();
+  const jury = await lockJury(tx, at, juryCallOf(call));
+  if (jury) await updateAssignments(tx, { at, publicUrl }, jury);
+}
+
+/** Withdraws it before a decision, or gives up its place. The team may record either for a company that told it so. */
+export function leaveCall(hand: ActionContext, seen: Held, sent: Sent): Done {
+  return changeApplication(hand, 'either', seen, sent, async (tx, { call, application }) => {
+    const [state, at] = [stateOnLeaving(application), hand.ctx.now()];
+    // The person confirmed one of the two, which are not the same promise.
+    if (state === null || state !== sent.form.text('becomes'))
+      return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
+    await updateRow(tx, 'outreach.application', application.id, { state, changed_at: at });
+    const [mail, named] = [applicationMails[state], { text: application.name }];
+    await mailApplicants(tx, hand, call, [application], (_, lang) => worded(mail, named, lang));
+    if (application.state === 'chosen' && !examines(hand.viewer, call, application)) {
+      const team = { organisationIds: [call.owner.id], roles: outreachPermissions['call.manage'] };
+      const about = {
+        subject: call.title.fr,
+        path: applicationPath(call, application.id),
+        publicUrl: hand.publicUrl,
+      };
+      await mailTeams(tx, at, { ...team, ...about }, mail, named);
+    }
+    return ok([applicationEvent(application, 'left'), ...(await updateSeats(hand.ctx, tx, call))]);
+  });
+}
+
+/** Undoes a decision or a withdrawal, so that it can be decided again. */
+export function reopenApplication(hand: ActionContext, seen: Held, sent: Sent): Done {
+  return changeApplication(hand, 'team', seen, sent, async (tx, { call, application }) => {
+    if (call.state !== 'published') return refuse({ field: null, code: 'CALL_CANCELLED' });
+    if (isUndecided(application)) return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
+    await updateRow(tx, 'outreach.application', application.id, {
+      state: 'filed',
+      reason: '',
+      changed_at: hand.ctx.now(),
+    });
+    await assignToJury(tx, hand, call);
+    await mailApplicants(tx, hand, call, [application], ({ name }, lang) =>
+      worded(applicationMails.reopened, { text: name }, lang),
+    );
+    return ok([applicationEvent(application, 'reopened'), ...(await updateSeats(hand.ctx, tx, call))]);
+  });
+}
+
+/** The one organisation that the field `actor` names, by its name or its link. Null after a fault. */
+export async function readActor(
+  { ctx }: ActionContext,
+  call: PlaceCall,
+  read: FormReader<string>,
+): Promise<Candidate | null> {
+  const text = read.text('actor');
+  if (!read.sound('actor')) return null;
+  const { candidates } = (await readMatcher(ctx, call))({ name: text, siren: null });
+  if (candidates.length === 1) return candidates[0] ?? null;
+  read.object('actor', candidates.length > 1 ? 'NAMESAKES' : 'ACTOR_UNKNOWN', { text });
+  return null;
+}
+
+/** `link` is the id of one of `offered`, `other` with a name in `actor`, or `none`, with a `kind` to add it to the register. */
+export async function linkApplication(
+  outer: ActionContext,
+  seen: Held,
+  { offered, addActor }: { readonly offered: readonly Candidate[]; readonly addActor: AddActor },
+  sent: Sent,
+): Done {
+  if (!examines(outer.viewer, seen.call, seen.application)) throw new Stop('NOT_FOUND');
+  const read = new FormReader<string>(sent.form);
+  const choice = read.choice('link', ['none', 'other', ...offered.map((one) => one.id)]);
+  const actor =
+    choice === 'other' ? await readActor(outer, seen.call, read) : offered.find(({ id }) => id === choice);
+  const checked = read.result(null);
+  if (!checked.ok) return checked;
+  const applications = actor || seen.call.owner.kind !== 'territory' ? [] : [seen.application];
+  return withAddedActors(outer, { addActor, applications }, sent, (hand, added) =>
+    changeApplication(hand, 'team', seen, sent, async (tx, { call, application }) => {
+      const actorId = actor?.id ?? added.get(application.id) ?? null;
+      await updateRow(tx, 'outreach.application', application.id, {
+        actor_id: actorId,
+        is_outside: actorId === null,
+      });
+      return ok([applicationEvent(application, 'linked'), ...(await updateSeats(hand.ctx, tx, call))]);
+    }),
+  );
+}
+
+async function storeRequest(
+  tx: Tx,
+  hand: ActionContext,
+  { call, application }: Held,
+  draft: RequestDraft,
+): Promise<JournalEvent> {
+  const { said, due } = draft;
+  const request = { ...draft, item: null, about: null, clock: null };
+  await requests.storeRequests(tx, hand.ctx.now(), hand.viewer, application.id, [request]);
+  await mailApplicants(tx, hand, call, [application], (_, lang) =>
+    [
+      worded(applicationMails.asked, { text: said }, lang),
+      due && worded(applicationMails.due, { day: due }, lang),
+    ]
+      .filter(Boolean)
+      .join('\n'),
+  );
+  return applicationEvent(application, 'asked');
+}
+
+export function askApplicant(hand: ActionContext, seen: Held, draft: RequestDraft, sent: Sent): Done {
+  return changeApplication(hand, 'team', seen, sent, async (tx, held) =>
+    takesRequests(held.call, held.application)
+      ? ok([await storeRequest(tx, hand, held, draft)])
+      : refuse({ field: null, code: 'NOT_NOW' }),
+  );
+}
+
+/** An incomplete application gets one request for all that it lacks. */
+export function checkApplication(hand: ActionContext, seen: Held, check: Check, sent: Sent): Done {
+  return changeApplication(hand, 'team', seen, sent, async (tx, held) => {
+    if (!takesRequests(held.call, held.application)) return refuse({ field: null, code: 'NOT_NOW' });
+    const checked = await recordCompleteness(
+      tx,
+      hand.ctx.now(),
+      hand.viewer,
+      held.application.id,
+      check.outcome,
+    );
+    if (check.outcome !== 'incomplete') return ok([checked]);
+    const draft = { reason: 'missing', said: missingText(check.missing), due: check.missing.due } as const;
+    return ok([checked, await storeRequest(tx, hand, held, draft)]);
+  });
+}
+
+/** A correction, or a new file, answers the open requests for one. */
+export async function noteCorrection(
+  tx: Tx,
+  hand: ActionContext,
+  asked: readonly AskedRequest[],
+): Promise<void> {
+  for (const { id, state, turns } of asked.filter(asksCorrection)) {
+    if (state === 'answered' && turns.at(-1)?.kind === 'corrected') continue;
+    await requests.addTurn(tx, hand.ctx.now(), hand.viewer, id, { kind: 'corrected', said: '' });
+    await requests.turnRequest(tx, id, 'answered');
+  }
+}
+
+async function openRequest(tx: Tx, { application }: Held, sent: Sent): Promise<AskedRequest | undefined> {
+  const all = await requestsOf({ db: readOnly(tx) }, application.id);
+  return all.find(({ id, state }) => id === sent.form.text('request') && state !== 'resolved');
+}
+
+export function answerRequest(hand: ActionContext, seen: Held, sent: Sent): Done {
+  return changeApplication(hand, 'author', seen, sent, async (tx, held) => {
+    const request = await openRequest(tx, held, sent);
+    if (!request) return refuse({ field: null, code: 'REQUEST_RESOLVED' });
+    const read = new FormReader(sent.form);
+    const said = read.result(read.text('said', saidMax));
+    if (!said.ok) return said;
+    await requests.addTurn(tx, hand.ctx.now(), hand.viewer, request.id, {
+      kind: 'explained',
+      said: said.value,
+    });
+    await requests.turnRequest(tx, request.id, 'answered');
+    return ok([applicationEvent(held.application, 'answered')]);
+  });
+}
+
+/** How it ends follows from what the applicant last did. */
+export function closeRequest(hand: ActionContext, seen: Held, sent: Sent): Done {
+  return changeApplication(hand, 'team', seen, sent, async (tx, held) => {
+    const request = await openRequest(tx, held, sent);
+    if (!request) return refuse({ field: null, code: 'REQUEST_RESOLVED' });
+    const answered = request.turns.some((one) => one.kind === 'corrected') ? 'modification' : 'explanation';
+    const how = {
+      requestId: request.id,
+      resolution: request.state === 'answered' ? answered : 'withdrawn',
+    } as const;
+    await requests.resolveRequests(tx, hand.ctx.now(), hand.viewer, held.application.id, how);
+    return ok([applicationEvent(held.application, 'request_closed')]);
+  });
+}

@@ -1,0 +1,190 @@
+// One application, for its company and for the call's team.
+import type { VNode } from 'preact';
+import {
+  DifferenceTable,
+  Examination,
+  notesSection,
+  RequestSigns,
+  RequestTurns,
+  threadWords,
+} from '#intake/parts.tsx';
+import { type AskedRequest, storedCompleteness } from '#intake/public.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { formatInstant } from '#kit/dates/instant.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { redirect } from '#kit/http/answers.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
+import { Fact } from '#kit/ui/fact.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { TypedText } from '#kit/ui/typed-text.tsx';
+import { callCrumbs } from '../calls/access.page.ts';
+import { addressesOfApplicants } from '../calls/addresses.queries.ts';
+import { isUndecided } from '../calls/application.rules.ts';
+import { applicationPath, applicationsPath, applyPath, questionsOf } from '../calls/call.rules.ts';
+import { callWords, stateNames } from '../calls/messages.ts';
+import { previousFiling } from '../calls/queries.ts';
+import { type Reading, readApplication } from './access.page.ts';
+import { filedAnswers, notedOf } from './answers.component.tsx';
+import { downloadFile, downloadReceipt } from './downloads.page.ts';
+import { showFiles } from './files.page.tsx';
+import { answerForm, closeForm, type Linking, leaveForm, reopenForm, withCandidates } from './forms.page.ts';
+import { applicationWords, threadWording } from './messages.ts';
+import { requestsOf } from './queries.ts';
+import { filesPath, stateOnLeaving, takesRequests, whyNotFiled } from './rules.ts';
+
+const all = { ...callWords, ...applicationWords };
+
+interface RequestsProps {
+  readonly visit: Visit;
+  readonly reading: Reading;
+  readonly requests: readonly AskedRequest[];
+}
+
+function Requests({ visit, reading, requests }: RequestsProps): VNode | null {
+  if (requests.length === 0) return null;
+  const { lang } = visit;
+  const path = applicationPath(reading.call, reading.application.id);
+  return (
+    <section aria-labelledby="demandes">
+      <h2 id="demandes">{applicationWords.requests[lang]}</h2>
+      {requests.map((request) => {
+        const about = threadWords.request[lang](request.number);
+        const form = { visit, about, thing: { ...reading, request } };
+        return (
+          <article key={request.id} class="panel stack" data-gap="small">
+            <h3>{about}</h3>
+            <RequestSigns visit={visit} request={request} wording={threadWording} />
+            <RequestTurns visit={visit} request={request} wording={threadWording} versionPath={() => path} />
+            {request.state !== 'resolved' && reading.isAuthor && <answerForm.Form {...form} />}
+            {request.state !== 'resolved' && reading.isTeam && <closeForm.Form {...form} />}
+          </article>
+        );
+      })}
+    </section>
+  );
+}
+
+/** Who it is in the directory, how to reach it, and its check. */
+async function teamPart(visit: Visit, reading: Reading, link: DeclaredForm<Linking>): Promise<VNode> {
+  const { ctx, lang } = visit;
+  const w = inLang(all, lang);
+  const { call, application } = reading;
+  const { actor } = application;
+  const linking = await withCandidates(visit, reading);
+  const unlinked = !application.isOutside && linking.offered.length > 0 ? w.toConfirm : w.outside;
+  const addresses = (await addressesOfApplicants(ctx, [application]))(application);
+  return (
+    <>
+      <dl class="facts">
+        {addresses.length > 0 && <Fact term={w.contact}>{addresses.join(', ')}</Fact>}
+        <Fact term={w.actor}>
+          {actor?.isListed ? (
+            <a href={visit.href(`/acteurs/${actor.slug}`)}>{actor.name}</a>
+          ) : (
+            (actor?.name ?? unlinked)
+          )}
+        </Fact>
+      </dl>
+      <link.Form visit={visit} thing={linking} />
+      <Examination
+        visit={visit}
+        listPath={applicationsPath(call)}
+        rowKey={application.id}
+        completeness={(await storedCompleteness(ctx))(application.id)}
+        steps={takesRequests(call, application) ? ['completude', 'demande'] : []}
+      />
+    </>
+  );
+}
+
+async function lastCorrection(visit: Visit, { call, application }: Reading): Promise<VNode | null> {
+  const before = await previousFiling(visit.ctx, application.id);
+  if (!before) return null;
+  const same = (text: string | null) => (text === null ? null : { fr: text, en: text });
+  const own = [
+    { where: callWords.companyName, was: same(before.name), now: same(application.name) },
+    { where: { fr: 'SIRET', en: 'SIRET' }, was: same(before.siret), now: same(application.siret) },
+  ].filter(({ was, now }) => was?.fr !== now?.fr);
+  const answers = answerDifferences(
+    questionsOf(call, application.version),
+    before.answers,
+    application.answers,
+  );
+  const title = applicationWords.lastCorrection[visit.lang];
+  return (
+    <>
+      <h2>{title}</h2>
+      <DifferenceTable visit={visit} title={title} differences={[...own, ...answers]} />
+    </>
+  );
+}
+
+/** GET /places/:slug/dossiers/:id. `?piece=<id>` gives one of its files, `?vue=pieces` their page, and `?recepisse=pdf` its receipt. */
+export async function showApplication(visit: Visit, link: DeclaredForm<Linking>): Promise<Response> {
+  const reading = await readApplication(visit);
+  const query = visit.url.searchParams;
+  const { call, application } = reading;
+  if (query.has('piece')) return downloadFile(visit, reading, query.get('piece') ?? '');
+  if (query.get('vue') === 'pieces') return showFiles(visit);
+  if (application.state === 'draft') return redirect(visit, `${applyPath(call)}?dossier=${application.id}`);
+  return query.has('recepisse') ? downloadReceipt(visit, reading) : drawApplication(visit, reading, link);
+}
+
+export async function drawApplication(
+  visit: Visit,
+  reading: Reading,
+  link: DeclaredForm<Linking>,
+): Promise<Response> {
+  const { ctx, lang } = visit;
+  const w = inLang(all, lang);
+  const { call, application, isAuthor, isTeam } = reading;
+  const { id, state, filedAt, reason } = application;
+  const requests = await requestsOf(ctx, id);
+  const isByTeam = application.organisationId === null;
+  const mayFile = isAuthor && !whyNotFiled(call, { state, isByTeam }, requests, actionContextOf(visit).today);
+  const form = { visit, thing: reading };
+  return page(visit, {
+    title: application.name,
+    heading: { kicker: call.title[lang], details: <span class="badge">{stateNames[state][lang]}</span> },
+    crumbs: callCrumbs(
+      lang,
+      call,
+      ...(isTeam ? [{ path: applicationsPath(call), label: w.applications }] : []),
+    ),
+    actions: [
+      mayFile && {
+        path: `${applyPath(call)}?dossier=${id}`,
+        label: state === 'withdrawn' ? w.submitAgain : w.correct,
+        main: true,
+      },
+      mayFile && { path: filesPath(call, id), label: w.files },
+      { path: `${applicationPath(call, id)}?recepisse=pdf`, label: w.receiptPdf },
+    ],
+    notice: visit.url.searchParams.has('fait') && { kind: 'success', text: w.received },
+    body: (
+      <>
+        <dl class="facts">
+          <Fact term={w.number}>{application.number}</Fact>
+          <Fact term={isByTeam ? w.filedByTeam : w.filedAt}>{filedAt && formatInstant(filedAt, lang)}</Fact>
+          {reason !== '' && (
+            <Fact term={w.reason}>
+              <TypedText text={reason} />
+            </Fact>
+          )}
+        </dl>
+        {isTeam && (await teamPart(visit, reading, link))}
+        <Requests visit={visit} reading={reading} requests={requests} />
+        <h2>{w.answers}</h2>
+        {await filedAnswers(visit, call, application)}
+        {await lastCorrection(visit, reading)}
+        {isTeam && (await notesSection(visit, notedOf(call, application)))}
+        <div class="stack no-print" data-gap="small">
+          {stateOnLeaving(application) && <leaveForm.Form {...form} />}
+          {isTeam && call.state === 'published' && !isUndecided(application) && <reopenForm.Form {...form} />}
+        </div>
+      </>
+    ),
+  });
+}

@@ -1,0 +1,49 @@
+import { pieceStream } from '#evidence/public.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { formatSiret } from '#kit/base/siren.ts';
+import { formatInstant } from '#kit/dates/instant.ts';
+import { download } from '#kit/http/answers.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { renderPdf } from '#kit/pdf/pdf.ts';
+import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import { answerBlocks } from '#kit/questionnaire/reading/shown.ts';
+import { letterheadOf } from '#people/public.ts';
+import { questionsOf } from '../calls/call.rules.ts';
+import { callWords, stateNames } from '../calls/messages.ts';
+import type { Held } from './actions.ts';
+import { applicationWords } from './messages.ts';
+import { filesOf } from './queries.ts';
+
+export async function downloadFile({ ctx }: Visit, { application }: Held, id: string): Promise<Response> {
+  return found(await pieceStream(ctx, found((await filesOf(ctx, application)).find((one) => one.id === id))));
+}
+
+export async function downloadReceipt({ ctx, lang }: Visit, { call, application }: Held): Promise<Response> {
+  const w = inLang({ ...callWords, ...applicationWords }, lang);
+  const { name, siret, number, version, answers, filedAt } = application;
+  const files = (await filesOf(ctx, application)).map((one) => `${one.filename} (SHA-256 ${one.sha256})`);
+  const section = (text: string, blocks: PdfBlock[]): PdfBlock[] =>
+    blocks.length > 0 ? [{ kind: 'heading', level: 1, text }, ...blocks] : [];
+  const document: PdfDocument = {
+    standard: 'ua-1',
+    lang,
+    title: w.receipt,
+    subtitle: call.title[lang],
+    at: ctx.now(),
+    meta: [
+      { label: w.number, value: String(number) },
+      { label: w.filedAt, value: formatInstant(found(filedAt), lang) },
+      { label: w.company, value: siret ? `${name}, SIRET ${formatSiret(siret)}` : name },
+      { label: w.state, value: stateNames[application.state][lang] },
+    ],
+    blocks: [
+      { kind: 'paragraph', text: w.receiptNote },
+      ...section(w.answers, answerBlocks(questionsOf(call, version), answers, lang)),
+      ...section(w.files, files.length > 0 ? [{ kind: 'list', items: files }] : []),
+    ],
+    footer: w.receipt,
+  };
+  const pdf = await renderPdf(document, await letterheadOf(ctx, call.owner.id));
+  return download(pdf, `recepisse-${call.slug}-${number}.pdf`, 'application/pdf');
+}

@@ -1,0 +1,72 @@
+import { sql } from 'kysely';
+import { uploadFault } from '#intake/public.ts';
+import { attachDocuments, storeFiles, withdrawDocuments } from '#intake/writes.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import { isFile } from '#kit/questionnaire/definition.ts';
+import { filesIn, slotOf } from '#kit/questionnaire/files.ts';
+import type { Done } from '../calls/actions.ts';
+import { isInPlay } from '../calls/application.rules.ts';
+import { applicationSubject, questionsOf } from '../calls/call.rules.ts';
+import { applicationEvent, changeApplication, type Held, noteCorrection } from './actions.ts';
+import { filesOf, requestsOf } from './queries.ts';
+import { versionToFill, whyNotFiled } from './rules.ts';
+
+/** Files change on the same terms as answers. */
+async function whyFrozen(
+  tx: Tx,
+  { today }: ActionContext,
+  { call, application }: Held,
+): Promise<string | null> {
+  const { id, state, organisationId } = application;
+  const asked = await requestsOf({ db: readOnly(tx) }, id);
+  return whyNotFiled(call, { state, isByTeam: organisationId === null }, asked, today);
+}
+
+export async function attachFiles(hand: ActionContext, seen: Held, sent: Sent): Done {
+  const questionnaire = questionsOf(seen.call, versionToFill(seen.call, seen.application));
+  const fault = uploadFault(questionnaire, await filesOf(hand.ctx, seen.application), sent);
+  if (fault) return refuse(fault);
+  await storeFiles(hand.ctx, sent.files);
+  // The key covers the form's texts alone, and the same form may be sent again with another file.
+  const once = `${sent.once}/${sent.files[0]?.sha256.slice(0, 16)}`;
+  return changeApplication(hand, 'author', seen, { ...sent, once }, async (tx, held) => {
+    const code = await whyFrozen(tx, hand, held);
+    if (code) return refuse({ field: null, code });
+    await attachDocuments(tx, hand, applicationSubject(held.application.id), sent);
+    await noteCorrection(tx, hand, await requestsOf({ db: readOnly(tx) }, held.application.id));
+    return ok([applicationEvent(held.application, 'file_added')]);
+  });
+}
+
+/** A filed application keeps a file for each required question: its replacement is attached first. */
+export function removeFile(hand: ActionContext, seen: Held, sent: Sent): Done {
+  return changeApplication(hand, 'author', seen, sent, async (tx, held) => {
+    const { call, application } = held;
+    const code = application.state === 'draft' ? null : await whyFrozen(tx, hand, held);
+    if (code) return refuse({ field: null, code });
+    const [id, files] = [sent.form.text('piece'), await filesOf({ db: readOnly(tx) }, application)];
+    const required = questionsOf(call, application.version).items.filter(
+      (one) => isFile(one) && one.required,
+    );
+    const isLast = required
+      .map(({ key }) => filesIn(files, slotOf(key)))
+      .some((own) => own.length === 1 && own[0]?.id === id);
+    if (isLast && isInPlay(application)) return refuse({ field: null, code: 'LAST_FILE' });
+    const count = await withdrawDocuments(tx, hand, applicationSubject(application.id), id);
+    return count > 0
+      ? ok([applicationEvent(application, 'file_removed')])
+      : refuse({ field: null, code: 'ALREADY_DONE' });
+  });
+}
+
+export function deleteDraft(hand: ActionContext, seen: Held, sent: Sent): Done {
+  return changeApplication(hand, 'author', seen, sent, async (tx, { application }) => {
+    if (application.state !== 'draft') return refuse({ field: null, code: 'ALREADY_FILED' });
+    await withdrawDocuments(tx, hand, applicationSubject(application.id), null);
+    await sql`delete from outreach.application where id = ${application.id}`.execute(tx);
+    return ok([applicationEvent(application, 'draft_deleted')]);
+  });
+}

@@ -1,0 +1,111 @@
+import { sql } from 'kysely';
+import { type Piece, piecesBySubject, piecesOf } from '#evidence/public.ts';
+import { type AskedRequest, listRequests } from '#intake/public.ts';
+import type { JuryCall } from '#jury/public.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { type Application, isInPlay, isUndecided, sirenOf } from '../calls/application.rules.ts';
+import {
+  applicationPath,
+  applicationSubject,
+  callPath,
+  callSubject,
+  juryKind,
+  manages,
+  officeOf,
+  type PlaceCall,
+} from '../calls/call.rules.ts';
+import { filedApplications } from '../calls/queries.ts';
+import { placeRequests } from './rules.ts';
+
+type Reader = Pick<Ctx, 'db'>;
+
+export function requestsOf(ctx: Reader, applicationId: string): Promise<readonly AskedRequest[]> {
+  return listRequests(ctx, placeRequests, applicationId);
+}
+
+export async function filesOf(ctx: Reader, { id }: Application): Promise<Piece[]> {
+  return (await piecesOf(ctx, applicationSubject(id))).filter((one) => !one.withdrawal);
+}
+
+export async function attachedFiles(
+  ctx: Reader,
+  all: readonly Application[],
+): Promise<(one: Application) => readonly Piece[]> {
+  const bySubject = await piecesBySubject(
+    ctx,
+    all.map(({ id }) => applicationSubject(id)),
+  );
+  return ({ id }) => (bySubject.get(applicationSubject(id)) ?? []).filter((one) => !one.withdrawal);
+}
+
+export interface OpenRequest {
+  readonly applicationId: string;
+  readonly callId: string;
+  readonly state: 'asked' | 'answered';
+  readonly due: string | null;
+}
+
+/** On the applications of these calls that are still in play. */
+export async function openRequests({ db }: Reader, callIds: readonly string[]): Promise<OpenRequest[]> {
+  const { rows } =
+    await sql<OpenRequest>`select a.id as "applicationId", a.call_id as "callId", r.state, r.due
+    from outreach.request as r join outreach.application as a on a.id = r.application_id
+    where a.call_id = any(${callIds}::uuid[]) and r.state <> 'resolved' and a.state in ('filed', 'chosen')
+    order by r.due, r.id`.execute(db);
+  return rows;
+}
+
+/** The organisation to which this owner linked an earlier application of the same applicant, under the same SIREN. */
+export async function earlierLink(
+  { db }: Reader,
+  { owner }: PlaceCall,
+  organisationId: string,
+  siren: string,
+): Promise<string | null> {
+  const { rows } = await sql<{ id: string }>`select a.actor_id as id
+    from outreach.application as a join outreach.call as c on c.id = a.call_id
+    where a.organisation_id = ${organisationId} and c.owner_id = ${owner.id} and a.actor_id is not null and left(a.siret, 9) = ${siren}
+    order by a.changed_at desc limit 1`.execute(db);
+  return rows[0]?.id ?? null;
+}
+
+/** Which of these applicants has given this SIREN before, if any. */
+export async function applicantWithSiren(
+  { db }: Reader,
+  siren: string,
+  ids: readonly string[],
+): Promise<string | null> {
+  const { rows } = await sql<{ id: string }>`select organisation_id as id from outreach.application
+    where organisation_id = any(${ids}::uuid[]) and left(siret, 9) = ${siren} limit 1`.execute(db);
+  return rows[0]?.id ?? null;
+}
+
+export function juryCallOf(call: PlaceCall): JuryCall {
+  return {
+    kind: juryKind,
+    slug: call.slug,
+    subject: callSubject(call),
+    title: call.title,
+    path: callPath(call),
+    office: officeOf(call),
+    isManagedBy: (viewer) => manages(viewer, call),
+    applications: async (ctx) =>
+      (await filedApplications(ctx, call))
+        .filter((one) => isInPlay(one) || one.state === 'renounced')
+        .map((one) => ({
+          id: one.id,
+          title: one.name,
+          applicant: one.name,
+          path: applicationPath(call, one.id),
+          isOpen: isUndecided(one) && call.state === 'published',
+          identity: {
+            // One that the team filed has no account, so no mandate can be in conflict with it.
+            organisationId: one.organisationId ?? one.id,
+            names: [one.name, ...(one.actor ? [one.actor.name] : [])],
+            sirens: [sirenOf(one) ?? []].flat(),
+            territories: [],
+            letters: [],
+          },
+        })),
+  };
+}

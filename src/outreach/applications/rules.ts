@@ -1,0 +1,70 @@
+import type { AskedRequest, RequestStore } from '#intake/public.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import { type Application, isApplicant, isUndecided } from '../calls/application.rules.ts';
+import {
+  applicationPath,
+  type CallWithQuestions,
+  manages,
+  type PlaceCall,
+  phaseOf,
+} from '../calls/call.rules.ts';
+
+export const placeRequests: RequestStore = { schema: 'outreach', ownerColumn: 'application_id' };
+export const requestReasons = ['question', 'missing', 'incorrect'] as const;
+
+/** A manager who also acts for the applicant is only its applicant. */
+export function examines(
+  viewer: Viewer,
+  call: PlaceCall,
+  { organisationId }: Pick<Application, 'organisationId'>,
+): boolean {
+  return manages(viewer, call) && !viewer.mandates.some((one) => one.organisationId === organisationId);
+}
+
+/** Whoever fills it in: its company, or the team for one that it files itself. Only they read a draft. */
+export function isAuthor(viewer: Viewer, call: PlaceCall, application: Application): boolean {
+  return application.organisationId === null ? manages(viewer, call) : isApplicant(viewer, application);
+}
+
+export function asksCorrection({ reason, state }: AskedRequest): boolean {
+  return reason !== 'question' && state !== 'resolved';
+}
+
+/**
+ * Why its author cannot submit it today, or null. A company files and corrects while the call is open, and later corrects on request.
+ * The team can also file a late application, until the winners are public.
+ */
+export function whyNotFiled(
+  call: PlaceCall,
+  { state, isByTeam }: { readonly state: Application['state']; readonly isByTeam: boolean },
+  requests: readonly AskedRequest[],
+  today: string,
+): 'CALL_CANCELLED' | 'CALL_NOT_OPEN' | 'NO_CORRECTION' | null {
+  const phase = phaseOf(call, today);
+  if (phase === 'cancelled') return 'CALL_CANCELLED';
+  const isOpen = phase === 'open' || (isByTeam && phase === 'closed');
+  if (state === 'draft' || state === 'withdrawn') return isOpen ? null : 'CALL_NOT_OPEN';
+  if (state === 'refused' || state === 'renounced') return 'NO_CORRECTION';
+  const isFree = isByTeam || (isOpen && isUndecided({ state }));
+  return isFree || requests.some(asksCorrection) ? null : 'NO_CORRECTION';
+}
+
+/** What leaving makes of it. Null where there is nothing to leave. */
+export function stateOnLeaving({ state }: Application): 'withdrawn' | 'renounced' | null {
+  if (state === 'filed') return 'withdrawn';
+  return state === 'chosen' || state === 'waiting' ? 'renounced' : null;
+}
+
+export function takesRequests(call: PlaceCall, application: Application): boolean {
+  return call.state === 'published' && (isUndecided(application) || application.state === 'chosen');
+}
+
+/** A draft follows the latest questionnaire, and a correction keeps the one under which it was filed. */
+export function versionToFill({ versions }: CallWithQuestions, application: Application | null): number {
+  const isKept = application !== null && application.state !== 'draft' && application.state !== 'withdrawn';
+  return isKept ? application.version : versions.length;
+}
+
+export function filesPath(call: PlaceCall, id: string): string {
+  return `${applicationPath(call, id)}?vue=pieces`;
+}

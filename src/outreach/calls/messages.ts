@@ -1,0 +1,119 @@
+import type { Said } from '#kit/base/i18n.ts';
+import { describeField } from '#kit/fields/describe.ts';
+import type { OwnField } from '#kit/questionnaire/conditions.ts';
+import { refusals } from '../core/messages.ts';
+import type { ApplicationState } from './application.rules.ts';
+import type { CallPhase } from './call.rules.ts';
+
+export const callWords = {
+  calls: { fr: 'Appels', en: 'Calls' },
+  call: { fr: 'Appel', en: 'Call' },
+  create: { fr: 'Créer un appel', en: 'Create a call' },
+  createLead: {
+    fr: 'L’appel reste un brouillon, visible de votre équipe seulement, jusqu’à sa publication.',
+    en: 'The call stays a draft, visible only to your team, until you publish it.',
+  },
+  edit: { fr: 'Modifier l’appel', en: 'Edit the call' },
+  editLead: {
+    fr: 'Pour prolonger l’appel, changez son dernier jour : les candidats en sont prévenus par courriel.',
+    en: 'To extend the call, change its last day. Applicants are told by email.',
+  },
+  saveDraft: { fr: 'Enregistrer le brouillon', en: 'Save the draft' },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  title: { fr: 'Titre', en: 'Title' },
+  text: { fr: 'Présentation', en: 'Description' },
+  textHint: {
+    fr: 'Ce qui est offert, à qui, les critères de choix et un contact.',
+    en: 'What is offered, to whom, the selection criteria and a contact.',
+  },
+  prize: { fr: 'Ce que gagnent les lauréats', en: 'What the winners get' },
+  prizeHint: {
+    fr: 'Pour offrir des places dans une mission, annoncez d’abord cette mission.',
+    en: 'To offer seats in a mission, announce that mission first.',
+  },
+  seatIn: {
+    fr: (name: string) => `Une place dans la mission « ${name} »`,
+    en: (name: string) => `A seat in the mission “${name}”`,
+  },
+  mission: { fr: 'Une place dans une mission à l’étranger', en: 'A seat in a mission abroad' },
+  cohort: { fr: 'Une place dans une promotion de champions', en: 'A place in a cohort of champions' },
+  list: { fr: 'Leur nom dans la liste des lauréats', en: 'Their name on the list of winners' },
+  places: { fr: 'Nombre de places', en: 'Number of places' },
+  opensOn: { fr: 'Premier jour des candidatures', en: 'First day for applications' },
+  closesOn: { fr: 'Dernier jour des candidatures', en: 'Last day for applications' },
+  closesHint: { fr: 'Ce jour est inclus.', en: 'This day is included.' },
+  questionnaire: { fr: 'Questionnaire', en: 'Questionnaire' },
+  alreadyAsked: {
+    fr: 'Le formulaire demande déjà le nom et le SIRET de l’entreprise.',
+    en: 'The form already asks for the company’s name and SIRET.',
+  },
+  versionLead: {
+    fr: 'Les brouillons passent à la nouvelle version, et leurs auteurs sont prévenus. Les candidatures déjà déposées gardent la leur.',
+    en: 'Drafts move to the new version, and their authors are told. Applications already submitted keep theirs.',
+  },
+  company: { fr: 'Entreprise', en: 'Company' },
+  companyName: { fr: 'Nom de l’entreprise', en: 'Company name' },
+  applications: { fr: 'Candidatures', en: 'Applications' },
+  state: { fr: 'État', en: 'Status' },
+} as const;
+
+export const phaseNames: Readonly<Record<CallPhase, Said>> = {
+  draft: { fr: 'Brouillon', en: 'Draft' },
+  to_come: { fr: 'À venir', en: 'Upcoming' },
+  open: { fr: 'Ouvert', en: 'Open' },
+  closed: { fr: 'Clos', en: 'Closed' },
+  decided: { fr: 'Lauréats publiés', en: 'Winners published' },
+  cancelled: { fr: 'Annulé', en: 'Cancelled' },
+};
+
+export const stateNames: Readonly<Record<ApplicationState, Said>> = {
+  draft: { fr: 'Brouillon', en: 'Draft' },
+  filed: { fr: 'Déposée', en: 'Submitted' },
+  chosen: { fr: 'Retenue', en: 'Chosen' },
+  waiting: { fr: 'Sur liste d’attente', en: 'On the waiting list' },
+  refused: { fr: 'Non retenue', en: 'Not chosen' },
+  withdrawn: { fr: 'Retirée', en: 'Withdrawn' },
+  renounced: { fr: 'Désistement', en: 'Place given up' },
+};
+
+/** What every application form asks. A questionnaire may test these fields. */
+export const ownFields: readonly OwnField[] = [
+  describeField({ key: 'siret', type: 'siret', label: { fr: 'SIRET', en: 'SIRET' } }),
+  {
+    ...describeField({ key: 'name', type: 'text', label: callWords.companyName, max: 140 }),
+    prefill: { from: 'siret', fact: 'name' },
+  },
+];
+
+export const callMails = {
+  newDate: {
+    fr: 'Le dernier jour des candidatures est désormais le {day}.',
+    en: 'The last day for applications is now {day}.',
+  },
+} as const;
+
+export const callRefusals = {
+  TOO_EARLY: refusals.TOO_EARLY,
+  CHANGED_MEANWHILE: {
+    fr: 'Quelqu’un vient de faire une modification. Vérifiez la page, puis recommencez.',
+    en: 'Someone has just made a change. Check the page, then try again.',
+  },
+  NOTHING_CHANGED: { fr: 'Rien n’a été modifié.', en: 'Nothing was changed.' },
+  CLOSED_ALREADY: {
+    fr: 'Le dernier jour des candidatures ({day}) est passé. Modifiez-le avant de publier.',
+    en: 'The last day for applications, {day}, has passed. Change it before you publish.',
+  },
+  FEWER_THAN_CHOSEN: {
+    fr: 'Il faut au moins autant de places que de candidatures déjà retenues : {text}.',
+    en: 'There must be at least as many places as applications already chosen: {text}.',
+  },
+  RESULTS_ARE_PUBLIC: {
+    fr: 'Les lauréats sont publiés. Retirez d’abord cette publication pour changer ce qu’ils gagnent.',
+    en: 'The winners are published. Unpublish them first to change what they get.',
+  },
+  CALL_NOT_OPEN: {
+    fr: 'Cet appel n’est pas ouvert aux candidatures.',
+    en: 'This call is not open for applications.',
+  },
+  CALL_CANCELLED: { fr: 'Cet appel est annulé.', en: 'This call is cancelled.' },
+} as const;

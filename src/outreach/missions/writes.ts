@@ -1,0 +1,43 @@
+import { sql } from 'kysely';
+import type { Tx } from '#kit/db/database.ts';
+
+/** An organisation of a register, by its slug, or else a company known by its name and SIREN. */
+export interface Traveller {
+  readonly slug: string | null;
+  readonly siren: string | null;
+  readonly name: string;
+}
+
+/** Whoever is already where they should be is left as they are. A profile counts with those merged into it. */
+export async function changeDelegation(
+  tx: Tx,
+  mission: string,
+  { joining, leaving }: Readonly<Record<'joining' | 'leaving', readonly Traveller[]>>,
+): Promise<void> {
+  const slugsOf = (all: readonly Traveller[]): string[] => [...new Set(all.flatMap((one) => one.slug ?? []))];
+  await sql`insert into outreach.delegate_turn (mission, actor, turn)
+    select mission, actor, max(turn) + 1 from outreach.delegate_turn
+    where mission = ${mission} and actor in (
+      select slug from register.actor where coalesce(survivor_id, id) in (
+        select coalesce(survivor_id, id) from register.actor where slug = any(${slugsOf(leaving)}::text[])))
+    group by mission, actor having max(turn) % 2 = 1`.execute(tx);
+  // A company that now has a profile goes under it, and not twice.
+  const sirens = [...leaving.filter((one) => !one.slug), ...joining.filter((one) => one.slug)].flatMap(
+    (one) => one.siren ?? [],
+  );
+  await sql`insert into outreach.company_turn (mission, siren, turn, name)
+    select mission, siren, turn + 1, name from (
+      select distinct on (siren) * from outreach.company_turn
+      where mission = ${mission} and siren = any(${sirens}::text[]) order by siren, turn desc) as latest
+    where turn % 2 = 1`.execute(tx);
+  await sql`insert into outreach.delegate_turn (mission, actor, turn)
+    select ${mission}::text, slug, coalesce(max(turn), 0) + 1 from unnest(${slugsOf(joining)}::text[]) as slug
+    left join outreach.delegate_turn on mission = ${mission} and actor = slug
+    group by slug having coalesce(max(turn), 0) % 2 = 0`.execute(tx);
+  const companies = joining.filter((one) => !one.slug && one.siren);
+  await sql`insert into outreach.company_turn (mission, siren, turn, name)
+    select ${mission}::text, given.siren, coalesce(max(turn), 0) + 1, min(given.name)
+    from jsonb_to_recordset(${JSON.stringify(companies)}::jsonb) as given (siren text, name text)
+    left join outreach.company_turn as known on mission = ${mission} and known.siren = given.siren
+    group by given.siren having coalesce(max(turn), 0) % 2 = 0`.execute(tx);
+}

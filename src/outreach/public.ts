@@ -1,0 +1,2 @@
+export { callsTopic } from './calls/call.rules.ts';
+export { publicCallOwners } from './calls/queries.ts';

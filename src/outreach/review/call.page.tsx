@@ -1,0 +1,200 @@
+import type { ComponentChildren, VNode } from 'preact';
+import { cohortPath } from '#champions/public.ts';
+import { signUpApproval } from '#intake/parts.tsx';
+import { decisionPath, juryPath } from '#jury/public.ts';
+import { inLang, untranslated } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { isOffered } from '#kit/context/areas.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { firstParagraph, markdownHtml } from '#kit/formats/markdown.ts';
+import { worded } from '#kit/http/objection.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { QuestionsView } from '#kit/questionnaire/reading/questions-view.tsx';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
+import { page } from '#kit/ui/page.tsx';
+import type { PageAction, Tab } from '#kit/ui/page-head.tsx';
+import { juryCallOf } from '../applications/queries.ts';
+import { decideSignUp, signUpCallOf } from '../applications/sign-up.actions.ts';
+import { callsCrumb, managedCall, mayManage, visibleCall } from '../calls/access.page.ts';
+import { filedStates } from '../calls/application.rules.ts';
+import {
+  applicationsPath,
+  applyPath,
+  type CallWithQuestions,
+  callPath,
+  editPath,
+  hasPublicWinners,
+  type PlaceCall,
+  phaseOf,
+  questionsOf,
+} from '../calls/call.rules.ts';
+import { callWords, phaseNames, stateNames } from '../calls/messages.ts';
+import { stateCounts, teamDrafts, winnersOf } from '../calls/queries.ts';
+import { missionPath, outreachPermissions } from '../core/access.rules.ts';
+import { listMissions } from '../missions/queries.ts';
+import { winnerWords } from '../winners/messages.ts';
+import { cohortOfCall } from '../winners/queries.ts';
+import { ownApplications, ownPath } from './calls.page.tsx';
+import { reviewWords } from './messages.ts';
+import { BackSteps, NextStep, type Steps, steered } from './steps.page.tsx';
+
+const all = { ...callWords, ...reviewWords };
+
+export const approval: ReturnType<typeof signUpApproval> = signUpApproval({
+  load: async (visit) => signUpCallOf(await managedCall(visit), actionContextOf(visit).today),
+  answer: decideSignUp,
+  next: (call) => call.path,
+  back: (call) => call.path,
+});
+
+/** The manager's pages of a call. */
+export function callTabs({ lang, path }: Visit, call: PlaceCall): Tab[] {
+  const w = inLang(all, lang);
+  const isList = path.includes(`/${call.slug}/dossiers`);
+  const later = [
+    { path: applicationsPath(call), label: w.applications, current: isList },
+    { path: juryPath(juryCallOf(call)), label: w.jury },
+    { path: decisionPath(juryCallOf(call)), label: w.decisions },
+  ];
+  return [
+    { path: callPath(call), label: w.overview, current: !isList },
+    { path: `${callPath(call)}/questionnaire`, label: w.questionnaire },
+    ...(call.state === 'draft' ? [] : later),
+  ];
+}
+
+async function applicantLinks(visit: Visit, call: PlaceCall): Promise<PageAction[]> {
+  const w = inLang(reviewWords, visit.lang);
+  const own = (await ownApplications(visit)).filter((one) => one.callId === call.id);
+  if (own.length > 0)
+    return own.map((one) => {
+      const label = one.state === 'draft' ? w.resume : w.seeOwn;
+      return {
+        path: ownPath(call, one),
+        label: own.length > 1 ? `${label} (${one.name})` : label,
+        main: true,
+      };
+    });
+  if (phaseOf(call, actionContextOf(visit).today) !== 'open') return [];
+  const hasAccount = mayWithAny(visit.viewer, outreachPermissions, 'call.apply');
+  return [
+    { path: hasAccount ? applyPath(call) : `${callPath(call)}/inscription`, label: w.signUp, main: true },
+  ];
+}
+
+async function prizeOf(visit: Visit, call: PlaceCall): Promise<ComponentChildren> {
+  const { ctx, lang } = visit;
+  const mission = call.mission && (await listMissions(ctx)).find((one) => one.slug === call.mission);
+  if (mission)
+    return <a href={visit.href(missionPath(mission))}>{callWords.seatIn[lang](mission.name[lang])}</a>;
+  const cohort = await cohortOfCall(ctx, call);
+  const path = cohort && cohortPath(cohort);
+  const name = callWords[call.prize][lang];
+  return path && isOffered(ctx, { path }) ? <a href={visit.href(path)}>{name}</a> : name;
+}
+
+/** A winner that has left the directory is not named, as in a delegation. */
+async function winnersTable(visit: Visit, call: PlaceCall): Promise<VNode | null> {
+  if (!hasPublicWinners(call) || !call.resultsAt) return null;
+  const { ctx, lang } = visit;
+  const rows = (await winnersOf(ctx, call))
+    .filter(({ state, actor }) => state === 'chosen' && actor?.isListed !== false)
+    .map(({ name, actor }) => ({ name: actor?.name ?? name, slug: actor?.slug }))
+    .sort((a, b) => a.name.localeCompare(b.name, 'fr'));
+  return (
+    <DataTable
+      caption={winnerWords.winners[lang]}
+      note={worded(winnerWords.winnersNote, { day: civilDay(call.resultsAt), text: call.owner.name }, lang)}
+      empty={winnerWords.noWinner[lang]}
+      rows={rows}
+      columns={[
+        {
+          head: callWords.company[lang],
+          cell: ({ name, slug }) => (slug ? <a href={visit.href(`/acteurs/${slug}`)}>{name}</a> : name),
+        },
+      ]}
+    />
+  );
+}
+
+/** What the manager reads above the public text, and below it. */
+async function managerParts(visit: Visit, call: CallWithQuestions, steps: Steps): Promise<[VNode, VNode]> {
+  const { ctx, lang } = visit;
+  const props = { visit, steps, thing: await steered(visit, call) };
+  const counts = (await stateCounts(ctx, [call])).get(call.id) ?? {};
+  const states = filedStates.filter((state) => counts[state]);
+  const above = (
+    <div class="stack no-print">
+      {states.length > 0 && (
+        <ul class="tags">
+          {states.map((state) => (
+            <li key={state}>
+              <a class="tag" href={visit.href(`${applicationsPath(call)}?etat=${state}`)}>
+                {stateNames[state][lang]} ({counts[state]})
+              </a>
+            </li>
+          ))}
+        </ul>
+      )}
+      {await approval.table(visit, signUpCallOf(call, actionContextOf(visit).today))}
+      <DataTable
+        caption={reviewWords.teamDrafts[lang]}
+        rows={await teamDrafts(ctx, call)}
+        columns={[
+          {
+            head: callWords.company[lang],
+            cell: (one) => <a href={visit.href(ownPath(call, one))}>{one.name}</a>,
+          },
+        ]}
+      />
+      <NextStep {...props} />
+    </div>
+  );
+  return [above, <BackSteps key="back" {...props} />];
+}
+
+/** GET /places/:slug: the public page, with the manager's tools around it. */
+export async function showCall(visit: Visit, steps: Steps): Promise<Response> {
+  const { lang } = visit;
+  const w = inLang(all, lang);
+  const call = await visibleCall(visit);
+  const phase = phaseOf(call, actionContextOf(visit).today);
+  const isManager = mayManage(visit, call);
+  const [above, below] = isManager ? await managerParts(visit, call, steps) : [];
+  return page(visit, {
+    title: call.title[lang],
+    description: firstParagraph(call.text[lang]),
+    heading: { kicker: call.owner.name, details: <span class="badge">{phaseNames[phase][lang]}</span> },
+    crumbs: [callsCrumb(lang, call)],
+    tabs: isManager ? callTabs(visit, call) : undefined,
+    actions: isManager ? [{ path: editPath(call), label: w.edit }] : await applicantLinks(visit, call),
+    notice: phase === 'cancelled' && { kind: 'warning', title: w.cancelled, text: call.cancelReason },
+    body: (
+      <>
+        {above}
+        <dl class="facts">
+          <Fact term={w.prize}>{await prizeOf(visit, call)}</Fact>
+          <Fact term={w.places}>{call.places}</Fact>
+          <Fact term={w.opensOn}>{formatPartialDate(call.opensOn, lang)}</Fact>
+          <Fact term={w.closesOn}>{formatPartialDate(call.closesOn, lang)}</Fact>
+        </dl>
+        {await winnersTable(visit, call)}
+        <div
+          class="prose"
+          lang={untranslated(call.text, lang)}
+          dangerouslySetInnerHTML={{ __html: markdownHtml(call.text[lang]) }}
+        />
+        {phase !== 'decided' && (
+          <QuestionsView
+            lang={lang}
+            questionnaire={phase === 'draft' ? call.workingCopy : questionsOf(call)}
+          />
+        )}
+        {below}
+      </>
+    ),
+  });
+}

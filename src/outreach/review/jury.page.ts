@@ -1,0 +1,58 @@
+// Calls that give a place, as the shared jury sees them.
+import { pieceStream } from '#evidence/public.ts';
+import type { CallKind, Standing } from '#jury/public.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Held } from '../applications/actions.ts';
+import { jurorAnswers, jurorFiles } from '../applications/answers.component.tsx';
+import { juryCallOf } from '../applications/queries.ts';
+import { type ApplicationState, inState } from '../calls/application.rules.ts';
+import { applicationPath, juryKind } from '../calls/call.rules.ts';
+import { callById, filedApplications, findApplication, findCall, listCalls } from '../calls/queries.ts';
+import { decideApplications } from '../winners/actions.ts';
+import { winnerRefusals, winnerWords } from '../winners/messages.ts';
+
+const outcomes: Readonly<Partial<Record<ApplicationState, Standing['outcome']>>> = {
+  chosen: 'chosen',
+  refused: 'refused',
+  renounced: 'released',
+};
+
+async function held(ctx: Ctx, id: string): Promise<Held> {
+  const application = found(await findApplication(ctx, id));
+  return { application, call: found(await callById(ctx, application.callId)) };
+}
+
+export const placeCalls: CallKind = {
+  key: juryKind,
+  calls: async (ctx) => (await listCalls(ctx)).filter((one) => one.state !== 'draft').map(juryCallOf),
+  show: async (visit, id, filePath) => {
+    const { call, application } = await held(visit.ctx, id);
+    return jurorAnswers(visit, call, application, filePath);
+  },
+  file: async (ctx, id, fileId) => {
+    const { call, application } = await held(ctx, id);
+    const piece = (await jurorFiles(ctx, call, application)).find((one) => one.id === fileId);
+    return piece ? pieceStream(ctx, piece) : null;
+  },
+  deciding: async ({ ctx, lang }, { slug }) => {
+    const call = found(await findCall(ctx, slug));
+    const all = await filedApplications(ctx, call);
+    const byId = new Map(all.map((one) => [one.id, one]));
+    return {
+      limit: { unit: 'places', left: BigInt(call.places - inState(all, 'chosen').length) },
+      standing: (id) => {
+        const { state, changedAt } = found(byId.get(id));
+        const corrections = [{ path: applicationPath(call, id), label: winnerWords.correct[lang] }];
+        return {
+          outcome: outcomes[state],
+          version: changedAt.toISOString(),
+          ...(outcomes[state] && { corrections }),
+        };
+      },
+      refusals: winnerRefusals,
+      decide: (visit, round) => decideApplications(actionContextOf(visit), call, round),
+    };
+  },
+};

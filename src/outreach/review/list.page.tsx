@@ -1,0 +1,205 @@
+// The team's working list of a call's applications, on the shared desk.
+import { deskList, deskPanel, reasonNames } from '#intake/parts.tsx';
+import { type DeskKind, type DeskList, type JuryResult, storedCompleteness } from '#intake/public.ts';
+import { decisionPath, ownApplicant, rankingOf } from '#jury/public.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { ZipEntry } from '#kit/files/zip-stream.ts';
+import { choicesOf } from '#kit/forms/questions.tsx';
+import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { exportList } from '#kit/lists/export.ts';
+import type { DataColumn, List } from '#kit/lists/list.ts';
+import { listView } from '#kit/lists/list-view.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { examinedApplication } from '../applications/access.page.ts';
+import { askApplicant, checkApplication } from '../applications/actions.ts';
+import { filedAnswers, notedOf } from '../applications/answers.component.tsx';
+import { applicationRefusals, applicationWords } from '../applications/messages.ts';
+import { attachedFiles, juryCallOf, openRequests } from '../applications/queries.ts';
+import { examines, requestReasons, takesRequests, whyNotFiled } from '../applications/rules.ts';
+import { callsCrumb, managedCall } from '../calls/access.page.ts';
+import { addressesOfApplicants } from '../calls/addresses.queries.ts';
+import { type Application, filedStates, isInPlay, sirenOf } from '../calls/application.rules.ts';
+import {
+  applicationPath,
+  applicationsPath,
+  applyPath,
+  type CallWithQuestions,
+  callsPath,
+  manages,
+  questionsOf,
+} from '../calls/call.rules.ts';
+import { callWords, stateNames } from '../calls/messages.ts';
+import { filedApplications, listCalls } from '../calls/queries.ts';
+import { outreachPermissions } from '../core/access.rules.ts';
+import { doubtsAbout, type Matcher } from '../winners/links.rules.ts';
+import { readMatcher } from '../winners/queries.ts';
+import { callTabs } from './call.page.tsx';
+import { reviewWords } from './messages.ts';
+
+const all = { ...callWords, ...applicationWords, ...reviewWords };
+
+type Row = Application & { readonly call: CallWithQuestions };
+
+function ownColumns(visit: Visit, rows: readonly Row[], match: Matcher): DataColumn<Row>[] {
+  const w = inLang(all, visit.lang);
+  const bySiren = Map.groupBy(rows.filter(isInPlay), (one) => sirenOf(one) ?? one.id);
+  const hasTwin = (row: Row): boolean =>
+    isInPlay(row) && (bySiren.get(sirenOf(row) ?? row.id)?.length ?? 0) > 1;
+  return [
+    {
+      type: 'text',
+      id: 'entreprise',
+      head: w.company,
+      value: (row) => row.name,
+      cell: (row) => (
+        <>
+          <a href={visit.href(applicationPath(row.call, row.id))}>{row.name}</a>{' '}
+          {hasTwin(row) && <small class="cell-note">{w.sameSiren}</small>}
+        </>
+      ),
+    },
+    { type: 'number', id: 'numero', head: w.number, value: (row) => row.number, summed: false },
+    {
+      type: 'choice',
+      id: 'etat',
+      head: w.state,
+      filter: true,
+      choices: choicesOf(inLang(stateNames, visit.lang), filedStates),
+      value: (row) => row.state,
+    },
+    { type: 'date', id: 'depot', head: w.filedAt, value: (row) => row.filedAt && civilDay(row.filedAt) },
+    { type: 'text', id: 'siret', head: 'SIRET', value: (row) => row.siret, exportOnly: true },
+    {
+      type: 'choice',
+      id: 'annuaire',
+      head: w.directory,
+      choices: choicesOf({ linked: w.linked, doubt: w.toConfirm, outside: w.outside }),
+      value: (row) => (row.actor ? 'linked' : doubtsAbout(match, row).length > 0 ? 'doubt' : 'outside'),
+    },
+    {
+      type: 'text',
+      id: 'organisation',
+      head: w.actor,
+      value: (row) => row.actor?.name ?? null,
+      exportOnly: true,
+    },
+  ];
+}
+
+/** Null without a jury, and for somebody who is or was in an applicant's team. */
+async function juryResults(
+  { ctx, viewer }: Visit,
+  call: CallWithQuestions,
+): Promise<Map<string, JuryResult> | null> {
+  const ranked = (await rankingOf(ctx, juryCallOf(call)))?.applications;
+  if (
+    !ranked ||
+    (await ownApplicant(
+      ctx,
+      ranked.map((one) => one.application),
+      found(viewer.personId),
+    ))
+  )
+    return null;
+  return new Map(ranked.map(({ application, rank, mean }) => [application.id, { rank, mean }]));
+}
+
+export async function applicationList(visit: Visit): Promise<DeskList<Row> & { call: CallWithQuestions }> {
+  const { ctx, lang, viewer } = visit;
+  const w = inLang(all, lang);
+  const call = await managedCall(visit);
+  const filed = await filedApplications(ctx, found(call.state === 'draft' ? null : call));
+  const rows = filed.filter((one) => examines(viewer, call, one)).map((one) => ({ ...one, call }));
+  const asked = Map.groupBy(await openRequests(ctx, [call.id]), (one) => one.applicationId);
+  const completeness = await storedCompleteness(ctx);
+  const list: List<Row> = {
+    path: applicationsPath(call),
+    title: `${w.applications} – ${call.title[lang]}`,
+    fileName: `candidatures-${call.slug}`,
+    count: w.count,
+    rows,
+    key: (row) => row.id,
+    name: (row) => row.name,
+    columns: ownColumns(visit, rows, await readMatcher(ctx, call)),
+    empty: { title: w.empty, text: w.emptyHint },
+    recipients: async (selected) => {
+      const addressesOf = await addressesOfApplicants(ctx, selected);
+      return selected.map((row) => ({
+        name: row.name,
+        organisation: row.name,
+        addresses: addressesOf(row),
+        actorId: call.owner.kind === 'territory' ? (row.actor?.id ?? null) : null,
+      }));
+    },
+    panel: async (key) => {
+      const row = rows.find(({ id }) => id === key);
+      if (!row) return null;
+      return deskPanel(visit, desk, row, notedOf(call, row), await filedAnswers(visit, call, row));
+    },
+  };
+  const of = ({ version, answers }: Row) => ({ questionnaire: questionsOf(call, version), answers });
+  const desk: DeskList<Row> = deskList(visit, list, {
+    mayRead: () => true,
+    mayExamine: (person, row) => examines(person, call, row),
+    takes: (_, row) => takesRequests(call, row),
+    applicant: (row) => row.name,
+    calls: [{ title: call.title[lang], source: { versions: call.versions, of } }],
+    jury: await juryResults(visit, call),
+    completeness: (row) => completeness(row.id),
+    openRequests: (row) => asked.get(row.id)?.length ?? 0,
+  });
+  return { ...desk, call };
+}
+
+/** GET /places/:slug/dossiers */
+export const showApplications: Screen = async (visit) => {
+  const w = inLang(all, visit.lang);
+  const list = await applicationList(visit);
+  const { call } = list;
+  const mayFile = !whyNotFiled(call, { state: 'draft', isByTeam: true }, [], actionContextOf(visit).today);
+  return page(visit, {
+    title: list.title,
+    crumbs: [callsCrumb(visit.lang, call)],
+    tabs: callTabs(visit, call),
+    actions: [
+      mayFile && { path: `${applyPath(call)}?pour=${call.owner.id}`, label: w.fileFor, main: true },
+      { path: decisionPath(juryCallOf(call)), label: w.decisions },
+    ],
+    body: await listView(visit, list),
+  });
+};
+
+const managers = those(outreachPermissions, 'call.manage');
+
+export const placeDesk: DeskKind<Row> = {
+  path: `${callsPath}/:slug/dossiers`,
+  keyParameter: 'id',
+  readers: managers,
+  examiners: managers,
+  list: applicationList,
+  noted: async (visit) => {
+    const { call, application } = await examinedApplication(visit);
+    return notedOf(call, application);
+  },
+  attachments: attachedFiles,
+  outcomes: ['complete', 'incomplete', 'unchecked'],
+  reasons: ({ lang }) => choicesOf(inLang(reasonNames, lang), requestReasons),
+  check: (visit, row, check, sent) =>
+    checkApplication(actionContextOf(visit), { call: row.call, application: row }, check, sent),
+  ask: (visit, row, request, sent) =>
+    askApplicant(actionContextOf(visit), { call: row.call, application: row }, request, sent),
+  refusals: applicationRefusals,
+};
+
+/** The applications to each of the territory's calls, for its team's download of all its data. */
+export async function* placeFiles(visit: Visit): AsyncGenerator<ZipEntry> {
+  for (const call of await listCalls(visit.ctx)) {
+    if (call.state === 'draft' || !manages(visit.viewer, call)) continue;
+    const list = await applicationList({ ...visit, params: { slug: call.slug } });
+    yield { path: ['appels', `${call.slug}.xlsx`], content: (await exportList(visit, list, 'xlsx')).body };
+  }
+}

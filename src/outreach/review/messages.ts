@@ -1,0 +1,51 @@
+import { counted } from '#kit/base/grammar.ts';
+
+export const reviewWords = {
+  lead: {
+    fr: 'Les appels pour rejoindre une mission à l’étranger, une promotion ou un palmarès.',
+    en: 'Calls to join a mission abroad, a cohort or a list of winners.',
+  },
+  officeTab: { fr: 'Missions, promotions et prix', en: 'Missions, cohorts and prizes' },
+  allCalls: { fr: 'Tous les appels', en: 'All calls' },
+  noCall: { fr: 'Aucun appel pour l’instant.', en: 'No calls yet.' },
+  createFor: {
+    fr: (name: string) => `Créer un appel : ${name}`,
+    en: (name: string) => `Create a call: ${name}`,
+  },
+  organiser: { fr: 'Organisateur', en: 'Organiser' },
+  own: { fr: 'Vos candidatures', en: 'Your applications' },
+  teamDrafts: { fr: 'Brouillons commencés par l’équipe', en: 'Drafts started by the team' },
+  signUp: { fr: 'Candidater', en: 'Apply' },
+  resume: { fr: 'Reprendre le brouillon', en: 'Continue the draft' },
+  seeOwn: { fr: 'Voir ma candidature', en: 'See my application' },
+  cancelled: { fr: 'Cet appel est annulé.', en: 'This call is cancelled.' },
+  overview: { fr: 'Présentation', en: 'Overview' },
+  jury: { fr: 'Jury', en: 'Jury' },
+  decisions: { fr: 'Décider', en: 'Decide' },
+  management: { fr: 'Gestion de l’appel', en: 'Managing the call' },
+  count: {
+    fr: (count: number) => counted(count, 'fr', 'candidature'),
+    en: (count: number) => counted(count, 'en', 'application'),
+  },
+  empty: { fr: 'Aucune candidature pour l’instant', en: 'No applications yet' },
+  emptyHint: {
+    fr: 'Les candidatures apparaissent ici dès leur dépôt. Les brouillons des entreprises restent privés.',
+    en: 'Applications appear here as soon as they are submitted. Companies’ drafts stay private.',
+  },
+  directory: { fr: 'Annuaire', en: 'Directory' },
+  sameSiren: { fr: 'Même SIREN qu’une autre candidature', en: 'Same SIREN as another application' },
+  application: { fr: 'Candidature', en: 'Application' },
+} as const;
+
+/** Each is followed by the call's title. */
+export const taskWords = {
+  publish: { fr: 'Publier l’appel', en: 'Publish the call' },
+  approve: { fr: 'Valider les inscriptions', en: 'Approve the sign-ups' },
+  readAnswers: { fr: 'Lire les réponses des candidats', en: 'Read the applicants’ replies' },
+  decide: { fr: 'Choisir les lauréats', en: 'Choose the winners' },
+  publishWinners: { fr: 'Publier les lauréats', en: 'Publish the winners' },
+  takeNext: { fr: 'Attribuer une place libérée', en: 'Fill a place that became free' },
+  link: { fr: 'Lier les lauréats à l’annuaire', en: 'Link the winners to the directory' },
+  finish: { fr: 'Terminer la candidature', en: 'Finish the application' },
+  answer: { fr: 'Répondre à l’équipe', en: 'Reply to the team' },
+} as const;

@@ -1,0 +1,112 @@
+import { pendingSignUps } from '#intake/public.ts';
+import { decisionPath, hasFreedRoom, waitingLists } from '#jury/public.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { may, type Viewer } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { juryCallOf, openRequests } from '../applications/queries.ts';
+import type { Application } from '../calls/application.rules.ts';
+import {
+  applicationPath,
+  applicationsPath,
+  applyPath,
+  callPath,
+  callSubject,
+  callsPath,
+  manages,
+  type PlaceCall,
+  phaseOf,
+} from '../calls/call.rules.ts';
+import { callWords } from '../calls/messages.ts';
+import { applicationsOf, listCalls, type StateCounts, stateCounts, winnersOf } from '../calls/queries.ts';
+import { outreachPermissions } from '../core/access.rules.ts';
+import { reviewWords, taskWords } from './messages.ts';
+
+function task(call: PlaceCall, what: Said, path: string, more: Partial<Task> = {}): Task {
+  const label = { fr: `${what.fr} : ${call.title.fr}`, en: `${what.en}: ${call.title.en}` };
+  return { path, label, due: null, area: 'places', ...more };
+}
+
+function ownApplications(ctx: Ctx, viewer: Viewer): Promise<Application[]> | Application[] {
+  const { acting } = viewer;
+  return acting && may(viewer, outreachPermissions, 'call.apply')
+    ? applicationsOf(ctx, [acting.organisationId])
+    : [];
+}
+
+export const placesWorkspace: WorkspaceSource = {
+  dependsOn: ['outreach'],
+  tools: async (viewer, ctx) => {
+    if (may(viewer, outreachPermissions, 'outreach.steer'))
+      return [tab('calls', callsPath, reviewWords.officeTab, [callsPath, '/jurys/places'])];
+    if (may(viewer, outreachPermissions, 'call.manage'))
+      return [tab('places', callsPath, callWords.calls, [callsPath, '/jurys/places'])];
+    return (await ownApplications(ctx, viewer)).length > 0
+      ? [tab('places', callsPath, callWords.calls, [callsPath])]
+      : [];
+  },
+  tasks: async (ctx, viewer) => {
+    if (may(viewer, outreachPermissions, 'call.manage')) return teamTasks(ctx, viewer);
+    const own = await ownApplications(ctx, viewer);
+    return own.length > 0 ? applicantTasks(ctx, own) : [];
+  },
+};
+
+/** The one step that moves the call on. */
+function nextStep(call: PlaceCall, { filed = 0, chosen = 0 }: StateCounts, today: string): Task[] {
+  const phase = phaseOf(call, today);
+  if (phase === 'draft') return [task(call, taskWords.publish, callPath(call))];
+  if (phase !== 'closed' && phase !== 'decided') return [];
+  if (filed > 0) return [task(call, taskWords.decide, decisionPath(juryCallOf(call)), { count: filed })];
+  return phase === 'closed' && chosen > 0 ? [task(call, taskWords.publishWinners, callPath(call))] : [];
+}
+
+async function teamTasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
+  const calls = (await listCalls(ctx)).filter((one) => manages(viewer, one) && one.state !== 'cancelled');
+  if (calls.length === 0) return [];
+  const counts = await stateCounts(ctx, calls);
+  const requests = await openRequests(
+    ctx,
+    calls.map((one) => one.id),
+  );
+  const signUps = await pendingSignUps(ctx, 'needs_approval', true);
+  const waitingOf = await waitingLists(ctx, calls.map(callSubject));
+  const tasks: Task[] = [];
+  for (const call of calls) {
+    const count = counts.get(call.id) ?? {};
+    const left = BigInt(call.places - (count.chosen ?? 0));
+    const unseated =
+      call.prize === 'cohort' && call.resultsAt
+        ? (await winnersOf(ctx, call)).filter((one) => !one.actor && !one.isOutside)
+        : [];
+    const answered = requests.filter((one) => one.callId === call.id && one.state === 'answered');
+    const queues = [
+      [taskWords.approve, callPath(call), signUps.filter((one) => one.call === callSubject(call)).length],
+      [taskWords.readAnswers, `${applicationsPath(call)}?demandes-min=1`, answered.length],
+      [taskWords.link, callPath(call), unseated.length],
+    ] as const;
+    tasks.push(
+      ...nextStep(call, count, civilDay(ctx.now())),
+      ...queues.flatMap(([what, path, count]) => (count > 0 ? task(call, what, path, { count }) : [])),
+    );
+    if (hasFreedRoom(waitingOf(callSubject(call)), left, () => (count.waiting ?? 0) > 0))
+      tasks.push(task(call, taskWords.takeNext, decisionPath(juryCallOf(call))));
+  }
+  return tasks;
+}
+
+async function applicantTasks(ctx: Ctx, own: readonly Application[]): Promise<Task[]> {
+  const calls = (await listCalls(ctx)).filter((one) => one.state === 'published');
+  const requests = await openRequests(
+    ctx,
+    own.map((one) => one.callId),
+  );
+  return own.flatMap(({ id, callId, state, organisationId }) => {
+    const call = calls.find((one) => one.id === callId);
+    const asked = requests.find((one) => one.applicationId === id && one.state === 'asked');
+    if (call && asked) return task(call, taskWords.answer, applicationPath(call, id), { due: asked.due });
+    if (!call || state !== 'draft' || phaseOf(call, civilDay(ctx.now())) !== 'open') return [];
+    return task(call, taskWords.finish, `${applyPath(call)}?pour=${organisationId}`, { due: call.closesOn });
+  });
+}

@@ -1,0 +1,160 @@
+import { sql } from 'kysely';
+import { keyWithContent, runAction, runForEach } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
+import type { Round } from '#jury/public.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import { readOnly } from '#kit/db/database.ts';
+import { updateRow } from '#kit/fields/sql.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import { FormReader } from '#kit/forms/form-reader.ts';
+import { type Objection, worded } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import { kinds } from '#register/public.ts';
+import { callEvent, changeCall, type Done } from '../calls/actions.ts';
+import { type Application, inState, isUndecided, sirenOf } from '../calls/application.rules.ts';
+import { manages, type PlaceCall } from '../calls/call.rules.ts';
+import { mailApplicants } from '../calls/mail.actions.ts';
+import { concernedApplications, filedApplications, lockCall } from '../calls/queries.ts';
+import { outreachPermissions } from '../core/access.rules.ts';
+import { winnerMails } from './messages.ts';
+import { updateSeats } from './seats.actions.ts';
+
+/** Records a round of the jury's decision page, in that page's transaction, and tells each applicant. */
+export function decideApplications(hand: ActionContext, loaded: PlaceCall, round: Round): Done {
+  const { ctx } = hand;
+  if (!manages(hand.viewer, loaded)) throw new Stop('NOT_FOUND');
+  const outcomes = new Map<string, { state: 'chosen' | 'refused' | 'waiting'; reason: string }>([
+    ...round.chosen.map(({ id }) => [id, { state: 'chosen', reason: '' }] as const),
+    ...round.refused.map(({ id, reasons }) => [id, { state: 'refused', reason: reasons }] as const),
+    ...round.waitlisted.map((id) => [id, { state: 'waiting', reason: '' }] as const),
+  ]);
+  return runAction<readonly JournalEvent[], Objection>(ctx, {
+    allowed: those(outreachPermissions, 'call.manage'),
+    once: null,
+    events: (events) => events,
+    work: async (tx) => {
+      const call = found(await lockCall(tx, loaded.id));
+      if (call.state !== 'published') return refuse({ field: null, code: 'CALL_CANCELLED' });
+      const all = await filedApplications({ db: readOnly(tx) }, call);
+      const decided = all.filter(isUndecided).flatMap((one) => {
+        const outcome = outcomes.get(one.id);
+        return outcome ? { ...one, ...outcome } : [];
+      });
+      if (decided.length < outcomes.size) return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
+      const left = call.places - inState(all, 'chosen').length;
+      if (round.chosen.length > left)
+        return refuse({ field: null, code: 'TOO_MANY_CHOSEN', text: String(left) });
+      const final = decided.flatMap(({ id, state, reason }) =>
+        state === 'waiting' ? [] : { id, state, reason },
+      );
+      await sql`update outreach.application as a set state = given.state, reason = given.reason, changed_at = ${ctx.now()}
+        from jsonb_to_recordset(${JSON.stringify(final)}::jsonb) as given (id uuid, state text, reason text)
+        where a.id = given.id`.execute(tx);
+      await mailApplicants(tx, hand, call, decided, ({ state, name, reason }, lang) =>
+        [worded(winnerMails[state], { text: name }, lang), reason].filter(Boolean).join('\n'),
+      );
+      return ok([callEvent(call, 'decided'), ...(await updateSeats(ctx, tx, call))]);
+    },
+  });
+}
+
+/** The register's own action, which `app/` passes in. */
+export type AddActor = (
+  ctx: Ctx,
+  viewer: Viewer,
+  actor: { readonly name: string; readonly kind: string; readonly siren: string | null },
+) => Done<{ readonly id: string }>;
+
+export interface Additions {
+  readonly addActor: AddActor;
+  readonly applications: readonly Application[];
+}
+
+/**
+ * Adds these applicants to the territory's register, as the form's `kind`, then runs `next` with the id of each, by application.
+ * Without a kind, nobody is added. If anything is refused, nothing changes.
+ */
+export async function withAddedActors(
+  hand: ActionContext,
+  { addActor, applications }: Additions,
+  sent: Sent,
+  next: (hand: ActionContext, added: ReadonlyMap<string, string>) => Done,
+): Done {
+  const kind = sent.form.text('kind');
+  if (kind === '' || applications.length === 0) return next(hand, new Map());
+  if (!Object.hasOwn(kinds, kind)) return refuse({ field: 'kind', code: 'NOT_OFFERED' });
+  const done = await runForEach(hand.ctx, [keyWithContent(sent)], async (ctx): Done => {
+    const [added, bySiren] = [new Map<string, string>(), new Map<string, string>()];
+    for (const one of applications) {
+      const [siren, same] = [sirenOf(one), bySiren.get(sirenOf(one) ?? one.id)];
+      const actor = same
+        ? ok({ id: same })
+        : await addActor(ctx, hand.viewer, { name: one.name, kind, siren });
+      if (!actor.ok) return refuse({ field: 'kind', code: 'NOT_ADDED', text: one.name });
+      added.set(one.id, actor.value.id);
+      bySiren.set(siren ?? one.id, actor.value.id);
+    }
+    return next({ ...hand, ctx }, added);
+  });
+  return done.ok ? done : refuse(...done.refusals.map((one) => one.refusal));
+}
+
+/** Makes the winners public, and seats them. Nobody may learn of their refusal from that list, so all must have had an answer. */
+export function publishWinners(
+  outer: ActionContext,
+  loaded: PlaceCall,
+  additions: Additions,
+  sent: Sent,
+): Done {
+  return withAddedActors(outer, additions, sent, (hand, added) =>
+    changeCall(hand, loaded, sent, async (tx, call) => {
+      if (call.state !== 'published') return refuse({ field: null, code: 'CALL_CANCELLED' });
+      if (call.resultsAt) return refuse({ field: null, code: 'ALREADY_DONE' });
+      const all = await filedApplications({ db: readOnly(tx) }, call);
+      const undecided = inState(all, 'filed').length;
+      if (undecided > 0) return refuse({ field: null, code: 'SOME_UNDECIDED', text: String(undecided) });
+      if (inState(all, 'chosen').length === 0) return refuse({ field: null, code: 'NOBODY_CHOSEN' });
+      for (const [id, actorId] of added)
+        await updateRow(tx, 'outreach.application', id, { actor_id: actorId });
+      const resultsAt = hand.ctx.now();
+      await updateRow(tx, 'outreach.call', call.id, { results_at: resultsAt });
+      return ok([
+        callEvent(call, 'winners_published'),
+        ...(await updateSeats(hand.ctx, tx, { ...call, resultsAt })),
+      ]);
+    }),
+  );
+}
+
+export function unpublishWinners(hand: ActionContext, loaded: PlaceCall, sent: Sent): Done {
+  return changeCall(hand, loaded, sent, async (tx, call) => {
+    if (!call.resultsAt) return refuse({ field: null, code: 'ALREADY_DONE' });
+    await updateRow(tx, 'outreach.call', call.id, { results_at: null });
+    const seats = await updateSeats(hand.ctx, tx, { ...call, resultsAt: null });
+    return ok([callEvent(call, 'winners_unpublished'), ...seats]);
+  });
+}
+
+/** Cancels a published call, or with `isCancelled` false restores it. Its applications and decisions are kept. */
+export function setCancelled(hand: ActionContext, loaded: PlaceCall, isCancelled: boolean, sent: Sent): Done {
+  return changeCall(hand, loaded, sent, async (tx, call) => {
+    if (call.state !== (isCancelled ? 'published' : 'cancelled'))
+      return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
+    const read = new FormReader(sent.form);
+    const reason = read.result(isCancelled ? read.text('reason', 1000) : null);
+    if (!reason.ok) return reason;
+    const state = isCancelled ? 'cancelled' : 'published';
+    await updateRow(tx, 'outreach.call', call.id, { state, cancel_reason: reason.value });
+    const mail = isCancelled ? winnerMails.cancelled : winnerMails.restored;
+    const concerned = await concernedApplications({ db: readOnly(tx) }, call);
+    await mailApplicants(tx, hand, call, concerned, (_, lang) =>
+      worded(mail, { text: reason.value ?? '' }, lang),
+    );
+    const seats = await updateSeats(hand.ctx, tx, { ...call, state });
+    return ok([callEvent(call, isCancelled ? 'cancelled' : 'restored'), ...seats]);
+  });
+}

@@ -1,0 +1,53 @@
+import { sql } from 'kysely';
+import { replacePickedCohort } from '#champions/writes.ts';
+import type { JournalEvent } from '#journal/record.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { type Application, sirenOf } from '../calls/application.rules.ts';
+import { hasPublicWinners, type PlaceCall } from '../calls/call.rules.ts';
+import { winnersOf } from '../calls/queries.ts';
+import { changeDelegation, type Traveller } from '../missions/writes.ts';
+import { cohortTexts } from './messages.ts';
+
+/** A cohort takes only organisations of the register; a delegation also takes a company by its SIREN. */
+function seatDue(call: PlaceCall, application: Application): string | null {
+  if (!hasPublicWinners(call) || application.state !== 'chosen' || call.prize === 'list') return null;
+  if (application.actor) return application.actor.slug;
+  return call.prize === 'mission' && application.siret ? `siren:${sirenOf(application)}` : null;
+}
+
+function traveller(application: Application, seat: string): Traveller {
+  const [, siren] = seat.split(':');
+  return { slug: siren ? null : seat, siren: siren ?? sirenOf(application), name: application.name };
+}
+
+/**
+ * Brings the mission's delegation, or the cohort, in line with the call's public winners. Call it under the call's lock, after any
+ * change to either. Only what changed since the last time is done, so a company that the team took out by hand stays out.
+ */
+export async function updateSeats(ctx: Ctx, tx: Tx, call: PlaceCall): Promise<JournalEvent[]> {
+  const rows = (await winnersOf({ db: readOnly(tx) }, call)).map((one) => ({
+    ...one,
+    due: seatDue(call, one),
+  }));
+  const changed = rows.filter((one) => one.due !== one.seat);
+  if (changed.length === 0) return [];
+  await sql`update outreach.application as a set seat = given.due
+    from jsonb_to_recordset(${JSON.stringify(changed.map(({ id, due }) => ({ id, due })))}::jsonb) as given (id uuid, due text)
+    where a.id = given.id`.execute(tx);
+  if (call.mission === null)
+    return replacePickedCohort(ctx, tx, {
+      ruleSetId: call.id,
+      owner: call.owner,
+      title: call.title,
+      actorIds: [...new Set(rows.flatMap(({ due, actor }) => (due && actor ? actor.id : [])))],
+      reason: cohortTexts.reason(call.title.fr),
+      withdrawalReason: cohortTexts.withdrawal,
+    });
+  const kept = new Set(rows.map((one) => one.due));
+  const joining = changed.flatMap((one) => (one.due ? traveller(one, one.due) : []));
+  const leaving = changed.flatMap((one) => (one.seat && !kept.has(one.seat) ? traveller(one, one.seat) : []));
+  await changeDelegation(tx, call.mission, { joining, leaving });
+  const event = joining.length > 0 ? 'mission.joined' : 'mission.left';
+  return [{ event, subject: `outreach/mission/${call.mission}` }];
+}
