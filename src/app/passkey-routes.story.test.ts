@@ -22,6 +22,8 @@ onPeople('every protected route stops a person who has no passkey, in both langu
       const path = prefix + pattern.replace(/:\w+/g, exampleId('none'));
       assert.equal((await who.post(path, { act: 'hand-on', answer: 'approved' })).status, 428, path);
     }
+  for (const [act, status] of Object.entries({ approbation: 428, cloture: 428, ordre: 422 }))
+    assert.equal((await manager.post('/financements/paiements/selection', { act })).status, status, act);
   // Saving a draft and sending one back sign nothing: their screens answer.
   assert.equal((await authority.post('/decisions/none/projet', { act: 'save' })).status, 404);
   assert.equal(

@@ -5,6 +5,11 @@ import { type Protection, requirePasskey } from '#people/passkeys/confirmation.p
 /** The POST routes that approve a payment or sign a decision. An instance can require a passkey for them. */
 export const passkeyProtected: Readonly<Record<string, Protection>> = {
   '/financements/paiements/ordres/:id/approbation': { action: 'approvePayment' },
+  '/financements/paiements/selection': {
+    action: 'approvePayment',
+    actionOf: (form) => (form.text('act') === 'cloture' ? 'decommit' : null),
+    when: (form) => !['convention', 'rapport', 'ordre', 'confirmation'].includes(form.text('act')),
+  },
   '/financements/paiements/envois/:id': { action: 'sendPayments' },
   '/financements/dossiers/:id/attribution': { action: 'award' },
   '/financements/dossiers/:id/refus': { action: 'refuseApplication' },

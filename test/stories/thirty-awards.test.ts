@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { partyWords } from '#funding/agreements/parties.messages.ts';
 import { bulkTitles, stepTitles, stepWords } from '#funding/applications/messages.ts';
 import { readAwards } from '#funding/applications/queries.ts';
 import { reviewWords } from '#funding/awards/costs.messages.ts';
@@ -209,6 +210,15 @@ async function payAdvances(staff: Staff, { manager, approver, operator, companie
     },
   });
   await staff.send(manager, preview.form(bulkWords.confirmAward));
+  for (const { lead, file, name } of companies.slice(0, 3)) {
+    const parties = (await lead.follow(await lead.get(file), partyWords.title)).form(selectionWords.save);
+    const details = {
+      beneficiaryAddress: '4 rue de Siam, 29200 Brest',
+      beneficiaryRepresentative: `Camille ${name}`,
+      beneficiaryCapacity: 'gérante',
+    };
+    says(await lead.send(parties, details), 200);
+  }
   for (const company of companies) {
     const form = (await openTask(company.lead, stepTitles.agree.fr)).form(stepTitles.agree);
     const files = { statement: pdf('rib.pdf'), files: pdf('convention-signee.pdf') };
@@ -337,10 +347,13 @@ async function checkDocuments(reader: Visitor, { name, file }: Company, count: n
   const folder = process.env['TOTEM_TEST_PDFS'];
   if (!folder) return;
   await mkdir(folder, { recursive: true });
-  for (const path of paths) {
+  for (const [rank, path] of paths.entries()) {
     const answer = await reader.raw(path);
     const filename = /filename="?([\w.-]+)/.exec(answer.headers.get('content-disposition') ?? '')?.[1];
-    await writeFile(join(folder, `${name}-${filename}`), new Uint8Array(await answer.arrayBuffer()));
+    await writeFile(
+      join(folder, `${name}-${rank + 1}-${filename}`),
+      new Uint8Array(await answer.arrayBuffer()),
+    );
   }
 }
 
@@ -390,6 +403,6 @@ onEmpty('thirty awards go from decision to closure in at most 100 staff submissi
   assert.ok(staff.submissions <= 100, `${staff.submissions} submissions`);
   assert.equal(staff.submissions, 28);
   await checkTotals(world);
-  for (const [rank, count] of [5, 6, 5].entries())
+  for (const [rank, count] of [6, 7, 6].entries())
     await checkDocuments(round.auditor, present(round.companies[rank], 'there are thirty'), count);
 });

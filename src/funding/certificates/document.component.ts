@@ -10,6 +10,7 @@ import { receiptColumns } from '../applications/abroad.component.tsx';
 import { abroadWords } from '../applications/abroad.messages.ts';
 import { costNames, costTable, costWords, rejectionReasons } from '../applications/costs.messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
+import { isStatement } from '../model/account-check.rules.ts';
 import { approvedAmendments, holderAt } from '../model/amendment.rules.ts';
 import type { ApprovedAmendment } from '../model/application.rules.ts';
 import { accountNumber } from '../model/bank-account.rules.ts';
@@ -29,6 +30,9 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
   const reference = certificateReference(order);
   const notes = [
     ...(envelope.standing === 'rehearsal' ? [names.rehearsal] : []),
+    ...(order.approval?.accountReason
+      ? [worded(documentWords.accountChecked, { day: order.approval.day }, lang)]
+      : []),
     ...(version > 1 ? [worded(documentWords.version, { text: `${version}` }, lang)] : []),
   ];
   const acts = [award.decision, ...amendmentDecisions(certificate)].map((one) => one?.act);
@@ -87,7 +91,7 @@ export function pieceName(
   index: number,
   lang: Lang,
 ): string {
-  if (slot.startsWith('account-')) return `${index + 1} - ${documentWords.bankDetails[lang]} - ${filename}`;
+  if (isStatement({ slot })) return `${index + 1} - ${documentWords.bankDetails[lang]} - ${filename}`;
   const signed = slot.startsWith('agree') ? 'agreement' : 'signedAmendment';
   return `${index + 1} - ${documentWords[content.reportIds.includes(slot) ? 'receipt' : signed][lang]} - ${filename}`;
 }

@@ -91,6 +91,10 @@ export const documentWords = {
   amendment: { fr: 'Avenant', en: 'Amendment' },
   agreement: { fr: 'Convention signée', en: 'Signed agreement' },
   signedAmendment: { fr: 'Avenant signé', en: 'Signed amendment' },
+  accountChecked: {
+    fr: 'Ce compte a changé, ou sert à un autre bénéficiaire. Il a été vérifié auprès du bénéficiaire, puis confirmé le {day}.',
+    en: 'This account has changed, or is used by another beneficiary. It was checked with the beneficiary, then confirmed on {day}.',
+  },
   bankDetails: { fr: 'Relevé d’identité bancaire', en: 'Statement of account details' },
   receipt: { fr: 'Justificatif', en: 'Receipt' },
   law: {

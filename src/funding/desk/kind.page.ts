@@ -10,6 +10,7 @@ import { applicationsList } from '../applications/lists.page.tsx';
 import { findApplication } from '../applications/queries.ts';
 import { askApplicant, askedReasons, checkApplication, stopUnlessSide } from '../exchanges/actions.ts';
 import { exchangeRefusals, exchangeWords } from '../exchanges/messages.ts';
+import { isStatement } from '../model/account-check.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import { applicationSubject, applicationsPath } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
@@ -30,7 +31,9 @@ export const grantDeskKind: DeskKind<Application> = {
   attachments: async (ctx, rows) => {
     const subjects = rows.map((one) => applicationSubject(one.id));
     const pieces = await piecesBySubject(ctx, subjects);
-    return ({ id }) => (pieces.get(applicationSubject(id)) ?? []).filter((one) => !one.withdrawal);
+    // These files are passed on to those who assess, so bank details stay out.
+    return ({ id }) =>
+      (pieces.get(applicationSubject(id)) ?? []).filter((one) => !one.withdrawal && !isStatement(one));
   },
   outcomes: ['complete', 'incomplete', 'unchecked'],
   reasons: ({ lang }) => {

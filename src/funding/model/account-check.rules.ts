@@ -95,6 +95,10 @@ export function statementSlot({ id }: Pick<BankAccount, 'id'>): string {
   return `account-${id}`;
 }
 
+export function isStatement({ slot }: { readonly slot: string }): boolean {
+  return slot.startsWith('account-');
+}
+
 /** The statement that was last sent for this account. */
 export function statementOf<Piece extends { readonly slot: string; readonly withdrawal: unknown }>(
   award: Application,

@@ -1,9 +1,10 @@
 // The steps that are taken on a selection of awards or payments, and the awards that wait for each.
+import { approvedAmendments } from './amendment.rules.ts';
 import type { Application } from './application.rules.ts';
 import { acceptedReports, isOpenTo, waitingReport } from './application-state.rules.ts';
-import { fundingPath } from './paths.rules.ts';
+import { paymentsPath } from './paths.rules.ts';
 
-export const selectionPath = `${fundingPath}/selection`;
+export const selectionPath = `${paymentsPath}/selection`;
 
 /** As `act` and the filter `etape` name them. */
 export const awardActs = ['convention', 'rapport', 'cloture'] as const;
@@ -14,7 +15,12 @@ export type ActName = AwardAct | (typeof paymentActs)[number];
 export function waitsFor(award: Application, act: AwardAct): boolean {
   if (act === 'convention') return isOpenTo(award, 'reviewCopy');
   if (act === 'rapport') return isOpenTo(award, 'review');
-  const hasEnded = acceptedReports(award).some((one) => one.kind === 'final');
+  const endedOn = acceptedReports(award).findLast((one) => one.kind === 'final')?.review?.day;
+  // A guarantee may still be called, and what an amendment added since is still to be claimed.
+  const hasEnded =
+    endedOn !== undefined &&
+    award.instrument !== 'guarantee' &&
+    approvedAmendments(award).every((one) => one.decision.day < endedOn);
   return hasEnded && waitingReport(award) === null && isOpenTo(award, 'decommit');
 }
 

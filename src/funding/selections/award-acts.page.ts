@@ -84,7 +84,7 @@ export const reportAct: SelectionAct = {
         cents: outcome.toPay,
         effects: [effectWords.reportAccepted[lang], ...(needsAttention ? [] : results)],
         figures: outcome.isFinal || report.trancheId ? settlementFacts(outcome, lang) : [],
-        warnings: needsAttention ? results : [],
+        warnings: needsAttention ? [results.join(' ')] : [],
         said: report.said,
         pieces: accounts.piecesOf(award).filter((one) => one.slot === report.id),
         seen: { seen: report.id, shown: acceptance.shown },

@@ -46,8 +46,8 @@ export const pageWords = {
     en: (count: number) => `${counted(count, 'en', 'row')} to process`,
   },
   rowsNote: {
-    fr: 'Seules les lignes cochées sont enregistrées. Une ligne qui demande votre attention n’est pas cochée d’avance.',
-    en: 'Only ticked rows are saved. A row that needs your attention is not ticked in advance.',
+    fr: 'Seules les lignes cochées sont enregistrées. Celles qui demandent votre attention viennent en premier, non cochées.',
+    en: 'Only ticked rows are saved. Those that need your attention come first, unticked.',
   },
   documents: { fr: 'À lire', en: 'To read' },
   readReport: { fr: 'Texte du rapport', en: 'Text of the report' },

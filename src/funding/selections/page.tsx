@@ -1,4 +1,4 @@
-// /financements/selection?act=…: one step, for a selection of the list of awards or of payments.
+// /financements/paiements/selection?act=…: one step, for a selection of the list of awards or of payments.
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
@@ -135,7 +135,8 @@ function selectionPage(visit: Visit, selection: Selection): ActPage {
   const { questions = [], values } = acts[name].asks?.(visit) ?? {};
   const list = acts[name].list === 'awards' ? applicationWords.awards : paymentWords.payments;
   const nothing = (leftOut.length === 0 ? listWords.noneSelected : selectionWords.noneApplies)[lang];
-  const ticked = ready.filter((one) => !one.attestation && !one.warnings?.length);
+  const byAttention = Map.groupBy(ready, (one) => Boolean(one.attestation || one.warnings?.length));
+  const [marked = [], ticked = []] = [byAttention.get(true), byAttention.get(false)];
   const isPractice =
     ready.length > 0 && ready.every((one) => one.award.call.envelope.standing === 'rehearsal');
   return {
@@ -156,7 +157,7 @@ function selectionPage(visit: Visit, selection: Selection): ActPage {
     hidden: { act: name, lines: encodeLines(ready) },
     values: { ...values, ...Object.fromEntries(ticked.map((one) => [lineField('row', one), 'yes'])) },
     questions: [
-      rowsQuestion({ visit, rows: ready, accounts, amountHead: amountHeads[name][lang] }),
+      rowsQuestion({ visit, rows: [...marked, ...ticked], accounts, amountHead: amountHeads[name][lang] }),
       ...questions,
     ],
     button: { label: actTitles[name][lang], blocked: ready.length === 0 ? nothing : undefined },

@@ -1,23 +1,27 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { present } from '#kit/base/result.ts';
 import { payableLoans } from '../../../test/harness/bank-steps.ts';
 import { fictitiousIban } from '../../../test/harness/fictitious-numbers.ts';
-import { fileOf } from '../../../test/harness/funding-steps.ts';
+import { anotherFile, fileOf, fills } from '../../../test/harness/funding-steps.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { changeAccount } from '../awards/award.actions.ts';
 import { actsDone, actTitles, selectionWords } from '../core/messages.ts';
-import { paymentsPath } from '../model/paths.rules.ts';
+import { reverseEntry } from '../envelopes/entries.actions.ts';
+import { played, rehearseCalls, Stage } from '../example/example.ts';
+import { stateOf } from '../model/application-state.rules.ts';
+import { awardsPath, paymentsPath } from '../model/paths.rules.ts';
 import { type ActName, selectionPath } from '../model/selection.rules.ts';
 import { accountWords } from '../payments/account.messages.ts';
 import { paymentWords } from '../payments/messages.ts';
-import { pageWords, rowRefusals } from './messages.ts';
+import { effectWords, pageWords, rowRefusals } from './messages.ts';
 
-async function selectAll(who: Visitor, act: ActName): Promise<SeenPage> {
-  return who.send((await who.get(paymentsPath)).form(actTitles[act]), { selection: 'tout' });
+async function selectAll(who: Visitor, act: ActName, list = paymentsPath): Promise<SeenPage> {
+  return who.send((await who.get(list)).form(actTitles[act]), { selection: 'tout' });
 }
 
 onPeople('a selection is ordered, approved and paid row by row, never blindly', async (world) => {
@@ -73,4 +77,32 @@ onPeople('a selection is ordered, approved and paid row by row, never blindly', 
   assert.deepEqual(payments.map((one) => one['bank_reference']).sort(), ['REMISE-1', 'REMISE-1', 'VIR-1']);
   (await manager.get(fileOf('bank-4'))).shows(accountWords.toCheck);
   assert.ok((await manager.get(paymentsPath)).has('link', paymentWords.void));
+});
+
+onPeople('a selection accepts a final report, and releases what stays committed after one', async (world) => {
+  const stage = new Stage(world.ctx);
+  await rehearseCalls(stage);
+  const file = await anotherFile(world, { until: 'paid', days: -40 });
+  const read = () => stage.application(exampleId('application/another'));
+  const manager = await world.enter('mandate/fund-manager');
+  const report = { kind: 'final', said: 'Fait.', spent: '10 000' };
+  await fills(await world.enter('mandate/beneficiary-1'), `${file}/rapport`, report, 'factures.pdf');
+  const reports = await selectAll(manager, 'rapport', `${awardsPath}?etape=rapport`);
+  assert.equal((await manager.get(reports.link('factures.pdf'))).status, 200);
+  await manager.send(reports.form(actTitles.rapport), { reasons: 'Vu.' });
+  assert.equal(stateOf(await read()), 'closed');
+
+  const release = present((await read()).entries.at(-1), 'the balance was released');
+  played(
+    await reverseEntry(
+      await stage.hand('operator'),
+      release,
+      stage.sent({ day: stage.day(0), act: 'Erreur' }),
+    ),
+  );
+  assert.equal(stateOf(await read()), 'running');
+  const closing = await selectAll(manager, 'cloture', `${awardsPath}?etape=cloture`);
+  closing.shows(filled(effectWords.released, { amount: 600_000n }));
+  await manager.send(closing.form(actTitles.cloture), { grounds: 'Solde non utilisé' });
+  assert.equal(stateOf(await read()), 'closed');
 });

@@ -16,6 +16,8 @@ import { answerField, type Field, fieldsOf, passkeysPath, requestHashOf } from '
 export interface Protection {
   /** What the confirmation page says is being confirmed. */
   readonly action: keyof typeof protectedActions;
+  /** For a route with several forms: the name of this one, if it is not `action`. */
+  readonly actionOf?: (form: Form) => keyof typeof protectedActions | null;
   /** For a route that does several things: whether this form needs a passkey. */
   readonly when?: (form: Form) => boolean;
   /** Even where the instance requires none. */
@@ -29,7 +31,7 @@ const confirmed = new WeakSet<Request>();
  * The only place that enforces passkeys. The route's POST runs once an approved passkey of its sender has signed for this
  * address and these fields. Until then the answer is 428: a page that holds the fields and sends them again.
  */
-export function requirePasskey(route: Route, { action, when, always }: Protection): Route {
+export function requirePasskey(route: Route, { action, actionOf, when, always }: Protection): Route {
   if (route.method !== 'POST') return route;
   assert(!route.upload, 'a page cannot send files again');
   const screen: Screen = async (visit) => {
@@ -38,7 +40,12 @@ export function requirePasskey(route: Route, { action, when, always }: Protectio
     if (when && !when(form)) return route.screen(visit);
     const fields = fieldsOf(form);
     const address = visit.url.pathname + visit.url.search;
-    const request: Pending = { action, address, fields, hash: requestHashOf(address, fields) };
+    const request: Pending = {
+      action: actionOf?.(form) ?? action,
+      address,
+      fields,
+      hash: requestHashOf(address, fields),
+    };
     if (!confirmed.has(visit.request)) {
       if (form.all(answerField).length === 0) return confirmationPage(visit, request, []);
       const done = await confirmRequest(visit.ctx, visit.site, {

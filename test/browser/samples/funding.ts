@@ -30,7 +30,7 @@ export const fundingSamples: Readonly<Record<string, string | null>> = {
   '/financements/modeles/:id': null,
   '/financements/dossiers/selection/attribution':
     '/financements/dossiers/selection/attribution?selection=tout',
-  '/financements/selection': '/financements/selection?act=ordre&selection=tout',
+  '/financements/paiements/selection': '/financements/paiements/selection?act=ordre&selection=tout',
   '/financements/dossiers/selection/refus': '/financements/dossiers/selection/refus?selection=tout',
   '/financements/dossiers/selection/retrait-refus':
     '/financements/dossiers/selection/retrait-refus?selection=tout',
