@@ -18,9 +18,11 @@ onPeople('every protected route stops a person who has no passkey, in both langu
   ];
   for (const pattern of Object.keys(passkeyProtected))
     for (const prefix of ['', '/en']) {
-      const who = pattern.startsWith('/financements') ? manager : authority;
-      const path = prefix + pattern.replace(/:\w+/g, exampleId('none'));
-      assert.equal((await who.post(path, { act: 'hand-on', answer: 'approved' })).status, 428, path);
+      const who = /^\/(financements|jurys)/.test(pattern) ? manager : authority;
+      const named = pattern.replace(':kind', 'financements').replace(':step', 'signature');
+      const path = prefix + named.replace(/:\w+/g, exampleId('none'));
+      const fields = { act: 'hand-on', answer: 'approved', confirm: 'seen', lineConfirm: 'seen' };
+      assert.equal((await who.post(path, fields)).status, 428, path);
     }
   for (const [act, status] of Object.entries({ approbation: 428, cloture: 428, ordre: 422 }))
     assert.equal((await manager.post('/financements/paiements/selection', { act })).status, status, act);

@@ -19,7 +19,7 @@ export interface Protection {
   /** For a route with several forms: the name of this one, if it is not `action`. */
   readonly actionOf?: (form: Form) => keyof typeof protectedActions | null;
   /** For a route that does several things: whether this form needs a passkey. */
-  readonly when?: (form: Form) => boolean;
+  readonly when?: (form: Form, params: Visit['params']) => boolean;
   /** Even where the instance requires none. */
   readonly always?: boolean;
 }
@@ -37,7 +37,7 @@ export function requirePasskey(route: Route, { action, actionOf, when, always }:
   const screen: Screen = async (visit) => {
     if (!always && !(await isPasskeyRequired(visit.ctx))) return route.screen(visit);
     const form = await visit.form();
-    if (when && !when(form)) return route.screen(visit);
+    if (when && !when(form, visit.params)) return route.screen(visit);
     const fields = fieldsOf(form);
     const address = visit.url.pathname + visit.url.search;
     const request: Pending = {
