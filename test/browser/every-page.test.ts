@@ -71,7 +71,7 @@ for (const route of routes.filter((one) => one.method === 'GET')) {
         ? null
         : gate.kind === 'signed-in'
           ? signedInReader(sample)
-          : (roles.find((one) => gate.admits(actingAs(one))) ?? null);
+          : (usualRoles(route.path).find((one) => gate.admits(actingAs(one))) ?? null);
     for (const prefix of ['', '/en']) {
       if (prefix !== '' && !isRepeated(app.url + sample, 'English')) continue;
       const page = await windowOf(role);
@@ -91,6 +91,11 @@ for (const route of routes.filter((one) => one.method === 'GET')) {
       assert.ok(wide <= 0, `${path} scrolls sideways by ${wide} px at 320 px`);
     }
   });
+}
+
+/** A territory's team has the forms of a mission too, but the example's mission is the programme's. */
+function usualRoles(path: string): readonly (typeof roles)[number][] {
+  return path.startsWith('/international/') ? ['programme_office'] : roles;
 }
 
 /** A jury's pages check the right themselves, since it depends on the kind of call. */

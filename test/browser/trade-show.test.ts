@@ -67,8 +67,9 @@ async function isAccessible({ page }: Walker): Promise<void> {
   );
 }
 
-async function goTo(team: Walker, entry: Parameters<Walker['follows']>[0]): Promise<void> {
-  await team.follows(entry, team.page.locator('.shell-menu'));
+/** An entry's name is followed by how many things wait there. */
+async function goTo(team: Walker, entry: string): Promise<void> {
+  await team.follows(new RegExp(`^${entry}`), team.page.locator('.shell-menu'));
 }
 
 async function openCall(team: Walker): Promise<void> {
@@ -78,13 +79,13 @@ async function openCall(team: Walker): Promise<void> {
   await team.writes(settingsWords.name, 'Armor');
   await team.fills({ territory: true });
   await team.sends(settingsWords.create);
-  await goTo(team, callWords.calls);
+  await goTo(team, callWords.calls.fr);
   await team.follows(words.ownMissions);
   await team.follows(missionWords.create);
   await team.fills(missionPlan);
   await team.sends(missionWords.create);
   await team.heading(missionPlan.nameFr);
-  await goTo(team, callWords.calls);
+  await goTo(team, callWords.calls.fr);
   await team.follows(callWords.create);
   await team.fills({ ...callDetails, prize: 'mission:salon-de-lisbonne', places: '15' });
   await team.sends(callWords.saveDraft);
@@ -217,7 +218,7 @@ test('a territory picks 15 of 40 companies, and they appear in its mission and p
   await company.unfolds(applicationWords.renounce);
   await company.sends(applicationWords.renounce);
   await goTo(team, 'Accueil');
-  await team.follows(new RegExp(taskWords.takeNext.fr));
+  await team.find('link', new RegExp(taskWords.takeNext.fr)).first().click();
   await confirmDecisions(team);
   await assertDelegation(citizen, call, range(2, 16));
   await team.follows(new RegExp(`${winnerWords.correct.fr}.*Société 16`));

@@ -14,7 +14,9 @@ export function readersOf({ path, gate }: Route): Role[] {
     ? ['operator', 'fund_manager']
     : path.startsWith('/conseil')
       ? ['council_secretariat']
-      : ['territory_lead', 'programme_office'];
+      : path.startsWith('/international')
+        ? ['programme_office']
+        : ['territory_lead', 'programme_office'];
   return [...new Set([...first, ...roles])].filter((role) => {
     const acting = { id: 'm', role, organisationId: 'o', organisationSlug: 'o', organisationName: 'O' };
     return (

@@ -172,7 +172,7 @@ function pageOf(visit: Visit, applying: Applying): ActPage {
       ...(application ? { dossier: application.id } : { pour: organisationId ?? call.owner.id }),
     },
     values: filling.values,
-    saved: application ? filling.saved : undefined,
+    saved: filling.saved,
     questions: [...identityQuestions(visit, applying), fillingQuestion(filling)],
     button: [
       { label: isCorrection ? w.saveCorrection : w.submit },

@@ -152,7 +152,7 @@ export function linkForm(addActor: AddActor): DeclaredForm<Linking> {
         path: pathOf(linking),
         hidden: { act: 'link' },
         folded: isInDoubt ? undefined : application.actor ? w.changeLink : w.link,
-        values: { link: application.actor?.id ?? (isInDoubt ? null : 'none') },
+        saved: { link: application.actor?.id ?? (isInDoubt ? null : 'none') },
         questions: [
           { kind: 'radio', name: 'link', label: w.whichOne, choices },
           {

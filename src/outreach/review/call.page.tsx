@@ -5,7 +5,7 @@ import { decisionPath, juryPath } from '#jury/public.ts';
 import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { isOffered } from '#kit/context/areas.ts';
-import { mayWithAny } from '#kit/context/viewer.ts';
+import { eachMandate, may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { firstParagraph, markdownHtml } from '#kit/formats/markdown.ts';
@@ -79,7 +79,9 @@ async function applicantLinks(visit: Visit, call: PlaceCall): Promise<PageAction
       };
     });
   if (phaseOf(call, actionContextOf(visit).today) !== 'open') return [];
-  const hasAccount = mayWithAny(visit.viewer, outreachPermissions, 'call.apply');
+  const hasAccount = eachMandate(visit.viewer).some(
+    (one) => may(one, outreachPermissions, 'call.apply') && one.acting?.organisationId !== call.owner.id,
+  );
   return [
     { path: hasAccount ? applyPath(call) : `${callPath(call)}/inscription`, label: w.signUp, main: true },
   ];

@@ -270,7 +270,7 @@ onPeople(
 
     await team.post(`${own}/notes`, { note: 'Note interne', once: 'note' });
     const note = String((await storedRow(world, 'intake.note', { said: 'Note interne' }))['id']);
-    await fills(team, `${own}/notes/${note}`, { note: 'Note interne relue', reason: 'Relecture' });
+    await fills(team, `${own}/notes/${note}`, { said: 'Note interne relue', reason: 'Relecture' });
     (await team.get(`${call}/dossiers?fiche=${id}`)).shows('Note interne relue', 'Portugal');
     (await company.get(own)).lacks('Note interne');
     await sendMail(team, await team.get(`${call}/dossiers/selection/courriel?selection=tout`));

@@ -2,7 +2,7 @@ import { pendingSignUps } from '#intake/public.ts';
 import { decisionPath, hasFreedRoom, waitingLists } from '#jury/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import { may, mayWithAny, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { juryCallOf, openRequests } from '../applications/queries.ts';
@@ -38,7 +38,11 @@ function ownApplications(ctx: Ctx, viewer: Viewer): Promise<Application[]> | App
 export const placesWorkspace: WorkspaceSource = {
   dependsOn: ['outreach'],
   tools: async (viewer, ctx) => {
-    if (may(viewer, outreachPermissions, 'outreach.steer'))
+    // The office's menu is full, so its tab goes under an entry that it has already.
+    if (
+      may(viewer, outreachPermissions, 'outreach.steer') &&
+      !mayWithAny(viewer, outreachPermissions, 'mission.own')
+    )
       return [tab('calls', callsPath, reviewWords.officeTab, [callsPath, '/jurys/places'])];
     if (may(viewer, outreachPermissions, 'call.manage'))
       return [tab('places', callsPath, callWords.calls, [callsPath, '/jurys/places'])];
