@@ -7,8 +7,7 @@ import { emptyQuestionnaire, type Questionnaire } from '#kit/questionnaire/defin
 import { outreachPermissions } from '../core/access.rules.ts';
 
 /** What those chosen get: a seat in a mission, a place in a cohort, or only their name on the list. */
-export const prizes = ['mission', 'cohort', 'list'] as const;
-export type Prize = (typeof prizes)[number];
+type Prize = 'mission' | 'cohort' | 'list';
 
 export const placesMax = 1000;
 

@@ -86,7 +86,7 @@ export const newCallForm: ActScreens = actScreens<Offering & Pick<PlaceCall, 'ow
     lead: callWords.createLead[visit.lang],
     crumbs: [callsCrumb(visit.lang, { owner })],
     hidden: { act: 'create', owner: owner.id },
-    values: { opensOn: actionContextOf(visit).today, prize: visit.url.searchParams.get('resultat') },
+    values: { opensOn: actionContextOf(visit).today },
     questions: callQuestions(visit.lang, choices),
     button: callWords.saveDraft[visit.lang],
   }),

@@ -19,6 +19,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type Link, setting, type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { listCalls } from '../calls/queries.ts';
 import { competitionWords } from '../competitions/messages.ts';
 import { competitionTies, listCompetitions } from '../competitions/queries.ts';
 import {
@@ -163,24 +164,28 @@ export const workspace: WorkspaceSource = {
     if (!may(viewer, outreachPermissions, 'mission.write')) return [];
     const hand: ActionContext = { ctx, viewer, today: civilDay(ctx.now()), publicUrl: null };
     const measured = await measuredMissions(ctx);
+    const called = new Set((await listCalls(ctx)).map((one) => one.state !== 'cancelled' && one.mission));
     const tasks: Task[] = [];
     const isTeam = may(viewer, outreachPermissions, 'mission.own');
     for (const { slug, owner } of await listMissions(ctx)) {
       const isOther = isTeam ? owner?.id !== viewer.acting?.organisationId : owner !== null;
       const mission = isOther || measured.has(slug) ? null : await findMission(ctx, slug);
-      if (mission && runsMission(hand, mission)) tasks.push(...missionTasks(mission, hand.today));
+      if (mission && runsMission(hand, mission))
+        tasks.push(...missionTasks(mission, called.has(slug), hand.today));
     }
     return tasks;
   },
 };
 
-/** For a mission without results: a delegation before it leaves, results once it is back. */
-function missionTasks(mission: Mission, today: string): Task[] {
+/** For a mission without results: a delegation before it leaves, unless a call chooses it, and results once it is back. */
+function missionTasks(mission: Mission, hasCall: boolean, today: string): Task[] {
   const task = (noun: string, what: Said, due: string | null): Task => ({
     path: `${missionPath(mission)}/${noun}`,
     label: { fr: `${what.fr} : ${mission.name.fr}`, en: `${what.en}: ${mission.name.en}` },
     due,
   });
   if (mission.endsOn < today) return [task('resultats', missionWords.record, null)];
-  return delegatesOf(mission).length === 0 ? [task('ajout', missionWords.join, mission.startsOn)] : [];
+  return !hasCall && delegatesOf(mission).length === 0
+    ? [task('ajout', missionWords.join, mission.startsOn)]
+    : [];
 }

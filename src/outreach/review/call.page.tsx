@@ -50,19 +50,22 @@ export const approval: ReturnType<typeof signUpApproval> = signUpApproval({
   back: (call) => call.path,
 });
 
-/** The manager's pages of a call. */
-export function callTabs({ lang, path }: Visit, call: PlaceCall): Tab[] {
+/** The pages on which the manager of a published call goes from its applications to its winners. */
+export function examinationTabs({ lang, path }: Visit, call: PlaceCall): Tab[] {
   const w = inLang(all, lang);
-  const isList = path.includes(`/${call.slug}/dossiers`);
-  const later = [
-    { path: applicationsPath(call), label: w.applications, current: isList },
+  return [
+    { path: applicationsPath(call), label: w.applications, current: path.endsWith(`/${call.slug}/dossiers`) },
     { path: juryPath(juryCallOf(call)), label: w.jury },
     { path: decisionPath(juryCallOf(call)), label: w.decisions },
   ];
+}
+
+function callTabs(visit: Visit, call: PlaceCall): Tab[] {
+  const w = inLang(all, visit.lang);
   return [
-    { path: callPath(call), label: w.overview, current: !isList },
+    { path: callPath(call), label: w.overview, current: true },
     { path: `${callPath(call)}/questionnaire`, label: w.questionnaire },
-    ...(call.state === 'draft' ? [] : later),
+    ...(call.state === 'draft' ? [] : examinationTabs(visit, call)),
   ];
 }
 

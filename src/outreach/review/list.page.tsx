@@ -1,7 +1,7 @@
 // The team's working list of a call's applications, on the shared desk.
 import { deskList, deskPanel, reasonNames } from '#intake/parts.tsx';
 import { type DeskKind, type DeskList, type JuryResult, storedCompleteness } from '#intake/public.ts';
-import { decisionPath, ownApplicant, rankingOf } from '#jury/public.ts';
+import { ownApplicant, rankingOf } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -20,7 +20,7 @@ import { filedAnswers, notedOf } from '../applications/answers.component.tsx';
 import { applicationRefusals, applicationWords } from '../applications/messages.ts';
 import { attachedFiles, juryCallOf, openRequests } from '../applications/queries.ts';
 import { examines, requestReasons, takesRequests, whyNotFiled } from '../applications/rules.ts';
-import { callsCrumb, managedCall } from '../calls/access.page.ts';
+import { callCrumbs, managedCall } from '../calls/access.page.ts';
 import { addressesOfApplicants } from '../calls/addresses.queries.ts';
 import { type Application, filedStates, isInPlay, sirenOf } from '../calls/application.rules.ts';
 import {
@@ -37,7 +37,7 @@ import { filedApplications, listCalls } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { doubtsAbout, type Matcher } from '../winners/links.rules.ts';
 import { readMatcher } from '../winners/queries.ts';
-import { callTabs } from './call.page.tsx';
+import { examinationTabs } from './call.page.tsx';
 import { reviewWords } from './messages.ts';
 
 const all = { ...callWords, ...applicationWords, ...reviewWords };
@@ -162,13 +162,10 @@ export const showApplications: Screen = async (visit) => {
   const { call } = list;
   const mayFile = !whyNotFiled(call, { state: 'draft', isByTeam: true }, [], actionContextOf(visit).today);
   return page(visit, {
-    title: list.title,
-    crumbs: [callsCrumb(visit.lang, call)],
-    tabs: callTabs(visit, call),
-    actions: [
-      mayFile && { path: `${applyPath(call)}?pour=${call.owner.id}`, label: w.fileFor, main: true },
-      { path: decisionPath(juryCallOf(call)), label: w.decisions },
-    ],
+    title: w.applications,
+    crumbs: callCrumbs(visit.lang, call),
+    tabs: examinationTabs(visit, call),
+    actions: [mayFile && { path: `${applyPath(call)}?pour=${call.owner.id}`, label: w.fileFor, main: true }],
     body: await listView(visit, list),
   });
 };

@@ -22,7 +22,6 @@ export const reviewWords = {
   overview: { fr: 'Présentation', en: 'Overview' },
   jury: { fr: 'Jury', en: 'Jury' },
   decisions: { fr: 'Décider', en: 'Decide' },
-  management: { fr: 'Gestion de l’appel', en: 'Managing the call' },
   count: {
     fr: (count: number) => counted(count, 'fr', 'candidature'),
     en: (count: number) => counted(count, 'en', 'application'),
