@@ -26,16 +26,18 @@ import { callCitation } from '../model/call.rules.ts';
 import { isForRegister, suppliedAidNumber } from '../model/de-minimis.rules.ts';
 import type { DocumentContent } from '../model/document.rules.ts';
 import {
+  type LetterParties,
   type Parties,
   representedBy,
   type Side,
+  sides,
   type TypedParties,
   unknownParties,
 } from '../model/parties.rules.ts';
 import { measures, measuresChosen } from '../model/results.rules.ts';
 import { quotedAnswer } from './answer-fields.rules.ts';
 import { clauses, deMinimisRegulations, documentNames, documentWords } from './documents.messages.ts';
-import { missingWords, toComplete } from './parties.messages.ts';
+import { addressLabels, missingWords, toComplete } from './parties.messages.ts';
 import { incompleteSides, partiesWith } from './parties.rules.ts';
 import { type LetterTemplate, mergedLetter, usesField } from './template.rules.ts';
 
@@ -105,6 +107,14 @@ export function identities(application: Application, lang: Lang, addressee: stri
   };
 }
 
+/** Each party with its postal address, where that is known. */
+export function withAddresses(facts: Record<Side, PdfFact>, parties: Parties | null, lang: Lang): PdfFact[] {
+  return sides.flatMap((side) => {
+    const address = parties?.[side].address;
+    return address ? [facts[side], { label: addressLabels[side][lang], value: address }] : [facts[side]];
+  });
+}
+
 export function references(application: Decided, lang: Lang): PdfFact[] {
   const w = inLang(documentWords, lang);
   const { call, decision } = application;
@@ -143,10 +153,8 @@ export function frame(
   return { standard: 'a-2a', lang, title, subtitle: application.title, footer };
 }
 
-type Signing = Parties & { readonly signatory: string | null };
-
 /** A detail that nobody gave has no line. */
-function partyFacts(award: Award, side: Side, parties: Signing, lang: Lang): PdfBlock {
+function partyFacts(award: Award, side: Side, parties: LetterParties, lang: Lang): PdfBlock {
   const w = inLang(documentWords, lang);
   const { address } = parties[side];
   const person = representedBy(parties[side], side === 'funder' ? parties.signatory : null);
@@ -162,7 +170,7 @@ function partyFacts(award: Award, side: Side, parties: Signing, lang: Lang): Pdf
 function betweenParties(
   body: DocumentContent,
   award: Award,
-  parties: Signing,
+  parties: LetterParties,
   kind: keyof typeof toComplete,
 ): DocumentContent {
   const { lang } = body;

@@ -91,6 +91,6 @@ export const reissueDocuments = stepAction('reissue', async (scene) => {
     // The journal is public, and does not tell a refusal from a proposal.
     event: isAward(application) ? 'documents.issued' : 'application.examined',
     documents: () => decisionDocuments(row, decided, options.value),
-    news: { to: ['applicant'], says: mailWords.reissued },
+    news: { to: ['applicant'], subject: 'reissued', says: mailWords.reissued },
   });
 });

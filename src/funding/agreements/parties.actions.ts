@@ -49,7 +49,7 @@ export function completeParties(
       outcomeOf(hand, seen, sent, {
         event: 'documents.issued',
         documents: () => [documentRow(row, award, 'agreement', completed)],
-        news: { to: ['applicant'], says: partyWords.mail },
+        news: { to: ['applicant'], subject: 'agreementUpdated', says: partyWords.mail },
       }),
     );
   });

@@ -10,7 +10,7 @@ import { isComplete, partyFields, representedBy, type Side, unknownParty } from 
 import { applicationPath } from '../model/paths.rules.ts';
 import { isApplicant, mayQuestion, withAnyMandate } from '../model/rights.rules.ts';
 import { missingWords, partyHints, partyWords } from './parties.messages.ts';
-import { lastAgreement } from './parties.queries.ts';
+import { lastAgreement, missingSides } from './parties.queries.ts';
 import { incompleteSides, isUnsigned, partyKey, takesParties } from './parties.rules.ts';
 
 /** The fields that `readParties` reads for one party. */
@@ -74,4 +74,13 @@ export async function partiesParts({
       </Notice>
     ),
   };
+}
+
+/** For the manager who checks a signed copy: what the agreement that was signed lacks. */
+export async function incompleteAgreementNotice({ visit, application }: Reading): Promise<VNode | null> {
+  const missing = (await missingSides(visit.ctx, application.id)).map(
+    (side) => missingWords[side][visit.lang],
+  );
+  if (missing.length === 0) return null;
+  return <Notice kind="warning" text={[...missing, partyWords.rejectToComplete[visit.lang]].join(' ')} />;
 }

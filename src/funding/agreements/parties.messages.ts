@@ -29,6 +29,10 @@ export const partyWords = {
     fr: 'Compléter aussi les autres conventions non signées de ce financeur ({text})',
     en: 'Also complete this funder’s other unsigned agreements ({text})',
   },
+  rejectToComplete: {
+    fr: 'Pour la compléter, refusez cet exemplaire : la nouvelle version sera à signer.',
+    en: 'To complete it, reject this copy. The new version will have to be signed.',
+  },
   mail: {
     fr: 'Voici la convention, avec les adresses et les représentants à jour. Elle remplace la version précédente.',
     en: 'Here is the agreement with the updated addresses and representatives. It replaces the previous version.',
@@ -68,4 +72,9 @@ export const missingWords = {
     fr: 'Il manque l’adresse ou le représentant du bénéficiaire dans la convention.',
     en: 'The beneficiary’s address or representative is missing from the agreement.',
   },
+} as const;
+
+export const addressLabels = {
+  funder: { fr: 'Adresse du financeur', en: 'Funder’s address' },
+  beneficiary: { fr: 'Adresse du bénéficiaire', en: 'Beneficiary’s address' },
 } as const;

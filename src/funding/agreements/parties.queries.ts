@@ -3,8 +3,14 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import { pendingAmendment } from '../model/amendment.rules.ts';
 import type { Application } from '../model/application.rules.ts';
-import { type Party, type Side, unknownParty } from '../model/parties.rules.ts';
-import { type Agreement, partyKey } from './parties.rules.ts';
+import {
+  type LetterParties,
+  type Party,
+  type Side,
+  unknownParties,
+  unknownParty,
+} from '../model/parties.rules.ts';
+import { type Agreement, incompleteSides, partyKey } from './parties.rules.ts';
 
 type Db = Pick<Ctx, 'db'>;
 
@@ -58,6 +64,20 @@ export async function lastAgreement({ db }: Db, applicationId: string): Promise<
     db,
   );
   return rows[0] ?? null;
+}
+
+/** The parties whose address or representative the agreement lacks. None if it was amended, or is older than those details. */
+export async function missingSides(ctx: Db, applicationId: string): Promise<Side[]> {
+  const agreement = await lastAgreement(ctx, applicationId);
+  return agreement?.content.parties && !agreement.isAmended ? incompleteSides(agreement.content) : [];
+}
+
+/** For a letter that follows the agreement: the latest details of each party, and the agreement's signatory. */
+export async function letterParties(ctx: Db, application: Application): Promise<LetterParties> {
+  const { known } = await withOwnDetails(ctx, application);
+  const agreement = await lastAgreement(ctx, application.id);
+  const signatory = agreement?.isAmended ? null : (agreement?.content.parties?.signatory ?? null);
+  return { ...(known?.parties ?? unknownParties), signatory };
 }
 
 /** Of these awards, those whose last agreement lacks the funder's address or representative and was not amended. */

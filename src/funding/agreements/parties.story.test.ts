@@ -66,6 +66,10 @@ onPeople(
     assert.deepEqual((await holder.post(`${first}/parties`, beneficiary)).refusals(fundingRefusals), {
       _form: 'NOT_NOW',
     });
+    (await manager.get(`${first}/controle`)).lacks(missingWords.beneficiary);
+    const neighbour = await world.enter('mandate/beneficiary-2');
+    await fills(neighbour, `${other}/convention`, { iban: rehearsalIbans[2], attests: 'yes' }, 'signee.pdf');
+    (await manager.get(`${other}/controle`)).shows(missingWords.beneficiary);
     await amends(manager, first, { beneficiaryAddress: '2 rue Basse, bâtiment B, Brest' });
     assert.match(await last(first, 'amendment'), bothParties);
 

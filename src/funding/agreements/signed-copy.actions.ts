@@ -45,6 +45,11 @@ async function copyFault(
   return null;
 }
 
+/** Every PDF has objects, and ends by saying where their table is (ISO 32000-1, 7.5.5). */
+export function isDamagedPdf(bytes: Buffer): boolean {
+  return !['endobj', 'startxref', '%%EOF'].every((mark) => bytes.includes(mark));
+}
+
 async function fileFault(
   file: IncomingFile,
   unsigned: () => AsyncIterable<Uint8Array>,
@@ -53,8 +58,7 @@ async function fileFault(
     return file.size < pictureBytesMin ? 'COPY_TOO_SMALL' : null;
   if (file.type !== 'pdf') return 'COPY_WRONG_TYPE';
   const bytes = await buffer(await file.open());
-  // Every PDF has objects, and ends by saying where their table is (ISO 32000-1, 7.5.5).
-  if (!['endobj', 'startxref', '%%EOF'].every((mark) => bytes.includes(mark))) return 'COPY_DAMAGED';
+  if (isDamagedPdf(bytes)) return 'COPY_DAMAGED';
   // Only a file from Totem's own PDF compiler can be a document as it was downloaded, so others need no drawing.
   if (!bytes.includes('Typst')) return null;
   for await (const pdf of unsigned()) if (sha256(pdf) === file.sha256) return 'COPY_UNSIGNED';
@@ -82,7 +86,7 @@ export const sendCopy = stepWithCopy('sendCopy', async ({ application, files, ro
     event: 'signed_copy.sent',
     rows: { signed_copy: [{ ...row, number }] },
     slot: copySlot(number),
-    news: { to: ['manager'], says: mailWords.copySent },
+    news: { to: ['manager'], subject: 'copySent', says: mailWords.copySent },
   });
 });
 
@@ -95,16 +99,14 @@ function review(
   if (form.text('seen') !== copyVersion(signedCopies)) read.object(null, 'CHANGED_MEANWHILE');
   const reasons = outcome === 'accepted' ? null : read.text('reasons', 2000);
   const rank = (signedCopies.at(-1)?.reviews.length ?? 0) + 1;
-  const says = {
-    accepted: mailWords.copyAccepted,
-    rejected: mailWords.copyRejected,
-    reopened: mailWords.copyReopened,
-  }[outcome];
+  const subject = ({ accepted: 'copyAccepted', rejected: 'copyRejected', reopened: 'copyReopened' } as const)[
+    outcome
+  ];
   return read.result({
     event: outcome === 'reopened' ? 'signed_copy.reopened' : 'signed_copy.reviewed',
     rows: { signed_copy_review: [{ ...row, number: signedCopies.length, rank, outcome, reasons }] },
     postings: outcome === 'accepted' ? advancePostings(application) : [],
-    news: { to: ['applicant'], says, text: reasons ?? '' },
+    news: { to: ['applicant'], subject, says: mailWords[subject], text: reasons ?? '' },
   });
 }
 

@@ -128,7 +128,12 @@ async function approve(scene: StepScene, fault: Objection<FundingRefusal> | null
     lang,
   );
   const document = amendmentDocument(row, ...parts, lang);
-  const news = { to: ['applicant'], amount: draft.terms.cents, text: `${typed.value.number}` } as const;
+  const news = {
+    to: ['applicant'],
+    subject: 'amended',
+    amount: draft.terms.cents,
+    text: `${typed.value.number}`,
+  } as const;
   const { organisationId } = draft.holder;
   const says = closedAccount ? amendmentMails.received : amendmentMails.amended;
   const letters = [

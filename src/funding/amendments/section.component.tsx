@@ -10,6 +10,7 @@ import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { applicationWords } from '../applications/messages.ts';
 import { DocumentLinks, openSteps, StepLinks } from '../applications/section.component.tsx';
 import { fundingWords } from '../core/messages.ts';
+import { actSaid } from '../ledger/acts.messages.ts';
 import { approvedAmendments, pendingAmendment } from '../model/amendment.rules.ts';
 import { type Amendment, isImported } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
@@ -60,7 +61,7 @@ export function AmendmentCard({ amendment, heading: Heading, ...reading }: CardP
         <Notice kind="warning" text={worded(amendmentWords.aboveRequest, { amount, limit }, lang)} />
       )}
       <dl class="facts">
-        {decision && <Fact term={said.act}>{decision.act}</Fact>}
+        {decision && <Fact term={said.act}>{decision.act && actSaid(decision.act, lang)}</Fact>}
         <Fact term={fundingWords.day[lang]}>{formatPartialDate((decision ?? amendment).day, lang)}</Fact>
         <Fact term={said.reasons}>
           <TypedText text={amendment.reasons} />

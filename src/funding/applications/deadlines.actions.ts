@@ -59,6 +59,7 @@ async function settle(
       hand,
       application: award,
       to: stage === 'late' ? ['applicant', 'manager'] : ['applicant'],
+      subject: stage === 'late' ? 'late' : 'dueSoon',
       says: reminderWords[what][stage],
       day,
       text: String(rank),

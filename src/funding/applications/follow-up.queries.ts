@@ -27,9 +27,9 @@ export const followUpColumns = `
         from funding.amendment_decision where proposal_id = amendment.proposal_id`)} as decision,
       ${one(`select ${holderColumns} from ${correctedApplicant}`)} as applicant
     from funding.amendment where application_id = asked`)} as amendments,
-  ${all(`select id, number, cents, grounds, calculation, overpaid_cents as "overpaidCents", reply_until as "replyUntil", on_day as day, at,
+  ${all(`select id, number, cents, grounds, calculation, parties, overpaid_cents as "overpaidCents", reply_until as "replyUntil", on_day as day, at,
       ${all(`select id, said, is_copied as "isCopied", on_day as day from funding.recovery_reply ${ofRecovery} order by seq`)} as replies,
-      ${all(`select version, cents, reference, grounds, calculation, appeal, capacity, due_on as "dueOn", on_day as day, at
+      ${all(`select version, cents, reference, grounds, calculation, appeal, parties, signatory, capacity, due_on as "dueOn", on_day as day, at
         from funding.recovery_claim ${ofRecovery} order by version`)} as claims,
       ${one(`select reasons, on_day as day from funding.recovery_abandonment ${ofRecovery}`)} as abandonment,
       array(select entry_id from funding.recovery_entry ${ofRecovery}) as "entryIds"

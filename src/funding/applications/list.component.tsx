@@ -6,6 +6,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import type { Column } from '#kit/ui/data-table.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { callWords } from '../calls/messages.ts';
 import { reminderWords } from '../core/mail.messages.ts';
@@ -14,6 +15,7 @@ import type { Application } from '../model/application.rules.ts';
 import { isImported } from '../model/application.rules.ts';
 import { awardTotals, isOpenTo, stateOf, waitingReport } from '../model/application-state.rules.ts';
 import { type DebtStage, debtOf, publicDebt } from '../model/debt.rules.ts';
+import { finalAidOf, repaidOf } from '../model/final-aid.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { copyState } from '../model/signed-copy.rules.ts';
 import { duesOf } from './deadlines.rules.ts';
@@ -172,6 +174,14 @@ export function ApplicationTable({ visit, id, caption, applications }: Props) {
   const { lang } = visit;
   const w = inLang(fundingWords, lang);
   const { today } = actionContextOf(visit);
+  const afterRepayment: Column<Application>[] = [
+    { head: totalNames.repaid[lang], num: true, cell: (one) => formatAmount(repaidOf(one), lang) },
+    {
+      head: totalNames.finalAid[lang],
+      num: true,
+      cell: (one) => (finalAidOf(one) === null ? '–' : formatAmount(finalAidOf(one), lang)),
+    },
+  ];
   return (
     <PagedTable
       visit={visit}
@@ -201,6 +211,7 @@ export function ApplicationTable({ visit, id, caption, applications }: Props) {
           cell: (one) => formatAmount(awardTotals(one).committed, lang),
         },
         { head: totalNames.paid[lang], num: true, cell: (one) => formatAmount(awardTotals(one).paid, lang) },
+        ...(applications.some((one) => repaidOf(one) > 0n) ? afterRepayment : []),
       ]}
     />
   );

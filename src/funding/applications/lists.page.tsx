@@ -16,6 +16,7 @@ import { type Application, isAward, isImported } from '../model/application.rule
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
 import { isKnownByName } from '../model/beneficiary.rules.ts';
 import { awardCosts } from '../model/costs.rules.ts';
+import { finalAidOf, repaidOf } from '../model/final-aid.rules.ts';
 import { applicationPath, applicationsPath, awardsPath, bulkPaths, callsPath } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { awaitedColumn, awardActions } from './award-steps.component.ts';
@@ -73,7 +74,7 @@ export async function awardsList(visit: Visit): Promise<List<Application>> {
     rows,
     key: (one) => one.id,
     name: (one) => one.title,
-    columns: [...columnsOf(visit, rows, 'awards'), awaitedColumn(visit)],
+    columns: [...columnsOf(visit, rows, 'awards'), awaitedColumn(visit), ...repaymentColumns(visit.lang)],
     actions: awardActions(visit, rows),
     empty: {
       title: w.noAward,
@@ -176,6 +177,13 @@ function columnsOf(
     },
     ...abroadColumns(lang),
     ...(isAwards ? costColumns(lang) : []),
+  ];
+}
+
+function repaymentColumns(lang: Lang): ListColumn<Application>[] {
+  return [
+    { type: 'money', id: 'rembourse', head: totalNames.repaid[lang], value: repaidOf },
+    { type: 'money', id: 'definitive', head: totalNames.finalAid[lang], value: finalAidOf },
   ];
 }
 

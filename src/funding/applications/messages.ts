@@ -56,6 +56,7 @@ export const applicationWords = {
   condition: { fr: 'Condition', en: 'Condition' },
   dueOn: { fr: 'Prévue le', en: 'Planned for' },
   paidOn: { fr: '{amount}, le {day}', en: '{amount}, on {day}' },
+  paidBefore: { fr: 'Montant versé : {amount}, le {day}', en: 'Amount paid: {amount}, on {day}' },
   repaid: { fr: 'Montant remboursé : {amount}', en: 'Amount repaid: {amount}' },
   finalReportOn: { fr: 'Rapport final attendu le', en: 'Final report due on' },
   stake: { fr: 'Part du capital', en: 'Stake' },
@@ -414,6 +415,11 @@ export const stepWords = {
   outcome: { fr: 'Décision sur le rapport', en: 'Decision on the report' },
   conclude: { fr: 'Enregistrer la décision', en: 'Save the decision' },
   sale: { fr: 'Cession', en: 'Sale' },
+  leftToRecover: { fr: 'Reste à recouvrer : {amount}.', en: 'Left to recover: {amount}.' },
+  reportAfterClosing: {
+    fr: 'L’aide est entièrement versée. Les chiffres du rapport seront publiés, mais pas son texte ni ses justificatifs.',
+    en: 'The award has been paid in full. The report’s figures will be published, but not its text or receipts.',
+  },
   outstanding: { fr: 'Encours : {amount}.', en: 'Outstanding: {amount}.' },
   cost: {
     fr: 'Pour une cession, coût d’origine des titres cédés',

@@ -6,6 +6,7 @@ import { readOnly, sendAhead, type Tx } from '#kit/db/database.ts';
 import { type Particulars, worded } from '#kit/http/objection.ts';
 import { addressesOfHolders } from '#people/public.ts';
 import { addMessages, type MailAttachment } from '#people/writes.ts';
+import { mailSubjects } from '../core/mail.messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import type { Application } from '../model/application.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
@@ -16,7 +17,10 @@ type Side = 'applicant' | 'manager';
 
 export interface News extends Particulars {
   readonly to: readonly Side[];
+  readonly subject: keyof typeof mailSubjects;
   readonly says: Said;
+  /** Sent right after this one, to the same sides. */
+  readonly next?: Omit<News, 'to'> | undefined;
   readonly attachment?: MailAttachment | undefined;
 }
 
@@ -50,8 +54,8 @@ export async function readRecipients(
   const envelopes = leaving.some((one) => one.to.includes('manager')) ? await readEnvelopes({ db }) : [];
   const organisationOf = ({ hand, application }: Letter, side: Side) => {
     if (side === 'applicant') return application.organisationId;
-    const envelope = envelopes.find((one) => one.id === application.call.envelope.id);
-    return envelope && managerOn(envelope, hand.today)?.organisationId;
+    const { envelope } = application.call;
+    return managerOn(envelopes.find((one) => one.id === envelope.id) ?? envelope, hand.today)?.organisationId;
   };
   const addresses = await sendAhead(tx, (ahead) =>
     addressesOfHolders(
@@ -70,25 +74,39 @@ export async function readRecipients(
             (side) => rolesOf[side].includes(role) && organisationId === organisationOf(letter, side),
           ),
         );
-        const message = messageOf(letter);
         // Several authors share this transaction, so each message names its own.
         const { mandateId } = letter.hand.ctx.author;
         const office = { role: 'fund_manager', organisationId: organisationOf(letter, 'manager') } as const;
-        return [...new Set(concerned.map((one) => one.email))].map((recipient) => ({
-          ...message,
-          from: mandateId ? { mandateId } : office,
-          recipient,
-        }));
+        // When the applicant's own action writes to its team, replies go to the manager.
+        const applicantId = letter.application.organisationId;
+        const isByApplicant = letter.hand.viewer.acting?.organisationId === applicantId;
+        const team = concerned.filter((one) => one.organisationId === applicantId).map((one) => one.email);
+        const recipients = [...new Set(concerned.map((one) => one.email))];
+        return messagesOf(letter).flatMap((message) =>
+          recipients.map((recipient) => ({
+            ...message,
+            from: mandateId && !(isByApplicant && team.includes(recipient)) ? { mandateId } : office,
+            recipient,
+          })),
+        );
       });
     await sendAhead(tx, (ahead) => addMessages(ahead, messages));
   };
 }
 
-function messageOf({ hand, application, ...news }: Letter) {
+/** The outbox sends the oldest message first, so the first of two is dated a millisecond earlier. */
+function messagesOf(letter: Letter): ReturnType<typeof messageOf>[] {
+  const { hand, application, to, next } = letter;
+  const at = hand.ctx.now();
+  if (!next) return [messageOf(letter, at)];
+  return [messageOf(letter, new Date(at.getTime() - 1)), messageOf({ ...next, hand, application, to }, at)];
+}
+
+function messageOf({ hand, application, ...news }: Letter, at: Date) {
   const path = applicationPath(application.id);
   const mail = translatedMail((lang) => ({
-    subject: `${application.call.title[lang]}${lang === 'fr' ? ' : ' : ': '}${application.title}`,
+    subject: `${mailSubjects[news.subject][lang]} – ${application.call.title[lang]}${lang === 'fr' ? ' : ' : ': '}${application.title}`,
     body: `${worded(news.says, news, lang)}\n${hand.publicUrl}${addressIn(lang, path)}`,
   }));
-  return { ...mail, attachment: news.attachment, at: hand.ctx.now() };
+  return { ...mail, attachment: news.attachment, at };
 }

@@ -80,8 +80,8 @@ export async function fileApplication(
     const application = { id, call, organisationId, title: said.title };
     const news = { hand, application, amount: askedCents, day: hand.today };
     await tell(tx, [
-      { ...news, to: ['applicant'], says: mailWords.receipt, text: id },
-      { ...news, to: ['manager'], says: mailWords.filed },
+      { ...news, to: ['applicant'], subject: 'receipt', says: mailWords.receipt, text: id },
+      { ...news, to: ['manager'], subject: 'filed', says: mailWords.filed },
     ]);
     await assignToJury(tx, hand, call);
     return ok({ event: 'application.filed', subject: applicationSubject(id) });
@@ -133,7 +133,12 @@ export async function planEnd(
   });
   if (!typed.ok) return typed;
   const rows = { decision: [{ ...row, ...typed.value, outcome, round: decisionRound(application) }] };
-  const news = { to: ['applicant', 'manager'], says: mailWords[outcome], text: typed.value.reasons } as const;
+  const news = {
+    to: ['applicant', 'manager'],
+    subject: outcome,
+    says: mailWords[outcome],
+    text: typed.value.reasons,
+  } as const;
   // The journal is public: it names a refusal as it names a proposal.
   return ok({ event: outcome === 'refused' ? 'application.examined' : 'application.withdrawn', rows, news });
 }

@@ -15,6 +15,7 @@ import { duesOf } from '../applications/deadlines.rules.ts';
 import { awardEffects, effectDefinitions } from '../awards/effects.component.ts';
 import { fundingTabs } from '../core/layout.component.tsx';
 import { fundingWords, totalMeanings, totalNames } from '../core/messages.ts';
+import { actSaid } from '../ledger/acts.messages.ts';
 import { readLook, spendingTotals } from '../ledger/breakdown.rules.ts';
 import { entryName } from '../ledger/entries.component.tsx';
 import { entryWords } from '../ledger/messages.ts';
@@ -88,7 +89,7 @@ function sumsTable(audit: Audit, caption: string, names: readonly (keyof Totals)
 
 function entrySaid(entry: Entry, lang: Lang): string {
   const name = `${entryName(entry, lang)} ${entryWords.numbered[lang](entry.seq)}`;
-  return `${name}, ${formatPartialDate(entry.day, lang)}, ${formatAmount(signedCents(entry), lang)} (${entry.act})`;
+  return `${name}, ${formatPartialDate(entry.day, lang)}, ${formatAmount(signedCents(entry), lang)} (${actSaid(entry.act, lang)})`;
 }
 
 function awardBlocks(award: Award, lang: Lang): PdfBlock[] {

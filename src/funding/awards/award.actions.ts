@@ -1,3 +1,4 @@
+import { buffer } from 'node:stream/consumers';
 import { attachFiles } from '#intake/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import { sumCents } from '#kit/base/money.ts';
@@ -7,7 +8,7 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import { letterRefusal } from '../agreements/answer-fields.rules.ts';
 import type { DocumentOptions } from '../agreements/content.actions.ts';
 import { decisionDocuments, readDocumentOptions } from '../agreements/documents.actions.ts';
-import { stepWithCopy } from '../agreements/signed-copy.actions.ts';
+import { isDamagedPdf, stepWithCopy } from '../agreements/signed-copy.actions.ts';
 import { acceptBy } from '../applications/deadlines.rules.ts';
 import { planEnd } from '../applications/request.actions.ts';
 import {
@@ -100,6 +101,7 @@ export async function planAward(scene: StepScene, options: DocumentOptions): Pro
     })),
     news: {
       to: ['applicant'],
+      subject: 'awarded',
       amount: proposal.cents,
       ...(day ? { says: mailWords.awardedUntil, day } : { says: mailWords.awarded }),
     },
@@ -114,7 +116,7 @@ export const acceptAward = stepWithCopy('agree', async (scene, fault) => {
   const day = acceptBy(application);
   if (day !== null && hand.today > day) read.object(null, 'TOO_LATE', { day });
   const account = readAccount(read, application);
-  checkStatement(read, scene);
+  await checkStatement(read, scene);
   if (!read.has('attests')) read.object('attests', 'NOT_ATTESTED');
   if (fault) read.object(fault.field, fault.code, fault);
   if (files.length === 0 && reachesThreshold(application, await awards()))
@@ -132,14 +134,18 @@ export const acceptAward = stepWithCopy('agree', async (scene, fault) => {
     // With a signed copy, the advance waits until the manager accepts it.
     postings: files.length > 0 ? [] : advancePostings(application),
     elsewhere: (tx: Tx) => attachStatement(tx, scene, given),
-    news: { to: ['manager'], says: files.length > 0 ? mailWords.agreedWithCopy : mailWords.agreed },
+    news: {
+      to: ['manager'],
+      subject: 'agreed',
+      says: files.length > 0 ? mailWords.agreedWithCopy : mailWords.agreed,
+    },
   });
 });
 
 /** Both sides are told: a changed account is how payments are stolen. */
 export const changeAccount = stepAction('changeAccount', async (scene) => {
   const read = new FormReader<FundingRefusal>(scene.form);
-  checkStatement(read, scene);
+  await checkStatement(read, scene);
   const account = read.result(readAccount(read, scene.application));
   if (!account.ok) return account;
   const { application } = scene;
@@ -151,16 +157,19 @@ export const changeAccount = stepAction('changeAccount', async (scene) => {
     elsewhere: (tx: Tx) => attachStatement(tx, scene, given),
     news: {
       to: ['applicant', 'manager'],
+      subject: isSame ? 'accountGivenAgain' : 'accountChanged',
       says: isSame ? accountWords.givenAgain : mailWords.accountChanged,
       text: accountEnding(account.value),
     },
   });
 });
 
-function checkStatement(read: FormReader<FundingRefusal>, { otherFiles }: StepScene): void {
+async function checkStatement(read: FormReader<FundingRefusal>, { otherFiles }: StepScene): Promise<void> {
   const [file, another] = otherFiles?.get('statement') ?? [];
   if (another) read.object('statement', 'TOO_MANY_FILES');
   if (file && !['pdf', 'png', 'jpeg'].includes(file.type)) read.object('statement', 'FILE_TYPE_NOT_ALLOWED');
+  if (file?.type === 'pdf' && isDamagedPdf(await buffer(await file.open())))
+    read.object('statement', 'COPY_DAMAGED', { text: file.name });
 }
 
 async function attachStatement(tx: Tx, scene: StepScene, account: { readonly id: string }): Promise<void> {
@@ -198,6 +207,7 @@ export const decommitAward = stepAction('decommit', async ({ form, application }
     postings,
     news: {
       to: ['applicant'],
+      subject: 'decommitted',
       says: mailWords.decommitted,
       amount: sumCents(postings.map((one) => one.cents)),
       text: act,

@@ -77,6 +77,8 @@ export async function applicationActions(
   const blocked: Partial<Record<Step, boolean>> = {
     award: !isAwardable,
     agree: hasLapsed(application, today),
+    // A loan or a stake is still reported on once it is paid.
+    report: application.instrument === 'grant' && stateOf(application) === 'closed',
   };
   const links = (among: readonly Step[]): Crumb[] =>
     openSteps(reading, among)

@@ -1,13 +1,15 @@
 // The letter that tells the beneficiary which costs are accepted, and what follows from them.
+
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
-import { frame, identities, references } from '../agreements/content.actions.ts';
+import { frame, identities, references, withAddresses } from '../agreements/content.actions.ts';
 import { clauses, documentNames, documentWords } from '../agreements/documents.messages.ts';
 import { costTable, costWords, rejectionReasons } from '../applications/costs.messages.ts';
 import type { Award, Report } from '../model/application.rules.ts';
 import type { Costs } from '../model/costs.rules.ts';
 import type { DocumentContent } from '../model/document.rules.ts';
+import { type LetterParties, representedBy } from '../model/parties.rules.ts';
 import { settlementFacts, shareRule, statementWords } from './costs.messages.ts';
 import type { Settlement } from './settlement.rules.ts';
 
@@ -16,6 +18,7 @@ export function costStatement(
   report: Report,
   settlement: Settlement & { readonly costs: Costs },
   reasons: string,
+  parties: LetterParties,
   lang: Lang,
 ): DocumentContent {
   const w = inLang(documentWords, lang);
@@ -27,7 +30,7 @@ export function costStatement(
   const opening = statementWords[report.review ? 'corrected' : 'accepted'];
   return {
     ...frame(award, lang, documentNames.cost_statement[lang]),
-    meta: [...Object.values(identities(award, lang, w.recipient)), ...references(award, lang)],
+    meta: [...withAddresses(identities(award, lang, w.recipient), parties, lang), ...references(award, lang)],
     blocks: [
       ...paragraphs(
         worded(opening, { day: report.day }, lang),
@@ -44,7 +47,12 @@ export function costStatement(
       {
         kind: 'signatures',
         text: '',
-        signers: [{ capacity: w.forFunder, name: award.call.envelope.funder.name }],
+        signers: [
+          {
+            capacity: w.forFunder,
+            name: representedBy(parties.funder, parties.signatory) ?? award.call.envelope.funder.name,
+          },
+        ],
       },
       heading(w.appeal),
       ...paragraphs(clauses.appeal[lang]),

@@ -63,6 +63,7 @@ export const settlementNames = {
   due: { fr: 'Aide définitive', en: 'Final amount of the award' },
   paid: { fr: 'Déjà versé', en: 'Already paid' },
   toPay: { fr: 'Reste à verser', en: 'Left to pay' },
+  underWay: { fr: 'Dont paiement déjà en cours', en: 'Of which already being paid' },
   payable: { fr: 'À verser sur ce rapport', en: 'Payable on this report' },
   released: { fr: 'Solde dégagé, non versé', en: 'Balance released, not paid' },
   overpaid: { fr: 'Trop-perçu', en: 'Overpayment' },
@@ -102,13 +103,14 @@ export const statementWords = {
 
 /** The figures of a settlement, as the form, the letter, the mail and a recovery's notice all give them. */
 export function settlementFacts(settlement: Settlement, lang: Lang): { label: string; value: string }[] {
-  const { costs, isFinal, due, paid, toPay, released, overpaid } = settlement;
+  const { costs, isFinal, due, paid, toPay, underWay, released, overpaid } = settlement;
   const w = inLang(settlementNames, lang);
   const rows: [string, bigint][] = costs
     ? (['claimed', 'rejected', 'accepted'] as const).map((name) => [costNames[name][lang], costs[name]])
     : [];
   if (isFinal) rows.push([w.due, due], [w.paid, paid]);
   rows.push(overpaid > 0n ? [w.overpaid, overpaid] : [isFinal ? w.toPay : w.payable, toPay]);
+  if (isFinal && underWay > 0n) rows.push([w.underWay, underWay]);
   if (released > 0n) rows.push([w.released, released]);
   return rows.map(([label, cents]) => ({ label, value: formatAmount(cents, lang) }));
 }

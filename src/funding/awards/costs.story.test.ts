@@ -21,6 +21,7 @@ import type { Application } from '../model/application.rules.ts';
 import { awardTotals, stateOf, tranchesNow } from '../model/application-state.rules.ts';
 import { bulkPaths, envelopePath, paymentsPath } from '../model/paths.rules.ts';
 import { recoveriesNow } from '../model/recovery.rules.ts';
+import { fundingTasks } from '../overview/workspace.page.ts';
 import { paymentWords } from '../payments/messages.ts';
 import { reviewWords } from './costs.messages.ts';
 
@@ -151,7 +152,7 @@ onPeople('one final report pays the rest on the accepted costs, which every pape
     rejectedCents: 599_960,
     acceptedCents: 5_000_040,
   });
-  assert.match((await manager.get('/financements/aides.csv')).body, /,56000,5999\.6,50000\.4\r/);
+  assert.match((await manager.get('/financements/aides.csv')).body, /,56000,5999\.6,50000\.4,.*\r/);
 
   const verbs = await crowdVerbs(world.ctx);
   played(await verbs.approve(await read(file)));
@@ -160,6 +161,12 @@ onPeople('one final report pays the rest on the accepted costs, which every pape
     signatory: 'Signataire (fictif)',
     capacity: 'Direction',
   });
+  const { day } = (await read(file)).reports.at(-1)?.review ?? {};
+  const tasks = await fundingTasks(await stage.hand('fund-manager'));
+  assert.deepEqual(
+    tasks.filter((one) => one.path.includes('/selection/mandat')).map((one) => one.due),
+    [day],
+  );
   const zip = unzipSync(
     new Uint8Array(await (await manager.raw(await link(paymentWords.certificateZip.fr))).arrayBuffer()),
   );

@@ -269,7 +269,7 @@ export const showApplication: Screen = async (visit) => {
             }}
           />
         )}
-        {award && <TotalFigures lang={lang} totals={awardTotals(award)} of="award" />}
+        {award && <TotalFigures lang={lang} totals={awardTotals(award)} of="award" award={award} />}
         {award && <p class="muted">{ledgerSource(actionContextOf(visit).today, lang)}</p>}
         {award && !isImported(award) && <AwardThread visit={visit} award={award} />}
         {(award || reader === 'overseer') && <Terms {...reading} />}

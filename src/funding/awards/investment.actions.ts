@@ -1,8 +1,13 @@
+import type { Cents } from '#kit/base/money.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { readReturn, returnKindsOf } from '../applications/forms.rules.ts';
+import type { News } from '../applications/notify.actions.ts';
 import { stepAction } from '../applications/step.actions.ts';
+import type { Posting } from '../model/entry.rules.ts';
+import { openClaim } from '../model/recovery.rules.ts';
 import { setAgainstClaim } from '../recoveries/actions.ts';
+import { recoveryMails } from '../recoveries/messages.ts';
 
 /** A repayment, interest, a sale or a write-off. What comes back does not reopen the envelope: that takes an act. */
 export const recordReturn = stepAction('recover', async ({ hand, form, once, application }) => {
@@ -17,10 +22,22 @@ export const recordReturn = stepAction('recover', async ({ hand, form, once, app
   )
     return refuse({ field: 'bankReference', code: 'RETURN_KNOWN' });
   const setAgainst = setAgainstClaim(application, form, once, typed.value);
-  return setAgainst.ok
-    ? ok({ event: 'return.recorded', postings: typed.value, ...setAgainst.value })
-    : setAgainst;
+  if (!setAgainst.ok) return setAgainst;
+  const repayment = typed.value.find((one) => one.kind === 'repayment');
+  const claimed = setAgainst.value.elsewhere ? (openClaim(application)?.left ?? 0n) : 0n;
+  return ok({
+    event: 'return.recorded',
+    postings: typed.value,
+    ...setAgainst.value,
+    ...(repayment && { news: acknowledgement(repayment, claimed) }),
+  });
 });
+
+/** `claimed` is what was left of the claim that this repayment is set against. */
+function acknowledgement({ cents, day }: Pick<Posting, 'cents' | 'day'>, claimed: Cents): News {
+  const says = claimed > cents ? recoveryMails.partlyRepaid : recoveryMails.repaid;
+  return { to: ['applicant'], subject: 'repaid', says, amount: cents, day, limit: claimed - cents };
+}
 
 /** Says what a holding is worth on a day, and by which method. The ledger stays at cost. */
 export const valueHolding = stepAction('value', async ({ hand, form, row }) => {

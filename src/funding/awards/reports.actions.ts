@@ -57,7 +57,7 @@ export const fileReport = stepAction(
       },
       slot: id,
       otherSlots: new Map([...shown].map((key) => [reportSlot(id, key), filesOf(key)])),
-      news: { to: ['manager'], says: mailWords.reported },
+      news: { to: ['manager'], subject: 'reported', says: mailWords.reported },
     });
   },
 );

@@ -8,8 +8,8 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { worded } from '#kit/http/objection.ts';
 import { documentRow } from '../agreements/documents.actions.ts';
+import { letterParties } from '../agreements/parties.queries.ts';
 import { agreementLang } from '../agreements/queries.ts';
-import { tell } from '../applications/notify.actions.ts';
 import {
   type StepAction,
   type StepResult,
@@ -96,7 +96,16 @@ async function planAcceptance(scene: StepScene, report: Report, acceptance: Acce
       ({ kind: 'order', trancheId: tranche.id, cents, act: application.decision.act }) as const,
   );
   const lang = costs ? await agreementLang({ db }, application.id) : 'fr';
-  const letter = costs && costStatement(application, report, { ...outcome, costs }, reasons, lang);
+  const letter =
+    costs &&
+    costStatement(
+      application,
+      report,
+      { ...outcome, costs },
+      reasons,
+      await letterParties({ db }, application),
+      lang,
+    );
   return ok({
     event: 'report.reviewed',
     rows: {
@@ -109,10 +118,15 @@ async function planAcceptance(scene: StepScene, report: Report, acceptance: Acce
     },
     ...(letter && { documents: () => [documentRow(row, application, 'cost_statement', letter)] }),
     postings: [...outcome.postings, ...orders],
-    news: { to: ['applicant'], says: mailOf(report, outcome), text: reasons },
+    news: {
+      to: ['applicant'],
+      subject: report.review ? 'costsCorrected' : 'reportAccepted',
+      says: mailOf(report, outcome),
+      text: reasons,
+      next: notice?.news,
+    },
     elsewhere: async (tx: Tx) => {
       if (!report.review) await publishResults(tx, scene, report);
-      if (notice) await tell(tx, [{ ...notice.news, hand, application }]);
     },
   });
 }
@@ -154,14 +168,17 @@ export const reviewReport = stepAction('review', async (scene) => {
     rows: { report_review: [{ report_id: report.id, outcome, reasons, on_day: row.on_day, at: row.at }] },
   } as const;
   if (outcome !== 'accepted')
-    return read.result({ ...reviewed, news: { to: ['applicant'], says: mailWords.returned, text: reasons } });
+    return read.result({
+      ...reviewed,
+      news: { to: ['applicant'], subject: 'reportReturned', says: mailWords.returned, text: reasons },
+    });
   const typed = read.result({ ...readAssessment(read, report), reasons, shown: form.text('shown') });
   if (!typed.ok) return typed;
   if (!isReleasedClosing(application, report, typed.value)) return planAcceptance(scene, report, typed.value);
   return ok({
     ...reviewed,
     elsewhere: (tx: Tx) => publishResults(tx, scene, report),
-    news: { to: ['applicant'], says: mailWords.accepted, text: reasons },
+    news: { to: ['applicant'], subject: 'reportAccepted', says: mailWords.accepted, text: reasons },
   });
 });
 

@@ -89,6 +89,15 @@ test('a final report pays the rest, nothing, or leaves an overpayment, and relea
   }
 });
 
+test('an order that is not recorded as paid is under way, unless the review cancels it', () => {
+  const underWay = (entries: string[], spentCents: bigint) => settled(entries, { spentCents }).underWay;
+  const ordered = ['order advance 700'];
+  assert.deepEqual(
+    [underWay(ordered, 5000n), underWay(ordered, 1000n), underWay(paid, 5000n)],
+    [700n, 0n, 0n],
+  );
+});
+
 test('an advance that is ordered and no longer all due is ordered again for less', () => {
   assert.deepEqual(moves(settled(['order advance 700'], { spentCents: 1000n })), [
     'void advance 700',

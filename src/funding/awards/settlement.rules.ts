@@ -1,9 +1,11 @@
 // What accepting a report, or correcting its accepted costs, does to the books.
+
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import type { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { isAdvance } from '../applications/forms.rules.ts';
 import { shareOf } from '../calls/ceilings.rules.ts';
+import { storedActs } from '../ledger/acts.messages.ts';
 import { type Totals, totalsOf } from '../model/accounts.rules.ts';
 import type { Application, CostRejection, Report } from '../model/application.rules.ts';
 import { awardTotals, type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
@@ -30,6 +32,8 @@ export interface Settlement {
   readonly paid: Cents;
   /** With a final report, all that is left to pay. Otherwise what this claim makes payable. */
   readonly toPay: Cents;
+  /** Ordered earlier, not recorded as paid, and not cancelled by this review. */
+  readonly underWay: Cents;
   readonly released: Cents;
   readonly overpaid: Cents;
   /** The orders that it cancels. */
@@ -39,12 +43,6 @@ export interface Settlement {
   readonly toOrder: readonly { readonly tranche: TrancheNow; readonly cents: Cents }[];
   readonly obstacle: Objection<'PAYMENT_UNDER_WAY' | 'OVER_SPENT_SHARE'> | null;
 }
-
-/** Entries are public, and have one text for both languages. */
-const acts = {
-  released: 'Solde non utilisé, selon le rapport final / Unused balance, according to the final report',
-  adjusted: 'Ajustement aux dépenses retenues / Adjustment to the accepted costs',
-};
 
 const least = (one: Cents, other: Cents): Cents => (one < other ? one : other);
 const positive = (cents: Cents): Cents => (cents > 0n ? cents : 0n);
@@ -115,7 +113,7 @@ function settleClaim(part: Part | undefined, room: Cents | null, amount: Cents |
 }
 
 function reversalOf({ id, kind, trancheId, cents }: Entry): StepPosting {
-  return { kind, trancheId, cents, reverses: id, act: acts.adjusted };
+  return { kind, trancheId, cents, reverses: id, act: storedActs.adjusted };
 }
 
 /** An entry is only reversed whole, so a reduction reverses the last validations and validates the part that stays. */
@@ -138,7 +136,12 @@ function releases(part: Part): [StepPosting[], StepPosting[]] {
   const wanted = ceilingOf(part) - part.target;
   const undone = wanted < total(part.releases) ? part.releases : [];
   const cents = wanted - total(part.releases) + total(undone);
-  const release = { kind: 'decommitment', trancheId: part.tranche.id, cents, act: acts.released } as const;
+  const release = {
+    kind: 'decommitment',
+    trancheId: part.tranche.id,
+    cents,
+    act: storedActs.released,
+  } as const;
   return [undone.map(reversalOf), cents > 0n ? [release] : []];
 }
 
@@ -173,7 +176,7 @@ export function settle(
   const postings = parts.flatMap((part): StepPosting[] => {
     const [restored, released] = isFinal ? releases(part) : [[], []];
     const voids = voidedOf(part).map(
-      (one): StepPosting => ({ ...resolving(one), kind: 'void', act: acts.adjusted }),
+      (one): StepPosting => ({ ...resolving(one), kind: 'void', act: storedActs.adjusted }),
     );
     return [...voids, ...restored, ...validations(application, part), ...released];
   });
@@ -193,7 +196,8 @@ export function settle(
     obstacle = { field: 'amount', code: 'OVER_SPENT_SHARE', amount, limit: room, share: share ?? 10_000 };
   if (gone) obstacle = { field: null, code: 'PAYMENT_UNDER_WAY', amount: gone.cents };
   const { paid } = awardTotals(application);
-  return { ...figures, costs, isFinal, paid, voided, postings, toOrder, obstacle };
+  const underWay = sumCents(parts.map((one) => one.tranche.balances.ordered)) - total(voided);
+  return { ...figures, costs, isFinal, paid, underWay, voided, postings, toOrder, obstacle };
 }
 
 /** A form sends it back, so that nothing is saved with another outcome than the one shown. */

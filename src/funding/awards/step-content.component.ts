@@ -6,6 +6,7 @@ import type { LetterTemplate } from '../agreements/template.rules.ts';
 import type { PossibleHolder } from '../amendments/queries.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import type { Report } from '../model/application.rules.ts';
+import type { LetterParties } from '../model/parties.rules.ts';
 import type { ReviewOutcome } from './settlement.queries.ts';
 
 /** What differs from the form of one step to another. */
@@ -26,5 +27,7 @@ export interface StepReading extends Reading {
   /** The call's own questions, in a report's form. */
   readonly filling: Filling | null;
   readonly preview: ReviewPreview | null;
+  /** In a claim's form. */
+  readonly parties: LetterParties | null;
   readonly holders: readonly PossibleHolder[];
 }

@@ -4,8 +4,8 @@ import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { fileFields } from '#kit/questionnaire/files.ts';
 import { MailNotice } from '#people/parts.tsx';
-import { partiesParts } from '../agreements/parties.component.tsx';
-import { withOwnDetails } from '../agreements/parties.queries.ts';
+import { incompleteAgreementNotice, partiesParts } from '../agreements/parties.component.tsx';
+import { letterParties, withOwnDetails } from '../agreements/parties.queries.ts';
 import { documentsOf, offeredTemplates } from '../agreements/queries.ts';
 import { possibleHolders } from '../amendments/queries.ts';
 import { applicationWords, stepDone, stepLeads, stepWords } from '../applications/messages.ts';
@@ -19,7 +19,7 @@ import { fundingRefusals } from '../core/refusals.messages.ts';
 import { deMinimisNotice } from '../de-minimis/notice.component.tsx';
 import { entryQuestions } from '../ledger/entries.component.tsx';
 import { type Application, isAward } from '../model/application.rules.ts';
-import { isOpenTo, type Step, steps } from '../model/application-state.rules.ts';
+import { isOpenTo, type Step, stateOf, steps } from '../model/application-state.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { mayTake, stopUnlessMayTake } from '../model/rights.rules.ts';
 import { nextWaiting } from '../model/selection.rules.ts';
@@ -54,6 +54,7 @@ const mailingSteps: readonly Step[] = [
   'review',
   'correctCosts',
   'decommit',
+  'recover',
   'approveAmendment',
   'notifyRecovery',
   'claim',
@@ -99,12 +100,14 @@ export function stepForm(
           step === 'agree' || step === 'sendCopy'
             ? (await partiesParts(reading)).notice
             : (step === 'propose' || step === 'award') && (await deMinimisNotice(reading)),
+        partiesNotice: step === 'reviewCopy' && (await incompleteAgreementNotice(reading)),
         accountNotice: (step === 'reviewCopy' || step === 'review') && (await accountNotice(reading)),
         nextPath: await nextPathOf(hand, reading.application, step),
         templates: issuingSteps.includes(step) ? await offeredTemplates(visit.ctx, hand) : [],
         documents: signingSteps.includes(step) ? await documentsOf(visit.ctx, reading.application.id) : [],
         filling: step === 'report' ? await reportFilling(visit, reading.application) : null,
         preview: step === 'review' || step === 'correctCosts' ? await reviewPreview(reading, step) : null,
+        parties: step === 'claim' ? await letterParties(visit.ctx, reading.application) : null,
         holders: step === 'amend' ? await possibleHolders(visit.ctx, reading.application, hand.today) : [],
       };
     },
@@ -123,7 +126,9 @@ export function stepForm(
       const content = own({ ...reading, application: shown }, wordsIn(lang));
       return {
         title: stepTitle(application, step)[lang],
-        lead: stepLeads[step][lang],
+        lead: (step === 'report' && stateOf(application) === 'closed'
+          ? stepWords.reportAfterClosing
+          : stepLeads[step])[lang],
         crumbs: [
           ...callCrumbs(lang, application.call),
           { path: applicationPath(application.id), label: application.title },
@@ -136,6 +141,7 @@ export function stepForm(
         before: (
           <>
             {reading.notice}
+            {reading.partiesNotice}
             {reading.accountNotice}
             {(step === 'award' || step === 'refuse') && (
               <UnansweredNotice visit={visit} applications={[application]} />

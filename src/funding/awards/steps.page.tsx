@@ -16,7 +16,7 @@ import { applicationWords, stepWords } from '../applications/messages.ts';
 import { proposeTerms, withdrawApplication } from '../applications/request.actions.ts';
 import { fundingWords, kindNames } from '../core/messages.ts';
 import { isAward } from '../model/application.rules.ts';
-import { awardTotals, type Step, unclaimedTranches } from '../model/application-state.rules.ts';
+import { type Step, unclaimedTranches } from '../model/application-state.rules.ts';
 import { copyVersion } from '../model/signed-copy.rules.ts';
 import { statementQuestion } from '../payments/account.component.tsx';
 import {
@@ -34,6 +34,7 @@ import {
   insolvencyForm,
   noticeForm,
   replyForm,
+  returnHint,
 } from '../recoveries/forms.component.tsx';
 import { withdrawRefusal } from '../refusal-withdrawals/actions.ts';
 import { withdrawalContent } from '../refusal-withdrawals/forms.page.tsx';
@@ -137,10 +138,7 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
         label: w.about,
         choices: choicesOf({ ...inLang(kindNames, lang), sale: w.sale }, returnKindsOf(application)),
       },
-      {
-        ...ask.amount,
-        hint: worded(stepWords.outstanding, { amount: awardTotals(application).outstanding }, lang),
-      },
+      { ...ask.amount, hint: returnHint(application, lang) },
       ...(application.instrument === 'equity' ? [{ ...ask.amount, name: 'cost', label: w.cost }] : []),
       ask.day,
       { kind: 'text', name: 'bankReference', label: fundingWords.bankReference[lang], hint: w.referenceHint },
@@ -153,7 +151,7 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
   abandonAmendment: stepForm('abandonAmendment', abandonAmendment, abandonForm),
   notifyRecovery: stepForm('notifyRecovery', notifyRecovery, noticeForm),
   replyToRecovery: stepForm('replyToRecovery', replyToRecovery, replyForm),
-  claim: stepForm('claim', issueClaim, claimForm),
+  claim: stepForm('claim', issueClaim, (reading) => claimForm(reading, reading.parties)),
   abandonRecovery: stepForm('abandonRecovery', abandonRecovery, abandonRecoveryForm),
   noteInsolvency: stepForm('noteInsolvency', noteInsolvency, insolvencyForm),
   value: stepForm('value', valueHolding, (_, { ask, lang }) => ({

@@ -172,7 +172,10 @@ export function Terms({ visit: { lang }, application }: Reading) {
       <span class="badge" data-tone={trancheTones[state]}>
         {trancheStateNames[state][lang]}
       </span>{' '}
-      {day && worded(applicationWords.paidOn, { amount: balances.outstanding, day }, lang)}
+      {day && repaid === 0n && worded(applicationWords.paidOn, { amount: balances.outstanding, day }, lang)}
+      {day && repaid > 0n && (
+        <p>{worded(applicationWords.paidBefore, { amount: balances.outstanding, day }, lang)}</p>
+      )}
       {repaid > 0n && <p>{worded(applicationWords.repaid, { amount: repaid }, lang)}</p>}
     </>
   );

@@ -37,14 +37,35 @@ function ofBeneficiary<T extends Application>(
   );
 }
 
-const committed = (awards: readonly Award[]) => sumCents(awards.map((one) => awardTotals(one).committed));
+const committed = (award: Award): Cents => awardTotals(award).committed;
+
+/** The highest amount of its accepted agreement and amendments. A later release does not lower it, unless it cancels the award. */
+export function signedAmount(award: Award): Cents {
+  const { agreedOn, proposal } = award;
+  if (agreedOn === null || committed(award) === 0n) return committed(award);
+  const replaced = approvedAmendments(award).filter((one) => one.decision.day >= agreedOn);
+  let highest: Cents = committed(award);
+  for (const { cents } of [proposal, ...replaced.map((one) => one.before.terms)])
+    if (cents > highest) highest = cents;
+  return highest;
+}
 
 /** Do the grants of this funder to this beneficiary, in the year of this one, reach the threshold? `awards` holds this one too. */
-export function reachesThreshold(award: Award, awards: readonly Award[], inKind: Cents = 0n): boolean {
+export function reachesThreshold(
+  award: Award,
+  awards: readonly Award[],
+  inKind: Cents = 0n,
+  amountOf: (award: Award) => Cents = committed,
+): boolean {
   const bundle = ({ instrument, call, decision }: Award) =>
     [instrument, call.envelope.funder.siret.slice(0, 9), decision.day.slice(0, 4)].join();
   const yearly =
-    inKind + committed(ofBeneficiary(award, awards).filter((one) => bundle(one) === bundle(award)));
+    inKind +
+    sumCents(
+      ofBeneficiary(award, awards)
+        .filter((one) => bundle(one) === bundle(award))
+        .map(amountOf),
+    );
   const { cents, operator } = award.call.rules.threshold;
   return award.instrument === 'grant' && (operator === 'above' ? yearly > cents : yearly >= cents);
 }
@@ -135,7 +156,8 @@ export function ceilingsPassed(
   const found: Objection<CeilingRefusal>[] = [];
   const { name = '', maxCents = null } = call.rules.tracks[track] ?? {};
   const inTrack =
-    terms.cents + committed(earlier.filter((one) => one.call.id === call.id && one.track === track));
+    terms.cents +
+    sumCents(earlier.filter((one) => one.call.id === call.id && one.track === track).map(committed));
   if (maxCents !== null && inTrack > maxCents)
     found.push({ field: null, code: 'OVER_CAP', amount: inTrack, limit: BigInt(maxCents), text: name });
   const received = deMinimisCount(application, others, day);

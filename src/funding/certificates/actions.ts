@@ -86,7 +86,9 @@ export const issueCertificates = ordersAction(
         ...figures,
         signatory: signatory.value,
         issuerId: managerOn(award.call.envelope, hand.today)?.organisationId ?? null,
-        documentIds: (await supportingDocuments({ db: readOnly(tx) }, award)).map((one) => one.id),
+        documentIds: (await supportingDocuments({ db: readOnly(tx) }, award, figures.reportIds)).map(
+          (one) => one.id,
+        ),
         pieceIds: pieces.map((one) => one.id),
       };
       await tx
@@ -145,6 +147,32 @@ export const recordMandates = ordersAction('mandate', 'payment_mandate.recorded'
     ...payments.flatMap((one) => one.postings),
   ]);
 });
+
+/** Posts the payment of orders that have their mandate. */
+export const recordPayments = ordersAction(
+  'recordPayment',
+  'payment_mandate.recorded',
+  async ({ tx, hand, read, orders }) => {
+    const paidOn = read.day('paidOn', hand.today);
+    const earliest = orders
+      .flatMap((one) => [one.since, mandateOf(one)?.issuedOn ?? one.since])
+      .sort()
+      .at(-1);
+    if (read.sound('paidOn') && earliest && paidOn < earliest)
+      read.object('paidOn', 'DAY_BEFORE', { day: earliest });
+    const typed = read.result(paidOn);
+    if (!typed.ok) return typed;
+    const payments = orders.map((order) => ({
+      order,
+      ...paymentOf(order, paidOn, certificateReference(order)),
+    }));
+    await tell(
+      tx,
+      payments.map(({ order, news }) => ({ ...news, hand, application: order.award })),
+    );
+    return ok(payments.flatMap((one) => one.postings));
+  },
+);
 
 /** The order stays, with its appropriations reserved: it gets a new mandate or is cancelled. A payment that was posted is reversed. */
 export const rejectMandates = ordersAction('reject', 'payment_mandate.rejected', async (locked) => {

@@ -6,6 +6,7 @@ import { amends } from '../../../test/harness/follow-up-steps.ts';
 import { abroad, acceptsCopy, anotherFile, fills, says } from '../../../test/harness/funding-steps.ts';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { documentNames } from '../agreements/documents.messages.ts';
 import { agreementWords } from '../agreements/messages.ts';
 import { verifyBooks } from '../audit/verification.queries.ts';
 import { changeAccount } from '../awards/award.actions.ts';
@@ -56,7 +57,11 @@ onPeople(
     says(await press(manager, w.void.fr, { Motif: 'Erreur' }), 422, bankRefusals.MAY_BE_PAID.fr);
     says(await fills(manager, await follow(w.reject.fr), { reason: 'Pièce absente' }), 200, 'Pièce absente');
     assert.deepEqual(await paid(), [0n, 0n]);
-    says(await fills(manager, all('mandat'), { number: '42', day, paidOn: day }), 200, 'n° 41', 'n° 42');
+    says(await fills(manager, all('mandat'), { number: '42', day }), 200, 'n° 41', 'n° 42');
+    assert.ok((await manager.get(paymentsPath)).root.querySelector('button[name=act][value=paiement]'));
+    const paying = `${all('mandat')}&act=paiement`;
+    says(await fills(manager, paying, {}), 422);
+    says(await fills(manager, paying, { paidOn: day }), 200, doneWords.paiement.fr);
     says(await fills(manager, await follow(w.editMandate.fr), { number: '43' }), 200, 'n° 43');
     assert.deepEqual(await paid(), [900_050n, 900_050n]);
     const rejection = await follow(w.reject.fr);
@@ -104,12 +109,13 @@ onPeople('a certificate’s zip holds the amendments, the signed copies and the 
     [
       'Lettre d’attribution.pdf',
       'Avenant 1.pdf',
+      `${documentNames.cost_statement.fr}.pdf`,
       '1 - Convention signée - convention.pdf',
       '2 - Avenant signé - avenant.pdf',
       '3 - Justificatif - factures.pdf',
     ],
   );
-  for (const [, bytes] of files.slice(3)) assert.deepEqual(bytes, new Uint8Array(smallPdf()));
+  for (const [, bytes] of files.slice(4)) assert.deepEqual(bytes, new Uint8Array(smallPdf()));
 });
 
 onPeople('a transfer carries the account holder’s name, transliterated', async (world) => {

@@ -5,6 +5,7 @@ import { formatSiret } from '#kit/base/siren.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
+import { documentNames } from '../agreements/documents.messages.ts';
 import type { IssuedDocument } from '../agreements/queries.ts';
 import { receiptColumns } from '../applications/abroad.component.tsx';
 import { abroadWords } from '../applications/abroad.messages.ts';
@@ -80,7 +81,8 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
   };
 }
 
-export function documentName({ number }: IssuedDocument, lang: Lang): string {
+export function documentName({ kind, number }: IssuedDocument, lang: Lang): string {
+  if (kind === 'cost_statement') return documentNames[kind][lang];
   return number === null ? documentWords.letter[lang] : `${documentWords.amendment[lang]} ${number}`;
 }
 

@@ -5,6 +5,7 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { withSelection } from '#kit/lists/rows.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { fundingWords, selectionWords } from '../core/messages.ts';
 import { selectionForm } from '../core/selection.page.tsx';
@@ -14,6 +15,7 @@ import {
   certificateSteps,
   hasCertificate,
   nextCertificateStep,
+  paymentAct,
 } from '../model/certificate.rules.ts';
 import {
   hasAccountChanged,
@@ -28,14 +30,15 @@ import { readAccounts } from '../payments/account.queries.ts';
 import { type Payment, paymentsList } from '../payments/list.page.tsx';
 import { certificateStepLabel, orderStateCell, owedColumns } from '../payments/lists.component.tsx';
 import { bankRefusals, orderStateWords, paymentWords } from '../payments/messages.ts';
-import { issueCertificates, recordMandates, rejectMandates } from './actions.ts';
+import { issueCertificates, recordMandates, recordPayments, rejectMandates } from './actions.ts';
 import { certificateRefusals, certificateWords } from './messages.ts';
 import { numberField, versionOf } from './rules.ts';
 
-function whyNot(row: Payment): Said {
+function whyNot(step: CertificateStep, row: Payment): Said {
   if (row.state === 'payable' || row.state === 'prepared') return bankRefusals.NOT_APPROVED;
   if (!isPaidByCertificate(row)) return certificateWords.paidByTransfer;
   if (row.settlement) return bankRefusals.ORDER_SETTLED;
+  if (step === 'recordPayment') return certificateWords.noMandate;
   if (hasAccountChanged(row)) return orderStateWords.blocked;
   return hasCertificate(row) ? certificateWords.hasMandate : certificateWords.noCertificate;
 }
@@ -82,7 +85,7 @@ function stepForm(
   return selectionForm({
     list: (visit) => paymentsList(visit),
     applies: (row: Payment): row is Order => row.state !== 'payable' && allows(row),
-    whyNot,
+    whyNot: (row) => whyNot(step, row),
     version: versionOf,
     summary: ordersTable,
     nextPath: (hand, all, { id }) => {
@@ -100,13 +103,13 @@ function stepForm(
       const only = step === 'mandate' && orders.length === 1 ? orders[0] : undefined;
       return {
         title: (only ? certificateStepLabel(step, only) : paymentWords[step])[lang],
-        lead: certificateWords[only?.state === 'mandated' ? 'paymentLead' : (`${step}Lead` as const)][lang],
+        lead: certificateWords[`${step}Lead`][lang],
         ...asks(visit, orders),
       };
     },
     act,
     refusals: certificateRefusals,
-    done: noun,
+    done: step === 'recordPayment' ? paymentAct : noun,
   });
 }
 
@@ -120,7 +123,7 @@ export const certificateForm = stepForm('certify', issueCertificates, ({ lang })
   };
 });
 
-export const mandateForm = stepForm('mandate', recordMandates, ({ lang }, orders) => {
+const mandateForm = stepForm('mandate', recordMandates, ({ lang }, orders) => {
   const w = inLang(certificateWords, lang);
   const standing = (order: Order): ReturnType<typeof mandateOf> =>
     order.state === 'rejected' ? null : mandateOf(order);
@@ -163,6 +166,22 @@ export const mandateForm = stepForm('mandate', recordMandates, ({ lang }, orders
     ],
   };
 });
+
+const paymentForm = stepForm('recordPayment', recordPayments, ({ lang }) => ({
+  button: selectionWords.save[lang],
+  questions: [{ kind: 'day', name: 'paidOn', label: certificateWords.paidOn[lang] }],
+}));
+
+async function formAsked(visit: Visit): Promise<ActScreens> {
+  const { url } = await withSelection(visit);
+  return url.searchParams.get('act') === paymentAct ? paymentForm : mandateForm;
+}
+
+export const mandateOrPaymentForm: ActScreens = {
+  ...mandateForm,
+  show: async (visit) => (await formAsked(visit)).show(visit),
+  post: async (visit) => (await formAsked(visit)).post(visit),
+};
 
 export const rejectionForm = stepForm('reject', rejectMandates, (visit, [first]) => {
   const w = inLang(certificateWords, visit.lang);

@@ -10,6 +10,10 @@ export const certificateWords = {
     en: 'This payment order has no certificate yet.',
   },
   hasMandate: { fr: 'Cet ordre a déjà un mandat.', en: 'This payment order already has a payment warrant.' },
+  noMandate: {
+    fr: 'Cet ordre n’a pas de mandat à payer.',
+    en: 'This payment order has no payment warrant to pay.',
+  },
   orders: { fr: 'Ordres de paiement', en: 'Payment orders' },
   certifyLead: {
     fr: 'Chaque ordre de paiement nécessite un certificat. Faites-le signer, puis transmettez-le au comptable public avec les justificatifs.',
@@ -25,7 +29,7 @@ export const certificateWords = {
     fr: 'Recopiez le numéro et la date du mandat de paiement émis par le service financier.',
     en: 'Enter the number and date of the payment warrant (the finance department’s instruction to the accountant).',
   },
-  paymentLead: {
+  recordPaymentLead: {
     fr: 'Indiquez la date à laquelle le comptable public a payé ce mandat.',
     en: 'Enter the date on which the public accountant made the payment.',
   },

@@ -9,6 +9,7 @@ import { statementOf } from '../model/account-check.rules.ts';
 import { approvedAmendments } from '../model/amendment.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import { hasCertificate } from '../model/certificate.rules.ts';
+import { lastCostReport } from '../model/costs.rules.ts';
 import type { Order } from '../model/order.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import { oversees } from '../model/rights.rules.ts';
@@ -52,14 +53,17 @@ export async function findCertificate(hand: ActionContext, orderId = ''): Promis
   };
 }
 
-/** The latest award letter, and the amendments. */
+/** The latest award letter, the amendments, and the latest statement of costs if it is about one of these reports. */
 export async function supportingDocuments(
   ctx: Pick<Ctx, 'db'>,
   award: Application,
+  reportIds: readonly string[],
 ): Promise<IssuedDocument[]> {
   const all = await documentsOf(ctx, award.id);
   const letter = all.findLast((one) => one.kind === 'award_letter');
-  return all.filter((one) => one === letter || one.kind === 'amendment');
+  const hasCosts = reportIds.includes(lastCostReport(award)?.id ?? '');
+  const statement = hasCosts && all.findLast((one) => one.kind === 'cost_statement');
+  return all.filter((one) => one === letter || one === statement || one.kind === 'amendment');
 }
 
 /** The signed agreement and amendments, the receipts of these reports, then the bank's statement of the order's account. */

@@ -106,6 +106,8 @@ export const totalNames = {
   credits: { fr: 'Crédits de paiement restants', en: 'Payment appropriations left' },
   outstanding: { fr: 'Encours', en: 'Outstanding' },
   returned: { fr: 'Retours encaissés', en: 'Returns received' },
+  repaid: { fr: 'Remboursé', en: 'Repaid' },
+  finalAid: { fr: 'Aide définitive', en: 'Final amount of the award' },
 } as const;
 
 export const totalMeanings = {
@@ -125,6 +127,11 @@ export const totalMeanings = {
     fr: 'Sorti du compte, référence bancaire à l’appui.',
     en: 'Gone from the account, with a bank reference.',
   },
+  repaid: {
+    fr: 'Rendu par le bénéficiaire, hors intérêts.',
+    en: 'Paid back by the beneficiary, without interest.',
+  },
+  finalAid: { fr: 'Montant payé, remboursements déduits.', en: 'Amount paid, less repayments.' },
 } as const;
 
 export const axisNames = {

@@ -113,7 +113,7 @@ export async function decideGrants(
   return decideLines<null, WordedRefusal>(hand, bulks.value, key, async (tx, results) => {
     const faults = rowFaults(results, lang);
     if (faults.length > 0) return refuse(...faults);
-    const news = { hand, to: ['applicant'], says: rankingWords.waitlisted } as const;
+    const news = { hand, to: ['applicant'], subject: 'waitlisted', says: rankingWords.waitlisted } as const;
     await tell(
       tx,
       round.waitlisted.map((id) => ({ ...news, application: applicationOf(applications, id) })),

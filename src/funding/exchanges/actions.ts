@@ -92,8 +92,8 @@ function exchange(
 
 function askedNews(said: string, due: string | null): Omit<News, 'to'> {
   return due === null
-    ? { says: exchangeMails.asked, text: said }
-    : { says: exchangeMails.askedBy, text: said, day: due };
+    ? { subject: 'asked', says: exchangeMails.asked, text: said }
+    : { subject: 'asked', says: exchangeMails.askedBy, text: said, day: due };
 }
 
 /** Asks the applicant a question, a document or a correction. */
@@ -165,7 +165,12 @@ export function closeRequest(
     const code = resolutionRefusal(found(requests.find((one) => one.id === how.requestId)), how.resolution);
     if (code) return refuse({ field: null, code });
     await resolveRequests(tx, at, hand.viewer, seen.id, how);
-    return ok({ event: 'request.resolved', says: exchangeMails.closed, text: how.said });
+    return ok({
+      event: 'request.resolved',
+      subject: 'requestClosed',
+      says: exchangeMails.closed,
+      text: how.said,
+    });
   });
 }
 
@@ -184,7 +189,7 @@ export async function answerRequest(hand: ActionContext, seen: Application, sent
     await turnRequest(tx, id, 'answered');
     const addedBy = `person/${hand.viewer.personId}`;
     await attachFiles(tx, sent.files, { subject: applicationSubject(seen.id), slot: id, at, addedBy });
-    return ok({ event: 'request.answered', says: exchangeMails.answered });
+    return ok({ event: 'request.answered', subject: 'answered', says: exchangeMails.answered });
   });
 }
 
@@ -221,6 +226,7 @@ export function correctApplication(hand: ActionContext, seen: Application, sent:
     }
     return ok({
       event: 'application.corrected',
+      subject: 'corrected',
       says: exchangeMails[lapsedTerms ? 'termsLapsed' : 'corrected'],
     });
   });
@@ -235,6 +241,6 @@ export async function attachLater(hand: ActionContext, seen: Application, sent: 
     if (!mayCorrect(application, hand.today)) return refuse({ field: null, code: 'NO_CORRECTION_ASKED' });
     const [slot, addedBy] = [sent.form.text('slot') + afterFiling, `person/${hand.viewer.personId}`];
     await attachFiles(tx, sent.files, { subject: applicationSubject(seen.id), slot, at, addedBy });
-    return ok({ event: 'piece.added', says: exchangeMails.attached });
+    return ok({ event: 'piece.added', subject: 'attached', says: exchangeMails.attached });
   });
 }

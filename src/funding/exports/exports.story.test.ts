@@ -34,6 +34,7 @@ async function bench({ ctx }: World) {
   const grant = (cents: bigint, operator: Threshold['operator'] = 'above'): Award => ({
     ...model,
     id: `${cents}`,
+    proposal: { ...model.proposal, cents },
     call: { ...call, rules: { ...call.rules, threshold: { cents: 2_300_000, operator } } },
     entries: entries.slice(0, 1).map((one) => ({ ...one, cents, awardId: `${cents}` })),
   });
@@ -61,6 +62,11 @@ story('the threshold and its operator decide, on the sum of a year (FND-16)', as
   assert.deepEqual(await around('above'), ['23000.01']);
   assert.deepEqual(await around('from'), ['23000.00', '23000.01']);
   assert.deepEqual(await around('above', true), ['22999.99', '23000.00', '23000.01']);
+  const reduced = { ...grant(1_750_000n), proposal: grant(2_500_000n).proposal };
+  assert.deepEqual(
+    (await rows([reduced])).map((row) => row[8]),
+    ['17500.00'],
+  );
   const [most, cent] = [grant(2_300_000n), grant(1n)];
   assert.equal((await rows([most, cent])).length, 2);
   assert.equal((await rows([most, cent], { year: '2020' })).length, 0);

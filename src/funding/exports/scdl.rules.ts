@@ -1,6 +1,6 @@
 import { type Cents, decimalEuros, sumCents } from '#kit/base/money.ts';
 import { csvChunks, inBatches } from '#kit/formats/csv-stream.ts';
-import { legalThreshold, reachesThreshold } from '../calls/ceilings.rules.ts';
+import { legalThreshold, reachesThreshold, signedAmount } from '../calls/ceilings.rules.ts';
 import type { InKind } from '../in-kind/rules.ts';
 import type { Award } from '../model/application.rules.ts';
 import { awardTotals, tranchesNow } from '../model/application-state.rules.ts';
@@ -58,12 +58,12 @@ function hasSameParties({ giver, beneficiary }: InKind, grant: Aid): boolean {
   );
 }
 
-/** What is given outside any call has the threshold of the law. */
+/** The duty to publish follows from what was signed, whatever was paid in the end. What is given outside any call has the threshold of the law. */
 function isDue({ award }: Aid, bundle: readonly Aid[]): boolean {
   const inKind = sumCents(bundle.map((one) => one.inKind));
   const awards = bundle.flatMap((one) => one.award ?? []);
-  if (award) return reachesThreshold(award, awards, inKind);
-  return inKind + sumCents(bundle.map((one) => one.cash)) > legalThreshold.cents;
+  if (award) return reachesThreshold(award, awards, inKind, signedAmount);
+  return inKind + sumCents(awards.map(signedAmount)) > legalThreshold.cents;
 }
 
 function absenceOf({ award, giver, beneficiary, cash, inKind }: Aid, isWanted: boolean): Absence | null {

@@ -7,6 +7,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { fundingWords, kindNames } from '../core/messages.ts';
 import { type Entry, signedCents } from '../model/entry.rules.ts';
 import { entryPath } from '../model/paths.rules.ts';
+import { actSaid } from './acts.messages.ts';
 import { entryWords } from './messages.ts';
 
 interface DebitCreditTableProps {
@@ -84,7 +85,7 @@ export function EntryTable({ visit: { lang, href }, entries, envelopeId }: Entry
         { head: w.entry, cell: (one) => <a href={href(entryPath(one.id))}>{w.numbered(one.seq)}</a> },
         { head: w.day, cell: (one) => formatPartialDate(one.day, lang) },
         { head: w.nature, cell: nature },
-        { head: w.act, cell: (one) => one.act },
+        { head: w.act, cell: (one) => actSaid(one.act, lang) },
         { head: w.amount, num: true, cell: (one) => formatAmount(signedCents(one), lang) },
       ]}
     />

@@ -10,6 +10,7 @@ import { axisNames, fundingWords, totalMeanings, totalNames } from '../core/mess
 import type { Totals } from '../model/accounts.rules.ts';
 import type { Award } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
+import { finalAidOf, repaidOf } from '../model/final-aid.rules.ts';
 import { applicationPath, envelopePath, fundingPath } from '../model/paths.rules.ts';
 import { type Position, promiseKept } from '../model/position.rules.ts';
 import { breakdownOf, groupings, type Look, spendingTotals } from './breakdown.rules.ts';
@@ -198,6 +199,8 @@ export function PromiseTable({ visit: { lang, href }, look, position }: Position
 }
 
 interface TotalFiguresProps {
+  /** Adds what it repaid, if anything, and its final amount. */
+  readonly award?: Award;
   readonly lang: Lang;
   readonly totals: Totals;
   /** An award has no authorisations of its own. */
@@ -205,15 +208,21 @@ interface TotalFiguresProps {
 }
 
 /** Committed, payable, paid, each with its definition (FND-12). */
-export function TotalFigures({ lang, totals, of }: TotalFiguresProps) {
+export function TotalFigures({ lang, totals, of, award }: TotalFiguresProps) {
   const names = (['authorised', 'committed', 'payable', 'paid'] as const).slice(of === 'award' ? 1 : 0);
+  const figures = names.map((name): [keyof typeof totalMeanings, Cents] => [name, totals[name]]);
+  if (award && repaidOf(award) > 0n) {
+    const finalAid = finalAidOf(award);
+    figures.push(['repaid', repaidOf(award)]);
+    if (finalAid !== null) figures.push(['finalAid', finalAid]);
+  }
   return (
     <ul class="figures" data-kind="amounts">
-      {names.map((name) => (
+      {figures.map(([name, cents]) => (
         <li key={name} class="figure">
           <p class="figure-label">{totalNames[name][lang]}</p>
           <p class="figure-value">
-            <span class="figure-number">{formatAmount(totals[name], lang)}</span>
+            <span class="figure-number">{formatAmount(cents, lang)}</span>
           </p>
           <p class="figure-perimeter">{totalMeanings[name][lang]}</p>
         </li>

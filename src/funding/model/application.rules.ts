@@ -5,7 +5,7 @@ import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import type { BankAccount } from './bank-account.rules.ts';
 import type { Call, Instrument, TrancheBasis } from './call.rules.ts';
 import type { Entry } from './entry.rules.ts';
-import type { Parties } from './parties.rules.ts';
+import type { LetterParties, Parties } from './parties.rules.ts';
 import type { ForeignReceipt } from './receipt.rules.ts';
 import type { Results } from './results.rules.ts';
 import type { SignedCopy } from './signed-copy.rules.ts';
@@ -232,6 +232,10 @@ export interface Claim {
   readonly grounds: string;
   readonly calculation: string;
   readonly appeal: string;
+  /** Null for a claim from before they were kept. */
+  readonly parties: Parties | null;
+  /** The name of whoever signs it, if it was given. */
+  readonly signatory: string | null;
   /** Of whoever signs it. */
   readonly capacity: string;
   readonly dueOn: string;
@@ -248,6 +252,8 @@ export interface Recovery {
   readonly calculation: string | null;
   /** The overpayment when the notice was sent; null for a notice from before this was kept. */
   readonly overpaidCents: Cents | null;
+  /** Null for a notice from before they were kept. */
+  readonly parties: LetterParties | null;
   readonly replyUntil: string;
   readonly day: string;
   readonly at: string;

@@ -11,6 +11,7 @@ export const certificateSteps = {
       !hasAccountChanged(order),
   },
   mandate: { noun: 'mandat', allows: hasCertificate },
+  recordPayment: { noun: 'mandat', allows: (order: Order): boolean => order.state === 'mandated' },
   reject: { noun: 'rejet', allows: hasCertificate },
 } as const;
 export type CertificateStep = keyof typeof certificateSteps;
@@ -23,12 +24,18 @@ export function hasCertificate({ approval, state }: Order): boolean {
 /** What the order waits for, if it is paid by certificate. */
 export function nextCertificateStep(order: Order): CertificateStep | null {
   if (order.state === 'approved' && isPaidByCertificate(order)) return 'certify';
+  if (order.state === 'mandated') return 'recordPayment';
   return isWithAccountant(order) || order.state === 'rejected' ? 'mandate' : null;
 }
 
+/** The query's `act` that tells the payment's form from the mandate's, whose address it shares. */
+export const paymentAct = 'paiement';
+
 export function certificateStepPath(step: CertificateStep, order?: Order): string {
   const path = `${paymentsPath}/selection/${certificateSteps[step].noun}`;
-  return order ? `${inBooks(path, order.award.call.envelope.standing)}&ligne=${order.id}` : path;
+  if (!order) return path;
+  const act = step === 'recordPayment' ? `&act=${paymentAct}` : '';
+  return `${inBooks(path, order.award.call.envelope.standing)}${act}&ligne=${order.id}`;
 }
 
 export function certificatePath({ id }: Pick<Order, 'id'>): string {

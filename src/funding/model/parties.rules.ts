@@ -50,3 +50,6 @@ export function readParties(read: Pick<FormReader, 'has' | 'text'>, required?: S
   };
   return { funder: readSide('funder'), beneficiary: readSide('beneficiary') };
 }
+
+/** The parties as a letter states them. `signatory` replaces the funder's representative. */
+export type LetterParties = Parties & { readonly signatory: string | null };

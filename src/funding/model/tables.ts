@@ -221,6 +221,7 @@ export type FundingTables = {
     grounds: string;
     calculation: string | null;
     overpaid_cents: bigint | null;
+    parties: string | null;
     reply_until: string;
   };
   'funding.recovery_reply': Dated &
@@ -233,6 +234,8 @@ export type FundingTables = {
     grounds: string;
     calculation: string;
     appeal: string;
+    parties: string | null;
+    signatory: string | null;
     capacity: string;
     due_on: string;
   };

@@ -17,6 +17,7 @@ import { managedDrafts } from '../calls/drafts.queries.ts';
 import { fundingCrumb, rehearsalNotice } from '../core/layout.component.tsx';
 import { accountNames, axisNames, fundingWords } from '../core/messages.ts';
 import { methodWords } from '../envelopes/messages.ts';
+import { actSaid } from '../ledger/acts.messages.ts';
 import { readLook } from '../ledger/breakdown.rules.ts';
 import { DebitCreditTable, EntryTable, entryName } from '../ledger/entries.component.tsx';
 import { balancesOn, findEntry, pageEntries, tiedEntries } from '../ledger/entries.queries.ts';
@@ -177,7 +178,7 @@ export const showEntry: Screen = async (visit) => {
       <>
         {obstacle && <Notice kind="info" text={obstacle[lang]} />}
         <dl class="facts">
-          <Fact term={w.act}>{entry.act}</Fact>
+          <Fact term={w.act}>{actSaid(entry.act, lang)}</Fact>
           <Fact term={w.countsOn}>{formatPartialDate(entry.day, lang)}</Fact>
           <Fact term={w.writtenAt}>{formatInstant(entry.at, lang)}</Fact>
           {link(w.envelope, envelopePath(envelope), envelope.name[lang])}

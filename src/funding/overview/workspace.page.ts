@@ -25,6 +25,7 @@ import { readCalls, readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { needsNewAccount, pendingAmendment } from '../model/amendment.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import {
+  acceptedReports,
   awardTotals,
   isOpenTo,
   type Step,
@@ -120,8 +121,11 @@ function endowmentTask(envelope: Envelope, what: Said, due: string | null = null
   return task(`${envelopePath(envelope)}/dotation`, what, envelope.name, due);
 }
 
-function trancheDue({ proposal }: Application, trancheId: string | null): string | null {
-  return proposal?.tranches.find((one) => one.id === trancheId)?.dueOn ?? null;
+/** Its planned day, or the day on which the final report was accepted if that is earlier. */
+function trancheDue(application: Application, trancheId: string | null): string | null {
+  const planned = application.proposal?.tranches.find((one) => one.id === trancheId)?.dueOn ?? null;
+  const settled = acceptedReports(application).find((one) => one.kind === 'final')?.review?.day;
+  return planned && settled && settled < planned ? settled : planned;
 }
 
 function applicantTasks({ today }: ActionContext, application: Application): Task[] {
@@ -263,12 +267,12 @@ async function paymentTasks(
       .flatMap((tranche) => {
         const obstacle = obstacles.toPrepare(award, tranche);
         if (obstacle?.code === 'OVER_CREDITS' && keepsBooks(hand))
-          return endowmentTask(award.call.envelope, taskWords.credits, tranche.dueOn);
+          return endowmentTask(award.call.envelope, taskWords.credits, trancheDue(award, tranche.id));
         const own = task(
           `${paymentsPath}/tranches/${tranche.id}`,
           paymentWords.prepare,
           award,
-          tranche.dueOn,
+          trancheDue(award, tranche.id),
         );
         return !obstacle && mayPrepare(hand, award)
           ? inPaymentList(own, award, 'payable', actTitles.ordre)

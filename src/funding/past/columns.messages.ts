@@ -94,8 +94,12 @@ const vagueHeading =
 const otherSubject = /\b(?:rapport|bilan|report|entreprise|structure|company)\b/;
 const paymentSubject = /\b(?:paiement|versement|virement|reglement|mandat|payment|transfer|disbursement)s?\b/;
 
+/** In Totem's own list, these columns are neither the amount awarded nor what was paid. */
+const repaymentHeading = /^(?:rembourse|repaid|aide definitive|final amount of the award)$/;
+
 /** What a column holds where its heading alone misleads. */
 function byValues(field: string | null, heading: string, cells: readonly string[]): string | null {
+  if (repaymentHeading.test(heading)) return null;
   const isDecision = /^(?:decision|avis|deliberation)\b/.test(heading);
   if (isDecision && field !== 'day' && cells.length > 0) {
     if (field === null && mostly('date', cells)) return null;
@@ -222,6 +226,6 @@ export const awardsTarget: ImportTarget = {
     ...traits[name],
   })),
   review,
-  ignores: (heading) => standardHeading.test(wordsOf(heading)),
+  ignores: (heading) => [standardHeading, repaymentHeading].some((one) => one.test(wordsOf(heading))),
   suspects,
 };

@@ -1,6 +1,7 @@
 import type { Cents } from '#kit/base/money.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
+import { storedActs } from '../ledger/acts.messages.ts';
 import type { Account } from '../model/accounts.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import type { Identity } from '../model/beneficiary.rules.ts';
@@ -48,11 +49,10 @@ export const storedWords = {
   territory: 'Non renseigné',
   noBankReference: 'Non renseignée (import)',
   paid: 'Versé avant l’import',
-  undated:
-    'date du versement inconnue, daté du jour de l’attribution / payment date unknown, award date used',
+  undated: storedActs.undated,
   balance: 'Solde restant dû',
-  amended: 'Modification importée / Imported change',
-  undone: 'Import annulé / Import undone',
+  amended: storedActs.amended,
+  undone: storedActs.undone,
   source: (file: string, line: number, hash: string): string =>
     `Importée du fichier « ${file} », ligne ${line}.\nImported from the file “${file}”, row ${line}.\nSHA-256 ${hash}`,
 } as const;

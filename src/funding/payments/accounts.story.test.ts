@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
+import type { Mail } from '#kit/context/mail.ts';
+import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { smallPdf } from '../../../test/browser/walk.ts';
 import { payableLoans } from '../../../test/harness/bank-steps.ts';
 import { fictitiousIban } from '../../../test/harness/fictitious-numbers.ts';
@@ -9,6 +11,7 @@ import { filled } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { stepTitles } from '../applications/messages.ts';
 import { mailWords } from '../core/mail.messages.ts';
+import { fundingRefusals } from '../core/refusals.messages.ts';
 import { entrustEnvelope } from '../envelopes/envelope.actions.ts';
 import { played, rehearsalIbans, rehearseProject } from '../example/example.ts';
 import { formatIban } from '../model/identifiers.rules.ts';
@@ -32,7 +35,15 @@ onPeople('a shared or changed account is paid only after a second person says wh
 
   // The same account, given again with its statement, is no change.
   (await open(manager, 'prepare')).shows(accountWords.noStatement, accountWords.toConfirm);
+  const damaged = await give(
+    rehearsalIbans[1],
+    new File([new Uint8Array(smallPdf()).slice(0, 60)], 'rib.pdf'),
+  );
+  assert.deepEqual(damaged.refusals(fundingRefusals), { statement: 'COPY_DAMAGED' });
   const own = await give(rehearsalIbans[1], new File([new Uint8Array(smallPdf())], 'rib-secret.pdf'));
+  const sent: Mail[] = [];
+  await deliverOutbox(world.ctx, { send: async (mail) => void sent.push(mail) });
+  assert.ok(sent.length > 0 && sent.every((one) => one.replyTo !== one.to));
   const statement = own.link(filled(accountWords.statementFile, { text: 'rib-secret.pdf' }));
   assert.equal((await manager.get(statement)).status, 200);
   assert.notEqual((await world.visitor().raw(statement)).status, 200);

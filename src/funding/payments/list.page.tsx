@@ -18,7 +18,7 @@ import { actsDone, actTitles, fundingWords } from '../core/messages.ts';
 import { DoneNotice } from '../core/selection.page.tsx';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
-import { certificateStepPath } from '../model/certificate.rules.ts';
+import { certificateStepPath, certificateSteps, paymentAct } from '../model/certificate.rules.ts';
 import { booksShown, type Envelope, type Standing } from '../model/envelope.rules.ts';
 import {
   isPaidByCertificate,
@@ -158,12 +158,20 @@ function bulkActions(visit: Visit, hasPayable: boolean, orders: readonly Order[]
     approbation: orders.some((one) => !orderObstacle(hand, one, 'approve')),
     confirmation: orders.some((one) => !orderObstacle(hand, one, 'confirm')),
   };
-  const forAccountant = orders.some(isPaidByCertificate) ? (['certify', 'mandate', 'reject'] as const) : [];
+  const forAccountant = orders.some(isPaidByCertificate)
+    ? (['certify', 'mandate', 'recordPayment', 'reject'] as const)
+    : [];
   return [
     ...paymentActs
       .filter((act) => waits[act])
       .map((act) => ({ path: selectionPath, act, label: actTitles[act][lang] })),
-    ...forAccountant.map((step) => ({ path: certificateStepPath(step), label: paymentWords[step][lang] })),
+    ...forAccountant
+      .filter((step) => step !== 'recordPayment' || orders.some(certificateSteps[step].allows))
+      .map((step) => ({
+        path: certificateStepPath(step),
+        label: paymentWords[step][lang],
+        ...(step === 'recordPayment' && { act: paymentAct }),
+      })),
   ];
 }
 

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { inLang, type Said } from '#kit/base/i18n.ts';
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
@@ -9,6 +9,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { fundingWords } from '../core/messages.ts';
+import { actSaid } from '../ledger/acts.messages.ts';
 import {
   type CertificateStep,
   certificatePath,
@@ -82,7 +83,7 @@ export function orderStateCell(visit: Visit, orders: readonly Order[]): (order: 
     return (
       <div>
         <a href={visit.href(entryPath((settlement ?? order).id))}>
-          {worded(orderStateWords[order.state], stateDetails(order), lang)}
+          {worded(orderStateWords[order.state], stateDetails(order, lang), lang)}
         </a>
         {!settlement && isInterested(actionContextOf(visit), order.award) && (
           <p>{conflictOfInterest(order.award.organisationName)[lang]}</p>
@@ -100,9 +101,10 @@ export function orderStateCell(visit: Visit, orders: readonly Order[]): (order: 
   };
 }
 
-function stateDetails(order: Order): Particulars {
+function stateDetails(order: Order, lang: Lang): Particulars {
   const { settlement, approval } = order;
-  if (settlement) return { day: settlement.day, text: settlement.bankReference ?? settlement.act };
+  if (settlement)
+    return { day: settlement.day, text: settlement.bankReference ?? actSaid(settlement.act, lang) };
   const mandate = mandateOf(order);
   if (mandate?.rejectedOn) return { day: mandate.rejectedOn, text: mandate.reason ?? '' };
   return { day: (approval?.certificate ?? approval ?? order).day, text: certificateReference(order) };
@@ -110,8 +112,9 @@ function stateDetails(order: Order): Particulars {
 
 export function certificateStepLabel(step: CertificateStep, { state }: Order): Said {
   if (step === 'certify' && state !== 'approved') return paymentWords.recertify;
-  if (step === 'mandate' && state === 'mandated') return paymentWords.recordPayment;
-  return step === 'mandate' && state === 'paid' ? paymentWords.editMandate : paymentWords[step];
+  return step === 'mandate' && (state === 'mandated' || state === 'paid')
+    ? paymentWords.editMandate
+    : paymentWords[step];
 }
 
 export function linksOf(visit: Visit, order: Order, obstacles: PaymentObstacles): Crumb[] {
@@ -131,7 +134,7 @@ export function linksOf(visit: Visit, order: Order, obstacles: PaymentObstacles)
       { path: `${certificatePath(order)}/pieces.zip`, label: w.certificateZip },
     );
   if (!withAnyMandate(hand, (one) => mayPay(one, order.award))) return links;
-  for (const step of ['certify', 'mandate', 'reject'] as const) {
+  for (const step of ['certify', 'recordPayment', 'mandate', 'reject'] as const) {
     const needsOperator = step === 'reject' && order.state === 'paid';
     if (certificateSteps[step].allows(order) && (!needsOperator || withAnyMandate(hand, keepsBooks)))
       links.push({

@@ -127,6 +127,7 @@ export const doneWords = {
     en: 'Certificate issued. Download it from the list, then send it to the public accountant.',
   },
   mandat: { fr: 'Mandat enregistré.', en: 'Payment warrant saved.' },
+  paiement: { fr: 'Paiement enregistré.', en: 'Payment recorded.' },
   rejet: {
     fr: 'Rejet enregistré. Enregistrez un nouveau mandat, ou annulez l’ordre.',
     en: 'Rejection saved. Record a new payment warrant, or cancel the payment order.',

@@ -176,6 +176,7 @@ export function paymentOf(order: Order, day: string, bankReference: string) {
     postings: [{ ...resolving(order), kind: 'payment', day, bankReference }],
     news: {
       to: ['applicant'],
+      subject: 'paid',
       says: paymentWords.news,
       amount: order.cents,
       text: accountEnding(order.account),

@@ -9,6 +9,7 @@ import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import type { MailAttachment } from '#people/writes.ts';
+import { letterParties } from '../agreements/parties.queries.ts';
 import { agreementLang } from '../agreements/queries.ts';
 import type { News } from '../applications/notify.actions.ts';
 import { type StepScene, stepAction } from '../applications/step.actions.ts';
@@ -49,15 +50,16 @@ function attached({ application, row }: Scene, name: string, document: PdfDocume
   return { name: `${name}.pdf`, content: JSON.stringify(document), issuerId, at: row.at.toISOString() };
 }
 
-function planNotice(scene: Scene, notice: Notice, lang: Lang): PlannedNotice {
+async function planNotice(scene: Scene, notice: Notice, lang: Lang): Promise<PlannedNotice> {
   const { application, row } = scene;
   assert(isAward(application), 'only an award is paid');
   const { cents, grounds, calculation, replyUntil } = notice;
   const [id, number] = [newId(row.at), application.recoveries.length + 1];
   const overpaidCents = overpaymentOf(application)?.cents ?? 0n;
+  const parties = await letterParties(scene, application);
   const recovery: Recovery = {
     ...notice,
-    ...{ id, number, overpaidCents, day: row.on_day, at: row.at.toISOString() },
+    ...{ id, number, overpaidCents, parties, day: row.on_day, at: row.at.toISOString() },
     ...{ replies: [], claims: [], abandonment: null, entryIds: [] },
   };
   const stored = {
@@ -67,12 +69,14 @@ function planNotice(scene: Scene, notice: Notice, lang: Lang): PlannedNotice {
     grounds,
     calculation,
     overpaid_cents: overpaidCents,
+    parties: JSON.stringify(parties),
     reply_until: replyUntil,
   };
   return {
     rows: { recovery: [{ ...row, ...stored }] },
     news: {
       to: ['applicant'],
+      subject: 'recoveryNotice',
       says: recoveryMails.notified,
       amount: cents,
       day: replyUntil,
@@ -112,7 +116,7 @@ export const notifyRecovery = stepAction('notifyRecovery', async (scene) => {
   if (notice.replyUntil < earliest) read.object('replyUntil', 'DAY_BEFORE', { day: earliest });
   const typed = read.result(notice);
   if (!typed.ok) return typed;
-  return ok({ event, ...planNotice(scene, notice, await agreementLang(scene, application.id)) });
+  return ok({ event, ...(await planNotice(scene, notice, await agreementLang(scene, application.id))) });
 });
 
 /** The recovery that the form showed, with a reader that objects if it has changed since. */
@@ -140,7 +144,7 @@ export const replyToRecovery = stepAction('replyToRecovery', async (scene) => {
     event,
     rows: { recovery_reply: [reply] },
     slot: id,
-    news: { to: ['manager'], says: recoveryMails.replied },
+    news: { to: ['manager'], subject: 'recoveryReply', says: recoveryMails.replied },
   });
 });
 
@@ -166,6 +170,7 @@ export const issueClaim = stepAction('claim', async (scene) => {
     grounds: read.text('grounds', 5000),
     calculation: read.text('calculation', 5000),
     appeal: read.text('appeal', 2000),
+    signatory: read.has('signatory') ? read.text('signatory', 140) : null,
     capacity: read.text('capacity'),
     due_on: read.day('dueOn'),
   };
@@ -177,19 +182,29 @@ export const issueClaim = stepAction('claim', async (scene) => {
   const typed = read.result(claim);
   if (!typed.ok) return typed;
   const replies = copied.map((said) => ({ id: newId(at), said, isCopied: true, day: on_day }));
+  const { funder, beneficiary } = await letterParties(scene, scene.application);
+  const parties = { funder, beneficiary };
   const attachment = await claimAttachment(
     scene,
     { ...recovery, replies: [...recovery.replies, ...replies] },
-    { ...claim, dueOn: claim.due_on, day: on_day, at: at.toISOString() },
+    { ...claim, parties, dueOn: claim.due_on, day: on_day, at: at.toISOString() },
   );
   const says = recovery.claim ? recoveryMails.corrected : recoveryMails.claimed;
   return ok({
     event,
     rows: {
       recovery_reply: replies.map(({ id, said }) => ({ ...shared, id, said, is_copied: true })),
-      recovery_claim: [claim],
+      recovery_claim: [{ ...claim, parties: JSON.stringify(parties) }],
     },
-    news: { to: ['applicant'], says, amount, day: claim.due_on, text: claim.reference, attachment },
+    news: {
+      to: ['applicant'],
+      subject: recovery.claim ? 'claimCorrected' : 'claim',
+      says,
+      amount,
+      day: claim.due_on,
+      text: claim.reference,
+      attachment,
+    },
   });
 });
 
@@ -209,7 +224,7 @@ export const abandonRecovery = stepAction('abandonRecovery', async (scene) => {
   return read.result({
     event,
     rows: { recovery_abandonment: [{ recovery_id: recovery.id, reasons, on_day, at }] },
-    news: { to: ['applicant'], says: recoveryMails.abandoned, text: reasons },
+    news: { to: ['applicant'], subject: 'recoveryAbandoned', says: recoveryMails.abandoned, text: reasons },
   });
 });
 

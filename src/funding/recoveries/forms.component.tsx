@@ -9,10 +9,11 @@ import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepWords } from '../applications/messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import { typedAmount } from '../core/typed-amount.component.ts';
-import type { Application } from '../model/application.rules.ts';
+import type { Application, Claim } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
 import { overpaymentToNotify } from '../model/debt.rules.ts';
-import { openRecovery, recoveryVersion, usualDays } from '../model/recovery.rules.ts';
+import type { LetterParties } from '../model/parties.rules.ts';
+import { openClaim, openRecovery, recoveryVersion, usualDays } from '../model/recovery.rules.ts';
 import { overpaymentText, recoveryWords } from './messages.ts';
 import { RecoveryCard } from './section.component.tsx';
 
@@ -67,12 +68,20 @@ export function abandonRecoveryForm(reading: Reading): Page {
   ]);
 }
 
+/** An agreement's signatory is one text: a name, then a capacity after a comma. */
+function knownSignatory({ funder, signatory }: LetterParties): Pick<Claim, 'signatory' | 'capacity'> {
+  if (signatory === null) return { signatory: funder.representative, capacity: funder.capacity ?? '' };
+  const [name = '', ...capacity] = signatory.split(',');
+  return { signatory: name.trim(), capacity: capacity.join(',').trim() };
+}
+
 /** Starts from the claim to correct, or else from the notice. */
-export function claimForm(reading: Reading): Page {
+export function claimForm(reading: Reading, parties: LetterParties | null): Page {
   const { lang } = reading.visit;
   const w = inLang(recoveryWords, lang);
   const recovery = openRecovery(reading.application);
   const claim = recovery?.claim;
+  const signer = claim ?? (parties && knownSignatory(parties));
   const reply: Question = { kind: 'long', name: 'reply', label: w.copiedReply, optional: true, lines: 3 };
   return {
     ...aboutOpenRecovery(reading, [
@@ -83,6 +92,7 @@ export function claimForm(reading: Reading): Page {
       { kind: 'long', name: 'calculation', label: w.calculation, lines: 5 },
       { kind: 'day', name: 'dueOn', label: w.dueOn },
       { kind: 'long', name: 'appeal', label: w.appeal, hint: w.appealHint, lines: 3 },
+      { kind: 'text', name: 'signatory', label: w.signatory, hint: w.signatoryHint, optional: true },
       { kind: 'text', name: 'capacity', label: w.capacity },
     ]),
     values: {
@@ -92,7 +102,8 @@ export function claimForm(reading: Reading): Page {
       calculation: (claim ?? recovery)?.calculation ?? '',
       dueOn: claim?.dueOn ?? addDays(actionContextOf(reading.visit).today, usualDays),
       appeal: claim?.appeal ?? w.usualAppeal,
-      capacity: claim?.capacity ?? '',
+      signatory: signer?.signatory ?? '',
+      capacity: signer?.capacity ?? '',
     },
   };
 }
@@ -107,6 +118,19 @@ export function insolvencyForm({ visit: { lang }, application: { insolvency } }:
       { kind: 'day', name: 'declaredOn', label: w.declaredOn, hint: w.declaredHint, optional: true },
     ],
   };
+}
+
+/** Under the amount of a return. The outstanding amount of a grant is not owed, so a claim replaces it. */
+export function returnHint(application: Application, lang: Lang): string {
+  const outstanding = worded(stepWords.outstanding, { amount: awardTotals(application).outstanding }, lang);
+  const owed = application.instrument === 'grant' ? openRecovery(application) : openClaim(application);
+  if (!owed) return outstanding;
+  const left = worded(
+    owed.claim ? stepWords.leftToRecover : recoveryWords.noticeLeft,
+    { amount: owed.left },
+    lang,
+  );
+  return application.instrument === 'grant' ? left : `${left} ${outstanding}`;
 }
 
 /** In the form of a return, the box that sets it against the open recovery. */

@@ -49,6 +49,14 @@ export const recoveryWords = {
     fr: 'Vous pouvez présenter vos observations écrites jusqu’au {day}, sur la page du dossier ou par courrier. Vous pouvez aussi demander à être entendu, et vous faire assister ou représenter (code des relations entre le public et l’administration, art. L121-1 et L122-1).',
     en: 'You can reply in writing until {day}, on the award’s page or by post. You can also ask for a hearing, and have someone assist or represent you (French Code of Relations between the Public and the Administration, art. L121-1 and L122-1).',
   },
+  replyAddress: {
+    fr: 'Adresse pour répondre par courrier : {text}',
+    en: 'Address for a reply by post: {text}',
+  },
+  askAddress: {
+    fr: 'Pour répondre par courrier, demandez l’adresse postale au gestionnaire.',
+    en: 'To reply by post, ask the fund manager for the postal address.',
+  },
   amountOn: { fr: '{amount}, le {day}', en: '{amount}, on {day}' },
   grounds: { fr: 'Motifs', en: 'Grounds' },
   groundsHint: {
@@ -105,6 +113,11 @@ export const recoveryWords = {
     fr: 'Vous pouvez contester cette décision dans les deux mois suivant sa notification, par un recours gracieux auprès de son auteur ou devant le tribunal administratif (code de justice administrative, art. R421-1).',
     en: 'You can appeal against this decision within two months of receiving it, either to the authority that made it or to the administrative court (Code of administrative justice, art. R421-1).',
   },
+  signatory: { fr: 'Prénom et nom du signataire', en: 'Signatory’s full name' },
+  signatoryHint: {
+    fr: 'La décision d’une administration doit les indiquer (code des relations entre le public et l’administration, art. L212-1).',
+    en: 'A public body’s decision must state it (French Code of Relations between the Public and the Administration, art. L212-1).',
+  },
   capacity: { fr: 'Qualité du signataire', en: 'Signatory’s position' },
   dueOn: { fr: 'À rembourser au plus tard le', en: 'To be repaid by' },
   issuer: { fr: 'Émetteur', en: 'Issuer' },
@@ -119,6 +132,7 @@ export const recoveryWords = {
     fr: 'Déduire du titre de recette {text} (reste à recouvrer : {amount})',
     en: 'Deduct from claim {text} ({amount} left to recover)',
   },
+  noticeLeft: { fr: 'Remboursement envisagé : {amount}.', en: 'Repayment being considered: {amount}.' },
   againstNotice: {
     fr: 'Déduire du remboursement envisagé ({amount})',
     en: 'Deduct from the repayment being considered ({amount})',
@@ -180,6 +194,14 @@ export const recoveryMails = {
   corrected: {
     fr: 'Le titre de recette {text} a été corrigé. Son montant est de {amount}, à rembourser d’ici le {day}.',
     en: 'Repayment claim {text} has been corrected. It is for {amount}, to be repaid by {day}.',
+  },
+  repaid: {
+    fr: 'Nous avons reçu votre remboursement de {amount} le {day}.',
+    en: 'We received your repayment of {amount} on {day}.',
+  },
+  partlyRepaid: {
+    fr: 'Nous avons reçu votre remboursement de {amount} le {day}. Il reste {limit} à rembourser.',
+    en: 'We received your repayment of {amount} on {day}. {limit} is still to be repaid.',
   },
   abandoned: {
     fr: 'Le remboursement ne vous est plus demandé. Motifs : {text}',

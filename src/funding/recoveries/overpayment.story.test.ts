@@ -1,21 +1,23 @@
 import assert from 'node:assert/strict';
 import { anotherFile, events, fills } from '../../../test/harness/funding-steps.ts';
 import { exported } from '../../../test/harness/list-steps.ts';
+import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { mailWithAttachments } from '../../../test/harness/sent-mail.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { assertIntact } from '../../../test/ledger/fresh-ledger.ts';
-import { expectedWords, stateNames } from '../applications/messages.ts';
+import { expectedWords, stateNames, stepTitles, stepWords } from '../applications/messages.ts';
 import { deMinimisCount } from '../calls/ceilings.rules.ts';
-import { fundingWords } from '../core/messages.ts';
+import { mailSubjects } from '../core/mail.messages.ts';
+import { fundingWords, totalMeanings, totalNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { aidStateNames, registerWords } from '../de-minimis/messages.ts';
 import { rehearseCalls, Stage } from '../example/example.ts';
 import { stateOf } from '../model/application-state.rules.ts';
 import type { DebtStage } from '../model/debt.rules.ts';
-import { deMinimisPath } from '../model/paths.rules.ts';
+import { awardsPath, deMinimisPath } from '../model/paths.rules.ts';
 import { debtTaskWords } from '../overview/workspace.messages.ts';
 
 const bytesOf = async (who: Visitor, path: string) => Buffer.from(await (await who.raw(path)).arrayBuffer());
@@ -51,15 +53,22 @@ onPeople(
     };
     const aid = async () => (await exported(manager, await manager.get(deMinimisPath)))[0] ?? {};
 
+    await fills(manager, `${file}/parties`, {
+      funderAddress: '1 place Haute, Lyon',
+      funderRepresentative: 'Camille Fictive',
+      funderCapacity: 'directrice',
+      beneficiaryAddress: '2 rue Basse, Brest',
+    });
     await fills(manager, `${file}/degagement`, { tranche: 'all', act: 'Projet réduit' });
     await fills(manager, `${deMinimisPath}/selection/declaration?selection=tout`, {});
     const declared = await aid();
     assert.match(`${declared[registerWords.aidNumber.fr]}`, /^DM-000000109-\d{4}-\d{6}$/);
     await fills(holder, `${file}/rapport`, { kind: 'final', said: 'Fini.', spent: '17 000' }, 'factures.pdf');
+    await mailWithAttachments(world);
     await fills(manager, `${file}/examen`, { outcome: 'accepted', reasons: 'Vu.' });
-    const notice = (await mailWithAttachments(world)).find(
-      (one) => one.attachments?.[0]?.filename === 'courrier-1.pdf',
-    );
+    const [acceptance, notice] = await mailWithAttachments(world);
+    assert.ok(acceptance?.subject.startsWith(mailSubjects.reportAccepted.fr));
+    assert.ok(notice?.subject.startsWith(mailSubjects.recoveryNotice.fr));
     assert.match(notice?.text ?? '', /4\s800\s€.*jusqu’au.*17\s000\s€.*10\s200\s€.*15\s000\s€/s);
     assert.deepEqual(
       Buffer.from(notice?.attachments?.[0]?.content ?? []),
@@ -81,15 +90,31 @@ onPeople(
       Buffer.from(decision?.attachments?.[0]?.content ?? []),
       await bytesOf(holder, `${file}/recouvrements/decision-1-1.pdf`),
     );
+    for (const mail of withoutPdftotext ? [] : [acceptance, notice, decision]) {
+      const pdf = Buffer.from(mail?.attachments?.[0]?.content ?? []);
+      assert.match(pdfText(pdf), /place Haute.*rue Basse.*Camille Fictive/s);
+    }
+    (await manager.get(`${file}/retour`)).shows(filled(stepWords.leftToRecover, { amount: 420_000n }));
     await hasTask('claimed');
     const claimed = await anybody.get(file);
     claimed.shows(filled(expectedWords.repay, { amount: 420_000n }));
-    claimed.lacks(stateNames.closed);
+    claimed.lacks(stateNames.closed, totalNames.finalAid);
 
     await fills(manager, `${file}/retour`, { amount: '4 200', bankReference: 'R1', act: 'Titre 42' });
     const award = await stage.application(id);
     assert.equal(stateOf(award), 'closed');
-    (await anybody.get(file)).lacks(expectedWords.repay);
+    const closed = await anybody.get(file);
+    closed.lacks(expectedWords.repay);
+    closed.shows(totalNames.finalAid, totalMeanings.repaid);
+    (await anybody.get(`/financements/appels/${events}`)).shows(totalNames.finalAid);
+    const [listed] = await exported(manager, await manager.get(awardsPath));
+    assert.deepEqual(
+      [listed?.[totalNames.repaid.fr], listed?.[totalNames.finalAid.fr]].map(Number),
+      [4200, 10_800],
+    );
+    (await holder.get(file)).lacks(stepTitles.report);
+    const subjects = (await storedRows(world, 'people.outbox_message')).map((one) => `${one['subject']}`);
+    assert.ok(subjects.some((one) => one.startsWith(mailSubjects.repaid.fr)));
     (await manager.get('/mon-espace')).lacks(debtTaskWords.to_notify, debtTaskWords.claimed);
     assert.equal(deMinimisCount({ ...award, id: 'next' }, [award], stage.day(0))?.total, 1_080_000n);
     const changed = await aid();

@@ -85,7 +85,7 @@ story('a recovery is abandoned or repaid in full, and an insolvency has its dead
     bankReference: 'R1',
     act: 'Titre 42',
   });
-  says(repaid, 200, 'Remboursée 6 000 €', 'Reste à recouvrer 0 €');
+  says(repaid, 200, 'Montant versé : 6 000 €', 'Montant remboursé : 6 000 €', 'Reste à recouvrer 0 €');
   says(
     await world.visitor().get(fileOf('loan')),
     200,

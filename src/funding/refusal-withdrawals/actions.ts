@@ -28,7 +28,13 @@ function readReasons(form: Form): Result<string, Objection<FieldRefusal>> {
 }
 
 function newsOf({ decision }: Refused, reasons: string): News {
-  return { to: ['applicant', 'manager'], says: mailWords.refusalWithdrawn, day: decision.day, text: reasons };
+  return {
+    to: ['applicant', 'manager'],
+    subject: 'refusalWithdrawn',
+    says: mailWords.refusalWithdrawn,
+    day: decision.day,
+    text: reasons,
+  };
 }
 
 /** Sends the application back to review. The refusal and its letter are kept. */

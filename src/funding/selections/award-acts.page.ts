@@ -3,6 +3,8 @@ import { ok, refuse } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { missingWords } from '../agreements/parties.messages.ts';
+import { missingSides } from '../agreements/parties.queries.ts';
 import { reviewCopy } from '../agreements/signed-copy.actions.ts';
 import { applicationWords } from '../applications/messages.ts';
 import { decommitAward } from '../awards/award.actions.ts';
@@ -19,6 +21,7 @@ import {
   unclaimedTranches,
   waitingReport,
 } from '../model/application-state.rules.ts';
+import type { Side } from '../model/parties.rules.ts';
 import { mayQuestion } from '../model/rights.rules.ts';
 import { waitsFor } from '../model/selection.rules.ts';
 import { copySlot, copyVersion } from '../model/signed-copy.rules.ts';
@@ -31,9 +34,11 @@ import { envelopesOf, type Line } from './rules.ts';
 export const copyAct: SelectionAct = {
   list: 'awards',
   may: mayQuestion,
-  planner:
-    async ({ lang }, _lines, accounts) =>
-    ({ award }) => {
+  planner: async ({ ctx, lang }, lines, accounts) => {
+    const missing = new Map<string, Side[]>();
+    for (const { award } of lines)
+      if (waitsFor(award, 'convention')) missing.set(award.id, await missingSides(ctx, award.id));
+    return ({ award }) => {
       if (!waitsFor(award, 'convention')) return refuse({ field: null, code: 'NO_COPY_WAITS' });
       const slot = copySlot(award.signedCopies.length);
       const advance = sumCents(advancePostings(award).map((one) => one.cents));
@@ -42,13 +47,15 @@ export const copyAct: SelectionAct = {
         effects: [
           worded(effectWords.copyAccepted, { amount: awardTotals(award).committed }, lang),
           ...(advance > 0n ? [effectWords.advance[lang]] : []),
+          ...(missing.get(award.id) ?? []).map((side) => missingWords[side][lang]),
         ],
         warnings: approvedAmendments(award).length > 0 ? [effectWords.amended[lang]] : [],
         pieces: accounts.piecesOf(award).filter((one) => one.slot === slot),
         seen: { seen: copyVersion(award.signedCopies), outcome: 'accepted' },
         action: (hand, sent) => reviewCopy(hand, award, sent),
       });
-    },
+    };
+  },
 };
 
 /** What accepting each waiting report in full would do, by award. */

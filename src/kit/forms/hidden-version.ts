@@ -8,7 +8,7 @@ const versionNames = ['version', 'seen', 'basedOn', 'read', 'matterRank', 'namin
 
 /** Whether this refusal tells the person that the record changed. */
 export function isConflictCode(code: string): boolean {
-  return code !== 'NOTHING_CHANGED' && /CHANGED|MEANWHILE|STALE/.test(code);
+  return code !== 'NOTHING_CHANGED' && /(^|_)(CHANGED|MEANWHILE|STALE)(_|$)/.test(code);
 }
 
 /** Whether the form would come back with another version than the one sent, and none of these refusals says so. */

@@ -1,0 +1,19 @@
+import type { Lang } from '#kit/base/i18n.ts';
+
+/** What Totem itself writes as an entry's act. An entry stores one text for both languages, so these must not change. */
+export const storedActs = {
+  released: 'Solde non utilisé, selon le rapport final / Unused balance, according to the final report',
+  adjusted: 'Ajustement aux dépenses retenues / Adjustment to the accepted costs',
+  undated:
+    'date du versement inconnue, daté du jour de l’attribution / payment date unknown, award date used',
+  amended: 'Modification importée / Imported change',
+  undone: 'Import annulé / Import undone',
+} as const;
+
+/** An act for a page, with Totem's own words in the reader's language only. What a person typed is left as it is. */
+export function actSaid(act: string, lang: Lang): string {
+  const stored = Object.values(storedActs).find((one) => act.includes(one));
+  if (!stored) return act;
+  const [fr = stored, en = stored] = stored.split(' / ');
+  return act.replace(stored, { fr, en }[lang]);
+}
