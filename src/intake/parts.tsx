@@ -1,5 +1,5 @@
 export { completenessRefusals, completenessWords, missingQuestions } from './completeness/form.component.ts';
-export { deskList, ownerColumns } from './desk/list.component.ts';
+export { deskList, deskWarnings, ownerColumns } from './desk/list.component.ts';
 export { deskPanel, Examination } from './desk/panel.component.tsx';
 export {
   type Documents,

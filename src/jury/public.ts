@@ -15,7 +15,7 @@ export {
   speaksOfExpert,
 } from './conflicts/find-conflicts.rules.ts';
 export { waitingLists } from './deciding/queries.ts';
-export { hasFreedRoom } from './deciding/rules.ts';
+export { hasFreedRoom, waitingPositions } from './deciding/rules.ts';
 export { meetingOf } from './meetings/queries.ts';
 export type { MeetingKind } from './meetings/rules.ts';
 export {

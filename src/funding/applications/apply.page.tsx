@@ -246,18 +246,18 @@ export function applicationQuestions(
         { kind: 'amount', name: 'asked', label: w.asked, hint: w.inEuros },
       ],
     },
-    {
-      kind: 'group',
-      name: 'checks',
-      label: w.checklist,
-      hint: w.answerHint,
-      questions: rules.checklist.map((one, rank) => ({
-        kind: 'long',
-        name: `answer${rank}`,
-        label: one[lang],
-      })),
-    },
+    ...(rules.checklist.length > 0 ? [checksQuestion(rules.checklist, lang)] : []),
     ...(rules.demands.includes('de_minimis') ? [deMinimis] : []),
     ...(filling ? [fillingQuestion(filling)] : []),
   ];
+}
+
+function checksQuestion(checklist: Call['rules']['checklist'], lang: Lang): Question {
+  return {
+    kind: 'group',
+    name: 'checks',
+    label: callWords.checklist[lang],
+    hint: callWords.answerHint[lang],
+    questions: checklist.map((one, rank) => ({ kind: 'long', name: `answer${rank}`, label: one[lang] })),
+  };
 }

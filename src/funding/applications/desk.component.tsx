@@ -1,4 +1,5 @@
 // Grant applications, for the desk that every kind of call shares.
+
 import type { VNode } from 'preact';
 import { Examination, notesSection } from '#intake/parts.tsx';
 import { type Desk, type NotedApplication, storedCompleteness } from '#intake/public.ts';
@@ -10,7 +11,9 @@ import { applicationPath, applicationsPath } from '../model/paths.rules.ts';
 import { isInterested, mayQuestion, oversees, withAnyMandate } from '../model/rights.rules.ts';
 import { answerSource } from './answers.rules.ts';
 import type { Reading } from './list.component.tsx';
+import { ownApplications } from './queries.ts';
 import { juryResultsOf } from './ranks.queries.ts';
+import { waitlistedAmong } from './waiting.queries.ts';
 
 /** `rows` are all that this person filed or oversees. The answers are those of the calls that the address keeps. */
 export async function grantDesk(visit: Visit, rows: readonly Application[]): Promise<Desk<Application>> {
@@ -31,7 +34,7 @@ export async function grantDesk(visit: Visit, rows: readonly Application[]): Pro
       .map((call) => ({ title: call.title[visit.lang], source: answerSource(call) })),
     jury: await juryResultsOf(hand, byCall.values()),
     completeness: (one) => {
-      const state = checked(one.id);
+      const state = checked(one);
       // One that was decided without a check is no longer waiting for it.
       return isImported(one) || (state === 'unchecked' && one.decision !== null) ? null : state;
     },
@@ -45,7 +48,8 @@ export function notedApplication({ id, title }: Application): NotedApplication {
 
 /** On an application's page, for its manager alone: the completeness check until it is decided, and the notes. */
 export async function managerNotes({ visit, application }: Reading): Promise<VNode | null> {
-  if (!withAnyMandate(actionContextOf(visit), (one) => mayQuestion(one, application))) return null;
+  const hand = actionContextOf(visit);
+  if (!withAnyMandate(hand, (one) => mayQuestion(one, application))) return null;
   return (
     <>
       {application.decision === null && (
@@ -53,7 +57,8 @@ export async function managerNotes({ visit, application }: Reading): Promise<VNo
           visit={visit}
           listPath={applicationsPath}
           rowKey={application.id}
-          completeness={(await storedCompleteness(visit.ctx))(application.id)}
+          completeness={(await storedCompleteness(visit.ctx))(application)}
+          position={(await waitlistedAmong(hand, await ownApplications(hand))).positions.get(application.id)}
           steps={['completude']}
         />
       )}

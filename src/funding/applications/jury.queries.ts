@@ -4,19 +4,21 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { type Application, isImported } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
-import { applicationPath, callPath, callSubject, juryKind } from '../model/paths.rules.ts';
+import { applicationPath, callPath, callSubject, exchangesPath, juryKind } from '../model/paths.rules.ts';
 import { manages } from '../model/rights.rules.ts';
 import { cachedApplications } from './cache.queries.ts';
 import { readApplications } from './rows.queries.ts';
 
 function juryApplicationOf(application: Application): JuryApplication {
-  const { id, title, beneficiary, organisationId, organisationName, siret, decision } = application;
+  const { id, title, beneficiary, organisationId, organisationName, siret, decision, correctedAt } =
+    application;
   return {
     id,
     title,
     applicant: beneficiary,
     path: applicationPath(id),
     isOpen: decision === null,
+    correction: correctedAt ? { at: correctedAt, path: `${exchangesPath(id)}#corrections` } : null,
     identity: {
       organisationId,
       names: [beneficiary, organisationName],

@@ -100,6 +100,7 @@ export function expectedNow(
   today: string,
   lang: Lang,
   audience: Audience = 'public',
+  isWaitlisted = false,
 ): Expected[] {
   const state = stateOf(application);
   const { payable, paid } = awardTotals(application);
@@ -115,8 +116,9 @@ export function expectedNow(
   return [
     ...dues.filter((one) => one.of === 'late'),
     ...when(isAsked && application.decision === null, 'applicant', 'answer'),
-    ...when(state === 'filed', 'manager', 'examine'),
-    ...when(state === 'proposed', 'manager', 'decide'),
+    ...when(isWaitlisted, 'manager', 'waiting'),
+    ...when(state === 'filed' && !isWaitlisted, 'manager', 'examine'),
+    ...when(state === 'proposed' && !isWaitlisted, 'manager', 'decide'),
     ...when(isOpenTo(application, 'reviewCopy'), 'manager', 'reviewCopy'),
     ...when(
       state === 'running' && copyState(application.signedCopies) === 'rejected',

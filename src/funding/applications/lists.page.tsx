@@ -26,6 +26,7 @@ import { expectedNow, StateBadge, turnOf } from './list.component.tsx';
 import { applicationWords, bulkTitles, countWords, stateNames } from './messages.ts';
 import { ownApplications } from './queries.ts';
 import { applicantRecipients } from './recipients.component.ts';
+import { waitlistedAmong } from './waiting.queries.ts';
 
 const turnIds = { late: 'en-retard', manager: 'gestionnaire', applicant: 'demandeur', nobody: 'autres' };
 
@@ -35,6 +36,7 @@ export async function applicationsList(visit: Visit): Promise<DeskList<Applicati
   const w = inLang(applicationWords, lang);
   const hand = actionContextOf(visit);
   const rows = await ownApplications(hand);
+  const waitlisted = await waitlistedAmong(hand, rows);
   const turns = ['late', 'manager', 'applicant', 'nobody'] as const;
   const list: List<Application> = {
     path: applicationsPath,
@@ -44,7 +46,7 @@ export async function applicationsList(visit: Visit): Promise<DeskList<Applicati
     rows,
     key: (one) => one.id,
     name: (one) => one.title,
-    columns: columnsOf(visit, rows, 'applications'),
+    columns: columnsOf(visit, rows, 'applications', waitlisted.ids),
     sections: {
       all: turns.map((turn) => ({ id: turnIds[turn], caption: w[turn] })),
       of: (one) => turnIds[turnOf(one, hand.today)],
@@ -59,7 +61,7 @@ export async function applicationsList(visit: Visit): Promise<DeskList<Applicati
     empty: { title: w.none, text: w.noneHint, action: { path: callsPath, label: w.seeCalls } },
     recipients: applicantRecipients(visit, (one: Application) => one),
   };
-  return deskList(visit, list, await grantDesk(visit, rows));
+  return deskList(visit, list, { ...(await grantDesk(visit, rows)), waiting: waitlisted.positions });
 }
 
 /** Those that were granted, whatever the instrument. */
@@ -89,14 +91,20 @@ function columnsOf(
   visit: Visit,
   rows: readonly Application[],
   of: 'applications' | 'awards',
+  waitlisted: ReadonlySet<string> = new Set(),
 ): ListColumn<Application>[] {
   const { lang } = visit;
   const w = inLang(applicationWords, lang);
   const names = inLang(fundingWords, lang);
   const { today } = actionContextOf(visit);
   const isAwards = of === 'awards';
+  // Leaves room for the desk's columns. The exports keep everything.
+  const isOneCall =
+    !isAwards &&
+    visit.url.searchParams.getAll('appel').filter(Boolean).length === 1 &&
+    mayWithAny(visit.viewer, fundingPermissions, 'envelope.manage');
   const expected = (one: Application): string | null =>
-    expectedNow(one, today, lang, 'parties')[0]?.text ?? null;
+    expectedNow(one, today, lang, 'parties', waitlisted.has(one.id))[0]?.text ?? null;
   const calls = [...new Set(rows.map((one) => one.call))].map((call) => [call.slug, call.title[lang]]);
   return [
     {
@@ -129,7 +137,7 @@ function columnsOf(
       cell: (one) => (
         <>
           <StateBadge lang={lang} application={one} />
-          {!isAwards && <p>{expected(one)}</p>}
+          {!isAwards && (!isOneCall || waitlisted.has(one.id)) && <p>{expected(one)}</p>}
         </>
       ),
       filter: true,
@@ -151,6 +159,22 @@ function columnsOf(
       filter: isAwards,
       exportOnly: !isAwards,
     },
+    ...amountColumns(lang, isAwards, isOneCall),
+    {
+      type: 'choice',
+      id: 'livres',
+      head: w.books,
+      value: (one) => one.call.envelope.standing,
+      choices: choicesOf({ real: w.realBooks, rehearsal: w.rehearsalBooks }),
+      exportOnly: true,
+    },
+    ...abroadColumns(lang),
+    ...(isAwards ? costColumns(lang) : []),
+  ];
+}
+
+function amountColumns(lang: Lang, isAwards: boolean, isOneCall: boolean): ListColumn<Application>[] {
+  return [
     {
       type: 'money',
       id: 'demande',
@@ -165,18 +189,15 @@ function columnsOf(
       head: totalNames.committed[lang],
       value: (one) => awardTotals(one).committed,
       filter: isAwards,
+      exportOnly: isOneCall,
     },
-    { type: 'money', id: 'paye', head: totalNames.paid[lang], value: (one) => awardTotals(one).paid },
     {
-      type: 'choice',
-      id: 'livres',
-      head: w.books,
-      value: (one) => one.call.envelope.standing,
-      choices: choicesOf({ real: w.realBooks, rehearsal: w.rehearsalBooks }),
-      exportOnly: true,
+      type: 'money',
+      id: 'paye',
+      head: totalNames.paid[lang],
+      value: (one) => awardTotals(one).paid,
+      exportOnly: isOneCall,
     },
-    ...abroadColumns(lang),
-    ...(isAwards ? costColumns(lang) : []),
   ];
 }
 

@@ -129,6 +129,7 @@ export const expectedWords = {
     fr: 'Le demandeur doit répondre au gestionnaire.',
     en: 'The applicant has to reply to the manager.',
   },
+  waiting: { fr: 'La demande est en liste d’attente.', en: 'The application is on the waiting list.' },
   examine: {
     fr: 'Le gestionnaire vérifie l’éligibilité et propose les conditions de l’aide.',
     en: 'The manager checks eligibility and proposes terms.',

@@ -176,6 +176,7 @@ const lastCorrection = sql.raw<{ content: StoredCorrection } | null>(
     'select content from funding.application_version where application_id = application.id order by version desc limit 1',
   ),
 );
+const correctedAt = sql<Date | null>`(select max(at) from funding.application_version where application_id = application.id)`;
 const openRequests = sql.raw<Application['openRequests']>(
   all(
     `select reason, state, due from funding.request where application_id = application.id and state <> 'resolved' order by number`,
@@ -202,6 +203,7 @@ export async function readApplications(
       'replies',
       'at as filedAt',
       lastCorrection.as('correction'),
+      correctedAt.as('correctedAt'),
       openRequests.as('openRequests'),
     ])
     .where(where(calls))

@@ -29,6 +29,7 @@ import { expectedNow, Pieces, type Reading, StateBadge } from '../applications/l
 import { applicationWords, stepDone } from '../applications/messages.ts';
 import { findApplication } from '../applications/queries.ts';
 import { downloadNamed } from '../applications/section.component.tsx';
+import { waitlistedAmong } from '../applications/waiting.queries.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { callWords } from '../calls/messages.ts';
 import { committeeOf, isKeptOut } from '../committee/queries.ts';
@@ -215,6 +216,7 @@ export const showApplication: Screen = async (visit) => {
     actionContextOf(visit).today,
     lang,
     reader === 'public' ? 'public' : 'parties',
+    (await waitlistedAmong(actionContextOf(visit), [application])).ids.has(application.id),
   );
   const award = isAward(application) ? application : null;
   const hand = actionContextOf(visit);

@@ -52,17 +52,18 @@ export function termsForm(reading: Reading): StepPage {
       optional: !demands.includes('pari_passu'),
     },
   ];
+  const checks: Question = {
+    kind: 'group',
+    name: 'checks',
+    label: w.checked,
+    questions: checklist.map((one, rank) => ({ kind: 'tick', name: `met${rank}`, label: one[lang] })),
+  };
   return {
     before: <RequestFacts {...reading} />,
     hidden: { seen: application.proposal?.id ?? '' },
     values: application.proposal ? lastTerms(application, lang) : scheduledTerms(application, today, lang),
     questions: [
-      {
-        kind: 'group',
-        name: 'checks',
-        label: w.checked,
-        questions: checklist.map((one, rank) => ({ kind: 'tick', name: `met${rank}`, label: one[lang] })),
-      },
+      ...(checklist.length > 0 ? [checks] : []),
       ...(schedule.length > 0 ? scheduleQuestions(schedule, lang) : []),
       {
         kind: 'rows',

@@ -109,7 +109,7 @@ export function preparationOf({ rules }: Call, lang: Lang): string[] {
   }
   return [
     w.prepareBasics,
-    w.prepareChecks,
+    ...(rules.checklist.length > 0 ? [w.prepareChecks] : []),
     ...(rules.demands.includes('de_minimis') ? [w.prepareDeMinimis] : []),
     ...asked,
   ];

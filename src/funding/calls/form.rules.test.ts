@@ -65,3 +65,9 @@ test('rows replace the numbered questions only, and the call’s own form keeps 
     'd2 RIB',
   ]);
 });
+
+test('a call needs no eligibility condition', () => {
+  const call = { titleFr: 'A', purpose: 'project', opensOn: '2026-01-01', grant: 'yes', 'track-1-name': 'C' };
+  const read = readCall(formOf(new URLSearchParams({ ...call, threshold: '0', operator: 'above' })));
+  assert.deepEqual(read.ok && read.value.rules.checklist, []);
+});

@@ -63,7 +63,7 @@ export function readCall(
     ...(read.has('contact') && { contact: read.text('contact') }),
     questionnaire: withRows(read, held),
     instruments: instruments.filter((one) => read.has(one)),
-    checklist: read.rows('check', 1).map((row) => read.said(`${row}text`)),
+    checklist: read.rows('check').map((row) => read.said(`${row}text`)),
     tracks: read.rows('track', 1).map((row) => {
       const [name, minCents, maxCents] = [read.text(`${row}name`), bound(`${row}min`), bound(`${row}max`)];
       if (minCents !== null && maxCents !== null && maxCents < minCents)

@@ -103,6 +103,10 @@ export const callWords = {
   check: { fr: 'Condition d’éligibilité', en: 'Eligibility condition' },
   checklist: { fr: 'Conditions d’éligibilité', en: 'Eligibility conditions' },
   wording: { fr: 'Énoncé', en: 'Wording' },
+  checksHint: {
+    fr: 'Facultatif. Le demandeur explique comment il remplit chaque condition. Le questionnaire peut aussi avoir des règles d’éligibilité.',
+    en: 'Optional. The applicant explains how they meet each condition. The questionnaire can also have eligibility rules.',
+  },
   moreChecks: { fr: 'Ajouter une condition', en: 'Add a condition' },
   track: { fr: 'Volet', en: 'Track' },
   tracks: { fr: 'Volets', en: 'Tracks' },
@@ -147,8 +151,8 @@ export const callWords = {
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
   apply: { fr: 'Déposer une demande', en: 'Apply' },
   applyLead: {
-    fr: 'Votre demande reste confidentielle. Si elle est retenue, votre nom, le projet et les montants sont publiés.',
-    en: 'Your application stays confidential. If it is successful, your name, the project and the amounts are published.',
+    fr: 'Votre demande reste confidentielle. Si elle est retenue, votre nom, le titre et la description du projet, ainsi que les montants sont publiés.',
+    en: 'Your application stays confidential. If it is successful, your name, the project’s title and description, and the amounts are published.',
   },
   onBehalf: { fr: 'Au nom de', en: 'On behalf of' },
   legalName: { fr: 'Raison sociale', en: 'Legal name' },

@@ -22,6 +22,7 @@ export function callQuestions(lang: Lang): Question[] {
       kind: 'rows',
       name: 'check',
       label: w.check,
+      hint: w.checksHint,
       more: w.moreChecks,
       questions: [{ kind: 'said', name: 'text', label: w.wording }],
     },

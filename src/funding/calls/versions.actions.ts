@@ -17,6 +17,7 @@ import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { fundingPermissions, manages } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { callValues, readCall } from './form.rules.ts';
+import { callWords } from './messages.ts';
 import { ownFieldsOf } from './own-fields.messages.ts';
 import { holdCall, mayAddRules, waitingOrganisations } from './versions.queries.ts';
 
@@ -84,7 +85,9 @@ export async function addVersion(
     path: callPath(call),
     publicUrl: hand.publicUrl,
   };
-  const change = { version, closedOn: call.closesOn, closesOn, reason: { fr: reason, en: reason } };
+  const usual = callWords.questionnaireReason;
+  const said = reason === usual.fr || reason === usual.en ? usual : { fr: reason, en: reason };
+  const change = { version, closedOn: call.closesOn, closesOn, reason: said, keepsFiled: true };
   await mailTeams(tx, at, audience, versionMail(change));
   return { event: 'funding_call.corrected', subject: callSubject(call.id), data: { version } };
 }

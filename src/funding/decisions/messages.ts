@@ -155,6 +155,10 @@ export const rankingWords = {
     fr: 'De minimis : {amount} déjà reçus, sur {limit}.',
     en: 'De minimis: {amount} already received, out of {limit}.',
   },
+  noFunder: {
+    fr: 'Il manque l’adresse ou le représentant du financeur. Indiquez-les en bas du formulaire, sinon les lauréats recevront une convention incomplète.',
+    en: 'The funder’s address or representative is missing. Enter them at the end of the form, or the winners will get an incomplete agreement.',
+  },
   waitlisted: {
     fr: 'Votre demande est placée en liste d’attente. Elle n’est ni retenue ni refusée. Vous recevrez un message dès qu’une décision sera prise.',
     en: 'Your application is on the waiting list. It has been neither accepted nor refused. You will get a message as soon as a decision is made.',

@@ -1,12 +1,18 @@
 // Grant calls on the jury's decision page.
+
+import type { VNode } from 'preact';
+import { deskWarnings } from '#intake/parts.tsx';
+import { storedCompleteness } from '#intake/public.ts';
 import type { CallKind, Deciding, JuryCall, Round, RowCheck, Standing } from '#jury/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Question } from '#kit/forms/questions.tsx';
+import type { Form } from '#kit/http/form.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { documentQuestions } from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
@@ -20,11 +26,13 @@ import { deMinimisCount, deMinimisOn } from '../calls/ceilings.rules.ts';
 import { scheduleSentence } from '../calls/schedule.messages.ts';
 import { scheduleOf } from '../calls/schedule.rules.ts';
 import { selectionNotice } from '../de-minimis/notice.component.tsx';
+import { laterCorrections } from '../exchanges/corrections.page.tsx';
 import { assessedCalls } from '../jury/application.component.tsx';
 import { balancesOn } from '../ledger/entries.queries.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
 import { type Application, isAward } from '../model/application.rules.ts';
 import { awardTotals, isOpenTo, stateOf, steps } from '../model/application-state.rules.ts';
+import { partyFields, unknownParty } from '../model/parties.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { previewBulk } from './bulk.actions.ts';
 import { termsQuestion } from './bulk.page.tsx';
@@ -101,13 +109,24 @@ async function checkRows(
   const lines = await checkAwards(hand, applications, rows);
   const declaring = lines.map((one) => one.application).filter((one) => one.deMinimisCents !== null);
   const counted = countedTogether(visit.ctx.db, declaring);
+  const completeness = await storedCompleteness(visit.ctx);
   const checks = new Map<string, RowCheck>();
   for (const { application, fault } of lines) {
     const others = application.deMinimisCents === null ? [] : await counted(application);
     const notes = limitsOf(application, others, hand.today, visit.lang);
-    checks.set(application.id, { obstacle: fault?.[visit.lang], notes });
+    const warnings = deskWarnings(completeness(application), application.openRequests.length, visit.lang);
+    checks.set(application.id, { obstacle: fault?.[visit.lang], warnings, notes });
   }
   return checks;
+}
+
+/** Warns when the agreements would lack the funder's details. `form` holds what was typed for this round. */
+function funderNotice([first]: readonly Application[], lang: Lang, form?: Form): VNode | null {
+  if (!first) return null;
+  const [known, fields] = [first.known?.parties.funder ?? unknownParty, partyFields('funder')];
+  const hasAddress = known.address || form?.text(fields.address);
+  const isRepresented = known.representative || form?.text(fields.representative) || form?.text('signatory');
+  return hasAddress && isRepresented ? null : <Notice kind="warning" text={rankingWords.noFunder[lang]} />;
 }
 
 async function previewRound(
@@ -128,10 +147,15 @@ async function previewRound(
   }));
   const faults = rowFaults(results, visit.lang);
   if (faults.length > 0) return refuse(...faults);
+  const awarded = await withKnownDetails(
+    visit.ctx,
+    awards.lines.slice(0, 1).map((one) => one.application),
+  );
   return ok({
     version: JSON.stringify(bulks.value.map((one) => one.options.template)),
     view: (
       <>
+        {funderNotice(awarded, visit.lang, round.sent.form)}
         <LetterPreview title={rankingWords.award[visit.lang]} letter={awards.letter} />
         <LetterPreview title={rankingWords.refusal[visit.lang]} letter={refusals.letter} />
       </>
@@ -144,18 +168,22 @@ async function deciding(visit: Visit, { slug }: JuryCall): Promise<Deciding> {
   const hand = actionContextOf(visit);
   const { id, envelope } = found((await publishedCalls(ctx)).find((one) => one.slug === slug));
   const all = (await ownApplications(hand)).filter((one) => one.call.id === id);
-  const open = all.filter((one) => one.decision === null);
+  const open = await withKnownDetails(
+    ctx,
+    all.filter((one) => one.decision === null),
+  );
   const applications = new Map(all.map((one) => [one.id, one]));
   const balancesOf = await balancesOn(ctx, [envelope.id], hand.today);
   return {
     limit: { unit: 'cents', left: balancesOf(envelope.id).available },
     standing: (applicationId) => standingOf(applications.get(applicationId), lang),
-    questions: questionsOf(await withKnownDetails(ctx, open), await offeredTemplates(ctx, hand), lang),
+    questions: questionsOf(open, await offeredTemplates(ctx, hand), lang),
     values: { onSignature: 'yes' },
     refusals: bulkRefusals,
     notices: (
       <>
         {await selectionNotice(visit, open)}
+        {visit.request.method !== 'POST' && funderNotice(open, lang)}
         <UnansweredNotice visit={visit} applications={open} />
         <MailNotice visit={visit} forNews />
       </>
@@ -166,4 +194,4 @@ async function deciding(visit: Visit, { slug }: JuryCall): Promise<Deciding> {
   };
 }
 
-export const grantCalls: CallKind = { ...assessedCalls, deciding };
+export const grantCalls: CallKind = { ...assessedCalls, changes: laterCorrections, deciding };

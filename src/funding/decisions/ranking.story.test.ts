@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { createApp } from '#app/app.ts';
+import { completenessNames, completenessWords } from '#intake/completeness/messages.ts';
+import { deskWords } from '#intake/desk/messages.ts';
 import { choiceNames, decidingRefusals, decidingWords as w } from '#jury/deciding/messages.ts';
 import { meetingWords } from '#jury/meetings/messages.ts';
 import { juryWords } from '#jury/panels/messages.ts';
@@ -13,10 +15,11 @@ import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
-import { stepTitles } from '../applications/messages.ts';
+import { expectedWords, stepTitles } from '../applications/messages.ts';
 import { applicationsById } from '../applications/queries.ts';
 import { verifyBooks } from '../audit/verification.queries.ts';
-import { applicationPath, bulkPaths } from '../model/paths.rules.ts';
+import { exchangeWords } from '../exchanges/messages.ts';
+import { applicationPath, applicationsPath, bulkPaths } from '../model/paths.rules.ts';
 import { bulkRefusals, bulkWords, rankingWords } from './messages.ts';
 
 const page = `${jury}/decision`;
@@ -25,11 +28,13 @@ const terms = { dueOn: '2027-06-30', condition: 'Bilan remis', finalReportOn: '2
 const scores = (score: string) => ({ 'score-C1': score, 'score-C2': score });
 
 /** Each asks for 240,000 €, of an envelope of 900,000 €. */
-async function applications(world: World, count: number): Promise<string[]> {
+async function applications(world: World, count: number, authors: Visitor[] = []): Promise<string[]> {
   const ids: string[] = [];
   for (let number = 1; number <= count; number += 1) {
     const title = `Projet ${number}`;
-    await fills(await applicant(world, number), form, { ...request, title, asked: '240 000' });
+    const author = await applicant(world, number);
+    authors.push(author);
+    await fills(author, form, { ...request, title, asked: '240 000' });
     ids.push(String((await storedRow(world, 'funding.application', { title }))['id']));
   }
   return ids;
@@ -51,7 +56,8 @@ async function outcomes(world: World, ids: readonly string[]): Promise<(number |
 
 onEmpty('a call is decided from its ranking, then from its waiting list', async (world) => {
   const { manager, person } = await openCall(world);
-  const ids = await applications(world, 6);
+  const authors: Visitor[] = [];
+  const ids = await applications(world, 6, authors);
   const [one = '', two = '', three = '', four = '', five = ''] = ids;
   const unranked = await manager.follow(await manager.get(call), juryWords.deciding);
   assert.deepEqual(new Set(choicesOn(unranked, ids)), new Set(['later']));
@@ -69,6 +75,8 @@ onEmpty('a call is decided from its ranking, then from its waiting list', async 
   const drawn = await manager.get(page);
   assert.deepEqual(choicesOn(drawn, ids), ['chosen', 'chosen', '', '', 'refused', 'later']);
   assert.equal(drawn.root.querySelectorAll('.shell-menu [aria-current]').length, 1);
+  drawn.shows(rankingWords.noFunder).lacks(juryWords.changed);
+  assert.match((await mailsTo(world, 'ana@jury.invalid')).join(), /\n-- \nBruno.*\n.+/);
   const unsettled = await manager.send(drawn.form(w.preview), { ...decision, ...terms });
   assert.deepEqual(unsettled.refusals(decidingRefusals), {
     [`choice-${three}`]: 'UNSETTLED',
@@ -125,13 +133,38 @@ onEmpty('a call is decided from its ranking, then from its waiting list', async 
   );
   const offered = await manager.follow(await manager.get('/mon-espace'), task);
   assert.deepEqual(choicesOn(offered, [four]), ['chosen']);
+  assert.match(offered.form(w.preview).fields[`amount-${four}`] ?? '', /^230.?000$/);
   const kept = await manager.send(offered.form(w.preview), { [`choice-${four}`]: 'waiting' });
   await manager.send(kept.form(w.confirm));
   (await manager.get('/mon-espace')).lacks(task);
   assert.equal(await notices(), 1);
+  const [author, path] = [authors[3] ?? assert.fail(), applicationPath(four)];
+  for (const address of [path, applicationsPath]) {
+    (await author.get(address)).shows(expectedWords.waiting).lacks(expectedWords.examine, deskWords.position);
+    (await manager.get(address)).shows(expectedWords.waiting, deskWords.position);
+  }
+  const checking = await manager.follow(await manager.get(path), completenessWords.check);
+  await manager.send(checking.form(completenessWords.save), { outcome: 'incomplete', others: 'Kbis' });
+  (await manager.get(page)).shows(completenessNames.incomplete, deskWords.openRequests);
+  world.at('2026-11-23T09:05:00Z');
+  const correcting = await author.get(`${path}/correction`);
+  await author.send(correcting.form(exchangeWords.sendCorrection), { asked: '70 000' });
+  (await manager.get(path)).shows(completenessNames.unchecked);
+  for (const address of [page, `${jury}/classement`, `${jury}/dossiers/${four}`])
+    says(
+      await manager.follow(await manager.get(address), `${juryWords.changed.fr}, Projet 4`),
+      200,
+      '70 000 €',
+    );
+  const review = `${/\/evaluation\/[\w-]+/.exec((await mailsTo(world, 'ana@jury.invalid')).join())}/${four}`;
+  says(await world.visitor().get(review), 200, juryWords.changed.fr, '240 000 €');
+  await juror.score(four, scores('3'));
+  (await manager.get(page)).lacks(juryWords.changed);
+
   const next = await manager.send((await manager.get(page)).form(w.preview), { ...decision, ...terms });
+  next.shows(rankingWords.noFunder);
   await manager.send(next.form(w.confirm));
-  assert.deepEqual(await outcomes(world, [four]), [230_000]);
+  assert.deepEqual(await outcomes(world, [four]), [70_000]);
   assert.deepEqual(await storedRows(world, 'jury.waiting'), []);
   assert.equal((await verifyBooks(world.ctx)).intact, true);
 });

@@ -1,35 +1,21 @@
-import type { VNode } from 'preact';
-import {
-  DifferenceTable,
-  documentWords,
-  followUpForms,
-  formDifferences,
-  RequestSigns,
-  RequestTurns,
-  threadWords,
-} from '#intake/parts.tsx';
+import { documentWords, followUpForms, RequestSigns, RequestTurns, threadWords } from '#intake/parts.tsx';
 import { type AskedRequest, documentFiles, saidMax } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { formatDay } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
-import { applicationQuestions } from '../applications/apply.page.tsx';
 import { filingWords } from '../applications/drafts.messages.ts';
-import { mayCorrect, statementValues } from '../applications/forms.rules.ts';
+import { mayCorrect } from '../applications/forms.rules.ts';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { readingOf } from '../awards/detail.page.tsx';
 import { callCrumbs } from '../calls/call.component.tsx';
-import { versionWords } from '../calls/messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import { takesRequests } from '../model/application-state.rules.ts';
 import { applicationPath, exchangesPath } from '../model/paths.rules.ts';
-import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { isApplicant, mayQuestion, withAnyMandate } from '../model/rights.rules.ts';
 import {
   answerRequest,
@@ -39,8 +25,9 @@ import {
   repeatRequest,
   stopUnlessSide,
 } from './actions.ts';
+import { Corrections } from './corrections.page.tsx';
 import { exchangeWords, exchangeRefusals as refusals, wording } from './messages.ts';
-import { type Correction, correctionsOf, requestsOf } from './queries.ts';
+import { correctionsOf, requestsOf } from './queries.ts';
 
 /** The application at this address, for its applicant and those who oversee it. */
 export async function privateReading(visit: Visit): Promise<Reading> {
@@ -209,32 +196,3 @@ export const postRequest: Screen = newRequest.postOn(showExchanges);
 export const postAnswer: Screen = answer.postOn(showExchanges);
 export const postRepetition: Screen = repetition.postOn(showExchanges);
 export const postClosing: Screen = closing.postOn(showExchanges);
-
-function Corrections({
-  visit,
-  application,
-  corrections,
-}: Reading & { readonly corrections: readonly Correction[] }): VNode | null {
-  if (corrections.length === 0) return null;
-  const { lang } = visit;
-  const questions = applicationQuestions(lang, application.call, application.filedOn, null);
-  return (
-    <section class="stack">
-      <h2>{exchangeWords.corrections[lang]}</h2>
-      {corrections.toReversed().map(({ version, previous, content, at }) => {
-        const title = versionWords.versionOn[lang](version, formatDay(at, lang));
-        const differences = [
-          ...formDifferences(questions, statementValues(previous), statementValues(content), lang),
-          ...answerDifferences(questionnaireOf(application.call.rules), previous.replies, content.replies),
-        ];
-        return (
-          <div key={version} id={`version-${version}`}>
-            <h3>{title}</h3>
-            {content.lapsedTerms && <p>{exchangeWords.termsLapsed[lang]}</p>}
-            <DifferenceTable visit={visit} title={title} differences={differences} />
-          </div>
-        );
-      })}
-    </section>
-  );
-}

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import type { CallKind } from '#jury/public.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import type { Answers } from '#kit/questionnaire/answers.ts';
 import { Replies } from '../applications/filing.component.tsx';
 import { juryCallOf } from '../applications/jury.queries.ts';
 import { applicationsById } from '../applications/queries.ts';
@@ -13,18 +14,20 @@ import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { filedDocument, filedDocuments } from './queries.ts';
 import { namesBankDetails } from './rules.ts';
 
+export function withoutBankDetails({ call }: Application, replies: Answers): Answers {
+  const bankKeys = questionnaireOf(call.rules)
+    .items.filter(({ label }) => namesBankDetails(label.fr, label.en))
+    .map((one) => one.key);
+  return Object.fromEntries(Object.entries(replies).filter(([key]) => !bankKeys.includes(key)));
+}
+
 /** An application as a juror or a committee member reads it: what was submitted, without contacts or bank details. */
 export async function filedApplication(
   visit: Visit,
   application: Application,
   filePath: (pieceId: string) => string,
 ): Promise<VNode> {
-  const bankKeys = questionnaireOf(application.call.rules)
-    .items.filter(({ label }) => namesBankDetails(label.fr, label.en))
-    .map((one) => one.key);
-  const replies = Object.fromEntries(
-    Object.entries(application.replies).filter(([key]) => !bankKeys.includes(key)),
-  );
+  const replies = withoutBankDetails(application, application.replies);
   const pieces = await filedDocuments(visit.ctx, application);
   const reading = {
     visit,

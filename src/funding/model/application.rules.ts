@@ -283,6 +283,8 @@ export interface Application extends Request {
   readonly filedAt: Date;
   /** 1 as submitted, and one more for each correction. */
   readonly version: number;
+  /** Of its last correction. */
+  readonly correctedAt?: Date | null;
   /** The manager's requests that are not closed. */
   readonly openRequests: readonly {
     readonly reason: string;

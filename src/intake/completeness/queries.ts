@@ -6,11 +6,16 @@ import type { Completeness } from './rules.ts';
 
 type Db = Pick<Ctx, 'db'>;
 
-async function lastChecks({ db }: Db, where: RawBuilder<unknown>): Promise<[string, Completeness][]> {
-  const { rows } = await sql<{ id: string; completeness: Completeness }>`
-    select distinct on (application_id) application_id as id, completeness from intake.note
+interface LastCheck {
+  readonly completeness: Completeness;
+  readonly at: Date;
+}
+
+async function lastChecks({ db }: Db, where: RawBuilder<unknown>): Promise<[string, LastCheck][]> {
+  const { rows } = await sql<LastCheck & { id: string }>`
+    select distinct on (application_id) application_id as id, completeness, at from intake.note
     where completeness is not null and ${where} order by application_id, seq desc`.execute(db);
-  return rows.map((row) => [row.id, row.completeness]);
+  return rows.map((row) => [row.id, row]);
 }
 
 const allChecks = cached({
@@ -25,8 +30,16 @@ const allChecks = cached({
   },
 });
 
-/** What `recordCompleteness` last stored for an application. Checks no right. */
-export async function storedCompleteness(ctx: Db): Promise<(applicationId: string) => Completeness> {
+interface Checked {
+  readonly id: string;
+  readonly correctedAt?: Date | null;
+}
+
+/** What `recordCompleteness` last stored for an application. A later correction makes it unchecked again. Checks no right. */
+export async function storedCompleteness(ctx: Db): Promise<(application: Checked) => Completeness> {
   const checks = await allChecks(ctx);
-  return (applicationId) => checks.get(applicationId) ?? 'unchecked';
+  return ({ id, correctedAt }) => {
+    const last = checks.get(id);
+    return !last || (correctedAt && last.at < correctedAt) ? 'unchecked' : last.completeness;
+  };
 }

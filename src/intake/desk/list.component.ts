@@ -14,7 +14,7 @@ import {
 } from '#kit/questionnaire/reading/columns.ts';
 import { distinct } from '#kit/questionnaire/reading/shown.ts';
 import { completenessNames, completenessWords } from '../completeness/messages.ts';
-import { completenessStates } from '../completeness/rules.ts';
+import { type Completeness, completenessStates } from '../completeness/rules.ts';
 import { deskWords } from './messages.ts';
 import {
   type AnsweredCall,
@@ -26,7 +26,7 @@ import {
 } from './rules.ts';
 
 const colours = { unchecked: 'grey', incomplete: 'orange', complete: 'green' } as const;
-const juryIds = { rank: 'rang-jury', mean: 'moyenne-jury' } as const;
+const juryIds = { rank: 'rang-jury', mean: 'moyenne-jury', position: 'attente' } as const;
 
 interface Options {
   /** Whether the reader may read any application, and examine any. Needed when the rows are not an array. */
@@ -69,7 +69,7 @@ export function deskList<Row extends object>(
     sheets,
     downloads: reads ? [{ path: `${list.path}.zip`, label: deskWords.attachments[lang] }] : [],
     actions: [...(examines ? actions : []), ...(list.actions ?? [])],
-    notMerged: [...(list.notMerged ?? []), juryIds.rank, juryIds.mean],
+    notMerged: [...(list.notMerged ?? []), ...Object.values(juryIds)],
   };
 }
 
@@ -84,7 +84,7 @@ function progressColumns<Row>(
   hidesCompleteness: boolean,
 ): DataColumn<Row>[] {
   const w = inLang(deskWords, lang);
-  const { jury, openRequests } = desk;
+  const { jury, openRequests, waiting } = desk;
   const columns: DataColumn<Row>[] = [
     {
       type: 'choice',
@@ -117,7 +117,23 @@ function progressColumns<Row>(
       value: (row) => jury?.get(list.key(row))?.[figure] ?? null,
       summed: false,
     });
+  if (waiting?.size)
+    columns.push({
+      type: 'number',
+      id: juryIds.position,
+      head: w.position,
+      value: (row) => waiting.get(list.key(row)) ?? null,
+      summed: false,
+    });
   return columns;
+}
+
+/** What whoever decides on an application should know of its examination. */
+export function deskWarnings(completeness: Completeness, openRequests: number, lang: Lang): string[] {
+  return [
+    ...(completeness === 'incomplete' ? [completenessNames.incomplete[lang]] : []),
+    ...(openRequests > 0 ? [`${deskWords.openRequests[lang]} (${openRequests})`] : []),
+  ];
 }
 
 function titled<Row>(calls: readonly AnsweredCall<Row>[], call: AnsweredCall<Row>, name: string): string {

@@ -1,4 +1,5 @@
 export const deskWords = {
+  position: { fr: 'Position en liste d’attente', en: 'Position on the waiting list' },
   rank: { fr: 'Rang du jury', en: 'Jury rank' },
   mean: { fr: 'Moyenne du jury', en: 'Jury mean' },
   openRequests: { fr: 'Demandes ouvertes', en: 'Open requests' },

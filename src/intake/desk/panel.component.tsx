@@ -9,6 +9,7 @@ import type { Completeness } from '../completeness/rules.ts';
 import { notesSection } from '../notes/notes.component.tsx';
 import { type NotedApplication, pageOf } from '../notes/rules.ts';
 import { stepName } from './list.component.ts';
+import { deskWords } from './messages.ts';
 import { type DeskList, type DeskStep, deskSteps, examinationPath } from './rules.ts';
 
 interface Props {
@@ -16,6 +17,8 @@ interface Props {
   readonly listPath: string;
   readonly rowKey: string;
   readonly completeness: Completeness | null;
+  /** On the waiting list. */
+  readonly position?: number | undefined;
   /** What the reader may do now. */
   readonly steps: readonly DeskStep[];
   /** The list's filters, to which the forms lead back. */
@@ -23,7 +26,15 @@ interface Props {
 }
 
 /** Where an application's check stands, with the links to check it and to send a request. */
-export function Examination({ visit, listPath, rowKey, completeness, steps, filters = [] }: Props): VNode {
+export function Examination({
+  visit,
+  listPath,
+  rowKey,
+  completeness,
+  position,
+  steps,
+  filters = [],
+}: Props): VNode {
   const { lang } = visit;
   const address = (act: DeskStep): string =>
     withParameters(examinationPath(listPath), [...filters, ['act', act], ['ligne', rowKey]]);
@@ -32,6 +43,7 @@ export function Examination({ visit, listPath, rowKey, completeness, steps, filt
       {completeness && (
         <dl class="facts">
           <Fact term={completenessWords.completeness[lang]}>{completenessNames[completeness][lang]}</Fact>
+          {position !== undefined && <Fact term={deskWords.position[lang]}>{position}</Fact>}
         </dl>
       )}
       {steps.length > 0 && (
@@ -72,6 +84,7 @@ export async function deskPanel<Row>(
           listPath={list.path}
           rowKey={list.key(row)}
           completeness={desk.mayRead(row) ? desk.completeness(row) : null}
+          position={desk.waiting?.get(list.key(row))}
           steps={deskSteps.filter((step) => examines && desk.takes(step, row))}
           filters={filters}
         />

@@ -41,6 +41,8 @@ export interface Desk<Row> {
   readonly calls: readonly AnsweredCall<Row>[];
   /** By the row's key, and only what the reader may see. Null without a jury. */
   readonly jury: ReadonlyMap<string, JuryResult> | null;
+  /** By the row's key, the positions on the waiting list that the reader may see. */
+  readonly waiting?: ReadonlyMap<string, number>;
   completeness(row: Row): Completeness | null;
   /** Left out for a list that has its own column. */
   openRequests?(row: Row): number;

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { formatAmount, readAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
@@ -62,6 +63,8 @@ function shownValue(field: Question, value: string | undefined, lang: Lang): Sai
   if (!value) return null;
   if (field.kind === 'tick') return differenceWords.ticked;
   const chosen = 'choices' in field ? field.choices.find((one) => one.value === value)?.label : undefined;
-  const text = field.kind === 'day' ? formatPartialDate(value, lang) : (chosen ?? value);
+  const read = field.kind === 'amount' ? readAmount(value) : null;
+  const amount = read?.ok ? formatAmount(read.value, lang) : undefined;
+  const text = field.kind === 'day' ? formatPartialDate(value, lang) : (chosen ?? amount ?? value);
   return { fr: text, en: text };
 }

@@ -14,15 +14,23 @@ export interface NewVersion {
   readonly closedOn: string | null;
   readonly closesOn: string | null;
   readonly reason: Said | null;
+  /** The mail also goes to those who have filed, and whose application keeps its version. */
+  readonly keepsFiled?: boolean;
 }
+
+const nothingToDo: Said = {
+  fr: 'Si vous avez déjà déposé votre demande, vous n’avez rien à faire : elle garde sa version.',
+  en: 'If you have already submitted your application, you do not need to do anything: it keeps its version.',
+};
 
 /** The mail that tells applicants of a new version of a call. */
 export function versionMail(change: NewVersion): Said {
-  const { version, reason } = change;
+  const { version, reason, keepsFiled } = change;
+  const filed = keepsFiled ? nothingToDo : null;
   const dates = closingChange(change);
   const lines = {
-    fr: [dates?.fr, `La version ${version} de l’appel est publiée.`, reason?.fr],
-    en: [dates?.en, `Version ${version} of the call has been published.`, reason?.en],
+    fr: [dates?.fr, `La version ${version} de l’appel est publiée.`, reason?.fr, filed?.fr],
+    en: [dates?.en, `Version ${version} of the call has been published.`, reason?.en, filed?.en],
   };
   return { fr: lines.fr.filter(Boolean).join('\n'), en: lines.en.filter(Boolean).join('\n') };
 }

@@ -16,7 +16,7 @@ import { balanceText, sizeText } from './balance.rules.ts';
 import { choices } from './line.rules.ts';
 import { choiceNames, decidingRefusals, decidingWords } from './messages.ts';
 import { DecidedRows, nameOf, rowsQuestion } from './rows.component.tsx';
-import { hasFreedRoom, type PlannedRow, rowValues } from './rules.ts';
+import { advisedChoice, hasFreedRoom, type PlannedRow, rowValues } from './rules.ts';
 import { loadSheet, type Preview, type Sheet, submitSheet } from './sheet.page.ts';
 
 function lineQuestion({ deciding: { limit }, rows }: Sheet, lang: Lang): Question {
@@ -26,7 +26,7 @@ function lineQuestion({ deciding: { limit }, rows }: Sheet, lang: Lang): Questio
   const below = choicesOf(names, ['refused', 'waiting', 'later']);
   const ranked: Question[] = [
     { kind: 'number', name: 'lineTarget', label, optional: true },
-    { kind: 'number', name: 'lineWaiting', label: w.waitingCount, optional: true },
+    { kind: 'number', name: 'lineWaiting', label: w.waitingCount, hint: w.waitingCountHint, optional: true },
     { kind: 'choice', name: 'lineBelow', label: w.below, choices: below, prompt: false },
   ];
   const unranked: Question[] = [
@@ -143,6 +143,7 @@ function Notices({ visit, sheet }: { readonly visit: Visit; readonly sheet: Shee
   const w = inLang(decidingWords, visit.lang);
   const { call, jury, rows, deciding, state } = sheet;
   const tied = rows.filter((row) => row.side === 'tied');
+  const advised = rows.filter((row) => row.choice !== null && row.choice === advisedChoice(row));
   const open = new Set(rows.map((row) => row.id));
   const isScoring = jury?.panel.closedAt === null && rows.some((row) => row.reviews < row.assigned);
   return (
@@ -159,6 +160,7 @@ function Notices({ visit, sheet }: { readonly visit: Visit; readonly sheet: Shee
       {tied.some((row) => row.choice === null) && (
         <Notice kind="warning" text={w.tie(tied.map(nameOf).join(', '))} />
       )}
+      {advised.length > 0 && <Notice kind="info" text={w.adviceFirst(advised.map(nameOf).join(', '))} />}
       {deciding.notices}
     </>
   );

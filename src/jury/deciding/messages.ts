@@ -60,6 +60,16 @@ export const decidingWords = {
   targetCents: { fr: 'Montant à répartir', en: 'Amount to allocate' },
   targetPlaces: { fr: 'Nombre de dossiers à retenir', en: 'Number of applications to choose' },
   waitingCount: { fr: 'Nombre de dossiers en liste d’attente', en: 'Size of the waiting list' },
+  waitingCountHint: {
+    fr: 'Les premiers sous la ligne, avec leurs ex æquo. Ceux que le jury a conseillé de mettre en attente s’y ajoutent.',
+    en: 'The first below the line, with those tied with them. Those that the jury advised to waitlist come on top of this number.',
+  },
+  adviceFirst: {
+    fr: (names: string) =>
+      `L’avis de la réunion du jury passe avant le classement pour : ${names}. Un refus ou la liste d’attente est proposé, quel que soit le rang. Vous pouvez changer ces décisions.`,
+    en: (names: string) =>
+      `The advice of the jury’s meeting overrides the ranking for: ${names}. A refusal or the waiting list is suggested, whatever the rank. You can change these decisions.`,
+  },
   below: { fr: 'Autres dossiers sous la ligne', en: 'Other applications below the line' },
   unranked: { fr: 'Dossiers sans note', en: 'Applications without a score' },
   redraw: { fr: 'Retracer la ligne', en: 'Draw the line again' },

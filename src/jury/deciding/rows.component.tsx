@@ -7,6 +7,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { callOutcomes } from '../meetings/messages.ts';
 import type { Deciding, Limit, RowCheck } from '../model/deciding.rules.ts';
 import { juryWords } from '../panels/messages.ts';
+import { ChangedLink } from '../ranking/changed.component.tsx';
 import { rankingWords } from '../ranking/messages.ts';
 import { scoreText } from '../ranking/reviews.component.tsx';
 import { balanceText, shortfallOf, sizeText } from './balance.rules.ts';
@@ -58,6 +59,7 @@ function Name({ visit, row }: { readonly visit: Visit; readonly row: Scored }): 
     <>
       <a href={visit.href(path)}>{title}</a>
       {applicant !== title && <p class="muted">{applicant}</p>}
+      {row.isChanged && <ChangedLink visit={visit} application={row.application} />}
     </>
   );
 }
@@ -80,6 +82,13 @@ function Checks({ check }: { readonly check: RowCheck | undefined }): VNode {
   return (
     <div>
       {check?.obstacle && <p class="field-error">{check.obstacle}</p>}
+      {check?.warnings?.map((text) => (
+        <p key={text}>
+          <span class="badge" data-tone="warning">
+            {text}
+          </span>
+        </p>
+      ))}
       {check?.notes?.map((note) => (
         <p key={note} class="muted">
           {note}
@@ -144,7 +153,7 @@ function OpenRows({ visit, rows, limit, checks, ask }: Props & Pick<Drawing, 'as
             num: true,
             cell: (_, index) => <span class="deciding-total">{totals[index]}</span>,
           },
-          [...checks.values()].some((one) => one.obstacle || one.notes?.length) && {
+          [...checks.values()].some((one) => one.obstacle || one.warnings?.length || one.notes?.length) && {
             head: w.checks,
             text: true,
             cell: (row) => <Checks check={checks.get(row.id)} />,

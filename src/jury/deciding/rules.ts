@@ -23,6 +23,8 @@ export interface Scored {
   readonly mean: number | null;
   readonly reviews: number;
   readonly assigned: number;
+  /** It was corrected after one of its reviews. */
+  readonly isChanged?: boolean;
 }
 
 /** What the jury's tables say of a call. */
@@ -69,12 +71,27 @@ function sharedPositions<T>(items: readonly T[], keyOf: (item: T) => unknown): M
 
 const last = Number.MAX_SAFE_INTEGER;
 
+/** The applicant may have lowered their request since the amount was kept. */
+function cappedAt(kept: Cents | null, asked: Cents | undefined): Cents | null {
+  return kept !== null && asked !== undefined && asked < kept ? asked : kept;
+}
+
+/** By application, the position of those who still wait. */
+export function waitingPositions(
+  waiting: readonly Waiting[],
+  isOpen: (applicationId: string) => boolean,
+): Map<string, number> {
+  const listed = waiting.filter((one) => isOpen(one.applicationId));
+  const positions = sharedPositions(listed, (one) => one.position);
+  return new Map([...positions].map(([one, position]) => [one.applicationId, position]));
+}
+
 /** In the order of the ranking. The waiting list stays together, in its own order, where its best rank is. */
 export function openRows({ scored, waiting, meeting }: CallState, deciding: Deciding): OpenRow[] {
   const open = scored.filter((one) => one.application.isOpen);
   const ranks = new Map(open.map((one) => [one.application.id, one.rank]));
   const listed = waiting.filter((one) => ranks.has(one.applicationId));
-  const positions = sharedPositions(listed, (one) => one.position);
+  const positions = waitingPositions(waiting, (id) => ranks.has(id));
   const entries = new Map(listed.map((one) => [one.applicationId, one]));
   const best = listed.reduce(
     (rank, one) => Math.min(rank, ranks.get(one.applicationId) ?? rank),
@@ -85,14 +102,18 @@ export function openRows({ scored, waiting, meeting }: CallState, deciding: Deci
     .map((row): OpenRow => {
       const { id } = row.application;
       const [entry, standing] = [entries.get(id), deciding.standing(id)];
-      const position = (entry && positions.get(entry)) ?? null;
+      const position = positions.get(id) ?? null;
       return {
         ...row,
         id,
         standing,
         position,
         order: position === null ? row.rank : best - 1 + position / (listed.length + 1),
-        suggestedCents: entry?.cents ?? standing.cents ?? standing.askedCents ?? null,
+        suggestedCents:
+          cappedAt(entry?.cents ?? null, standing.askedCents) ??
+          standing.cents ??
+          standing.askedCents ??
+          null,
         advice: advice.get(id) ?? null,
       };
     })
@@ -129,7 +150,7 @@ export function readSettings(
 const advisedChoices: Readonly<Record<string, Choice>> = { unfavourable: 'refused', waiting_list: 'waiting' };
 
 /** What the jury's meeting advised instead of choosing it. One that already waits is offered in its turn. */
-function advisedChoice({ advice, position }: OpenRow): Choice | null {
+export function advisedChoice({ advice, position }: OpenRow): Choice | null {
   return position === null ? (advisedChoices[advice ?? ''] ?? null) : null;
 }
 

@@ -9,7 +9,7 @@ import { download } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
-import type { PdfFact } from '#kit/pdf/pdf-document.ts';
+import type { PdfBlock, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -20,7 +20,9 @@ import { type CallKind, meetingPath } from '../model/call.rules.ts';
 import { type Jury, jurorName } from '../model/jury.rules.ts';
 import { juryFrame, managedJury } from '../panels/access.page.ts';
 import { juryWords } from '../panels/messages.ts';
+import { rankingWords } from '../ranking/messages.ts';
 import { rank } from '../ranking/ranking.rules.ts';
+import { scoreText } from '../ranking/reviews.component.tsx';
 import { recordMeeting } from './actions.ts';
 import { callOutcomes, meetingRefusals, meetingWords } from './messages.ts';
 import { meetingOf } from './queries.ts';
@@ -43,8 +45,9 @@ function meetingJuryOf(jury: Jury): MeetingJury {
       name: jurorName(one),
       isSeated: one.removedAt === null,
     })),
-    applications: rank(jury).map(({ application: { id, title, applicant } }) => ({
+    applications: rank(jury).map(({ application: { id, title, applicant }, rank, mean, reviews }) => ({
       id,
+      placing: rank === null ? null : { rank, mean, reviews: reviews.length },
       name: `${title} (${applicant})`,
       conflicts: (conflicts.get(id) ?? []).map((one) => one.jurorId),
     })),
@@ -220,6 +223,17 @@ export function showMeeting(visit: Visit, file: MeetingFile, form: DeclaredForm<
   });
 }
 
+/** The record stores no score, so the table says on which day it was worked out. */
+function rankingBlocks(lang: Lang, jury: MeetingJury, today: string): PdfBlock[] {
+  const w = inLang(rankingWords, lang);
+  const rows = jury.applications.flatMap(({ name, placing }) =>
+    placing ? [[name, String(placing.rank), scoreText(placing.mean, lang), String(placing.reviews)]] : [],
+  );
+  const caption = meetingWords.rankingOn[lang](formatPartialDate(today, lang));
+  const head = [juryWords.application[lang], w.rank, w.mean, w.reviews];
+  return rows.length > 0 ? [{ kind: 'table', caption, head, rows }] : [];
+}
+
 /** GET /jurys/:kind/:call/reunion.pdf */
 export async function downloadMeeting(
   { ctx, lang }: Visit,
@@ -241,7 +255,12 @@ export async function downloadMeeting(
       title: w.title,
       subtitle: jury.title[lang],
       meta: [],
-      blocks: [{ kind: 'facts', rows: facts }, ...(rows.length > 0 ? [table] : [])],
+      blocks: [
+        { kind: 'facts', rows: facts },
+        ...(rows.length > 0 ? [table] : []),
+        ...rankingBlocks(lang, jury, civilDay(ctx.now())),
+        { kind: 'signatures', text: w.signed, signers: [{ capacity: w.signer, name: '' }] },
+      ],
       footer: version,
       at: meeting.at,
     },

@@ -19,6 +19,9 @@ export const meetingWords = {
   save: { fr: 'Enregistrer le relevé', en: 'Save the record' },
   correct: { fr: 'Corriger le relevé', en: 'Correct the record' },
   pdf: { fr: 'Télécharger le relevé (PDF)', en: 'Download the record (PDF)' },
+  rankingOn: { fr: (day: string) => `Classement au ${day}`, en: (day: string) => `Ranking on ${day}` },
+  signed: { fr: 'Date et signature :', en: 'Date and signature:' },
+  signer: { fr: 'Pour le jury (nom et qualité)', en: 'For the jury (name and position)' },
   version: {
     fr: (version: number, when: string) => `Version ${version}, enregistrée le ${when}`,
     en: (version: number, when: string) => `Version ${version}, saved on ${when}`,

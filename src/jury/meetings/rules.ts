@@ -13,6 +13,12 @@ export interface MeetingJury
   readonly applications: readonly {
     readonly id: string;
     readonly name: string;
+    /** Its place in the ranking now, once it has a score. */
+    readonly placing?: {
+      readonly rank: number;
+      readonly mean: number | null;
+      readonly reviews: number;
+    } | null;
     /** The jurors known to be in conflict with it. */
     readonly conflicts: readonly string[];
     /** Where its advice becomes a step of its own module. */

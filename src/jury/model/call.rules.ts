@@ -21,6 +21,8 @@ export interface JuryApplication {
   readonly identity: CandidatureIdentity;
   /** False once it is decided: it keeps its rank, and takes no more scores. */
   readonly isOpen: boolean;
+  /** Its last correction, and where the manager reads what changed. */
+  readonly correction?: { readonly at: Date; readonly path: string } | null;
 }
 
 export interface JuryCall {
@@ -49,6 +51,8 @@ export interface CallKind {
   calls(ctx: Reader): Promise<readonly JuryCall[]>;
   /** What a juror may read of an application. `filePath` gives the address of one of its files. */
   show(visit: Visit, applicationId: string, filePath: (fileId: string) => string): Promise<ComponentChildren>;
+  /** What a juror may read of the corrections made after `since`. */
+  changes?(visit: Visit, applicationId: string, since: Date): Promise<ComponentChildren>;
   /** One of the files that `show` lists; null for any other. */
   file(ctx: Ctx, applicationId: string, fileId: string): Promise<Response | null>;
   /** Gives the kind the page that decides from the ranking. The reader manages this call. */

@@ -57,6 +57,8 @@ export interface Round {
 export interface RowCheck {
   /** Why it cannot be chosen at this amount. */
   readonly obstacle?: string | null | undefined;
+  /** A few words each. They do not stop the decision. */
+  readonly warnings?: readonly string[] | undefined;
   readonly notes?: readonly string[] | undefined;
 }
 

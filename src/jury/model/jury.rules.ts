@@ -111,6 +111,11 @@ export function unanswered(
   return criteria.filter(({ key }) => !answered.some((line) => line.criterion === key));
 }
 
+/** Whether the application was corrected after this review was given. */
+export function predatesCorrection({ givenAt }: JurorAssignment, { correction }: JuryApplication): boolean {
+  return givenAt !== null && !!correction && givenAt < correction.at;
+}
+
 export interface Task {
   readonly application: JuryApplication;
   readonly assignment: JurorAssignment;

@@ -49,10 +49,16 @@ interface Facts {
   readonly pending: number;
   readonly dueOn: string | null;
   readonly url: string;
+  /** The sender's name and organisation; empty for an automatic mail. */
+  readonly signature: string;
 }
 
 /** It names no application and no other juror. */
-export function jurorMail(kind: MailKind, { title, pending, dueOn, url }: Facts, lang: Lang): MailText {
+export function jurorMail(
+  kind: MailKind,
+  { title, pending, dueOn, url, signature }: Facts,
+  lang: Lang,
+): MailText {
   const { subject, text } = openings[kind];
   const day = formatPartialDate(dueOn, lang);
   const parts = {
@@ -71,6 +77,6 @@ export function jurorMail(kind: MailKind, { title, pending, dueOn, url }: Facts,
   };
   return {
     subject: `${subject[lang]}${lang === 'fr' ? ' :' : ':'} ${title[lang]}`,
-    body: parts[lang].filter(Boolean).join(' ').replace(' \n', '\n'),
+    body: parts[lang].filter(Boolean).join(' ').replace(' \n', '\n') + (signature && `\n\n-- \n${signature}`),
   };
 }

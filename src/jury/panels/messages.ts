@@ -6,6 +6,7 @@ export const juryWords = {
   application: { fr: 'Dossier', en: 'Application' },
   applicant: { fr: 'Candidat', en: 'Applicant' },
   juror: { fr: 'Juré', en: 'Juror' },
+  changed: { fr: 'Modifié depuis sa notation', en: 'Changed since it was scored' },
   state: { fr: 'État', en: 'Status' },
   save: { fr: 'Enregistrer', en: 'Save' },
   notApplicable: { fr: 'Sans objet', en: 'Not applicable' },

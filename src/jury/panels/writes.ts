@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import { addressIn } from '#kit/base/i18n.ts';
 import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { addMessages } from '#people/writes.ts';
 import { jurorPath } from '../model/call.rules.ts';
@@ -23,6 +24,8 @@ export interface Moment {
   readonly at: Date;
   /** Null while the example is loaded, which writes to nobody. */
   readonly publicUrl: string | null;
+  /** The manager who causes the mail: it names them, and they get the replies. */
+  readonly sender?: Viewer;
 }
 
 const expiryOf = (at: Date): Date => new Date(at.getTime() + linkDays * 86_400_000);
@@ -43,7 +46,7 @@ export async function issueLinks(tx: Tx, at: Date, jurors: readonly Juror[]): Pr
 /** Mails each of these jurors a new link. Their earlier links keep working until they expire. */
 export async function mailJurors(
   tx: Tx,
-  { at, publicUrl }: Moment,
+  { at, publicUrl, sender }: Moment,
   jury: Jury,
   kind: MailKind,
   jurors: readonly Juror[],
@@ -52,13 +55,15 @@ export async function mailJurors(
   const [sent, usefulUntil] = [await issueLinks(tx, at, jurors), expiryOf(at)];
   const tasksOf = tasksByJuror(jury);
   const { call, panel } = jury;
+  const from = sender?.acting ? { mandateId: sender.acting.id } : call.office;
+  const signature = [sender?.name, sender?.acting?.organisationName].filter(Boolean).join('\n');
   const messages = sent.map(({ id, email, token }) => {
     const pending = panel.closedAt ? 0 : tasksOf(id).filter(isPending).length;
-    const facts = { title: call.title, pending, dueOn: panel.closedAt ? null : panel.dueOn };
+    const facts = { title: call.title, signature, pending, dueOn: panel.closedAt ? null : panel.dueOn };
     const mail = translatedMail((lang) =>
       jurorMail(kind, { ...facts, url: publicUrl + addressIn(lang, jurorPath(token)) }, lang),
     );
-    return { ...mail, recipient: email, from: call.office, usefulUntil, at };
+    return { ...mail, recipient: email, from, usefulUntil, at };
   });
   await addMessages(tx, messages);
 }

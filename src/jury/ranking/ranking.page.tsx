@@ -9,6 +9,7 @@ import { criteriaOf, type Jury, jurorName } from '../model/jury.rules.ts';
 import { juryFrame } from '../panels/access.page.ts';
 import { juryWords } from '../panels/messages.ts';
 import { wholeKey } from '../reviews/review-form.rules.ts';
+import { ChangedLink } from './changed.component.tsx';
 import { criterionColumns, numberColumn, rankingDefinition, scoreColumns } from './columns.component.tsx';
 import { rankingWords } from './messages.ts';
 import { type Calibrated, calibrated, type RankedApplication, rank } from './ranking.rules.ts';
@@ -53,8 +54,11 @@ function listOf(visit: Visit, jury: Jury): { list: List<RankedApplication>; corr
         head: names.application,
         type: 'text',
         value: (row) => row.application.title,
-        cell: ({ application }) => (
-          <a href={visit.href(reviewsPath(jury.call, application.id))}>{application.title}</a>
+        cell: ({ application, isChanged }) => (
+          <>
+            <a href={visit.href(reviewsPath(jury.call, application.id))}>{application.title}</a>
+            {isChanged && <ChangedLink visit={visit} application={application} />}
+          </>
         ),
       },
       ...scoreColumns(lang),
@@ -77,7 +81,7 @@ function listOf(visit: Visit, jury: Jury): { list: List<RankedApplication>; corr
     panel: async (id) => {
       const application = jury.applications.find((one) => one.id === id);
       if (!application) return null;
-      const body = <ApplicationReviews lang={lang} jury={jury} applicationId={id} />;
+      const body = <ApplicationReviews visit={visit} jury={jury} applicationId={id} />;
       return { title: application.title, path: reviewsPath(jury.call, id), body };
     },
   };

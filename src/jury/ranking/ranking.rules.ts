@@ -1,6 +1,12 @@
 import { calibrate } from '../calibration/calibrate.rules.ts';
 import type { JuryApplication } from '../model/call.rules.ts';
-import { criteriaOf, currentAssignments, type JurorAssignment, type Jury } from '../model/jury.rules.ts';
+import {
+  criteriaOf,
+  currentAssignments,
+  type JurorAssignment,
+  type Jury,
+  predatesCorrection,
+} from '../model/jury.rules.ts';
 import type { ReviewLine } from '../reviews/review-form.rules.ts';
 import { pointsOf, type ScoreScale, type WeighedCriterion } from '../reviews/scale.rules.ts';
 import { type CountedReview, meanOf, reviewScore, sharedRanks } from './results.rules.ts';
@@ -39,6 +45,8 @@ export interface RankedApplication extends Placing {
   readonly reviews: readonly RankedReview[];
   /** How many jurors it is assigned to. */
   readonly assigned: number;
+  /** It was corrected after one of these reviews. */
+  readonly isChanged: boolean;
 }
 
 /** Means are shown, exported and ranked to two decimals, so that two equal figures never have different ranks. */
@@ -97,7 +105,8 @@ export function rank(jury: Jury): RankedApplication[] {
         const scores = scoresIn(assignment, jury.panel.grid.scale);
         return { assignment, scores, score: reviewScore(scores, criteria) };
       });
-    return { application, reviews, assigned: assignments.length };
+    const isChanged = reviews.some((one) => predatesCorrection(one.assignment, application));
+    return { application, reviews, assigned: assignments.length, isChanged };
   });
   return rankScored(rows, criteria);
 }

@@ -1,12 +1,20 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import { criteriaOf, currentAssignments, type Jury, jurorName } from '../model/jury.rules.ts';
+import {
+  criteriaOf,
+  currentAssignments,
+  type Jury,
+  jurorName,
+  predatesCorrection,
+} from '../model/jury.rules.ts';
 import { juryWords, taskStateNames } from '../panels/messages.ts';
 import { type ReviewLine, wholeKey } from '../reviews/review-form.rules.ts';
 import type { NamedCriterion, ScoreScale } from '../reviews/scale.rules.ts';
+import { ChangedLink } from './changed.component.tsx';
 import { rankingWords } from './messages.ts';
 import { hundredths, scoresIn } from './ranking.rules.ts';
 import { reviewScore } from './results.rules.ts';
@@ -60,13 +68,15 @@ export function ReviewFacts({ lang, criteria, scale, lines, abstention, isExcerp
 }
 
 interface Props {
-  readonly lang: Lang;
+  readonly visit: Visit;
   readonly jury: Jury;
   readonly applicationId: string;
 }
 
 /** For the manager: each juror of an application, with their review once it counts. */
-export function ApplicationReviews({ lang, jury, applicationId }: Props): VNode {
+export function ApplicationReviews({ visit, jury, applicationId }: Props): VNode {
+  const { lang } = visit;
+  const application = jury.applications.find((one) => one.id === applicationId);
   const states = inLang(taskStateNames, lang);
   const own = currentAssignments(jury).filter((one) => one.applicationId === applicationId);
   if (own.length === 0) return <p>{rankingWords.nobody[lang]}</p>;
@@ -78,6 +88,9 @@ export function ApplicationReviews({ lang, jury, applicationId }: Props): VNode 
           .map((assignment) => (
             <article key={assignment.id} class="stack" data-gap="small">
               <h3>{jurorName(juror)}</h3>
+              {application && predatesCorrection(assignment, application) && (
+                <ChangedLink visit={visit} application={application} />
+              )}
               {assignment.givenAt ? (
                 <ReviewFacts
                   lang={lang}

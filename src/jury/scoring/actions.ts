@@ -12,7 +12,14 @@ import { everybody } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { countMailboxRequest } from '#people/writes.ts';
 import type { CallKind } from '../model/call.rules.ts';
-import { criteriaOf, currentAssignments, type Jury, seatedJurors, unanswered } from '../model/jury.rules.ts';
+import {
+  criteriaOf,
+  currentAssignments,
+  type Jury,
+  predatesCorrection,
+  seatedJurors,
+  unanswered,
+} from '../model/jury.rules.ts';
 import { readEmployer } from '../panels/employer.rules.ts';
 import { linkDays } from '../panels/mail.rules.ts';
 import { lockJury, readJury } from '../panels/queries.ts';
@@ -85,8 +92,8 @@ export function saveScores(
     const fault = (code: string): Result<never, Objection> => refuse({ field: null, code });
     if (!assignment) return fault('NO_LONGER_ASSIGNED');
     if (own.panel.closedAt) return fault('SCORING_CLOSED');
-    if (!own.applications.some((one) => one.id === applicationId && one.isOpen))
-      return fault('ALREADY_DECIDED');
+    const application = own.applications.find((one) => one.id === applicationId);
+    if (!application?.isOpen) return fault('ALREADY_DECIDED');
     if (!['', scaleField(own)].includes(form.text('scale'))) return fault('SCALE_CHANGED');
     const criteria = criteriaOf(own.panel);
     const sent = readReview(
@@ -102,7 +109,8 @@ export function saveScores(
     );
     const isComplete = unanswered(criteria, [...unchanged, ...fresh]).length === 0;
     await saveReviewLines(tx, 'jury', assignment.id, fresh, at);
-    if (isComplete && assignment.givenAt === null)
+    // Saving again after a correction confirms the scores, even unchanged.
+    if (isComplete && (assignment.givenAt === null || predatesCorrection(assignment, application)))
       await sql`update jury.assignment set given_at = ${at} where id = ${assignment.id}`.execute(tx);
     return ok(isComplete);
   });

@@ -15,6 +15,7 @@ import {
   isPending,
   type Juror,
   type Jury,
+  predatesCorrection,
   type Task,
   tasksByJuror,
 } from '../model/jury.rules.ts';
@@ -145,10 +146,13 @@ function TaskTable({ visit, desk }: { readonly visit: Visit; readonly desk: Juro
         { head: names.applicant, cell: (one) => one.application.applicant },
         {
           head: names.state,
-          cell: ({ state }) => (
-            <span class="badge" data-tone={tones[state]}>
-              {taskStateNames[state][lang]}
-            </span>
+          cell: ({ state, assignment, application }) => (
+            <>
+              <span class="badge" data-tone={tones[state]}>
+                {taskStateNames[state][lang]}
+              </span>
+              {predatesCorrection(assignment, application) && <p>{juryWords.changed[lang]}</p>}
+            </>
           ),
         },
         { head: scoringWords.yourScore[lang], num: true, cell: (one) => scoreText(scoreOf(one), lang) },

@@ -1,6 +1,14 @@
 import { counted } from '#kit/base/grammar.ts';
 
 export const scoringWords = {
+  changedText: {
+    fr: 'Le candidat a corrigé ce dossier après votre notation. Vos notes comptent toujours.',
+    en: 'The applicant corrected this application after you scored it. Your scores still count.',
+  },
+  confirmScores: {
+    fr: 'Relisez-le, puis enregistrez de nouveau vos notes, modifiées ou non.',
+    en: 'Read it again, then save your scores again, changed or not.',
+  },
   title: { fr: 'Vos dossiers à noter', en: 'Your applications to score' },
   welcome: { fr: 'Invitation au jury', en: 'Invitation to the jury' },
   promiseText: {

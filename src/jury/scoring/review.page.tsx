@@ -16,6 +16,7 @@ import {
   isPending,
   type JurorAssignment,
   type Panel,
+  predatesCorrection,
   type Task,
   unanswered,
 } from '../model/jury.rules.ts';
@@ -144,6 +145,15 @@ async function drawReview(visit: Visit, file: ReviewFile, forms: ReviewForms): P
   const { panel } = desk.jury;
   const { id, title, applicant, isOpen } = task.application;
   const ended = panel.closedAt ? w.closed : !isOpen && w.decided;
+  const since = predatesCorrection(assignment, task.application) && assignment.givenAt;
+  const changes = since && (
+    <>
+      <Notice kind="warning" title={juryWords.changed[lang]} text={w.changedText}>
+        {!ended && <p>{w.confirmScores}</p>}
+      </Notice>
+      {await desk.kind.changes?.(visit, id, since)}
+    </>
+  );
   return page(visit, {
     ...frame,
     title,
@@ -153,7 +163,12 @@ async function drawReview(visit: Visit, file: ReviewFile, forms: ReviewForms): P
       <ScoringGrid
         lang={lang}
         progress={<Progress visit={visit} tasks={desk.tasks} />}
-        application={await desk.kind.show(visit, id, (fileId) => `${file.path}/pieces/${fileId}`)}
+        application={
+          <>
+            {changes}
+            {await desk.kind.show(visit, id, (fileId) => `${file.path}/pieces/${fileId}`)}
+          </>
+        }
       >
         {ended && !hasRefusedForm(visit) ? (
           <>

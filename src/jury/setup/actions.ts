@@ -25,7 +25,7 @@ import type { IssuedLink } from '../panels/mail.rules.ts';
 import type { PlanMode } from '../panels/plan.rules.ts';
 import { lockJury, readJury } from '../panels/queries.ts';
 import type { Settings } from '../panels/settings.rules.ts';
-import { issueLinks, mailJurors, updateAssignments } from '../panels/writes.ts';
+import { issueLinks, type Moment, mailJurors, updateAssignments } from '../panels/writes.ts';
 import { addAssignments, recordConflicts } from '../reviews/pairs.writes.ts';
 
 type Done<T = null> = Promise<Result<T, Objection>>;
@@ -60,15 +60,15 @@ function onJury<T = null>(asked: Submission, event: string, work: (tx: Tx, jury:
   );
 }
 
+function momentOf({ ctx, publicUrl, viewer }: Submission): Moment {
+  return { at: ctx.now(), publicUrl, sender: viewer };
+}
+
 /** Reads the jury again after a change, and updates its assignments. */
-async function settle(
-  tx: Tx,
-  { ctx, call, publicUrl }: Submission,
-  mode: PlanMode,
-  before?: Jury,
-): Promise<Jury> {
+async function settle(tx: Tx, asked: Submission, mode: PlanMode, before?: Jury): Promise<Jury> {
+  const { ctx, call } = asked;
   const jury = present(await readJury({ db: readOnly(tx), now: ctx.now }, call), 'the jury was just written');
-  return updateAssignments(tx, { at: ctx.now(), publicUrl }, jury, mode, before);
+  return updateAssignments(tx, momentOf(asked), jury, mode, before);
 }
 
 /** Seats those who are not seated yet, shares out the applications, then mails them. A removed juror gets their reviews back. */
@@ -93,7 +93,7 @@ async function seat(
   if (jurors.length > jurorsMax)
     return refuse({ field: 'jurors', code: 'TOO_MANY_JURORS', text: String(jurorsMax) });
   const invited = jurors.filter((one) => fresh.has(one.id));
-  await mailJurors(tx, { at, publicUrl: asked.publicUrl }, jury, 'invitation', invited);
+  await mailJurors(tx, momentOf(asked), jury, 'invitation', invited);
   const listed = new Set(people.map((one) => one.email));
   const twice = jurors.filter(({ id, email }) =>
     fresh.has(id) ? pasted.duplicates.includes(email ?? '') : listed.has(email ?? ''),
@@ -169,7 +169,7 @@ export function remind(asked: Submission): Done<number> {
       return refuse({ field: null, code: late.length === 0 ? 'NOTHING_AWAITED' : 'REMINDED_TODAY' });
     const ids = due.map((one) => one.id);
     await sql`update jury.juror set reminded_on = ${asked.today} where ${among('id', ids)}`.execute(tx);
-    await mailJurors(tx, { at: asked.ctx.now(), publicUrl: asked.publicUrl }, jury, 'reminder', due);
+    await mailJurors(tx, momentOf(asked), jury, 'reminder', due);
     return ok(due.length);
   });
 }
@@ -211,7 +211,7 @@ export function setClosed(asked: Submission, isClosed: boolean): Done {
 /** For what no action of the jury saw: a new mandate that makes a conflict, a refusal that was withdrawn. */
 export function completeAssignments(asked: Submission): Done {
   return onJury(asked, 'jury.assigned', async (tx, jury) => {
-    await updateAssignments(tx, { at: asked.ctx.now(), publicUrl: asked.publicUrl }, jury);
+    await updateAssignments(tx, momentOf(asked), jury);
     return ok(null);
   });
 }

@@ -96,7 +96,7 @@ export function applicationScreens(kinds: readonly CallKind[]): Record<'show' | 
         <>
           <section class="stack">
             <h2>{w.reviews}</h2>
-            <ApplicationReviews lang={lang} jury={jury} applicationId={application.id} />
+            <ApplicationReviews visit={visit} jury={jury} applicationId={application.id} />
             {byHand.map((one) => (
               <pair.Form key={one.id} visit={visit} thing={thing('release', one.jurorId)} />
             ))}

@@ -1,7 +1,9 @@
 // An application's answers and files, for the team, its author or a juror.
+
 import type { VNode } from 'preact';
 import type { Piece } from '#evidence/public.ts';
 import { namesBankDetails } from '#funding/public.ts';
+import { DifferenceTable } from '#intake/parts.tsx';
 import type { NotedApplication } from '#intake/public.ts';
 import { formatSiret } from '#kit/base/siren.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -9,9 +11,13 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { documentSlots, filesIn, slotOf } from '#kit/questionnaire/files.ts';
 import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
+import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import type { Application } from '../calls/application.rules.ts';
 import { applicationPath, type CallWithQuestions, type PlaceCall, questionsOf } from '../calls/call.rules.ts';
+import { callWords } from '../calls/messages.ts';
+import { previousFiling } from '../calls/queries.ts';
+import { applicationWords } from './messages.ts';
 import { filesOf } from './queries.ts';
 
 export function notedOf(call: PlaceCall, { id, name }: Application): NotedApplication {
@@ -99,16 +105,45 @@ export async function jurorFiles(
   return files.filter((one) => !hidden.includes(one));
 }
 
+export function jurorQuestions(call: CallWithQuestions, application: Application): Questionnaire {
+  const asked = questionsOf(call, application.version);
+  const items = asked.items.filter(
+    ({ kind, label }) => kind === 'section' || !namesBankDetails(label.fr, label.en),
+  );
+  return { ...asked, items };
+}
+
 export async function jurorAnswers(
   visit: Visit,
   call: CallWithQuestions,
   application: Application,
   pathOf: Props['pathOf'],
 ): Promise<VNode> {
-  const asked = questionsOf(call, application.version);
-  const items = asked.items.filter(
-    ({ kind, label }) => kind === 'section' || !namesBankDetails(label.fr, label.en),
-  );
   const files = await jurorFiles(visit.ctx, call, application);
-  return <Answers {...{ visit, application, files, pathOf }} questionnaire={{ ...asked, items }} />;
+  return (
+    <Answers {...{ visit, application, files, pathOf }} questionnaire={jurorQuestions(call, application)} />
+  );
+}
+
+export async function lastCorrection(
+  visit: Visit,
+  call: CallWithQuestions,
+  application: Application,
+  questions: Questionnaire = questionsOf(call, application.version),
+): Promise<VNode | null> {
+  const before = await previousFiling(visit.ctx, application.id);
+  if (!before) return null;
+  const same = (text: string | null) => (text === null ? null : { fr: text, en: text });
+  const own = [
+    { where: callWords.companyName, was: same(before.name), now: same(application.name) },
+    { where: { fr: 'SIRET', en: 'SIRET' }, was: same(before.siret), now: same(application.siret) },
+  ].filter(({ was, now }) => was?.fr !== now?.fr);
+  const answers = answerDifferences(questions, before.answers, application.answers);
+  const title = applicationWords.lastCorrection[visit.lang];
+  return (
+    <>
+      <h2 id="correction">{title}</h2>
+      <DifferenceTable visit={visit} title={title} differences={[...own, ...answers]} />
+    </>
+  );
 }

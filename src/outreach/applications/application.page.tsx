@@ -1,13 +1,6 @@
 // One application, for its company and for the call's team.
 import type { VNode } from 'preact';
-import {
-  DifferenceTable,
-  Examination,
-  notesSection,
-  RequestSigns,
-  RequestTurns,
-  threadWords,
-} from '#intake/parts.tsx';
+import { Examination, notesSection, RequestSigns, RequestTurns, threadWords } from '#intake/parts.tsx';
 import { type AskedRequest, storedCompleteness } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -15,23 +8,21 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { callCrumbs } from '../calls/access.page.ts';
 import { addressesOfApplicants } from '../calls/addresses.queries.ts';
 import { isUndecided } from '../calls/application.rules.ts';
-import { applicationPath, applicationsPath, applyPath, questionsOf } from '../calls/call.rules.ts';
+import { applicationPath, applicationsPath, applyPath } from '../calls/call.rules.ts';
 import { callWords, stateNames } from '../calls/messages.ts';
-import { previousFiling } from '../calls/queries.ts';
 import { type Reading, readApplication } from './access.page.ts';
-import { filedAnswers, notedOf } from './answers.component.tsx';
+import { filedAnswers, lastCorrection, notedOf } from './answers.component.tsx';
 import { downloadFile, downloadReceipt } from './downloads.page.ts';
 import { showFiles } from './files.page.tsx';
 import { answerForm, closeForm, type Linking, leaveForm, reopenForm, withCandidates } from './forms.page.ts';
 import { applicationWords, threadWording } from './messages.ts';
-import { requestsOf } from './queries.ts';
+import { positionsFor, requestsOf } from './queries.ts';
 import { filesPath, stateOnLeaving, takesRequests, whyNotFiled } from './rules.ts';
 
 const all = { ...callWords, ...applicationWords };
@@ -92,31 +83,10 @@ async function teamPart(visit: Visit, reading: Reading, link: DeclaredForm<Linki
         visit={visit}
         listPath={applicationsPath(call)}
         rowKey={application.id}
-        completeness={(await storedCompleteness(ctx))(application.id)}
+        completeness={(await storedCompleteness(ctx))(application)}
+        position={(await positionsFor(ctx, call, visit.viewer.personId)).get(application.id)}
         steps={takesRequests(call, application) ? ['completude', 'demande'] : []}
       />
-    </>
-  );
-}
-
-async function lastCorrection(visit: Visit, { call, application }: Reading): Promise<VNode | null> {
-  const before = await previousFiling(visit.ctx, application.id);
-  if (!before) return null;
-  const same = (text: string | null) => (text === null ? null : { fr: text, en: text });
-  const own = [
-    { where: callWords.companyName, was: same(before.name), now: same(application.name) },
-    { where: { fr: 'SIRET', en: 'SIRET' }, was: same(before.siret), now: same(application.siret) },
-  ].filter(({ was, now }) => was?.fr !== now?.fr);
-  const answers = answerDifferences(
-    questionsOf(call, application.version),
-    before.answers,
-    application.answers,
-  );
-  const title = applicationWords.lastCorrection[visit.lang];
-  return (
-    <>
-      <h2>{title}</h2>
-      <DifferenceTable visit={visit} title={title} differences={[...own, ...answers]} />
     </>
   );
 }
@@ -178,7 +148,7 @@ export async function drawApplication(
         <Requests visit={visit} reading={reading} requests={requests} />
         <h2>{w.answers}</h2>
         {await filedAnswers(visit, call, application)}
-        {await lastCorrection(visit, reading)}
+        {await lastCorrection(visit, call, application)}
         {isTeam && (await notesSection(visit, notedOf(call, application)))}
         <div class="stack no-print" data-gap="small">
           {stateOnLeaving(application) && <leaveForm.Form {...form} />}

@@ -198,7 +198,7 @@ export async function fileApplication(hand: ActionContext, entry: Entry, sent: S
     const twin = others.find((one) => one.callId === call.id && isInPlay(one));
     if (twin) return refuse({ field: held ? null : 'actor', code: 'HAS_APPLIED', text: String(twin.number) });
     if (held && held.state !== 'draft' && !isDeepStrictEqual(filingOf(held), filingOf(typed.value)))
-      await sql`update outreach.application set earlier = earlier || ${JSON.stringify([filingOf(held)])}::jsonb
+      await sql`update outreach.application set earlier = earlier || ${JSON.stringify([{ ...filingOf(held), replacedAt: at }])}::jsonb
         where id = ${held.id}`.execute(tx);
     const id = await store(tx, at, entry, held, {
       ...identity,

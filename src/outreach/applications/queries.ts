@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import { type Piece, piecesBySubject, piecesOf } from '#evidence/public.ts';
 import { type AskedRequest, listRequests } from '#intake/public.ts';
-import type { JuryCall } from '#jury/public.ts';
+import { type JuryCall, ownApplicant, waitingLists, waitingPositions } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Application, isInPlay, isUndecided, sirenOf } from '../calls/application.rules.ts';
 import {
@@ -80,6 +80,20 @@ export async function applicantWithSiren(
   return rows[0]?.id ?? null;
 }
 
+/** The positions on the call's waiting list; none for somebody who is or was in an applicant's team. */
+export async function positionsFor(
+  ctx: Ctx,
+  call: PlaceCall,
+  personId: string | null,
+): Promise<Map<string, number>> {
+  const list = (await waitingLists(ctx, [callSubject(call)]))(callSubject(call));
+  if (list.length === 0) return new Map();
+  const applications = await juryCallOf(call).applications(ctx);
+  if (await ownApplicant(ctx, applications, personId ?? '')) return new Map();
+  const open = new Set(applications.filter((one) => one.isOpen).map((one) => one.id));
+  return waitingPositions(list, (id) => open.has(id));
+}
+
 export function juryCallOf(call: PlaceCall): JuryCall {
   return {
     kind: juryKind,
@@ -98,6 +112,9 @@ export function juryCallOf(call: PlaceCall): JuryCall {
           applicant: one.name,
           path: applicationPath(call, one.id),
           isOpen: isUndecided(one) && call.state === 'published',
+          correction: one.correctedAt
+            ? { at: one.correctedAt, path: `${applicationPath(call, one.id)}#correction` }
+            : null,
           identity: {
             // One that the team filed has no account, so no mandate can be in conflict with it.
             organisationId: one.organisationId ?? one.id,

@@ -39,6 +39,8 @@ export interface Application extends Filing {
   readonly number: number | null;
   readonly filedAt: Date | null;
   readonly changedAt: Date;
+  /** When its name, its SIRET or its answers were last replaced. */
+  readonly correctedAt?: Date | null;
   /** The typed form, until it is filed. */
   readonly draft: Texts;
   /** Told to the applicant with the decision. */

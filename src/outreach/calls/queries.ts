@@ -69,7 +69,7 @@ async function applicationsWhere({ db }: Reader, condition: RawBuilder<boolean>)
   const { rows } = await sql<Application>`
     select a.id, a.call_id as "callId", a.organisation_id as "organisationId", a.contact_email as "contactEmail",
       a.is_outside as "isOutside", ${stateNow} as state, a.number, a.name, a.siret, a.version, a.answers, a.draft, a.filed_at as "filedAt",
-      a.changed_at as "changedAt", a.reason, a.seat,
+      a.changed_at as "changedAt", a.reason, a.seat, (a.earlier -> -1 ->> 'replacedAt')::timestamptz as "correctedAt",
       (select jsonb_build_object('id', r.id, 'slug', r.slug, 'name', r.name, 'siren', r.siren, 'isListed', r.state = 'listed')
         from register.actor as linked join register.actor as r on r.id = coalesce(linked.survivor_id, linked.id)
         where linked.id = a.actor_id) as actor

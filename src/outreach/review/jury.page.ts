@@ -1,12 +1,20 @@
 // Calls that give a place, as the shared jury sees them.
+
 import { pieceStream } from '#evidence/public.ts';
+import { deskWarnings } from '#intake/parts.tsx';
+import { storedCompleteness } from '#intake/public.ts';
 import type { CallKind, Standing } from '#jury/public.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Held } from '../applications/actions.ts';
-import { jurorAnswers, jurorFiles } from '../applications/answers.component.tsx';
-import { juryCallOf } from '../applications/queries.ts';
+import {
+  jurorAnswers,
+  jurorFiles,
+  jurorQuestions,
+  lastCorrection,
+} from '../applications/answers.component.tsx';
+import { juryCallOf, openRequests } from '../applications/queries.ts';
 import { type ApplicationState, inState } from '../calls/application.rules.ts';
 import { applicationPath, juryKind } from '../calls/call.rules.ts';
 import { callById, filedApplications, findApplication, findCall, listCalls } from '../calls/queries.ts';
@@ -31,6 +39,10 @@ export const placeCalls: CallKind = {
     const { call, application } = await held(visit.ctx, id);
     return jurorAnswers(visit, call, application, filePath);
   },
+  changes: async (visit, id) => {
+    const { call, application } = await held(visit.ctx, id);
+    return lastCorrection(visit, call, application, jurorQuestions(call, application));
+  },
   file: async (ctx, id, fileId) => {
     const { call, application } = await held(ctx, id);
     const piece = (await jurorFiles(ctx, call, application)).find((one) => one.id === fileId);
@@ -50,6 +62,13 @@ export const placeCalls: CallKind = {
           version: changedAt.toISOString(),
           ...(outcomes[state] && { corrections }),
         };
+      },
+      check: async (rows) => {
+        const completeness = await storedCompleteness(ctx);
+        const asked = Map.groupBy(await openRequests(ctx, [call.id]), (one) => one.applicationId);
+        const warningsOf = (id: string): string[] =>
+          deskWarnings(completeness(found(byId.get(id))), asked.get(id)?.length ?? 0, lang);
+        return new Map(rows.map(({ id }) => [id, { warnings: warningsOf(id) }]));
       },
       refusals: winnerRefusals,
       decide: (visit, round) => decideApplications(actionContextOf(visit), call, round),

@@ -18,7 +18,7 @@ import { examinedApplication } from '../applications/access.page.ts';
 import { askApplicant, checkApplication } from '../applications/actions.ts';
 import { filedAnswers, notedOf } from '../applications/answers.component.tsx';
 import { applicationRefusals, applicationWords } from '../applications/messages.ts';
-import { attachedFiles, juryCallOf, openRequests } from '../applications/queries.ts';
+import { attachedFiles, juryCallOf, openRequests, positionsFor } from '../applications/queries.ts';
 import { examines, requestReasons, takesRequests, whyNotFiled } from '../applications/rules.ts';
 import { callCrumbs, managedCall } from '../calls/access.page.ts';
 import { addressesOfApplicants } from '../calls/addresses.queries.ts';
@@ -149,7 +149,8 @@ export async function applicationList(visit: Visit): Promise<DeskList<Row> & { c
     applicant: (row) => row.name,
     calls: [{ title: call.title[lang], source: { versions: call.versions, of } }],
     jury: await juryResults(visit, call),
-    completeness: (row) => completeness(row.id),
+    waiting: await positionsFor(ctx, call, viewer.personId),
+    completeness,
     openRequests: (row) => asked.get(row.id)?.length ?? 0,
   });
   return { ...desk, call };

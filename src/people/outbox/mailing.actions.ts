@@ -26,6 +26,7 @@ import {
   type Merged,
   type MergedMessage,
   merge,
+  otherLang,
   samplesOf,
   unknownFields,
 } from './merge.rules.ts';
@@ -63,7 +64,7 @@ export function composeMailing(
   };
   const isTranslated = reader.has('otherSubject') || reader.has('otherText');
   const read = reader.result<Draft>({
-    lang,
+    lang: !isTranslated && form.text('textLang') === otherLang(lang) ? otherLang(lang) : lang,
     main: { subject: text('subject', subjectMax), body: text('text', textMax) },
     other: isTranslated
       ? { subject: text('otherSubject', subjectMax), body: text('otherText', textMax) }

@@ -22,6 +22,13 @@ export const mailingWords = {
     fr: 'Une salutation est ajoutée s’il n’y en a pas. Votre nom, votre organisation et votre adresse sont ajoutés à la fin, et les réponses vous parviennent.',
     en: 'A greeting is added if there is none. Your name, organisation and address are added at the end, and replies come to you.',
   },
+  textLang: { fr: 'Langue du texte', en: 'Language of the text' },
+  textLangHint: {
+    fr: 'Elle règle la salutation, les dates et les montants insérés. Si vous ajoutez une version anglaise, écrivez le texte ci-dessus en français.',
+    en: 'It sets the greeting and the inserted dates and amounts. If you add a French version, write the text above in English.',
+  },
+  ownLang: { fr: 'Français', en: 'English' },
+  otherLang: { fr: 'Anglais', en: 'French' },
   fields: { fr: 'Champs de fusion', en: 'Merge fields' },
   fieldsHint: {
     fr: 'Dans l’objet ou le message, {nom_du_destinataire} donne le nom complet de la personne et {organisation_du_destinataire} son organisation. Le prénom seul n’est pas disponible. Les autres champs sont les colonnes de la liste. Pour prévoir un texte quand une valeur manque, écrivez {nom_du_destinataire|votre texte}.',

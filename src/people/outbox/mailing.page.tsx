@@ -152,6 +152,17 @@ function mailingPage(
       ...(gaps.length > 0 ? [gapsQuestion(gaps, lang)] : []),
       { kind: 'text', name: 'subject', label: w.subject, maxlength: subjectMax },
       { kind: 'long', name: 'text', label: w.text, hint: w.textHint, lines: 10, maxlength: textMax },
+      {
+        kind: 'choice',
+        name: 'textLang',
+        label: w.textLang,
+        hint: w.textLangHint,
+        prompt: false,
+        choices: [
+          { value: lang, label: w.ownLang },
+          { value: otherLang(lang), label: w.otherLang },
+        ],
+      },
       fieldsNote(audience.fields, lang),
       {
         kind: 'note',

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { formOf } from '#kit/http/form.ts';
 import type { MergeField } from '#kit/lists/list.ts';
+import { composeMailing } from './mailing.actions.ts';
 import type { Addressee } from './mailing.rules.ts';
 import { type Draft, merge, recipientFields, unknownFields } from './merge.rules.ts';
 
@@ -66,4 +68,15 @@ test('each address of a row gets its own person’s name, under the field’s na
   );
   assert.equal(messages[0]?.body, 'Bonjour Anna Roux, Armor');
   assert.deepEqual(gaps, [{ field: '{nom_du_destinataire}', names: ['B'] }]);
+});
+
+test('values follow the language given for a single text', () => {
+  const subjectOf = (typed: Record<string, string>): string | undefined => {
+    const form = formOf(new URLSearchParams({ subject: '{demande}', text: 'A', ...typed }));
+    const composed = composeMailing(form, { addressees, fields, lang: 'en', signatures: { fr: '', en: '' } });
+    return composed.ok ? composed.value.messages[0]?.subject : undefined;
+  };
+  assert.equal(subjectOf({}), '0 en');
+  assert.equal(subjectOf({ textLang: 'fr' }), '0 fr');
+  assert.equal(subjectOf({ textLang: 'fr', otherSubject: 'B', otherText: 'B' }), '0 en');
 });

@@ -1,0 +1,57 @@
+import type { VNode } from 'preact';
+import { DifferenceTable, formDifferences } from '#intake/parts.tsx';
+import { formatDay } from '#kit/dates/instant.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
+import { applicationQuestions } from '../applications/apply.page.tsx';
+import { statementValues } from '../applications/forms.rules.ts';
+import type { Reading } from '../applications/list.component.tsx';
+import { applicationsById } from '../applications/queries.ts';
+import { versionWords } from '../calls/messages.ts';
+import { withoutBankDetails } from '../jury/application.component.tsx';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
+import { exchangeWords } from './messages.ts';
+import { type Correction, correctionsOf } from './queries.ts';
+
+export function Corrections({
+  visit,
+  application,
+  corrections,
+}: Pick<Reading, 'visit' | 'application'> & { readonly corrections: readonly Correction[] }): VNode | null {
+  if (corrections.length === 0) return null;
+  const { lang } = visit;
+  const questions = applicationQuestions(lang, application.call, application.filedOn, null);
+  return (
+    <section id="corrections" class="stack">
+      <h2>{exchangeWords.corrections[lang]}</h2>
+      {corrections.toReversed().map(({ version, previous, content, at }) => {
+        const title = versionWords.versionOn[lang](version, formatDay(at, lang));
+        const differences = [
+          ...formDifferences(questions, statementValues(previous), statementValues(content), lang),
+          ...answerDifferences(questionnaireOf(application.call.rules), previous.replies, content.replies),
+        ];
+        return (
+          <div key={version} id={`version-${version}`}>
+            <h3>{title}</h3>
+            {content.lapsedTerms && <p>{exchangeWords.termsLapsed[lang]}</p>}
+            <DifferenceTable visit={visit} title={title} differences={differences} />
+          </div>
+        );
+      })}
+    </section>
+  );
+}
+
+/** For a juror: the corrections after `since`, without bank details or anything of the proposed terms. */
+export async function laterCorrections(visit: Visit, id: string, since: Date): Promise<VNode> {
+  const application = found((await applicationsById(visit.ctx, [id]))[0]);
+  const corrections = (await correctionsOf(visit.ctx, id))
+    .filter(({ at }) => at > since)
+    .map(({ previous, content: { lapsedTerms: _, ...content }, ...one }) => ({
+      ...one,
+      previous: { ...previous, replies: withoutBankDetails(application, previous.replies) },
+      content: { ...content, replies: withoutBankDetails(application, content.replies) },
+    }));
+  return <Corrections visit={visit} application={application} corrections={corrections} />;
+}
