@@ -30,14 +30,13 @@ import {
   type Parties,
   representedBy,
   type Side,
-  sides,
   type TypedParties,
   unknownParties,
 } from '../model/parties.rules.ts';
 import { measures, measuresChosen } from '../model/results.rules.ts';
 import { quotedAnswer } from './answer-fields.rules.ts';
 import { clauses, deMinimisRegulations, documentNames, documentWords } from './documents.messages.ts';
-import { addressLabels, missingWords, toComplete } from './parties.messages.ts';
+import { missingWords, toComplete } from './parties.messages.ts';
 import { incompleteSides, partiesWith } from './parties.rules.ts';
 import { type LetterTemplate, mergedLetter, usesField } from './template.rules.ts';
 
@@ -105,14 +104,6 @@ export function identities(application: Application, lang: Lang, addressee: stri
       value: `${application.beneficiary}, ${formatIdentity(application, lang)}`,
     },
   };
-}
-
-/** Each party with its postal address, where that is known. */
-export function withAddresses(facts: Record<Side, PdfFact>, parties: Parties | null, lang: Lang): PdfFact[] {
-  return sides.flatMap((side) => {
-    const address = parties?.[side].address;
-    return address ? [facts[side], { label: addressLabels[side][lang], value: address }] : [facts[side]];
-  });
 }
 
 export function references(application: Decided, lang: Lang): PdfFact[] {

@@ -1,3 +1,7 @@
+import type { Lang } from '#kit/base/i18n.ts';
+import type { PdfFact } from '#kit/pdf/pdf-document.ts';
+import { type Parties, type Side, sides } from '../model/parties.rules.ts';
+
 export const partyWords = {
   title: { fr: 'Compléter ou corriger les parties', en: 'Complete or correct the parties' },
   lead: {
@@ -78,3 +82,11 @@ export const addressLabels = {
   funder: { fr: 'Adresse du financeur', en: 'Funder’s address' },
   beneficiary: { fr: 'Adresse du bénéficiaire', en: 'Beneficiary’s address' },
 } as const;
+
+/** Each party with its postal address, where that is known. */
+export function withAddresses(facts: Record<Side, PdfFact>, parties: Parties | null, lang: Lang): PdfFact[] {
+  return sides.flatMap((side) => {
+    const address = parties?.[side].address;
+    return address ? [facts[side], { label: addressLabels[side][lang], value: address }] : [facts[side]];
+  });
+}

@@ -10,7 +10,7 @@ import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { applicationWords } from '../applications/messages.ts';
 import { DocumentLinks, openSteps, StepLinks } from '../applications/section.component.tsx';
 import { fundingWords } from '../core/messages.ts';
-import { actSaid } from '../ledger/acts.messages.ts';
+import { actSaid } from '../ledger/acts.rules.ts';
 import { approvedAmendments, pendingAmendment } from '../model/amendment.rules.ts';
 import { type Amendment, isImported } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';

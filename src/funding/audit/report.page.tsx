@@ -15,7 +15,7 @@ import { duesOf } from '../applications/deadlines.rules.ts';
 import { awardEffects, effectDefinitions } from '../awards/effects.component.ts';
 import { fundingTabs } from '../core/layout.component.tsx';
 import { fundingWords, totalMeanings, totalNames } from '../core/messages.ts';
-import { actSaid } from '../ledger/acts.messages.ts';
+import { actSaid } from '../ledger/acts.rules.ts';
 import { readLook, spendingTotals } from '../ledger/breakdown.rules.ts';
 import { entryName } from '../ledger/entries.component.tsx';
 import { entryWords } from '../ledger/messages.ts';

@@ -3,8 +3,9 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
-import { frame, identities, references, withAddresses } from '../agreements/content.actions.ts';
+import { frame, identities, references } from '../agreements/content.actions.ts';
 import { clauses, documentNames, documentWords } from '../agreements/documents.messages.ts';
+import { withAddresses } from '../agreements/parties.messages.ts';
 import { costTable, costWords, rejectionReasons } from '../applications/costs.messages.ts';
 import type { Award, Report } from '../model/application.rules.ts';
 import type { Costs } from '../model/costs.rules.ts';

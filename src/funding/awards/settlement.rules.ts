@@ -5,7 +5,7 @@ import type { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { isAdvance } from '../applications/forms.rules.ts';
 import { shareOf } from '../calls/ceilings.rules.ts';
-import { storedActs } from '../ledger/acts.messages.ts';
+import { storedActs } from '../ledger/acts.rules.ts';
 import { type Totals, totalsOf } from '../model/accounts.rules.ts';
 import type { Application, CostRejection, Report } from '../model/application.rules.ts';
 import { awardTotals, type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';

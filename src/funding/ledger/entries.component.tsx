@@ -7,7 +7,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { fundingWords, kindNames } from '../core/messages.ts';
 import { type Entry, signedCents } from '../model/entry.rules.ts';
 import { entryPath } from '../model/paths.rules.ts';
-import { actSaid } from './acts.messages.ts';
+import { actSaid } from './acts.rules.ts';
 import { entryWords } from './messages.ts';
 
 interface DebitCreditTableProps {

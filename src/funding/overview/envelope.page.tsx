@@ -17,7 +17,7 @@ import { managedDrafts } from '../calls/drafts.queries.ts';
 import { fundingCrumb, rehearsalNotice } from '../core/layout.component.tsx';
 import { accountNames, axisNames, fundingWords } from '../core/messages.ts';
 import { methodWords } from '../envelopes/messages.ts';
-import { actSaid } from '../ledger/acts.messages.ts';
+import { actSaid } from '../ledger/acts.rules.ts';
 import { readLook } from '../ledger/breakdown.rules.ts';
 import { DebitCreditTable, EntryTable, entryName } from '../ledger/entries.component.tsx';
 import { balancesOn, findEntry, pageEntries, tiedEntries } from '../ledger/entries.queries.ts';

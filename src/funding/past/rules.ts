@@ -1,7 +1,7 @@
 import type { Cents } from '#kit/base/money.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
-import { storedActs } from '../ledger/acts.messages.ts';
+import { storedActs } from '../ledger/acts.rules.ts';
 import type { Account } from '../model/accounts.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import type { Identity } from '../model/beneficiary.rules.ts';

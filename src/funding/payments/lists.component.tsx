@@ -9,7 +9,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { fundingWords } from '../core/messages.ts';
-import { actSaid } from '../ledger/acts.messages.ts';
+import { actSaid } from '../ledger/acts.rules.ts';
 import {
   type CertificateStep,
   certificatePath,

@@ -6,7 +6,7 @@ import { formatSiret } from '#kit/base/siren.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
-import { withAddresses } from '../agreements/content.actions.ts';
+import { withAddresses } from '../agreements/parties.messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import type { Award, Claim, Recovery } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { actSaid, storedActs } from './acts.messages.ts';
+import { actSaid, storedActs } from './acts.rules.ts';
 
 test('Totem’s own acts are shown in one language, and typed ones whole', () => {
   for (const act of Object.values(storedActs))
