@@ -97,7 +97,7 @@ const fixedRoutes: readonly Route[] = [
   ...apiRoutes,
   ...fundingRoutes,
   ...deskRoutes(grantDeskKind),
-  ...juryRoutesOf([grantCalls, placeCalls], [labelSessions]),
+  ...juryRoutesOf([grantCalls, placeCalls(addNamedActor)], [labelSessions]),
   ...signUpRoutes([grantSignUps, labelSignUps, placeSignUps], [signUpLinksPath]),
   ...handoverRoutes([labelHandover, fundingHandover]),
   ...eventRoutes,

@@ -1,4 +1,11 @@
-export { cohortChanges, cohortsOfActor, findCohort, listCohorts, membersOf } from './cohorts/queries.ts';
+export {
+  cohortChanges,
+  cohortsOfActor,
+  endedMemberships,
+  findCohort,
+  listCohorts,
+  membersOf,
+} from './cohorts/queries.ts';
 export {
   type Cohort,
   type CohortMember,

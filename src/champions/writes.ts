@@ -1,1 +1,1 @@
-export { replacePickedCohort } from './cohorts/picked.writes.ts';
+export { setPickedCohort, withdrawPickedCohort } from './cohorts/picked.writes.ts';

@@ -22,7 +22,7 @@ import { publicRules } from '../rule-sets/queries.ts';
 import { RulesSection } from '../rule-sets/rules.component.tsx';
 import { verdictCounts } from '../selection/messages.ts';
 import { cohortsCsv, cohortsJson } from './export.rules.ts';
-import { ChangesSection, HandPick, MemberLink } from './members.component.tsx';
+import { CallOrigin, ChangesSection, HandPick, MemberLink } from './members.component.tsx';
 import { cohortWords } from './messages.ts';
 import { cohortChanges, findCohortEvenWithdrawn, listCohorts, membersOf, withSirens } from './queries.ts';
 import { recompute } from './snapshot.queries.ts';
@@ -50,26 +50,36 @@ export const showCohort: Screen = async (visit) => {
   const [cited] = await findFigures(ctx, [cohort.figureId]);
   const members = await membersOf(ctx, cohort);
   const merged = cohort.selected - members.length;
+  const byRules = !cohort.callPath;
   const isOwn = mayWithAny(visit.viewer, championsPermissions, 'champions.select', cohort.owner.id);
   return page(visit, {
     ...head,
     actions: [
-      { path: `${cohortPath(cohort)}/verification`, label: w.recompute, main: true },
+      byRules && { path: `${cohortPath(cohort)}/verification`, label: w.recompute, main: true },
       { path: `/attestations/cohortes/${cohort.slug}`, label: w.credentials },
       isOwn && { path: `${cohortPath(cohort)}/retrait`, label: w.withdrawCohort },
     ],
     body: (
       <>
+        <CallOrigin lang={lang} cohort={cohort} />
         <dl class="facts">
-          <Fact term={w.members}>{formatNumber(cohort.selected, lang)}</Fact>
-          {cohort.handPicked > 0 && <Fact term={w.handPicked}>{formatNumber(cohort.handPicked, lang)}</Fact>}
-          {cohort.setAside > 0 && <Fact term={w.setAsideCount}>{formatNumber(cohort.setAside, lang)}</Fact>}
-          <Fact term={verdictCounts.undecided[lang]}>{formatNumber(cohort.undecided, lang)}</Fact>
-          <Fact term={w.companies}>{formatNumber(cohort.examined, lang)}</Fact>
-          <Fact term={w.asOf}>{formatPartialDate(cohort.asOf, lang)}</Fact>
-          <Fact term={w.year}>{cohort.year}</Fact>
+          <Fact term={byRules ? w.members : w.winners}>{formatNumber(cohort.selected, lang)}</Fact>
+          {byRules && (
+            <>
+              {cohort.handPicked > 0 && (
+                <Fact term={w.handPicked}>{formatNumber(cohort.handPicked, lang)}</Fact>
+              )}
+              {cohort.setAside > 0 && (
+                <Fact term={w.setAsideCount}>{formatNumber(cohort.setAside, lang)}</Fact>
+              )}
+              <Fact term={verdictCounts.undecided[lang]}>{formatNumber(cohort.undecided, lang)}</Fact>
+              <Fact term={w.companies}>{formatNumber(cohort.examined, lang)}</Fact>
+              <Fact term={w.asOf}>{formatPartialDate(cohort.asOf, lang)}</Fact>
+              <Fact term={w.year}>{cohort.year}</Fact>
+            </>
+          )}
           <Fact term={w.publishedOn}>{formatDay(cohort.publishedAt, lang)}</Fact>
-          <Fact term={w.version}>{cohort.ruleVersion}</Fact>
+          {byRules && <Fact term={w.version}>{cohort.ruleVersion}</Fact>}
           {cited && (
             <Fact term={w.figure}>
               <a href={visit.href(figureAddress(cited.indicator, cited.figure))}>{w.figureLink}</a>
@@ -90,7 +100,7 @@ export const showCohort: Screen = async (visit) => {
           rows={members}
           columns={[
             { head: w.company, cell: (one) => <MemberLink visit={visit} member={one} /> },
-            {
+            byRules && {
               head: w.track,
               cell: ({ name, track, handPick }) =>
                 handPick ? <HandPick lang={lang} name={name} {...handPick} /> : track.title[lang],
@@ -98,8 +108,8 @@ export const showCohort: Screen = async (visit) => {
           ]}
         />
         <ChangesSection visit={visit} changes={await cohortChanges(ctx, cohort)} />
-        <RulesSection visit={visit} rules={await publicRules(ctx, cohort)} />
-        <Fingerprint lang={lang} sha256={cohort.hash} />
+        {byRules && <RulesSection visit={visit} rules={await publicRules(ctx, cohort)} />}
+        {byRules && <Fingerprint lang={lang} sha256={cohort.hash} />}
       </>
     ),
   });

@@ -21,7 +21,7 @@ export function CohortTable({ visit, cohorts }: { visit: Visit; cohorts: readonl
         { head: w.cohort, cell: (one) => <a href={visit.href(cohortPath(one))}>{one.title[lang]}</a> },
         { head: w.publisher, cell: (one) => one.owner.name },
         { head: w.asOf, cell: (one) => formatPartialDate(one.asOf, lang) },
-        { head: w.version, num: true, cell: (one) => one.ruleVersion },
+        { head: w.version, num: true, cell: (one) => (one.callPath ? '—' : one.ruleVersion) },
         {
           head: w.members,
           num: true,

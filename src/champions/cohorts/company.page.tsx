@@ -63,7 +63,8 @@ export const showOwnResult: Screen = async (visit) => {
   );
   const cohort = cohorts.find((one) => one.slug === visit.url.searchParams.get('promotion')) ?? cohorts[0];
   const isConfirmed = await isClaimConfirmed(ctx.db, claim.id);
-  const result = cohort && (await (isConfirmed ? ownTrace : publicResult)(visit, cohort, slug));
+  const result =
+    cohort && (await (isConfirmed && !cohort.callPath ? ownTrace : publicResult)(visit, cohort, slug));
   return page(visit, {
     title: w.yourResult,
     heading: {
@@ -96,7 +97,7 @@ async function publicResult({ ctx, lang }: Visit, cohort: Cohort, slug: string):
   return (
     <>
       <p>{member ? `${w.admittedBy}${member.track.title[lang]}.` : w.notAdmitted}</p>
-      <Notice kind="info" text={w.askConfirmation} />
+      {!cohort.callPath && <Notice kind="info" text={w.askConfirmation} />}
     </>
   );
 }

@@ -22,10 +22,19 @@ export function figureTexts({
   undecided,
   handPicked,
   setAside,
+  callPath,
 }: Cohort): {
   perimeter: Said;
   note: Said;
 } {
+  if (callPath)
+    return {
+      perimeter: { fr: `Lauréats de l’appel « ${title.fr} »`, en: `Winners of the call “${title.en}”` },
+      note: {
+        fr: 'Seuls les lauréats qui sont dans l’annuaire sont comptés.',
+        en: 'Only the winners that are in the directory are counted.',
+      },
+    };
   const scope: Said =
     owner.kind === 'territory'
       ? { fr: `annuaire ${de(owner.name)}`, en: `register of ${owner.name}` }
@@ -48,3 +57,6 @@ export function figureTexts({
     },
   };
 }
+
+/** Why a count is withdrawn. A figure stores this in French only. */
+export const membersChanged = 'La liste des lauréats de l’appel a changé.';

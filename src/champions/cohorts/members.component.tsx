@@ -1,8 +1,9 @@
 import type { VNode } from 'preact';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import {
+  type Cohort,
   type CohortChanges,
   type CohortMember,
   cohortPath,
@@ -68,5 +69,16 @@ export function ChangesSection({
         </dl>
       )}
     </section>
+  );
+}
+
+/** Says which call a cohort comes from; nothing for a selection by rules. */
+export function CallOrigin({ lang, cohort }: { lang: Lang; cohort: Cohort }): VNode | null {
+  if (!cohort.callPath) return null;
+  return (
+    <p>
+      {cohortWords.winnersOf[lang]} <a href={addressIn(lang, cohort.callPath)}>{cohort.title[lang]}</a>.{' '}
+      {cohortWords.winnersNote[lang]}
+    </p>
   );
 }

@@ -16,6 +16,15 @@ export const cohortWords = {
     en: 'Undecided companies, which will not be selected: ',
   },
   members: { fr: 'Entreprises retenues', en: 'Selected companies' },
+  winners: { fr: 'Lauréats', en: 'Winners' },
+  winnersOf: {
+    fr: 'Ces entreprises sont les lauréates de l’appel',
+    en: 'These companies are the winners of the call',
+  },
+  winnersNote: {
+    fr: 'La liste est tenue à jour des désistements et des remplacements.',
+    en: 'The list is updated when a company gives up its place or replaces another.',
+  },
   membersNote: { fr: 'Par ordre alphabétique.', en: 'In alphabetical order.' },
   archived: { fr: 'N’est plus dans l’annuaire', en: 'No longer in the directory' },
   merged: {

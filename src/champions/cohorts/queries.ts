@@ -17,18 +17,29 @@ import {
   handTrack,
   type Owner,
   unnamedCompany,
+  winnerOf,
 } from '../core/cohort.rules.ts';
 import type { CohortWithSirens } from './export.rules.ts';
 
 type Reader = Pick<Ctx, 'db' | 'territory'>;
 
+/** Today's members of every cohort: those of its latest roster, or else those that were published. */
+const currentMembers: RawBuilder<unknown> = sql`(
+  select cohort_id, actor_id, track, 0 as joined from champions.cohort_company as published
+  where not exists (select from champions.cohort_roster where cohort_id = published.cohort_id)
+  union all
+  select r.cohort_id, one.key::uuid, ${sql.lit(handTrack.id)}, one.value::int
+  from champions.cohort_roster as r, jsonb_each_text(r.members) as one
+  where r.number = (select max(number) from champions.cohort_roster where cohort_id = r.cohort_id))`;
+
 async function cohortsWhere({ db }: Reader, condition: RawBuilder<boolean>): Promise<Cohort[]> {
   const { rows } = await sql<Cohort>`
     select c.id, c.slug, c.title, v.content ->> 'asOf' as "asOf", (v.content ->> 'year')::int as year,
       c.published_at as "publishedAt",
-      c.rule_set_id as "ruleSetId", c.version as "ruleVersion", c.selected, c.undecided, c.examined, c.hash,
-      c.figure_id as "figureId", w.reason as withdrawn,
-      (select count(*)::int from champions.cohort_hand_decision where cohort_id = c.id and verdict = 'in') as "handPicked",
+      c.rule_set_id as "ruleSetId", c.version as "ruleVersion", coalesce(r.size, c.selected) as selected, c.undecided,
+      coalesce(r.size, c.examined) as examined, c.hash,
+      coalesce(r.figure_id, c.figure_id) as "figureId", w.reason as withdrawn, r.call_path as "callPath",
+      coalesce(r.size, (select count(*)::int from champions.cohort_hand_decision where cohort_id = c.id and verdict = 'in')) as "handPicked",
       (select count(*)::int from champions.cohort_hand_decision where cohort_id = c.id and verdict = 'out') as "setAside",
       jsonb_build_object('id', o.id, 'slug', o.slug, 'name', o.name,
         'kind', case o.kind when 'territory' then 'territory' else 'programme' end) as owner
@@ -37,6 +48,8 @@ async function cohortsWhere({ db }: Reader, condition: RawBuilder<boolean>): Pro
     join champions.rule_set as s on s.id = c.rule_set_id
     join people.organisation as o on o.id = s.owner_id
     left join champions.cohort_withdrawal as w on w.cohort_id = c.id
+    left join lateral (select call_path, figure_id, (select count(*)::int from jsonb_object_keys(members)) as size
+      from champions.cohort_roster where cohort_id = c.id order by number desc limit 1) as r on true
     where ${condition}
     order by v.content ->> 'asOf' desc, c.published_at desc, c.slug`.execute(db);
   return rows;
@@ -66,7 +79,7 @@ export function cohortsOfActor(ctx: Reader, slug: string): Promise<Cohort[]> {
     sql`w.cohort_id is null and c.id in (
       select m.cohort_id from register.actor as asked
       join register.actor as a on a.id = asked.id or a.survivor_id = asked.id
-      join champions.cohort_company as m on m.actor_id = a.id
+      join ${currentMembers} as m on m.actor_id = a.id
       where asked.slug = ${slug})`,
   );
 }
@@ -86,26 +99,59 @@ export async function findCohortEvenWithdrawn(ctx: Reader, slug: string): Promis
 /** With the real name and slug of an unnamed member. */
 async function readMembers({ db }: Reader, cohort: Cohort): Promise<CohortMember[]> {
   const { rows } = await sql<
-    Omit<CohortMember, 'track'> & { track: string; title: Said; reason: string | null }
+    Omit<CohortMember, 'track' | 'joined'> & {
+      track: string;
+      title: Said;
+      reason: string | null;
+      number: number;
+      at: Date | null;
+    }
   >`
     select distinct on (a.sort_name collate "C", a.slug) a.id as "actorId", a.slug, a.name, m.track, t.track -> 'title' as title, h.reason,
+      m.joined as number, (select at from champions.cohort_roster where cohort_id = m.cohort_id and number = m.joined and number > 0) as at,
       case when a.state = 'listed' then 'listed'
         when a.id in (select actor_id from register.actor_left)
           or (select diffusion from sirene.legal_unit where siren = a.siren) = 'partial' then 'unnamed'
         else 'archived' end as status
-    from champions.cohort_company as m
+    from ${currentMembers} as m
     join register.actor as chosen on chosen.id = m.actor_id
     join register.actor as a on a.id = coalesce(chosen.survivor_id, chosen.id)
     left join champions.cohort_hand_decision as h on h.cohort_id = m.cohort_id and h.actor_id = m.actor_id
     left join (select jsonb_array_elements(content -> 'tracks') as track from champions.rule_version
       where rule_set_id = ${cohort.ruleSetId} and version = ${cohort.ruleVersion}) as t on t.track ->> 'id' = m.track
     where m.cohort_id = ${cohort.id}
-    order by a.sort_name collate "C", a.slug, h.reason is not null, m.track`.execute(db);
-  return rows.map(({ track, title, reason, ...actor }) =>
-    reason === null
-      ? { ...actor, track: { id: track, title } }
-      : { ...actor, track: handTrack, handPick: { reason: actor.status === 'unnamed' ? null : reason } },
-  );
+    order by a.sort_name collate "C", a.slug, m.joined, h.reason is not null, m.track`.execute(db);
+  const winner = cohort.callPath ? { id: handTrack.id, title: winnerOf(cohort.title) } : null;
+  return rows.map(({ track, title, reason: given, number, at, ...actor }) => {
+    const reason = winner?.title.fr ?? given;
+    if (reason === null) return { ...actor, track: { id: track, title } };
+    return {
+      ...actor,
+      track: winner ?? handTrack,
+      handPick: { reason: actor.status === 'unnamed' ? null : reason },
+      ...(at && { joined: { number, at } }),
+    };
+  });
+}
+
+export interface EndedMembership {
+  /** Both are slugs. */
+  readonly cohort: string;
+  readonly actor: string;
+  /** The number of the roster with which it had joined. */
+  readonly joined: number;
+}
+
+/** The places that companies left. One that was merged since is given under both slugs. */
+export async function endedMemberships({ db }: Reader): Promise<EndedMembership[]> {
+  const { rows } = await sql<EndedMembership>`
+    select distinct c.slug as cohort, a.slug as actor, one.value::int as joined
+    from champions.cohort_roster as r cross join jsonb_each_text(r.members) as one
+    join champions.cohort as c on c.id = r.cohort_id
+    join register.actor as a on a.id in (one.key::uuid, register.survivor(one.key::uuid))
+    where not exists (select from ${currentMembers} as m where m.cohort_id = c.id and m.joined = one.value::int
+      and register.survivor(m.actor_id) = register.survivor(one.key::uuid))`.execute(db);
+  return rows;
 }
 
 /** Unnamed members come last, since their place would hint at their name. No profile's slug has an underscore. */
@@ -156,7 +202,7 @@ export interface CohortCompany {
 /** What a cached read of a cohort's companies depends on. */
 export const cohortDependencies = {
   actors: (cohort: Cohort, _day?: string): RawBuilder<unknown> =>
-    sql`select actor_id from champions.cohort_company where cohort_id = ${cohort.id}`,
+    sql`select actor_id from ${currentMembers} as m where cohort_id = ${cohort.id}`,
   reloadAfter: ['sirene'],
 } as const;
 

@@ -43,7 +43,9 @@ export async function recompute(ctx: Reader, cohort: Cohort): Promise<Recomputat
   const run = runSelection(frozen.rules, companies);
   const admissions = admissionsOf(run);
   const again = [admissions, admissions.length, withVerdict(run, 'undecided').length, companies.length];
-  const published = [frozen.admissions, cohort.selected, cohort.undecided, cohort.examined];
+  const { rows } = await sql<Pick<Cohort, 'selected' | 'examined'>>`
+    select selected, examined from champions.cohort where id = ${cohort.id}`.execute(ctx.db);
+  const published = [frozen.admissions, rows[0]?.selected, cohort.undecided, rows[0]?.examined];
   return {
     formulaVersion,
     sameHash: cohortHash(frozen) === cohort.hash,

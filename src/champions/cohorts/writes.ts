@@ -97,13 +97,18 @@ export async function storeCohort(ctx: Ctx, tx: Tx, { cohort, frozen, byHand }: 
   );
 }
 
-async function recordCount(ctx: Ctx, tx: Tx, cohort: Cohort): Promise<void> {
+export async function recordCount(
+  ctx: Ctx,
+  tx: Tx,
+  cohort: Cohort,
+  key = `cohort-${cohort.id}`,
+): Promise<void> {
   const { owner, publishedAt: at } = cohort;
   const indicatorId = await enterOwnIndicator(tx, owner, { id: newId(at), ...championsIndicator });
   const sourceId = newId(at);
   await addSource(tx, {
     id: sourceId,
-    key: `cohort-${cohort.id}`,
+    key,
     ownerId: owner.id,
     publisher: owner.name,
     title: cohort.title,

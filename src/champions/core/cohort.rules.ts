@@ -22,7 +22,7 @@ export interface Cohort {
   readonly publishedAt: Date;
   readonly ruleSetId: string;
   readonly ruleVersion: number;
-  /** The three counts are those of the day of publication. */
+  /** The three counts are those of the day of publication. Those of a call's winners are today's. */
   readonly selected: number;
   readonly undecided: number;
   readonly examined: number;
@@ -35,6 +35,8 @@ export interface Cohort {
   readonly figureId: string;
   /** The reason, once it is withdrawn. */
   readonly withdrawn: string | null;
+  /** The page of the call whose winners it is made of. Such a cohort has the call's title, and its members can change. */
+  readonly callPath?: string | null;
 }
 
 /**
@@ -52,6 +54,12 @@ export interface CohortMember {
   readonly track: { readonly id: string; readonly title: Said };
   /** Set when the owner picked it by hand. An unnamed member has no reason, which could name it. */
   readonly handPick?: { readonly reason: string | null };
+  /** Set when it joined after the publication: with which change of the members, and when. */
+  readonly joined?: { readonly number: number; readonly at: Date };
+}
+
+export function winnerOf(call: Said): Said {
+  return { fr: `Lauréat de l’appel « ${call.fr} »`, en: `Winner of the call “${call.en}”` };
 }
 
 /** Stands for a track where a company was picked by hand. */

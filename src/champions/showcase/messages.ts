@@ -6,6 +6,11 @@ export const showcaseWords = {
     fr: 'Les entreprises technologiques à suivre, choisies selon des règles publiées. Chaque chiffre a sa source et sa date.',
     en: 'The tech companies to watch, selected using published rules. Every figure has its source and its date.',
   },
+  winnersLead: {
+    fr: 'Les entreprises technologiques à suivre, lauréates d’un appel à candidatures. Chaque chiffre a sa source et sa date.',
+    en: 'The tech companies to watch, winners of a call for applications. Every figure has its source and its date.',
+  },
+  winners: { fr: 'lauréates de l’appel', en: 'winners of the call' },
   assessed: { fr: (day: string) => `sélection au ${day}`, en: (day: string) => `selected as of ${day}` },
   how: { fr: 'Méthode de sélection', en: 'How they are selected' },
   cohorts: { fr: 'Promotions', en: 'Cohorts' },

@@ -52,7 +52,7 @@ export const readShowcase: (ctx: Reader, cohort: Cohort, day: string) => Promise
       champion: {
         ...championOf(actor, facts, logos.get(member.slug), day),
         archived: member.status !== 'listed',
-        handPick: member.handPick,
+        handPick: cohort.callPath ? undefined : member.handPick,
       },
     }));
     const champions = all.filter((one) => one.member.status !== 'unnamed').map((one) => one.champion);

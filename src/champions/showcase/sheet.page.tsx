@@ -29,7 +29,7 @@ import {
   yearTotals,
 } from '#register/public.ts';
 import { cohortsOfActor, membersOf } from '../cohorts/queries.ts';
-import { type Cohort, handTrack } from '../core/cohort.rules.ts';
+import { type Cohort, handTrack, winnerOf } from '../core/cohort.rules.ts';
 import { showcaseWords } from './messages.ts';
 import { readChampions } from './queries.ts';
 import { type Champion, shortened, sourcesOf } from './rules.ts';
@@ -98,7 +98,7 @@ function factsOf({ champion: { actor, headlines, countries, handPick }, cohort, 
   const rows: [string, string | null][] = [
     [
       w.memberOf,
-      `${cohort.owner.name}, ${cohort.title[lang]}, ${w.assessed(formatPartialDate(cohort.asOf, lang))}`,
+      `${cohort.owner.name}, ${(cohort.callPath ? winnerOf(cohort.title) : cohort.title)[lang]}, ${w.assessed(formatPartialDate(cohort.asOf, lang))}`,
     ],
     [
       w.domain,
@@ -109,7 +109,7 @@ function factsOf({ champion: { actor, headlines, countries, handPick }, cohort, 
     [w.commune, actor.commune],
     [w.since, actor.activeFrom && formatPartialDate(actor.activeFrom, lang)],
     ...figures,
-    [handTrack.title[lang], handPick?.reason ?? null],
+    [handTrack.title[lang], cohort.callPath ? null : (handPick?.reason ?? null)],
     [w.until, actor.activeUntil && formatPartialDate(actor.activeUntil, lang)],
     [w.abroad, countries.map((code) => countryName(code, lang)).join(', ')],
     [w.website, actor.website && websiteStanding(actor.website) === 'linked' ? actor.website : null],

@@ -13,7 +13,7 @@ import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { Logo } from '#register/parts.tsx';
 import { type ActorName, headlineTypes } from '#register/public.ts';
-import { ChangesSection } from '../cohorts/members.component.tsx';
+import { CallOrigin, ChangesSection } from '../cohorts/members.component.tsx';
 import { cohortWords } from '../cohorts/messages.ts';
 import { cohortChanges, findCohortEvenWithdrawn, listCohorts } from '../cohorts/queries.ts';
 import { type Cohort, type CohortMember, cohortPath, unnamedCompany } from '../core/cohort.rules.ts';
@@ -67,7 +67,7 @@ export async function showShowcase(visit: Visit, cardLinks?: CardLinks): Promise
   const cards = cardsOf(view, cardLinks, changes?.entered);
   return page(visit, {
     title: asked === null ? w.title : cohort.title[lang],
-    description: w.lead,
+    description: cohort.callPath ? w.winnersLead : w.lead,
     body: (
       <>
         <Hero view={view} cohorts={cohorts} />
@@ -157,7 +157,7 @@ function Hero({
       </div>
       <p class="showcase-kicker">{cohort.owner.name}</p>
       <h1>{w.title}</h1>
-      <p class="lead">{w.lead}</p>
+      <p class="lead">{cohort.callPath ? w.winnersLead : w.lead}</p>
       <p class="showcase-cohort">
         <strong>{cohort.title[lang]}</strong>, {w.assessed(formatPartialDate(cohort.asOf, lang))}.{' '}
         <a href="#selection">{w.how}</a>
@@ -200,12 +200,18 @@ function Selection({ view: { visit, cohort }, rules }: { view: View; rules: Crit
   return (
     <section class="stack showcase-selection" data-gap="small" aria-labelledby="selection">
       <h2 id="selection">{w.how}</h2>
-      <p>
-        {w.method(cohort.owner.name, ...days, cohort.ruleVersion)}{' '}
-        <a href={visit.href(cohortPath(cohort))}>{w.fullRule}</a>
-      </p>
-      {cohort.handPicked + cohort.setAside > 0 && <p>{w.byHand(cohort.handPicked, cohort.setAside)}</p>}
-      <RulesSection visit={visit} rules={rules} />
+      {cohort.callPath ? (
+        <CallOrigin lang={lang} cohort={cohort} />
+      ) : (
+        <>
+          <p>
+            {w.method(cohort.owner.name, ...days, cohort.ruleVersion)}{' '}
+            <a href={visit.href(cohortPath(cohort))}>{w.fullRule}</a>
+          </p>
+          {cohort.handPicked + cohort.setAside > 0 && <p>{w.byHand(cohort.handPicked, cohort.setAside)}</p>}
+          <RulesSection visit={visit} rules={rules} />
+        </>
+      )}
     </section>
   );
 }
@@ -279,7 +285,7 @@ export const showShowcaseFrame: Screen = async (visit) => {
   const cards = cardsOf(view);
   return page(visit, {
     title: cohort.title[lang],
-    description: w.lead,
+    description: cohort.callPath ? w.winnersLead : w.lead,
     frame: 'lent',
     body: (
       <>

@@ -24,7 +24,7 @@ export function CohortTotals({ lang, cohort, showcase: { totals } }: Props): VNo
     <ul class="showcase-totals" aria-label={w.totals}>
       <li>
         <span>{w.companies}</span> <strong>{formatNumber(cohort.selected, lang)}</strong>{' '}
-        <a href="#entreprises">{w.examined(cohort.examined)}</a>
+        <a href="#entreprises">{cohort.callPath ? w.winners : w.examined(cohort.examined)}</a>
       </li>
       {headlineTypes.map((type) => {
         const { total, companies, year, growth, isMinimum } = totals[type];

@@ -24,7 +24,9 @@ export function downloadAttachments<Row>(kind: DeskKind<Row>): Screen {
     const piecesOf = await kind.attachments(visit.ctx, rows);
     const folderName = uniqueNames('folders');
     const entries = rows.flatMap((row): Entry[] => {
-      const folder = folderName([desk.applicant(row), list.name(row)].filter(Boolean).join(' - '));
+      const folder = folderName(
+        [...new Set([desk.applicant(row), list.name(row)])].filter(Boolean).join(' - '),
+      );
       const fileName = uniqueNames('files');
       return piecesOf(row).map((piece) => ({ path: [folder, fileName(piece.filename)], piece }));
     });

@@ -10,9 +10,13 @@ export function sizeText(size: bigint, limit: Limit | null, lang: Lang): string 
 
 const balanceWords = {
   chosen: { fr: 'Dossiers retenus :', en: 'Applications chosen:' },
+  chosenNow: { fr: 'Dossiers retenus cette fois :', en: 'Applications chosen this time:' },
   total: { fr: 'Total :', en: 'Total:' },
   cents: { fr: ['Reste :', 'Il manque :'], en: ['Left:', 'Shortfall:'] },
-  places: { fr: ['Places restantes :', 'Places manquantes :'], en: ['Places left:', 'Places short:'] },
+  places: {
+    fr: ['Places restantes :', 'Dossiers retenus en trop :'],
+    en: ['Places left:', 'Chosen beyond the places left:'],
+  },
 } as const;
 
 export function shortfallOf(rows: readonly LineRow[], limit: Limit | null): bigint {
@@ -22,7 +26,8 @@ export function shortfallOf(rows: readonly LineRow[], limit: Limit | null): bigi
 
 export function balanceText(rows: readonly LineRow[], limit: Limit | null, lang: Lang): string {
   const total = totalOf(rows);
-  const parts = [`${balanceWords.chosen[lang]} ${rows.filter((row) => row.choice === 'chosen').length}.`];
+  const chosen = limit?.unit === 'places' ? balanceWords.chosenNow : balanceWords.chosen;
+  const parts = [`${chosen[lang]} ${rows.filter((row) => row.choice === 'chosen').length}.`];
   if (limit?.unit === 'cents') parts.push(`${balanceWords.total[lang]} ${formatAmount(total, lang)}.`);
   if (limit) {
     const [left, short] = balanceWords[limit.unit][lang];

@@ -14,14 +14,14 @@ import { juryFrame } from '../panels/access.page.ts';
 import { juryWords } from '../panels/messages.ts';
 import { balanceText, sizeText } from './balance.rules.ts';
 import { choices } from './line.rules.ts';
-import { choiceNames, decidingRefusals, decidingWords } from './messages.ts';
+import { choiceNamesFor, decidingRefusals, decidingWords } from './messages.ts';
 import { DecidedRows, nameOf, rowsQuestion } from './rows.component.tsx';
 import { advisedChoice, hasFreedRoom, type PlannedRow, rowValues } from './rules.ts';
 import { loadSheet, type Preview, type Sheet, submitSheet } from './sheet.page.ts';
 
 function lineQuestion({ deciding: { limit }, rows }: Sheet, lang: Lang): Question {
   const w = inLang(decidingWords, lang);
-  const names = inLang(choiceNames, lang);
+  const names = inLang(choiceNamesFor(limit), lang);
   const label = limit?.unit === 'cents' ? w.targetCents : w.targetPlaces;
   const below = choicesOf(names, ['refused', 'waiting', 'later']);
   const ranked: Question[] = [
@@ -43,7 +43,7 @@ function lineQuestion({ deciding: { limit }, rows }: Sheet, lang: Lang): Questio
     kind: 'group',
     name: 'line',
     label: w.line,
-    hint: w.lineHint,
+    hint: limit?.unit === 'cents' ? w.lineHint : w.placesLineHint,
     folded: 'always',
     questions: [
       ...(rows.some((row) => row.order !== null) ? ranked : []),
@@ -125,7 +125,7 @@ function PreviewSection({ lang, sheet, preview }: { lang: Lang; sheet: Sheet; pr
         .filter((choice) => groups.has(choice))
         .map((choice) => (
           <details key={choice} open={choice !== 'later'}>
-            <summary>{`${choiceNames[choice][lang]} (${groups.get(choice)?.length})`}</summary>
+            <summary>{`${choiceNamesFor(deciding.limit)[choice][lang]} (${groups.get(choice)?.length})`}</summary>
             {choice === 'waiting' && <p class="muted">{w.waitingHint}</p>}
             <ul>
               {groups.get(choice)?.map((row) => (
@@ -145,6 +145,7 @@ function Notices({ visit, sheet }: { readonly visit: Visit; readonly sheet: Shee
   const tied = rows.filter((row) => row.side === 'tied');
   const advised = rows.filter((row) => row.choice !== null && row.choice === advisedChoice(row));
   const open = new Set(rows.map((row) => row.id));
+  const isForPlaces = deciding.limit?.unit === 'places';
   const isScoring = jury?.panel.closedAt === null && rows.some((row) => row.reviews < row.assigned);
   return (
     <>
@@ -154,8 +155,11 @@ function Notices({ visit, sheet }: { readonly visit: Visit; readonly sheet: Shee
         </p>
       )}
       {isScoring && <Notice kind="warning" text={w.stillScoring} />}
+      {isForPlaces && !isScoring && jury?.panel.closedAt === null && (
+        <Notice kind="info" text={w.scoringOpen} />
+      )}
       {hasFreedRoom(state.waiting, deciding.limit?.left ?? null, (id) => open.has(id)) && (
-        <Notice kind="info" text={w.freed} />
+        <Notice kind="info" text={isForPlaces ? w.placeFreed : w.freed} />
       )}
       {tied.some((row) => row.choice === null) && (
         <Notice kind="warning" text={w.tie(tied.map(nameOf).join(', '))} />

@@ -1,4 +1,6 @@
 import { counted } from '#kit/base/grammar.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import type { Limit } from '../model/deciding.rules.ts';
 
 export const decidingWords = {
   lead: {
@@ -21,6 +23,14 @@ export const decidingWords = {
   freed: {
     fr: 'Un montant ou une place s’est libéré. La liste d’attente est proposée dans l’ordre. Pour ne retenir personne, confirmez-la telle quelle.',
     en: 'Money or a place has been freed. The waiting list is offered in order. To choose nobody, confirm the list as it is.',
+  },
+  placeFreed: {
+    fr: 'Une place s’est libérée. La liste d’attente est proposée dans l’ordre. Pour ne retenir personne, confirmez-la telle quelle.',
+    en: 'A place has been freed. The waiting list is offered in order. To choose nobody, confirm the list as it is.',
+  },
+  scoringOpen: {
+    fr: 'La notation n’est pas close : les jurés peuvent encore changer leurs notes.',
+    en: 'Scoring is not closed, so jurors can still change their scores.',
   },
   tie: {
     fr: (names: string) =>
@@ -56,6 +66,10 @@ export const decidingWords = {
   lineHint: {
     fr: 'Ces réglages s’appliquent quand vous retracez la ligne. Les montants saisis et les dossiers écartés au-dessus de la ligne sont conservés.',
     en: 'These settings apply when you draw the line again. The amounts you typed are kept, and so are the applications you took out above the line.',
+  },
+  placesLineHint: {
+    fr: 'Ces réglages s’appliquent quand vous retracez la ligne. Les dossiers écartés au-dessus de la ligne le restent.',
+    en: 'These settings apply when you draw the line again. The applications you took out above the line stay out.',
   },
   targetCents: { fr: 'Montant à répartir', en: 'Amount to allocate' },
   targetPlaces: { fr: 'Nombre de dossiers à retenir', en: 'Number of applications to choose' },
@@ -115,11 +129,25 @@ export const choiceNames = {
   later: { fr: 'Plus tard', en: 'Later' },
 } as const;
 
-export const outcomeNames = {
+const outcomeNames = {
   chosen: choiceNames.chosen,
   refused: choiceNames.refused,
   released: { fr: 'Retenu, puis annulé', en: 'Chosen, then cancelled' },
 } as const;
+
+/** A call that gives places uses the names of its applications' states. */
+const placeNames = {
+  refused: { fr: 'Non retenu', en: 'Not chosen' },
+  released: { fr: 'Désistement', en: 'Place given up' },
+} as const;
+
+export function choiceNamesFor(limit: Limit | null): Record<keyof typeof choiceNames, Said> {
+  return limit?.unit === 'places' ? { ...choiceNames, refused: placeNames.refused } : choiceNames;
+}
+
+export function outcomeNamesFor(limit: Limit | null): Record<keyof typeof outcomeNames, Said> {
+  return limit?.unit === 'places' ? { ...outcomeNames, ...placeNames } : outcomeNames;
+}
 
 export const decidingRefusals = {
   RANKING_CHANGED: {
@@ -135,8 +163,8 @@ export const decidingRefusals = {
     en: 'The shortfall is {amount}: the budget available is {limit}. Nothing is decided. Reduce some amounts or choose fewer applications.',
   },
   SHORT_OF_PLACES: {
-    fr: 'Places manquantes : {text}. Rien n’est décidé. Retenez moins de dossiers.',
-    en: 'Places short: {text}. Nothing is decided. Choose fewer applications.',
+    fr: 'Vous retenez plus de dossiers qu’il ne reste de places : {text} de trop. Rien n’est décidé. Retenez moins de dossiers.',
+    en: 'You have chosen more applications than there are places left: {text} too many. Nothing is decided. Choose fewer applications.',
   },
   NOTHING_TO_DECIDE: {
     fr: 'Choisissez une décision pour au moins un dossier.',

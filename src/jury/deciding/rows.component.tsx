@@ -12,7 +12,7 @@ import { rankingWords } from '../ranking/messages.ts';
 import { scoreText } from '../ranking/reviews.component.tsx';
 import { balanceText, shortfallOf, sizeText } from './balance.rules.ts';
 import { runningTotals } from './line.rules.ts';
-import { choiceNames, decidingWords, outcomeNames } from './messages.ts';
+import { choiceNamesFor, decidingWords, outcomeNamesFor } from './messages.ts';
 import { type PlannedRow, rowField, type Scored } from './rules.ts';
 
 interface Props {
@@ -27,7 +27,11 @@ const adviceNames: Readonly<Record<string, Said>> = callOutcomes;
 export const nameOf = ({ application: { title, applicant } }: Scored): string =>
   title === applicant ? title : `${title} (${applicant})`;
 
-function questionsOf(row: PlannedRow, lang: Lang): Record<'choice' | 'amount' | 'more', Question> {
+function questionsOf(
+  row: PlannedRow,
+  limit: Limit | null,
+  lang: Lang,
+): Record<'choice' | 'amount' | 'more', Question> {
   const w = inLang(decidingWords, lang);
   const { id, application } = row;
   const about = (label: string): string => `${label}, ${application.title}`;
@@ -36,7 +40,7 @@ function questionsOf(row: PlannedRow, lang: Lang): Record<'choice' | 'amount' | 
       kind: 'choice',
       name: rowField('choice', id),
       label: about(w.decision),
-      choices: choicesOf(inLang(choiceNames, lang)),
+      choices: choicesOf(inLang(choiceNamesFor(limit), lang)),
       prompt: row.choice === null ? w.undecided : false,
     },
     amount: { kind: 'amount', name: rowField('amount', id), label: about(w.amount) },
@@ -113,12 +117,12 @@ function OpenRows({ visit, rows, limit, checks, ask }: Props & Pick<Drawing, 'as
           {w.tied}
         </span>
       </p>
-      {ask(questionsOf(row, lang).more)}
+      {ask(questionsOf(row, limit, lang).more)}
     </>
   );
   const amount = (row: PlannedRow): VNode => (
     <>
-      {ask(questionsOf(row, lang).amount)}
+      {ask(questionsOf(row, limit, lang).amount)}
       <p class="muted">{w.asked(formatAmount(row.standing.askedCents ?? null, lang))}</p>
     </>
   );
@@ -146,7 +150,7 @@ function OpenRows({ visit, rows, limit, checks, ask }: Props & Pick<Drawing, 'as
             head: rankingWords.rank[lang],
             cell: (row) => <Rank lang={lang} row={row} />,
           },
-          { head: w.decision, cell: (row) => ask(questionsOf(row, lang).choice) },
+          { head: w.decision, cell: (row) => ask(questionsOf(row, limit, lang).choice) },
           limit?.unit === 'cents' && { head: w.amount, cell: amount },
           {
             head: w.runningTotal,
@@ -172,7 +176,7 @@ export function rowsQuestion(props: Props): Question {
     name: 'rows',
     label: decidingWords.toDecide[visit.lang],
     questions: rows.flatMap((row) => {
-      const { choice, amount, more } = questionsOf(row, visit.lang);
+      const { choice, amount, more } = questionsOf(row, limit, visit.lang);
       return limit?.unit === 'cents' ? [choice, amount, more] : [choice, more];
     }),
     draw: ({ ask }) => <OpenRows {...props} ask={ask} />,
@@ -200,7 +204,10 @@ export function DecidedRows({ visit, rows, deciding }: DecidedProps): VNode {
           num: true,
           cell: (row) => row.rank ?? '–',
         },
-        { head: w.decision, cell: ({ outcome }) => (outcome ? outcomeNames[outcome][lang] : '–') },
+        {
+          head: w.decision,
+          cell: ({ outcome }) => (outcome ? outcomeNamesFor(deciding.limit)[outcome][lang] : '–'),
+        },
         deciding.limit?.unit === 'cents' && {
           head: w.amount,
           num: true,

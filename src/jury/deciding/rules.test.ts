@@ -119,6 +119,11 @@ test('a row that the form did not have is not decided, and too many chosen state
     balanceText(plan(one), one.limit, 'en'),
     'Applications chosen: 2. Total: €115. Shortfall: €15.',
   );
+  const seats = { ...one, rows: 'a1 b2 c3', limit: places(1) };
+  assert.equal(
+    balanceText(plan(seats), seats.limit, 'en'),
+    'Applications chosen this time: 2. Chosen beyond the places left: 1.',
+  );
 });
 
 test('the waiting list is offered in its own order, after a better rank that was left for later', () => {

@@ -22,7 +22,7 @@ import {
   type CallWithQuestions,
   type PlaceCall,
 } from '../calls/call.rules.ts';
-import { mailApplicants } from '../calls/mail.actions.ts';
+import { mailApplicants, wordedAbout } from '../calls/mail.actions.ts';
 import { findApplication, lockCall } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { type AddActor, withAddedActors } from '../winners/actions.ts';
@@ -91,7 +91,7 @@ export function leaveCall(hand: ActionContext, seen: Held, sent: Sent): Done {
       return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
     await updateRow(tx, 'outreach.application', application.id, { state, changed_at: at });
     const [mail, named] = [applicationMails[state], { text: application.name }];
-    await mailApplicants(tx, hand, call, [application], (_, lang) => worded(mail, named, lang));
+    await mailApplicants(tx, hand, call, [application], (_, lang) => wordedAbout(mail, named, lang));
     if (application.state === 'chosen' && !examines(hand.viewer, call, application)) {
       const team = { organisationIds: [call.owner.id], roles: outreachPermissions['call.manage'] };
       const about = {
@@ -117,7 +117,7 @@ export function reopenApplication(hand: ActionContext, seen: Held, sent: Sent): 
     });
     await assignToJury(tx, hand, call);
     await mailApplicants(tx, hand, call, [application], ({ name }, lang) =>
-      worded(applicationMails.reopened, { text: name }, lang),
+      wordedAbout(applicationMails.reopened, { text: name }, lang),
     );
     return ok([applicationEvent(application, 'reopened'), ...(await updateSeats(hand.ctx, tx, call))]);
   });

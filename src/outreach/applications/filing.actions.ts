@@ -14,7 +14,7 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import { insertRow, updateRow } from '#kit/fields/sql.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
-import { type Objection, worded } from '#kit/http/objection.ts';
+import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { textsOf } from '#kit/questionnaire/answers.ts';
@@ -23,7 +23,7 @@ import { actorSirens } from '#register/public.ts';
 import type { Done } from '../calls/actions.ts';
 import { type Application, type Filing, isInPlay, sirenOf } from '../calls/application.rules.ts';
 import { type CallWithQuestions, manages, phaseOf } from '../calls/call.rules.ts';
-import { mailApplicants } from '../calls/mail.actions.ts';
+import { mailApplicants, wordedAbout } from '../calls/mail.actions.ts';
 import { applicationsOfActors, findApplication, lockCall } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { readMatcher } from '../winners/queries.ts';
@@ -216,7 +216,7 @@ export async function fileApplication(hand: ActionContext, entry: Entry, sent: S
     const filed = present(await findApplication(reader, id), 'it was just stored');
     await mailApplicants(tx, hand, call, [filed], ({ name, number }, lang) =>
       isCorrection
-        ? worded(applicationMails.corrected, { text: name }, lang)
+        ? wordedAbout(applicationMails.corrected, { text: name }, lang)
         : applicationMails.received[lang](name, number ?? 0, formatInstant(at, lang)),
     );
     const seats = filed.state === 'chosen' ? await updateSeats(hand.ctx, tx, call) : [];

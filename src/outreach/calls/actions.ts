@@ -90,7 +90,8 @@ export function createCall(
     owner,
     offered,
     id = newId(ctx.now()),
-  }: Pick<PlaceCall, 'owner'> & { offered: readonly string[]; id?: string },
+    questionnaire = emptyQuestionnaire,
+  }: Pick<PlaceCall, 'owner'> & { offered: readonly string[]; id?: string; questionnaire?: Questionnaire },
   sent: Sent,
 ): Done<string> {
   if (!manages(viewer, { owner })) throw new Stop('NOT_FOUND');
@@ -106,7 +107,7 @@ export function createCall(
         id,
         slug: slug.value,
         owner_id: owner.id,
-        working_copy: JSON.stringify(emptyQuestionnaire),
+        working_copy: JSON.stringify(questionnaire),
       };
       await insertRow(tx, 'outreach.call', { ...columnsOf(details), ...own, state: 'draft' });
       return slug;

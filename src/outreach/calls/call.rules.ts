@@ -33,6 +33,8 @@ export interface PlaceCall extends CallDetails {
   readonly cancelReason: string | null;
   /** Since when the winners are public. */
   readonly resultsAt: Date | null;
+  /** As what later winners are added to the directory, as chosen at that publication. */
+  readonly addedKind?: string | null;
 }
 
 export interface CallWithQuestions extends PlaceCall {

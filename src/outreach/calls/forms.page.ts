@@ -1,4 +1,5 @@
 // The form of a call, and the editor of its questionnaire.
+
 import { saidFields } from '#evidence/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
@@ -17,9 +18,10 @@ import { outreachPermissions } from '../core/access.rules.ts';
 import { listMissions } from '../missions/queries.ts';
 import { callCrumbs, callsCrumb, managedCall } from './access.page.ts';
 import { createCall, editCall, editQuestions, prizeKey, publishQuestions } from './actions.ts';
-import { callPath, type PlaceCall, questionsOf } from './call.rules.ts';
+import { type CallWithQuestions, callPath, type PlaceCall, questionsOf } from './call.rules.ts';
+import { earlierCalls } from './earlier.component.tsx';
 import { callRefusals, callWords, ownFields } from './messages.ts';
-import { copySources } from './queries.ts';
+import { copySources, findCall, listCalls } from './queries.ts';
 
 /** The owner's own missions that are not over, and whatever the call gives already. */
 async function prizeChoices(visit: Visit, owner: PlaceCall['owner'], call?: PlaceCall): Promise<Choice[]> {
@@ -70,28 +72,58 @@ function ownerOf({ ctx }: Visit, viewer: Viewer): PlaceCall['owner'] {
   };
 }
 
-/** /places/nouveau/edition. `?pour=<organisation>` chooses among a person's mandates. */
-export const newCallForm: ActScreens = actScreens<Offering & Pick<PlaceCall, 'owner'>, string, string>({
+interface Creating extends Offering, Pick<PlaceCall, 'owner'> {
+  readonly earlier: readonly PlaceCall[];
+  /** The one of them that the new call starts from. */
+  readonly model: CallWithQuestions | null;
+}
+
+/** Everything but the dates, and a mission that is no longer offered. */
+function copiedValues(model: PlaceCall, choices: readonly Choice[]): Record<string, string> {
+  return {
+    ...saidFields('title', model.title),
+    ...saidFields('text', model.text),
+    places: String(model.places),
+    ...(valuesOf(choices).includes(prizeKey(model)) && { prize: prizeKey(model) }),
+  };
+}
+
+/** /places/nouveau/edition. `?pour=<organisation>` chooses among a person's mandates, and `copie=<slug>` a call to start from. */
+export const newCallForm: ActScreens = actScreens<Creating, string, string>({
   load: async (visit) => {
     const owner = ownerOf(visit, visit.viewer);
     const isPost = visit.request.method === 'POST';
     const asked = isPost ? (await visit.form()).text('owner') : visit.url.searchParams.get('pour');
     // "Not found" makes the request run again under this person's next mandate.
     found(!asked || asked === owner.id ? owner : null);
-    return { owner, choices: await prizeChoices(visit, owner) };
+    const copied = isPost ? (await visit.form()).text('copy') : visit.url.searchParams.get('copie');
+    const earlier = (await listCalls(visit.ctx)).filter((one) => one.owner.id === owner.id);
+    const model = copied
+      ? await findCall(visit.ctx, found(earlier.find((one) => one.slug === copied)).slug)
+      : null;
+    return { owner, earlier, model, choices: await prizeChoices(visit, owner) };
   },
-  page: (visit, { owner, choices }) => ({
+  page: (visit, { owner, choices, earlier, model }) => ({
     kicker: owner.name,
     title: callWords.create[visit.lang],
-    lead: callWords.createLead[visit.lang],
+    lead: model ? callWords.copyLead[visit.lang](model.title[visit.lang]) : callWords.createLead[visit.lang],
+    before: !model && earlierCalls(visit, earlier),
     crumbs: [callsCrumb(visit.lang, { owner })],
-    hidden: { act: 'create', owner: owner.id },
-    values: { opensOn: actionContextOf(visit).today },
+    hidden: { act: 'create', owner: owner.id, ...(model && { copy: model.slug }) },
+    values: { opensOn: actionContextOf(visit).today, ...(model && copiedValues(model, choices)) },
     questions: callQuestions(visit.lang, choices),
     button: callWords.saveDraft[visit.lang],
   }),
-  act: (visit, { owner, choices }, sent) =>
-    createCall(actionContextOf(visit), { owner, offered: valuesOf(choices) }, sent),
+  act: (visit, { owner, choices, model }, sent) =>
+    createCall(
+      actionContextOf(visit),
+      {
+        owner,
+        offered: valuesOf(choices),
+        ...(model && { questionnaire: model.versions.at(-1) ?? model.workingCopy }),
+      },
+      sent,
+    ),
   refusals: callRefusals,
   next: (slug, _, { owner }) => callPath({ owner, slug }),
 });

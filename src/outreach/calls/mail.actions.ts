@@ -1,11 +1,19 @@
-import { addressIn, type Lang } from '#kit/base/i18n.ts';
+import { de } from '#kit/base/grammar.ts';
+import { addressIn, type Lang, type Said } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { worded } from '#kit/http/objection.ts';
 import { addMessages } from '#people/writes.ts';
 import { addressesOfApplicants } from './addresses.queries.ts';
 import type { Application } from './application.rules.ts';
 import { applicationPath, callPath, officeOf, type PlaceCall } from './call.rules.ts';
+
+/** `worded`, with « de » elided before the company's name. */
+export function wordedAbout(sentence: Said, { text }: { readonly text: string }, lang: Lang): string {
+  if (lang !== 'fr' || !sentence.fr.includes('de {text}')) return worded(sentence, { text }, lang);
+  return worded({ ...sentence, fr: sentence.fr.replace('de {text}', '{text}') }, { text: de(text) }, lang);
+}
 
 /** One mail to each person of each application, with the link to what they may open. */
 export async function mailApplicants<Row extends Application>(
@@ -14,13 +22,14 @@ export async function mailApplicants<Row extends Application>(
   call: PlaceCall,
   applications: readonly Row[],
   text: (application: Row, lang: Lang) => string,
+  subject?: Said,
 ): Promise<void> {
   if (publicUrl === null || applications.length === 0) return;
   const addressesOf = await addressesOfApplicants({ db: readOnly(tx), now: ctx.now }, applications);
   const messages = applications.flatMap((one) => {
     const path = one.organisationId && one.state !== 'draft' ? applicationPath(call, one.id) : callPath(call);
     const mail = translatedMail((lang) => ({
-      subject: call.title[lang],
+      subject: subject ? worded(subject, { text: call.title[lang] }, lang) : call.title[lang],
       body: `${text(one, lang)}\n${publicUrl}${addressIn(lang, path)}`,
     }));
     return addressesOf(one).map((recipient) => ({ recipient, ...mail, from: officeOf(call), at: ctx.now() }));

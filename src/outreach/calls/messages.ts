@@ -9,6 +9,13 @@ export const callWords = {
   calls: { fr: 'Appels', en: 'Calls' },
   call: { fr: 'Appel', en: 'Call' },
   create: { fr: 'Créer un appel', en: 'Create a call' },
+  copy: { fr: 'Partir d’un appel précédent', en: 'Start from an earlier call' },
+  copyLead: {
+    fr: (title: string) =>
+      `Le texte, les places et le questionnaire viennent de « ${title} ». Vérifiez le titre et indiquez les dates.`,
+    en: (title: string) =>
+      `The text, places and questionnaire come from “${title}”. Check the title and enter the dates.`,
+  },
   createLead: {
     fr: 'L’appel reste un brouillon, visible de votre équipe seulement, jusqu’à sa publication.',
     en: 'The call stays a draft, visible only to your team, until you publish it.',

@@ -72,6 +72,20 @@ export const missionWords = {
     fr: 'Résultats depuis le début de la mission. Ils ne sont pas ajoutés à ceux de l’aide qui la finance, car les rapports du bénéficiaire peuvent déjà les inclure.',
     en: 'Results since the mission began. They are not added to the results of the award that funds it, as the beneficiary’s reports may already include them.',
   },
+  ownResultsNote: { fr: 'Résultats depuis le début de la mission.', en: 'Results since the mission began.' },
+  resultsLater: {
+    fr: (day: string) => `Vous pourrez saisir les résultats à partir du ${day}, premier jour de la mission.`,
+    en: (day: string) => `You can record results from ${day}, the first day of the mission.`,
+  },
+  call: { fr: 'Appel à candidatures :', en: 'Call for applications:' },
+  overBudget: {
+    fr: (amount: string) => `Les dépenses dépassent le budget prévu de ${amount}.`,
+    en: (amount: string) => `Spending is ${amount} over the planned budget.`,
+  },
+  withinBudget: {
+    fr: (amount: string) => `Il reste ${amount} sur le budget prévu.`,
+    en: (amount: string) => `${amount} of the planned budget is left.`,
+  },
   wholeAward: {
     fr: 'Ces montants sont ceux de l’aide entière : la part de cette mission n’est pas connue.',
     en: 'These amounts cover the whole award: this mission’s share is not known.',
@@ -122,6 +136,7 @@ export const pressWords = {
     en: (shown: number, all: number, owner: string, day: string) =>
       `Showing ${shown} of the ${all} companies in this cohort, in alphabetical order. The cohort was selected by ${owner} as of ${day}.`,
   },
+  cohortCall: { fr: 'Lauréats de l’appel', en: 'Winners of the call' },
   cohortRules: { fr: 'Règles de sélection', en: 'Selection rules' },
   domains: { fr: 'Domaines', en: 'Sectors' },
   website: { fr: 'Site', en: 'Website' },

@@ -3,9 +3,10 @@ import { Corrections } from '#evidence/parts.tsx';
 import { correctionsOn } from '#evidence/public.ts';
 import { rehearsalNotice } from '#funding/parts.tsx';
 import { measuresOf, withAnyMandate } from '#funding/public.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatSiren } from '#kit/base/siren.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { type ActPage, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
@@ -24,6 +25,7 @@ import { refusals, words } from '../core/messages.ts';
 import { delegatesOf, delegationOf, type Mission } from '../core/model.rules.ts';
 import { crumbsTo, ownMission as load } from './access.page.ts';
 import { joinFromCohort, joinMission, leaveMission, planMission } from './actions.ts';
+import { callsOfMission } from './calls.queries.ts';
 import { missionWords, pressWords } from './messages.ts';
 import { findMission, listTerritories, missionTies } from './queries.ts';
 import { Results } from './results.page.tsx';
@@ -36,10 +38,12 @@ export const showMission: Screen = async (visit) => {
   const mission = found(await findMission(visit.ctx, visit.params['slug']));
   const { award, results, standing } = mission;
   const places = await cohortsByActor(visit.ctx, delegationOf(mission));
+  const calls = await callsOfMission(visit.ctx, mission);
+  const hasBegun = mission.startsOn <= actionContextOf(visit).today;
   const forms = {
     ajout: w.join,
     ...(delegatesOf(mission).length > 0 && { retrait: w.leave }),
-    ...(mission.startsOn <= actionContextOf(visit).today && { resultats: w.record }),
+    ...(hasBegun && { resultats: w.record }),
     'resultats?saisie=budget': w.recordBudget,
     modification: w.change,
     annulation: w.withdraw,
@@ -61,6 +65,11 @@ export const showMission: Screen = async (visit) => {
     })),
     body: (
       <>
+        {calls.map((call) => (
+          <p key={call.path}>
+            {w.call} <a href={addressIn(lang, call.path)}>{call.title[lang]}</a>
+          </p>
+        ))}
         <DataTable
           caption={w.delegation}
           empty={w.nobody}
@@ -86,7 +95,8 @@ export const showMission: Screen = async (visit) => {
             },
           ]}
         />
-        <Results visit={visit} results={results} mayEdit={mayEdit} />
+        <Results visit={visit} results={results} mayEdit={mayEdit} hasAward={Boolean(award)} />
+        {mayEdit && !hasBegun && <p>{w.resultsLater(formatPartialDate(mission.startsOn, lang))}</p>}
         {!mission.owner && <h2>{w.tie}</h2>}
         {!mission.owner && <p>{award ? w.wholeAward : w.noEuros}</p>}
         {award && <AwardTable visit={visit} awards={[award]} names={measuresOf[award.call.purpose]} />}

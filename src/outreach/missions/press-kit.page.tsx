@@ -123,7 +123,12 @@ export function pressDocument(visit: Visit, known: PressFacts, territoryName?: s
                 formatPartialDate(cohort.asOf, lang),
               ),
             ),
-            facts([[w.cohortRules, visit.site.publicUrl + visit.href(cohortPath(cohort))]]),
+            facts([
+              [
+                cohort.callPath ? w.cohortCall : w.cohortRules,
+                visit.site.publicUrl + visit.href(cohortPath(cohort)),
+              ],
+            ]),
             ...portraits,
             ...territory,
           ]

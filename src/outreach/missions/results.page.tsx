@@ -25,11 +25,12 @@ interface Props {
   readonly visit: Visit;
   readonly results: readonly MissionResult[];
   readonly mayEdit: boolean;
+  readonly hasAward: boolean;
 }
 
 type Row = Partial<MissionResult> & { readonly name: MissionMeasure };
 
-export function Results({ visit, results, mayEdit }: Props): VNode {
+export function Results({ visit, results, mayEdit, hasAward }: Props): VNode {
   const { lang } = visit;
   const w = inLang(all, lang);
   const rowOf = <Name extends MissionMeasure>(name: Name): Row & { name: Name } => ({
@@ -37,6 +38,9 @@ export function Results({ visit, results, mayEdit }: Props): VNode {
     ...results.find((one) => one.measure === name),
   });
   const spent = rowOf('spent').value;
+  const planned = rowOf('planned').value;
+  const left = planned === undefined || spent === undefined ? null : planned - spent;
+  const resultsNote = hasAward ? w.resultsNote : w.ownResultsNote;
   const costSaid = ({ name, value }: Row & { name: MeasureName }): ComponentChildren => {
     if (value === undefined || spent === undefined) return w.unknown;
     const cost = costOf(name, value, spent);
@@ -68,13 +72,18 @@ export function Results({ visit, results, mayEdit }: Props): VNode {
     <>
       <DataTable<Row>
         caption={w.budget}
-        note={w.budgetNote}
+        note={hasAward ? w.budgetNote : undefined}
         rows={budgetLines.map(rowOf)}
         columns={[...figure(w.line, w.amount), ...origin]}
       />
+      {left !== null && (
+        <p>
+          {left < 0n ? w.overBudget(formatAmount(-left, lang)) : w.withinBudget(formatAmount(left, lang))}
+        </p>
+      )}
       <DataTable<Row & { name: MeasureName }>
         caption={w.results}
-        note={spent === undefined ? w.resultsNote : `${w.resultsNote} ${w.costNote}`}
+        note={spent === undefined ? resultsNote : `${resultsNote} ${w.costNote}`}
         rows={measuresOf.event_abroad.map(rowOf)}
         columns={[
           ...figure(w.result, w.obtained),

@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { completenessWords, documentWords, signUpWords, threadWords } from '#intake/parts.tsx';
 import { juryWords } from '#jury/panels/messages.ts';
 import { editorWords } from '#kit/questionnaire/editor/messages.ts';
+import { issueCredentials } from '#proof/credentials/actions.ts';
+import { listIssued, statusBits } from '#proof/credentials/queries.ts';
 import { smallPdf } from '../../../test/browser/walk.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { fills } from '../../../test/harness/funding-steps.ts';
@@ -28,7 +30,7 @@ import { callMails, callWords, stateNames } from '../calls/messages.ts';
 import { words } from '../core/messages.ts';
 import { missionMeasures } from '../core/outcome.rules.ts';
 import { missionWords } from '../missions/messages.ts';
-import { winnerMails, winnerWords } from '../winners/messages.ts';
+import { decisionSubject, winnerMails, winnerWords } from '../winners/messages.ts';
 import { reviewWords, taskWords } from './messages.ts';
 
 const w = applicationWords;
@@ -101,8 +103,6 @@ onEmpty('a territory’s call fills its mission, and follows a company that give
     ],
   );
   const namesake = String((await storedRow(world, 'register.actor', { name: nameOf(2) }))['id']);
-  await press(team, `${call}/dossiers/${two.id}`, w.saveLink, { link: namesake });
-  (await team.get(`${site}/acteurs/societe-02-fictive`)).shows('Cap sur Lisbonne', stateNames.filed);
 
   const jury = '/jurys/places/cap-sur-lisbonne';
   await press(team, jury, juryWords.invite, { ...criteria, jurors: 'ana@jury.invalid' });
@@ -149,20 +149,30 @@ onEmpty('a territory’s call fills its mission, and follows a company that give
   ];
   const everywhere = (...numbers: number[]): number[][] => [numbers, numbers, numbers];
   assert.deepEqual(await shown(), everywhere());
-  await press(team, call, winnerWords.publish);
+  await press(team, call, winnerWords.publish, { kind: 'startup' });
   assert.deepEqual(await shown(), everywhere(1, 3));
+  await storedRow(world, 'register.contact', { email: emailOf(3) });
+  (await team.get(call)).shows(winnerWords.incomplete);
+  assert.equal((await citizen.get(mission)).link('Cap sur Lisbonne'), call);
   assert.deepEqual(numbersIn(await citizen.get('/journal')), []);
 
-  await press(team, `${call}/dossiers/${three.id}`, w.saveLink, { link: 'none', kind: 'startup' });
   assert.equal((await citizen.get(mission)).rows(missionWords.delegation).length, 2);
   assert.match((await citizen.get(mission)).link(nameOf(3)), /acteurs\/societe-03/);
   await press(one.visitor, own, w.renounce);
   assert.deepEqual(await shown(), everywhere(3));
   (await team.get('/mon-espace')).shows(taskWords.takeNext);
   await decide(team, call, { [two.id]: 'chosen' });
+  assert.deepEqual(await shown(), everywhere(3), 'a doubtful link is confirmed first');
+  await press(team, `${call}/dossiers/${two.id}`, w.saveLink, { link: namesake });
+  (await team.get(`${site}/acteurs/societe-02-fictive`)).shows('Cap sur Lisbonne', stateNames.waiting);
+  await decide(team, call, { [two.id]: 'chosen' });
   assert.deepEqual(await shown(), everywhere(2, 3));
   await press(team, `${call}/dossiers/${three.id}`, w.reopen);
   assert.deepEqual([await stateOf(world, three.id), await shown()], ['filed', everywhere(2)]);
+  await press(team, `${call}/dossiers/${four.id}`, w.reopen);
+  await decide(team, call, { [four.id]: 'chosen', [three.id]: 'later' });
+  assert.match((await citizen.get(mission)).link(nameOf(4)), /acteurs\/societe-04/);
+  await press(team, `${call}/dossiers/${four.id}`, w.renounce);
 
   await press(team, call, winnerWords.cancel, { reason: 'Le salon est reporté.' });
   assert.deepEqual(await shown(), everywhere());
@@ -188,6 +198,15 @@ onEmpty('a territory’s call fills its mission, and follows a company that give
     .row(missionWords.results, missionMeasures.contacts.name)
     .cell(words.cost)
     .is('700 €');
+  (await citizen.get(mission)).shows(filled(missionWords.withinBudget, '2 000 €'));
+
+  const blank = await team.follow(await team.get(`${site}/places`), callWords.create);
+  const copy = await team.get(
+    blank.body.match(/href="([^"]*copie=[^"]*)"/)?.[1]?.replaceAll('&amp;', '&') ?? '',
+  );
+  const next = await team.send(copy.form(callWords.saveDraft), { prize: 'list', closesOn: '2027-01-31' });
+  assert.partialDeepStrictEqual(await storedRow(world, 'outreach.call', { state: 'draft' }), { places: 2 });
+  (await team.get(`${next.path}/questionnaire`)).shows('Vos objectifs');
 });
 
 onPeople(
@@ -278,63 +297,91 @@ onPeople(
   },
 );
 
-onPeople('the office’s call forms a cohort, which is replaced when its winners change', async (world) => {
-  const [office, team] = [
-    await world.enter('mandate/programme-office'),
-    await world.enter('mandate/territory-lead'),
-  ];
-  for (const number of [1, 2, 3])
-    await saveForm(team, '/acteurs/nouveau', {
-      name: nameOf(number),
-      kind: 'startup',
-      siren: sirenOf(number),
+onPeople(
+  'the office’s call forms a cohort, which keeps its address when its winners change',
+  async (world) => {
+    const [office, team] = [
+      await world.enter('mandate/programme-office'),
+      await world.enter('mandate/territory-lead'),
+    ];
+    for (const number of [1, 2, 3])
+      await saveForm(team, '/acteurs/nouveau', {
+        name: nameOf(number),
+        kind: 'startup',
+        siren: sirenOf(number),
+      });
+    const call = await openPlaceCall(office, '/places', { prize: 'cohort', places: '2' });
+    const [one, two, three] = [
+      await applyFor(world, call, 1),
+      await applyFor(world, call, 2),
+      await applyFor(world, call, 3),
+    ];
+    const asked = {
+      name: 'Porteur',
+      email: 'porteur@ailleurs.example',
+      organisation: nameOf(4),
+      siret: siretOf(4),
+    };
+    await fills(world.visitor(), `${call}/inscription`, asked);
+    (await office.get('/mon-espace')).shows(taskWords.approve);
+    await press(office, call, signUpWords.accept);
+    assert.partialDeepStrictEqual(await storedRow(world, 'outreach.application', { name: nameOf(4) }), {
+      state: 'draft',
     });
-  const call = await openPlaceCall(office, '/places', { prize: 'cohort', places: '2' });
-  const [one, two, three] = [
-    await applyFor(world, call, 1),
-    await applyFor(world, call, 2),
-    await applyFor(world, call, 3),
-  ];
-  const asked = {
-    name: 'Porteur',
-    email: 'porteur@ailleurs.example',
-    organisation: nameOf(4),
-    siret: siretOf(4),
-  };
-  await fills(world.visitor(), `${call}/inscription`, asked);
-  (await office.get('/mon-espace')).shows(taskWords.approve);
-  await press(office, call, signUpWords.accept);
-  assert.partialDeepStrictEqual(await storedRow(world, 'outreach.application', { name: nameOf(4) }), {
-    state: 'draft',
-  });
 
-  await decide(office, call, { [one.id]: 'chosen', [two.id]: 'chosen', [three.id]: 'waiting' });
-  assert.deepEqual(refusalsOf(await press(office, `${call}/edition`, callWords.save, { places: '1' })), {
-    places: 'FEWER_THAN_CHOSEN',
-  });
-  (await team.get('/acteurs/societe-01-fictive')).lacks('Cap sur Lisbonne');
-  await press(office, call, winnerWords.publish);
-  (await team.get('/acteurs/societe-01-fictive')).shows('Cap sur Lisbonne', stateNames.chosen);
-  (await team.get('/acteurs/societe-03-fictive')).lacks('Cap sur Lisbonne');
-  assert.deepEqual(
-    await statuses(team, [`${call}/dossiers`, `${call}/dossiers/${three.id}`, `${call}/edition`]),
-    [404],
-  );
-  const citizen = world.visitor();
-  const cohort = async (): Promise<SeenPage> => citizen.follow(await citizen.get(call), callWords.cohort);
-  assert.deepEqual(numbersIn(await cohort()), [1, 2]);
+    await decide(office, call, { [one.id]: 'chosen', [two.id]: 'chosen', [three.id]: 'waiting' });
+    assert.deepEqual(refusalsOf(await press(office, `${call}/edition`, callWords.save, { places: '1' })), {
+      places: 'FEWER_THAN_CHOSEN',
+    });
+    (await team.get('/acteurs/societe-01-fictive')).lacks('Cap sur Lisbonne');
+    await press(office, call, winnerWords.publish);
+    (await team.get('/acteurs/societe-01-fictive')).shows('Cap sur Lisbonne', stateNames.chosen);
+    (await team.get('/acteurs/societe-03-fictive')).lacks('Cap sur Lisbonne');
+    assert.deepEqual(
+      await statuses(team, [`${call}/dossiers`, `${call}/dossiers/${three.id}`, `${call}/edition`]),
+      [404],
+    );
+    const citizen = world.visitor();
+    const cohort = async (): Promise<SeenPage> => citizen.follow(await citizen.get(call), callWords.cohort);
+    assert.deepEqual(numbersIn(await cohort()), [1, 2]);
+    const { path: address } = await cohort();
+    const revoked = async (): Promise<Record<string, boolean>> => {
+      await issueCredentials(world.ctx, 'https://label.example');
+      const { revocation } = await statusBits(world.ctx, 1);
+      const issued = await listIssued(world.ctx);
+      return Object.fromEntries(
+        issued.map((row) => [
+          `${/societe-(\d+)/.exec(row.holder)?.[1]}.${row.step}`,
+          revocation.includes(row.status_index),
+        ]),
+      );
+    };
+    assert.deepEqual(await revoked(), { '01.0': false, '02.0': false });
 
-  await press(office, `${call}/dossiers/${one.id}`, w.renounce);
-  await decide(office, call, { [three.id]: 'chosen' });
-  const latest = await cohort();
-  assert.deepEqual(
-    [numbersIn(latest), numbersIn(await citizen.get('/champions'))],
-    [
-      [2, 3],
-      [2, 3],
-    ],
-  );
-  (await citizen.get(`${latest.path}/verification`)).notice('success');
-  assert.equal((await storedRows(world, 'champions.cohort_withdrawal')).length, 2);
-  assert.equal((await outbox(world, { to: emailOf(3), subject: 'Cap sur Lisbonne' })).length, 4);
-});
+    await press(office, `${call}/dossiers/${one.id}`, w.renounce);
+    await decide(office, call, { [three.id]: 'chosen' });
+    const latest = await cohort();
+    assert.deepEqual(
+      [numbersIn(latest), numbersIn(await citizen.get('/champions'))],
+      [
+        [2, 3],
+        [2, 3],
+      ],
+    );
+    (await citizen.get(`${latest.path}/verification`)).notice('success');
+    assert.equal(latest.path, address);
+    assert.deepEqual(await revoked(), { '01.0': true, '02.0': false, '03.2': false });
+    for (const path of [address, '/champions'])
+      assert.equal((await citizen.get(path)).link('Cap sur Lisbonne'), call);
+    (await citizen.get('/en/champions')).lacks('Lauréat');
+    assert.equal((await outbox(world, { to: emailOf(3), subject: 'Cap sur Lisbonne' })).length, 2);
+    const subject = filled(decisionSubject, { text: 'Cap sur Lisbonne' }).fr;
+    assert.equal((await outbox(world, { to: emailOf(3), subject })).length, 2);
+
+    await press(office, `${call}/dossiers/${three.id}`, w.reopen);
+    await decide(office, call, { [three.id]: 'chosen' });
+    assert.deepEqual(await revoked(), { '01.0': true, '02.0': false, '03.2': true, '03.4': false });
+    await press(office, call, winnerWords.unpublish);
+    assert.ok(Object.values(await revoked()).every(Boolean));
+  },
+);

@@ -6,6 +6,7 @@ import { storedCompleteness } from '#intake/public.ts';
 import type { CallKind, Standing } from '#jury/public.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Held } from '../applications/actions.ts';
 import {
@@ -18,8 +19,9 @@ import { juryCallOf, openRequests } from '../applications/queries.ts';
 import { type ApplicationState, inState } from '../calls/application.rules.ts';
 import { applicationPath, juryKind } from '../calls/call.rules.ts';
 import { callById, filedApplications, findApplication, findCall, listCalls } from '../calls/queries.ts';
-import { decideApplications } from '../winners/actions.ts';
+import { type AddActor, decideApplications } from '../winners/actions.ts';
 import { winnerRefusals, winnerWords } from '../winners/messages.ts';
+import { decisionNotices } from './decision-notices.component.tsx';
 
 const outcomes: Readonly<Partial<Record<ApplicationState, Standing['outcome']>>> = {
   chosen: 'chosen',
@@ -32,7 +34,7 @@ async function held(ctx: Ctx, id: string): Promise<Held> {
   return { application, call: found(await callById(ctx, application.callId)) };
 }
 
-export const placeCalls: CallKind = {
+export const placeCalls = (addActor: AddActor): CallKind => ({
   key: juryKind,
   calls: async (ctx) => (await listCalls(ctx)).filter((one) => one.state !== 'draft').map(juryCallOf),
   show: async (visit, id, filePath) => {
@@ -70,8 +72,9 @@ export const placeCalls: CallKind = {
           deskWarnings(completeness(found(byId.get(id))), asked.get(id)?.length ?? 0, lang);
         return new Map(rows.map(({ id }) => [id, { warnings: warningsOf(id) }]));
       },
+      notices: decisionNotices(call, inState(all, 'chosen').length, civilDay(ctx.now()), lang),
       refusals: winnerRefusals,
-      decide: (visit, round) => decideApplications(actionContextOf(visit), call, round),
+      decide: (visit, round) => decideApplications(actionContextOf(visit), call, round, addActor),
     };
   },
-};
+});

@@ -18,25 +18,21 @@ import {
 } from '../calls/call.rules.ts';
 import { winnersOf } from '../calls/queries.ts';
 import { type AddActor, publishWinners, setCancelled, unpublishWinners } from '../winners/actions.ts';
-import { doubtsAbout } from '../winners/links.rules.ts';
 import { winnerRefusals, winnerWords } from '../winners/messages.ts';
-import { readMatcher } from '../winners/queries.ts';
+import { incompleteWinners, type Unlinked, unlinkedAmong } from '../winners/queries.ts';
 
 export type { AddActor };
 
-export interface Steered {
+export interface Steered extends Unlinked {
   readonly call: CallWithQuestions;
   readonly chosen: readonly Application[];
-  /** Those of them that nothing in the register resembles, and that a territory can add to it. */
-  readonly absent: readonly Application[];
+  readonly incomplete: readonly { readonly slug: string; readonly name: string }[];
 }
 
 export async function steered({ ctx }: Visit, call: CallWithQuestions): Promise<Steered> {
   const chosen = (await winnersOf(ctx, call)).filter((one) => one.state === 'chosen');
-  const unlinked =
-    call.owner.kind === 'territory' ? chosen.filter((one) => !one.actor && !one.isOutside) : [];
-  const match = unlinked.length > 0 ? await readMatcher(ctx, call) : null;
-  return { call, chosen, absent: unlinked.filter((one) => match && doubtsAbout(match, one).length === 0) };
+  const incomplete = await incompleteWinners(ctx, call, chosen);
+  return { call, chosen, incomplete, ...(await unlinkedAmong(ctx, call, chosen)) };
 }
 
 function step(
@@ -58,12 +54,15 @@ function folded({ lang }: Visit, label: Said, intro?: Said): Omit<FormSpec, 'pat
   return { folded: label[lang], intro: intro?.[lang], button: { label: label[lang], kind: 'danger' } };
 }
 
-function winnersSpec({ lang }: Visit, { call, chosen, absent }: Steered): Omit<FormSpec, 'path'> {
+function winnersSpec({ lang }: Visit, { call, chosen }: Steered): Omit<FormSpec, 'path'> {
   const w = inLang(winnerWords, lang);
   const effect = { mission: w.joinsMission, cohort: w.joinsCohort, list: '' }[call.prize];
   return {
     intro: `${w.publishLead(chosen.length)} ${effect}`,
-    questions: absent.length > 0 ? [kindQuestion(lang, w.addAs, w.doNotAdd)] : [],
+    questions:
+      call.owner.kind === 'territory'
+        ? [{ ...kindQuestion(lang, w.addAs, w.doNotAdd), hint: w.addHint }]
+        : [],
     button: w.publish,
   };
 }
@@ -87,8 +86,8 @@ export function callSteps(addActor: AddActor): Steps {
       (hand, { call }, sent) => deleteDraftCall(hand, call, sent),
       ownerCallsPath,
     ),
-    winners: step('winners', winnersSpec, (hand, { call, absent }, sent) =>
-      publishWinners(hand, call, { addActor, applications: absent }, sent),
+    winners: step('winners', winnersSpec, (hand, { call, absent, doubtful }, sent) =>
+      publishWinners(hand, call, { addActor, applications: absent, doubtful }, sent),
     ),
     unpublish: step(
       'unpublish',
@@ -125,25 +124,48 @@ interface Props {
   readonly steps: Steps;
 }
 
+interface NamedLink {
+  readonly name: string;
+  readonly path: string;
+}
+
+function Names({
+  visit,
+  intro,
+  links,
+}: {
+  visit: Visit;
+  intro: string;
+  links: readonly NamedLink[];
+}): VNode | null {
+  if (links.length === 0) return null;
+  return (
+    <p>
+      {intro}{' '}
+      {links.map(({ path, name }, rank) => (
+        <span key={path}>
+          {rank > 0 && ', '}
+          <a href={visit.href(path)}>{name}</a>
+        </span>
+      ))}
+    </p>
+  );
+}
+
 /** The step that comes next, with the winners who still need a link to the register. */
 export function NextStep({ visit, thing, steps }: Props): ComponentChildren {
-  const { call, chosen } = thing;
+  const { call, chosen, doubtful, incomplete } = thing;
   if (call.state === 'draft') return <steps.publish.Form visit={visit} thing={thing} />;
   if (call.state === 'cancelled') return <steps.restore.Form visit={visit} thing={thing} />;
-  const unlinked = chosen.filter((one) => !one.actor && !one.isOutside);
+  const w = inLang(winnerWords, visit.lang);
+  const linkOf = ({ id, name }: Application): NamedLink => ({ name, path: applicationPath(call, id) });
+  const unlinked = chosen.filter((one) => !one.actor && !one.isOutside && !doubtful.includes(one));
+  const pages = incomplete.map(({ slug, name }) => ({ name, path: `/acteurs/${slug}` }));
   return (
     <>
-      {unlinked.length > 0 && (
-        <p>
-          {winnerWords.unlinked[visit.lang]}{' '}
-          {unlinked.map(({ id, name }, rank) => (
-            <span key={id}>
-              {rank > 0 && ', '}
-              <a href={visit.href(applicationPath(call, id))}>{name}</a>
-            </span>
-          ))}
-        </p>
-      )}
+      <Names visit={visit} intro={w.doubtful} links={doubtful.map(linkOf)} />
+      <Names visit={visit} intro={w.unlinked} links={unlinked.map(linkOf)} />
+      <Names visit={visit} intro={w.incomplete} links={pages} />
       {!call.resultsAt && chosen.length > 0 && <steps.winners.Form visit={visit} thing={thing} />}
     </>
   );

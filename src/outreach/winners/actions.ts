@@ -14,17 +14,25 @@ import { type Objection, worded } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { kinds } from '#register/public.ts';
+import { unitFacts } from '#sirene/public.ts';
 import { callEvent, changeCall, type Done } from '../calls/actions.ts';
+import { addressesOfApplicants } from '../calls/addresses.queries.ts';
 import { type Application, inState, isUndecided, sirenOf } from '../calls/application.rules.ts';
-import { manages, type PlaceCall } from '../calls/call.rules.ts';
-import { mailApplicants } from '../calls/mail.actions.ts';
+import { hasPublicWinners, manages, type PlaceCall } from '../calls/call.rules.ts';
+import { mailApplicants, wordedAbout } from '../calls/mail.actions.ts';
 import { concernedApplications, filedApplications, lockCall } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
-import { winnerMails } from './messages.ts';
+import { decisionSubject, winnerMails } from './messages.ts';
+import { unlinkedAmong } from './queries.ts';
 import { updateSeats } from './seats.actions.ts';
 
 /** Records a round of the jury's decision page, in that page's transaction, and tells each applicant. */
-export function decideApplications(hand: ActionContext, loaded: PlaceCall, round: Round): Done {
+export async function decideApplications(
+  hand: ActionContext,
+  loaded: PlaceCall,
+  round: Round,
+  addActor: AddActor,
+): Done {
   const { ctx } = hand;
   if (!manages(hand.viewer, loaded)) throw new Stop('NOT_FOUND');
   const outcomes = new Map<string, { state: 'chosen' | 'refused' | 'waiting'; reason: string }>([
@@ -32,6 +40,8 @@ export function decideApplications(hand: ActionContext, loaded: PlaceCall, round
     ...round.refused.map(({ id, reasons }) => [id, { state: 'refused', reason: reasons }] as const),
     ...round.waitlisted.map((id) => [id, { state: 'waiting', reason: '' }] as const),
   ]);
+  const added = await addReplacements(hand, loaded, round, addActor);
+  if (!added.ok) return added;
   return runAction<readonly JournalEvent[], Objection>(ctx, {
     allowed: those(outreachPermissions, 'call.manage'),
     once: null,
@@ -54,24 +64,88 @@ export function decideApplications(hand: ActionContext, loaded: PlaceCall, round
       await sql`update outreach.application as a set state = given.state, reason = given.reason, changed_at = ${ctx.now()}
         from jsonb_to_recordset(${JSON.stringify(final)}::jsonb) as given (id uuid, state text, reason text)
         where a.id = given.id`.execute(tx);
-      await mailApplicants(tx, hand, call, decided, ({ state, name, reason }, lang) =>
-        [worded(winnerMails[state], { text: name }, lang), reason].filter(Boolean).join('\n'),
+      for (const [id, actorId] of added.value)
+        await updateRow(tx, 'outreach.application', id, { actor_id: actorId });
+      await mailApplicants(
+        tx,
+        hand,
+        call,
+        decided,
+        ({ state, name, reason }, lang) =>
+          [wordedAbout(winnerMails[state], { text: name }, lang), reason].filter(Boolean).join('\n'),
+        decisionSubject,
       );
       return ok([callEvent(call, 'decided'), ...(await updateSeats(ctx, tx, call))]);
     },
   });
 }
 
+/** A mission or a cohort would show these winners as outside the directory. */
+function linksToConfirm(call: PlaceCall, doubtful: readonly Application[]): Objection | null {
+  if (call.prize === 'list' || doubtful.length === 0) return null;
+  return { field: null, code: 'LINKS_TO_CONFIRM', text: doubtful.map((one) => one.name).join(', ') };
+}
+
+/** Those chosen after the publication are treated as the first winners were. */
+async function addReplacements(
+  hand: ActionContext,
+  call: PlaceCall,
+  round: Round,
+  addActor: AddActor,
+): Done<Added> {
+  if (!hasPublicWinners(call)) return ok(new Map());
+  const ids = new Set(round.chosen.map((one) => one.id));
+  const chosen = (await filedApplications(hand.ctx, call)).filter((one) => ids.has(one.id));
+  const { doubtful, absent } = await unlinkedAmong(hand.ctx, call, chosen);
+  const obstacle = linksToConfirm(call, doubtful);
+  if (obstacle) return refuse(obstacle);
+  if (!call.addedKind || call.owner.kind !== 'territory') return ok(new Map());
+  // The jury's pages are not under the territory's prefix.
+  const ctx = { ...hand.ctx, territory: call.owner };
+  return addApplicants({ ...hand, ctx }, { addActor, applications: absent }, call.addedKind, null);
+}
+
 /** The register's own action, which `app/` passes in. */
 export type AddActor = (
   ctx: Ctx,
   viewer: Viewer,
-  actor: { readonly name: string; readonly kind: string; readonly siren: string | null },
+  actor: {
+    readonly name: string;
+    readonly kind: string;
+    readonly siren: string | null;
+    readonly town: string | null;
+    readonly emails: readonly string[];
+  },
 ) => Done<{ readonly id: string }>;
 
 export interface Additions {
   readonly addActor: AddActor;
   readonly applications: readonly Application[];
+}
+
+/** Actors' ids, by application. */
+type Added = ReadonlyMap<string, string>;
+
+/** Each gets its establishment's town, and the applicant as its contact. A refusal is shown at `field`. */
+async function addApplicants(
+  { ctx, viewer }: ActionContext,
+  { addActor, applications }: Additions,
+  kind: string,
+  field: string | null,
+): Done<Added> {
+  const [added, bySiren] = [new Map<string, string>(), new Map<string, string>()];
+  const addressesOf = await addressesOfApplicants(ctx, applications);
+  for (const one of applications) {
+    const [siren, same] = [sirenOf(one), bySiren.get(sirenOf(one) ?? one.id)];
+    const town = (one.siret && (await unitFacts(ctx, one.siret, 'fr'))?.town) || null;
+    const actor = same
+      ? ok({ id: same })
+      : await addActor(ctx, viewer, { name: one.name, kind, siren, town, emails: addressesOf(one) });
+    if (!actor.ok) return refuse({ field, code: 'NOT_ADDED', text: one.name });
+    added.set(one.id, actor.value.id);
+    bySiren.set(siren ?? one.id, actor.value.id);
+  }
+  return ok(added);
 }
 
 /**
@@ -80,25 +154,16 @@ export interface Additions {
  */
 export async function withAddedActors(
   hand: ActionContext,
-  { addActor, applications }: Additions,
+  additions: Additions,
   sent: Sent,
-  next: (hand: ActionContext, added: ReadonlyMap<string, string>) => Done,
+  next: (hand: ActionContext, added: Added) => Done,
 ): Done {
   const kind = sent.form.text('kind');
-  if (kind === '' || applications.length === 0) return next(hand, new Map());
-  if (!Object.hasOwn(kinds, kind)) return refuse({ field: 'kind', code: 'NOT_OFFERED' });
+  if (kind !== '' && !Object.hasOwn(kinds, kind)) return refuse({ field: 'kind', code: 'NOT_OFFERED' });
+  if (kind === '' || additions.applications.length === 0) return next(hand, new Map());
   const done = await runForEach(hand.ctx, [keyWithContent(sent)], async (ctx): Done => {
-    const [added, bySiren] = [new Map<string, string>(), new Map<string, string>()];
-    for (const one of applications) {
-      const [siren, same] = [sirenOf(one), bySiren.get(sirenOf(one) ?? one.id)];
-      const actor = same
-        ? ok({ id: same })
-        : await addActor(ctx, hand.viewer, { name: one.name, kind, siren });
-      if (!actor.ok) return refuse({ field: 'kind', code: 'NOT_ADDED', text: one.name });
-      added.set(one.id, actor.value.id);
-      bySiren.set(siren ?? one.id, actor.value.id);
-    }
-    return next({ ...hand, ctx }, added);
+    const added = await addApplicants({ ...hand, ctx }, additions, kind, 'kind');
+    return added.ok ? next({ ...hand, ctx }, added.value) : added;
   });
   return done.ok ? done : refuse(...done.refusals.map((one) => one.refusal));
 }
@@ -107,7 +172,7 @@ export async function withAddedActors(
 export function publishWinners(
   outer: ActionContext,
   loaded: PlaceCall,
-  additions: Additions,
+  additions: Additions & { readonly doubtful: readonly Application[] },
   sent: Sent,
 ): Done {
   return withAddedActors(outer, additions, sent, (hand, added) =>
@@ -118,10 +183,15 @@ export function publishWinners(
       const undecided = inState(all, 'filed').length;
       if (undecided > 0) return refuse({ field: null, code: 'SOME_UNDECIDED', text: String(undecided) });
       if (inState(all, 'chosen').length === 0) return refuse({ field: null, code: 'NOBODY_CHOSEN' });
+      const obstacle = linksToConfirm(call, additions.doubtful);
+      if (obstacle) return refuse(obstacle);
       for (const [id, actorId] of added)
         await updateRow(tx, 'outreach.application', id, { actor_id: actorId });
       const resultsAt = hand.ctx.now();
-      await updateRow(tx, 'outreach.call', call.id, { results_at: resultsAt });
+      await updateRow(tx, 'outreach.call', call.id, {
+        results_at: resultsAt,
+        added_kind: sent.form.text('kind') || null,
+      });
       return ok([
         callEvent(call, 'winners_published'),
         ...(await updateSeats(hand.ctx, tx, { ...call, resultsAt })),

@@ -17,21 +17,41 @@ export const winnerWords = {
   publish: { fr: 'Publier les lauréats', en: 'Publish the winners' },
   publishLead: {
     fr: (count: number) =>
-      `${counted(count, 'fr', 'candidature retenue', 'candidatures retenues')}. Seuls les noms des lauréats deviennent publics, et l’appel ne reçoit plus de candidature.`,
+      `${counted(count, 'fr', 'candidature retenue', 'candidatures retenues')}. Les noms des lauréats deviennent publics, et l’appel ne reçoit plus de candidature. Leurs réponses et les autres candidats restent privés.`,
     en: (count: number) =>
-      `${counted(count, 'en', 'application')} chosen. Only the winners’ names become public, and the call takes no more applications.`,
+      `${counted(count, 'en', 'application')} chosen. The winners’ names become public, and the call takes no more applications. Their answers and the other applicants stay private.`,
   },
   joinsMission: {
-    fr: 'Les lauréats rejoignent la délégation de la mission et son dossier de presse.',
-    en: 'The winners join the mission’s delegation and its press kit.',
+    fr: 'Les lauréats rejoignent la délégation de la mission et son dossier de presse, avec les informations publiques de leur page dans l’annuaire. Ceux qui n’y sont pas paraissent avec leur SIREN.',
+    en: 'The winners join the mission’s delegation and its press kit, with the public details of their page in the directory. Those that are not in it appear with their SIREN.',
   },
   joinsCohort: {
-    fr: 'Ceux qui sont dans l’annuaire forment une promotion, publiée sous le titre de l’appel.',
-    en: 'Those in the directory form a cohort, published under the call’s title.',
+    fr: 'Ceux qui sont dans l’annuaire forment une promotion, publiée sous le titre de l’appel avec leurs chiffres publics et une attestation chacun.',
+    en: 'Those in the directory form a cohort, published under the call’s title with their public figures and a credential each.',
   },
   addAs: {
     fr: 'Ajouter à l’annuaire les lauréats qui n’y sont pas, comme',
     en: 'Add the winners that are not in the directory, as',
+  },
+  addHint: {
+    fr: 'Leur nom, leur SIREN et leur commune y seront publics. Le candidat devient leur contact, visible de l’équipe seule. Ce choix vaut aussi pour les remplaçants.',
+    en: 'Their name, SIREN and town will be public there. The applicant becomes their contact, which only the team sees. This choice also applies to replacements.',
+  },
+  doubtful: {
+    fr: 'Ces lauréats ressemblent à une organisation de l’annuaire. Ouvrez leur candidature pour dire si c’est la même :',
+    en: 'These winners resemble an organisation in the directory. Open their application to say whether it is the same one:',
+  },
+  incomplete: {
+    fr: 'Il manque la commune ou la présentation de ces lauréats. Complétez leur page avant de diffuser le dossier de presse :',
+    en: 'These winners have no town or no pitch. Complete their page before you share the press kit:',
+  },
+  stillOpen: {
+    fr: 'L’appel reçoit des candidatures jusqu’au {day} inclus. D’autres peuvent encore arriver.',
+    en: 'The call takes applications up to and including {day}. More may still arrive.',
+  },
+  alreadyChosen: {
+    fr: (chosen: number, places: number) => `Places déjà attribuées : ${chosen} sur ${places}.`,
+    en: (chosen: number, places: number) => `Places already given: ${chosen} of ${places}.`,
   },
   doNotAdd: { fr: 'Ne pas les ajouter', en: 'Do not add them' },
   unlinked: {
@@ -51,6 +71,11 @@ export const winnerWords = {
   },
   restore: { fr: 'Rétablir l’appel', en: 'Restore the call' },
   correct: { fr: 'Corriger la décision', en: 'Correct the decision' },
+} as const;
+
+export const decisionSubject = {
+  fr: 'Réponse à votre candidature : {text}',
+  en: 'Decision on your application: {text}',
 } as const;
 
 export const winnerMails = {
@@ -73,17 +98,18 @@ export const winnerMails = {
   },
 } as const;
 
-/** A cohort stores these two texts in French only. */
-export const cohortTexts = {
-  reason: (title: string): string => `Lauréat de l’appel « ${title} »`,
-  withdrawal: 'La liste des lauréats de l’appel a changé.',
-} as const;
+/** A cohort stores this text in French only. */
+export const cohortWithdrawal = 'Les lauréats de l’appel ne sont plus publiés.';
 
 export const winnerRefusals = {
   ...callRefusals,
   TOO_MANY_CHOSEN: {
     fr: 'Il n’y a pas assez de places. Places restantes : {text}.',
     en: 'There are not enough places. Places left: {text}.',
+  },
+  LINKS_TO_CONFIRM: {
+    fr: 'Confirmez d’abord le lien avec l’annuaire, sur la page de ces candidatures : {text}.',
+    en: 'First confirm the link to the directory, on the page of these applications: {text}.',
   },
   NOBODY_CHOSEN: { fr: 'Aucune candidature n’est retenue.', en: 'No application has been chosen.' },
   SOME_UNDECIDED: {

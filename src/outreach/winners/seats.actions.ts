@@ -1,13 +1,14 @@
 import { sql } from 'kysely';
-import { replacePickedCohort } from '#champions/writes.ts';
+import { listCohorts } from '#champions/public.ts';
+import { setPickedCohort, withdrawPickedCohort } from '#champions/writes.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { type Application, sirenOf } from '../calls/application.rules.ts';
-import { hasPublicWinners, type PlaceCall } from '../calls/call.rules.ts';
+import { callPath, hasPublicWinners, type PlaceCall } from '../calls/call.rules.ts';
 import { winnersOf } from '../calls/queries.ts';
 import { changeDelegation, type Traveller } from '../missions/writes.ts';
-import { cohortTexts } from './messages.ts';
+import { cohortWithdrawal } from './messages.ts';
 
 /** A cohort takes only organisations of the register; a delegation also takes a company by its SIREN. */
 function seatDue(call: PlaceCall, application: Application): string | null {
@@ -31,19 +32,23 @@ export async function updateSeats(ctx: Ctx, tx: Tx, call: PlaceCall): Promise<Jo
     due: seatDue(call, one),
   }));
   const changed = rows.filter((one) => one.due !== one.seat);
-  if (changed.length === 0) return [];
+  const isWithdrawn = call.prize === 'cohort' && !hasPublicWinners(call);
+  if (changed.length === 0 && !isWithdrawn) return [];
   await sql`update outreach.application as a set seat = given.due
     from jsonb_to_recordset(${JSON.stringify(changed.map(({ id, due }) => ({ id, due })))}::jsonb) as given (id uuid, due text)
     where a.id = given.id`.execute(tx);
-  if (call.mission === null)
-    return replacePickedCohort(ctx, tx, {
+  if (call.mission === null) {
+    const former = (await listCohorts({ db: readOnly(tx) })).find((one) => one.ruleSetId === call.id);
+    if (isWithdrawn) return former ? withdrawPickedCohort(ctx, tx, former, cohortWithdrawal) : [];
+    return setPickedCohort(ctx, tx, {
       ruleSetId: call.id,
       owner: call.owner,
       title: call.title,
       actorIds: [...new Set(rows.flatMap(({ due, actor }) => (due && actor ? actor.id : [])))],
-      reason: cohortTexts.reason(call.title.fr),
-      withdrawalReason: cohortTexts.withdrawal,
+      former,
+      callPath: callPath(call),
     });
+  }
   const kept = new Set(rows.map((one) => one.due));
   const joining = changed.flatMap((one) => (one.due ? traveller(one, one.due) : []));
   const leaving = changed.flatMap((one) => (one.seat && !kept.has(one.seat) ? traveller(one, one.seat) : []));

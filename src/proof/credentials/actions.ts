@@ -43,7 +43,7 @@ export async function issueCredentials(ctx: Ctx, publicUrl: string): Promise<num
     const held = [...stored, ...rows.filter((one) => one.holder === what.holder)];
     const issue = { origin, holder: what.holder, number: held.length + 1, slot: draw(), at: ctx.now() };
     try {
-      const previous = previousOf(held, what.step, origin);
+      const previous = what.kind === 'label' ? previousOf(held, what.step, origin) : null;
       const signed = await signClaim(await claim(), { ...issue, previous, signer: signerAt(origin, signer) });
       rows.push({
         ...{ ...what, number: issue.number, origin, key_id: signer.key.id },
@@ -83,7 +83,8 @@ async function everyClaim(ctx: Ctx, origin: string): Promise<Due[]> {
   for (const cohort of await listCohorts({ db: ctx.db }))
     for (const member of (await findCohort(ctx, cohort.slug))?.members ?? [])
       claims.push({
-        ...{ holder: cohortHolder(cohort.slug, member.slug), kind: 'cohort', source: cohort.slug, step: 0 },
+        ...{ holder: cohortHolder(cohort.slug, member.slug), kind: 'cohort', source: cohort.slug },
+        step: member.joined?.number ?? 0,
         claim: async () => cohortClaim(origin, cohort, member),
       });
   return claims;

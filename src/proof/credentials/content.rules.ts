@@ -58,7 +58,7 @@ export function labelClaim(
 /** A place in a cohort is a fact of one day, so it has no end date. */
 export function cohortClaim(origin: string, cohort: Cohort, member: CohortMember): Claim {
   return {
-    validFrom: dateTime(cohort.publishedAt),
+    validFrom: dateTime(member.joined?.at ?? cohort.publishedAt),
     credentialSubject: {
       id: `${origin}/acteurs/${member.slug}`,
       name: member.name,

@@ -79,8 +79,8 @@ async function isPending({ ctx }: Visit, name: string, issued: readonly Issued[]
     const [label] = await grantedLabels(ctx, holder.source);
     return label !== undefined && label.grants.at(-1)?.step !== issued.at(-1)?.step;
   }
-  const cohort = issued.length === 0 ? await findCohort(ctx, holder.source) : null;
-  return cohort?.members.some((one) => one.slug === holder.actor) ?? false;
+  const member = (await findCohort(ctx, holder.source))?.members.find((one) => one.slug === holder.actor);
+  return member !== undefined && (member.joined?.number ?? 0) !== issued.at(-1)?.step;
 }
 
 function History({ visit, all }: { visit: Visit; all: readonly Issued[] }): JSX.Element {

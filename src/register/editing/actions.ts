@@ -23,6 +23,7 @@ import {
 } from '../actors/values.actions.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { type ShownFacts, shownColumns } from '../actors/values.rules.ts';
+import { upsertContacts } from '../contacts/actions.ts';
 import { newSlug } from '../core/actor.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import type { Reader } from '../core/territory.queries.ts';
@@ -173,23 +174,53 @@ export async function saveActor(
   });
 }
 
-/** Adds an organisation of which another module knows only the name and the SIREN. */
-export function addNamedActor(
+interface NamedActor {
+  readonly name: string;
+  readonly kind: string;
+  readonly siren: string | null;
+  /** Left out if the form would refuse it. */
+  readonly town: string | null;
+  /** Those of its contacts, the main one first. */
+  readonly emails: readonly string[];
+}
+
+/** Adds an organisation that another module knows, with its contacts. Run it in the caller's transaction. */
+export async function addNamedActor(
   ctx: Ctx,
   viewer: Viewer,
-  { name, kind, siren }: { readonly name: string; readonly kind: string; readonly siren: string | null },
+  { name, kind, siren, town, emails }: NamedActor,
 ): Promise<Result<SavedActor, Refusal>> {
-  return saveActor(ctx, viewer, {
+  const bare: ActorChanges = {
+    texts: { name: [name], kind: [kind], siren: siren ? [siren] : [] },
+    own: { values: new Map(), faults: [] },
+    postcode: '',
+    refusesPlaceholders: true,
+    isDistinct: true,
+  };
+  const placed: ActorChanges = { ...bare, texts: { ...bare.texts, commune: town ? [town] : [] } };
+  const saved = await saveActor(ctx, viewer, {
     slug: null,
-    changes: () => ({
-      texts: { name: [name], kind: [kind], siren: siren ? [siren] : [] },
-      own: { values: new Map(), faults: [] },
-      postcode: '',
-      refusesPlaceholders: true,
-      isDistinct: true,
-    }),
+    changes: ({ shown, perimeter }) =>
+      changedFacts(shown, placed, perimeter).faults.length > 0 ? bare : placed,
     source: { title: '', publisher: '', url: '', published: '', readOn: '', licence: '', mark: '' },
     once: null,
+  });
+  if (!saved.ok || emails.length === 0) return saved;
+  const contacts = emails.map((email) => ({
+    actorId: saved.value.id,
+    email,
+    name: null,
+    jobTitle: null,
+    phone: null,
+  }));
+  return runAction<SavedActor, Refusal>(ctx, {
+    allowed: those(registerPermissions, 'actor.edit'),
+    once: null,
+    events: { event: 'contact.saved', subject: 'register/contacts' },
+    work: async (tx) => {
+      await upsertContacts({ db: tx, territory: ctx.territory, at: ctx.now() }, contacts);
+      return saved;
+    },
   });
 }
 

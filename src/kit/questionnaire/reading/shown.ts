@@ -1,6 +1,8 @@
 // Filed answers in words, for a page, a document, a letter or a comparison.
+
 import { inLang, type Lang } from '../../base/i18n.ts';
 import { formatAmount } from '../../base/money.ts';
+import { formatSiret } from '../../base/siren.ts';
 import type { CellValue } from '../../fields/field.ts';
 import type { PdfBlock } from '../../pdf/pdf-document.ts';
 import { type Answers, budgetLines, budgetTotal, cellAnswer, rowsAnswer } from '../answers.ts';
@@ -18,6 +20,7 @@ export interface AnswerTable {
 }
 
 export function shownValue(item: QuestionItem, value: CellValue, lang: Lang): string {
+  if (item.type === 'siret' && typeof value === 'string') return formatSiret(value);
   return item.type === 'amount' && typeof value === 'string'
     ? formatAmount(BigInt(value), lang)
     : fieldOf(item).show(value, lang);
