@@ -197,7 +197,10 @@ export const decommitAward = stepAction('decommit', async ({ form, application }
   const left = unclaimedTranches(application);
   const chosen = read.choice('tranche', ['all', ...left.map((one) => one.id)]);
   const act = read.text('act');
-  if (read.has('seen') && form.text('seen') !== `${sumCents(left.map((one) => one.balances.committed))}`)
+  if (
+    read.has('seenCents') &&
+    form.text('seenCents') !== `${sumCents(left.map((one) => one.balances.committed))}`
+  )
     read.object(null, 'CHANGED_MEANWHILE');
   const postings = left
     .filter((one) => chosen === 'all' || one.id === chosen)

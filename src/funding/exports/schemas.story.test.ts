@@ -90,7 +90,8 @@ onPeople('exports stay valid with beneficiaries abroad, and keep them apart', as
   const { stage } = await payableLoans(world, [1]);
   const says = abroad(stage.day(-30));
   await anotherFile(world, { until: 'paid', says });
-  await anotherFile(world, { key: 'second', by: 2, until: 'paid', says: { ...says, country: 'KR' } });
+  const korean = { ...says, country: 'KR', accountNumber: '7654321' };
+  await anotherFile(world, { key: 'second', by: 2, until: 'paid', says: korean });
   const file = async (name: string) => (await world.visitor().raw(`/financements/${name}`)).text();
   const activities = await file('exports/iati-repetition.xml');
   assertIati(activities);

@@ -125,7 +125,7 @@ export const closeAct: SelectionAct = {
       return ok({
         cents,
         effects: [worded(effectWords.released, { amount: cents }, lang)],
-        seen: { tranche: 'all', seen: `${cents}` },
+        seen: { tranche: 'all', seenCents: `${cents}` },
         action: (hand, sent) => decommitAward(hand, award, sent),
       });
     },

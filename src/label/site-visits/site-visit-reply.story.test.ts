@@ -125,6 +125,12 @@ async function entrust(world: World): Promise<void> {
   );
   await sqlOn(
     world,
+    `insert into label.session_candidature (id, session_id, candidature_id, at, person_id, mandate_id)
+     values ($1, $1, $2, now(), $3, $4)`,
+    [session, candidature, office, mandate],
+  );
+  await sqlOn(
+    world,
     `insert into label.assignment (id, session_id, candidature_id, expert_id, why_fr, why_en, at, person_id, mandate_id)
      values ($1, $2, $3, $4, 'Essai', 'Trial', now(), $5, $6)`,
     [exampleId('assignment/visit'), session, candidature, exampleId('person/expert'), office, mandate],

@@ -21,6 +21,7 @@ faits-publics.csv : les données non confidentielles de faits.csv
 sources.csv : les sources des organisations et des chiffres
 logos/, imports/ : les logos affichés et les listes importées
 champions/ : vos règles de sélection, appréciations, décisions, objectifs et promotions (promotions.csv omet les promotions retirées)
+appels/ : les candidatures à chacun de vos appels aux entreprises
 rapports/ : le PDF de chaque édition de vos rapports annuels
 candidatures/ : les pièces, le brouillon, les versions déposées et les décisions de vos candidatures au label
 financements/ : vos demandes de financement, avec leurs pièces, échanges, courriers et conventions
@@ -41,6 +42,7 @@ faits-publics.csv: the non-confidential entries in faits.csv
 sources.csv: the sources of organisations and figures
 logos/, imports/: the logos shown and the lists imported
 champions/: your selection rules, assessments, decisions, goals and cohorts (promotions.csv leaves out withdrawn cohorts)
+appels/: the applications to each of your calls for companies
 rapports/: the PDF of each edition of your annual reports
 candidatures/: the documents, draft, submitted versions and decisions of your label applications
 financements/: your funding applications, with their attachments, messages, letters and agreements
