@@ -6,6 +6,7 @@ import { download } from '#kit/http/answers.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { allRows, exportedRows } from '#kit/lists/rows.ts';
+import { page } from '#kit/ui/page.tsx';
 import { archiveLimits, uniqueNames } from './archive.rules.ts';
 import { deskWords } from './messages.ts';
 import type { DeskKind } from './rules.ts';
@@ -30,7 +31,14 @@ export function downloadAttachments<Row>(kind: DeskKind<Row>): Screen {
       const fileName = uniqueNames('files');
       return piecesOf(row).map((piece) => ({ path: [folder, fileName(piece.filename)], piece }));
     });
-    if (entries.length === 0) throw new Stop('NOT_FOUND', deskWords.noAttachment);
+    if (rows.length === 0) throw new Stop('NOT_FOUND', deskWords.noAttachment);
+    if (entries.length === 0)
+      return page(visit, {
+        title: deskWords.attachments[visit.lang],
+        heading: { lead: deskWords.noAttachment[visit.lang] },
+        actions: [{ path: list.path, label: deskWords.backToList[visit.lang] }],
+        body: null,
+      });
     const bytes = entries.reduce((sum, one) => sum + one.piece.bytes, 0n);
     if (bytes > archiveLimits.bytes || entries.length > archiveLimits.files)
       throw new Stop('BODY_UNREADABLE', deskWords.archiveTooLarge);

@@ -14,6 +14,7 @@ export const deskWords = {
   message: { fr: 'Message', en: 'Message' },
   attachments: { fr: 'Pièces jointes (ZIP)', en: 'Attachments (ZIP)' },
   attachmentsFile: { fr: 'pieces', en: 'attachments' },
+  backToList: { fr: 'Revenir à la liste', en: 'Back to the list' },
   noAttachment: {
     fr: 'Ces dossiers n’ont aucune pièce jointe.',
     en: 'These applications have no attachments.',
