@@ -31,7 +31,7 @@ export function downloadAttachments<Row>(kind: DeskKind<Row>): Screen {
       const fileName = uniqueNames('files');
       return piecesOf(row).map((piece) => ({ path: [folder, fileName(piece.filename)], piece }));
     });
-    if (rows.length === 0) throw new Stop('NOT_FOUND', deskWords.noAttachment);
+    if (!list.downloads?.length) throw new Stop('NOT_FOUND');
     if (entries.length === 0)
       return page(visit, {
         title: deskWords.attachments[visit.lang],

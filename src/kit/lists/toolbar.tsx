@@ -84,7 +84,7 @@ export function Toolbar<Row>(props: Props<Row>): VNode {
               <a href={file('csv')} data-turbo="false" rel="nofollow">
                 {w.exportCsv}
               </a>
-              {(total > 0 ? list.downloads : [])?.map(({ path, label }) => (
+              {list.downloads?.map(({ path, label }) => (
                 <a key={path} href={filtered(path)} data-turbo="false" rel="nofollow">
                   {label}
                 </a>
