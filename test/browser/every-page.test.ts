@@ -93,8 +93,10 @@ for (const route of routes.filter((one) => one.method === 'GET')) {
   });
 }
 
-/** A territory's team has the forms of a mission too, but the example's mission is the programme's. */
+/** Several roles pass these routes' gates, but the example's missions are the programme's, and its awards a fund manager's. */
 function usualRoles(path: string): readonly (typeof roles)[number][] {
+  if (['/financements/paiements/selection', '/financements/dossiers/:id/parties'].includes(path))
+    return ['fund_manager'];
   return path.startsWith('/international/') ? ['programme_office'] : roles;
 }
 

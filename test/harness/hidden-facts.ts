@@ -232,6 +232,7 @@ export const publicTables: ReadonlySet<string> = new Set([
     'label.corrected_transition',
     'label.waiver',
     'label.candidature_territory',
+    'label.standing_territory',
     'label.place',
   ],
   // What everybody may know of, both worlds hold: `knownToExist`.

@@ -267,7 +267,7 @@ onEmpty(
       await fills(bruno, correction, changes, 'v2.pdf'),
       200,
       'Version 2',
-      '250000.50',
+      '250 000,50 €',
       'nouveau règlement',
     );
     assert.match(

@@ -18,7 +18,7 @@ const unlisted: Readonly<Record<string, string>> = {
   'typed text of a kept record; the erasure page counts where a name stays': `council.act_publication.author
     council.candidacy.name council.deliberation_version.rapporteur council.draft_item.rapporteur council.item.rapporteur
     council.intervention.speaker funding.in_kind.giver_name funding.in_kind.beneficiary_name
-    funding.partner.name`,
+    funding.partner.name funding.recovery_claim.signatory`,
   'seals, which hold hashes and keys of kept records':
     'journal.entry.batch journal.seal.batch journal.seal.name',
   'typed names, deleted when the visit is over': 'label.site_visit_names.names',
@@ -37,7 +37,7 @@ const unlisted: Readonly<Record<string, string>> = {
   'no person, in spite of its name or type': `council.closed_session.requested_by council.intervention.asked_by
     council.seat.begun_by council.seat.ended_by council.substitute.ended_by funding.balance.holder_id funding.proposal.seat
     jury.assignment.application_id jury.conflict.application_id jury.waiting.application_id
-    outreach.application.seat intake.note.application_id
+    outreach.application.seat intake.note.application_id champions.cohort_roster.members
     funding.questionnaire_copy.call_id funding.decision.first_of totem.import_choice.import_id
     register.membership.change_id events.registration.change_id register.contact.deletion_id register.note.deletion_id
     council.item_text.item_id champions.siren_choice.among champions.siren_choice.counted
