@@ -233,7 +233,7 @@ async function recover(instance: Instance, manager: User, founder: User): Promis
   await founder.submit('Envoyer vos observations', {
     'Vos observations': 'Nous rembourserons en deux fois.',
   });
-  await task(manager, 'Décider du recouvrement');
+  await task(manager, 'Décider du recouvrement et du titre de recette (réponse reçue)');
   assert.deepEqual(mainButtons(manager), [bold('Enregistrer le titre de recette')]);
   await manager.follow('Enregistrer le titre de recette');
   await instance.look(manager, 'recovery-claim');
