@@ -234,6 +234,8 @@ async function writeBatch(tx: Tx, outcomes: readonly Outcome[], { sendMail }: Ba
   await setImmediate();
   const documents = outcomes.map((one) => one.documents?.() ?? []);
   await insertRows(tx, 'document', documents.flat());
+  // The same again: documents are the largest rows of a batch.
+  if (documents.some((one) => one.length > 0)) await setImmediate();
   for (const one of outcomes) await one.elsewhere?.(tx);
   await sendMail(
     outcomes.flatMap((one, rank) => {
