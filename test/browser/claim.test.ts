@@ -212,8 +212,15 @@ test('the reference says otherwise: read, accept by the keyboard, take back', as
     await page.keyboard.press(key);
     await opened(name);
   }
-  // No key decides in a field, or once the shortcuts are turned off.
+  // A key pressed while the panel loads acts afterwards, and the letters that follow it decide nothing.
+  const frame = page.locator('turbo-frame:has(> .list-panel):not([aria-busy])');
+  const loading = await frame.elementHandle();
+  await loading?.evaluate((one) => one.setAttribute('aria-busy', 'true'));
   await page.keyboard.press('m');
+  await page.keyboard.press('r');
+  await loading?.evaluate((one) => one.removeAttribute('aria-busy'));
+  await page.locator('form[data-inbox="amend"] :focus').waitFor();
+  // No key decides in a field, or once the shortcuts are turned off.
   await page.keyboard.press('r');
   await page.getByLabel('Raccourcis clavier').uncheck();
   await page.keyboard.press('r');
