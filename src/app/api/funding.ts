@@ -20,6 +20,7 @@ const row = z.object({
   committed_eur: text,
   payable_eur: text,
   paid_eur: text,
+  repaid_eur: text,
 });
 const shared = { tag: 'funding', method: 'GET', fields: [] } as const;
 const type = 'application/json';

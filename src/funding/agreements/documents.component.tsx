@@ -12,7 +12,7 @@ import { stepTitles, stepWords } from '../applications/messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import { isOpenTo, type Step, steps } from '../model/application-state.rules.ts';
-import { documentFormats, documentPath } from '../model/document.rules.ts';
+import { documentEnd, documentFormats, documentPath } from '../model/document.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { mayTake, withAnyMandate } from '../model/rights.rules.ts';
 import { copySlot, copyState } from '../model/signed-copy.rules.ts';
@@ -65,19 +65,22 @@ export function Documents(props: Reading & { readonly documents: readonly Issued
   const { visit, application, documents } = props;
   const { lang } = visit;
   const w = inLang(agreementWords, lang);
-  const isReplaced = (one: IssuedDocument): boolean =>
-    documents.findLast(({ kind, number }) => kind === one.kind && number === one.number) !== one;
+  const endMark = (one: IssuedDocument): string | null => {
+    const end = documentEnd(application, one, documents);
+    return end && (end === 'withdrawn' ? w.refusalWithdrawn : w.replaced);
+  };
   const marksOf = (one: IssuedDocument): string[] => {
-    if (one.kind === 'refusal_letter' && application.decision?.outcome !== 'refused')
-      return [w.refusalWithdrawn];
-    return isReplaced(one) ? [w.replaced] : amendmentMarks(one, documents, lang);
+    const mark = endMark(one);
+    return mark ? [mark] : amendmentMarks(one, documents, lang);
   };
   const links = (one: IssuedDocument): VNode => (
     <span class="row">
       {documentFormats.map((format) => (
         <a key={format} href={visit.href(documentPath(application.id, one.id, format))} data-turbo="false">
           {format.toUpperCase()}
-          <span class="visually-hidden">, {documentName(one, lang)}</span>
+          <span class="visually-hidden">
+            , {[documentName(one, lang), endMark(one)].filter(Boolean).join(', ')}
+          </span>
         </a>
       ))}
     </span>

@@ -69,14 +69,21 @@ export function DocumentLinks({ visit, path, name }: DocumentLinksProps): VNode 
   );
 }
 
+export interface NamedDocument {
+  /** Without its extension. */
+  readonly fileName: string;
+  readonly write: () => PdfDocument;
+}
+
 /** Answers the document that the parameter `file` names, such as `courrier-1.pdf`. */
 export async function downloadNamed(
   visit: Visit,
   application: Application,
-  documents: ReadonlyMap<string, () => PdfDocument>,
+  documents: ReadonlyMap<string, NamedDocument>,
 ): Promise<Response> {
-  const [file = '', name = '', extension] = /^([\w-]+)\.(pdf|docx)$/.exec(visit.params['file'] ?? '') ?? [];
+  const [, name = '', extension] = /^([\w-]+)\.(pdf|docx)$/.exec(visit.params['file'] ?? '') ?? [];
   const format = extension === 'pdf' ? 'pdf' : 'docx';
-  const document = found(documents.get(name))();
-  return download(await renderIssued(visit, application, document, format), file, mediaTypes[format]);
+  const { fileName, write } = found(documents.get(name));
+  const bytes = await renderIssued(visit, application, write(), format);
+  return download(bytes, `${fileName}.${format}`, mediaTypes[format]);
 }

@@ -11,7 +11,14 @@ import { applicationWords, stepTitles } from '../applications/messages.ts';
 import { openSteps } from '../applications/section.component.tsx';
 import { needsNewAccount } from '../model/amendment.rules.ts';
 import { type Application, isImported } from '../model/application.rules.ts';
-import { awardTotals, type Step, stateOf, steps, tranchesNow } from '../model/application-state.rules.ts';
+import {
+  acceptedReports,
+  awardTotals,
+  type Step,
+  stateOf,
+  steps,
+  tranchesNow,
+} from '../model/application-state.rules.ts';
 import { debtOf } from '../model/debt.rules.ts';
 import { mayPrepare } from '../model/order.rules.ts';
 import { applicationPath, envelopePath, inBooks, paymentsPath } from '../model/paths.rules.ts';
@@ -52,6 +59,13 @@ function awaitedSteps(application: Application, today: string): Step[] {
   return (Object.keys(isAwaited) as Step[]).filter((step) => isAwaited[step]);
 }
 
+/** A loan or a stake is still reported on once it is paid. */
+function hasFinishedReporting(application: Application, today: string): boolean {
+  if (application.instrument !== 'grant') return false;
+  const hasFinal = acceptedReports(application).some((one) => one.kind === 'final');
+  return stateOf(application) === 'closed' || (hasFinal && duesOf(application, today).length === 0);
+}
+
 /** The link to the order of the first tranche that this reader can put up for payment now. */
 async function orderLinks({ visit, application, reader }: Reading): Promise<Crumb[]> {
   const hand = actionContextOf(visit);
@@ -77,8 +91,7 @@ export async function applicationActions(
   const blocked: Partial<Record<Step, boolean>> = {
     award: !isAwardable,
     agree: hasLapsed(application, today),
-    // A loan or a stake is still reported on once it is paid.
-    report: application.instrument === 'grant' && stateOf(application) === 'closed',
+    report: hasFinishedReporting(application, today),
   };
   const links = (among: readonly Step[]): Crumb[] =>
     openSteps(reading, among)

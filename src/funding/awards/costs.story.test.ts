@@ -215,6 +215,14 @@ onPeople(
     const rejection = { 'rejected-1': '1 000', 'why-1': 'Facture en double', reasons: 'Contrôle', shown: '' };
     says(await fills(manager, `${over}/depenses`, rejection), 200);
     assert.deepEqual(await notices(), ['30000 abandoned', '90000 notified']);
+    const statements = (await documentsOf(world.ctx, idOf(over))).filter(
+      (one) => one.kind === 'cost_statement',
+    );
+    for (const [rank, { id }] of statements.entries()) {
+      const { headers } = await manager.raw(`${over}/documents/${id}/docx`);
+      assert.equal(headers.get('content-disposition')?.includes('version-remplacee'), rank === 0);
+    }
+    assert.equal(statements.length, 2);
     assert.match(
       await lastStatement(world, over),
       /17000 €.*1000 €.*16000 €.*9600 €.*10500 €.*900 €.*4500 €/,

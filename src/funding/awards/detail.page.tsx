@@ -44,7 +44,12 @@ import { type Application, type Award, isAward, isImported } from '../model/appl
 import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
 import { minutesPath } from '../model/committee.rules.ts';
-import { type DocumentFormat, documentFileNames } from '../model/document.rules.ts';
+import {
+  type DocumentFormat,
+  documentEnd,
+  documentFileNames,
+  markedFileName,
+} from '../model/document.rules.ts';
 import { applicationSubject, envelopePath, versionPath } from '../model/paths.rules.ts';
 import {
   isApplicant,
@@ -328,9 +333,11 @@ export function downloadDocument(format: DocumentFormat): Screen {
   return async (visit) => {
     const { application, reader } = await readingOf(visit);
     const documents = reader === 'public' ? [] : await documentsOf(visit.ctx, application.id);
-    const { id, kind, number, day } = found(documents.find((one) => one.id === visit.params['piece']));
+    const document = found(documents.find((one) => one.id === visit.params['piece']));
+    const { id, kind, number, day } = document;
     const name = [documentFileNames[kind], number, day, application.id.slice(-6)].filter(Boolean).join('-');
-    return download(await documentFile(visit.ctx, id, format), `${name}.${format}`, mediaTypes[format]);
+    const marked = markedFileName(name, documentEnd(application, document, documents));
+    return download(await documentFile(visit.ctx, id, format), `${marked}.${format}`, mediaTypes[format]);
   };
 }
 
@@ -338,13 +345,13 @@ export function downloadDocument(format: DocumentFormat): Screen {
 export const downloadDraftAmendment: Screen = async (visit) => {
   const { application, reader } = await readingOf(visit);
   const draft = found(reader === 'overseer' ? await draftDocument(visit.ctx, application) : null);
-  return downloadNamed(visit, application, new Map([['projet', () => draft]]));
+  return downloadNamed(visit, application, new Map([['projet', { fileName: 'projet', write: () => draft }]]));
 };
 
 /** GET /financements/dossiers/:id/recouvrements/:file */
 export const downloadRecoveryLetter: Screen = async (visit) => {
   const reading = await readingOf(visit);
-  return downloadNamed(visit, reading.application, recoveryDocuments(reading));
+  return downloadNamed(visit, reading.application, await recoveryDocuments(reading));
 };
 
 /** GET /financements/dossiers/:id/pieces/:piece: an agreement or a receipt. */

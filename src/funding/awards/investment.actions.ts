@@ -1,11 +1,10 @@
-import type { Cents } from '#kit/base/money.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { readReturn, returnKindsOf } from '../applications/forms.rules.ts';
 import type { News } from '../applications/notify.actions.ts';
 import { stepAction } from '../applications/step.actions.ts';
 import type { Posting } from '../model/entry.rules.ts';
-import { openClaim } from '../model/recovery.rules.ts';
+import { openRecovery, type RecoveryNow } from '../model/recovery.rules.ts';
 import { setAgainstClaim } from '../recoveries/actions.ts';
 import { recoveryMails } from '../recoveries/messages.ts';
 
@@ -24,19 +23,21 @@ export const recordReturn = stepAction('recover', async ({ hand, form, once, app
   const setAgainst = setAgainstClaim(application, form, once, typed.value);
   if (!setAgainst.ok) return setAgainst;
   const repayment = typed.value.find((one) => one.kind === 'repayment');
-  const claimed = setAgainst.value.elsewhere ? (openClaim(application)?.left ?? 0n) : 0n;
+  const recovery = setAgainst.value.elsewhere ? openRecovery(application) : null;
   return ok({
     event: 'return.recorded',
     postings: typed.value,
     ...setAgainst.value,
-    ...(repayment && { news: acknowledgement(repayment, claimed) }),
+    ...(repayment && { news: acknowledgement(repayment, recovery) }),
   });
 });
 
-/** `claimed` is what was left of the claim that this repayment is set against. */
-function acknowledgement({ cents, day }: Pick<Posting, 'cents' | 'day'>, claimed: Cents): News {
-  const says = claimed > cents ? recoveryMails.partlyRepaid : recoveryMails.repaid;
-  return { to: ['applicant'], subject: 'repaid', says, amount: cents, day, limit: claimed - cents };
+/** `recovery` is the one that this repayment is set against. What is left of a notice is not owed yet. */
+function acknowledgement({ cents, day }: Pick<Posting, 'cents' | 'day'>, recovery: RecoveryNow | null): News {
+  const limit = (recovery?.left ?? 0n) - cents;
+  const unsettled = recovery?.claim ? recoveryMails.partlyRepaid : recoveryMails.repaid;
+  const says = recovery && limit === 0n ? recoveryMails.settled : unsettled;
+  return { to: ['applicant'], subject: 'repaid', says, amount: cents, day, limit };
 }
 
 /** Says what a holding is worth on a day, and by which method. The ledger stays at cost. */

@@ -1,3 +1,4 @@
+import type { Lang } from '#kit/base/i18n.ts';
 import type { ActPage } from '#kit/forms/act-screens.tsx';
 import type { Revision } from '#kit/forms/declare-form.tsx';
 import type { Filling } from '#kit/questionnaire/filling.ts';
@@ -29,5 +30,7 @@ export interface StepReading extends Reading {
   readonly preview: ReviewPreview | null;
   /** In a claim's form. */
   readonly parties: LetterParties | null;
+  /** Of the notice or the decision that the form issues. */
+  readonly documentLang: Lang;
   readonly holders: readonly PossibleHolder[];
 }

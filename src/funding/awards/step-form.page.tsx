@@ -6,7 +6,7 @@ import { fileFields } from '#kit/questionnaire/files.ts';
 import { MailNotice } from '#people/parts.tsx';
 import { incompleteAgreementNotice, partiesParts } from '../agreements/parties.component.tsx';
 import { letterParties, withOwnDetails } from '../agreements/parties.queries.ts';
-import { documentsOf, offeredTemplates } from '../agreements/queries.ts';
+import { agreementLang, documentsOf, offeredTemplates } from '../agreements/queries.ts';
 import { possibleHolders } from '../amendments/queries.ts';
 import { applicationWords, stepDone, stepLeads, stepWords } from '../applications/messages.ts';
 import { ownApplications } from '../applications/queries.ts';
@@ -108,6 +108,10 @@ export function stepForm(
         filling: step === 'report' ? await reportFilling(visit, reading.application) : null,
         preview: step === 'review' || step === 'correctCosts' ? await reviewPreview(reading, step) : null,
         parties: step === 'claim' ? await letterParties(visit.ctx, reading.application) : null,
+        documentLang:
+          step === 'claim' || step === 'notifyRecovery'
+            ? await agreementLang(visit.ctx, reading.application.id)
+            : visit.lang,
         holders: step === 'amend' ? await possibleHolders(visit.ctx, reading.application, hand.today) : [],
       };
     },

@@ -149,9 +149,13 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
   amend: stepForm('amend', draftAmendment, (reading) => draftForm(reading, reading.holders)),
   approveAmendment: stepForm('approveAmendment', approveAmendment, approvalForm),
   abandonAmendment: stepForm('abandonAmendment', abandonAmendment, abandonForm),
-  notifyRecovery: stepForm('notifyRecovery', notifyRecovery, noticeForm),
+  notifyRecovery: stepForm('notifyRecovery', notifyRecovery, (reading) =>
+    noticeForm(reading, reading.documentLang),
+  ),
   replyToRecovery: stepForm('replyToRecovery', replyToRecovery, replyForm),
-  claim: stepForm('claim', issueClaim, (reading) => claimForm(reading, reading.parties)),
+  claim: stepForm('claim', issueClaim, (reading) =>
+    claimForm(reading, reading.parties, reading.documentLang),
+  ),
   abandonRecovery: stepForm('abandonRecovery', abandonRecovery, abandonRecoveryForm),
   noteInsolvency: stepForm('noteInsolvency', noteInsolvency, insolvencyForm),
   value: stepForm('value', valueHolding, (_, { ask, lang }) => ({

@@ -156,7 +156,7 @@ const trancheTones = {
   payable: 'info',
   ordered: 'info',
   paid: 'success',
-  partly_repaid: 'warning',
+  partly_repaid: 'blank',
   repaid: 'blank',
   cancelled: 'blank',
 };

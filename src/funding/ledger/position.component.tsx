@@ -10,7 +10,7 @@ import { axisNames, fundingWords, totalMeanings, totalNames } from '../core/mess
 import type { Totals } from '../model/accounts.rules.ts';
 import type { Award } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
-import { finalAidOf, repaidOf } from '../model/final-aid.rules.ts';
+import { finalAidOf, repaidOf, repaidOfAll } from '../model/final-aid.rules.ts';
 import { applicationPath, envelopePath, fundingPath } from '../model/paths.rules.ts';
 import { type Position, promiseKept } from '../model/position.rules.ts';
 import { breakdownOf, groupings, type Look, spendingTotals } from './breakdown.rules.ts';
@@ -150,6 +150,7 @@ export function BreakdownTable({ visit, look, position }: PositionTablesProps) {
           ...spendingTotals.map((name) =>
             amountColumn<Row>(lang, totalNames[name][lang], (row) => row.totals[name]),
           ),
+          amountColumn<Row>(lang, totalNames.repaid[lang], (row) => repaidOfAll(row.awards)),
         ]}
       />
       <p class="row no-print">
@@ -201,6 +202,8 @@ export function PromiseTable({ visit: { lang, href }, look, position }: Position
 interface TotalFiguresProps {
   /** Adds what it repaid, if anything, and its final amount. */
   readonly award?: Award;
+  /** Of envelopes. Shown if anything was repaid. */
+  readonly repaid?: Cents;
   readonly lang: Lang;
   readonly totals: Totals;
   /** An award has no authorisations of its own. */
@@ -208,14 +211,21 @@ interface TotalFiguresProps {
 }
 
 /** Committed, payable, paid, each with its definition (FND-12). */
-export function TotalFigures({ lang, totals, of, award }: TotalFiguresProps) {
+export function TotalFigures({
+  lang,
+  totals,
+  of,
+  award,
+  repaid = award ? repaidOf(award) : 0n,
+}: TotalFiguresProps) {
   const names = (['authorised', 'committed', 'payable', 'paid'] as const).slice(of === 'award' ? 1 : 0);
-  const figures = names.map((name): [keyof typeof totalMeanings, Cents] => [name, totals[name]]);
-  if (award && repaidOf(award) > 0n) {
-    const finalAid = finalAidOf(award);
-    figures.push(['repaid', repaidOf(award)]);
-    if (finalAid !== null) figures.push(['finalAid', finalAid]);
-  }
+  const finalAid = award && repaid > 0n ? finalAidOf(award) : null;
+  // Beside a final amount, "payable" would read as still owed. It equals what was paid.
+  const figures = names
+    .filter((name) => name !== 'payable' || finalAid === null)
+    .map((name): [keyof typeof totalMeanings, Cents] => [name, totals[name]]);
+  if (repaid > 0n) figures.push(['repaid', repaid]);
+  if (finalAid !== null) figures.push(['finalAid', finalAid]);
   return (
     <ul class="figures" data-kind="amounts">
       {figures.map(([name, cents]) => (

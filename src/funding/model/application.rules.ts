@@ -1,4 +1,4 @@
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Cents } from '#kit/base/money.ts';
 import type { Answers } from '#kit/questionnaire/answers.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
@@ -225,6 +225,19 @@ export interface ApprovedAmendment extends Amendment {
 }
 
 /** The decision to recover, with what its titre de recette must state. */
+/** The funder as a notice or a decision named it, and the language that it wrote in. */
+export interface Issuer {
+  readonly lang: Lang;
+  readonly name: string;
+  readonly siret: string;
+  /** The account to repay to; null when the public accountant collects. */
+  readonly iban: string | null;
+}
+
+interface WithIssuer {
+  readonly issuer?: Issuer;
+}
+
 export interface Claim {
   readonly version: number;
   readonly cents: Cents;
@@ -233,7 +246,7 @@ export interface Claim {
   readonly calculation: string;
   readonly appeal: string;
   /** Null for a claim from before they were kept. */
-  readonly parties: Parties | null;
+  readonly parties: (Parties & WithIssuer) | null;
   /** The name of whoever signs it, if it was given. */
   readonly signatory: string | null;
   /** Of whoever signs it. */
@@ -253,7 +266,7 @@ export interface Recovery {
   /** The overpayment when the notice was sent; null for a notice from before this was kept. */
   readonly overpaidCents: Cents | null;
   /** Null for a notice from before they were kept. */
-  readonly parties: LetterParties | null;
+  readonly parties: (LetterParties & WithIssuer) | null;
   readonly replyUntil: string;
   readonly day: string;
   readonly at: string;

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import type { Application, Recovery } from './application.rules.ts';
 import { aidAmount } from './de-minimis.rules.ts';
 import { debtOf, publicDebt, withholdsCosts } from './debt.rules.ts';
+import { letterEnd } from './recovery.rules.ts';
 
 const entry = (kind: string, cents: bigint) => ({ id: kind, kind, cents, envelopeId: 'e' });
 const paid = [entry('commitment', 1500n), entry('past_payment', 1500n)];
@@ -45,6 +46,21 @@ test('a debt is public only once it is claimed', () => {
     );
   }
   assert.equal(publicDebt(award({ recoveries: [notice({ claims })] }, 6000, 2500n)), 0n);
+});
+
+test('a claim is replaced on the day of its next version, and what stood is withdrawn with the recovery', () => {
+  const versions = ['2026-07-02', '2026-07-03', '2026-07-04'].map((day, rank) => ({
+    version: rank + 1,
+    day,
+  }));
+  const ends = (abandonment: object | null) => {
+    const recovery = notice({ claims: versions, abandonment });
+    return [undefined, ...recovery.claims].map((claim) => letterEnd(recovery, claim));
+  };
+  const replaced = ['2026-07-03', '2026-07-04'].map((day) => ({ how: 'replaced', day }));
+  const withdrawn = { how: 'withdrawn', day: '2026-07-05' };
+  assert.deepEqual(ends(null), [null, ...replaced, null]);
+  assert.deepEqual(ends({ day: withdrawn.day }), [withdrawn, ...replaced, withdrawn]);
 });
 
 test('a grant without a share of costs is overpaid above its costs, and a loan never', () => {

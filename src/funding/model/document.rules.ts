@@ -1,4 +1,5 @@
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
+import type { Application } from './application.rules.ts';
 import type { Parties } from './parties.rules.ts';
 import { applicationPath } from './paths.rules.ts';
 
@@ -20,6 +21,33 @@ export const documentFileNames: Readonly<Record<DocumentKind, string>> = {
   amendment: 'avenant',
   cost_statement: 'decompte',
 };
+
+export type DocumentEnd = 'withdrawn' | 'replaced';
+
+interface Listed {
+  readonly kind: DocumentKind;
+  readonly number: number | null;
+}
+
+/** Why one of an application's documents, listed oldest first, no longer applies. Null while it does. */
+export function documentEnd(
+  { decision }: Pick<Application, 'decision'>,
+  document: Listed,
+  documents: readonly Listed[],
+): DocumentEnd | null {
+  if (document.kind === 'refusal_letter' && decision?.outcome !== 'refused') return 'withdrawn';
+  const last = documents.findLast(({ kind, number }) => kind === document.kind && number === document.number);
+  return last === document ? null : 'replaced';
+}
+
+const fileNameMarks: Readonly<Record<DocumentEnd, string>> = {
+  withdrawn: 'version-retiree',
+  replaced: 'version-remplacee',
+};
+
+export function markedFileName(name: string, end: DocumentEnd | null): string {
+  return end ? `${name}-${fileNameMarks[end]}` : name;
+}
 
 export function documentPath(applicationId: string, documentId: string, format: DocumentFormat): string {
   return `${applicationPath(applicationId)}/documents/${documentId}/${format}`;

@@ -1,6 +1,7 @@
+import type { Lang } from '#kit/base/i18n.ts';
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import { addMonths } from '#kit/dates/calendar.ts';
-import type { Application, Claim, Recovery } from './application.rules.ts';
+import type { Application, Claim, Issuer, Recovery } from './application.rules.ts';
 
 export type RecoveryState = 'notified' | 'replied' | 'claimed' | 'repaid' | 'written_off' | 'abandoned';
 
@@ -89,6 +90,25 @@ export function repaidByTranche(
     }
   }
   return repaid;
+}
+
+/** Stored with each notice and decision, since the envelope can be edited afterwards. */
+export function issuerOf({ call }: Application, lang: Lang): Issuer {
+  const { funder, paymentMethod } = call.envelope;
+  const iban = paymentMethod === 'transfer' ? funder.iban : null;
+  return { lang, name: funder.name, siret: funder.siret, iban };
+}
+
+export interface LetterEnd {
+  readonly how: 'withdrawn' | 'replaced';
+  readonly day: string;
+}
+
+/** How the notice, or this version of the claim, ceased to apply. Null while it stands. */
+export function letterEnd({ claims, abandonment }: Recovery, claim?: Claim): LetterEnd | null {
+  const next = claim && claims.find((one) => one.version === claim.version + 1);
+  if (next) return { how: 'replaced', day: next.day };
+  return abandonment && { how: 'withdrawn', day: abandonment.day };
 }
 
 /** Changes with each reply and each version of the claim, so that nobody decides without having read the last. */

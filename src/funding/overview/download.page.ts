@@ -14,7 +14,7 @@ import { requestsOf } from '../exchanges/queries.ts';
 import { receiptPdf } from '../exchanges/receipt.page.ts';
 import { type Application, isAward, isImported } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
-import { documentFileNames } from '../model/document.rules.ts';
+import { documentEnd, documentFileNames, markedFileName } from '../model/document.rules.ts';
 import { applicantMandates } from '../model/rights.rules.ts';
 import { recoveryDocuments } from '../recoveries/documents.component.ts';
 
@@ -48,13 +48,16 @@ async function* applicationFiles(reading: Reading): AsyncGenerator<ZipEntry> {
   }));
   if (requests.length > 0) yield { path: ['echanges.json'], content: jsonText(requests) };
   if (!isImported(application)) yield { path: ['recepisse.pdf'], content: await receiptPdf(reading) };
-  for (const [rank, { id, kind, day }] of (await documentsOf(ctx, application.id)).entries())
+  const documents = await documentsOf(ctx, application.id);
+  for (const [rank, document] of documents.entries()) {
+    const name = `${rank + 1}-${documentFileNames[document.kind]}-${document.day}`;
     yield {
-      path: [`${rank + 1}-${documentFileNames[kind]}-${day}.pdf`],
-      content: await documentFile(ctx, id, 'pdf'),
+      path: [`${markedFileName(name, documentEnd(application, document, documents))}.pdf`],
+      content: await documentFile(ctx, document.id, 'pdf'),
     };
-  for (const [name, document] of recoveryDocuments(reading))
-    yield { path: [`${name}.pdf`], content: await renderIssued(visit, application, document(), 'pdf') };
+  }
+  for (const { fileName, write } of (await recoveryDocuments(reading)).values())
+    yield { path: [`${fileName}.pdf`], content: await renderIssued(visit, application, write(), 'pdf') };
   yield* attachments(visit, pieces);
 }
 

@@ -69,7 +69,7 @@ export const showEnvelope: Screen = async (visit) => {
       <>
         <CallDrafts visit={visit} drafts={drafts} />
         <LookForm visit={visit} look={look} />
-        <TotalFigures lang={lang} totals={totalsOf(balances)} of="envelopes" />
+        <TotalFigures lang={lang} totals={totalsOf(balances)} repaid={balances.repaid} of="envelopes" />
         <p class="muted">{ledgerSource(look.day, lang)}</p>
         <Particulars visit={visit} envelope={envelope} calls={calls} />
         <Corrections visit={visit} corrections={await correctionsOn(ctx, path)} mayEdit={false} />

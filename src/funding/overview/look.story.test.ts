@@ -47,7 +47,7 @@ story(
     }
     assert.match(
       (await reader.get(`/financements/tableau.csv?au=${past}`)).body,
-      /rehearsal.*,1,400000.00,250000.00,0.00\s/,
+      /rehearsal.*,1,400000.00,250000.00,0.00,0.00\s/,
     );
     assert.match(
       (await reader.get('/financements?livres=reels')).text,

@@ -20,6 +20,7 @@ import {
   TotalFigures,
 } from '../ledger/position.component.tsx';
 import { lookWords } from '../ledger/position.messages.ts';
+import { repaidOfAll } from '../model/final-aid.rules.ts';
 import { applicationPath, envelopePath, fundingPath } from '../model/paths.rules.ts';
 import type { EnvelopePosition } from '../model/position.rules.ts';
 import { keepsBooks, withAnyMandate } from '../model/rights.rules.ts';
@@ -109,7 +110,12 @@ export const showOverview: Screen = async (visit) => {
           </div>
         ) : (
           <>
-            <TotalFigures lang={lang} totals={position.totals} of="envelopes" />
+            <TotalFigures
+              lang={lang}
+              totals={position.totals}
+              repaid={repaidOfAll(position.awards)}
+              of="envelopes"
+            />
             <p class="muted">{ledgerSource(look.day, lang)}</p>
             <section class="stack">
               <h2>{w.flow}</h2>
@@ -127,7 +133,8 @@ export const showOverview: Screen = async (visit) => {
   });
 };
 
-const head = ['books', 'as_of', 'by', 'key', 'name', 'awards', ...spendingTotals.map((one) => `${one}_eur`)];
+const amounts = [...spendingTotals, 'repaid'] as const;
+const head = ['books', 'as_of', 'by', 'key', 'name', 'awards', ...amounts.map((one) => `${one}_eur`)];
 
 /** GET /financements/tableau.csv and .json: the table of the overview. Each row says its books and its day. */
 export function downloadBreakdown(format: 'csv' | 'json'): Screen {
@@ -139,11 +146,12 @@ export function downloadBreakdown(format: 'csv' | 'json'): Screen {
     const rows = breakdownOf(position, look.by, inLang(axisNames, lang)).map((row) => [
       ...[position.standing, look.day, look.by, row.key, row.name, row.awards.length],
       ...spendingTotals.map((one) => decimalEuros(row.totals[one])),
+      decimalEuros(repaidOfAll(row.awards)),
     ]);
     if (format === 'csv') return csvDownload(toCsv(head, rows), `financements-${look.by}-${look.day}.csv`);
     return json({
       source: ledgerSource(look.day, lang),
-      definitions: Object.fromEntries(spendingTotals.map((one) => [`${one}_eur`, totalMeanings[one][lang]])),
+      definitions: Object.fromEntries(amounts.map((one) => [`${one}_eur`, totalMeanings[one][lang]])),
       rows: rows.map((cells) => Object.fromEntries(head.map((name, rank) => [name, cells[rank]]))),
     });
   };

@@ -21,6 +21,7 @@ import { overpaymentOf, overpaymentToNotify } from '../model/debt.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import {
+  issuerOf,
   openClaim,
   openRecovery,
   type RecoveryNow,
@@ -56,7 +57,7 @@ async function planNotice(scene: Scene, notice: Notice, lang: Lang): Promise<Pla
   const { cents, grounds, calculation, replyUntil } = notice;
   const [id, number] = [newId(row.at), application.recoveries.length + 1];
   const overpaidCents = overpaymentOf(application)?.cents ?? 0n;
-  const parties = await letterParties(scene, application);
+  const parties = { ...(await letterParties(scene, application)), issuer: issuerOf(application, lang) };
   const recovery: Recovery = {
     ...notice,
     ...{ id, number, overpaidCents, parties, day: row.on_day, at: row.at.toISOString() },
@@ -183,11 +184,13 @@ export const issueClaim = stepAction('claim', async (scene) => {
   if (!typed.ok) return typed;
   const replies = copied.map((said) => ({ id: newId(at), said, isCopied: true, day: on_day }));
   const { funder, beneficiary } = await letterParties(scene, scene.application);
-  const parties = { funder, beneficiary };
-  const attachment = await claimAttachment(
+  const lang = await agreementLang(scene, scene.application.id);
+  const parties = { funder, beneficiary, issuer: issuerOf(scene.application, lang) };
+  const attachment = claimAttachment(
     scene,
     { ...recovery, replies: [...recovery.replies, ...replies] },
     { ...claim, parties, dueOn: claim.due_on, day: on_day, at: at.toISOString() },
+    lang,
   );
   const says = recovery.claim ? recoveryMails.corrected : recoveryMails.claimed;
   return ok({
@@ -208,10 +211,9 @@ export const issueClaim = stepAction('claim', async (scene) => {
   });
 });
 
-async function claimAttachment(scene: Scene, recovery: Recovery, claim: Claim): Promise<MailAttachment> {
+function claimAttachment(scene: Scene, recovery: Recovery, claim: Claim, lang: Lang): MailAttachment {
   const { application } = scene;
   assert(isAward(application), 'only an award is paid');
-  const lang = await agreementLang(scene, application.id);
   const document = claimDocument(termsAsOf(application, recovery.day), recovery, claim, lang);
   return attached(scene, claimFileName(recovery, claim), document);
 }

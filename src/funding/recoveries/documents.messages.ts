@@ -8,11 +8,12 @@ import { worded } from '#kit/http/objection.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { withAddresses } from '../agreements/parties.messages.ts';
 import { fundingWords } from '../core/messages.ts';
-import type { Award, Claim, Recovery } from '../model/application.rules.ts';
+import type { Award, Claim, Issuer, Recovery } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { formatIban } from '../model/identifiers.rules.ts';
 import { representedBy } from '../model/parties.rules.ts';
-import { recoveryWords } from './messages.ts';
+import { issuerOf, type LetterEnd } from '../model/recovery.rules.ts';
+import { letterEndWords, recoveryWords } from './messages.ts';
 
 export function noticeFileName({ number }: Recovery): string {
   return `courrier-${number}`;
@@ -25,12 +26,13 @@ export function claimFileName({ number }: Recovery, { version }: Claim): string 
 function letterOf(
   award: Award,
   { at, parties }: Recovery | Claim,
-  lang: Lang,
+  issuer: Issuer,
 ): Omit<PdfDocument, 'title' | 'blocks'> {
+  const { lang } = issuer;
   const w = inLang(recoveryWords, lang);
-  const { funder, standing } = award.call.envelope;
+  const { standing } = award.call.envelope;
   const identities = {
-    funder: { label: w.issuer, value: `${funder.name}, SIRET ${formatSiret(funder.siret)}` },
+    funder: { label: w.issuer, value: `${issuer.name}, SIRET ${formatSiret(issuer.siret)}` },
     beneficiary: {
       label: fundingWords.beneficiary[lang],
       value: `${award.beneficiary}, ${formatIdentity(award, lang)}`,
@@ -64,13 +66,16 @@ function signature(capacity: string, name: string | null, day: string, lang: Lan
   };
 }
 
-export function noticeDocument(award: Award, recovery: Recovery, lang: Lang): PdfDocument {
+/** `usualLang` is for a notice that was stored without its language. */
+export function noticeDocument(award: Award, recovery: Recovery, usualLang: Lang): PdfDocument {
+  const issuer = recovery.parties?.issuer ?? issuerOf(award, usualLang);
+  const { lang } = issuer;
   const w = inLang(recoveryWords, lang);
   const { parties } = recovery;
   const address = parties?.funder.address;
   const byPost = address ? worded(recoveryWords.replyAddress, { text: address }, lang) : w.askAddress;
   return {
-    ...letterOf(award, recovery, lang),
+    ...letterOf(award, recovery, issuer),
     title: w.noticeTitle,
     blocks: [
       { kind: 'paragraph', text: worded(recoveryWords.noticeText, { amount: recovery.cents }, lang) },
@@ -79,7 +84,7 @@ export function noticeDocument(award: Award, recovery: Recovery, lang: Lang): Pd
       ...part(w.said, worded(recoveryWords.noticeRights, { day: recovery.replyUntil }, lang)),
       ...(parties ? [{ kind: 'paragraph', text: byPost } as const] : []),
       signature(
-        worded(recoveryWords.forFunder, { text: award.call.envelope.funder.name }, lang),
+        worded(recoveryWords.forFunder, { text: issuer.name }, lang),
         parties && representedBy(parties.funder, parties.signatory),
         recovery.day,
         lang,
@@ -88,17 +93,23 @@ export function noticeDocument(award: Award, recovery: Recovery, lang: Lang): Pd
   };
 }
 
-export function claimDocument(award: Award, recovery: Recovery, claim: Claim, lang: Lang): PdfDocument {
+/** A decision that was stored without its issuer keeps the signature that it had. */
+function claimSignature({ parties, capacity, signatory, day }: Claim, lang: Lang): PdfBlock {
+  if (!parties?.issuer) return signature(capacity, signatory, day, lang);
+  const forFunder = worded(recoveryWords.forFunder, { text: parties.issuer.name }, lang);
+  return signature(forFunder, signatory ? `${signatory}, ${capacity}` : capacity, day, lang);
+}
+
+export function claimDocument(award: Award, recovery: Recovery, claim: Claim, usualLang: Lang): PdfDocument {
+  const issuer = claim.parties?.issuer ?? issuerOf(award, usualLang);
+  const { lang, iban } = issuer;
   const w = inLang(recoveryWords, lang);
-  const letter = letterOf(award, claim, lang);
+  const letter = letterOf(award, claim, issuer);
   const replaced = recovery.claims[claim.version - 2];
-  const { paymentMethod, funder } = award.call.envelope;
   const opening = [
     worded(recoveryWords[recovery.replies.length > 0 ? 'heard' : 'unheard'], { day: recovery.day }, lang),
     worded(recoveryWords.claimText, { amount: claim.cents, day: claim.dueOn, text: claim.reference }, lang),
-    paymentMethod === 'transfer' && funder.iban
-      ? worded(recoveryWords.payByTransfer, { text: formatIban(funder.iban) }, lang)
-      : w.payAccountant,
+    iban ? worded(recoveryWords.payByTransfer, { text: formatIban(iban) }, lang) : w.payAccountant,
     ...(replaced ? [worded(recoveryWords.replaces, { day: replaced.day }, lang)] : []),
   ];
   return {
@@ -114,7 +125,19 @@ export function claimDocument(award: Award, recovery: Recovery, claim: Claim, la
       ...part(w.grounds, claim.grounds),
       ...part(w.calculation, claim.calculation),
       ...part(w.appeal, claim.appeal),
-      signature(claim.capacity, claim.signatory, claim.day, lang),
+      claimSignature(claim, lang),
     ],
+  };
+}
+
+/** Says in the title, and again above the text, that the document no longer applies. */
+export function withEndMark(document: PdfDocument, end: LetterEnd | null): PdfDocument {
+  if (!end) return document;
+  const { lang, title, blocks } = document;
+  const { name, warning } = letterEndWords[end.how];
+  return {
+    ...document,
+    title: worded(name, { text: title, day: end.day }, lang),
+    blocks: [{ kind: 'paragraph', text: worded(warning, { day: end.day }, lang) }, ...blocks],
   };
 }

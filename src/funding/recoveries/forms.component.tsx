@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { addDays } from '#kit/dates/calendar.ts';
@@ -5,6 +6,7 @@ import type { ActPage } from '#kit/forms/act-screens.tsx';
 import type { FormContent } from '#kit/forms/form-spec.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepWords } from '../applications/messages.ts';
 import { fundingWords } from '../core/messages.ts';
@@ -14,19 +16,24 @@ import { awardTotals } from '../model/application-state.rules.ts';
 import { overpaymentToNotify } from '../model/debt.rules.ts';
 import type { LetterParties } from '../model/parties.rules.ts';
 import { openClaim, openRecovery, recoveryVersion, usualDays } from '../model/recovery.rules.ts';
-import { overpaymentText, recoveryWords } from './messages.ts';
+import { overpaymentText, recoveryWords, writtenIn } from './messages.ts';
 import { RecoveryCard } from './section.component.tsx';
 
 type Page = FormContent & Pick<ActPage, 'before'>;
 
-export function noticeForm({ visit, application }: Reading): Page {
+function languageNotice(lang: Lang, documentLang: Lang): VNode | null {
+  return lang === documentLang ? null : <Notice kind="info" text={writtenIn[documentLang][lang]} />;
+}
+
+export function noticeForm({ visit, application }: Reading, documentLang: Lang): Page {
   const { lang } = visit;
   const w = inLang(recoveryWords, lang);
   const hint = worded(stepWords.outstanding, { amount: awardTotals(application).outstanding }, lang);
   const over = overpaymentToNotify(application);
   return {
+    before: languageNotice(lang, documentLang),
     values: {
-      ...(over && overpaymentText(over, lang)),
+      ...(over && overpaymentText(over, documentLang)),
       amount: typedAmount(over?.cents ?? null, lang),
       replyUntil: addDays(actionContextOf(visit).today, usualDays),
     },
@@ -76,32 +83,39 @@ function knownSignatory({ funder, signatory }: LetterParties): Pick<Claim, 'sign
 }
 
 /** Starts from the claim to correct, or else from the notice. */
-export function claimForm(reading: Reading, parties: LetterParties | null): Page {
+export function claimForm(reading: Reading, parties: LetterParties | null, documentLang: Lang): Page {
   const { lang } = reading.visit;
   const w = inLang(recoveryWords, lang);
   const recovery = openRecovery(reading.application);
   const claim = recovery?.claim;
   const signer = claim ?? (parties && knownSignatory(parties));
   const reply: Question = { kind: 'long', name: 'reply', label: w.copiedReply, optional: true, lines: 3 };
+  const content = aboutOpenRecovery(reading, [
+    ...(claim ? [] : [reply]),
+    { kind: 'text', name: 'reference', label: w.reference, width: 'medium' },
+    { kind: 'amount', name: 'amount', label: fundingWords.euros[lang], hint: w.lowerHint },
+    { kind: 'long', name: 'grounds', label: w.decisionGrounds, hint: w.groundsHint },
+    { kind: 'long', name: 'calculation', label: w.calculation, lines: 5 },
+    { kind: 'day', name: 'dueOn', label: w.dueOn },
+    { kind: 'long', name: 'appeal', label: w.appeal, hint: w.appealHint, lines: 3 },
+    { kind: 'text', name: 'signatory', label: w.signatory, hint: w.signatoryHint, optional: true },
+    { kind: 'text', name: 'capacity', label: w.capacity },
+  ]);
   return {
-    ...aboutOpenRecovery(reading, [
-      ...(claim ? [] : [reply]),
-      { kind: 'text', name: 'reference', label: w.reference, width: 'medium' },
-      { kind: 'amount', name: 'amount', label: fundingWords.euros[lang], hint: w.lowerHint },
-      { kind: 'long', name: 'grounds', label: w.decisionGrounds, hint: w.groundsHint },
-      { kind: 'long', name: 'calculation', label: w.calculation, lines: 5 },
-      { kind: 'day', name: 'dueOn', label: w.dueOn },
-      { kind: 'long', name: 'appeal', label: w.appeal, hint: w.appealHint, lines: 3 },
-      { kind: 'text', name: 'signatory', label: w.signatory, hint: w.signatoryHint, optional: true },
-      { kind: 'text', name: 'capacity', label: w.capacity },
-    ]),
+    ...content,
+    before: (
+      <>
+        {content.before}
+        {languageNotice(lang, documentLang)}
+      </>
+    ),
     values: {
       reference: claim?.reference ?? '',
       amount: typedAmount((claim ?? recovery)?.cents ?? null, lang),
       grounds: (claim ?? recovery)?.grounds ?? '',
       calculation: (claim ?? recovery)?.calculation ?? '',
       dueOn: claim?.dueOn ?? addDays(actionContextOf(reading.visit).today, usualDays),
-      appeal: claim?.appeal ?? w.usualAppeal,
+      appeal: claim?.appeal ?? recoveryWords.usualAppeal[documentLang],
       signatory: signer?.signatory ?? '',
       capacity: signer?.capacity ?? '',
     },

@@ -169,6 +169,35 @@ export const recoveryWords = {
   },
 } as const;
 
+export const letterEndWords = {
+  withdrawn: {
+    name: { fr: '{text} (document retiré le {day})', en: '{text} (withdrawn on {day})' },
+    warning: {
+      fr: 'Ce document a été retiré le {day} et ne s’applique plus. Son texte d’origine figure ci-dessous.',
+      en: 'This document was withdrawn on {day} and no longer applies. Its original text is below.',
+    },
+  },
+  replaced: {
+    name: { fr: '{text} (document remplacé le {day})', en: '{text} (replaced on {day})' },
+    warning: {
+      fr: 'Ce document a été remplacé par la décision du {day} et ne s’applique plus. Son texte d’origine figure ci-dessous.',
+      en: 'This document was replaced by the decision dated {day} and no longer applies. Its original text is below.',
+    },
+  },
+} as const;
+
+/** By the document's language. */
+export const writtenIn = {
+  fr: {
+    fr: 'Ce document sera en français, comme la convention. Rédigez ses textes en français.',
+    en: 'This document will be in French, like the agreement. Write its texts in French.',
+  },
+  en: {
+    fr: 'Ce document sera en anglais, comme la convention. Rédigez ses textes en anglais.',
+    en: 'This document will be in English, like the agreement. Write its texts in English.',
+  },
+} as const;
+
 export const recoveryStateNames = {
   notified: { fr: 'Réponse attendue', en: 'Awaiting a reply' },
   replied: { fr: 'En attente de décision', en: 'Awaiting a decision' },
@@ -198,6 +227,10 @@ export const recoveryMails = {
   repaid: {
     fr: 'Nous avons reçu votre remboursement de {amount} le {day}.',
     en: 'We received your repayment of {amount} on {day}.',
+  },
+  settled: {
+    fr: 'Nous avons reçu votre remboursement de {amount} le {day}. Votre dette est soldée : il ne reste rien à rembourser au titre de ce recouvrement.',
+    en: 'We received your repayment of {amount} on {day}. Your debt is settled: nothing is left to repay under this recovery.',
   },
   partlyRepaid: {
     fr: 'Nous avons reçu votre remboursement de {amount} le {day}. Il reste {limit} à rembourser.',

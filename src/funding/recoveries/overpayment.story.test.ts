@@ -19,6 +19,7 @@ import { stateOf } from '../model/application-state.rules.ts';
 import type { DebtStage } from '../model/debt.rules.ts';
 import { awardsPath, deMinimisPath } from '../model/paths.rules.ts';
 import { debtTaskWords } from '../overview/workspace.messages.ts';
+import { recoveryWords, writtenIn } from './messages.ts';
 
 const bytesOf = async (who: Visitor, path: string) => Buffer.from(await (await who.raw(path)).arrayBuffer());
 
@@ -72,15 +73,19 @@ onPeople(
     assert.match(notice?.text ?? '', /4\s800\s€.*jusqu’au.*17\s000\s€.*10\s200\s€.*15\s000\s€/s);
     assert.deepEqual(
       Buffer.from(notice?.attachments?.[0]?.content ?? []),
-      await bytesOf(holder, `${file}/recouvrements/courrier-1.pdf`),
+      await bytesOf(holder, `/en${file}/recouvrements/courrier-1.pdf`),
     );
     assert.ok((await storedRows(world, 'people.outbox_message')).every((one) => one['attachment'] === null));
     await hasTask('notified');
+    (await holder.get(file)).lacks(stepTitles.report);
     await isPrivate();
     await fills(holder, `${file}/observations`, { said: 'Une facture a été oubliée.' });
     await hasTask('replied');
     await isPrivate();
 
+    const inEnglish = await manager.get(`/en${file}/titre`);
+    inEnglish.shows(writtenIn.fr);
+    assert.equal(inEnglish.root.querySelector('[name=appeal]')?.text.trim(), recoveryWords.usualAppeal.fr);
     const claim = { reference: 'T-42', capacity: 'La directrice', amount: '4 200' };
     const unexplained = await fills(manager, `${file}/titre`, claim);
     assert.deepEqual(unexplained.refusals(fundingRefusals), { calculation: 'CALCULATION_UNCHANGED' });
@@ -88,11 +93,11 @@ onPeople(
     const [decision] = await mailWithAttachments(world);
     assert.deepEqual(
       Buffer.from(decision?.attachments?.[0]?.content ?? []),
-      await bytesOf(holder, `${file}/recouvrements/decision-1-1.pdf`),
+      await bytesOf(holder, `/en${file}/recouvrements/decision-1-1.pdf`),
     );
     for (const mail of withoutPdftotext ? [] : [acceptance, notice, decision]) {
       const pdf = Buffer.from(mail?.attachments?.[0]?.content ?? []);
-      assert.match(pdfText(pdf), /place Haute.*rue Basse.*Camille Fictive/s);
+      assert.match(pdfText(pdf), /place Haute.*rue Basse.*Pour .*Camille Fictive, /s);
     }
     (await manager.get(`${file}/retour`)).shows(filled(stepWords.leftToRecover, { amount: 420_000n }));
     await hasTask('claimed');
@@ -104,7 +109,17 @@ onPeople(
     const award = await stage.application(id);
     assert.equal(stateOf(award), 'closed');
     const closed = await anybody.get(file);
-    closed.lacks(expectedWords.repay);
+    const mails = await storedRows(world, 'people.outbox_message');
+    assert.equal(mails.filter((one) => /dette est soldée/.test(`${one['body']}`)).length, 1);
+    assert.equal(closed.root.querySelector('main .badge[data-tone=warning]'), null);
+    closed.lacks(expectedWords.repay, totalMeanings.payable);
+    (await anybody.get('/financements')).shows(totalMeanings.repaid);
+    const published = async (name: string) => (await anybody.get(`/financements/${name}`)).body;
+    assert.match(await published('tableau.csv'), /paid_eur,repaid_eur\s.*,15000\.00,4200\.00\s/s);
+    assert.match(await published('exports/scdl-subventions-repetition.csv?seuil=aucun'), /,15000\.00,/);
+    const [grant] = JSON.parse(await published('exports/360giving-repetition.json')).grants;
+    assert.deepEqual([grant.amountAwarded, grant.amountDisbursed], [15_000, 10_800]);
+    assert.match(await published('exports/iati-repetition.xml'), />-4200\.00</);
     closed.shows(totalNames.finalAid, totalMeanings.repaid);
     (await anybody.get(`/financements/appels/${events}`)).shows(totalNames.finalAid);
     const [listed] = await exported(manager, await manager.get(awardsPath));

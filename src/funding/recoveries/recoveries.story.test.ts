@@ -2,9 +2,17 @@ import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
 import { claimFields, claims } from '../../../test/harness/follow-up-steps.ts';
 import { anotherFile, fileOf, fills, says } from '../../../test/harness/funding-steps.ts';
+import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
 import { assertIntact } from '../../../test/ledger/fresh-ledger.ts';
 import { Stage } from '../example/example.ts';
+
+async function assertMarked(who: Visitor, path: string, fileName: string, title: RegExp): Promise<void> {
+  const answer = await who.raw(path);
+  assert.ok(answer.headers.get('content-disposition')?.includes(fileName));
+  if (!withoutPdftotext) assert.match(pdfText(Buffer.from(await answer.arrayBuffer())), title);
+}
 
 story('a recovery goes from its notice to receipts, a reversal and a write-off', async (world) => {
   const file = await anotherFile(world, { until: 'paid' });
@@ -51,6 +59,18 @@ story('a recovery goes from its notice to receipts, a reversal and a write-off',
   );
   says(await claim({ amount: '1 000' }), 422, '1 500 € sont déjà encaissés');
   says(await claim({ amount: '3 500' }), 200, 'Reste à recouvrer 2 000 €', 'Version précédente n° 1');
+  await assertMarked(
+    holder,
+    `/en${file}/recouvrements/decision-1-1.pdf`,
+    'decision-1-1-version-remplacee.pdf',
+    /Décision de recouvrement \(document remplacé le \d/,
+  );
+  await assertMarked(
+    holder,
+    `${file}/recouvrements/decision-1-2.pdf`,
+    'decision-1-2.pdf',
+    /Décision de recouvrement [^(]/,
+  );
   const receipt = (await new Stage(world.ctx).application(exampleId('application/another'))).entries.at(-1);
   const operator = await world.enter('mandate/operator');
   await fills(operator, `/financements/ecritures/${receipt?.id}/contrepassation`, { act: 'Virement rejeté' });
@@ -71,6 +91,12 @@ story('a recovery is abandoned or repaid in full, and an insolvency has its dead
   const manager = await world.enter('mandate/fund-manager');
   await fills(manager, `${file}/recouvrement`, { amount: '100', grounds: 'Facture manquante.' });
   says(await fills(manager, `${file}/abandon-recouvrement`, { reasons: 'Facture reçue.' }), 200, 'Abandonné');
+  await assertMarked(
+    manager,
+    `${file}/recouvrements/courrier-1.pdf`,
+    'courrier-1-version-retiree.pdf',
+    /remboursement \(document retiré le \d/,
+  );
   await claims(manager, file, '6 000');
 
   const insolvency = (fields = {}) => fills(manager, `${file}/procedure-collective`, fields);

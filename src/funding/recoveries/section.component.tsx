@@ -13,12 +13,13 @@ import type { Claim } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import {
   insolvencyDeadlines,
+  letterEnd,
   openRecovery,
   type RecoveryNow,
   recoveriesNow,
 } from '../model/recovery.rules.ts';
 import { claimFileName, noticeFileName } from './documents.messages.ts';
-import { recoveryStateNames, recoveryWords } from './messages.ts';
+import { letterEndWords, recoveryStateNames, recoveryWords } from './messages.ts';
 
 export const recoverySteps = [
   'notifyRecovery',
@@ -100,6 +101,10 @@ export function RecoveryCard({ recovery, heading: Heading, ...reading }: CardPro
   const w = inLang(recoveryWords, lang);
   const { claim, abandonment, state } = recovery;
   const folder = `${applicationPath(application.id)}/recouvrements`;
+  const marked = (text: string, version?: Claim): string => {
+    const end = letterEnd(recovery, version);
+    return end ? worded(letterEndWords[end.how].name, { text, day: end.day }, lang) : text;
+  };
   return (
     <article class="panel stack" data-gap="small">
       <div class="row" data-align="apart">
@@ -132,15 +137,16 @@ export function RecoveryCard({ recovery, heading: Heading, ...reading }: CardPro
           />
         )}
       </dl>
-      <DocumentLinks visit={visit} path={`${folder}/${noticeFileName(recovery)}`} name={w.notice} />
+      <DocumentLinks visit={visit} path={`${folder}/${noticeFileName(recovery)}`} name={marked(w.notice)} />
       {recovery.claims.toReversed().map((one) => (
         <DocumentLinks
           key={one.version}
           visit={visit}
           path={`${folder}/${claimFileName(recovery, one)}`}
-          name={
-            one === claim ? w.claimTitle : worded(recoveryWords.earlier, { text: `${one.version}` }, lang)
-          }
+          name={marked(
+            one === claim ? w.claimTitle : worded(recoveryWords.earlier, { text: `${one.version}` }, lang),
+            one,
+          )}
         />
       ))}
     </article>
