@@ -73,6 +73,7 @@ function questionsOf(lang: Lang, { jury, meeting }: MeetingFile): Question[] {
   const w = inLang(meetingWords, lang);
   const jurors = offeredJurors(jury, meeting).map(({ id, name }) => ({ value: id, label: name }));
   const outcomes = choicesOf(inLang(jury.outcomes, lang));
+  const hint = jury.reasonsHint ?? w.reasonsStay;
   const items = jury.applications.map(({ id, name, conflicts }): Question => {
     const choices = jurors.map((one) => ({
       ...one,
@@ -80,7 +81,7 @@ function questionsOf(lang: Lang, { jury, meeting }: MeetingFile): Question[] {
     }));
     const details: Question[] = [
       { kind: 'ticks', name: `withdrawn-${id}`, label: w.withdrawn, choices, optional: true },
-      { kind: 'long', name: `reasons-${id}`, label: w.reasons, lines: 3, optional: true },
+      { kind: 'long', name: `reasons-${id}`, label: w.reasons, hint, lines: 3, optional: true },
     ];
     const questions: Question[] = [
       { kind: 'choice', name: `advice-${id}`, label: w.advice, choices: outcomes, prompt: w.noAdvice },

@@ -16,6 +16,10 @@ export const meetingWords = {
   withdrawn: { fr: 'Jurés sortis pour ce dossier', en: 'Jurors who withdrew' },
   inConflict: { fr: 'Conflit d’intérêts connu', en: 'Known conflict of interest' },
   reasons: { fr: 'Motifs', en: 'Reasons' },
+  reasonsStay: {
+    fr: 'Ces motifs restent dans le relevé et son PDF. Ils ne sont pas envoyés au candidat.',
+    en: 'These reasons stay in the record and its PDF. They are not sent to the applicant.',
+  },
   save: { fr: 'Enregistrer le relevé', en: 'Save the record' },
   correct: { fr: 'Corriger le relevé', en: 'Correct the record' },
   pdf: { fr: 'Télécharger le relevé (PDF)', en: 'Download the record (PDF)' },

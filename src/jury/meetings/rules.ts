@@ -26,6 +26,8 @@ export interface MeetingJury
   }[];
   /** The advice that can be given, by stored value. */
   readonly outcomes: Readonly<Record<string, Said>>;
+  /** Says who reads the reasons, where they go further than the record. */
+  readonly reasonsHint?: string;
   /** Shown on the record's page. */
   readonly warning?: string | undefined;
 }

@@ -31,9 +31,10 @@ import {
   adviceOutcomes,
   expertsNamed,
 } from '../model/advice.rules.ts';
+import { withoutNames } from '../model/expert-names.rules.ts';
 import type { CommitteeTables, OutsideAdviceTables } from '../model/jury.tables.ts';
 import type { LabelTables } from '../model/tables.ts';
-import { advisedAtMeeting, takesOutsideAdvice } from './advice.queries.ts';
+import { advisedAtMeeting, invitedNames, takesOutsideAdvice } from './advice.queries.ts';
 import { agendaWords } from './messages.ts';
 
 export interface AdviceTyped {
@@ -188,11 +189,14 @@ export async function recordOutsideAdvice(
   const { id: candidatureId } = found(await fileOnDesk(ctx, slug));
   const at = ctx.now();
   const read = new FormReader<Code>(form);
+  const invited = await invitedNames(ctx, candidatureId);
+  // Without a session, any expert may have sat.
+  const names = invited.length > 0 ? invited : (await knownExperts(ctx)).flatMap((one) => one.name ?? []);
   const advice = {
     held_on: read.day('heldOn', civilDay(at)),
     outcome: read.choice('outcome', adviceOutcomes),
-    synthesis: read.text('synthesis', 5000),
-    minutes: read.text('minutes'),
+    synthesis: withoutNames(read.text('synthesis', 5000), names),
+    minutes: withoutNames(read.text('minutes'), names),
   };
   read.choice('attest', ['yes']);
   const filed = await ctx.db

@@ -1,10 +1,12 @@
 import { sql } from 'kysely';
 import { meetingOf } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { personName } from '#people/public.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { sessionSubject } from '../jury/session-slug.rules.ts';
 import { lastJuryOf, sessionDossiers } from '../jury/sessions.queries.ts';
 import type { AdviceContent, AdviceOutcome, AdviceText } from '../model/advice.rules.ts';
+import { withoutNames } from '../model/expert-names.rules.ts';
 import type { CommitteeTables, OutsideAdviceTables } from '../model/jury.tables.ts';
 
 /** The advice as it is being written: its last version. */
@@ -100,18 +102,40 @@ export interface OutsideAdvice {
   readonly at: Date;
 }
 
-/** The advices recorded for a committee that met outside Totem, the last first. Confidential until the decision. */
-export function outsideAdvices(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<OutsideAdvice[]> {
-  return ctx.db
+/** The names of the experts ever invited to a session that had this candidature. */
+export async function invitedNames(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<string[]> {
+  const { rows } = await sql<{ id: string }>`
+    select distinct invitation.expert_id as id from label.jury_invitation as invitation
+    join label.session_candidature as place on place.session_id = invitation.session_id
+    where place.candidature_id = ${candidatureId}`.execute(ctx.db);
+  const names = await personName(
+    ctx,
+    rows.map((row) => row.id),
+  );
+  return [...names.values()].flatMap((name) => name ?? []);
+}
+
+/**
+ * The advices recorded for a committee that met outside Totem, the last first. Confidential until the decision. Names are masked here
+ * too, because an earlier release stored them as typed.
+ */
+export async function outsideAdvices(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<OutsideAdvice[]> {
+  const rows = await ctx.db
     .withTables<OutsideAdviceTables>()
     .selectFrom('label.outside_advice')
     .select(['step', 'held_on as heldOn', 'outcome', 'synthesis', 'minutes', 'at'])
     .where('candidature_id', '=', candidatureId)
     .orderBy('step', 'desc')
     .execute();
+  const names = rows.length === 0 ? [] : await invitedNames(ctx, candidatureId);
+  return rows.map((row) => ({
+    ...row,
+    synthesis: withoutNames(row.synthesis, names),
+    minutes: withoutNames(row.minutes, names),
+  }));
 }
 
-/** What the record of its session's meeting says of a dossier; null where there is none. */
+/** What the record of its session's meeting says of a dossier, without the experts' names; null where there is none. */
 export async function advisedAtMeeting(
   ctx: Pick<Ctx, 'db'>,
   candidatureId: string,
@@ -119,9 +143,9 @@ export async function advisedAtMeeting(
   const session = await lastJuryOf(ctx, candidatureId);
   const meeting = session && (await meetingOf(ctx, sessionSubject(session.id)));
   const item = meeting?.items.find((one) => one.applicationId === candidatureId);
-  return meeting && item?.advice
-    ? { heldOn: meeting.heldOn, outcome: item.advice, synthesis: item.reasons }
-    : null;
+  if (!meeting || !item?.advice) return null;
+  const synthesis = withoutNames(item.reasons, await invitedNames(ctx, candidatureId));
+  return { heldOn: meeting.heldOn, outcome: item.advice, synthesis };
 }
 
 /**

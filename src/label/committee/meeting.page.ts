@@ -35,6 +35,7 @@ export const labelSessions: MeetingKind = {
       path: `/jury/${slug}`,
       office: { role: 'programme_office', organisationId: viewer.acting?.organisationId },
       outcomes: outcomeNames,
+      reasonsHint: outsideAdviceWords.meetingReasons[lang],
       warning: isAllowed ? undefined : outsideAdviceWords.notAllowed[lang],
       jurors: (await sessionDesk(ctx, id, 'with former experts')).experts
         .filter((one) => one.state !== 'free')

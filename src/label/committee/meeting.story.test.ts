@@ -16,6 +16,7 @@ import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { story } from '../../../test/harness/world.ts';
 import { outsideAdviceRefusals, outsideAdviceWords } from '../core/outside-advice.messages.ts';
+import { outsideAdvices } from './advice.queries.ts';
 
 story('a label jury is invited by pasted addresses, reads everything, and meets elsewhere', async (world) => {
   await propose(world, 'lille', 'douai');
@@ -39,11 +40,12 @@ story('a label jury is invited by pasted addresses, reads everything, and meets 
 
   const meeting = await office.follow(await office.get(session), juryWords.meeting);
   meeting.lacks(outsideAdviceWords.notAllowed);
+  meeting.shows(outsideAdviceWords.meetingReasons);
   (await office.get('/instruction/lille/avis')).shows(outsideAdviceRefusals.NOT_NOW);
   const recorded = await office.send(meeting.form(meetingWords.save), {
     present: [expertId(2), expertId(4)],
     [`advice-${lille}`]: 'favourable',
-    [`reasons-${lille}`]: 'Un projet solide.',
+    [`reasons-${lille}`]: 'Un projet solide. Vu par Ana Roy.',
   });
   assert.equal((await (await enterExpert(world, 2)).get(meeting.path)).status, 404);
   assert.equal((await (await world.enter('mandate/lille-lead')).raw(`${meeting.path}.pdf`)).status, 404);
@@ -59,8 +61,16 @@ story('a label jury is invited by pasted addresses, reads everything, and meets 
     outsideAdviceWords.title,
   );
   const button = advice.root.querySelector('main form button')?.text ?? '';
-  await office.send(advice.form(button), { minutes: 'Relevé, version 1', attest: true });
-  await storedRow(world, 'label.outside_advice', { outcome: 'favourable', synthesis: 'Un projet solide.' });
+  await office.send(advice.form(button), { minutes: 'Relevé de Mme Roy', attest: true });
+  await storedRow(world, 'label.outside_advice', {
+    outcome: 'favourable',
+    synthesis: 'Un projet solide. Vu par […].',
+    minutes: 'Relevé de […]',
+  });
+  // As an earlier release stored it.
+  await sqlOn(world, 'alter table label.outside_advice disable trigger user');
+  await sqlOn(world, `update label.outside_advice set synthesis = 'Selon Ana Roy.'`);
+  assert.equal((await outsideAdvices(world.ctx, lille))[0]?.synthesis, 'Selon […].');
   await storedRow(world, 'label.session_candidature', { candidature_id: lille, ended_why: 'advised' });
   for (const path of ['seance', 'resultats'])
     assert.equal((await office.get(`${session}/${path}`)).status, 200);

@@ -8,6 +8,10 @@ export const outsideAdviceWords = {
   heldOn: { fr: 'Date de la réunion', en: 'Meeting date' },
   outcome: { fr: 'Sens de l’avis', en: 'Outcome' },
   synthesis: { fr: 'Motifs de l’avis', en: 'Reasons for the opinion' },
+  meetingReasons: {
+    fr: 'L’équipe candidate lira ces motifs avec la décision. N’y désignez aucun expert. Un nom complet y sera remplacé par « […] ».',
+    en: 'The applicant will read these reasons with the decision. Do not identify any expert. A full name will be replaced by “[…]”.',
+  },
   minutes: { fr: 'Référence du compte rendu', en: 'Minutes reference' },
   attest: {
     fr: 'J’atteste qu’aucun membre de l’équipe candidate n’a pris part à cet avis',

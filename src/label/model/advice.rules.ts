@@ -2,6 +2,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { withoutNames } from './expert-names.rules.ts';
 
 /** What a committee may advise (F1.12): the third outcome of 2014 is not known; « unfavourable » is our inference. */
 export const adviceOutcomes = [
@@ -83,19 +84,13 @@ export function adviceLacks(text: AdviceText, hearing: Hearing): AdviceFault[] {
   return faults;
 }
 
-/** The fields that bear the whole name of an expert: the applicant reads the advice, and it can never be corrected. */
+/** The fields that name an expert: the applicant reads the advice, and it can never be corrected. */
 export function expertsNamed(text: AdviceText, names: readonly string[]): AdviceFault[] {
-  const words = (said: string) =>
-    ` ${said
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N}]+/gu, ' ')
-      .trim()} `;
-  const sought = names.map(words).filter((name) => name.trim() !== '');
   return [
     { field: 'synthesis', said: text.synthesis },
     ...text.points.map((one) => ({ field: `reason-${one.criterion}`, said: one.reason })),
   ]
-    .filter(({ said }) => sought.some((name) => words(said).includes(name)))
+    .filter(({ said }) => withoutNames(said, names) !== said)
     .map(({ field }) => ({ field, code: 'EXPERT_NAMED' }));
 }
 

@@ -1,5 +1,6 @@
 import { meanOf, type ScoreScale, shareOf } from '#jury/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import { withoutNames } from '../model/expert-names.rules.ts';
 
 /** What one expert said of one criterion, in an opinion given and counted. In points; null: does not pronounce. */
 export interface CriterionOpinion {
@@ -88,15 +89,4 @@ function sentence(of: {
     fr: `${key}. ${name.fr}\u00a0: ${fr}, ${given.fr} sur ${max} en moyenne (${count} avis).`,
     en: `${key}. ${name.en}: ${en}, ${given.en} out of ${max} on average (${count} ${count === 1 ? 'review' : 'reviews'}).`,
   };
-}
-
-function withoutNames(text: string, names: readonly string[]): string {
-  return names
-    .filter((name) => name.trim() !== '')
-    .reduce((left, name) => left.replaceAll(new RegExp(literal(name.trim()), 'gi'), '[…]'), text);
-}
-
-/** A text as a pattern that finds it and nothing else. */
-function literal(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }
