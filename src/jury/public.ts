@@ -38,6 +38,7 @@ export {
   type RankedApplication,
   rankScored,
   type Scored,
+  shownFigures,
 } from './ranking/ranking.rules.ts';
 export {
   type CountedReview,

@@ -1,4 +1,4 @@
-import { calibrate } from '../calibration/calibrate.rules.ts';
+import { calibrate, rankedWithin } from '../calibration/calibrate.rules.ts';
 import type { JuryApplication } from '../model/call.rules.ts';
 import {
   criteriaOf,
@@ -9,7 +9,15 @@ import {
 } from '../model/jury.rules.ts';
 import type { ReviewLine } from '../reviews/review-form.rules.ts';
 import { pointsOf, type ScoreScale, type WeighedCriterion } from '../reviews/scale.rules.ts';
-import { type CountedReview, meanOf, reviewScore, sharedRanks } from './results.rules.ts';
+import {
+  type CountedReview,
+  type DossierFigures,
+  type JuryResults,
+  meanOf,
+  reviewScore,
+  sharedRanks,
+  untold,
+} from './results.rules.ts';
 
 /** Scores in points. All three are null when there is none. */
 export interface Summary {
@@ -111,6 +119,36 @@ export function rank(jury: Jury): RankedApplication[] {
   return rankScored(rows, criteria);
 }
 
+/** An adjusted score or a bound of its interval as a page shows it: the model's estimate can fall outside the scale. */
+function onScale(score: number, { min, max }: ScoreScale): number {
+  return hundredths(Math.min(max, Math.max(min, score))) ?? score;
+}
+
+/** Each dossier's adjusted figures as a page shows them: within the scale, to two decimals, and ranked on what is shown. */
+export function shownFigures(
+  { dossiers, calibration }: JuryResults,
+  scale: ScoreScale,
+): ReadonlyMap<string, DossierFigures> {
+  const unranked = new Set(dossiers.filter((one) => one.figures?.rank === null).map((one) => one.id));
+  const rounded = (calibration?.dossiers ?? []).map((one) => ({
+    ...one,
+    raw: onScale(one.raw, scale),
+    calibrated: onScale(one.calibrated, scale),
+    low: onScale(one.low, scale),
+    high: onScale(one.high, scale),
+  }));
+  const ranked = (calibration?.groups ?? []).flatMap((group) =>
+    rankedWithin(rounded.filter((one) => group.dossiers.includes(one.id))),
+  );
+  return new Map(
+    ranked.map((one): [string, DossierFigures] => {
+      if (unranked.has(one.id)) return [one.id, untold(one)];
+      const others = one.flags.filter((flag) => flag !== 'RANK_CHANGES');
+      return [one.id, { ...one, flags: one.rank === one.rawRank ? others : ['RANK_CHANGES', ...others] }];
+    }),
+  );
+}
+
 export interface Calibrated {
   readonly scores: ReadonlyMap<string, number | null>;
   readonly ranks: ReturnType<typeof sharedRanks>;
@@ -125,6 +163,6 @@ export function calibrated(ranking: readonly RankedApplication[], scale: ScoreSc
   );
   if (reviews.length === 0) return null;
   const { dossiers, identifiable } = calibrate({ scale, variances: null, mean: null, reviews });
-  const scores = new Map(dossiers.map((one) => [one.id, hundredths(one.calibrated)]));
+  const scores = new Map(dossiers.map((one) => [one.id, onScale(one.calibrated, scale)]));
   return { scores, ranks: sharedRanks(identifiable ? scores : new Map()) };
 }

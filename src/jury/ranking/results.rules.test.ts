@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { shownFigures } from './ranking.rules.ts';
 import { juryResults, reviewScore, sharedRanks } from './results.rules.ts';
 
 const criteria = [
@@ -87,4 +88,34 @@ test('equal means share a rank, raw and calibrated, and the next rank is skipped
     juryResults({ ...of, reviews }).dossiers.map(({ figures }) => `${figures?.rawRank} ${figures?.rank}`),
     ['2 2', '1 1', '2 2', '4 4'],
   );
+});
+
+test('adjusted scores that are shown as equal share a rank, and what is shown stays within the scale', () => {
+  const ten = { min: 0, max: 10, step: 1 };
+  const given = { a: [10, 9], b: [7.201, 7.2], c: [7.2, 7.2], d: [0, 1] };
+  const reviews = Object.entries(given).flatMap(([dossier, scores]) =>
+    scores.map((C1, at) => ({ dossier, expert: `e${at}`, scores: { C1 } })),
+  );
+  const results = juryResults({ dossiers: Object.keys(given), criteria, scale: ten, reviews });
+  const exact = results.dossiers.map((one) => one.figures);
+  assert.deepEqual(
+    exact.map((one) => one?.rank),
+    [1, 2, 3, 4],
+  );
+  assert.ok((exact[0]?.high ?? 0) > 10 && (exact[3]?.low ?? 0) < 0, 'files for programs keep the estimate');
+  const shown = [...shownFigures(results, ten).values()];
+  assert.deepEqual(
+    shown.map((one) => [one.rawRank, one.rank]),
+    [
+      [1, 1],
+      [2, 2],
+      [2, 2],
+      [4, 4],
+    ],
+  );
+  assert.deepEqual(
+    shown.flatMap((one) => one.flags),
+    [],
+  );
+  assert.deepEqual([shown[0]?.high, shown[3]?.low], [10, 0]);
 });

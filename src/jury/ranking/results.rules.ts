@@ -68,7 +68,8 @@ export function juryResults(of: {
   return { dossiers, calibration };
 }
 
-function untold(figures: CalibratedDossier): DossierFigures {
+/** Without the interval and the adjusted rank. */
+export function untold(figures: CalibratedDossier): DossierFigures {
   const flags = figures.flags.filter((flag) => flag !== 'RANK_CHANGES');
   return { ...figures, flags, low: null, high: null, rank: null, rankLow: null, rankHigh: null };
 }

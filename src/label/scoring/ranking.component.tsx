@@ -7,7 +7,7 @@ import {
   scoreText,
   sharedJuryWords,
 } from '#jury/parts.tsx';
-import { type DossierFigures, hundredths } from '#jury/public.ts';
+import { type DossierFigures, hundredths, shownFigures } from '#jury/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -72,16 +72,17 @@ export function sessionRanking({ visit, jury, results }: Props): List<RankedDoss
 
 function adjustedColumns(lang: Lang): ListColumn<RankedDossier>[] {
   const w = inLang(juryResultsWords, lang);
-  const said = (score: number | null): string => scoreText(hundredths(score), lang);
   return [
-    numberColumn('corrigee', w.calibrated, ({ figures }) => hundredths(figures?.calibrated ?? null)),
+    numberColumn('corrigee', w.calibrated, ({ figures }) => figures?.calibrated ?? null),
     {
       id: 'intervalle',
       head: w.interval,
       type: 'text',
       sortable: false,
       value: ({ figures }) =>
-        figures && figures.low !== null ? w.fromTo(said(figures.low), said(figures.high)) : null,
+        figures && figures.low !== null
+          ? w.fromTo(scoreText(figures.low, lang), scoreText(figures.high, lang))
+          : null,
     },
     {
       ...numberColumn<RankedDossier>('rang_corrige', w.rank, ({ figures }) => figures?.rank ?? null),
@@ -138,10 +139,8 @@ export function JuryWatch({ visit, jury, results }: Props) {
   const signed = (offset: number) =>
     `${offset > 0 ? '+' : '−'}${scoreText(hundredths(Math.abs(offset)), lang)}`;
   const said = [
-    ...results.dossiers.flatMap(({ id, figures }) =>
-      (figures?.flags ?? []).map((flag) =>
-        w[flag](titleOf(jury, id, visit), figures?.rawRank ?? 0, figures?.rank ?? 0),
-      ),
+    ...[...shownFigures(results, results.scale).values()].flatMap(({ id, flags, rawRank, rank }) =>
+      flags.map((flag) => w[flag](titleOf(jury, id, visit), rawRank, rank ?? 0)),
     ),
     ...calibration.experts
       .filter((one) => one.flags.includes('FAR_FROM_CONSENSUS'))

@@ -9,6 +9,7 @@ import {
   rankScored,
   type Scored,
   type ScoreScale,
+  shownFigures,
   type WeighedCriterion,
 } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -64,13 +65,14 @@ export interface RankedDossier extends JuryDossier, Placing, Scored {
 /** Groups that have no expert in common are ranked apart. */
 export function rankedDossiers(jury: ReviewedJurySession, results: ReadResults): RankedDossier[] {
   const groups = results.calibration?.groups ?? [];
+  const figures = shownFigures(results, results.scale);
   const rows = jury.dossiers.map((dossier) => ({
     ...dossier,
     reviews: results.counted.filter((one) => one.dossier === dossier.slug),
     assigned: results.reviews.filter((one) => one.candidatureId === dossier.id && one.state !== 'withdrawn')
       .length,
     group: groups.findIndex((group) => group.dossiers.includes(dossier.slug)) + 1,
-    figures: results.dossiers.find((one) => one.id === dossier.slug)?.figures ?? null,
+    figures: figures.get(dossier.slug) ?? null,
   }));
   return [...groups.map((_, index) => index + 1), 0].flatMap((group) =>
     rankScored(
