@@ -131,7 +131,7 @@ async function draw(visit: Visit, text: (name: string) => string): Promise<Respo
         {isEmpty ? (
           <Notice kind="info" text={w.needBoth} />
         ) : (
-          <Computed visit={visit} path={path} jury={jury} terms={readTerms(text, jury)} />
+          <Computed visit={visit} path={path} jury={jury} terms={readTerms(text, jury)} typed={text} />
         )}
         <StandingAssignments {...shown} rows={await standingAssignments(ctx, session.id)} />
         {!isEmpty && (
@@ -147,12 +147,18 @@ async function draw(visit: Visit, text: (name: string) => string): Promise<Respo
   });
 }
 
-function Computed(props: { visit: Visit; path: string; jury: JuryToAssign; terms: Terms }) {
+function Computed(props: {
+  visit: Visit;
+  path: string;
+  jury: JuryToAssign;
+  terms: Terms;
+  typed: (name: string) => string;
+}) {
   const proposal = propose(props.jury, props.terms);
   return (
     <>
       <ProposalSection {...props} proposal={proposal} print={proposalPrint(props.terms, proposal)} />
-      <AssignmentTerms visit={props.visit} path={props.path} terms={props.terms} />
+      <AssignmentTerms visit={props.visit} path={props.path} terms={props.terms} typed={props.typed} />
     </>
   );
 }

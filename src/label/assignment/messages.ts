@@ -20,6 +20,10 @@ export const assignmentWords = {
   reviews: { fr: 'Avis par dossier', en: 'Reviews per application' },
   min: { fr: 'Minimum par expert', en: 'Minimum per expert' },
   max: { fr: 'Maximum par expert', en: 'Maximum per expert' },
+  loadHint: {
+    fr: (used: number) => `Laissez vide pour équilibrer la charge. Valeur utilisée : ${used}.`,
+    en: (used: number) => `Leave blank to share the load evenly. Value used: ${used}.`,
+  },
   objective: { fr: 'Objectif', en: 'Goal' },
   fair: {
     fr: 'Équité : traiter en priorité le dossier dont les experts sont les moins adaptés',

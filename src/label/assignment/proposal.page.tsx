@@ -103,8 +103,16 @@ function PairTable({
   );
 }
 
+interface TermsProps {
+  readonly visit: Visit;
+  readonly path: string;
+  readonly terms: Terms;
+  /** What the address gave. A load that Totem chose stays blank, so that it follows the other settings. */
+  readonly typed: (name: string) => string;
+}
+
 /** The rules of the computing: a form that only reads, its answers in the address. */
-export function AssignmentTerms({ visit, path, terms }: { visit: Visit; path: string; terms: Terms }) {
+export function AssignmentTerms({ visit, path, terms, typed }: TermsProps) {
   const w = inLang(assignmentWords, visit.lang);
   const fields = termFields(terms);
   const shared = { state: untouched, sentences: w };
@@ -133,7 +141,8 @@ export function AssignmentTerms({ visit, path, terms }: { visit: Visit; path: st
             key={name}
             name={name}
             label={label}
-            value={fields[name] ?? ''}
+            hint={name === 'avis' ? undefined : w.loadHint(terms[name])}
+            value={name === 'avis' || typed(name) !== '' ? (fields[name] ?? '') : ''}
             inputmode="numeric"
             width="short"
           />

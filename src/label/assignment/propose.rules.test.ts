@@ -73,11 +73,36 @@ test('what is impossible is said with the names of people and dossiers, in both 
 test('terms come from an address, whatever it holds; the same ones print the same (JRY-10)', () => {
   const one = jury({});
   const read = (query: string) => readTerms((name) => new URLSearchParams(query).get(name) ?? '', one);
-  assert.deepEqual(read(''), { objective: 'fair', reviews: 2, min: 0, max: 3, seed: 1 });
+  assert.deepEqual(read(''), { objective: 'fair', reviews: 2, min: 2, max: 2, seed: 1 });
   assert.deepEqual(read('avis=-1&min=5&max=2&graine=x&objectif=cout'), {
     ...{ objective: 'cost', reviews: 2, min: 5, max: 5, seed: 1 },
   });
   const print = (by: Terms) => proposalPrint(by, propose(one, by));
   assert.equal(print(terms), print({ ...terms }));
   assert.notEqual(print(terms), print({ ...terms, seed: 2 }));
+});
+
+test('by default the load is as even as conflicts and earlier assignments allow; typed bounds are kept', () => {
+  const ids = ['a1', 'a2', 'a3', 'a4'];
+  const loads = (change: Partial<JuryToAssign>, query = ''): number[] => {
+    const one = jury({
+      dossiers: ids.map((id) => dossier(id)),
+      experts: ['b1', 'b2', 'b3'].map((id) => expert(id)),
+      ...change,
+    });
+    const { pairs } = chosen(
+      one,
+      readTerms((name) => new URLSearchParams(query).get(name) ?? '', one),
+    );
+    return one.experts.map(({ id }) => pairs.filter((pair) => pair.expert === id).length).sort();
+  };
+  const apart = (count: number) =>
+    new Set(ids.slice(0, count).map((id) => pairKey({ dossier: id, expert: 'b3' })));
+  assert.deepEqual(loads({}), [2, 3, 3]);
+  assert.deepEqual(loads({}, 'avis=1'), [1, 1, 2]);
+  assert.deepEqual(loads({ conflicts: apart(3) }), [1, 3, 4]);
+  assert.deepEqual(loads({ conflicts: apart(4) }), [0, 4, 4]);
+  const kept = ids.flatMap((id) => ['b1', 'b2'].map((name) => ({ dossier: id, expert: name })));
+  assert.deepEqual(loads({ kept }), [0, 4, 4]);
+  assert.deepEqual(loads({}, 'min=0&max=4'), [0, 4, 4]);
 });

@@ -211,21 +211,40 @@ function named(why: Said, { dossiers, experts }: JuryToAssign): Said {
 
 /** The terms as an address carries them; what is missing or misshapen takes what fits this jury: two opinions, a load shared evenly. */
 export function readTerms(text: (name: string) => string, jury: JuryToAssign): Terms {
-  const count = (name: string, usual: number, most: number) => {
+  const count = <Usual>(name: string, usual: Usual, most: number): number | Usual => {
     const typed = text(name);
     return /^\d{1,9}$/.test(typed) ? Math.min(most, Number(typed)) : usual;
   };
   // More where the session entrusted more: a late dossier, or one that lost an expert, is examined like the others.
   const given = [...Map.groupBy(jury.kept, (one) => one.dossier).values()].map((pairs) => pairs.length);
   const reviews = count('avis', Math.max(1, Math.min(2, jury.experts.length), ...given), 20);
-  const even = Math.ceil((reviews * jury.dossiers.length) / Math.max(1, jury.experts.length));
-  const min = count('min', 0, 200);
-  return {
+  const [min, max] = [count('min', null, 200), count('max', null, 200)];
+  const rest: Omit<Terms, 'min' | 'max'> = {
     objective: text('objectif') === 'cout' ? 'cost' : 'fair',
-    ...{ reviews, min, max: Math.max(min, count('max', even + 1, 200)) },
+    reviews,
     seed: count('graine', 1, 999_999_999),
     ...(text('lecture') === 'tous' && { everybody: true }),
   };
+  const within = (least: number, most: number): Terms => {
+    const lowest = min ?? Math.max(0, Math.min(least, max ?? least));
+    return { ...rest, min: lowest, max: Math.max(lowest, max ?? most) };
+  };
+  const share = (reviews * jury.dossiers.length) / Math.max(1, jury.experts.length);
+  const [low, high] = [Math.floor(share), Math.ceil(share)];
+  const widest = within(0, high + 1);
+  if (rest.everybody) return widest;
+  // The most even bounds that conflicts, required skills and earlier assignments allow.
+  const narrower = [
+    within(low, high),
+    within(low, high + 1),
+    within(low - 1, high),
+    within(low - 1, high + 1),
+    within(0, high),
+  ];
+  const bounds = (terms: Terms): string => `${terms.min} ${terms.max}`;
+  const toTry = new Map(narrower.map((terms) => [bounds(terms), terms]));
+  toTry.delete(bounds(widest));
+  return [...toTry.values()].find((terms) => propose(jury, terms).feasible) ?? widest;
 }
 
 /** What says that a proposal is the one that somebody read: its terms and its pairs, in no other order than their own. */
