@@ -148,7 +148,8 @@ export function readCallFile(value: unknown): Result<ReadEdition, CallFault> {
     return refuse(
       ...parsed.error.issues
         .slice(0, faultsMax)
-        .map((issue) => ({ code: 'SHAPE' as const, at: issue.path.join('.') })),
+        .map((issue): CallFault => ({ code: 'SHAPE', at: issue.path.join('.') })),
+      ...unfinishedScoringFaults(value),
     );
   }
   const file = parsed.data;
@@ -164,6 +165,21 @@ export function readCallFile(value: unknown): Result<ReadEdition, CallFault> {
   if (faults.length > 0) return refuse(...faults.slice(0, faultsMax));
   const { slug, version, name, kind, opens, closes, numerusClausus } = file;
   return ok({ slug, version, name, kind, opens, closes, numerusClausus, content });
+}
+
+const scored = callFile.shape.criteria.element.pick({ key: true, weight: true, threshold: true });
+const scoring = callFile.pick({ scale: true, threshold: true }).extend({ criteria: z.array(scored).max(9) });
+const weights = z.object({ criteria: z.array(scored.omit({ threshold: true })).max(9) });
+
+/** A draft that still lacks something else is already told of weights, a scale or thresholds that do not agree. */
+function unfinishedScoringFaults(value: unknown): ScoringFault[] {
+  const whole = scoring.safeParse(value).data;
+  if (whole) return scoringFaults(whole);
+  const criteria = (weights.safeParse(value).data?.criteria ?? []).map((one) => ({
+    ...one,
+    threshold: null,
+  }));
+  return scoringFaults({ criteria, scale: null, threshold: null });
 }
 
 /** « 2014 » ends after every day of 2014. */

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { readCallFile } from './call-file.rules.ts';
 import { scoringFaults, weightsSum } from './call-scoring.rules.ts';
 
 type Given = readonly [weight: number | null, threshold?: number | null];
@@ -54,4 +55,19 @@ for (const [name, given, expected] of cases) {
 test('not weighted is unknown, never zero', () => {
   assert.equal(weightsSum(criteria([null], [null])), null);
   assert.equal(weightsSum(criteria([70], [30])), 100);
+});
+
+test('a draft that lacks other things is already told of its weights and thresholds', () => {
+  const faults = (draft: object): string[] => {
+    const read = readCallFile(draft);
+    return read.ok
+      ? []
+      : read.refusals.flatMap((one) => (one.code === 'SHAPE' ? [] : `${one.code} ${one.at}`));
+  };
+  assert.deepEqual(faults({ criteria: criteria([60, 9], [30]), scale }), [
+    'WEIGHTS_SUM 90',
+    'THRESHOLD_OFF_SCALE C1',
+  ]);
+  assert.deepEqual(faults({ criteria: criteria([60, 3], [30]), scale: { min: 0 } }), ['WEIGHTS_SUM 90']);
+  assert.deepEqual(faults({ criteria: criteria([60], [40]) }), []);
 });
