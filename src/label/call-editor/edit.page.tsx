@@ -12,6 +12,7 @@ import { criterionFields, isDateField } from '../calls/call-fields.rules.ts';
 import { checkCallFile } from '../calls/call-file.queries.ts';
 import { callDifferences } from '../calls/difference.rules.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
+import { savedAnswer } from '../core/autosave.page.ts';
 import { dossierWords } from '../core/dossier.messages.ts';
 import { type DraftField, type JsonObject, listUnder, textIn, under } from '../model/draft-field.rules.ts';
 import { saveEditionDraft } from './draft.actions.ts';
@@ -85,7 +86,7 @@ export const showDraftPage: Screen = async (visit) => {
 
 /**
  * POST of the same: saves, and adds, moves or takes away what a button names. A colleague's text is never written over: the page comes
- * back with both. A fetch that asks for JSON (autosave) gets `{version, savedAt}` or 409.
+ * back with both. A fetch that asks for JSON (autosave) gets `{version, savedAt, hour}` or 409.
  */
 export const postDraftPage: Screen = async (visit) => {
   const draft = await openDraft(visit);
@@ -107,10 +108,7 @@ export const postDraftPage: Screen = async (visit) => {
     write: (file) => withPart(file, at, part),
   });
   const byFetch = visit.request.headers.get('accept')?.startsWith('application/json') ?? false;
-  if (byFetch)
-    return done.ok
-      ? json({ version: done.value.version, savedAt: done.value.savedAt.toISOString() })
-      : json({ code: 'STALE' }, 409);
+  if (byFetch) return done.ok ? savedAnswer(visit.lang, done.value) : json({ code: 'STALE' }, 409);
   if (done.ok)
     return redirect(visit, `/appels/brouillons/${draft.slug}/${at}${act ? anchorOf(part, act) : ''}`);
   return draw(visit, { draft: await openDraft(visit), fields, part, isStale: true }, 409);

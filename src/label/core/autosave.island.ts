@@ -100,6 +100,19 @@ function typed({ form, fields }: Saved): string {
   return JSON.stringify([...data].filter(([name, value]) => typeof value === 'string' && name !== 'version'));
 }
 
+/** See `autosave.page.ts`. */
+interface Answer {
+  readonly version: number;
+  readonly hour: string | null;
+  readonly progress?: { readonly value: number; readonly text: string };
+}
+
+function showProgress({ value, text }: NonNullable<Answer['progress']>): void {
+  const shown = document.querySelector('[data-autosave-progress]');
+  shown?.querySelector('.progress-text')?.replaceChildren(text);
+  shown?.querySelector('progress')?.setAttribute('value', String(value));
+}
+
 async function send(
   { part, form }: Saved,
   now: string,
@@ -120,12 +133,10 @@ async function send(
       keepalive: now.length < 60_000,
     });
     if (response.ok && response.headers.get('content-type')?.startsWith('application/json')) {
-      const answer = (await response.json()) as { version: number; savedAt: string };
+      const answer = (await response.json()) as Answer;
       if (version) version.value = String(answer.version);
-      const hour = new Date(answer.savedAt).toLocaleTimeString(document.documentElement.lang, {
-        timeStyle: 'short',
-      });
-      say('saved', ` ${hour}`);
+      say('saved', ` ${answer.hour ?? ''}`);
+      if (answer.progress && part.isConnected) showProgress(answer.progress);
       return 'kept';
     }
     if (response.status >= 502) throw new Error('unavailable');

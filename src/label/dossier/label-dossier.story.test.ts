@@ -100,7 +100,7 @@ story(
       });
     const saved = await send(first, { text: 'Un', version: '0' });
     assert.equal(saved.status, 200);
-    assert.deepEqual(Object.keys((await saved.json()) as object).sort(), ['savedAt', 'version']);
+    assert.deepEqual(Object.keys((await saved.json()) as object).sort(), ['hour', 'savedAt', 'version']);
     const repeated = await send(first, { text: 'Un', version: '0' });
     assert.equal(repeated.status, 200);
     assert.equal(((await repeated.json()) as { version: number }).version, 1);

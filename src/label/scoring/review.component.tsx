@@ -64,13 +64,23 @@ export function reviewHeading(lang: Lang, { jury, deposit }: ReviewedFile): Head
   };
 }
 
+/** How many criteria are complete. */
+export function reviewProgress(
+  lang: Lang,
+  criteria: readonly string[],
+  lines: readonly ReviewLine[],
+): { value: number; text: string } {
+  const value = criteria.length - new Set(missingInReview(criteria, lines).map((one) => one.criterion)).size;
+  return { value, text: reviewWords.complete[lang](value, criteria.length) };
+}
+
 /** Where this opinion stands. */
 function ReviewHead({ visit, file }: { readonly visit: Visit; readonly file: ReviewedFile }) {
   const { lang } = visit;
   const w = inLang(reviewWords, lang);
   const { jury, candidature, review } = file;
   const keys = jury.content.criteria.map((one) => one.key);
-  const left = new Set(missingInReview(keys, review.lines).map((one) => one.criterion)).size;
+  const progress = reviewProgress(lang, keys, review.lines);
   const stepAt = review.step ? formatInstant(review.step.at, lang) : '';
   return (
     <>
@@ -79,11 +89,11 @@ function ReviewHead({ visit, file }: { readonly visit: Visit; readonly file: Rev
       ) : !takesReviews(candidature.state) ? (
         <Notice kind="info" text={w.closed} />
       ) : (
-        <div class="progress">
+        <div class="progress" data-autosave-progress="">
           <p class="progress-text" id="review-progress">
-            {w.complete(keys.length - left, keys.length)}
+            {progress.text}
           </p>
-          <progress max={keys.length} value={keys.length - left} aria-labelledby="review-progress" />
+          <progress max={keys.length} value={progress.value} aria-labelledby="review-progress" />
         </div>
       )}
       {review.state === 'reopened' && (

@@ -1,6 +1,7 @@
 import { findPiece, pieceStream } from '#evidence/public.ts';
 import type { SavedLine } from '#jury/public.ts';
 import { readReview, type SentLine } from '#jury/public.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { present, type Result } from '#kit/base/result.ts';
 import { json, redirect } from '#kit/http/answers.ts';
 import { type Fault, type Form, type FormState, untouched } from '#kit/http/form.ts';
@@ -9,6 +10,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
+import { savedAnswer } from '../core/autosave.page.ts';
 import { DownloadLinks } from '../core/download-links.component.tsx';
 import type { DossierVersion } from '../downloads/queries.ts';
 import { conflictedNow } from '../jury/conflicts.queries.ts';
@@ -25,7 +27,7 @@ import {
   type SaveReviewRefusal,
   saveReview,
 } from './review.actions.ts';
-import { ReviewPage, reviewHeading } from './review.component.tsx';
+import { ReviewPage, reviewHeading, reviewProgress } from './review.component.tsx';
 import { reviewWords } from './review.messages.ts';
 import { entrustedDeposit, findReview, type Review } from './reviews.queries.ts';
 
@@ -66,7 +68,7 @@ export const showReview: Screen = async (visit) => draw(visit, await entrustedFi
 
 /**
  * POST of the same: saves the lines it carries, and gives the opinion when asked to. A fetch that asks for JSON (the autosave of one line)
- * gets `{version, savedAt}`, 409 `{theirs}` or 422 `{faults}` instead of a page.
+ * gets `{version, savedAt, hour, progress}`, 409 `{theirs}` or 422 `{faults}` instead of a page.
  */
 export const postReview: Screen = async (visit) => {
   const file = await entrustedFile(visit);
@@ -83,7 +85,7 @@ export const postReview: Screen = async (visit) => {
   // Choosing what the other window wrote is not sending one's own.
   const sent = read.value.filter((line) => line.criterion !== posted.text('take'));
   const saved = await saveReview(ctx, viewer, assignmentId, sent);
-  if (byFetch) return answerFetch(saved, sent);
+  if (byFetch) return answerFetch(visit.lang, criteria, saved, sent);
   const shown = afterSaving(saved, sent, posted);
   if (shown || !saved.ok) return draw(visit, await entrustedFile(visit), shown ?? asSaved, 422);
   if (posted.text('act') !== 'give') return redirect(visit, path);
@@ -97,10 +99,16 @@ export const postReview: Screen = async (visit) => {
   return draw(visit, await entrustedFile(visit), { ...asSaved, state: { values: {}, faults } }, 422);
 };
 
-function answerFetch(saved: Result<ReviewSaved, SaveReviewRefusal>, [line]: readonly SentLine[]): Response {
+function answerFetch(
+  lang: Lang,
+  criteria: readonly string[],
+  saved: Result<ReviewSaved, SaveReviewRefusal>,
+  [line]: readonly SentLine[],
+): Response {
   if (saved.ok) {
     const kept = saved.value.lines.find((one) => one.criterion === line?.criterion);
-    return json({ version: kept?.version ?? 0, savedAt: kept?.editedAt.toISOString() ?? null });
+    const progress = reviewProgress(lang, criteria, saved.value.lines);
+    return savedAnswer(lang, { version: kept?.version ?? 0, savedAt: kept?.editedAt ?? null, progress });
   }
   const [stale] = saved.refusals.flatMap((one) => (one.code === 'STALE' ? one.theirs : []));
   if (!stale) return json({ faults: saved.refusals.map((one) => ({ field: null, code: one.code })) }, 422);

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
+import { formatHour } from '#kit/dates/instant.ts';
 import { sampleFiles } from '#kit/files/sample-files.ts';
 import { assertAbsent, assertNoJuryLeak } from '../../../test/harness/jury-leaks.ts';
 import { addJury, dossierSlug, expertMandate, gridOf, jurySlug } from '../../../test/harness/jury-rows.ts';
@@ -106,7 +107,12 @@ story(
       ...{ 'score-C1': '2', 'reason-C1': 'Première fenêtre', 'version-C1': '0' },
     });
     assert.equal(saved.status, 200);
-    assert.equal(((await saved.json()) as { version: number }).version, 1);
+    const answer = (await saved.json()) as { savedAt: string };
+    assert.partialDeepStrictEqual(answer, {
+      version: 1,
+      hour: formatHour(new Date(answer.savedAt), 'fr'),
+      progress: { value: 1 },
+    });
     const mine = { 'score-C1': '4', 'reason-C1': 'Seconde fenêtre', 'reason-C2': 'Autre ligne' };
     const refused = await expert.post(address, { ...second, ...mine });
     assert.equal(refused.status, 422);

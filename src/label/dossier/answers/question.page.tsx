@@ -17,6 +17,7 @@ import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { WaiverNote } from '../../candidatures/waiver.component.tsx';
 import { listWaivers, type Waiver } from '../../candidatures/waivers.queries.ts';
+import { savedAnswer } from '../../core/autosave.page.ts';
 import { Cited } from '../../core/citation.component.tsx';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
@@ -242,7 +243,7 @@ export const showQuestion: Screen = async (visit) => draw(visit, await shown(vis
 
 /**
  * POST of the same: saves, or shows the same page with every fault and nothing lost. A fetch that asks for JSON (the
- * autosave island) gets `{version, savedAt}`, 409 `{theirs}` or 422 `{faults}` instead of a page.
+ * autosave island) gets `{version, savedAt, hour}`, 409 `{theirs}` or 422 `{faults}` instead of a page.
  */
 export const postQuestion: Screen = async (visit) => {
   const at = await shown(visit);
@@ -264,7 +265,7 @@ export const postQuestion: Screen = async (visit) => {
     version,
   });
   if (done.ok) {
-    if (byFetch) return json({ version: done.value.version, savedAt: done.value.savedAt.toISOString() });
+    if (byFetch) return savedAnswer(visit.lang, done.value);
     const next = act === 'next' ? at.place.next : at.place.question;
     return redirect(visit, next ? questionPath(slug, next.key) : `/candidatures/${slug}/dossier`);
   }
