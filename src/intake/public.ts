@@ -9,6 +9,7 @@ export {
   missingText,
   readMissing,
 } from './completeness/rules.ts';
+export { callMailSubject } from './core/subjects.rules.ts';
 export type { AnsweredCall, Desk, DeskKind, DeskList, JuryResult, RequestDraft } from './desk/rules.ts';
 export { documentFiles, uploadFault } from './documents/rules.ts';
 export { latePermissions, lateUntil } from './late-filing/queries.ts';

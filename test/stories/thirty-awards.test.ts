@@ -7,6 +7,7 @@ import { bulkTitles, stepTitles, stepWords } from '#funding/applications/message
 import { readAwards } from '#funding/applications/queries.ts';
 import { reviewWords } from '#funding/awards/costs.messages.ts';
 import { callWords } from '#funding/calls/messages.ts';
+import type { CertificateContent } from '#funding/certificates/rules.ts';
 import { actsDone, actTitles, selectionWords } from '#funding/core/messages.ts';
 import { bulkWords } from '#funding/decisions/messages.ts';
 import { balancesOn } from '#funding/ledger/entries.queries.ts';
@@ -134,6 +135,15 @@ class Staff {
   }
 }
 
+/** Checks that exactly these rows are not ticked in advance, and ticks them. */
+function tickWarned(form: SeenForm, warned: readonly Project[]): Answers {
+  assert.deepEqual(
+    projects.filter(({ name }) => !form.fields[form.named(name)]),
+    warned,
+  );
+  return Object.fromEntries(warned.map(({ name }) => [form.named(name), true]));
+}
+
 async function openTask(who: Visitor, label: string): Promise<SeenPage> {
   const { root, text } = await who.get('/mon-espace');
   const link = root
@@ -225,8 +235,9 @@ async function payAdvances(staff: Staff, { manager, approver, operator, companie
     says(await company.lead.send(form, { iban: ibanOf(company), attests: true, ...files }), 200);
   }
   const advances = total((one) => one.advance);
-  await staff.all(manager, 'convention', 30, advances);
-  await staff.all(manager, 'ordre', 30, advances);
+  // Only three companies gave their address, and the last two share an account.
+  await staff.all(manager, 'convention', 30, advances, (form) => tickWarned(form, ordinary));
+  await staff.all(manager, 'ordre', 30, advances, (form) => tickWarned(form, ordinary.slice(-2)));
   await staff.all(approver, 'approbation', 30, advances, (form) =>
     Object.fromEntries(
       ['Atelier 29', 'Atelier 30'].flatMap((name) => [
@@ -403,6 +414,13 @@ onEmpty('thirty awards go from decision to closure in at most 100 staff submissi
   assert.ok(staff.submissions <= 100, `${staff.submissions} submissions`);
   assert.equal(staff.submissions, 28);
   await checkTotals(world);
+  const settled = await round.manager.get(present(round.companies.at(-1), 'there are thirty').file);
+  settled.shows(accountWords.shared).lacks(accountWords.toCheck, accountWords.noCheck);
+  const certificates = await storedRows(world, 'funding.certificate');
+  assert.deepEqual(
+    certificates.flatMap((one) => (one['content'] as CertificateContent).accountWarnings ?? []),
+    ['changed'],
+  );
   for (const [rank, count] of [6, 7, 6].entries())
     await checkDocuments(round.auditor, present(round.companies[rank], 'there are thirty'), count);
 });

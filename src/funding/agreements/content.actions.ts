@@ -12,6 +12,7 @@ import { filingWords } from '../applications/drafts.messages.ts';
 import { applicationWords } from '../applications/messages.ts';
 import { deMinimisOn, legalThreshold } from '../calls/ceilings.rules.ts';
 import { demandNames } from '../calls/messages.ts';
+import { thresholdText } from '../calls/threshold.messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import { approvedAmendments } from '../model/amendment.rules.ts';
 import {
@@ -263,7 +264,8 @@ function awardSections(award: Award, { template: { lang }, inKind }: DocumentOpt
     award.agreedOn === null && [
       w.acceptance,
       say('accept'),
-      award.instrument === 'grant' && say('signAbove', { limit: BigInt(award.call.rules.threshold.cents) }),
+      award.instrument === 'grant' &&
+        say('signAbove', { text: thresholdText(award.call.rules.threshold, lang) }),
       day !== null && say('acceptBy', { day }),
     ],
   ];

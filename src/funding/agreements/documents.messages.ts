@@ -158,8 +158,8 @@ export const clauses = {
     en: 'The award will lapse if it is not accepted by {day}.',
   },
   signAbove: {
-    fr: 'Joignez la convention signée si vos subventions de l’année franchissent {limit} (loi n° 2000-321, art. 10).',
-    en: 'Attach the signed agreement if your grants for the year reach {limit} (law 2000-321, art. 10).',
+    fr: 'Joignez la convention signée si vos subventions de l’année totalisent {text} (loi n° 2000-321, art. 10).',
+    en: 'Attach the signed agreement if your grants for the year total {text} (law 2000-321, art. 10).',
   },
   appeal: {
     fr: 'Une décision administrative peut faire l’objet d’un recours gracieux auprès de son auteur, ou d’un recours devant le tribunal administratif, dans les deux mois qui suivent sa notification (code de justice administrative, art. R421-1).',

@@ -10,6 +10,7 @@ import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepWords } from '../applications/messages.ts';
 import { callWords } from '../calls/messages.ts';
 import { basisQuestion } from '../calls/questions.component.ts';
+import { thresholdText } from '../calls/threshold.messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import { typedAmount } from '../core/typed-amount.component.ts';
 import { pendingAmendment } from '../model/amendment.rules.ts';
@@ -128,8 +129,8 @@ export function abandonForm(reading: Reading): Page {
 export function approvalForm(reading: Reading): Page {
   const { lang } = reading.visit;
   const { instrument, call } = reading.application;
-  const limit = BigInt(call.rules.threshold.cents);
-  const rule = instrument === 'grant' ? `${worded(amendmentWords.signedCopyHint, { limit }, lang)} ` : '';
+  const text = thresholdText(call.rules.threshold, lang);
+  const rule = instrument === 'grant' ? `${worded(amendmentWords.signedCopyHint, { text }, lang)} ` : '';
   return {
     ...abandonForm(reading),
     questions: [

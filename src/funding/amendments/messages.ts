@@ -47,8 +47,8 @@ export const amendmentWords = {
   },
   signedCopy: { fr: 'Avenant signé', en: 'Signed amendment' },
   signedCopyHint: {
-    fr: 'Obligatoire lorsqu’une subvention déjà acceptée augmente ou change de bénéficiaire, si le total des subventions dépasse {limit} par an.',
-    en: 'Required when an accepted grant is increased or transferred to another beneficiary, if the grants total more than {limit} a year.',
+    fr: 'Obligatoire lorsqu’une subvention déjà acceptée augmente ou change de bénéficiaire, si les subventions totalisent {text} par an.',
+    en: 'Required when an accepted grant is increased or transferred to another beneficiary, if the grants total {text} a year.',
   },
   pdfOnly: { fr: 'Un fichier PDF de 20 Mo au plus.', en: 'One PDF file of at most 20 MB.' },
 } as const;

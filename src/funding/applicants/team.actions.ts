@@ -1,5 +1,11 @@
 import { sql } from 'kysely';
-import { type LateFilingCall, mandateConstraints, pendingSignUps, readPerson } from '#intake/public.ts';
+import {
+  callMailSubject,
+  type LateFilingCall,
+  mandateConstraints,
+  pendingSignUps,
+  readPerson,
+} from '#intake/public.ts';
 import { mailTeams, recordLateFiling, takeSignUp } from '#intake/writes.ts';
 import { de } from '#kit/base/grammar.ts';
 import { addressIn } from '#kit/base/i18n.ts';
@@ -63,7 +69,7 @@ export function inviteApplicant(
       const team = {
         organisationIds: [organisationId],
         roles,
-        subject: call.title.fr,
+        subject: callMailSubject('newMember', call.title),
         path: teamPath(call, organisationId),
         publicUrl: hand.publicUrl,
       };
@@ -78,7 +84,7 @@ export function inviteApplicant(
       const path = joined ? applicationsPath : `${callPath(call)}/demande`;
       const says = call.rules.imported ? mailWords.invitedToAward : mailWords.invited;
       const mail = translatedMail((lang) => ({
-        subject: call.title[lang],
+        subject: callMailSubject('invited', call.title)[lang],
         body: `${worded(says, { text: lang === 'fr' ? de(organisation) : organisation }, lang)}\n${hand.publicUrl}${addressIn(lang, path)}`,
       }));
       await addMessage(tx, { recipient: email, ...mail }, at);

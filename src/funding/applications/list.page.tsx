@@ -10,6 +10,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { CallBadge, CallRules, callCrumbs, lastDaySaid, Tracks } from '../calls/call.component.tsx';
+import { earlierCallWords } from '../calls/earlier.messages.ts';
 import { callWords, purposeNames, reportFormWords } from '../calls/messages.ts';
 import { CallHistory, CallSummary, Preparation } from '../calls/presentation.component.tsx';
 import { askedVersion } from '../calls/versions.page.ts';
@@ -18,7 +19,7 @@ import { fundingTabs, rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
 import { type Call, callState } from '../model/call.rules.ts';
-import { applyPath, callPath } from '../model/paths.rules.ts';
+import { applyPath, callCopyPath, callPath } from '../model/paths.rules.ts';
 import { applicantMandates, manages, oversees, withAnyMandate } from '../model/rights.rules.ts';
 import { deadlineFor } from './drafts.queries.ts';
 import { juryCallOf } from './jury.queries.ts';
@@ -129,6 +130,7 @@ async function managerActions(visit: Visit, call: Call): Promise<Crumb[]> {
     { path: `${path}/questionnaire`, label: fillingWords.questionnaire[visit.lang] },
     { path: `${path}/rapport`, label: reportFormWords.title[visit.lang] },
     { path: `${path}/modification`, label: w.correct },
+    { path: callCopyPath(call.envelope, call), label: earlierCallWords.copy[visit.lang] },
     { path: `${path}/invitation`, label: w.invite },
     ...(hasInterest
       ? []

@@ -390,8 +390,8 @@ export const stepWords = {
   },
   agreement: { fr: 'Convention signée', en: 'Signed agreement' },
   agreementHint: {
-    fr: 'Obligatoire si vos subventions de l’année franchissent le seuil de {limit}.',
-    en: 'Required if your grants for the year reach {limit}.',
+    fr: 'Obligatoire si vos subventions de l’année totalisent {text}.',
+    en: 'Required if your grants for the year total {text}.',
   },
   fileHint: {
     fr: 'PDF, image ou tableur ; 20 fichiers de 20 Mo au plus.',

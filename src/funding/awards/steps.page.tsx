@@ -14,6 +14,7 @@ import { accountQuestions } from '../applications/abroad.component.tsx';
 import { isAdvance, isOnCosts, returnKindsOf } from '../applications/forms.rules.ts';
 import { applicationWords, stepWords } from '../applications/messages.ts';
 import { proposeTerms, withdrawApplication } from '../applications/request.actions.ts';
+import { thresholdText } from '../calls/threshold.messages.ts';
 import { fundingWords, kindNames } from '../core/messages.ts';
 import { isAward } from '../model/application.rules.ts';
 import { type Step, unclaimedTranches } from '../model/application-state.rules.ts';
@@ -90,7 +91,7 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
     const { instrument, call } = reading.application;
     const rule =
       instrument === 'grant'
-        ? worded(stepWords.agreementHint, { limit: BigInt(call.rules.threshold.cents) }, lang)
+        ? worded(stepWords.agreementHint, { text: thresholdText(call.rules.threshold, lang) }, lang)
         : '';
     return {
       before: (

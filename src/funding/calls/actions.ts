@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
@@ -6,6 +7,7 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import { publishable } from '#kit/questionnaire/editor/edits.ts';
 import { recordAct } from '../ledger/record.actions.ts';
+import type { Call } from '../model/call.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { callSubject } from '../model/paths.rules.ts';
 import { questionnaireOf, withQuestionnaire } from '../model/questionnaire.rules.ts';
@@ -15,15 +17,16 @@ import { takeDraft } from './drafts.actions.ts';
 import { readCall } from './form.rules.ts';
 import { ownFieldsOf } from './own-fields.messages.ts';
 
-/** Publishes a call on an envelope, as its version 1, with the questionnaire of its draft if it has one. Answers its address. */
+/** Publishes a call on an envelope, as its version 1, with the forms of its draft or of the call that it copies. Answers its address. */
 export async function publishCall(
   hand: ActionContext,
   envelope: Envelope,
   sent: Sent,
   draftId: string | null = null,
+  source?: Call,
 ) {
   if (!manages(hand, envelope)) throw new Stop('FORBIDDEN');
-  const typed = readCall(sent.form);
+  const typed = readCall(sent.form, source && questionnaireOf(source.rules));
   if (!typed.ok) return typed;
   const { title, purpose, opensOn, closesOn, rules } = typed.value;
   const at = hand.ctx.now();
@@ -33,8 +36,12 @@ export async function publishCall(
     'envelope.manage',
     sent,
     async (tx) => {
-      const held = draftId === null ? ok(questionnaireOf(rules)) : await takeDraft(tx, { id, envelope });
-      const questionnaire = held.ok ? publishable(held.value, ownFieldsOf(rules), 'fr') : held;
+      const held =
+        draftId === null
+          ? ok({ questionnaire: questionnaireOf(rules), reportForm: source?.reportForm })
+          : await takeDraft(tx, { id, envelope });
+      if (!held.ok) return held;
+      const questionnaire = publishable(held.value.questionnaire, ownFieldsOf(rules), 'fr');
       if (!questionnaire.ok) return questionnaire;
       await tx
         .withTables<FundingTables>()
@@ -51,6 +58,12 @@ export async function publishCall(
           at,
         })
         .execute();
+      const { reportForm } = held.value;
+      if (reportForm)
+        await sql`
+          insert into funding.report_form (call_id, questionnaire, measures, at)
+          values (${id}, ${JSON.stringify(reportForm.questionnaire)}::jsonb,
+            ${reportForm.measures && JSON.stringify(reportForm.measures)}::jsonb, ${at})`.execute(tx);
       return ok({ event: 'funding_call.published', subject: callSubject(id) });
     },
     { funding_call_slug: { field: 'titleFr', code: 'NAME_TAKEN' } },

@@ -8,13 +8,13 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
-import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import type { Edit } from '#kit/questionnaire/editor/owner.ts';
+import type { Call } from '../model/call.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { callSubject } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { fundingPermissions, manages } from '../model/rights.rules.ts';
-import { type DraftRef, holdDraft } from './drafts.queries.ts';
+import { type DraftForms, type DraftRef, holdDraft } from './drafts.queries.ts';
 import { readCall } from './form.rules.ts';
 
 type Answer = Promise<Result<string, Objection>>;
@@ -40,25 +40,28 @@ function changeDraft(
   });
 }
 
-/** Keeps the call's form as a new draft, or in this one. It is checked as for a publication. */
+/** Keeps the call's form as a new draft, or in this one. It is checked as for a publication. A new one takes the forms of `source`. */
 export async function saveCallDraft(
   hand: ActionContext,
   envelope: Envelope,
   draftId: string | null,
   sent: Sent,
+  source?: Call,
 ): Answer {
-  const typed = readCall(sent.form);
+  const typed = readCall(sent.form, source && questionnaireOf(source.rules));
   if (!typed.ok) return typed;
   const at = hand.ctx.now();
   const id = draftId ?? newId(at);
   const { questionnaire: _, ...rules } = typed.value.rules;
-  const call = JSON.stringify({ ...typed.value, rules });
+  const call = JSON.stringify({ ...typed.value, rules, reportForm: source?.reportForm });
   return changeDraft(hand, { id, envelope }, { event: 'funding_call.drafted', sent }, async (tx) => {
     if (draftId !== null && !(await holdDraft(tx, { id, envelope }))) return refuse(gone);
     await sql`
       insert into funding.questionnaire_copy (call_id, envelope_id, call, content, at)
       values (${id}, ${envelope.id}, ${call}::jsonb, ${JSON.stringify(questionnaireOf(typed.value.rules))}::jsonb, ${at})
-      on conflict (call_id) do update set call = excluded.call, at = excluded.at`.execute(tx);
+      on conflict (call_id) do update set call = questionnaire_copy.call || excluded.call, at = excluded.at`.execute(
+      tx,
+    );
     return ok(null);
   });
 }
@@ -67,7 +70,7 @@ export function editDraftQuestionnaire(hand: ActionContext, draft: DraftRef, sen
   return changeDraft(hand, draft, { event: 'funding_call.questionnaire_edited', sent }, async (tx) => {
     const held = await holdDraft(tx, draft);
     if (!held) return refuse(gone);
-    const edited = edit(held);
+    const edited = edit(held.questionnaire);
     if (!edited.ok) return edited;
     await sql`update funding.questionnaire_copy
       set content = ${JSON.stringify(edited.value)}::jsonb, at = ${hand.ctx.now()} where call_id = ${draft.id}`.execute(
@@ -83,8 +86,8 @@ export function deleteCallDraft(hand: ActionContext, draft: DraftRef, sent: Sent
   );
 }
 
-/** Deletes a draft, and answers its questionnaire. */
-export async function takeDraft(tx: Tx, draft: DraftRef): Promise<Result<Questionnaire, Objection>> {
+/** Deletes a draft, and answers its forms. */
+export async function takeDraft(tx: Tx, draft: DraftRef): Promise<Result<DraftForms, Objection>> {
   const held = await holdDraft(tx, draft);
   if (!held) return refuse(gone);
   await sql`delete from funding.questionnaire_copy where call_id = ${draft.id}`.execute(tx);

@@ -4,7 +4,7 @@ import { may } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
-import type { CallContent } from '../model/call.rules.ts';
+import type { Call, CallContent } from '../model/call.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { fundingPermissions, manages } from '../model/rights.rules.ts';
 
@@ -31,11 +31,17 @@ export async function managedDrafts(hand: ActionContext): Promise<CallDraft[]> {
   );
 }
 
-/** Locks a draft and reads its questionnaire. Null if it was published or deleted meanwhile. */
-export async function holdDraft(tx: Tx, { id, envelope }: DraftRef): Promise<Questionnaire | null> {
-  const { rows } = await sql<{ content: Questionnaire }>`
-    select content from funding.questionnaire_copy where call_id::text = ${id} and envelope_id = ${envelope.id} for update`.execute(
+/** A draft has a report form only if it was copied from a call that has one. */
+export interface DraftForms extends Pick<Call, 'reportForm'> {
+  readonly questionnaire: Questionnaire;
+}
+
+/** Locks a draft and reads its forms. Null if it was published or deleted meanwhile. */
+export async function holdDraft(tx: Tx, { id, envelope }: DraftRef): Promise<DraftForms | null> {
+  const { rows } = await sql<DraftForms>`
+    select content as questionnaire, call -> 'reportForm' as "reportForm"
+    from funding.questionnaire_copy where call_id::text = ${id} and envelope_id = ${envelope.id} for update`.execute(
     tx,
   );
-  return rows[0]?.content ?? null;
+  return rows[0] ?? null;
 }

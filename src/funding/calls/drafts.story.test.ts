@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
+import { callMailSubject } from '#intake/public.ts';
 import { editorRefusals, editorWords } from '#kit/questionnaire/editor/messages.ts';
-import { openCall } from '../../../test/harness/applying-steps.ts';
-import { storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { openCall, signUp } from '../../../test/harness/applying-steps.ts';
+import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import { callDraftRefusals, callDraftWords as words } from './drafts.messages.ts';
-import { callWords } from './messages.ts';
+import { earlierCallWords } from './earlier.messages.ts';
+import { callWords, reportFormWords } from './messages.ts';
 
 const envelope = '/financements/enveloppes/fonds';
 
@@ -52,3 +54,40 @@ onEmpty(
     assert.equal((await manager.get('/journal/verification?format=json')).status, 200);
   },
 );
+
+onEmpty('a new call starts from an earlier one, published at once or through a draft', async (world) => {
+  const { manager, person } = await openCall(world, {
+    ...{ costShareMax: '60', operator: 'from', 'track-2-name': 'Petits', 'track-2-max': '5 000' },
+    ...{ 'schedule-1-basis': 'signature', 'schedule-1-share': '70' },
+    ...{ 'schedule-2-basis': 'final', 'schedule-2-months': '12' },
+  });
+  const earlier = '/financements/appels/amorcage';
+  await manager.post(`${earlier}/rapport`, { act: 'item', labelFr: 'Ventes', type: 'text' });
+  await manager.send((await manager.get(`${earlier}/rapport`)).form(reportFormWords.save));
+  const stored = async (slug: string) => {
+    const { id, purpose, rules } = await storedRow(world, 'funding.call', { slug });
+    const { questionnaire, measures } = await storedRow(world, 'funding.report_form', { call_id: id });
+    return { purpose, rules, questionnaire, measures };
+  };
+
+  const copy = await manager.follow(await manager.get(earlier), earlierCallWords.copy);
+  assert.equal((await manager.get(`${envelope}/appel`)).link('Amorçage'), copy.path);
+  const untitled = await manager.send(copy.form(callWords.publish));
+  assert.deepEqual(untitled.refusals(), { titleFr: 'REQUIRED' });
+  await manager.send(untitled.form(callWords.publish), { titleFr: 'Direct' });
+  assert.deepEqual(await stored('direct'), await stored('amorcage'));
+  await storedRow(world, 'funding.call', { slug: 'direct', closes_on: null });
+
+  const editor = await manager.send((await manager.get(copy.path)).form(words.save), { titleFr: 'Relu' });
+  await manager.send((await manager.follow(editor, words.finish)).form(words.save));
+  await manager.send((await manager.follow(editor, words.finish)).form(callWords.publish));
+  assert.deepEqual(await stored('relu'), await stored('amorcage'));
+
+  const outsider = await person('Fanny', ['fund_manager', 'agency']);
+  assert.equal((await outsider.get(earlier)).has('link', earlierCallWords.copy), false);
+  assert.equal((await manager.get(`${envelope}/appel?copie=inconnu`)).status, 404);
+  await signUp(world, 'camille@ondine.invalid');
+  const subject = callMailSubject('signUp', { fr: 'Amorçage', en: 'Amorçage' });
+  assert.equal((await outbox(world, { to: 'camille@ondine.invalid', subject })).length, 1);
+  assert.equal((await manager.get('/journal/verification?format=json')).status, 200);
+});

@@ -9,17 +9,19 @@ import type { Visit } from '#kit/http/visit.ts';
 import { QuestionsView } from '#kit/questionnaire/reading/questions-view.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { fundingCrumb } from '../core/layout.component.tsx';
-import { findEnvelope } from '../ledger/envelopes.queries.ts';
+import { findEnvelope, publishedCalls, readEnvelopes } from '../ledger/envelopes.queries.ts';
+import type { Call } from '../model/call.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { callPath, draftQuestionnairePath, envelopePath } from '../model/paths.rules.ts';
-import { manages } from '../model/rights.rules.ts';
+import { manages, withAnyMandate } from '../model/rights.rules.ts';
 import { publishCall } from './actions.ts';
 import { legalThreshold } from './ceilings.rules.ts';
 import { deleteCallDraft, saveCallDraft } from './drafts.actions.ts';
 import { CallDrafts } from './drafts.component.tsx';
 import { callDraftWords, callDraftRefusals as refusals } from './drafts.messages.ts';
 import { type CallDraft, managedDrafts } from './drafts.queries.ts';
-import { callValues } from './form.rules.ts';
+import { CopiedCall, EarlierCalls } from './earlier.component.tsx';
+import { callValues, keepsQuestions } from './form.rules.ts';
 import { callWords } from './messages.ts';
 import { ownFieldsOf } from './own-fields.messages.ts';
 import { callQuestions } from './questions.component.ts';
@@ -30,6 +32,10 @@ interface Preparing {
   /** The draft that the form names. In a form that was sent, it may be gone: the action says so. */
   readonly id: string | null;
   readonly draft: CallDraft | undefined;
+  /** The calls of the envelopes that the person manages, and the one that a new call starts from. */
+  readonly earlier: readonly Call[];
+  readonly source: Call | undefined;
+  readonly otherEnvelopes: readonly Envelope[];
 }
 
 async function load(visit: Visit): Promise<Preparing> {
@@ -37,11 +43,24 @@ async function load(visit: Visit): Promise<Preparing> {
   const envelope = found(await findEnvelope(visit.ctx, visit.params['slug']));
   if (!manages(hand, envelope)) throw new Stop('FORBIDDEN');
   const isSent = visit.request.method === 'POST';
-  const id = (isSent ? (await visit.form()).text('draft') : visit.url.searchParams.get('brouillon')) || null;
+  const form = isSent ? await visit.form() : null;
+  const id = (form ? form.text('draft') : visit.url.searchParams.get('brouillon')) || null;
   const drafts = (await managedDrafts(hand)).filter((one) => one.envelope.id === envelope.id);
   const draft = drafts.find((one) => one.id === id);
   if (id !== null && !draft && !isSent) throw new Stop('NOT_FOUND');
-  return { envelope, drafts, id, draft };
+  const isOwn = (one: Envelope): boolean => withAnyMandate(hand, (other) => manages(other, one));
+  const earlier = id === null ? (await publishedCalls(visit.ctx)).filter((one) => isOwn(one.envelope)) : [];
+  const copied = id === null && (form ? form.text('copy') : visit.url.searchParams.get('copie'));
+  const source = copied ? found(earlier.find((one) => one.slug === copied)) : undefined;
+  const otherEnvelopes = source
+    ? (await readEnvelopes(visit.ctx)).filter((one) => one.id !== envelope.id && isOwn(one))
+    : [];
+  return { envelope, drafts, id, draft, earlier, source, otherEnvelopes };
+}
+
+function newCallValues(today: string, source: Call | undefined): Record<string, string> {
+  if (source) return { ...callValues(source), titleFr: '', titleEn: '', opensOn: today, closesOn: '' };
+  return { opensOn: today, threshold: String(legalThreshold.cents / 100), operator: legalThreshold.operator };
 }
 
 const deletion = declareForm<Preparing, string, unknown>({
@@ -63,7 +82,7 @@ const screens = actScreens<Preparing, string, string>({
   refusals,
   load,
   page: (visit, preparing) => {
-    const { envelope, drafts, id, draft } = preparing;
+    const { envelope, drafts, id, draft, earlier, source, otherEnvelopes } = preparing;
     const { lang } = visit;
     const w = inLang(callDraftWords, lang);
     return {
@@ -77,17 +96,18 @@ const screens = actScreens<Preparing, string, string>({
           </p>
         </Notice>
       ) : (
-        <CallDrafts visit={visit} drafts={drafts} />
+        <>
+          <CallDrafts visit={visit} drafts={drafts} />
+          <EarlierCalls visit={visit} envelope={envelope} calls={earlier} />
+          {source && <CopiedCall visit={visit} envelope={envelope} source={source} others={otherEnvelopes} />}
+        </>
       ),
-      hidden: id === null ? undefined : { draft: id },
+      hidden: {
+        ...(id !== null && { draft: id }),
+        ...(source && { copy: source.slug, [keepsQuestions]: 'yes' }),
+      },
       saved: draft && callValues(draft.call),
-      values: draft
-        ? undefined
-        : {
-            opensOn: actionContextOf(visit).today,
-            threshold: String(legalThreshold.cents / 100),
-            operator: legalThreshold.operator,
-          },
+      values: draft ? undefined : newCallValues(actionContextOf(visit).today, source),
       intro: draft ? undefined : callWords.questionsNext[lang],
       questions: callQuestions(lang),
       button: [
@@ -106,19 +126,19 @@ const screens = actScreens<Preparing, string, string>({
       ),
     };
   },
-  act: async (visit, { envelope, id }, sent) => {
+  act: async (visit, { envelope, id, source }, sent) => {
     const hand = actionContextOf(visit);
     if (sent.form.text('act') === 'draft') {
-      const saved = await saveCallDraft(hand, envelope, id, sent);
+      const saved = await saveCallDraft(hand, envelope, id, sent, source);
       return saved.ok ? ok(draftQuestionnairePath(saved.value)) : saved;
     }
-    const published = await publishCall(hand, envelope, sent, id);
+    const published = await publishCall(hand, envelope, sent, id, source);
     return published.ok ? ok(callPath(published.value)) : published;
   },
   next: (path) => path,
 });
 
-/** /financements/enveloppes/:slug/appel: a new call, or with `?brouillon=` one that is not published yet. */
+/** /financements/enveloppes/:slug/appel: a new call, with `?copie=` from an earlier one, or with `?brouillon=` one that is not published yet. */
 export const callForm: ActScreens = {
   ...screens,
   post: byField('act', { delete: deletion.postOn(screens.show), '': screens.post }),

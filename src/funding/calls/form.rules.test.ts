@@ -6,6 +6,7 @@ import { documentSlots } from '#kit/questionnaire/files.ts';
 import type { CallRules } from '../model/call.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { readCall } from './form.rules.ts';
+import { thresholdText } from './threshold.messages.ts';
 
 const text = (fr: string) => ({ fr, en: fr });
 const stored = {
@@ -70,4 +71,9 @@ test('a call needs no eligibility condition', () => {
   const call = { titleFr: 'A', purpose: 'project', opensOn: '2026-01-01', grant: 'yes', 'track-1-name': 'C' };
   const read = readCall(formOf(new URLSearchParams({ ...call, threshold: '0', operator: 'above' })));
   assert.deepEqual(read.ok && read.value.rules.checklist, []);
+});
+
+test('the text of a threshold says whether the amount itself needs an agreement', () => {
+  assert.equal(thresholdText({ cents: 2_300_000, operator: 'above' }, 'en'), 'more than €23,000');
+  assert.equal(thresholdText({ cents: 2_300_000, operator: 'from' }, 'en'), '€23,000 or more');
 });

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { versionMail } from '#intake/public.ts';
+import { callMailSubject, versionMail } from '#intake/public.ts';
 import { attachFiles, mailTeams, storeFiles } from '#intake/writes.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -81,7 +81,7 @@ export async function addVersion(
   const audience = {
     organisationIds: await waitingOrganisations({ db: readOnly(tx) }, call),
     roles: fundingPermissions['funding.apply'],
-    subject: title.fr,
+    subject: callMailSubject('callChanged', title),
     path: callPath(call),
     publicUrl: hand.publicUrl,
   };

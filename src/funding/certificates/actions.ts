@@ -5,15 +5,23 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { Stop } from '#kit/http/stop.ts';
+import { readRelatedAccounts } from '../applications/accounts.queries.ts';
 import { tell } from '../applications/notify.actions.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { applicationsById } from '../applications/queries.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { type Deed, recordAct } from '../ledger/record.actions.ts';
+import { checkAccount } from '../model/account-check.rules.ts';
 import { type CertificateStep, certificateSteps } from '../model/certificate.rules.ts';
 import type { Entry } from '../model/entry.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
-import { certificateReference, mandateOf, mayPay, type Order } from '../model/order.rules.ts';
+import {
+  certificateReference,
+  hasAccountChanged,
+  mandateOf,
+  mayPay,
+  type Order,
+} from '../model/order.rules.ts';
 import { keepsBooks } from '../model/rights.rules.ts';
 import { paymentOf } from '../payments/orders.actions.ts';
 import { type CertificateRefusal, certificateWords } from './messages.ts';
@@ -78,12 +86,19 @@ export const issueCertificates = ordersAction(
     });
     if (!signatory.ok) return signatory;
     const byAward = Map.groupBy(all, (one) => one.award.id);
+    const checked = new Set(orders.filter((one) => one.approval?.accountReason && !hasAccountChanged(one)));
+    const relatedTo = await readRelatedAccounts(
+      { db: readOnly(tx) },
+      [...checked].map((one) => one.award),
+    );
     for (const order of orders) {
       const { award } = order;
+      const warnings = checked.has(order) ? checkAccount(award, [order], relatedTo(award)).warnings : [];
       const figures = figuresOf(order, byAward.get(award.id) ?? [], orders);
       const pieces = await supportingPieces({ db: readOnly(tx) }, order, figures.reportIds);
       const content: CertificateContent = {
         ...figures,
+        ...(warnings.length > 0 && { accountWarnings: [...new Set(warnings.map((one) => one.kind))] }),
         signatory: signatory.value,
         issuerId: managerOn(award.call.envelope, hand.today)?.organisationId ?? null,
         documentIds: (await supportingDocuments({ db: readOnly(tx) }, award, figures.reportIds)).map(

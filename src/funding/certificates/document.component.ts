@@ -1,6 +1,6 @@
 import type { Piece } from '#evidence/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { formatAmount, sumCents } from '#kit/base/money.ts';
+import { formatAmount } from '#kit/base/money.ts';
 import { formatSiret } from '#kit/base/siren.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
@@ -19,8 +19,9 @@ import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { type Costs, costsOf } from '../model/costs.rules.ts';
 import { certificateReference } from '../model/order.rules.ts';
 import { paymentWords } from '../payments/messages.ts';
-import { documentWords } from './messages.ts';
+import { accountCauses, documentWords } from './messages.ts';
 import type { IssuedCertificate } from './queries.ts';
+import { leftToPay, paymentKind } from './rules.ts';
 
 /** What a public accountant checks before paying a grant (code général des collectivités territoriales, annexe I, rubrique 72). */
 export function certificateDocument(certificate: IssuedCertificate, lang: Lang): PdfDocument {
@@ -29,10 +30,11 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
   const { envelope } = award.call;
   const [w, names] = [inLang(documentWords, lang), inLang(fundingWords, lang)];
   const reference = certificateReference(order);
+  const causes = (content.accountWarnings ?? (['unknown'] as const)).map((one) => accountCauses[one][lang]);
   const notes = [
     ...(envelope.standing === 'rehearsal' ? [names.rehearsal] : []),
     ...(order.approval?.accountReason
-      ? [worded(documentWords.accountChecked, { day: order.approval.day }, lang)]
+      ? [worded(documentWords.accountChecked, { day: order.approval.day, text: causes.join(' ') }, lang)]
       : []),
     ...(version > 1 ? [worded(documentWords.version, { text: `${version}` }, lang)] : []),
   ];
@@ -42,7 +44,7 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
     standard: 'a-2a',
     lang,
     title: `${w.title} ${reference}`,
-    subtitle: content.earlier.length === 0 ? w.first : w.later,
+    subtitle: w[paymentKind(content, order.cents)],
     meta: [
       { label: w.funder, value: `${envelope.funder.name}, SIRET ${formatSiret(envelope.funder.siret)}` },
       { label: names.envelope, value: envelope.name[lang] },
@@ -69,7 +71,7 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
           ...pieces.map((one, index) => pieceName(certificate, one, index, lang)),
         ],
       },
-      { kind: 'paragraph', text: w.law },
+      { kind: 'paragraph', text: `${w.law} ${worded(documentWords.numbering, { text: reference }, lang)}` },
       {
         kind: 'signatures',
         text: worded(documentWords.certifies, { amount: order.cents, text: content.beneficiary, day }, lang),
@@ -182,7 +184,7 @@ function statementOfPayments({ order, content }: IssuedCertificate, lang: Lang):
     ...(released > 0n ? [{ label: w.released, cents: released }] : []),
     ...(earlier.length > 0 ? earlier : [{ label: w.nonePaid, cents: 0n }]),
     { label: worded(documentWords.due, { text: `${order.rank}` }, lang), cents: order.cents },
-    { label: w.balance, cents: awarded - sumCents(earlier.map((one) => one.cents)) - order.cents },
+    { label: w.balance, cents: leftToPay(content, order.cents) },
   ];
   return {
     kind: 'table',

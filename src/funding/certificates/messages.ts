@@ -57,6 +57,11 @@ export const documentWords = {
   title: { fr: 'Certificat pour paiement', en: 'Payment certificate' },
   first: { fr: 'Premier paiement', en: 'First payment' },
   later: { fr: 'Paiement ultérieur', en: 'Later payment' },
+  last: { fr: 'Paiement du solde', en: 'Payment of the balance' },
+  numbering: {
+    fr: 'Le numéro {text} est celui de l’écriture comptable de l’ordre : les numéros des certificats ne se suivent pas.',
+    en: 'The number {text} is that of the order’s ledger entry, so certificate numbers are not consecutive.',
+  },
   version: {
     fr: 'Version {text}. Elle annule et remplace la précédente.',
     en: 'Version {text}. It replaces the previous one.',
@@ -96,8 +101,8 @@ export const documentWords = {
   agreement: { fr: 'Convention signée', en: 'Signed agreement' },
   signedAmendment: { fr: 'Avenant signé', en: 'Signed amendment' },
   accountChecked: {
-    fr: 'Ce compte a changé, ou sert à un autre bénéficiaire. Il a été vérifié auprès du bénéficiaire, puis confirmé le {day}.',
-    en: 'This account has changed, or is used by another beneficiary. It was checked with the beneficiary, then confirmed on {day}.',
+    fr: '{text} Il a été vérifié auprès du bénéficiaire, puis confirmé le {day}.',
+    en: '{text} It was checked with the beneficiary, then confirmed on {day}.',
   },
   bankDetails: { fr: 'Relevé d’identité bancaire', en: 'Statement of account details' },
   receipt: { fr: 'Justificatif', en: 'Receipt' },
@@ -108,6 +113,26 @@ export const documentWords = {
   certifies: {
     fr: 'Je certifie que la condition de versement est remplie et que la somme de {amount} peut être payée à {text}. Fait le {day}.',
     en: 'I certify that the condition for payment is met and that {amount} may be paid to {text}. Dated {day}.',
+  },
+} as const;
+
+/** Why an account was checked. They name no other beneficiary. */
+export const accountCauses = {
+  changed: {
+    fr: 'Ce compte remplace celui donné auparavant pour cette aide.',
+    en: 'This account replaces the one given earlier for this award.',
+  },
+  differs: {
+    fr: 'Ce compte diffère de celui donné pour une autre aide.',
+    en: 'This account differs from the one given for another award.',
+  },
+  shared: {
+    fr: 'Ce compte sert aussi à un autre bénéficiaire.',
+    en: 'This account is also used by another beneficiary.',
+  },
+  unknown: {
+    fr: 'Ce compte a changé, ou sert à un autre bénéficiaire.',
+    en: 'This account has changed, or is used by another beneficiary.',
   },
 } as const;
 

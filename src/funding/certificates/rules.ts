@@ -1,6 +1,7 @@
 import { sha256 } from '#kit/base/ids.ts';
-import { sumCents } from '#kit/base/money.ts';
+import { type Cents, sumCents } from '#kit/base/money.ts';
 import { present } from '#kit/base/result.ts';
+import type { AccountWarning } from '../model/account-check.rules.ts';
 import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
 import { entriesOfReview } from '../model/costs.rules.ts';
 import { accountInForce, isWithAccountant, mandateOf, type Order } from '../model/order.rules.ts';
@@ -19,6 +20,8 @@ export interface CertificateContent {
   readonly reportIds: readonly string[];
   /** The version of the last report's accepted costs; 1 in a certificate that does not say. */
   readonly costVersion?: number;
+  /** Why the account had to be checked. Absent from a certificate that does not say. */
+  readonly accountWarnings?: readonly AccountWarning['kind'][];
   readonly documentIds: readonly string[];
   readonly pieceIds: readonly string[];
   /** The award's other orders that were paid, or were on their way (`paidOn` is then null). */
@@ -68,6 +71,22 @@ export function figuresOf(
       mandate: mandateOf(one)?.number ?? null,
     })),
   };
+}
+
+export function leftToPay(
+  { awardedCents, earlier }: Pick<CertificateContent, 'awardedCents' | 'earlier'>,
+  cents: Cents,
+): Cents {
+  return BigInt(awardedCents) - sumCents(earlier.map((one) => BigInt(one.cents))) - cents;
+}
+
+/** A payment that follows others and leaves nothing to pay is the balance. */
+export function paymentKind(
+  content: Pick<CertificateContent, 'awardedCents' | 'earlier'>,
+  cents: Cents,
+): 'first' | 'later' | 'last' {
+  if (content.earlier.length === 0) return 'first';
+  return leftToPay(content, cents) > 0n ? 'later' : 'last';
 }
 
 /** Changes whenever something is done to one of these orders, or to its award's account. */

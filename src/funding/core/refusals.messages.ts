@@ -281,8 +281,8 @@ export const fundingRefusals = {
     en: 'The deadline for accepting was {day}.',
   },
   AGREEMENT_REQUIRED: {
-    fr: 'Vos subventions de l’année franchissent le seuil de {limit} : joignez la convention signée (loi 2000-321, art. 10).',
-    en: 'Your grants for the year reach the threshold of {limit}: attach the signed agreement (law 2000-321, art. 10).',
+    fr: 'Vos subventions de l’année imposent une convention (seuil de {limit}) : joignez la convention signée (loi 2000-321, art. 10).',
+    en: 'Your grants for the year require an agreement (threshold of {limit}): attach the signed agreement (law 2000-321, art. 10).',
   },
   WAS_AWARDED: {
     fr: 'Cette aide a déjà été attribuée le {day}. Rien n’a été modifié.',
@@ -366,8 +366,8 @@ export const fundingRefusals = {
     en: 'You have or had a role in this organisation. Another manager must handle this amendment.',
   },
   SIGNED_AMENDMENT_REQUIRED: {
-    fr: 'Les subventions de l’année franchissent le seuil de {limit} : joignez l’avenant signé (loi 2000-321, art. 10).',
-    en: 'The grants for the year reach the threshold of {limit}: attach the signed amendment (law 2000-321, art. 10).',
+    fr: 'Les subventions de l’année imposent une signature (seuil de {limit}) : joignez l’avenant signé (loi 2000-321, art. 10).',
+    en: 'The grants for the year require a signature (threshold of {limit}): attach the signed amendment (law 2000-321, art. 10).',
   },
   NEW_ACCOUNT_NEEDED: {
     fr: 'Le bénéficiaire doit d’abord indiquer son compte bancaire.',

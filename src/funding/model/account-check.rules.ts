@@ -2,6 +2,7 @@
 import { sha256 } from '#kit/base/ids.ts';
 import { needsNewAccount } from './amendment.rules.ts';
 import type { Application } from './application.rules.ts';
+import { tranchesNow } from './application-state.rules.ts';
 import { accountKey, type BankAccount, isSameAccount } from './bank-account.rules.ts';
 import { legalUnitOf } from './beneficiary.rules.ts';
 import type { Standing } from './envelope.rules.ts';
@@ -39,6 +40,13 @@ export interface AccountCheck {
 
 export function hasAccount(award: Application): boolean {
   return award.accounts.length > 0 && !needsNewAccount(award);
+}
+
+/** Something is still committed, payable or ordered. */
+export function hasPaymentToCome(award: Application): boolean {
+  return tranchesNow(award).some(
+    ({ balances }) => balances.committed + balances.payable + balances.ordered > 0n,
+  );
 }
 
 /** The account in force, each time that it was given since the last change: it is given again to add its statement. */

@@ -29,6 +29,9 @@ export const callDraftPath = ({
   readonly id: string;
   readonly envelope: Slugged;
 }): string => `${envelopePath(envelope)}/appel?brouillon=${id}`;
+/** The form of a new call on this envelope, filled in from an earlier call. */
+export const callCopyPath = (envelope: Slugged, earlier: Slugged): string =>
+  `${envelopePath(envelope)}/appel?copie=${earlier.slug}`;
 /** A draft has no slug yet, and a slug has no underscore. */
 export const draftSlugPrefix = 'brouillon_';
 export const draftQuestionnairePath = (id: string): string =>

@@ -6,7 +6,7 @@ import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { type AccountWarning, statementOf } from '../model/account-check.rules.ts';
+import { type AccountWarning, hasPaymentToCome, statementOf } from '../model/account-check.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import { accountNumber, type BankAccount, holderOf } from '../model/bank-account.rules.ts';
 import { accountInForce, hasAccountChanged, type Order } from '../model/order.rules.ts';
@@ -88,20 +88,29 @@ interface Props {
   readonly order?: Order | undefined;
 }
 
-/** Why the account needs a closer look. Once somebody has confirmed it, the same facts are only recalled. */
+function isReplaced(order: Order | undefined): boolean {
+  return order !== undefined && !order.settlement && hasAccountChanged(order);
+}
+
+/** Whether `AccountNotice` is a warning. */
+export function accountNeedsAttention({ accounts, award, order }: Omit<Props, 'visit'>): boolean {
+  return isReplaced(order) || (hasPaymentToCome(award) && accounts.accountOf(award)?.needsReason === true);
+}
+
+/** Why the account needs a closer look. Once somebody has confirmed it, the same facts are only recalled, until the last payment. */
 export function AccountNotice({ visit: { lang }, accounts, award, order }: Props): VNode | null {
-  if (order && !order.settlement && hasAccountChanged(order)) {
+  if (isReplaced(order)) {
     const inForce = accountInForce(award);
     const text = worded(accountWords.replaced, { day: inForce.day, text: accountNumber(inForce) }, lang);
     return <Notice kind="warning" text={text} />;
   }
   const shown = accounts.accountOf(award);
-  if (!shown || shown.warnings.length === 0) return null;
+  if (!shown || shown.warnings.length === 0 || !hasPaymentToCome(award)) return null;
   const { needsReason } = shown;
   return (
     <Notice
       kind={needsReason ? 'warning' : 'info'}
-      title={needsReason ? accountWords.toCheck[lang] : undefined}
+      title={accountWords[needsReason ? 'toCheck' : 'noCheck'][lang]}
     >
       {warningTexts(shown, lang).map((text) => (
         <p key={text}>{text}</p>
@@ -129,7 +138,10 @@ export function AccountLines({ visit, accounts, award, order }: Props): VNode | 
   );
 }
 
+/** After the last payment, it also keeps what `AccountNotice` said. */
 export function AccountConfirmation({ visit, accounts, award }: Props): VNode | null {
   const shown = accounts.accountOf(award);
-  return shown && <>{confirmationText(shown, visit.lang)}</>;
+  if (!shown) return null;
+  const recalled = hasPaymentToCome(award) ? [] : warningTexts(shown, visit.lang);
+  return <>{[...recalled, confirmationText(shown, visit.lang)].join(' ')}</>;
 }

@@ -15,6 +15,10 @@ export const accountWords = {
     en: 'Account to be confirmed by the person who approves the payment order.',
   },
   toCheck: { fr: 'Compte bancaire à vérifier', en: 'Bank account needs checking' },
+  noCheck: {
+    fr: 'Pour information : aucune vérification à faire',
+    en: 'For information: no check is needed',
+  },
   shared: {
     fr: 'Un autre bénéficiaire a donné le même compte : {text}.',
     en: 'Another beneficiary gave the same account: {text}.',

@@ -123,7 +123,7 @@ export async function paymentsList(visit: Visit, books?: Books): Promise<List<Pa
         orders,
         envelopes.filter((one) => one.standing === standing),
       ),
-      { type: 'links', head: w.next, cell: (one) => nextStep(visit, one, obstacles) },
+      { type: 'links', head: w.next, wraps: true, cell: (one) => nextStep(visit, one, obstacles) },
     ],
     sections: {
       all: [
@@ -189,6 +189,7 @@ function columnsOf(
       type: 'text',
       id: 'projet',
       head: names.project,
+      wraps: true,
       value: (one) => one.award.title,
       cell: ({ award, rank }) => (
         <a href={visit.href(applicationPath(award.id))}>
@@ -208,6 +209,7 @@ function columnsOf(
       type: 'choice',
       id: 'enveloppe',
       head: names.envelope,
+      wraps: true,
       value: (one) => one.award.call.envelope.slug,
       choices: envelopes.map((one) => ({ value: one.slug, label: one.name[lang] })),
       filter: true,
@@ -217,6 +219,7 @@ function columnsOf(
       type: 'choice',
       id: 'etat',
       head: names.state,
+      wraps: true,
       value: (one) => one.state,
       choices: choicesOf(inLang(paymentStateNames, lang)),
       cell: (one) => (one.state === 'payable' ? paymentStateNames.payable[lang] : stateCell(one)),

@@ -47,9 +47,11 @@ export const copyAct: SelectionAct = {
         effects: [
           worded(effectWords.copyAccepted, { amount: awardTotals(award).committed }, lang),
           ...(advance > 0n ? [effectWords.advance[lang]] : []),
-          ...(missing.get(award.id) ?? []).map((side) => missingWords[side][lang]),
         ],
-        warnings: approvedAmendments(award).length > 0 ? [effectWords.amended[lang]] : [],
+        warnings: [
+          ...(missing.get(award.id) ?? []).map((side) => missingWords[side][lang]),
+          ...(approvedAmendments(award).length > 0 ? [effectWords.amended[lang]] : []),
+        ],
         pieces: accounts.piecesOf(award).filter((one) => one.slot === slot),
         seen: { seen: copyVersion(award.signedCopies), outcome: 'accepted' },
         action: (hand, sent) => reviewCopy(hand, award, sent),

@@ -23,6 +23,7 @@ import type { Application } from '../model/application.rules.ts';
 import { awardsPath, inBooks, paymentsPath } from '../model/paths.rules.ts';
 import { isInterested, stopIfInterested } from '../model/rights.rules.ts';
 import type { ActName } from '../model/selection.rules.ts';
+import { accountNeedsAttention } from '../payments/account.component.tsx';
 import { type Accounts, readAccounts } from '../payments/account.queries.ts';
 import { paymentsList } from '../payments/list.page.tsx';
 import { paymentWords } from '../payments/messages.ts';
@@ -135,7 +136,10 @@ function selectionPage(visit: Visit, selection: Selection): ActPage {
   const { questions = [], values } = acts[name].asks?.(visit) ?? {};
   const list = acts[name].list === 'awards' ? applicationWords.awards : paymentWords.payments;
   const nothing = (leftOut.length === 0 ? listWords.noneSelected : selectionWords.noneApplies)[lang];
-  const byAttention = Map.groupBy(ready, (one) => Boolean(one.attestation || one.warnings?.length));
+  const byAttention = Map.groupBy(
+    ready,
+    (one) => Boolean(one.attestation || one.warnings?.length) || accountNeedsAttention({ ...one, accounts }),
+  );
   const [marked = [], ticked = []] = [byAttention.get(true), byAttention.get(false)];
   const isPractice =
     ready.length > 0 && ready.every((one) => one.award.call.envelope.standing === 'rehearsal');

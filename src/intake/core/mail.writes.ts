@@ -10,7 +10,7 @@ import { addMessages } from '#people/writes.ts';
 export interface Audience {
   readonly organisationIds: readonly string[];
   readonly roles: readonly Role[];
-  readonly subject: string;
+  readonly subject: Said;
   readonly path: string;
   /** Null while the example is loaded, which writes to nobody. */
   readonly publicUrl: string | null;
@@ -27,7 +27,7 @@ export async function mailTeams(
   if (publicUrl === null || organisationIds.length === 0) return;
   const holders = await addressesOfHolders({ db: readOnly(tx), now: () => at }, organisationIds, roles);
   const mail = translatedMail((lang) => ({
-    subject,
+    subject: subject[lang],
     body: `${particulars ? worded(text, particulars, lang) : text[lang]}\n${publicUrl}${addressIn(lang, path)}`,
   }));
   const recipients = [...new Set(holders.map((one) => one.email))];

@@ -6,6 +6,7 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import type { Gate } from '#kit/http/route.ts';
 import { mailTeams } from '../core/mail.writes.ts';
+import { callMailSubject } from '../core/subjects.rules.ts';
 import { type LateFilingCall, lateFilingMail, readLateFiling } from './rules.ts';
 
 /** Gives or withdraws a permission, and tells the organisation. The caller has checked that the call is this person's. */
@@ -30,7 +31,7 @@ export async function recordLateFiling(
       const audience = {
         organisationIds: [organisationId],
         roles: call.roles,
-        subject: call.title.fr,
+        subject: callMailSubject('lateFiling', call.title),
         path: until === null ? call.path : call.applyPath,
         publicUrl: hand.publicUrl,
       };

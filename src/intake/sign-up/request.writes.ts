@@ -13,6 +13,7 @@ import { type Objection, worded } from '#kit/http/objection.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import { isDemoAddress } from '#people/public.ts';
 import { addMessage, countMailboxRequest } from '#people/writes.ts';
+import { callMailSubject } from '../core/subjects.rules.ts';
 import { type MailSite, readPerson, type SignUpCall, signUpLinksPath, signUpSubject } from './rules.ts';
 import type { SignUpTables } from './tables.ts';
 
@@ -79,7 +80,7 @@ export async function requestSignUp(
       await tx.withTables<SignUpTables>().insertInto('intake.sign_up').values(row).execute();
       if (row.needs_approval) return ok(true);
       const texts = translatedMail((lang) => ({
-        subject: call.title[lang],
+        subject: callMailSubject(team ? 'joinTeam' : 'signUp', call.title)[lang],
         body: `${worded(mail, { text: organisation }, lang)}\n${hand.publicUrl}${addressIn(lang, link)}`,
       }));
       await addMessage(

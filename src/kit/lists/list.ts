@@ -24,6 +24,8 @@ interface ColumnBase<Row> {
   readonly exportHead?: string;
   /** Replaces the formatted value on the page. */
   readonly cell?: (row: Row) => ComponentChildren;
+  /** Its cells take several lines rather than widen the table. */
+  readonly wraps?: boolean;
   /** Not in the table unless the reader chooses it, but exported, searched and filtered. */
   readonly exportOnly?: boolean;
   /** Exported only when the reader chooses it. */
@@ -80,6 +82,7 @@ export type DataColumn<Row> = ColumnBase<Row> &
 /** Links to act on a row. It is not exported, and is left out of a table where it would be empty. */
 interface LinksColumn<Row> {
   readonly type: 'links';
+  readonly wraps?: boolean;
   readonly head: string;
   readonly cell: (row: Row) => ComponentChildren;
 }

@@ -102,6 +102,7 @@ function tableColumns<Row>(props: TableProps<Row>, rows: readonly Row[]): ShownC
         cell: column.cell ?? defaultCell(column, visit.lang),
         num: column.type === 'number' || column.type === 'money',
         text: column.type === 'text' && rows.some((row) => (column.value(row)?.length ?? 0) > oneLineMax),
+        wraps: column.wraps === true,
         sort: column.sortable !== false && {
           href: address,
           direction: isCurrent ? direction : undefined,

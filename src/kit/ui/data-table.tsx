@@ -9,6 +9,8 @@ export interface Column<Row> {
   readonly num?: boolean;
   /** Holds sentences: their links wrap with the text. */
   readonly text?: boolean;
+  /** In a working list, takes several lines rather than widen the table. */
+  readonly wraps?: boolean;
   /** Names the row, where the first column does not. */
   readonly rowHeader?: boolean;
   /** Makes the heading a link that sorts; `direction` is set on the column that the rows are sorted by. */
@@ -60,7 +62,7 @@ export function DataTable<Row>(props: Props<Row>): JSX.Element | null {
           <td
             key={column.head}
             data-label={props.scroll ? undefined : column.head}
-            data-flow={column.text ? 'text' : undefined}
+            data-flow={column.wraps ? 'wrap' : column.text ? 'text' : undefined}
             class={column.num ? 'num' : undefined}
           >
             {column.cell(row, index)}

@@ -1,4 +1,4 @@
-import { versionMail } from '#intake/public.ts';
+import { callMailSubject, versionMail } from '#intake/public.ts';
 import { mailTeams } from '#intake/writes.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -42,7 +42,7 @@ export async function announceEdition(
     {
       organisationIds: teams.map((one) => one.id),
       roles: ['territory_lead', 'territory_editor'],
-      subject: edition.name.fr,
+      subject: callMailSubject('callChanged', edition.name),
       path: `/appels/${slug}`,
       publicUrl,
     },

@@ -1,5 +1,12 @@
 // What is done to one application once it exists. Filing is in filing.actions.ts.
-import { type AskedRequest, type Check, missingText, type RequestDraft, saidMax } from '#intake/public.ts';
+import {
+  type AskedRequest,
+  type Check,
+  callMailSubject,
+  missingText,
+  type RequestDraft,
+  saidMax,
+} from '#intake/public.ts';
 import { mailTeams, recordCompleteness, requestWrites } from '#intake/writes.ts';
 import { keyWithContent, runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
@@ -95,7 +102,7 @@ export function leaveCall(hand: ActionContext, seen: Held, sent: Sent): Done {
     if (application.state === 'chosen' && !examines(hand.viewer, call, application)) {
       const team = { organisationIds: [call.owner.id], roles: outreachPermissions['call.manage'] };
       const about = {
-        subject: call.title.fr,
+        subject: callMailSubject('winnerLeft', call.title),
         path: applicationPath(call, application.id),
         publicUrl: hand.publicUrl,
       };

@@ -1,3 +1,4 @@
+import { callMailSubject } from '#intake/public.ts';
 import { de } from '#kit/base/grammar.ts';
 import { addressIn, type Lang, type Said } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
@@ -29,7 +30,9 @@ export async function mailApplicants<Row extends Application>(
   const messages = applications.flatMap((one) => {
     const path = one.organisationId && one.state !== 'draft' ? applicationPath(call, one.id) : callPath(call);
     const mail = translatedMail((lang) => ({
-      subject: subject ? worded(subject, { text: call.title[lang] }, lang) : call.title[lang],
+      subject: subject
+        ? worded(subject, { text: call.title[lang] }, lang)
+        : callMailSubject('application', call.title)[lang],
       body: `${text(one, lang)}\n${publicUrl}${addressIn(lang, path)}`,
     }));
     return addressesOf(one).map((recipient) => ({ recipient, ...mail, from: officeOf(call), at: ctx.now() }));

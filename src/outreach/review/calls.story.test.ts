@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { completenessWords, documentWords, signUpWords, threadWords } from '#intake/parts.tsx';
+import { callMailSubject } from '#intake/public.ts';
 import { juryWords } from '#jury/panels/messages.ts';
 import { editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
@@ -374,7 +375,10 @@ onPeople(
     for (const path of [address, '/champions'])
       assert.equal((await citizen.get(path)).link('Cap sur Lisbonne'), call);
     (await citizen.get('/en/champions')).lacks('Lauréat');
-    assert.equal((await outbox(world, { to: emailOf(3), subject: 'Cap sur Lisbonne' })).length, 2);
+    for (const purpose of ['signUp', 'application'] as const) {
+      const subject = callMailSubject(purpose, { fr: 'Cap sur Lisbonne', en: 'Cap sur Lisbonne' });
+      assert.equal((await outbox(world, { to: emailOf(3), subject })).length, 1, purpose);
+    }
     const subject = filled(decisionSubject, { text: 'Cap sur Lisbonne' }).fr;
     assert.equal((await outbox(world, { to: emailOf(3), subject })).length, 2);
 
