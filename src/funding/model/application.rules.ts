@@ -224,7 +224,6 @@ export interface ApprovedAmendment extends Amendment {
   readonly decision: AmendmentDecision & { readonly number: number; readonly act: string };
 }
 
-/** The decision to recover, with what its titre de recette must state. */
 /** The funder as a notice or a decision named it, and the language that it wrote in. */
 export interface Issuer {
   readonly lang: Lang;
@@ -238,6 +237,7 @@ interface WithIssuer {
   readonly issuer?: Issuer;
 }
 
+/** The decision to recover, with what its titre de recette must state. */
 export interface Claim {
   readonly version: number;
   readonly cents: Cents;
