@@ -45,7 +45,7 @@ export {
   teamOf,
 } from './mandates/holders.queries.ts';
 export { findMandate, hasAdministrator, type MandateHeld } from './mandates/mandates.queries.ts';
-export { organisationSlug } from './mandates/rules.ts';
+export { isSlugOfName, organisationSlug } from './mandates/rules.ts';
 export type { SentMailing } from './outbox/mailing.rules.ts';
 export { type MessageState, messageStates } from './outbox/queries.ts';
 export { unsubscribedAmong } from './outbox/unsubscribe.queries.ts';

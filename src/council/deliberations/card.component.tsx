@@ -1,5 +1,6 @@
 import { Mark } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { capitalised } from '../core/wording.rules.ts';
@@ -32,7 +33,7 @@ const tones = {
 } as const;
 
 interface Props {
-  readonly visit: Pick<Visit, 'lang' | 'href'>;
+  readonly visit: Pick<Visit, 'lang' | 'href' | 'ctx'>;
   readonly deliberation: CitedDeliberation;
   /** Level of the heading in its page; 3 by default. */
   readonly level?: 2 | 3 | 4;
@@ -45,9 +46,13 @@ export function DeliberationCard({ visit, deliberation, level = 3 }: Props) {
   return (
     <article class="card">
       <Heading class="card-title">
-        <a href={visit.href(`/conseil/deliberations/${deliberation.slug}`)}>
-          {deliberation.title[visit.lang]}
-        </a>
+        {isOffered(visit.ctx, { path: '/conseil' }) ? (
+          <a href={visit.href(`/conseil/deliberations/${deliberation.slug}`)}>
+            {deliberation.title[visit.lang]}
+          </a>
+        ) : (
+          deliberation.title[visit.lang]
+        )}
       </Heading>
       <p class="card-meta">
         <span class="badge" data-tone={tones[deliberation.outcome]}>

@@ -1,4 +1,4 @@
-import { slugOf } from '#kit/base/slug-of.ts';
+import { slugKey } from '#kit/base/slug-of.ts';
 
 export type OwnerKind = 'territory' | 'programme';
 
@@ -18,6 +18,6 @@ export const managePaths: Readonly<Record<OwnerKind, string>> = {
 
 /** A programme's indicators are published beside the main territory's, so their slugs start with the programme's. */
 export function indicatorSlug(owner: Owner, name: string): string {
-  const slug = slugOf(name);
+  const slug = slugKey(name);
   return owner.kind === 'programme' || slug === 'gestion' ? `${owner.slug}-${slug}` : slug;
 }

@@ -50,7 +50,11 @@ for (const [was, steps] of [
       assert.equal((await sign()).status, 200);
       assert.match(await (await lead.raw(`${own}s/1/acte.pdf`)).text(), /^%PDF/);
       await lead.submit(await lead.get(own), 'Envoyer le recours', { 'Votre recours': 'Elle siège.' });
-      assert.equal((await mailTo(world, 'deciding-authority@exemple.invalid')).length, 2);
+      assert.equal(
+        (await mailTo(world, 'deciding-authority@exemple.invalid')).length,
+        3,
+        'the draft, the reply, the appeal',
+      );
       assert.match(await mailed(world), /a formé un recours gracieux.*\/decisions\/essai/);
       assert.equal(await on(world, '2027-01-31'), was);
       assert.equal(await on(world, '2027-02-01'), 'without not_confirmed');

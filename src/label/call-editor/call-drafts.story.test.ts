@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { formWords } from '#kit/forms/messages.ts';
 import { story } from '../../../test/harness/world.ts';
 
 const drafts = '/appels/brouillons';
@@ -246,5 +247,7 @@ story(
     const wrong = await office.submit(saved, 'Enregistrer', { 'Ferme le': '32/12/2026' });
     assert.equal(wrong.form('Enregistrer').fields['closes'], '32/12/2026');
     assert.match(wrong.text, /Ferme le : saisissez une date, par exemple 31\/12\/2026/);
+    const english = (await office.get(`/en${draft}/cadre`)).form('Save');
+    (await office.send(english, { opens: '01/12/2026' })).shows(formWords.ambiguousDate.en);
   },
 );

@@ -1,4 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Json } from '#kit/formats/canonical-json.ts';
+import { formWords } from '#kit/forms/messages.ts';
+import { isAmbiguousDate } from '#kit/forms/typed-answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
@@ -73,7 +76,10 @@ function faultSaid(file: JsonObject, fault: PublishFault, lang: Lang): string {
     const field = named[lang].charAt(0).toUpperCase() + named[lang].slice(1);
     const what = isCriterion(page) ? `${page} › ${field}` : field;
     if (empty) return w.empty(what);
-    return isDateField(fault.at) ? w.wrongDate(what) : w.wrong(what);
+    if (!isDateField(fault.at)) return w.wrong(what);
+    const typed = fault.at.split('.').reduce<Json>((held, name) => under(held, name), file);
+    const isAmbiguous = typeof typed === 'string' && isAmbiguousDate(typed);
+    return isAmbiguous ? `${what} — ${formWords.ambiguousDate[lang]}` : w.wrongDate(what);
   }
   const said = inLang(publishCallWords, lang)[fault.code](inWords(file, fault.at, lang));
   return fault.obtained ? `${said} ${w.obtained(obtainedSaid(file, fault.obtained, lang))}` : said;

@@ -11,7 +11,7 @@ export const cites: DraftField = { kind: 'cites', name: 'sources', label: said('
 export const name: DraftField = { kind: 'said', name: 'name', label: said('Nom', 'Name') };
 export const dateHint = said(
   'Par exemple 31/03/2027, 03/2027 ou 2027.',
-  'For example 31/03/2027, 03/2027 or 2027.',
+  'For example 31 March 2027, 03/2027 or 2027.',
 );
 
 /** Whether the field at this path, such as `facts.0.date`, holds a day, a month or a year. */

@@ -47,7 +47,7 @@ export async function showProposal(visit: Visit): Promise<Response> {
         )}
         {mayInstruct(visit.viewer) &&
           (refusals.length > 0 ? (
-            <Blocked visit={visit} refusals={refusals} />
+            <Blocked visit={visit} slug={file.slug} refusals={refusals} />
           ) : (
             <proposal.Form visit={visit} thing={{ slug: file.slug, seen: String(version) }} />
           ))}
@@ -56,10 +56,10 @@ export async function showProposal(visit: Visit): Promise<Response> {
   });
 }
 
-type BlockedProps = { visit: Visit; refusals: readonly ProposalRefusal[] };
+type BlockedProps = { visit: Visit; slug: string; refusals: readonly ProposalRefusal[] };
 
 /** The refused act stays visible with every reason: the same rule refuses it when it is forced. */
-function Blocked({ visit, refusals }: BlockedProps) {
+function Blocked({ visit, slug, refusals }: BlockedProps) {
   const w = inLang(instructionWords, visit.lang);
   return (
     <div class="blocked">
@@ -69,7 +69,10 @@ function Blocked({ visit, refusals }: BlockedProps) {
       <div id="why-blocked">
         {refusals.map((code) => (
           <p key={code} class="blocked-reason">
-            {instructionRefusals[code][visit.lang]}
+            {instructionRefusals[code][visit.lang]}{' '}
+            {code === 'REQUEST_OPEN' && (
+              <a href={visit.href(`/instruction/${slug}/demandes`)}>{w.seeOpenRequests}</a>
+            )}
           </p>
         ))}
       </div>

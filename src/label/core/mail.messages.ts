@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
+import { formatInstant } from '#kit/dates/instant.ts';
 
 /** What happened, for whoever is told by mail. What was said stays on the page: a mail travels and lasts. */
 export const instructionMails = {
@@ -51,6 +52,19 @@ export function instructionMail(
   link: string,
 ): TranslatedMail {
   return mailSaying(instructionMails[what], title, link);
+}
+
+/** Acknowledges a submission. The link leads to the version as filed, and to its receipt. */
+export function receiptMail(title: Said, version: number, at: Date, link: string): TranslatedMail {
+  const subject = {
+    fr: `«\u00a0${title.fr}\u00a0»\u00a0: accusé de réception`,
+    en: `“${title.en}”: acknowledgement of receipt`,
+  };
+  const says = {
+    fr: `La version ${version} de votre dossier a été reçue le ${formatInstant(at, 'fr')}. Vous pouvez la relire et télécharger son récépissé\u00a0:`,
+    en: `Version ${version} of your application was received on ${formatInstant(at, 'en')}. You can read it and download its receipt:`,
+  };
+  return translatedMail((lang) => ({ subject: subject[lang].slice(0, 200), body: `${says[lang]}\n${link}` }));
 }
 
 const signIn: Said = { fr: 'Connectez-vous pour en savoir plus :', en: 'Sign in for details:' };

@@ -28,7 +28,10 @@ async function intend(world: World) {
 
 story('a refusal waits for the last day to be over in Paris, to the second (JRY-25)', async (world) => {
   const { lead } = await intend(world);
-  const [mail] = await sqlOn(world, 'select subject, body from people.outbox_message');
+  const [mail] = await sqlOn(
+    world,
+    `select subject, body from people.outbox_message where recipient like 'territory-lead@%'`,
+  );
   assert.match(JSON.stringify(mail), /Rien n’est décidé.*jusqu’au 8 décembre 2026.*Trop peu d’entrepreneurs/);
   assert.match((await lead.get(teamDecision)).text, /Décision envisagée : label refusé\. Rien n’est décidé/);
   assert.doesNotMatch((await world.visitor().get(publicPage)).text, /refus|Trop peu/);

@@ -47,7 +47,10 @@ story(
       `select details from label.candidature_transition where event = 'labelled' and at is not null`,
     );
     assert.deepEqual(step, { details: { until: '2027-11-23' } });
-    const mails = await sqlOn(world, 'select subject, body from people.outbox_message');
+    const mails = await sqlOn(
+      world,
+      `select subject, body from people.outbox_message where recipient not like 'deciding-authority@%'`,
+    );
     assert.ok(mails.length >= 2, 'the lead and the editor are told');
     assert.deepEqual(await replyAddresses(world, 'territory-lead@exemple.invalid'), [
       'deciding-authority@exemple.invalid',

@@ -20,8 +20,9 @@ import { ActLink, AppealList, DecisionNotified, notified } from './decision.comp
 import { outcomesFrom } from './decision.rules.ts';
 import { DecisionDraft } from './draft.page.tsx';
 import { appealAnswer, decisionPath, fileOfVisit, suspension } from './forms.page.ts';
+import { limitsOf } from './label-limit.page.tsx';
 import { decisionWords } from './messages.ts';
-import { chainFor, type Decision, writtenChains } from './queries.ts';
+import { chainFor, type Decision, presentText, writtenChains } from './queries.ts';
 import { type DecisionRecord, decisionRecord } from './record.queries.ts';
 
 /** The committee's final advice, for those who decide on it: what it advises, its synthesis, its reasons criterion by criterion. */
@@ -170,6 +171,11 @@ export async function showDecision(visit: Visit): Promise<Response> {
   const signatories = decisions.flatMap((one) => one.signatures).map((one) => one.personId);
   const names = await personName(ctx, signatories);
   const steps = chainFor(await writtenChains(ctx), candidature.call.slug);
+  const limits = await limitsOf(
+    visit,
+    [candidature],
+    () => !draft || presentText(draft).outcome === 'labelled',
+  );
   const deciding = draft !== null || outcomesFrom(state).length > 0;
   return page(visit, {
     title: title[lang],
@@ -188,7 +194,9 @@ export async function showDecision(visit: Visit): Promise<Response> {
         <DeskRooms visit={visit} file={candidature} />
         <StandingNotice visit={visit} candidature={candidature} />
         <DecisionFacts visit={visit} slug={slug} record={await decisionRecord(ctx, candidature)} />
-        {deciding && <DecisionDraft visit={visit} path={path} file={file} steps={steps} names={names} />}
+        {deciding && (
+          <DecisionDraft visit={visit} path={path} file={file} steps={steps} names={names} limits={limits} />
+        )}
         <DecisionsTaken visit={visit} candidature={candidature} decisions={decisions} />
         <LabelSuspension visit={visit} state={state} />
       </>

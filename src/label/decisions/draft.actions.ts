@@ -13,6 +13,7 @@ import { signature } from '../core/permissions.ts';
 import { answersFor } from '../model/approval-chain.rules.ts';
 import type { DecisionTables } from '../model/decision.tables.ts';
 import { type DecisionText, outcomesFrom } from './decision.rules.ts';
+import { lockLabelLimit } from './label-limit.queries.ts';
 import { droppedMail, type MailPlace } from './mail.messages.ts';
 import { chainFor, findDecisionFile, presentText, stepsToWrite, writtenChains } from './queries.ts';
 
@@ -51,6 +52,7 @@ export async function writeDecision(
     // The journal is public: it does not say on which candidature somebody works, nor towards what.
     events: ({ decisionId }) => ({ event: 'decision.prepared', subject: `label/decision/${decisionId}` }),
     work: async (tx) => {
+      await lockLabelLimit(tx, candidature);
       const { state } = await holdCandidature(tx, candidature.id);
       const held = { db: readOnly(tx) };
       const { draft, decisions } = found(await findDecisionFile(held, slug));

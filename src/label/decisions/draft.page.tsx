@@ -15,6 +15,7 @@ import { DecisionSaid } from './decision.component.tsx';
 import { isAdverse, outcomesFrom } from './decision.rules.ts';
 import { type DraftStanding, isLast, isProposed, signFaults } from './decision-signing.rules.ts';
 import { draftAnswer, intention, withdrawalDrop } from './forms.page.ts';
+import { isExceeded, LabelLimits, type ShownLimit } from './label-limit.page.tsx';
 import { decisionRefusals, decisionWords, withdrawalWords } from './messages.ts';
 import {
   type Decision,
@@ -167,13 +168,14 @@ interface DecisionSignFormProps {
   readonly version: number;
   /** The earlier signatures of this text by the reader. */
   readonly own: readonly { readonly mandateId: string }[];
+  readonly exceedsLimit: boolean;
 }
 
 /**
  * The answer of whoever is waited for. What keeps them from approving is said beside the button by the same rule that refuses
  * the act (JRY-01). Nothing for anybody else, nor for the writer, who approves by handing the draft on.
  */
-export function DecisionSignForm({ visit, standing, version, own }: DecisionSignFormProps) {
+export function DecisionSignForm({ visit, standing, version, own, exceedsLimit }: DecisionSignFormProps) {
   const { lang, viewer, ctx } = visit;
   const w = inLang(decisionWords, lang);
   const sentences = inLang(decisionRefusals, lang);
@@ -183,8 +185,10 @@ export function DecisionSignForm({ visit, standing, version, own }: DecisionSign
   if (own.some((one) => one.mandateId === mandate.id))
     return <Notice kind="info" text={sentences.SIGNED_ALREADY} />;
   const approval = { answer: 'approved', comment: '' } as const;
-  const blocked = own.length > 0 ? ['SIGNED_ALREADY'] : signFaults(standing, mandate, approval, ctx.now());
+  const blocked: string[] =
+    own.length > 0 ? ['SIGNED_ALREADY'] : signFaults(standing, mandate, approval, ctx.now());
   const last = isLast(standing);
+  if (last && exceedsLimit) blocked.push('LABEL_LIMIT');
   const label = last ? w.decide : w.approve;
   const buttons: Button[] = blocked.length === 0 ? [{ label, name: 'answer', value: 'approved' }] : [];
   if (step.answers.includes('requires_modification'))
@@ -222,11 +226,12 @@ export interface DraftProps {
   readonly file: DecisionFile;
   /** The chain that a draft would follow, where there is none. */
   readonly steps: readonly ChainStep[];
+  readonly limits: readonly ShownLimit[];
   readonly names: ReadonlyMap<string, string | null>;
 }
 
 /** The draft decision: what it says, who approves it, what the candidate was told; and the act of whoever is waited for. */
-export function DecisionDraft({ visit, path, file, steps, names }: DraftProps) {
+export function DecisionDraft({ visit, path, file, steps, names, limits }: DraftProps) {
   const { lang, viewer } = visit;
   const w = inLang(decisionWords, lang);
   const { draft, candidature, reports } = file;
@@ -238,6 +243,7 @@ export function DecisionDraft({ visit, path, file, steps, names }: DraftProps) {
     <section aria-labelledby="draft">
       <h2 id="draft">{idle ? withdrawalWords.title[lang] : w.draft}</h2>
       <p class="muted">{text ? w.draftSecret : idle ? withdrawalWords.how[lang] : w.draftNone}</p>
+      <LabelLimits visit={visit} limits={limits} />
       {candidature.renews !== null && (
         <Notice kind="info">
           <p>
@@ -277,6 +283,7 @@ export function DecisionDraft({ visit, path, file, steps, names }: DraftProps) {
           <DecisionSignForm
             visit={visit}
             version={text.version}
+            exceedsLimit={limits.some(isExceeded)}
             own={signaturesBy(draft, viewer.personId)}
             standing={standingOf(draft, candidature, reports)}
           />

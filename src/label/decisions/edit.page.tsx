@@ -17,7 +17,8 @@ import {
 import { keepAct } from './document.page.ts';
 import { writeDecision } from './draft.actions.ts';
 import { decisionPath, fileOfVisit } from './forms.page.ts';
-import { decisionPlace } from './mail-link.page.ts';
+import { LabelLimits, limitsOf, type ShownLimit } from './label-limit.page.tsx';
+import { decisionPlace, signerNotice } from './mail-link.page.ts';
 import { decisionWords, writeDecisionRefusals, writeDecisionWords } from './messages.ts';
 import { chainFor, type DecisionFile, presentText, stepsToWrite, writtenChains } from './queries.ts';
 import { decisionRecord } from './record.queries.ts';
@@ -30,6 +31,7 @@ interface Writing extends DecisionFile {
   readonly first: readonly FirstReason[];
   /** The form was opened on a draft that has since been signed or dropped: a merge would empty it. */
   readonly isGone: boolean;
+  readonly limits: readonly ShownLimit[];
 }
 
 /** /decisions/:slug/projet: saves the draft, and sends it for approval when asked to and nothing is missing. */
@@ -48,11 +50,12 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
     // The advice was on the label: it says nothing of what an audit found.
     const advice = candidature.state === 'advised' ? (await decisionRecord(ctx, candidature)).written : null;
     const seen = visit.request.method === 'POST' ? Number((await visit.form()).text('seen')) : 0;
-    return { ...file, steps, first: firstReasons(advice), isGone: !draft && seen > 0 };
+    const limits = await limitsOf(visit, [candidature]);
+    return { ...file, steps, limits, first: firstReasons(advice), isGone: !draft && seen > 0 };
   },
   reloads: true,
   checksVersion: true,
-  page: (visit, { candidature, draft, steps, first, isGone }) => {
+  page: (visit, { candidature, draft, steps, first, isGone, limits }) => {
     const { lang } = visit;
     const w = inLang(writeDecisionWords, lang);
     const text = draft && presentText(draft);
@@ -74,6 +77,7 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
         { path: '/decisions', label: decisionWords.title[lang] },
         { path: decisionPath(visit), label: candidature.title[lang] },
       ],
+      before: <LabelLimits visit={visit} limits={limits} />,
       hidden: { seen: String(text?.version ?? 0) },
       saved: isGone ? undefined : stored,
       questions: decisionQuestions(lang, candidature),
@@ -93,7 +97,8 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
     if (!saved.ok || form.text('act') !== 'hand-on') return saved;
     const { version } = saved.value;
     const approval = { answer: 'approved', comment: '', place: decisionPlace(visit, candidature) } as const;
-    const handed = await signDecision(ctx, viewer, { ...approval, slug, version }, keepAct(visit));
+    const next = signerNotice(visit, candidature);
+    const handed = await signDecision(ctx, viewer, { ...approval, slug, version, next }, keepAct(visit));
     return handed.ok ? handed : refuse<string>('SAVED_ONLY', ...handed.refusals);
   },
   refusals: {

@@ -12,7 +12,7 @@ import { keepAct } from './document.page.ts';
 import { dropWithdrawal } from './draft.actions.ts';
 import { tellIntention } from './intention.actions.ts';
 import type { MailPlace } from './mail.messages.ts';
-import { decisionPlace } from './mail-link.page.ts';
+import { decisionPlace, signerNotice } from './mail-link.page.ts';
 import { decisionRefusals, decisionWords, withdrawalWords } from './messages.ts';
 import { type DecisionFile, findDecisionFile, standingOf } from './queries.ts';
 import { signDecision } from './signing.actions.ts';
@@ -63,6 +63,7 @@ export const draftAnswer = declareForm<number, string, unknown>({
       answer: form.text('answer') === 'approved' ? 'approved' : 'requires_modification',
       comment: form.text('comment'),
       place: decisionPlace(visit, candidature),
+      next: signerNotice(visit, candidature),
     } as const;
     return atField(
       'comment',

@@ -19,6 +19,7 @@ import {
 } from '../model/reply-period.rules.ts';
 import { isAdverse, outcomesFrom, type TextFault, textFaults } from './decision.rules.ts';
 import { isProposed } from './decision-signing.rules.ts';
+import { lockLabelLimit } from './label-limit.queries.ts';
 import { intendedMail, type MailPlace, receivedMail } from './mail.messages.ts';
 import { findDecisionFile, presentText } from './queries.ts';
 
@@ -49,6 +50,7 @@ export async function tellIntention(
     once: null,
     events: { event: 'decision.prepared', subject: `label/decision/${known.id}` },
     work: async (tx) => {
+      await lockLabelLimit(tx, candidature);
       const { state } = await holdCandidature(tx, candidature.id);
       const db = readOnly(tx);
       const { draft } = found(await findDecisionFile({ db }, input.slug));

@@ -88,6 +88,24 @@ const mails = {
       en: 'The team sent an appeal after the deadline. It is kept as ordinary correspondence.',
     },
   },
+  awaited: {
+    subject: {
+      fr: (title: string) => `Décision à approuver ou signer\u00a0: ${title}`,
+      en: (title: string) => `Decision to approve or sign: ${title}`,
+    },
+    one: {
+      fr: 'Un projet de décision attend votre approbation ou votre signature.',
+      en: 'A draft decision is waiting for your approval or signature.',
+    },
+    severalSubject: {
+      fr: 'Décisions de label à approuver ou signer',
+      en: 'Label decisions to approve or sign',
+    },
+    several: {
+      fr: 'Des projets de décision attendent votre approbation ou votre signature.',
+      en: 'Draft decisions are waiting for your approval or signature.',
+    },
+  },
   read: { fr: 'À lire ici :', en: 'Read it here:' },
 } as const;
 
@@ -170,6 +188,14 @@ export function droppedMail(place: MailPlace): Message {
 /** To the authority: that the team wrote, and where to read it; not what it wrote. */
 export function receivedMail(place: MailPlace, what: 'reply' | 'in_time' | 'out_of_time'): Message {
   return mail(place, mails.received.subject, [mails.received[what]]);
+}
+
+export function awaitedMail(place: MailPlace): Message {
+  return mail(place, mails.awaited.subject, [mails.awaited.one]);
+}
+
+export function severalAwaitedMail(link: Said): Message {
+  return mailOf(mails.awaited.severalSubject, [mails.awaited.several, mails.read], link);
 }
 
 /** The two ways to contest a decision, each with its last day and its article. */

@@ -152,7 +152,34 @@ export const decisionWords = {
 } as const;
 
 /** Why an act on a decision is refused, by code. */
+export const limitWords = {
+  used: {
+    fr: (maximum: number, granted: number) =>
+      `Nombre maximal de labels\u00a0: ${maximum}. Déjà accordés\u00a0: ${granted}.`,
+    en: (maximum: number, granted: number) =>
+      `Maximum number of labels: ${maximum}. Already granted: ${granted}.`,
+  },
+  excess: {
+    fr: (more: number, excess: number) =>
+      `En accorder ${more} de plus dépasserait le maximum de ${excess}. Un label en trop ne peut pas être signé.`,
+    en: (more: number, excess: number) =>
+      `Granting ${more} more would exceed the maximum by ${excess}. A label over the maximum cannot be signed.`,
+  },
+  others: {
+    fr: (count: number) => `Autres projets de décision qui accordent le label\u00a0: ${count}.`,
+    en: (count: number) => `Other draft decisions that grant the label: ${count}.`,
+  },
+  excessWithOthers: {
+    fr: (excess: number) => `Avec eux, le maximum serait dépassé de ${excess}.`,
+    en: (excess: number) => `With them, the maximum would be exceeded by ${excess}.`,
+  },
+} as const;
+
 export const decisionRefusals = {
+  LABEL_LIMIT: {
+    fr: 'Le nombre maximal de labels de l’appel serait dépassé. Accordez moins de labels, ou faites publier un erratum de l’appel qui relève ce nombre.',
+    en: 'This would exceed the call’s maximum number of labels. Grant fewer labels, or have a correction to the call published that raises the maximum.',
+  },
   NOT_OPEN: {
     fr: 'Aucun projet de décision n’est en attente d’approbation.',
     en: 'No draft is awaiting approval.',

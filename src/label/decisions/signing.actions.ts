@@ -19,7 +19,9 @@ import type { ChainAnswer } from '../model/approval-chain.rules.ts';
 import type { DecisionTables } from '../model/decision.tables.ts';
 import { actSlot, actSubject, type DraftedAct, type KeptAct } from './decision.rules.ts';
 import { isLast, type SignFault, signFaults } from './decision-signing.rules.ts';
+import { exceedsLimit, lockLabelLimit } from './label-limit.queries.ts';
 import { type MailPlace, takenMail } from './mail.messages.ts';
+import { type SignerNotice, tellNextSigner } from './next-signer.actions.ts';
 import {
   type Decision,
   type DecisionFile,
@@ -38,9 +40,10 @@ export interface SignInput {
   readonly answer: ChainAnswer;
   readonly comment: string;
   readonly place: MailPlace;
+  readonly next: SignerNotice;
 }
 
-export type SignRefusal = SignFault | 'TEXT_CHANGED' | 'SIGNED_ALREADY';
+export type SignRefusal = SignFault | 'LABEL_LIMIT' | 'TEXT_CHANGED' | 'SIGNED_ALREADY';
 type Signed = { readonly decisionId: string; readonly taken: readonly KeptAct[] | null };
 
 /** Writes the act down as files, kept, before it exists: a screen lends it, since paper is markup. */
@@ -73,6 +76,7 @@ export async function signDecision(
             data: { sha256: Object.fromEntries(taken.map((one) => [one.lang, one.sha256])) },
           },
     work: async (tx) => {
+      await lockLabelLimit(tx, candidature);
       await holdCandidature(tx, candidature.id);
       // Judged again on what is held: an answer of the candidate or a colleague's signature may have come meanwhile.
       const again = judge(
@@ -85,7 +89,11 @@ export async function signDecision(
       // The act that was drawn tells the same as what is held.
       if (told(again.value) !== told(judged.value)) return refuse('TEXT_CHANGED');
       const { draft } = again.value;
+      const grants = drafted !== null && presentText(draft).outcome === 'labelled';
+      if (grants && (await exceedsLimit({ db: readOnly(tx) }, candidature))) return refuse('LABEL_LIMIT');
       await sign(tx, ctx, viewer, draft, input);
+      if (drafted === null && input.answer === 'approved')
+        await tellNextSigner(tx, ctx.now(), viewer, draft, input.next);
       if (drafted === null) return ok({ decisionId: draft.id, taken: null });
       const moved = await take(tx, ctx, viewer, { file, draft, drafted, place: input.place });
       return moved ? ok({ decisionId: draft.id, taken: drafted.files }) : refuse('OUTCOME_NOT_POSSIBLE');

@@ -13,6 +13,7 @@ import { DossierNav, publicCrumbs } from '../candidatures/navigation.component.t
 import type { Candidature } from '../candidatures/queries.ts';
 import { OutsideAdviceText } from '../committee/advice.component.tsx';
 import { givenAdvices, type OutsideAdvice, outsideAdvices } from '../committee/advice.queries.ts';
+import { AreaLink } from '../core/area-link.component.tsx';
 import { Empty } from '../core/empty.component.tsx';
 import { eventNames } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
@@ -62,7 +63,9 @@ export function TeamDecision({ visit, candidature, decision, advice, outside, is
       )}
       {advice && !isOutside && (
         <p>
-          <a href={visit.href(`/jury/${advice.session.slug}/avis/${candidature.slug}`)}>{w.advice}</a>
+          <AreaLink visit={visit} path={`/jury/${advice.session.slug}/avis/${candidature.slug}`}>
+            {w.advice}
+          </AreaLink>
         </p>
       )}
       <h3>{noticeWords.appeals[lang]}</h3>

@@ -54,6 +54,10 @@ story('a project goes before the jury once nothing is open, with its last versio
   const request = await ask(office);
   const blocked = await office.get(`${rehearsalDesk}/presentation`);
   assert.match(blocked.text, /Une demande est encore ouverte/);
+  const closing = `a[href="${rehearsalDesk}/demandes"]`;
+  assert.ok(blocked.root.querySelector(`#why-blocked ${closing}`));
+  const selection = await office.get('/instruction/selection/etapes/dossiers/presentation?selection=tout');
+  assert.ok(selection.root.querySelector(`.notice ${closing}`));
   const forced = await office.submit(ready, 'Présenter ce dossier au jury');
   assert.equal(forced.status, 422);
   assert.match(forced.text, /Une demande est encore ouverte/);

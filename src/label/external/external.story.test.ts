@@ -7,6 +7,7 @@ import { inviteLetter, signLetter } from '../../../test/harness/letter-steps.ts'
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { draftReport, reportCard } from '../../../test/harness/report-steps.ts';
 import { leadOfNewTerritory, setUpWith } from '../../../test/harness/site-steps.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import { SeenPage, type Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
 import { findCandidature } from '../candidatures/queries.ts';
@@ -299,6 +300,7 @@ onEmpty(
     );
     const typed = await team.post(figurePath, { ...figure, once: 'figure-1', value: '731' });
     const replaces = typed.form(dossierWords.save.fr).fields['figure'] ?? '';
+    await storedRow(world, 'label.figure_choice', { figure_id: replaces });
     const corrected = await team.post(figurePath, {
       ...figure,
       once: 'figure-2',
@@ -307,6 +309,10 @@ onEmpty(
     });
     assert.match(corrected.text, /737/);
     assert.doesNotMatch(corrected.text, /731/);
+    await storedRow(world, 'label.figure_choice', {
+      figure_id: corrected.form(dossierWords.save.fr).fields['figure'] ?? '',
+      version: 2,
+    });
     await team.submit(corrected, dossierWords.save.fr);
     assert.deepEqual(await allFigures(world.ctx), []);
     assert.deepEqual(await listSources(world.ctx), []);

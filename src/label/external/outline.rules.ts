@@ -2,7 +2,7 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
-import { slugOf } from '#kit/base/slug-of.ts';
+import { slugKey } from '#kit/base/slug-of.ts';
 import type { CallContent, CallCriterion, CallIndicator, CallPiece } from '../model/call-content.rules.ts';
 import { annexSlot } from '../model/completeness.rules.ts';
 
@@ -141,7 +141,7 @@ function readLine(typed: string): Line {
 function keyMaker(reserved: readonly string[]): (line: Line) => string {
   const taken = new Set(reserved);
   return ({ text }) => {
-    const slug = slugOf(text);
+    const slug = slugKey(text);
     const base = slug.length <= 40 ? slug : `${slug.slice(0, 32)}-${sha256(text).slice(0, 6)}`;
     let key = base;
     for (let rank = 2; taken.has(key); rank += 1) key = `${base}-${rank}`;

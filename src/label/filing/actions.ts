@@ -10,12 +10,12 @@ import { Stop } from '#kit/http/stop.ts';
 import type { CallDoor } from '../calls/opening-period.rules.ts';
 import { nextDeposit } from '../candidatures/deposits.queries.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
-import { tellPeople } from '../candidatures/notifications.queries.ts';
+import { tellPeople, tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileNow } from '../candidatures/progress.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { answerWithDeposit } from '../candidatures/request-storage.actions.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
-import { instructionMail } from '../core/mail.messages.ts';
+import { instructionMail, receiptMail } from '../core/mail.messages.ts';
 import { labelPermissions, ownCandidature } from '../core/permissions.ts';
 import { missingFrom } from '../dossier/tasks.rules.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
@@ -76,7 +76,7 @@ export interface FilingInput {
   readonly seen: string;
   readonly attests: 'yes' | 'no';
   readonly once: string;
-  /** The public address of a path, for the mail that tells the office. */
+  /** The public address of a path, for the mails. */
   readonly linkTo: (path: string) => string;
 }
 
@@ -151,6 +151,13 @@ export async function fileCandidature(
         input.linkTo(`/instruction/${candidature.slug}`),
       );
       await tellPeople(tx, ctx.now(), contact ? [contact] : askers, mail);
+      const version = input.linkTo(`/candidatures/${candidature.slug}/depots/${content.number}`);
+      await tellTeam(
+        tx,
+        ctx.now(),
+        candidature,
+        receiptMail(candidature.title, content.number, received, version),
+      );
       return ok(filed);
     },
   });

@@ -12,6 +12,7 @@ import { knownCandidature } from '../candidatures/access.page.ts';
 import { type Deposit, findDeposit } from '../candidatures/deposits.queries.ts';
 import { dossierFrame, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
+import { AreaLink } from '../core/area-link.component.tsx';
 import { DownloadLinks } from '../core/download-links.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
@@ -90,9 +91,9 @@ function Facts({ visit, candidature, deposit, filedBy }: FactsProps & { readonly
         </Fact>
         <Fact term={w.filedBy}>{filedBy ?? w.formerMember}</Fact>
         <Fact term={inLang(labelWords, lang).call}>
-          <a href={visit.href(`/appels/${call.slug}?version=${call.version}`)}>
+          <AreaLink visit={visit} path={`/appels/${call.slug}?version=${call.version}`}>
             {w.callVersion(candidature.call.name[lang], call.version)}
-          </a>
+          </AreaLink>
         </Fact>
         <Fact term={w.hash}>
           <code class="hash">sha256:{deposit.sha256}</code>

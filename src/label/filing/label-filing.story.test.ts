@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
+import { outbox } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { findDeposit } from '../candidatures/deposits.queries.ts';
@@ -61,6 +62,8 @@ story(
     assert.equal(unattested.status, 422);
     assert.match(unattested.text, /Cochez la case d’attestation/);
     const done = await lead.submit(summary, 'Déposer', { 'J’atteste': 'yes' });
+    const mails = await outbox(world, { to: 'territory-lead@exemple.invalid' });
+    assert.equal(mails.filter(({ body }) => body.includes(`${file}/depots/1`)).length, 1);
     assert.match(done.path, /depots\/1$/);
     assert.match(done.text, /Version 1 déposée/);
 

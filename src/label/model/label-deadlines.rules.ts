@@ -122,3 +122,8 @@ export function remindersOf({ kind, due }: NewDeadline, today: string) {
     .map(({ daysBefore, who }) => ({ on: addDays(due, -daysBefore), who }))
     .filter(({ on }) => on >= today);
 }
+
+/** A deadline becomes a task six months before its day. Until then it is only on the list of deadlines. */
+export function isDeadlineNear(due: string, today: string): boolean {
+  return due <= addMonths(today, 6);
+}

@@ -46,7 +46,12 @@ function isOnePlace(line: string): boolean {
 
 function meant(typed: string): readonly NamedTerritory[] {
   const code = findTerritory(/\((\w+)\)$/.exec(typed)?.[1] ?? typed.replaceAll(' ', ''));
-  return code === null ? territoriesNamed(typed) : [code];
+  if (code !== null) return [code];
+  // The look-up drops « sur Loire » and the like, so it also finds longer names.
+  const named = territoriesNamed(typed);
+  const whole = typed.replace(/\bst(e?)\b/gi, 'saint$1');
+  const exact = named.filter(({ name }) => alike.compare(name, whole) === 0);
+  return exact.length === 1 ? exact : named;
 }
 
 function isWithin(one: NamedTerritory, communes: ReadonlySet<string>): boolean {

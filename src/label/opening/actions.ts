@@ -4,6 +4,7 @@ import { addressIn, inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import { unspelledWords } from '#kit/base/slug-of.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -71,7 +72,7 @@ export async function openCandidature(
   const card = (await personCards(ctx, [viewer.personId ?? ''])).get(viewer.personId ?? '');
   // Those who act here under a name that everybody may read are the numbered people of the rehearsal.
   const standing = card?.naming === 'public' ? 'rehearsal' : 'real';
-  const slug = candidatureSlug(organisation.organisationSlug, input.opening.title.fr);
+  const slug = await slugFor(ctx, organisation, input.opening.title.fr);
   const write = (address: string) =>
     store(ctx, viewer, { ...input, at, standing, slug: address, summary: summary.value });
   const first = await write(slug);
@@ -117,6 +118,25 @@ function store(ctx: Ctx, viewer: Viewer, kept: Kept): Promise<Result<Opened, Ope
     },
     constraints: { candidature_slug: { code: 'TITLE_TAKEN', slug } },
   });
+}
+
+/** A title that the territory already used keeps its stored slug, even one from before œ was spelled out, so that the repeat is noticed. */
+async function slugFor(
+  ctx: Ctx,
+  owner: { readonly organisationId: string; readonly organisationSlug: string },
+  title: string,
+): Promise<string> {
+  const slug = candidatureSlug(owner.organisationSlug, title);
+  const earlier = candidatureSlug(owner.organisationSlug, title, unspelledWords);
+  if (earlier === slug) return slug;
+  const stored = await ctx.db
+    .withTables<LabelTables>()
+    .selectFrom('label.candidature')
+    .select('slug')
+    .where('slug', '=', earlier)
+    .where('organisation_id', '=', owner.organisationId)
+    .executeTakeFirst();
+  return stored?.slug ?? slug;
 }
 
 async function addCandidature(tx: Tx, viewer: Viewer, kept: Kept & { id: string }): Promise<void> {

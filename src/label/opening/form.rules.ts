@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Said } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { slugWords } from '#kit/base/slug-of.ts';
 import type { Fault, Form } from '#kit/http/form.ts';
 import type { NamedTerritory } from '#register/public.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
@@ -110,13 +111,12 @@ function readSummary(form: Form, call: CallContent): Result<NonNullable<Opening[
  * The address of a candidature: whose it is, then its title, so that what one organisation opens never shows in the addresses that
  * another one is given.
  */
-export function candidatureSlug(organisation: string, titleFr: string): string {
-  const title = titleFr
-    .normalize('NFD')
-    .replace(/\p{M}/gu, '')
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^-+|-+$/g, '');
+export function candidatureSlug(
+  organisation: string,
+  titleFr: string,
+  words: (text: string) => string = slugWords,
+): string {
+  const title = words(titleFr);
   const whole =
     title === organisation || title.startsWith(`${organisation}-`) ? title : `${organisation}-${title}`;
   return whole.slice(0, 120).replace(/-+$/, '');

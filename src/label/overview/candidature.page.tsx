@@ -4,6 +4,7 @@ import { type CitedDeliberation, citedDeliberations } from '#council/public.ts';
 import { Corrections, Mark } from '#evidence/parts.tsx';
 import { commitmentsOf, correctionsOn } from '#evidence/public.ts';
 import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
+import { hasArea, offered } from '#kit/context/areas.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -43,6 +44,7 @@ import { WaiverNote } from '../candidatures/waiver.component.tsx';
 import { listWaivers, type Waiver } from '../candidatures/waivers.queries.ts';
 import { agendaWords } from '../committee/messages.ts';
 import { committeeDay } from '../committee/session.queries.ts';
+import { AreaLink } from '../core/area-link.component.tsx';
 import { Cited } from '../core/citation.component.tsx';
 import { Day } from '../core/day.component.tsx';
 import { dossierNavWords } from '../core/dossier.messages.ts';
@@ -223,7 +225,7 @@ export function LifeLinks({
   ];
   return (
     <ul>
-      {links.map(({ path, said }) => (
+      {offered(visit.ctx, links).map(({ path, said }) => (
         <li key={path}>
           <a href={visit.href(path)}>{said}</a>
         </li>
@@ -257,7 +259,9 @@ export const showCandidature: Screen = async (visit) => {
     crumbs: [{ path: '/candidatures', label: w.candidatures }],
     heading: {
       kicker: candidature.call.slug !== noCallSlug && (
-        <a href={visit.href(`/appels/${candidature.call.slug}`)}>{candidature.call.name[lang]}</a>
+        <AreaLink visit={visit} path={`/appels/${candidature.call.slug}`}>
+          {candidature.call.name[lang]}
+        </AreaLink>
       ),
       lead: carrierLine(candidature, lang),
       details: (
@@ -284,7 +288,9 @@ export const showCandidature: Screen = async (visit) => {
           <ExpectedLine visit={visit} expected={file.expected} />
         )}
         <PublicDecisions {...{ visit, candidature, decisions, ours }} />
-        {labelled.length > 0 && <CredentialLink visit={visit} slug={candidature.slug} />}
+        {labelled.length > 0 && hasArea(ctx, 'labels') && (
+          <CredentialLink visit={visit} slug={candidature.slug} />
+        )}
         <CommitteeDay visit={visit} day={await committeeDay(ctx, candidature)} />
         <section aria-labelledby="history">
           <h2 id="history">{w.history}</h2>

@@ -1,4 +1,5 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { hasArea } from '#kit/context/areas.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -7,6 +8,7 @@ import { eyesOf } from '../candidatures/access.page.ts';
 import { openingWords } from '../candidatures/messages.ts';
 import { listCandidatures } from '../candidatures/queries.ts';
 import { StandingBadge, StateBadge } from '../candidatures/status.component.tsx';
+import { AreaLink } from '../core/area-link.component.tsx';
 import { Empty } from '../core/empty.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
@@ -33,11 +35,13 @@ export const showCandidatures: Screen = async (visit) => {
         <header class="page-head">
           <h1>{w.candidatures}</h1>
           <p class="lead">{w.candidaturesLead}</p>
-          <p>
-            <a href={visit.href('/labels')}>{labelsWords.title[lang]}</a>{' '}
-            <a href={visit.href('/appels')}>{callWords.calls[lang]}</a>
-          </p>
-          {mayWithAny(visit.viewer, labelPermissions, 'candidature.open') && (
+          {hasArea(visit.ctx, 'labels') && (
+            <p>
+              <a href={visit.href('/labels')}>{labelsWords.title[lang]}</a>{' '}
+              <a href={visit.href('/appels')}>{callWords.calls[lang]}</a>
+            </p>
+          )}
+          {hasArea(visit.ctx, 'labels') && mayWithAny(visit.viewer, labelPermissions, 'candidature.open') && (
             <p class="page-actions">
               <a class="button" href={visit.href('/candidatures/nouvelle')}>
                 {openingWords.title[lang]}
@@ -61,7 +65,9 @@ export const showCandidatures: Screen = async (visit) => {
               </p>
               {one.call.slug !== noCallSlug && (
                 <p>
-                  <a href={visit.href(`/appels/${one.call.slug}`)}>{w.kicker(one.call.name[lang])}</a>
+                  <AreaLink visit={visit} path={`/appels/${one.call.slug}`}>
+                    {w.kicker(one.call.name[lang])}
+                  </AreaLink>
                 </p>
               )}
             </li>

@@ -18,6 +18,7 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { ExpectedLine, StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
 import { WaiverNote } from '../candidatures/waiver.component.tsx';
 import type { Waiver } from '../candidatures/waivers.queries.ts';
+import { AreaLink } from '../core/area-link.component.tsx';
 import { dossierWords } from '../core/dossier.messages.ts';
 import { DownloadLinks } from '../core/download-links.component.tsx';
 import { taskNames, taskTones } from '../core/messages.ts';
@@ -298,7 +299,9 @@ async function newerCall(visit: Visit, { call }: Candidature) {
       <p>
         {w.youStay(call.version)}{' '}
         {last.content.questionnaire && `${questionnaireWords.followsErratum[lang]} `}
-        <a href={visit.href(`/appels/${call.slug}`)}>{w.seeVersion(last.version)}</a>
+        <AreaLink visit={visit} path={`/appels/${call.slug}`}>
+          {w.seeVersion(last.version)}
+        </AreaLink>
       </p>
     </Notice>
   );

@@ -69,6 +69,9 @@ story('an appeal is the authority’s task, due when silence would reject it', a
 story('the deadlines of a label are tasks of those who must act on them', async (world) => {
   const { trial_end: trial, period_end: period, renewal_end: renewal } = deadlineNames;
   await addLabelled(world, 'essai');
+  world.at('2027-05-22T09:00:00Z');
+  assert.deepEqual(await tasksOf(world, 'programme-office', trial.fr), []);
+  world.at('2027-05-23T09:00:00Z');
   assert.deepEqual(await tasksOf(world, 'programme-office', trial.fr), [
     ['/instruction/essai/audit', '2027-11-23'],
   ]);
@@ -76,6 +79,8 @@ story('the deadlines of a label are tasks of those who must act on them', async 
   await stepOn(world, 'essai', 'audit_opened');
   await stepOn(world, 'essai', 'confirmed', { until: '2030-11-23' });
   assert.deepEqual(await tasksOf(world, 'programme-office', trial.fr), []);
+  assert.deepEqual(await tasksOf(world, 'programme-office', period.fr), []);
+  world.at('2030-06-01T09:00:00Z');
   assert.deepEqual(await tasksOf(world, 'programme-office', period.fr), [
     ['/instruction/essai/label', '2030-11-23'],
   ]);

@@ -6,6 +6,7 @@ import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Role, type Viewer } from '#kit/context/viewer.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import {
   type ChangeKind,
   type KeyFigure,
@@ -36,14 +37,16 @@ import { silenceDay } from '../decisions/appeal-clock.rules.ts';
 import { chainWords } from '../decisions/messages.ts';
 import { reportsOf, signaturesBy } from '../decisions/queries.ts';
 import { type DecisionLine, listDecisionFiles } from '../decisions/record.queries.ts';
+import { outcomeNames } from '../decisions/team.messages.ts';
 import { externalTasks, externalTools } from '../external/workspace.page.ts';
 import { juryWords } from '../jury/messages.ts';
 import { answersFor } from '../model/approval-chain.rules.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
-import type { DeadlineKind } from '../model/label-deadlines.rules.ts';
+import { type DeadlineKind, isDeadlineNear } from '../model/label-deadlines.rules.ts';
 import { entrustedTo, invitationsOf } from '../scoring/expertise.queries.ts';
 import { findReview } from '../scoring/reviews.queries.ts';
 import { siteVisitsOf } from '../site-visits/queries.ts';
+import { lastDecisionsOf } from './last-decisions.queries.ts';
 
 export const workspaceWords = {
   candidatures: { fr: 'Toutes les candidatures', en: 'All applications' },
@@ -193,6 +196,17 @@ export const workspace: WorkspaceSource = {
     ];
   },
   figures,
+  async decisions(ctx, { acting }) {
+    if (!acting || !isTeamRole(acting.role)) return [];
+    return (await lastDecisionsOf(ctx, acting.organisationId)).map(({ slug, title, outcome, at }) => ({
+      path: `/candidatures/${slug}/decision`,
+      label: {
+        fr: `${title.fr}\u00a0: ${outcomeNames[outcome].fr}`,
+        en: `${title.en}: ${outcomeNames[outcome].en}`,
+      },
+      day: civilDay(at),
+    }));
+  },
   changes({ acting }) {
     if (acting && isTeamRole(acting.role)) return teamChanges;
     return examiners.some((role) => role === acting?.role) ? officeChanges : [];
@@ -217,7 +231,8 @@ export const workspace: WorkspaceSource = {
       if (slugs.has(line.candidature.slug)) tasks.push(...decisionTasks(viewer, line));
     for (const one of await listDeadlines(ctx)) {
       const path = deadlinePages[one.kind][role];
-      if (path && slugs.has(one.slug)) tasks.push(task(deadlineNames[one.kind], one, path, one.due));
+      if (path && slugs.has(one.slug) && isDeadlineNear(one.due, civilDay(ctx.now())))
+        tasks.push(task(deadlineNames[one.kind], one, path, one.due));
     }
     return tasks;
   },

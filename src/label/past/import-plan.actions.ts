@@ -1,6 +1,6 @@
 // Which rows of a list add a label. Two labels of one title and one year are the same, unless the person says otherwise.
 import { inLang } from '#kit/base/i18n.ts';
-import { slugOf } from '#kit/base/slug-of.ts';
+import { slugKey, slugOf } from '#kit/base/slug-of.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
@@ -112,7 +112,9 @@ export function planImport(
     if (known)
       return ['unchanged', label.until !== null && known.until === null ? faults.DIFFERS : faults.KNOWN];
     // Its title was corrected since, or it is examined here.
-    if (recorded.length === 0 && context.slugs.has(label.slug)) return ['unchanged', faults.KNOWN];
+    const earlierSlug = labelKey(label.title, label.date, slugKey);
+    if (recorded.length === 0 && (context.slugs.has(label.slug) || context.slugs.has(earlierSlug)))
+      return ['unchanged', faults.KNOWN];
     const same = listed.find(isSame);
     if (same) {
       const whole = completed(same, label);

@@ -249,9 +249,13 @@ export function labelsTarget({
 }
 
 /** Two labels are the same if they have one title and one year. */
-export function labelKey(title: string, date: PartialDate | null): string {
+export function labelKey(
+  title: string,
+  date: PartialDate | null,
+  toSlug: (title: string) => string = slugOf,
+): string {
   const year = date?.slice(0, 4) ?? '';
-  const slug = slugOf(title);
+  const slug = toSlug(title);
   return slug.includes(year) ? slug : `${slug}-${year}`;
 }
 

@@ -18,8 +18,10 @@ import { keepAct } from '../decisions/document.page.ts';
 import { writeDecision } from '../decisions/draft.actions.ts';
 import { decisionQuestions } from '../decisions/edit.page.tsx';
 import { tellIntention } from '../decisions/intention.actions.ts';
-import { decisionPlace } from '../decisions/mail-link.page.ts';
+import { LabelLimits, limitsOf } from '../decisions/label-limit.page.tsx';
+import { decisionPlace, signerNotice } from '../decisions/mail-link.page.ts';
 import { decisionWords, writeDecisionWords } from '../decisions/messages.ts';
+import type { SignerNotice } from '../decisions/next-signer.actions.ts';
 import {
   chainFor,
   type Decision,
@@ -63,7 +65,7 @@ function answer(
   visit: Visit,
   candidature: Candidature,
   version: number,
-  given: { answer: ChainAnswer; comment: string },
+  given: { answer: ChainAnswer; comment: string; next: SignerNotice },
 ): Done {
   const input = { ...given, slug: candidature.slug, version, place: decisionPlace(visit, candidature) };
   return signDecision(visit.ctx, visit.viewer, input, keepAct(visit));
@@ -79,6 +81,15 @@ function tell(visit: Visit, candidature: Candidature, version: number): Done {
 
 const approval = { answer: 'approved', comment: '' } as const;
 
+/** Gives every row the same notice, so that the next step is mailed once for the selection. */
+function sharedNotice(visit: Visit, count: number): (candidature: Candidature) => SignerNotice {
+  let notice: SignerNotice | undefined;
+  return (candidature) => {
+    notice ??= signerNotice(visit, candidature, count);
+    return notice;
+  };
+}
+
 function DecisionLink({ visit, candidature }: { visit: Visit; candidature: Candidature }): VNode {
   return <a href={visit.href(`/decisions/${candidature.slug}`)}>{candidature.title[visit.lang]}</a>;
 }
@@ -88,7 +99,12 @@ interface ToWrite extends DecisionFile {
   readonly seen: number;
 }
 
-async function write(visit: Visit, { candidature, isAlone, seen }: ToWrite, { form }: Sent): Done {
+async function write(
+  visit: Visit,
+  { candidature, isAlone, seen }: ToWrite,
+  { form }: Sent,
+  next: SignerNotice,
+): Done {
   const { text, faults } = readDecisionForm(form, candidature.call.content.criteria);
   const lacks = faults.length > 0 ? faults : textFaults(text, outcomesFor(candidature));
   if (lacks.length > 0) return refuse<(typeof lacks)[number]>(...lacks);
@@ -96,7 +112,9 @@ async function write(visit: Visit, { candidature, isAlone, seen }: ToWrite, { fo
   if (!saved.ok) return saved;
   const mustTell = isAlone && text.outcome !== null && isAdverse(text.outcome);
   const { version } = saved.value;
-  return mustTell ? tell(visit, candidature, version) : answer(visit, candidature, version, approval);
+  return mustTell
+    ? tell(visit, candidature, version)
+    : answer(visit, candidature, version, { ...approval, next });
 }
 
 const criteriaOf = ({ candidature }: DecisionFile): string =>
@@ -135,8 +153,14 @@ export async function decisionStep(asked: Visit, selected: readonly Candidature[
     advices.set(candidature.slug, outcome ? adviceNames[outcome][lang] : names.adviceNone);
   }
   const isAlone = rows.some((one) => one.isAlone);
+  const limits = await limitsOf(
+    visit,
+    rows.map((row) => row.candidature),
+  );
+  const notice = sharedNotice(visit, rows.length);
   const intro = (
     <>
+      <LabelLimits visit={visit} limits={limits} />
       {rows.length < own.length && <Notice kind="info" text={w.otherCriteria} />}
       <DataTable
         caption={names.toDecide}
@@ -164,7 +188,10 @@ export async function decisionStep(asked: Visit, selected: readonly Candidature[
     ready: new Map(
       rows.map((row): [string, Ready] => [
         row.candidature.slug,
-        { version: `${row.seen} ${row.isAlone}`, take: (joined, sent) => write(joined, row, sent) },
+        {
+          version: `${row.seen} ${row.isAlone}`,
+          take: (joined, sent) => write(joined, row, sent, notice(row.candidature)),
+        },
       ]),
     ),
     page: {
@@ -230,15 +257,23 @@ export async function signatureStep(asked: Visit, selected: readonly Candidature
     asked,
     files.flatMap((file) => toSign(asked, file)),
   );
+  const grants = rows.filter(({ draft }) => presentText(draft).outcome === 'labelled');
+  const limits = await limitsOf(
+    visit,
+    rows.map((row) => row.candidature),
+    (one) => grants.some((row) => row.candidature === one),
+  );
+  const notice = sharedNotice(visit, rows.length);
   const ready = rows.map(({ candidature, draft, effect }): [string, Ready] => {
     const { version } = presentText(draft);
     const take: Ready['take'] = (joined, { form }) => {
       const comment = form.text('comment');
+      const next = notice(candidature);
       if (form.text('answer') !== 'approved')
-        return answer(joined, candidature, version, { answer: 'requires_modification', comment });
+        return answer(joined, candidature, version, { answer: 'requires_modification', comment, next });
       return effect === 'tell'
         ? tell(joined, candidature, version)
-        : answer(joined, candidature, version, { ...approval, comment });
+        : answer(joined, candidature, version, { ...approval, comment, next });
     };
     const replies = draft.notices.filter((one) => one.reply).length;
     return [candidature.slug, { version: `${draft.id} ${version} ${effect} ${replies}`, take }];
@@ -246,7 +281,7 @@ export async function signatureStep(asked: Visit, selected: readonly Candidature
   const button: Button[] = [{ label: w.confirm, name: 'answer', value: 'approved' }];
   if (rows.every(({ step }) => step?.answers.includes('requires_modification')))
     button.push({ label: names.sendBack, name: 'answer', value: 'requires_modification', kind: 'secondary' });
-  const intro = (
+  const table = (
     <DataTable
       caption={names.draft}
       hideCaption
@@ -266,7 +301,12 @@ export async function signatureStep(asked: Visit, selected: readonly Candidature
     ready: new Map(ready),
     page: {
       lead: w.signatureLead,
-      intro,
+      intro: (
+        <>
+          <LabelLimits visit={visit} limits={limits} />
+          {table}
+        </>
+      ),
       questions: [
         { kind: 'long', name: 'comment', label: names.comment, hint: names.commentHint, maxlength: 5000 },
       ],

@@ -1,13 +1,16 @@
 // The office's steps for a selection: sending to the jury, and recording the committee's opinions.
+
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { formOf } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { lastDeposit } from '../candidatures/deposits.queries.ts';
 import { sessionConflicts } from '../candidatures/membership.queries.ts';
+import { fileNow } from '../candidatures/progress.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { recordOutsideAdvice } from '../committee/advice.actions.ts';
 import { outcomeNames } from '../committee/advice.messages.ts';
@@ -38,10 +41,12 @@ export async function proposalStep(visit: Visit, selected: readonly Candidature[
     .filter((one) => !closed.has(one.slug) && selected.some(({ standing }) => standing === one.standing))
     .map((one) => ({ value: one.slug, label: one.title[lang] }));
   const ready = new Map<string, Ready>();
+  const withRequests: Candidature[] = [];
   for (const candidature of selected) {
     const { id, slug, state } = candidature;
     const isProposed = state === 'proposed';
     if (isProposed ? placed.has(slug) : !eventsFor('programme_office', state).includes('proposed')) continue;
+    if (!isProposed && (await fileNow(ctx, slug))?.open) withRequests.push(candidature);
     const seen = String(await lastDeposit(ctx, id));
     const take: Ready['take'] = async (joined, { form, once }) => {
       const session = form.text('session');
@@ -59,6 +64,17 @@ export async function proposalStep(visit: Visit, selected: readonly Candidature[
     ready,
     page: {
       lead: w.proposalLead,
+      intro: withRequests.length > 0 && (
+        <Notice kind="warning" text={w.openRequests}>
+          <ul>
+            {withRequests.map(({ slug, title }) => (
+              <li key={slug}>
+                <a href={visit.href(`/instruction/${slug}/demandes`)}>{title[lang]}</a>
+              </li>
+            ))}
+          </ul>
+        </Notice>
+      ),
       values: { session: url.searchParams.get('seance') },
       questions: [
         {

@@ -3,6 +3,10 @@ export const selectionWords = {
     fr: 'Pour les dossiers instruits, et ceux qui attendent une séance. Le jury lit la dernière version déposée. Chaque équipe est prévenue que son dossier est présenté.',
     en: 'For applications that have been examined, and those awaiting a meeting. The jury reads the last submitted version. Each team is told that its application goes to the jury.',
   },
+  openRequests: {
+    fr: 'Ces dossiers ont une demande ouverte, qui bloque toute la sélection. Une demande reste ouverte après la réponse de l’équipe. Fermez-la ici\u00a0:',
+    en: 'These applications have an open request, which blocks the whole selection. A request stays open after the team replies. Close it here:',
+  },
   session: { fr: 'Séance du comité', en: 'Committee meeting' },
   sessionHint: {
     fr: 'Sur la page de la séance, vous pourrez préciser les SIREN, le territoire et les compétences de chaque dossier, qui servent à repérer les conflits et à choisir les experts.',

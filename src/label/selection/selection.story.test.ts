@@ -15,7 +15,12 @@ import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { selectionLinkWords, selectionStepNames as steps } from '../core/selection.messages.ts';
-import { decisionWords, writeDecisionRefusals, writeDecisionWords } from '../decisions/messages.ts';
+import {
+  decisionWords,
+  limitWords,
+  writeDecisionRefusals,
+  writeDecisionWords,
+} from '../decisions/messages.ts';
 import { selectionRefusals, selectionWords } from './messages.ts';
 
 const idOf = (slug: string): string => exampleId(`candidature/${slug}`);
@@ -54,6 +59,16 @@ async function states(world: World, slugs: readonly string[]): Promise<string> {
   return slugs.map((slug) => all.find((one) => one['slug'] === slug)?.['state']).join(' ');
 }
 
+/** Adds a version of Lille's call with this maximum number of labels. */
+async function limitCall(world: World, version: number, maximum: number): Promise<void> {
+  await sqlOn(
+    world,
+    `insert into label.edition select (jsonb_populate_record(first, $1::jsonb)).*
+     from label.edition as first where slug = 'appel-lille' and version = 1`,
+    [{ id: exampleId(`edition/lille-${version}`), version, numerus_clausus: maximum }],
+  );
+}
+
 const strong = { 'side-C1': 'for', 'reason-C1': 'Un écosystème dense.' };
 const weak = { 'side-C3': 'against', 'reason-C3': 'Trop peu d’entrepreneurs.' };
 
@@ -62,6 +77,9 @@ story(
   async (world) => {
     const slugs = ['lille', 'douai', 'arras', 'lens'];
     await addFiled(world, 'filed', slugs);
+    await sqlOn(world, `update label.candidature set edition_id = $1 where slug = 'douai'`, [
+      exampleId('edition/lille'),
+    ]);
     const office = await world.enter('mandate/programme-office');
     const mailsTo = async (slug: string): Promise<number> => {
       const { email } = await storedRow(world, 'people.person', { id: exampleId(`person/${slug}-lead`) });
@@ -122,7 +140,15 @@ story(
       );
     (await draft(['arras'], { outcome: 'refused', ...strong })).shows(writeDecisionRefusals.GROUND_REQUIRED);
     await draft(['arras'], { outcome: 'refused', ...weak });
+    await limitCall(world, 2, 1);
+    const overLimit = [limitWords.used.fr(1, 0), limitWords.excess.fr(2, 1)];
+    (await select(office, ranking, steps.decision, ['lille', 'douai'])).shows(...overLimit);
     await draft(['lille', 'douai'], { outcome: 'labelled', ...strong });
+    assert.equal(
+      (await outbox(world, { to: 'deciding-authority@exemple.invalid' })).length,
+      2,
+      'one for each selection',
+    );
     assert.equal(await states(world, slugs), 'advised advised advised filed');
     (await select(office, ranking, steps.signature)).shows(listWords.noneApplies);
 
@@ -131,6 +157,12 @@ story(
       (await authority.get('/instruction/selection/etapes/dossiers/avis?selection=tout')).status,
       404,
     );
+    const tooMany = await select(authority, '/instruction', steps.signature, ['lille', 'douai']);
+    tooMany.shows(...overLimit);
+    (await authority.send(tooMany.form(selectionWords.confirm))).shows(writeDecisionRefusals.LABEL_LIMIT);
+    assert.equal(await states(world, slugs), 'advised advised advised filed');
+    (await authority.get('/decisions/lille')).shows(limitWords.excessWithOthers.fr(1));
+    await limitCall(world, 3, 2);
     const read = await authority.follow(await authority.get('/decisions'), steps.signature);
     const back = await select(authority, '/instruction', steps.signature, ['douai']);
     await authority.send(back.form(decisionWords.sendBack), { comment: 'Précisez.' });
@@ -145,6 +177,8 @@ story(
       role: 'deciding_authority',
     });
     assert.deepEqual([await mailsTo('lille'), await mailsTo('douai'), await mailsTo('arras')], [3, 3, 3]);
+    const home = await (await world.enter('mandate/lille-lead')).get('/mon-espace');
+    assert.ok(home.root.querySelector('a[href="/candidatures/lille/decision"]'));
     const act = await authority.raw('/candidatures/lille/decisions/1/acte.pdf');
     assert.equal(act.headers.get('content-type'), 'application/pdf');
 

@@ -1,7 +1,13 @@
 import { sql } from 'kysely';
 import { signedUpOrganisations } from '#intake/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { listOrganisations, type Organisation, organisationSlug, teamOf } from '#people/public.ts';
+import {
+  isSlugOfName,
+  listOrganisations,
+  type Organisation,
+  organisationSlug,
+  teamOf,
+} from '#people/public.ts';
 
 /** The territories that have this name or had it first, whatever its case, accents and punctuation. */
 export async function territoriesNamed(ctx: Pick<Ctx, 'db'>, name: string): Promise<Organisation[]> {
@@ -9,7 +15,7 @@ export async function territoriesNamed(ctx: Pick<Ctx, 'db'>, name: string): Prom
   return (await listOrganisations(ctx)).filter(
     (one) =>
       one.kind === 'territory' &&
-      (slug === '' ? one.name === name : one.slug === slug || organisationSlug(one.name) === slug),
+      (slug === '' ? one.name === name : isSlugOfName(one.slug, name) || organisationSlug(one.name) === slug),
   );
 }
 

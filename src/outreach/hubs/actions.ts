@@ -2,7 +2,7 @@ import type { CorrectionRequest } from '#evidence/public.ts';
 import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
 import { keyWithContent, runAction } from '#journal/action.ts';
 import type { Result } from '#kit/base/result.ts';
-import { slugOf } from '#kit/base/slug-of.ts';
+import { slugKey } from '#kit/base/slug-of.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
@@ -100,7 +100,7 @@ export async function correctHubStatus(
   const others = (await readHubActs(ctx)).filter((one) => one.id !== act.id);
   return correctRecord<Refusal>(ctx, request, {
     allowed: those(outreachPermissions, 'outreach.steer'),
-    subject: `outreach/hub/${slugOf(`${act.country} ${act.city}`)}`,
+    subject: `outreach/hub/${slugKey(`${act.country} ${act.city}`)}`,
     read: (read) =>
       act.status === 'reported' ? readReportedLabel(read, today) : readStatus(read, today, others),
   });
@@ -108,7 +108,7 @@ export async function correctHubStatus(
 
 function saveStatus(ctx: Ctx, sent: Sent, read: FormReader<Refusal>, status: HubAct): Saved {
   const row = { ...status, source: JSON.stringify(status.source) };
-  const slug = slugOf(`${status.country} ${status.city}`);
+  const slug = slugKey(`${status.country} ${status.city}`);
   return runAction<null, Refused>(ctx, {
     allowed: those(outreachPermissions, 'outreach.steer'),
     once: keyWithContent(sent),

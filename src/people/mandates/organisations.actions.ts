@@ -13,7 +13,7 @@ import type { OrganisationKind } from '../core/roles.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { enterOrganisation, renameOrganisation } from '../writes.ts';
 import { type Granted, grantEvent, type Notice, storeGrants } from './mandates.actions.ts';
-import { type Grant, organisationSlug } from './rules.ts';
+import { type Grant, isSlugOfName, organisationSlug } from './rules.ts';
 
 export interface NewOrganisation {
   readonly name: string;
@@ -48,6 +48,14 @@ export async function addOrganisation(
     work: async (tx) => {
       const { name, kind, first } = input;
       const at = ctx.now();
+      // The constraint does not see a namesake whose slug dates from before œ and the like were spelled out.
+      const stored = await tx
+        .withTables<PeopleTables>()
+        .selectFrom('people.organisation')
+        .select(['slug', 'name'])
+        .execute();
+      if (stored.some((one) => isSlugOfName(one.slug, one.name) && organisationSlug(one.name) === slug))
+        return refuse('ORGANISATION_EXISTS');
       await enterOrganisation(tx, { slug, name, kind }, at, id);
       const grants = first ? [{ ...first, organisationId: id, startsOn: civilDay(at), endsOn: null }] : [];
       return storeGrants(tx, viewer, { grants, notice }, at);

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { roles } from '#kit/context/viewer.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
 import { organisationKinds, roleFits } from '../core/roles.rules.ts';
-import { judgeEnd, mandateState, organisationSlug, readGrant } from './rules.ts';
+import { isSlugOfName, judgeEnd, mandateState, organisationSlug, readGrant } from './rules.ts';
 
 const choices = { kinds: new Map([['council', 'council' as const]]), roles: [...roles] };
 const good = {
@@ -96,4 +96,6 @@ test('an organisation’s address is its name', () => {
     'communaute-de-communes-du-gresivaudan',
   );
   assert.equal(organisationSlug('…'), '');
+  assert.equal(organisationSlug('Cœur de Lozère'), 'coeur-de-lozere');
+  assert.ok(isSlugOfName('c-ur-de-lozere', 'Cœur de Lozère'));
 });

@@ -1,5 +1,6 @@
 import { isEmail } from '#kit/base/email.ts';
 import { ok, type Result } from '#kit/base/result.ts';
+import { slugWords, unspelledWords } from '#kit/base/slug-of.ts';
 import { type Role, roles } from '#kit/context/viewer.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
 import { type OrganisationKind, roleFits } from '../core/roles.rules.ts';
@@ -114,11 +115,10 @@ export function judgeEnd(mandate: Dates, day: string, today: string): EndCode[] 
 
 /** The address of an organisation: its name in lower case, without accents, words joined by hyphens. */
 export function organisationSlug(name: string): string {
-  return name
-    .normalize('NFD')
-    .replace(/\p{M}/gu, '')
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^-+|-+$/g, '')
-    .slice(0, 80);
+  return slugWords(name).slice(0, 80);
+}
+
+/** Whether this stored slug was made from this name, now or by a release that dropped œ, ß and the like. */
+export function isSlugOfName(slug: string, name: string): boolean {
+  return slug === organisationSlug(name) || slug === unspelledWords(name).slice(0, 80);
 }

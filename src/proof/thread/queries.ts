@@ -1,6 +1,7 @@
 import { type CitedDeliberation, citedDeliberations } from '#council/public.ts';
 import { type Commitment, commitmentsOf, figuresOf, type IndicatorFigures } from '#evidence/public.ts';
 import { type Award, readAwards } from '#funding/public.ts';
+import { hasArea, isOffered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { type CandidatureThread, evidenceSlug } from '#label/public.ts';
@@ -22,12 +23,15 @@ export async function completeThread(ctx: Ctx, label: CandidatureThread): Promis
   const territory = await findScope(ctx, 'territory', organisationId);
   const slugs = call.content.indicators.map(evidenceSlug);
   const books = standing === 'rehearsal' ? 'rehearsal' : 'real';
-  const awards = await readAwards(ctx, (one) => one.envelope.standing === books);
+  const awards = hasArea(ctx, 'funding')
+    ? await readAwards(ctx, (one) => one.envelope.standing === books)
+    : [];
+  const hasMeetings = isOffered(ctx, { path: '/conseil' });
   return {
     ...label,
     territory,
     published: territory && !label.file ? await figuresOf({ ...ctx, territory }, slugs) : [],
-    deliberations: (await citedDeliberations(ctx, subject)).toReversed(),
+    deliberations: hasMeetings ? (await citedDeliberations(ctx, subject)).toReversed() : [],
     commitments: (await commitmentsOf(ctx, subject)).filter((one) => label.ours || one.publishedAt !== null),
     awards: awards.filter((one) => one.organisationId === organisationId),
   };

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { hasArea } from '#kit/context/areas.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -34,9 +35,11 @@ export function showThread(readLabel: ReadLabel): Screen {
           <Picture lang={lang} steps={steps} />
           <Table lang={lang} steps={steps} />
           <ul>
-            <li>
-              <a href={visit.href('/financements')}>{w.ledger}</a>
-            </li>
+            {hasArea(visit.ctx, 'funding') && (
+              <li>
+                <a href={visit.href('/financements')}>{w.ledger}</a>
+              </li>
+            )}
             <li>
               <a href={visit.href(`/journal?sujet=label/candidature/${candidature.id}`)}>{w.journal}</a>
             </li>

@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { slugWords } from '#kit/base/slug-of.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { PlainProperty } from './plain-fields.rules.ts';
 import { plainText } from './plain-text.rules.ts';
@@ -114,8 +115,7 @@ const lengthMax = 80;
 
 /** The word of an actor's address, from its name, that nobody bears yet; it is added to those taken. */
 export function newSlug(name: string, taken: Set<string>): string {
-  const bare = plainText(name)
-    .replace(/[^a-z0-9]+/g, '-')
+  const bare = slugWords(plainText(name))
     .slice(0, lengthMax)
     .replace(/^-+|-+$/g, '');
   const stem = bare === '' ? 'acteur' : bare;

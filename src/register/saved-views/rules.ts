@@ -1,3 +1,4 @@
+import { slugWords } from '#kit/base/slug-of.ts';
 import { graphExtra, readGraph } from '../charts/graph.rules.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { readDashboardExtra } from '../dashboards/request.rules.ts';
@@ -35,8 +36,7 @@ export function viewAddress(picture: Picture, query: string): string {
 
 /** The word of a view's address, from its French name; empty when the name has neither letter nor digit. */
 export function viewSlug(name: string): string {
-  return plainText(name)
-    .replace(/[^a-z0-9]+/g, '-')
+  return slugWords(plainText(name))
     .slice(0, 60)
     .replace(/^-+|-+$/g, '');
 }

@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { slugOf } from '#kit/base/slug-of.ts';
+import { slugKey, slugOf } from '#kit/base/slug-of.ts';
 import { type SiteReader, saidValues } from '../core/form-reader.rules.ts';
 import {
   illustrations,
@@ -57,12 +57,16 @@ export function readSection(read: SiteReader, { id, kind, images }: Section, off
   };
 }
 
-/** The slugs in a comma-separated list of actors' names or page addresses. */
+/** The slugs that a comma-separated list of actors' names or page addresses may stand for. */
 export function actorSlugs(text: string): string[] {
+  return typedActors(text).flatMap((one) => [slugKey(one), slugOf(one)]);
+}
+
+function typedActors(text: string): string[] {
   return text
     .split(',')
     .filter((one) => one.trim() !== '')
-    .map((one) => slugOf(one.split('/acteurs/').at(-1) ?? ''));
+    .map((one) => one.split('/acteurs/').at(-1) ?? '');
 }
 
 /** The fields that show a heading or a section: each property has the name of its field. */
@@ -99,7 +103,10 @@ function readItem(read: SiteReader, row: string, offered: Offered): SectionItem 
 }
 
 function readActors(read: SiteReader, field: string, offered: Offered): string[] | undefined {
-  const slugs = actorSlugs(read.plain(field, 2000));
+  // A slug stored before ø and the like were spelled out is still found from the name.
+  const slugs = typedActors(read.plain(field, 2000)).map((one) =>
+    offered.actors.includes(slugKey(one)) ? slugKey(one) : slugOf(one),
+  );
   const unknown = slugs.filter((slug) => !offered.actors.includes(slug));
   if (unknown.length > 0) read.object(field, 'ACTOR_UNKNOWN', { text: unknown.join(', ') });
   return slugs.length > 0 ? slugs : undefined;

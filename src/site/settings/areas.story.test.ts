@@ -112,6 +112,14 @@ story('areas that are switched off leave no link, and come back with their data'
   assert.deepEqual(await statuses(['/conseil/deliberations.csv', '/labels.json']), [200, 200]);
   assert.equal((await clerk.get('/mon-espace')).root.querySelectorAll('.shell-menu a').length, 2);
 
+  await saveSettings(administrator, { [areaField('applying')]: true });
+  const [past, own] = ['/candidatures/digital-grenoble-2014', '/candidatures/digital-grenoble-repetition'];
+  const others = areaNames.filter((name) => name !== 'applying');
+  assert.deepEqual(
+    await traces(lead, others, ['/candidatures', past, `${past}/fil`, own, `${own}/dossier`]),
+    [],
+  );
+
   await saveSettings(administrator, everyArea(true));
   assert.deepEqual(
     await statuses(pages),

@@ -17,7 +17,8 @@ import type { Candidature } from '../../candidatures/queries.ts';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
-import { citedIndicator, enterFigure } from './actions.ts';
+import { findFigureChoice } from '../draft.queries.ts';
+import { chooseFigure, citedIndicator, enterFigure } from './actions.ts';
 import { countedFigures } from './queries.ts';
 
 interface Entry {
@@ -37,6 +38,23 @@ async function load(visit: Visit): Promise<Entry> {
   return { candidature, indicator, corrected: own.find(({ figure }) => figure.id === id)?.figure };
 }
 
+/** Chooses the new figure if nothing is chosen yet, or if it corrects the chosen one. A colleague's choice made meanwhile stays. */
+async function fillSlot(
+  { ctx, viewer }: Visit,
+  { candidature, indicator, corrected }: Entry,
+  figureId: string,
+): Promise<void> {
+  const saved = await findFigureChoice(ctx, candidature.id, indicator.key);
+  if (saved && saved.figureId !== corrected?.id) return;
+  const version = saved?.version ?? 0;
+  await chooseFigure(ctx, viewer, {
+    slug: candidature.slug,
+    indicator: indicator.key,
+    choice: { figureId },
+    version,
+  });
+}
+
 /** /candidatures/:slug/dossier/chiffres/:key?saisie=nouveau, or `saisie=<id>` to correct one. */
 export const figureEntry: ActScreens = actScreens<Entry, string, string>({
   load,
@@ -53,13 +71,22 @@ export const figureEntry: ActScreens = actScreens<Entry, string, string>({
       : { perimeterFr: candidature.carrier, sourcePublisher: candidature.carrier },
     button: privateFigureWords.saveFigure[lang],
   }),
-  act: async ({ ctx, viewer }, { candidature, indicator, corrected }, sent) => {
+  act: async (visit, entry, sent) => {
+    const { ctx, viewer } = visit;
+    const { candidature, indicator, corrected } = entry;
     const cited = citedIndicator(indicator, ctx.now());
     const ids = { id: newId(ctx.now()), indicatorId: cited.id, replaces: corrected?.id ?? null };
     const figure = readPrivateFigure(sent.form, ids);
-    return figure.ok
-      ? enterFigure(ctx, viewer, candidature.id, { indicator: cited, figure: figure.value }, sent)
-      : figure;
+    if (!figure.ok) return figure;
+    const entered = await enterFigure(
+      ctx,
+      viewer,
+      candidature.id,
+      { indicator: cited, figure: figure.value },
+      sent,
+    );
+    if (entered.ok) await fillSlot(visit, entry, entered.value);
+    return entered;
   },
   refusals: { ...privateFigureRefusals, DRAFT_CLOSED: dossierWords.DRAFT_CLOSED },
   next: (id, { path }) => `${path}?chiffre=${id}`,

@@ -9,7 +9,7 @@ import {
   isUnknown,
 } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
-import { slugOf } from '#kit/base/slug-of.ts';
+import { slugKey } from '#kit/base/slug-of.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { findScope } from '#people/public.ts';
@@ -56,7 +56,7 @@ export interface OfferedFigure extends Figure {
 
 /** The slug under which a territory records what this indicator of a call asks for. */
 export function evidenceSlug({ evidence, name }: CallIndicator): string {
-  return evidence ?? slugOf(name.fr).slice(0, 60).replace(/-$/, '');
+  return evidence ?? slugKey(name.fr).slice(0, 60).replace(/-$/, '');
 }
 
 /** This territory's figures for an indicator of the call, side by side: none is dropped, none is averaged (GRE-16). */
