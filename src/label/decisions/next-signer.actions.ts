@@ -2,6 +2,7 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { addressesOf, addressesOfRole, listOrganisations } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
+import { teamMemberIds } from '../candidatures/membership.queries.ts';
 import type { MailSaid } from '../candidatures/notifications.queries.ts';
 import { stepWaited } from '../model/approval-chain.rules.ts';
 import { type Decision, presentText } from './queries.ts';
@@ -17,7 +18,7 @@ export async function tellNextSigner(
   tx: Tx,
   at: Date,
   viewer: Viewer,
-  draft: Decision,
+  { candidatureId, draft }: { readonly candidatureId: string; readonly draft: Decision },
   { mail, sentTo }: SignerNotice,
 ): Promise<void> {
   const ctx = { db: readOnly(tx), now: () => at };
@@ -28,11 +29,12 @@ export async function tellNextSigner(
   const slug = step.organisation?.slug;
   const organisation = slug ? (await listOrganisations(ctx)).find((one) => one.slug === slug) : undefined;
   if (slug && !organisation) return;
-  // Nobody approves one text twice.
-  const people = viewer.personId === null ? signers : [...signers, viewer.personId];
-  const approved = new Set((await addressesOf(ctx, people)).values());
+  // Nobody approves one text twice, and the candidate's team must not learn of the draft.
+  const people = [...signers, ...(await teamMemberIds(ctx, candidatureId))];
+  if (viewer.personId !== null) people.push(viewer.personId);
+  const leftOut = new Set((await addressesOf(ctx, people)).values());
   for (const recipient of await addressesOfRole(ctx, step.role, organisation?.id)) {
-    if (approved.has(recipient) || sentTo.has(recipient)) continue;
+    if (leftOut.has(recipient) || sentTo.has(recipient)) continue;
     sentTo.add(recipient);
     await addMessage(tx, { recipient, ...mail }, at);
   }

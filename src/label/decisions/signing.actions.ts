@@ -93,7 +93,7 @@ export async function signDecision(
       if (grants && (await exceedsLimit({ db: readOnly(tx) }, candidature))) return refuse('LABEL_LIMIT');
       await sign(tx, ctx, viewer, draft, input);
       if (drafted === null && input.answer === 'approved')
-        await tellNextSigner(tx, ctx.now(), viewer, draft, input.next);
+        await tellNextSigner(tx, ctx.now(), viewer, { candidatureId: candidature.id, draft }, input.next);
       if (drafted === null) return ok({ decisionId: draft.id, taken: null });
       const moved = await take(tx, ctx, viewer, { file, draft, drafted, place: input.place });
       return moved ? ok({ decisionId: draft.id, taken: drafted.files }) : refuse('OUTCOME_NOT_POSSIBLE');
