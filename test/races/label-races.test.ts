@@ -6,6 +6,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Role, Viewer } from '#kit/context/viewer.ts';
 import { findDeposit, listDeposits } from '#label/candidatures/deposits.queries.ts';
 import { findCandidature } from '#label/candidatures/queries.ts';
+import { decisionWords } from '#label/decisions/messages.ts';
 import { saveAnswer } from '#label/dossier/answers/actions.ts';
 import { findAnswer } from '#label/dossier/draft.queries.ts';
 import { chooseFigure } from '#label/dossier/figures/actions.ts';
@@ -14,6 +15,8 @@ import { missingFrom } from '#label/dossier/tasks.rules.ts';
 import { fileCandidature } from '#label/filing/actions.ts';
 import { readFiling } from '#label/filing/queries.ts';
 import { depositHash, draftFingerprint } from '#label/model/deposit-content.rules.ts';
+import { bringToAdvice, handOn } from '../harness/decision-steps.ts';
+import { addCandidature, addTerritory, sqlOn } from '../harness/other-file.ts';
 import { race, serverWorld } from './server-world.ts';
 
 const world = await serverWorld();
@@ -113,4 +116,45 @@ test('filing races with writing: every filed version is whole, numbered without 
     (await fileCandidature(ctx, lead, { slug, seen: '', attests: 'yes', once, linkTo })).ok,
     false,
   );
+});
+
+test('four labels signed at once under a maximum of one: one is granted', { skip }, async (t) => {
+  const own = await serverWorld();
+  assert.ok(own);
+  t.after(() => own.close());
+  const enter = async (mandate: string) => {
+    const visitor = own.visitor();
+    await visitor.raw('/entrer-comme', {
+      method: 'POST',
+      body: new URLSearchParams({ mandate: exampleId(mandate) }),
+    });
+    return visitor;
+  };
+  const staged = { ...own, enter };
+  const slugs = ['lille', 'douai', 'arras', 'lens'];
+  await bringToAdvice(staged);
+  for (const slug of slugs) {
+    await addTerritory(staged, slug);
+    await addCandidature(staged, { slug, territory: slug, state: 'advised' });
+    const ids = [exampleId(`candidature/${slug}`), exampleId('edition/lille')];
+    await sqlOn(staged, 'update label.candidature set edition_id = $2 where id = $1', ids);
+    await sqlOn(
+      staged,
+      `insert into label.deposit (id, candidature_id, number, at, person_id, mandate_id, content, sha256, pieces)
+       select $1, $1, 1, at, person_id, mandate_id, content, sha256, pieces from label.deposit where id = $2`,
+      [ids[0], exampleId('deposit/advised')],
+    );
+    await handOn(staged, 'labelled', {}, `/decisions/${slug}`);
+  }
+  await sqlOn(
+    staged,
+    `insert into label.edition select (jsonb_populate_record(first, $1::jsonb)).*
+     from label.edition as first where slug = 'appel-lille'`,
+    [{ id: exampleId('edition/lille-2'), version: 2, numerus_clausus: 1 }],
+  );
+  const authority = await enter('mandate/deciding-authority');
+  const pages = await Promise.all(slugs.map((slug) => authority.get(`/decisions/${slug}`)));
+  await race(slugs.length, (index) => authority.send(pages[index].form(decisionWords.decide)));
+  const states = await Promise.all(slugs.map(async (slug) => (await findCandidature(own.ctx, slug))?.state));
+  assert.deepEqual(states.sort(), ['advised', 'advised', 'advised', 'labelled_trial']);
 });

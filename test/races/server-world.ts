@@ -1,6 +1,7 @@
 import { type AppParts, contextOf, createApp } from '#app/app.ts';
 import { loadExample } from '#app/example.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { ConnectionSource } from '#kit/db/connection.ts';
 import { openDatabase } from '#kit/db/database.ts';
 import { migrate } from '#kit/db/migrate.ts';
 import { openServer } from '#kit/db/server-source.ts';
@@ -16,6 +17,7 @@ const assets = gatherAssets(new URL('../../src/app/client.ts', import.meta.url))
 /** The whole program on a real server, with many connections and nothing rolled back: locks are really contended. */
 export interface ServerWorld {
   readonly ctx: Ctx;
+  readonly source: ConnectionSource;
   visitor(): Visitor;
   close(): Promise<void>;
 }
@@ -69,7 +71,7 @@ async function worldOn(url: string, leave: () => Promise<void>): Promise<ServerW
     await source.close();
     await leave();
   };
-  return { ctx, visitor: () => new Visitor(app), close };
+  return { ctx, source, visitor: () => new Visitor(app), close };
 }
 
 /** Lines up `n` starters and lets them go together. */
