@@ -26,6 +26,7 @@ import type { Award } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { type Entry, signedCents } from '../model/entry.rules.ts';
+import { repaidOf, repaidOfAll } from '../model/final-aid.rules.ts';
 import { fundingPath } from '../model/paths.rules.ts';
 import { auditWords } from './messages.ts';
 import { type Audit, readAudit } from './report.queries.ts';
@@ -45,7 +46,9 @@ export function auditDocument(
   const w = inLang(auditWords, lang);
   const subtitle = w.subtitle(formatPartialDate(audit.day, lang));
   const fictitious = audit.standing === 'rehearsal' ? [fundingWords.rehearsal[lang]] : [];
-  const meanings = figures.map((one) => ({ label: totalNames[one][lang], value: totalMeanings[one][lang] }));
+  const hasRepayments = repaidOfAll(audit.awards) > 0n;
+  const defined = hasRepayments ? ([...figures, 'repaid'] as const) : figures;
+  const meanings = defined.map((one) => ({ label: totalNames[one][lang], value: totalMeanings[one][lang] }));
   return {
     standard: 'ua-1',
     lang,
@@ -60,6 +63,7 @@ export function auditDocument(
       paragraph(ledgerSource(audit.day, lang)),
       sumsTable(audit, envelopePageWords.authorised[lang], figures, lang),
       sumsTable(audit, envelopePageWords.funded[lang], ['funded', 'paid', 'credits'], lang),
+      ...(hasRepayments ? [repaidTable(audit, lang)] : []),
       heading(w.whom),
       paragraph((audit.awards.length > 0 ? portfolioWords.declared : lookWords.noAward)[lang]),
       ...detailed.flatMap((one) => awardBlocks(one, lang)),
@@ -87,6 +91,20 @@ function sumsTable(audit: Audit, caption: string, names: readonly (keyof Totals)
   };
 }
 
+function repaidTable(audit: Audit, lang: Lang): PdfBlock {
+  const rows = [...audit.envelopes, { ...audit, name: fundingWords.total }];
+  return {
+    kind: 'table',
+    caption: totalNames.repaid[lang],
+    head: [fundingWords.envelope[lang], totalNames.paid[lang], totalNames.repaid[lang]],
+    rows: rows.map(({ name, totals, awards }) => [
+      name[lang],
+      formatAmount(totals.paid, lang),
+      formatAmount(repaidOfAll(awards), lang),
+    ]),
+  };
+}
+
 function entrySaid(entry: Entry, lang: Lang): string {
   const name = `${entryName(entry, lang)} ${entryWords.numbered[lang](entry.seq)}`;
   return `${name}, ${formatPartialDate(entry.day, lang)}, ${formatAmount(signedCents(entry), lang)} (${actSaid(entry.act, lang)})`;
@@ -96,6 +114,7 @@ function awardBlocks(award: Award, lang: Lang): PdfBlock[] {
   const w = inLang(auditWords, lang);
   const { act, day, vote } = award.decision;
   const totals = awardTotals(award);
+  const repaid = repaidOf(award);
   const voted = vote && `${vote.committee}, ${formatPartialDate(vote.day, lang)}. ${vote.wording[lang]}`;
   const rows = [
     award.siret === null
@@ -108,6 +127,7 @@ function awardBlocks(award: Award, lang: Lang): PdfBlock[] {
       label: totalNames[one][lang],
       value: formatAmount(totals[one], lang),
     })),
+    ...(repaid > 0n ? [{ label: totalNames.repaid[lang], value: formatAmount(repaid, lang) }] : []),
     ...awardEffects(award, lang),
   ];
   const moved = award.entries.filter(

@@ -122,6 +122,9 @@ onPeople(
     assert.match(await published('exports/iati-repetition.xml'), />-4200\.00</);
     closed.shows(totalNames.finalAid, totalMeanings.repaid);
     (await anybody.get(`/financements/appels/${events}`)).shows(totalNames.finalAid);
+    const audited = await anybody.get('/financements/rapport');
+    assert.match(audited.text, /Total 15\s000\s€ 4\s200\s€/);
+    audited.shows(totalMeanings.repaid);
     const [listed] = await exported(manager, await manager.get(awardsPath));
     assert.deepEqual(
       [listed?.[totalNames.repaid.fr], listed?.[totalNames.finalAid.fr]].map(Number),
