@@ -48,7 +48,7 @@ export const instructionWords = {
   toAsk: { fr: 'Adresser une demande', en: 'Send a request' },
   toWaive: { fr: 'Accorder une dispense', en: 'Waive an item' },
   toVisit: { fr: 'Préparer une visite', en: 'Plan a visit' },
-  seeOpenRequests: { fr: 'Voir les demandes à fermer', en: 'See the requests to close' },
+  seeOpenRequests: { fr: 'Voir les demandes à clore', en: 'See the requests to close' },
   toPropose: { fr: 'Présenter au jury', en: 'Send to the jury' },
   facts: { fr: 'En bref', en: 'At a glance' },
   carrier: { fr: 'Porteur', en: 'Lead organisation' },

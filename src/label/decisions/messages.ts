@@ -161,7 +161,7 @@ export const limitWords = {
   },
   excess: {
     fr: (more: number, excess: number) =>
-      `En accorder ${more} de plus dépasserait le maximum de ${excess}. Un label en trop ne peut pas être signé.`,
+      `En accorder ${more} de plus dépasserait de ${excess} le maximum. Un label en trop ne peut pas être signé.`,
     en: (more: number, excess: number) =>
       `Granting ${more} more would exceed the maximum by ${excess}. A label over the maximum cannot be signed.`,
   },
@@ -170,7 +170,7 @@ export const limitWords = {
     en: (count: number) => `Other draft decisions that grant the label: ${count}.`,
   },
   excessWithOthers: {
-    fr: (excess: number) => `Avec eux, le maximum serait dépassé de ${excess}.`,
+    fr: (excess: number) => `Avec eux, il y aurait ${excess} label${excess > 1 ? 's' : ''} de trop.`,
     en: (excess: number) => `With them, the maximum would be exceeded by ${excess}.`,
   },
 } as const;

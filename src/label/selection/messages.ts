@@ -4,7 +4,7 @@ export const selectionWords = {
     en: 'For applications that have been examined, and those awaiting a meeting. The jury reads the last submitted version. Each team is told that its application goes to the jury.',
   },
   openRequests: {
-    fr: 'Ces dossiers ont une demande ouverte, qui bloque toute la sélection. Une demande reste ouverte après la réponse de l’équipe. Fermez-la ici\u00a0:',
+    fr: 'Ces dossiers ont une demande ouverte, qui bloque toute la sélection. Une demande reste ouverte après la réponse de l’équipe. Ouvrez le dossier pour la clore\u00a0:',
     en: 'These applications have an open request, which blocks the whole selection. A request stays open after the team replies. Close it here:',
   },
   session: { fr: 'Séance du comité', en: 'Committee meeting' },
