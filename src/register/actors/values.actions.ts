@@ -3,6 +3,7 @@ import { newId } from '#kit/base/ids.ts';
 import { sendAhead, type Tx } from '#kit/db/database.ts';
 import { among, idList, preparedIfFew } from '#kit/db/parameters.ts';
 import type { Mark } from '../core/actor.rules.ts';
+import type { Visibility } from '../core/visibility.rules.ts';
 import {
   type ActorColumns,
   type ActorField,
@@ -84,14 +85,20 @@ export interface NewActor {
   readonly id: string;
   readonly slug: string;
   readonly columns: ActorColumns;
+  /** Public by default. */
+  readonly visibility?: Visibility | undefined;
 }
 
 /** Lists new actors with the columns that their values show. */
 export async function storeActors(tx: Tx, territoryId: string, actors: readonly NewActor[]): Promise<void> {
   for (let from = 0; from < actors.length; from += atOnce) {
-    const rows = actors.slice(from, from + atOnce).map(({ id, slug, columns }) => ({ id, slug, ...columns }));
-    await sql`insert into register.actor (id, slug, ${columnNames}, state, territory_id)
-      select id, slug, ${columnNames}, 'listed', ${territoryId}::uuid from ${actorRows(rows)}`.execute(tx);
+    const rows = actors
+      .slice(from, from + atOnce)
+      .map(({ id, slug, columns, visibility = 'public' }) => ({ id, slug, visibility, ...columns }));
+    await sql`insert into register.actor (id, slug, visibility, ${columnNames}, state, territory_id)
+      select id, slug, visibility, ${columnNames}, 'listed', ${territoryId}::uuid from ${actorRows(rows)}`.execute(
+      tx,
+    );
   }
 }
 

@@ -7,13 +7,20 @@ import { found } from '#kit/http/stop.ts';
 import { importFieldNames } from '../actors/fields.messages.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { cacheKey, type Reader } from '../core/territory.queries.ts';
+import { visibilityKey } from '../core/visibility.rules.ts';
 import { fieldText } from '../model/subdomain.rules.ts';
 import { givenSource } from '../sources/form.page.ts';
 import { sourceQuestions } from '../sources/questions.page.ts';
 import { type SaveActorCode, type SavedActor, saveActor } from './actions.ts';
 import { editRefusals, editWords } from './messages.ts';
 import { type EditableActor, editableActor } from './queries.ts';
-import { actorFormChanges, actorFormValues, domainBox, refusePlaceholders } from './rules.ts';
+import {
+  actorFormChanges,
+  actorFormValues,
+  domainBox,
+  isWrittenByField,
+  refusePlaceholders,
+} from './rules.ts';
 import { afterChange, offerUndo } from './undo-offer.page.ts';
 
 /** Saving reads the actor again under its lock, so it need not repeat the read that drew the form. */
@@ -30,7 +37,7 @@ export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, Sa
   page: ({ lang }, actor) => {
     const w = inLang(editWords, lang);
     const { profile } = actor;
-    const own = actor.fields.filter((field) => field.own || field.key === 'kind');
+    const own = actor.fields.filter(isWrittenByField);
     const ticked = own.filter((field) => field.many).map((field) => field.key);
     const distinct: Question = { kind: 'tick', name: 'distinct', label: w.distinct, optional: true };
     const values = {
@@ -66,12 +73,13 @@ export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, Sa
 });
 
 /** A shipped field that is not named here is asked under « Autres informations ». */
-const mainKeys = ['name', 'kind', 'summary_fr', 'commune', 'website', 'siren'];
+const mainKeys = ['name', 'kind', 'summary_fr', 'commune', 'website', 'siren', visibilityKey];
 const moreKeys = ['summary_en', 'other_names', 'active_from', 'active_until', 'layer', 'inclusion'];
 
 function factQuestions({ fields, domains, domainNames }: EditableActor, lang: Lang): Question[] {
   const w = inLang(editWords, lang);
   const hints: Readonly<Record<string, string>> = {
+    [visibilityKey]: w.visibilityHint,
     position: w.positionHint,
     other_names: w.onePerLine,
     active_from: w.dateHint,
@@ -80,7 +88,9 @@ function factQuestions({ fields, domains, domainNames }: EditableActor, lang: La
   const ask = (keys: readonly string[]): Question[] =>
     keys
       .flatMap((key) => fields.filter((field) => field.key === key))
-      .map((field) => fieldQuestion(field, lang, field.public ? hints[field.key] : w.privateHint));
+      .map((field) =>
+        fieldQuestion(field, lang, field.own && !field.public ? w.privateHint : hints[field.key]),
+      );
   const folded = (name: string, label: string, questions: Question[]): Question => ({
     kind: 'group',
     name,

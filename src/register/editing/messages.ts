@@ -8,19 +8,23 @@ export const editWords = {
   importSpreadsheet: { fr: 'Importer un tableur', en: 'Import a spreadsheet' },
   add: { fr: 'Ajouter une organisation', en: 'Add an organisation' },
   addLead: {
-    fr: 'Un nom et un type suffisent. L’organisation paraît dans l’annuaire dès son enregistrement.',
-    en: 'Only a name and a type are required. The organisation appears in the directory as soon as it is saved.',
+    fr: 'Un nom et un type suffisent. Une organisation publique paraît dans l’annuaire dès son enregistrement.',
+    en: 'Only a name and a type are required. A public organisation appears in the directory as soon as it is saved.',
   },
   edit: { fr: 'Modifier l’organisation', en: 'Edit the organisation' },
   editLead: {
-    fr: 'Vos modifications sont publiques dès leur enregistrement.',
-    en: 'Your changes are public as soon as they are saved.',
+    fr: 'Les modifications d’une fiche publique sont visibles par tous dès leur enregistrement.',
+    en: 'Everybody sees the changes to a public profile as soon as they are saved.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   place: { fr: 'Localisation précise', en: 'Exact location' },
   privateHint: { fr: 'Visible seulement par l’équipe.', en: 'Only the team can see this.' },
   more: { fr: 'Autres informations', en: 'More details' },
   onePerLine: { fr: 'Un par ligne.', en: 'One per line.' },
+  visibilityHint: {
+    fr: '« Équipe seulement », pour un prospect : l’organisation n’apparaît dans aucune page, aucun fichier et aucun total publics.',
+    en: '“Team only”, for a prospect: the organisation appears in no public page, file or total.',
+  },
   positionHint: {
     fr: 'En degrés décimaux : 45.1885, 5.7245. Cette position est publique : n’indiquez pas le domicile d’une personne.',
     en: 'In decimal degrees: 45.1885, 5.7245. This location is public, so do not use anyone’s home address.',

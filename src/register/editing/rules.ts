@@ -6,6 +6,7 @@ import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { isNoName } from '#sirene/public.ts';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
+import { visibilityKey } from '../core/visibility.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { type ActorField, actorFields, type FieldContent } from '../model/actor-fields.rules.ts';
 import { headingKey } from '../model/import-fields.rules.ts';
@@ -50,7 +51,7 @@ export interface ActorChanges {
   readonly texts: Readonly<Partial<Record<TypedField, readonly string[]>>>;
   /** Among those that the actor is offered. */
   readonly domains?: readonly string[] | undefined;
-  /** The own kind and the own columns, by key, and the faults of those that could not be read. */
+  /** The own kind, the visibility and the own columns, by key, and the faults of those that could not be read. */
   readonly own: { readonly values: ReadonlyMap<string, CellValue>; readonly faults: readonly OwnFault[] };
   /** Tells apart towns of the same name. */
   readonly postcode: string;
@@ -161,15 +162,20 @@ export function shippedKind(code: string): string {
   return code.split('.')[0] ?? '';
 }
 
+/** The fields that `writeFields` saves: own columns, the kind, which may be an own one, and the visibility. */
+export function isWrittenByField({ key, own }: Pick<Field, 'key' | 'own'>): boolean {
+  return own || key === 'kind' || key === visibilityKey;
+}
+
 /**
- * The answers for the own kind and the own columns. A column that the form did not have is left alone; `ticked` names those whose
+ * The answers for the own kind, the visibility and the own columns. A column that the form did not have is left alone; `ticked` names those whose
  * boxes send nothing when none is ticked.
  */
 function readOwnAnswers(form: Form, { fields, stored }: Edited, lang: Lang): ActorChanges['own'] {
   const sent = new Set([...Object.keys(form.values), ...form.text('ticked').split(' ')]);
   const values = new Map<string, CellValue>();
   const faults: OwnFault[] = [];
-  for (const field of fields.filter(({ key, own }) => (own || key === 'kind') && sent.has(key))) {
+  for (const field of fields.filter(({ key, own }) => isWrittenByField({ key, own }) && sent.has(key))) {
     const read = readAnswer(field, form, lang);
     const text = form.text(field.key);
     if (read.ok && read.value === null && isPlaceholder(text) && field.read(stored) !== null)

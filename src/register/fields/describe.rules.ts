@@ -10,6 +10,7 @@ import {
   valueList,
 } from '#kit/fields/field.ts';
 import { plainText } from '../core/plain-text.rules.ts';
+import { visibilities, visibilityKey } from '../core/visibility.rules.ts';
 import { inclusionText } from '../model/inclusion.rules.ts';
 import { type ShippedKey, shippedFields } from '../model/shipped-fields.rules.ts';
 import { frenchCommunes } from '../places/communes.rules.ts';
@@ -77,6 +78,27 @@ const faults = { REQUIRED: fieldFault('REQUIRED'), TOO_LONG: fieldFault('TEXT_TO
 const shippedTexts: Readonly<Record<string, (value: string, lang: Lang) => string>> = {
   inclusion: inclusionText,
   commune: showTown,
+};
+
+const visibilityChoice = describe({
+  key: visibilityKey,
+  label: { fr: 'Visibilité de la fiche', en: 'Profile visibility' },
+  type: 'choice',
+  choices: [
+    { code: 'public', label: visibilities.public, parent: null, colour: 'green' },
+    { code: 'team', label: visibilities.team, parent: null, colour: 'grey' },
+  ],
+  many: false,
+  long: false,
+  required: true,
+  own: false,
+  public: false,
+});
+
+/** Whether the actor is public or known to the team only. It has no source, and is public unless somebody chose otherwise. */
+export const visibilityField: Field = {
+  ...visibilityChoice,
+  read: (actor) => visibilityChoice.read(actor) ?? 'public',
 };
 
 function describe(declared: Declared, special?: Parser): Field {

@@ -15,7 +15,7 @@ import { owned, type Reader } from '../core/territory.queries.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { shippedFields } from '../model/shipped-fields.rules.ts';
 import { perimeterCodesValue } from '../places/perimeter.queries.ts';
-import { ownField, shippedField, townField } from './describe.rules.ts';
+import { ownField, shippedField, townField, visibilityField } from './describe.rules.ts';
 import type { Field, OwnColumn, StoredActor } from './field.rules.ts';
 import { communeValue, fieldFault } from './parse.rules.ts';
 
@@ -39,7 +39,7 @@ export async function ownFields(ctx: Reader): Promise<Field[]> {
   return fieldsOf(await ownColumns(ctx));
 }
 
-/** The territory's fields: the shipped ones, then its own columns. Private ones are included: a public page keeps those that are `public`. */
+/** The territory's fields: the shipped ones, the visibility, then its own columns. Private ones are included: a public page keeps those that are `public`. */
 export async function actorFields(ctx: Reader): Promise<Field[]> {
   return (await fieldsAndSectors(ctx)).fields;
 }
@@ -87,7 +87,7 @@ export function readFieldsRow(row: FieldsRow): FieldsAndSectors {
     if (key === 'commune' && perimeter.length > 0) return townField(perimeter);
     return own[key]?.length ? shippedField(key, own[key]) : plain;
   });
-  return { fields: [...shipped, ...fieldsOf(row.columns)], sectors, perimeter };
+  return { fields: [...shipped, visibilityField, ...fieldsOf(row.columns)], sectors, perimeter };
 }
 
 const columnKeys = codesOf(shippedFields).filter((key) => shippedFields[key].column);
@@ -175,6 +175,8 @@ export function otherValues(ids: RawBuilder<unknown> | null, keys?: readonly str
     select actor_id, jsonb_object_agg(field, value) as others from (
       select actor_id, field, value from register.standing_own_value where ${those}
       union all select actor_id, 'position', to_jsonb(latitude || ', ' || longitude) from register.actor_position where ${those}
+      union all select actor_id, 'visibility', to_jsonb(visibility)
+        from (select id as actor_id, visibility from register.actor) as actor where visibility = 'team' and ${those}
       union all select actor_id, field, jsonb_agg(distinct content) from register.standing_value
         where field = 'inclusion' and ${those} group by actor_id, field
     ) as one ${wanted} group by actor_id) as grouped) -> a.id::text`;

@@ -9,12 +9,14 @@ import { subdomains } from '../actors/subdomains.queries.ts';
 import { enterFacts, type NewFact, showValues, withdrawValues } from '../actors/values.actions.ts';
 import { holdValues, standingValues } from '../actors/values.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { visibilityKey } from '../core/visibility.rules.ts';
 import type { FieldContent } from '../model/actor-fields.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { isShippedKey } from '../model/shipped-fields.rules.ts';
 import { teamSource } from '../sources/rules.ts';
 import { communeContent } from './parse.rules.ts';
 import { actorFields, type FieldEdit, storedActors } from './queries.ts';
+import { storeVisibility } from './visibility.actions.ts';
 
 export interface FieldAuthor {
   /** The mandate: `viewer.acting`. */
@@ -75,10 +77,15 @@ export async function writeChanges(
     author,
   );
   const own = changes.flatMap((change) => {
-    if (change.key !== 'kind') return isShippedKey(change.key) ? [] : [change];
+    if (change.key !== 'kind')
+      return isShippedKey(change.key) || change.key === visibilityKey ? [] : [change];
     return [{ ...change, value: change.value?.includes('.') ? change.value : null }];
   });
   await writeOwnValues(tx, own, author);
+  await storeVisibility(
+    tx,
+    changes.filter(({ key }) => key === visibilityKey),
+  );
 }
 
 async function writeShipped(

@@ -4,6 +4,7 @@ import type { Jsonb } from '#kit/db/parameters.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import type { SheetKind } from '#kit/tables/upload.ts';
 import type { Mark } from '../core/actor.rules.ts';
+import type { Visibility } from '../core/visibility.rules.ts';
 import type { Kind, RelationType } from '../core/vocabulary.rules.ts';
 import type { ActorColumns, ActorField, FieldContent, ValueContent } from './actor-fields.rules.ts';
 import type { MappedColumn } from './import-fields.rules.ts';
@@ -39,6 +40,7 @@ export type RegisterTables = {
     id: string;
     slug: string;
     state: 'listed' | 'withdrawn' | 'merged';
+    visibility: Visibility;
     withdrawn_at: Date | null;
     /** Null unless the team archived it. */
     archive_reason: string | null;

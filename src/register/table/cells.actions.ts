@@ -8,6 +8,7 @@ import type { Ask } from '#kit/imports/questions.ts';
 import { takenAddresses } from '../contacts/cells.actions.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import { whoDecided } from '../core/author.queries.ts';
+import { visibilityKey } from '../core/visibility.rules.ts';
 import { placeKey } from '../fields/change.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { editFaults } from '../fields/queries.ts';
@@ -66,7 +67,7 @@ export function saveCells(
     for (const [row, key, fault] of await newRowFaults(writer, newRows))
       if (!row.outcome.faults.has(key)) row.outcome.faults.set(key, fault[lang]);
     const accepted = newRows.filter(
-      ({ outcome }) => !outcome.faults.has('name') && !outcome.faults.has('kind'),
+      ({ outcome }) => !['name', 'kind', visibilityKey].some((key) => outcome.faults.has(key)),
     );
     const added = await addActors(writer, accepted);
     const possible = edits.flatMap((edit) =>
@@ -129,6 +130,7 @@ async function readBatch(writer: Writer, { rows, lang, ask }: Batch): Promise<Re
         row.faults.set(key, cellFaults[fault][lang]);
         continue;
       }
+      if (id === null && key === visibilityKey && cell.text.trim() === '') continue;
       const before = actor && field.read(actor);
       const textIn = (one: Lang): string => (actor ? cellText(field, actor, one) : '');
       row.shown.set(key, textIn(lang));

@@ -6,6 +6,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { valueList } from '#kit/fields/field.ts';
 import type { DataColumn, ListChoice, NumberRange } from '#kit/lists/list.ts';
 import { contactColumns, isContactKey } from '../contacts/cells.rules.ts';
+import { visibilityKey } from '../core/visibility.rules.ts';
 import { tableField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import {
@@ -44,7 +45,7 @@ function usualKeys(year: number): string[] {
   return ['name', 'kind', 'domains', 'commune', `headcount_${year - 1}`];
 }
 
-/** The usual columns, the territory's own, the others, the amounts, the main contact and this year's membership. */
+/** The usual columns, the territory's own, the others, the amounts, the main contact, this year's membership and the visibility. */
 export function tableFields(fields: readonly Field[], year: number, hasMembers = false): Field[] {
   const all = [...fields, ...[year - 1, year, year - 2].map(headcountField)];
   const usual = usualKeys(year).flatMap((key) => all.filter((one) => one.key === key));
@@ -53,13 +54,14 @@ export function tableFields(fields: readonly Field[], year: number, hasMembers =
       ...usual,
       ...all.filter((one) => one.own),
       ...all.filter((one) => one.key === 'website'),
-      ...all,
+      ...all.filter((one) => one.key !== visibilityKey),
     ]),
     amountField('turnover', { fr: `Chiffre d’affaires ${year - 1}`, en: `Turnover ${year - 1}` }),
     amountField('funds_raised', { fr: 'Fonds levés', en: 'Funds raised' }),
     bracketsField,
     ...contactColumns,
     ...(hasMembers ? [...membershipColumns(year), reminderColumn] : []),
+    ...all.filter((one) => one.key === visibilityKey),
   ];
 }
 
@@ -111,7 +113,7 @@ export function listColumn(field: Field, lang: Lang, year: number): DataColumn<S
     ...(key === 'kind' && lang === 'fr' && { exportHead: 'Type d’acteur' }),
     exportOnly:
       !field.own &&
-      ![...usualKeys(year), 'website'].includes(key) &&
+      ![...usualKeys(year), 'website', visibilityKey].includes(key) &&
       !amountKeys.includes(key) &&
       !isContactKey(key),
     cell: (actor: StoredActor): string => cellText(field, actor, lang),

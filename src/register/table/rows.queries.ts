@@ -12,6 +12,7 @@ import { readContacts } from '../contacts/queries.ts';
 import { lastReminders } from '../contacts/sent-mail.queries.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { visibilityKey } from '../core/visibility.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { actorFields, someStoredValues, storedActors } from '../fields/queries.ts';
 import { figureDependencies } from '../figure-data/cache.queries.ts';
@@ -160,7 +161,7 @@ async function readValues(
 }
 
 function isStoredKey(key: string): boolean {
-  return isShippedKey(key) || key.startsWith('col_');
+  return isShippedKey(key) || key === visibilityKey || key.startsWith('col_');
 }
 
 type Values = (ctx: Reader, keys: readonly string[], year: number) => Promise<readonly StoredActor[]>;

@@ -8,6 +8,7 @@ import { found } from '#kit/http/stop.ts';
 import { enterAgain, showValues, withdrawActors, withdrawValues } from '../actors/values.actions.ts';
 import { undoRecords } from '../contacts/history.actions.ts';
 import { owned } from '../core/territory.queries.ts';
+import { visibilityKey } from '../core/visibility.rules.ts';
 import { storeArchived } from '../fields/archive.actions.ts';
 import { addedActors, type CellPlace, effectOf } from '../fields/change.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
@@ -87,7 +88,8 @@ async function undoCells(writer: Writer, change: StoredChange): Promise<ChangedC
   const isAsLeft = (actor: StoredActor, field: Field): boolean =>
     sameValue(
       field.read(actor),
-      byActor.get(actor.id)?.find((cell) => cell.key === field.key)?.value ?? null,
+      byActor.get(actor.id)?.find((cell) => cell.key === field.key)?.value ??
+        (field.key === visibilityKey ? 'public' : null),
     );
   const added = addedActors(change.cells);
   const { rows: merges } = await sql<{ id: string }>`

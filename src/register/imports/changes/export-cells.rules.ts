@@ -6,6 +6,7 @@ import { type CellValue, valueList } from '#kit/fields/field.ts';
 import { isRewritten } from '#kit/tables/rewritten.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
 import { isContactKey } from '../../contacts/cells.rules.ts';
+import { visibilityKey } from '../../core/visibility.rules.ts';
 import type { Field, StoredActor } from '../../fields/field.rules.ts';
 import { communeContent } from '../../fields/parse.rules.ts';
 import { comparable, type RowVersion } from '../../fields/version.rules.ts';
@@ -45,7 +46,7 @@ export function exportedFields(
           (one) => !one.own && [label.fr, label.en].map(yearless).includes(yearless(one.heading)),
         ),
       ];
-    if (isContactKey(key) || membershipKeyYear(key) !== null)
+    if (isContactKey(key) || membershipKeyYear(key) !== null || key === visibilityKey)
       return [columns.filter((one) => !one.own && [label.fr, label.en].includes(one.heading))];
     if (!isShippedKey(key)) return [];
     const [more, french] = otherColumns[key] ?? [];
