@@ -38,6 +38,7 @@ import type { OnlineRegister } from '#sirene/public.ts';
 import { createApi, isApiRequest } from './api/v1/server.ts';
 import { createScopeCache, type DispatchParts, dispatch } from './dispatch.ts';
 import { createSiteIdentity } from './navigation.ts';
+import { publicationsNaming } from './publications.ts';
 import { createPushedPages, type PushedPages } from './pushed-pages.ts';
 import { routes as knownRoutes, routesWith } from './routes.ts';
 import { createMenuReader } from './workspace-menu.ts';
@@ -317,6 +318,7 @@ function visitWith(
     publicUrl: parts.publicUrl,
     PageForms,
     listViews: teamViews,
+    publicationsNaming,
     styleHref: parts.assets.styleHref,
     scriptHref: parts.assets.scriptHref,
     fontHref: parts.assets.fontHref,

@@ -1,10 +1,12 @@
 export {
   cohortChanges,
   cohortsOfActor,
+  cohortsOfActors,
   endedMemberships,
   findCohort,
   listCohorts,
   membersOf,
+  withoutTeamOnlyNames,
 } from './cohorts/queries.ts';
 export {
   type Cohort,

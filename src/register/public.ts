@@ -5,19 +5,19 @@ export type { CellValue } from '#kit/fields/field.ts';
 export { type ActorProfile, findActor, findActors } from './actors/actor.queries.ts';
 export { actorAddresses, countActorAddresses } from './actors/addresses.queries.ts';
 export { kindOf, sectorsOf, summaryIn } from './actors/display.rules.ts';
-export { type ActorFinder, actorFinder, namedActors } from './actors/finder.queries.ts';
+export { type ActorFinder, actorFinder, namedActors, publicActorFinder } from './actors/finder.queries.ts';
 export { actorNames, actorSirens, survivorOf } from './actors/lookup.queries.ts';
 export { slugInLink } from './actors/name-index.rules.ts';
 export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
 export { franceLayout } from './charts/france.rules.ts';
 export {
   type Confidentiality,
-  companiesWithConfidentialFacts,
   companiesWithPublicFacts,
   portraitFacts,
   publicFacts,
   publicFactsEvenWithdrawn,
   readConfidentiality,
+  selectableCompanies,
 } from './company-facts/facts.queries.ts';
 export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './core/actor.rules.ts';
 export { cachedForActors } from './core/cache.queries.ts';

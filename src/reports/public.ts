@@ -1,2 +1,4 @@
+export { reportWords } from './core/messages.ts';
+export { editionsNaming } from './core/naming.queries.ts';
 export { territoriesWithReports } from './core/queries.ts';
-export { reportsTopic } from './core/rules.ts';
+export { editionPath, reportsTopic } from './core/rules.ts';

@@ -56,6 +56,7 @@ async function writtenCases(world: World): Promise<Record<string, Case>> {
   const actorId = await add('actors', { name: 'Acme', kind: 'startup', columns });
   const archived = await add('actors', { name: 'Borée', kind: 'startup' });
   await api.done('DELETE', `/actors/${archived}`);
+  const prospect = await add('actors', { name: 'Zéphyr', kind: 'startup', visibility: 'team' });
   const fact = { actorId, type: 'headcount', date: '2025', number: 3 };
   const event = {
     title: 'Atelier',
@@ -73,12 +74,15 @@ async function writtenCases(world: World): Promise<Record<string, Case>> {
   const columnId = await firstId(world, "select id from register.own_column where name_fr = 'SECRET-column'");
   return {
     actors: {
-      secrets: [secret('SECRET-cell', actorId), hiddenRecord(archived, team)],
+      secrets: [secret('SECRET-cell', actorId), hiddenRecord(archived, team), hiddenRecord(prospect, team)],
       write: { data: { name: 'Cirrus', kind: 'sme' }, patch: { activeFrom: '2020' }, id: actorId },
     },
     columns: { secrets: [secret('SECRET-column', columnId)] },
     facts: {
-      secrets: [hiddenRecord(await add('facts', { ...fact, date: '2024', confidential: true }), team)],
+      secrets: [
+        hiddenRecord(await add('facts', { ...fact, date: '2024', confidential: true }), team),
+        hiddenRecord(await add('facts', { ...fact, actorId: prospect }), team),
+      ],
       write: { data: { ...fact, date: '2023' }, patch: { number: 4 }, id: await add('facts', fact) },
     },
     contacts: {

@@ -74,13 +74,18 @@ export function cohortsOfOwner(ctx: Reader, owner: Owner): Promise<Cohort[]> {
 
 /** The cohorts in force that an actor belongs to, whoever published them, latest first. */
 export function cohortsOfActor(ctx: Reader, slug: string): Promise<Cohort[]> {
+  return cohortsOfActors(ctx, [slug]);
+}
+
+/** The same for any of these actors. */
+export function cohortsOfActors(ctx: Reader, slugs: readonly string[]): Promise<Cohort[]> {
   return cohortsWhere(
     ctx,
     sql`w.cohort_id is null and c.id in (
       select m.cohort_id from register.actor as asked
       join register.actor as a on a.id = asked.id or a.survivor_id = asked.id
       join ${currentMembers} as m on m.actor_id = a.id
-      where asked.slug = ${slug})`,
+      where asked.slug = any(${slugs}::text[]))`,
   );
 }
 
@@ -109,7 +114,8 @@ async function readMembers({ db }: Reader, cohort: Cohort): Promise<CohortMember
   >`
     select distinct on (a.sort_name collate "C", a.slug) a.id as "actorId", a.slug, a.name, m.track, t.track -> 'title' as title, h.reason,
       m.joined as number, (select at from champions.cohort_roster where cohort_id = m.cohort_id and number = m.joined and number > 0) as at,
-      case when a.state = 'listed' then 'listed'
+      a.visibility = 'team' as "isTeamOnly",
+      case when a.state = 'listed' and a.visibility = 'public' then 'listed'
         when a.id in (select actor_id from register.actor_left)
           or (select diffusion from sirene.legal_unit where siren = a.siren) = 'partial' then 'unnamed'
         else 'archived' end as status
@@ -163,6 +169,17 @@ function anonymised(members: readonly CohortMember[]): CohortMember[] {
   ];
 }
 
+/** For a page or a report that is made today from an earlier cohort: it counts a team-only member, but does not name it. */
+export function withoutTeamOnlyNames(members: readonly CohortMember[]): CohortMember[] {
+  return anonymised(
+    members.map((one) =>
+      one.isTeamOnly
+        ? { ...one, status: 'unnamed', ...(one.handPick && { handPick: { reason: null } }) }
+        : one,
+    ),
+  );
+}
+
 /** Every member as published, whatever became of its profile. Link only those whose `status` is `listed`. */
 export async function membersOf(ctx: Reader, cohort: Cohort): Promise<CohortMember[]> {
   return anonymised(await readMembers(ctx, cohort));
@@ -189,7 +206,7 @@ export async function cohortChanges(ctx: Reader, cohort: Cohort): Promise<Cohort
     const ids = new Set(others.map((one) => one.actorId));
     return members.filter((one) => !ids.has(one.actorId));
   };
-  return { previous, entered: without(now, before), left: without(before, now) };
+  return { previous, entered: without(now, before), left: withoutTeamOnlyNames(without(before, now)) };
 }
 
 export interface CohortCompany {
@@ -206,7 +223,7 @@ export const cohortDependencies = {
   reloadAfter: ['sirene'],
 } as const;
 
-/** Every member with today's public facts. */
+/** Every member with today's public facts, except the team-only ones. */
 export const cohortCompanies: (ctx: Reader, cohort: Cohort) => Promise<CohortCompany[]> = cachedForActors({
   ...cohortDependencies,
   load: async (ctx, cohort: Cohort) => {

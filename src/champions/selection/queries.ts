@@ -8,9 +8,9 @@ import {
   actorFields,
   type Company,
   columnValues,
-  companiesWithConfidentialFacts,
   membershipFields,
   placeOf,
+  selectableCompanies,
   sharedSirenHolders,
 } from '#register/public.ts';
 import type { Owner } from '../core/cohort.rules.ts';
@@ -119,7 +119,7 @@ async function companiesOf(ctx: Reader, owner: Owner): Promise<(readonly Company
   const lists: (readonly Company[])[] = [];
   for (const { id, kind } of owner.kind === 'territory' ? [owner] : await listOrganisations(ctx)) {
     const territory = kind === 'territory' ? await findScope(ctx, 'territory', id) : null;
-    if (territory) lists.push(await companiesWithConfidentialFacts({ ...ctx, territory }));
+    if (territory) lists.push(await selectableCompanies({ ...ctx, territory }));
   }
   return lists;
 }

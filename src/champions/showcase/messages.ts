@@ -63,6 +63,12 @@ export const showcaseWords = {
       `Entreprises comptées dans les totaux, mais dont le nom n’est plus affiché : ${count}.`,
     en: (count: number) => `Companies included in the totals whose names are no longer shown: ${count}.`,
   },
+  notShown: {
+    fr: (count: number) =>
+      `Entreprises de la promotion qui ne sont plus présentées ici, ni comptées dans les totaux : ${count}.`,
+    en: (count: number) =>
+      `Companies of the cohort that are no longer shown here or included in the totals: ${count}.`,
+  },
   byHand: {
     fr: (picked: number, setAside: number) =>
       `L’équipe a aussi décidé elle-même. Entreprises choisies hors des règles : ${picked}. Entreprises écartées : ${setAside}.`,

@@ -8,7 +8,7 @@ import {
   listedActors,
   publicFacts,
 } from '#register/public.ts';
-import { cohortCompanies, cohortDependencies } from '../cohorts/queries.ts';
+import { cohortCompanies, cohortDependencies, membersOf } from '../cohorts/queries.ts';
 import type { Cohort } from '../core/cohort.rules.ts';
 import { type Champion, type CohortTotal, championOf, cohortTotal, sourcesOf } from './rules.ts';
 
@@ -19,6 +19,8 @@ export interface Showcase {
   readonly champions: readonly Champion[];
   /** The others, which count in the totals. Their facts' sources and investors would name them. */
   readonly unnamed: readonly { readonly slug: string; readonly facts: FactsByType }[];
+  /** How many members their team hid since. They count in no total. */
+  readonly teamOnly: number;
   readonly totals: Readonly<Record<HeadlineType, CohortTotal>>;
   /** Of the totals and the charts, for the named members. */
   readonly sources: readonly FactSource[];
@@ -73,6 +75,7 @@ export const readShowcase: (ctx: Reader, cohort: Cohort, day: string) => Promise
         one.facts.filter((fact) => !hidden.has(fact)),
       ),
     ];
-    return { champions, unnamed, totals, sources: sourcesOf(facts) };
+    const teamOnly = (await membersOf(ctx, cohort)).filter((one) => one.isTeamOnly).length;
+    return { champions, unnamed, teamOnly, totals, sources: sourcesOf(facts) };
   },
 });

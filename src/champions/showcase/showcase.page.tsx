@@ -114,7 +114,7 @@ function cardsOf(
   if (matching.length === 0 && isFiltered(filters)) return <p class="empty">{w.noMatch}</p>;
   const { rows, links } = paged(visit, matching, { label: w.list, size: 24, anchor: 'entreprises' });
   const unnamed = showcase.unnamed.length;
-  const merged = cohort.selected - showcase.champions.length - unnamed;
+  const merged = cohort.selected - showcase.champions.length - unnamed - showcase.teamOnly;
   return (
     <>
       <ul class="champions">
@@ -131,6 +131,7 @@ function cardsOf(
       </ul>
       {links}
       {unnamed > 0 && <p class="showcase-note">{w.unnamed(unnamed)}</p>}
+      {showcase.teamOnly > 0 && <p class="showcase-note">{w.notShown(showcase.teamOnly)}</p>}
       {merged > 0 && <p class="showcase-note">{cohortWords.merged[visit.lang](merged)}</p>}
     </>
   );

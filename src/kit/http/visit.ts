@@ -68,6 +68,11 @@ export interface SiteFrame {
   readonly publicUrl: string;
   /** Wraps a page's body, for the forms in it. They are a layer above the page. */
   readonly PageForms: (props: { visit: Visit; children: ComponentChildren }) => VNode;
+  /** The published documents of the modules above the register that name one of these organisations. */
+  readonly publicationsNaming?: (
+    visit: Visit,
+    actors: readonly { readonly slug: string; readonly name: string }[],
+  ) => Promise<readonly Publication[]>;
   /** The reader's team and its saved views of the list at this path; null for a reader without a team. */
   readonly listViews?: (
     visit: Visit,
@@ -113,3 +118,9 @@ export interface Visit {
 }
 
 export type Screen = (visit: Visit) => Promise<Response> | Response;
+
+/** A link to a published document. */
+export interface Publication {
+  readonly path: string;
+  readonly label: string;
+}

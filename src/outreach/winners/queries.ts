@@ -1,17 +1,18 @@
 import type { Cohort } from '#champions/public.ts';
 import { listCohorts } from '#champions/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { actorFinder, listedActors, summaryIn } from '#register/public.ts';
+import { actorFinder, listedActors, publicActorFinder, summaryIn } from '#register/public.ts';
 import type { Application } from '../calls/application.rules.ts';
 import type { PlaceCall } from '../calls/call.rules.ts';
 import { listTerritories } from '../missions/queries.ts';
 import { type Candidate, doubtsAbout, type Matcher, matcherOf } from './links.rules.ts';
 
-/** A territory's call looks in its own register, and the programme's in all of them. */
+/** A territory's call looks in its own register, and the programme's among the public actors of all of them. */
 export async function readMatcher(ctx: Ctx, { owner }: PlaceCall): Promise<Matcher> {
   const territories = owner.kind === 'territory' ? [owner] : await listTerritories(ctx);
+  const finderOf = owner.kind === 'territory' ? actorFinder : publicActorFinder;
   const finders = [];
-  for (const territory of territories) finders.push(await actorFinder({ ...ctx, territory }));
+  for (const territory of territories) finders.push(await finderOf({ ...ctx, territory }));
   return matcherOf(finders);
 }
 

@@ -315,3 +315,24 @@ story(
     }
   },
 );
+
+story(
+  'a change of visibility is an update for the territory’s own endpoint, and nothing for another’s',
+  async (world) => {
+    const [lead, turn] = [await world.enter('mandate/territory-lead'), jobOf(world)];
+    await addEndpoint(lead, url, ['actor']);
+    await addEndpoint(await territoryLead(world, 'Armor fictif', 'armor@exemple.invalid'), `${url}/armor`, [
+      'actor',
+    ]);
+    await turn();
+    await saveForm(lead, '/acteurs/nouveau', { name: 'Zéphyr', kind: 'sme', visibility: 'team' });
+    const created = await turn();
+    await saveForm(lead, '/acteurs/zephyr/modifier', { visibility: 'public' });
+    const requests = [...created, ...(await turn())];
+    assert.deepEqual(types(requests), ['actor.created', 'actor.updated']);
+    assert.deepEqual(
+      requests.map((one) => one.path),
+      ['/totem', '/totem'],
+    );
+  },
+);

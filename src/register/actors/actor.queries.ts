@@ -1,10 +1,10 @@
 import { type RawBuilder, sql } from 'kysely';
-import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { Actor, ActorRelation, ColumnValue, FactSource, Mark, OwnField } from '../core/actor.rules.ts';
 import { byProperty } from '../core/plain-fields.rules.ts';
 import { actorIdOf, owned, type Reader } from '../core/territory.queries.ts';
+import { listedFor, namesPublicActor } from '../core/visibility.queries.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
 import { type ActorColumns, storedColumns } from '../model/actor-fields.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
@@ -31,7 +31,7 @@ const unsourced: RawBuilder<unknown> = sql`a.slug, ${sql.join(storedColumns.map(
 const sourced: RawBuilder<unknown> = sql`to_jsonb(ss) as siren_source, to_jsonb(s) as source`;
 const own: RawBuilder<unknown> = sql`${unsourced}, ${sourced}`;
 const linked: RawBuilder<unknown> = sql`(select count(*)::int from register.standing_relation as r
-  where r.from_id = a.id or r.to_id = a.id) as relation_count`;
+  where r.from_id = a.id and ${namesPublicActor('r.to_id')} or r.to_id = a.id and ${namesPublicActor('r.from_id')}) as relation_count`;
 const reason: RawBuilder<string> = sql`i.reason || coalesce(': ' || i.detail, '')`;
 
 /** The columns of an actor named `a`, its sources whole: what `readActor` reads. Follow with `actorSources`. */
@@ -62,8 +62,9 @@ export function batchColumns(those: Narrowing): RawBuilder<unknown> {
 
 export function linkCount(those: Narrowing): RawBuilder<unknown> {
   return sql`coalesce(((select jsonb_object_agg(id, links) from (select e.id, count(*) as links from (
-    select from_id as id from register.standing_relation where ${those('from_id')}
-    union all select to_id from register.standing_relation where ${those('to_id')}) as e group by e.id) as n) -> a.id::text)::int, 0)`;
+    select from_id as id from register.standing_relation where ${those('from_id')} and ${namesPublicActor('to_id')}
+    union all select to_id from register.standing_relation where ${those('to_id')} and ${namesPublicActor('from_id')}
+  ) as e group by e.id) as n) -> a.id::text)::int, 0)`;
 }
 
 /** A source as `to_jsonb(s)` gives it. */
@@ -142,15 +143,18 @@ export function touchingTerritory(ctx: Reader): RawBuilder<boolean> {
 }
 
 /** The lateral joins make PostgreSQL start from the relations: without statistics it starts from the actors, far more slowly. */
-const listedRelations: RawBuilder<unknown> = sql`register.standing_relation as r
-  join lateral (select * from register.actor where id = r.from_id limit 1) as f on f.state = 'listed'
-  join lateral (select * from register.actor where id = r.to_id limit 1) as t on t.state = 'listed'`;
+function listedRelations(ctx: Reader): RawBuilder<unknown> {
+  return sql`register.standing_relation as r
+    join lateral (select * from register.actor where id = r.from_id limit 1) as f on ${listedFor(ctx, 'f')}
+    join lateral (select * from register.actor where id = r.to_id limit 1) as t on ${listedFor(ctx, 't')}`;
+}
+
 const relationOrder: RawBuilder<unknown> = sql`r.type, r.from_date nulls last, f.sort_name collate "C", t.sort_name collate "C", f.slug, t.slug`;
 
 /** The ids of what `readRelations` gives, in its order. */
 export async function relationIds(ctx: Reader, condition: RawBuilder<boolean>): Promise<string[]> {
   const { rows } = await sql<{ id: string }>`
-    select r.id from ${listedRelations} where ${condition} order by ${relationOrder}`.execute(ctx.db);
+    select r.id from ${listedRelations(ctx)} where ${condition} order by ${relationOrder}`.execute(ctx.db);
   return rows.map((row) => row.id);
 }
 
@@ -158,7 +162,7 @@ export async function relationIds(ctx: Reader, condition: RawBuilder<boolean>): 
 export async function readRelations(
   ctx: Reader,
   condition: RawBuilder<boolean>,
-  relations: RawBuilder<unknown> = listedRelations,
+  relations: RawBuilder<unknown> = listedRelations(ctx),
 ): Promise<ActorRelation[]> {
   const { rows } = await sql<RelationRow>`
     ${prepared} select r.type, f.slug as from_slug, f.name as from_name, t.slug as to_slug, t.name as to_name,
@@ -186,12 +190,12 @@ export interface ActorProfile {
 }
 
 /** An actor by the word of its address, with its links; null when none bears it. */
-export async function findActor(ctx: Pick<Ctx, 'db'>, slug: string): Promise<ActorProfile | null> {
+export async function findActor(ctx: Reader, slug: string): Promise<ActorProfile | null> {
   // An address may hold anything, and PostgreSQL refuses a NUL: what is not shaped as a slug names nobody.
   if (!/^[a-z0-9-]+$/.test(slug)) return null;
   const { rows } =
     await sql<ActorDbRow>`${prepared} select ${actorColumns} from register.actor as a ${actorSources}
-    where a.slug = ${slug} and a.state = 'listed'`.execute(ctx.db);
+    where a.slug = ${slug} and ${listedFor(ctx, 'a')}`.execute(ctx.db);
   const [row] = rows;
   if (row === undefined) return null;
   return { actor: readActor(row, await facetNames(ctx)), relations: await listRelations(ctx, slug) };
@@ -203,7 +207,7 @@ export async function findActors(ctx: Reader, slugs: readonly string[]): Promise
   if (wanted.length === 0) return new Map();
   const { rows } = await sql<ActorDbRow & { readonly asked: string }>`
     select ${actorColumns}, asked.slug as asked from register.actor as asked
-    join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id) and a.state = 'listed' ${actorSources}
+    join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id) and ${listedFor(ctx, 'a')} ${actorSources}
     where asked.slug = any(${wanted}::text[]) and ${owned(ctx, 'a')}`.execute(ctx.db);
   const nameOf = await facetNames(ctx);
   return new Map(rows.map((row) => [row.asked, readActor(row, nameOf)]));

@@ -2,6 +2,7 @@
 import { sql } from 'kysely';
 import { cachedByActor, thoseActors } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { teamOnlyIds } from '../core/visibility.queries.ts';
 import { knownActors, leavingTables, type NamedActor } from './lookup.queries.ts';
 import { type ActorClues, ActorIndex, type ContactOwners, type FoundActor } from './name-index.rules.ts';
 
@@ -33,7 +34,19 @@ export async function actorFinder(ctx: Reader): Promise<ActorFinder> {
   return (clues) => index.find(clues, contacts);
 }
 
-/** The listed actors that a typed text may mean, from public data only. */
+/** The same for somebody outside the territory's team, who never gets a team-only actor. */
+export async function publicActorFinder(ctx: Reader): Promise<ActorFinder> {
+  const [find, hidden] = [await actorFinder(ctx), await teamOnlyIds(ctx)];
+  return (clues) => {
+    const { actor, candidates } = find(clues);
+    return {
+      actor: actor && !hidden.has(actor.id) ? actor : null,
+      candidates: candidates.filter((one) => !hidden.has(one.id)),
+    };
+  };
+}
+
+/** The listed actors that a typed text may mean, by their names only. It includes team-only ones, so it is for the team. */
 export async function namedActors(ctx: Reader, text: string): Promise<readonly NamedActor[]> {
   const { candidates } = (await actorIndex(ctx)).find({ name: text });
   return candidates.slice(0, 20).map(({ id, slug, name }) => ({ id, slug, name }));

@@ -7,6 +7,8 @@ import { idArray } from '#kit/db/parameters.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { type Those, thoseActors } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { listedFor } from '../core/visibility.queries.ts';
+import type { Visibility } from '../core/visibility.rules.ts';
 import type { RegisterTables } from '../model/tables.ts';
 import type { KnownActor } from './name-index.rules.ts';
 
@@ -47,6 +49,7 @@ export interface ProfileNow {
   readonly slug: string;
   readonly name: string;
   readonly state: 'listed' | 'withdrawn' | 'merged';
+  readonly visibility: Visibility;
   /** The slug of the one it was merged into, at the end of the chain. */
   readonly survivor: string | null;
 }
@@ -57,11 +60,12 @@ export async function profilesNow(
   slugs: readonly string[],
 ): Promise<ReadonlyMap<string, ProfileNow>> {
   const wanted = slugs.filter((slug) => /^[a-z0-9-]+$/.test(slug));
-  const { rows } = await sql<ProfileNow>`${prepared} select a.id, a.slug, a.name, a.state, s.slug as survivor
+  const { rows } =
+    await sql<ProfileNow>`${prepared} select a.id, a.slug, a.name, a.state, a.visibility, s.slug as survivor
     from register.actor as a left join register.actor as s on s.id = a.survivor_id
     where a.slug = any(string_to_array((select ${wanted.join()}::text), ',')) and ${owned(ctx, 'a')}`.execute(
-    ctx.db,
-  );
+      ctx.db,
+    );
   return new Map(rows.map((row) => [row.slug, row]));
 }
 
@@ -83,7 +87,7 @@ export async function profilesPrint(db: ReadDb, ids: readonly string[]): Promise
 
 /** The names of actors by slug, for pages that mention some; a slug that nobody bears is absent, one merged names who stands for it. */
 export async function actorNames(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   slugs: readonly string[],
 ): Promise<ReadonlyMap<string, string>> {
   if (slugs.length === 0) return new Map();
@@ -91,7 +95,7 @@ export async function actorNames(
     slug: string;
     name: string;
   }>`select asked.slug, a.name from register.actor as asked
-    join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id) and a.state = 'listed'
+    join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id) and ${listedFor(ctx, 'a')}
     where asked.slug = any(${slugs}::text[])`.execute(ctx.db);
   return new Map(rows.map((row) => [row.slug, row.name]));
 }
@@ -109,10 +113,10 @@ export async function actorSirens(
 }
 
 /** The slug of the profile that this one was merged into, at the end of the chain; null for one that was not merged. */
-export async function survivorOf(ctx: Pick<Ctx, 'db'>, slug: string): Promise<string | null> {
+export async function survivorOf(ctx: Reader, slug: string): Promise<string | null> {
   if (!/^[a-z0-9-]+$/.test(slug)) return null;
   const { rows } = await sql<{ slug: string }>`${prepared} select a.slug from register.actor as asked
-    join register.actor as a on a.id = asked.survivor_id and a.state = 'listed' where asked.slug = ${slug}`.execute(
+    join register.actor as a on a.id = asked.survivor_id and ${listedFor(ctx, 'a')} where asked.slug = ${slug}`.execute(
     ctx.db,
   );
   return rows[0]?.slug ?? null;
@@ -153,7 +157,7 @@ export async function sameSiren(ctx: Reader, siren: string | null, slug: string)
     .where('siren', '=', siren)
     .where(owned(ctx))
     .where('slug', '<>', slug)
-    .where('state', '=', 'listed')
+    .where(listedFor(ctx))
     .orderBy(sql`sort_name collate "C"`)
     .execute();
 }

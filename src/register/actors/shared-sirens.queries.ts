@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { listedFor } from '../core/visibility.queries.ts';
 
 export interface SirenHolder {
   readonly id: string;
@@ -22,8 +23,8 @@ export async function sharedSirenHolders({ db }: Pick<Ctx, 'db'>, siren?: string
       from register.standing_value as v
       where v.actor_id = any(a.id || array(select id from register.actor where survivor_id = a.id))
         and v.field = 'siren' and v.content = to_jsonb(a.siren::text)) as given
-    where a.state = 'listed' and a.siren in (
-      select siren from register.actor where state = 'listed' and ${siren === undefined ? sql`siren is not null` : sql`siren = ${siren}`}
+    where ${listedFor({ db }, 'a')} and a.siren in (
+      select siren from register.actor where ${listedFor({ db })} and ${siren === undefined ? sql`siren is not null` : sql`siren = ${siren}`}
       group by siren having count(distinct territory_id) > 1)
     order by given.rank nulls last, a.rank`.execute(db);
   return rows;

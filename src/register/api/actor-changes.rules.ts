@@ -6,6 +6,7 @@ import { isPlaceholder } from '#kit/fields/cells.ts';
 import { type CellValue, valueList } from '#kit/fields/field.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { ShownFacts } from '../actors/values.rules.ts';
+import { visibilityKey } from '../core/visibility.rules.ts';
 import { type ActorChanges, shippedKind } from '../editing/rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { isShippedKey, shippedFields } from '../model/shipped-fields.rules.ts';
@@ -57,6 +58,7 @@ export function actorChanges(
   const domains = readSectors(actor, sectors, faults);
   const values = readColumns(actor, input, lang, faults);
   if (kind) values.set('kind', kind);
+  if (input.visibility) values.set(visibilityKey, input.visibility);
   const typed: Readonly<Record<string, CellValue | undefined>> = {
     ...given,
     kind: kind && shippedKind(kind),

@@ -12,6 +12,8 @@ import { readSource } from '../actors/actor.queries.ts';
 import { nameKey } from '../actors/name-index.rules.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
+import { teamReader } from '../core/visibility.queries.ts';
+import type { Visibility } from '../core/visibility.rules.ts';
 import { saveActor, setArchived } from '../editing/actions.ts';
 import { editRefusals } from '../editing/messages.ts';
 import { ownField } from '../fields/describe.rules.ts';
@@ -42,6 +44,7 @@ import {
   givenSource,
   kindShape,
   layerShape,
+  visibilityShape,
 } from './shapes.rules.ts';
 
 /** The records of rows of one territory. */
@@ -51,7 +54,9 @@ async function recordsOf(request: ApiRequest, rows: readonly ActorRow[]): Promis
   const isTeam = isTeamOf(request, first.territoryId);
   const fields = first.hasOwnFields ? await territoryFields(request.ctx, first.territoryId) : [];
   const shown = fields.filter((field) => isTeam || field.public);
-  return rows.filter((row) => isTeam || !row.archived).map((row) => recordOf(row, shown, request.publicUrl));
+  return rows
+    .filter((row) => isTeam || (!row.archived && row.visibility === 'public'))
+    .map((row) => recordOf(row, shown, request.publicUrl));
 }
 
 function recordOf(row: ActorRow, fields: readonly Field[], publicUrl: string): ActorRecord {
@@ -72,6 +77,7 @@ function recordOf(row: ActorRow, fields: readonly Field[], publicUrl: string): A
     summary: { fr: row.summary_fr, en: row.summary_en },
     columns: Object.fromEntries(own.map((field) => [field.key, columnValue(field, field.read(stored))])),
     archived: row.archived,
+    visibility: row.visibility,
     source: readSource(row.source),
     mark: row.mark,
     sirenSource: row.sirenSource && readSource(row.sirenSource),
@@ -87,11 +93,14 @@ interface Filters {
   commune: string[];
   siren: string;
   archived: boolean;
+  visibility: Visibility;
 }
 
 async function ranksOf(request: ApiRequest, given: Partial<Filters>): Promise<Uint32Array> {
-  const { ctx, lang } = request;
-  const { siren: typedSiren, archived = false, sector = [], ...others } = given;
+  const { lang } = request;
+  const isTeam = isTeamOf(request, found(request.ctx.territory).id);
+  const ctx = isTeam ? teamReader(request.ctx) : request.ctx;
+  const { siren: typedSiren, archived = false, visibility, sector = [], ...others } = given;
   const siren = typedSiren?.replaceAll(' ', '');
   const params = new URLSearchParams(sector.map((code): [string, string] => ['domain', code]));
   for (const [name, values] of Object.entries(others))
@@ -105,11 +114,11 @@ async function ranksOf(request: ApiRequest, given: Partial<Filters>): Promise<Ui
     throw new Problem('BAD_PARAMETERS', {
       errors: faultsFrom(faults, actorRefusals, lang, { domain: 'sector' }),
     });
-  if (archived)
-    return isTeamOf(request, found(ctx.territory).id) ? ranksWhere(ctx, true, siren) : new Uint32Array(0);
-  const bearers = siren === undefined ? null : await ranksWhere(ctx, false, siren);
+  if (archived) return isTeam ? ranksWhere(ctx, true, { siren, visibility }) : new Uint32Array(0);
+  const bearers =
+    (siren ?? visibility) === undefined ? null : new Set(await ranksWhere(ctx, false, { siren, visibility }));
   const ranks = await matchingRanks(ctx, asked.filters);
-  return bearers?.filter((rank) => ranks.includes(rank)) ?? ranks;
+  return bearers ? ranks.filter((rank) => bearers.has(rank)) : ranks;
 }
 
 /** By rank, which is the order of entry and never changes. */
@@ -189,6 +198,7 @@ export const actorResource: Resource = declareResource<ActorRecord, Filters, Act
     commune: { shape: z.array(z.string().min(1)).max(200), said: actorWords.commune },
     siren: { shape: z.string().regex(/^(\d ?){9}$/), said: actorWords.siren },
     archived: { shape: z.stringbool(), said: actorWords.archived },
+    visibility: { shape: visibilityShape, said: actorWords.visibility },
   },
   list: listActors,
   find: async (request, name) => {

@@ -8,6 +8,8 @@ import { idList } from '#kit/db/parameters.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import type { SourceJson } from '../actors/actor.queries.ts';
 import { owned, type Reader, territoriesCached } from '../core/territory.queries.ts';
+import { visibleTo } from '../core/visibility.queries.ts';
+import type { Visibility } from '../core/visibility.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { actorFields } from '../fields/queries.ts';
 import { type ActorColumns, storedColumns } from '../model/actor-fields.rules.ts';
@@ -24,6 +26,7 @@ export interface ActorRow extends ActorColumns {
   readonly territoryId: string;
   readonly territory: string;
   readonly archived: boolean;
+  readonly visibility: Visibility;
   readonly source: SourceJson;
   readonly sirenSource: SourceJson | null;
   readonly position: string | null;
@@ -47,7 +50,7 @@ interface Read {
 }
 
 const select =
-  sql.raw(`select a.id, a.rank, a.slug, a.territory_id as "territoryId", a.archive_reason is not null as archived,
+  sql.raw(`select a.id, a.rank, a.slug, a.territory_id as "territoryId", a.archive_reason is not null as archived, a.visibility,
     ${storedColumns.map((name) => `a.${name}`).join(', ')}, null as position, null as inclusion,
     case when exists (select from register.own_value) then (
       select jsonb_object_agg(field, value) from register.standing_own_value where actor_id = a.id) end as own,
@@ -133,14 +136,18 @@ export async function matchingRanks(ctx: Reader, filters: ActorFilters): Promise
   return isEmpty ? new Uint32Array(0) : sortedRanks(selection);
 }
 
-/** The ranks of the archived actors, or of the listed ones with a SIREN, in ascending order. */
+/** The ranks of the archived actors, or of the listed ones, that have these values, in ascending order. */
 export async function ranksWhere(
   ctx: Reader,
   archived: boolean,
-  siren: string | undefined,
+  {
+    siren,
+    visibility,
+  }: { readonly siren?: string | undefined; readonly visibility?: Visibility | undefined },
 ): Promise<Uint32Array> {
   const { rows } = await sql<{ rank: number }>`select rank from register.actor
     where ${owned(ctx)} and ${archived ? sql`archive_reason is not null` : sql`state = 'listed'`}
+      and ${visibleTo(ctx)} and ${visibility === undefined ? sql`true` : sql`visibility = ${visibility}`}
       and ${siren === undefined ? sql`true` : sql`siren = ${siren}`} order by rank`.execute(ctx.db);
   return Uint32Array.from(rows, (row) => row.rank);
 }

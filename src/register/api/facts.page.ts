@@ -134,6 +134,7 @@ export const factResource: Resource = declareResource<FactRecord, Filters, FactI
     const actor = await actorOfRow({ db }, id);
     if (!actor?.isListed) return null;
     const audience = audienceOf(request, actor.territory.id);
+    if (actor.isTeamOnly && audience !== 'team') return null;
     const facts = await readFacts({ db }, audience, [actor.id]);
     const ids = await withCorrections({ db }, id);
     const row = factRows(actor.id, facts.get(actor.id)).find((one) => ids.includes(one.id));

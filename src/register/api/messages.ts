@@ -15,6 +15,10 @@ export const actorWords = {
   sector: { fr: 'Code d’un domaine', en: 'Code of a sector' },
   commune: { fr: 'Code INSEE de la commune', en: 'INSEE code of the town' },
   siren: { fr: 'Numéro SIREN', en: 'SIREN number' },
+  visibility: {
+    fr: 'public : les acteurs de l’annuaire ; team : ceux que seule l’équipe voit. Sans ce filtre, l’équipe reçoit les deux',
+    en: 'public: organisations in the directory; team: those that only the team sees. Without it, the team gets both',
+  },
   archived: {
     fr: 'true : les acteurs archivés, pour l’équipe',
     en: 'true: returns archived organisations (team only)',

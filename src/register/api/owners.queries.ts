@@ -23,6 +23,7 @@ export interface OwningActor {
   readonly id: string;
   readonly slug: string;
   readonly isListed: boolean;
+  readonly isTeamOnly: boolean;
   readonly territory: Scope;
 }
 
@@ -30,14 +31,17 @@ export interface OwningActor {
 export async function actorOfRow(ctx: Db, id: string): Promise<OwningActor | null> {
   if (!isId(id)) return null;
   const { rows } = await sql<Omit<OwningActor, 'territory'> & { territoryId: string }>`
-    select id, slug, state = 'listed' as "isListed", territory_id as "territoryId" from register.actor
+    select id, slug, state = 'listed' as "isListed", visibility = 'team' as "isTeamOnly", territory_id as "territoryId"
+    from register.actor
     where id = (select register.survivor(actor_id) from (
       select actor_id from register.contact where id = ${id}
       union all select actor_id from register.company_fact where id = ${id}
       union all select actor_id from register.actor_figure where id = ${id}) as one limit 1)`.execute(ctx.db);
   const [row] = rows;
   const territory = row && (await findScope(ctx, 'territory', row.territoryId));
-  return row && territory ? { id: row.id, slug: row.slug, isListed: row.isListed, territory } : null;
+  return row && territory
+    ? { id: row.id, slug: row.slug, isListed: row.isListed, isTeamOnly: row.isTeamOnly, territory }
+    : null;
 }
 
 /** This id, and those of the facts that corrected it one after the other. */

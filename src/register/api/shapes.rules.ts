@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { saidShape } from '#kit/api/shapes.ts';
+import { visibilities } from '../core/visibility.rules.ts';
 import { codesOf, kinds, layers } from '../core/vocabulary.rules.ts';
 import { fieldTypes } from '../model/shipped-fields.rules.ts';
 import { sourceShape } from '../open-data/api-schemas.rules.ts';
@@ -9,6 +10,7 @@ import { actorApi } from './actor-fields.rules.ts';
 const text = z.string().nullable();
 export const markShape = z.enum(['S', 'P', 'I', '?']);
 export const kindShape = z.enum(codesOf(kinds));
+export const visibilityShape = z.enum(codesOf(visibilities));
 export const layerShape = z.enum(codesOf(layers));
 
 /** Where the values that are written come from. */
@@ -48,6 +50,9 @@ export type ColumnValue = z.output<typeof columnValue>;
 
 /** What an actor has beside its shipped fields, and is written as it is read. */
 const editable = {
+  visibility: visibilityShape.describe(
+    '"team": only the territory’s team can see it. A new one is public by default',
+  ),
   ownKind: text.describe('The code of one of the territory’s own kinds'),
   communeCode: text.describe('INSEE code'),
   columns: z

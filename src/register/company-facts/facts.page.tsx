@@ -64,7 +64,7 @@ export const showFacts: Screen = async (visit) => {
   const w = inLang(factWords, visit.lang);
   const actor = await actorOf(visit);
   const facts = (await publicFacts(visit.ctx, [actor.slug])).get(actor.slug) ?? noFacts;
-  const backed = await backedCompanies(visit.ctx.db, actor.slug);
+  const backed = await backedCompanies(visit.ctx, actor.slug);
   const moved = await movedNotice(visit, actor.slug);
   return page(visit, {
     title: `${w.title} · ${actor.name}`,

@@ -7,6 +7,7 @@ import type { ActorName } from '../core/actor.rules.ts';
 import { cachedForActors, cachedRows, idsOfSlugs, type Those, thoseActors } from '../core/cache.queries.ts';
 import { byName } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { listedFor, publicReader, teamReader, visibleTo } from '../core/visibility.queries.ts';
 import { figureDependencies } from '../figure-data/cache.queries.ts';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import {
@@ -23,9 +24,8 @@ import { type ListedSource, listedSources } from '../sources/queries.ts';
 type SortedCompany = Company & { readonly sortName: string };
 
 const companies = cachedRows(
-  (ctx: Reader, those: Those, audience: Audience) =>
-    readCompanies(ctx, those, audience, sql`state = 'listed'`),
-  { ...figureDependencies, compare: byName },
+  (ctx: Reader, those: Those, audience: Audience) => readCompanies(ctx, those, audience, listedFor(ctx)),
+  { ...figureDependencies, compare: byName, hasTeamCopy: true },
 );
 
 async function readCompanies(
@@ -45,11 +45,16 @@ async function readCompanies(
 }
 
 /**
- * The territory's companies, and any other actor with a fact, by name. It holds confidential facts: use it for a selection or for
- * the territory's team only.
+ * The territory's companies, and any other actor with a fact, by name. It holds confidential facts and team-only actors: use it
+ * for the territory's team only.
  */
 export function companiesWithConfidentialFacts(ctx: Reader): Promise<readonly Company[]> {
-  return companies(ctx, 'team');
+  return companies(teamReader(ctx), 'team');
+}
+
+/** The same without the team-only actors, for a selection: its result is published. */
+export function selectableCompanies(ctx: Reader): Promise<readonly Company[]> {
+  return companies(publicReader(ctx), 'team');
 }
 
 /** The same as anybody may see it. */
@@ -67,16 +72,20 @@ export async function archivedCompanies(
 }
 
 async function factsBySlug(
-  db: ReadDb,
+  ctx: Reader,
   slugs: readonly string[],
   audience: Audience,
   options?: { withdrawn: true },
 ): Promise<Map<string, FactsByType>> {
   if (slugs.length === 0) return new Map();
+  const { db } = ctx;
+  const isShown = audience === 'team' ? sql`true` : visibleTo(ctx, 'a');
   const { rows } = await sql<{ slug: string; id: string }>`
     select asked.slug, a.id
     from register.actor as asked join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id)
-    where asked.slug = any(${slugs}::text[]) ${options ? sql`` : sql`and a.state = 'listed'`}`.execute(db);
+    where asked.slug = any(${slugs}::text[]) and ${isShown} ${options ? sql`` : sql`and a.state = 'listed'`}`.execute(
+    db,
+  );
   const ids = rows.map((row) => row.id);
   const facts = await readFacts({ db }, audience, ids);
   return new Map(rows.map((row) => [row.slug, facts.get(row.id) ?? noFacts]));
@@ -84,10 +93,10 @@ async function factsBySlug(
 
 /** The public facts of these actors, of any territory, by slug. A merged slug gives its survivor's; one not listed is absent. */
 export function publicFacts(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   slugs: readonly string[],
 ): Promise<ReadonlyMap<string, FactsByType>> {
-  return factsBySlug(ctx.db, slugs, 'public');
+  return factsBySlug(ctx, slugs, 'public');
 }
 
 /** The same with the actors that left the directory, for a list that was published before. */
@@ -95,7 +104,7 @@ export function publicFactsEvenWithdrawn(
   ctx: Pick<Ctx, 'db'>,
   slugs: readonly string[],
 ): Promise<ReadonlyMap<string, FactsByType>> {
-  return factsBySlug(ctx.db, slugs, 'public', { withdrawn: true });
+  return factsBySlug(ctx, slugs, 'public', { withdrawn: true });
 }
 
 /** The same for a few actors that a page presents each time. */
@@ -132,7 +141,7 @@ export async function readConfidentiality({ db }: Pick<Ctx, 'db'>): Promise<Map<
 
 /** One actor's facts, confidential ones included. */
 export async function teamFacts(ctx: Pick<Ctx, 'db'>, slug: string): Promise<FactsByType> {
-  return (await factsBySlug(ctx.db, [slug], 'team')).get(slug) ?? noFacts;
+  return (await factsBySlug(ctx, [slug], 'team')).get(slug) ?? noFacts;
 }
 
 /** Whether this fact, withdrawn or not, was entered for the actor or for a profile merged into it. */
@@ -166,12 +175,12 @@ export async function withListedParties(ctx: Reader, content: FactContent): Prom
 }
 
 /** The companies in whose public facts this actor is an investor, lender or buyer. */
-export async function backedCompanies(db: ReadDb, slug: string): Promise<ActorName[]> {
+export async function backedCompanies(ctx: Reader, slug: string): Promise<ActorName[]> {
   const { rows } = await sql<ActorName>`select distinct c.slug, c.name from register.actor as a
     join register.actor as m on m.id = a.id or m.survivor_id = a.id
     join register.company_fact_party as p on p.actor_id = m.id
     join register.standing_company_fact as f on f.id = p.fact_id and not f.confidential
-    join register.actor as c on c.id = register.survivor(f.actor_id) and c.state = 'listed'
-    where a.slug = ${slug} order by c.name, c.slug`.execute(db);
+    join register.actor as c on c.id = register.survivor(f.actor_id) and ${listedFor(ctx, 'c')}
+    where a.slug = ${slug} order by c.name, c.slug`.execute(ctx.db);
   return rows;
 }

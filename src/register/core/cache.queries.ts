@@ -1,4 +1,5 @@
-// The register's cached reads. None may depend on who reads: permissions are applied to what they return.
+// The register's cached reads. None may depend on who reads: permissions are applied to what they return. They are loaded for a
+// public reader, unless they set `hasTeamCopy`.
 
 import { type RawBuilder, sql } from 'kysely';
 import { isInTransaction, latestEntry } from '#journal/public.ts';
@@ -10,6 +11,7 @@ import type { ReadDb } from '#kit/db/database.ts';
 import { among, preparedIfFew } from '#kit/db/parameters.ts';
 import { registerChanges } from './changes.queries.ts';
 import { cacheKey, type Reader, territoriesCached } from './territory.queries.ts';
+import { publicReader } from './visibility.queries.ts';
 
 /** What an edit or a new link writes. Each row either marks its actors as changed, or changes nothing that was there before. */
 const editTables = [
@@ -37,6 +39,8 @@ interface ActorRead<Args extends readonly unknown[], Value> {
   readonly reloadUnless?: readonly string[];
   /** How many arguments are kept for each territory; 4 by default. */
   readonly limit?: number;
+  /** A `teamReader` gets a value of its own, with the team-only actors. */
+  readonly hasTeamCopy?: boolean | undefined;
   load(ctx: Reader, ...args: Args): Promise<Value>;
   update(before: Value, changed: Changed, ctx: Reader, ...args: Args): Promise<Value>;
 }
@@ -46,18 +50,25 @@ export function cachedByActor<Args extends readonly unknown[], Value>(
   read: ActorRead<Args, Value>,
 ): (ctx: Reader, ...args: Args) => Promise<Value> {
   // A few arguments for each territory, such as yesterday and today.
-  const cachesOf = memoize((_db: ReadDb) => recentResults<Cache<Value>>(territoriesCached));
+  const cachesOf = memoize((_db: ReadDb) =>
+    recentResults<Cache<Value>>(territoriesCached * (read.hasTeamCopy ? 2 : 1)),
+  );
   const reloads = (table: string): boolean =>
     read.reloadOn?.includes(table) === true || read.reloadUnless?.includes(table) === false;
-  return async (ctx, ...args) => {
-    const load = (): Promise<Value> => read.load(ctx, ...args);
-    if (isInTransaction(ctx)) return load();
+  return async (asking, ...args) => {
+    const reader = read.hasTeamCopy ? asking : publicReader(asking);
+    if (isInTransaction(reader)) return read.load(reader, ...args);
     const [reloadedAt, { step, actors, tables, ...changes }] = await Promise.all([
-      read.reloadAfter && latestEntry(ctx, read.reloadAfter),
-      registerChanges(ctx),
+      read.reloadAfter && latestEntry(reader, read.reloadAfter),
+      registerChanges(reader),
     ]);
+    // Without a team-only actor, the two values would be the same.
+    const ctx = changes.hasTeamOnly ? reader : publicReader(reader);
+    const load = (): Promise<Value> => read.load(ctx, ...args);
     const series = `${changes.series}${reloadedAt?.hash ?? ''}`;
-    const cache = cachesOf(ctx.db)(cacheKey(ctx), () => createCache<Value>(read.limit ?? 4));
+    const cache = cachesOf(ctx.db)(cacheKey(ctx, ctx.seesTeamOnly === true), () =>
+      createCache<Value>(read.limit ?? 4),
+    );
     return cache.get(JSON.stringify(args), `${series} ${step}`, load, ({ value, version }) => {
       const [lastSeries, lastStep] = version.split(' ');
       const isNew = (at = 0): boolean => at > Number(lastStep);
@@ -145,6 +156,7 @@ export interface RowsOptions<Row> {
   readonly reloadOn?: readonly string[];
   readonly reloadAfter?: readonly string[];
   readonly limit?: number;
+  readonly hasTeamCopy?: boolean;
   /** The other actors whose rows hold something of these. */
   readonly dependents?: (ctx: Reader, ids: readonly string[]) => Promise<readonly string[]>;
   /** For rows that edits and links seldom change: the ids to read again after those, dependents included. `held` are the changed actors that have a row. */
@@ -182,6 +194,7 @@ export function cachedRows<Row extends { readonly id: string }, Args extends rea
   };
   const kept = cachedByActor<Args, Kept>({
     reloadOn,
+    hasTeamCopy: options.hasTeamCopy,
     ...(options.reloadAfter && { reloadAfter: options.reloadAfter }),
     ...(options.limit && { limit: options.limit }),
     load: async (ctx, ...args) => {

@@ -17,7 +17,11 @@ export interface RegisterChanges {
   readonly tables: Map<string, number>;
   /** The oldest transaction that was running at the last step. */
   readonly transaction: string;
+  /** Whether any territory has a team-only actor. */
+  readonly hasTeamOnly: boolean;
 }
+
+type State = Pick<RegisterChanges, 'transaction' | 'hasTeamOnly'>;
 
 /** Each table that a cache reads by actor, with the table where its sealed key is the `id`. Add a table before caching it so. */
 const actorTables: Readonly<Record<string, string>> = {
@@ -58,12 +62,13 @@ export const registerChanges = cached({
   update: (before, since, { db }) => nextStep(db, before, since),
 });
 
-const oldestTransaction = sql`select pg_snapshot_xmin(pg_current_snapshot())::text as transaction`;
+const selectState = sql`select pg_snapshot_xmin(pg_current_snapshot())::text as transaction,
+  exists (select from register.actor where visibility = 'team') as "hasTeamOnly"`;
 
 async function newSeries(db: ReadDb): Promise<RegisterChanges> {
-  const { rows } = await sql<{ transaction: string }>`${oldestTransaction}`.execute(db);
-  const transaction = rows[0]?.transaction ?? '0';
-  return { series: crypto.randomUUID(), step: 0, actors: new Map(), tables: new Map(), transaction };
+  const { rows } = await sql<State>`${selectState}`.execute(db);
+  const state = present(rows[0], 'a select without a table has one row');
+  return { series: crypto.randomUUID(), step: 0, actors: new Map(), tables: new Map(), ...state };
 }
 
 async function nextStep(db: ReadDb, before: RegisterChanges, since: bigint): Promise<RegisterChanges> {
@@ -74,19 +79,19 @@ async function nextStep(db: ReadDb, before: RegisterChanges, since: bigint): Pro
   // transaction numbers that are still to come here.
   const marked = sql`select id from register.actor where changed_in >= ${before.transaction}::text::xid8
     and changed_in <= greatest(pg_snapshot_xmax(pg_current_snapshot()), pg_current_xact_id_if_assigned())`;
-  const { rows } = await sql<{ transaction: string; ids: string[] }>`${oldestTransaction}, array(
+  const { rows } = await sql<State & { ids: string[] }>`${selectState}, array(
     select unnest(array[id, coalesce(survivor_id, id)])::text from register.actor
     where id = any(array(${sql.join([marked, ...named], sql` union `)})) limit ${2 * (actorsMax + 1)}) as ids`.execute(
     db,
   );
-  const { transaction, ids } = present(rows[0], 'a select without a table has one row');
-  if (ids.length === 0 && written.size === 0) return { ...before, transaction };
+  const { ids, ...state } = present(rows[0], 'a select without a table has one row');
+  if (ids.length === 0 && written.size === 0) return { ...before, ...state };
   const step = before.step + 1;
   for (const id of ids) before.actors.set(id, step);
   for (const name of written.keys()) before.tables.set(name, step);
   return Math.max(before.actors.size, ids.length / 2) > actorsMax
     ? newSeries(db)
-    : { ...before, step, transaction };
+    : { ...before, step, ...state };
 }
 
 /** Queries for the ids of the actors that these rows of a table concern. */

@@ -6,6 +6,7 @@ import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ActorName } from './actor.rules.ts';
 import { cachedRows, type Those } from './cache.queries.ts';
 import { owned, type Reader } from './territory.queries.ts';
+import { listedFor } from './visibility.queries.ts';
 import type { Kind } from './vocabulary.rules.ts';
 
 /** What charts and totals need of a listed actor. */
@@ -35,10 +36,10 @@ export const listedRows = cachedRows(
     const { rows } = await sql<ListedRow>`
       select id, rank, slug, name, sort_name as "sortName", kind, layer, domains, subdomains, commune, commune_code as "communeCode",
         active_from as "activeFrom", active_until as "activeUntil"
-      from register.actor where state = 'listed' and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
+      from register.actor where ${listedFor(ctx)} and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
     return rows;
   },
-  { compare: byName },
+  { compare: byName, hasTeamCopy: true },
 );
 
 export interface CommuneCount {

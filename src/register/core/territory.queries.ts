@@ -9,6 +9,8 @@ import { findScope } from '#people/public.ts';
 export interface Reader {
   readonly db: Ctx['db'];
   readonly territory?: Ctx['territory'];
+  /** Set by `teamReader`. */
+  readonly seesTeamOnly?: boolean;
 }
 
 type Scoped = Pick<Reader, 'territory'>;
@@ -40,19 +42,34 @@ interface Addressed {
   readonly owner: Scope | null;
   /** The slug of the listed profile that it was merged into. */
   readonly survivor: string | null;
+  readonly isTeamOnly: boolean;
 }
 
 async function readAddressed(ctx: Reader, slug: string): Promise<Addressed> {
-  const { rows } = await sql<{ id: string; survivor: string | null }>`${prepared}
-    select territory_id as id, (select slug from register.actor where id = a.survivor_id and state = 'listed') as survivor
+  const { rows } = await sql<Omit<Addressed, 'owner'> & { id: string }>`${prepared}
+    select territory_id as id, visibility = 'team' as "isTeamOnly",
+      (select slug from register.actor where id = a.survivor_id and state = 'listed') as survivor
     from register.actor as a where slug = ${slug}`.execute(ctx.db);
-  return { owner: await scopeOf(ctx, rows[0]?.id), survivor: rows[0]?.survivor ?? null };
+  const [row] = rows;
+  return {
+    owner: await scopeOf(ctx, row?.id),
+    survivor: row?.survivor ?? null,
+    isTeamOnly: row?.isTeamOnly ?? false,
+  };
 }
 
+const addressedAt = memoize((_url: URL) => new Map<string, Promise<Addressed>>());
+
 /** What the guards of an actor's address ask, read once for each request. */
-export const addressedActor: (visit: { readonly ctx: Reader }, slug: string) => Promise<Addressed> = memoize(
-  ({ ctx }: { readonly ctx: Reader }, slug: string) => readAddressed(ctx, slug),
-);
+export function addressedActor(
+  { ctx, url }: { readonly ctx: Reader; readonly url: URL },
+  slug: string,
+): Promise<Addressed> {
+  const known = addressedAt(url);
+  const addressed = known.get(slug) ?? readAddressed(ctx, slug);
+  known.set(slug, addressed);
+  return addressed;
+}
 
 /** The territory that lists this actor; null when no actor has this slug. */
 export async function actorOwner(ctx: Reader, slug: string): Promise<Scope | null> {

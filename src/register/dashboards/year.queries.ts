@@ -3,6 +3,7 @@ import { present } from '#kit/base/result.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { listedFor } from '../core/visibility.queries.ts';
 import { publicFigureRows } from '../figure-data/cache.queries.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import type { ActorFigures, TotalledType } from '../figure-data/figures.rules.ts';
@@ -110,7 +111,7 @@ async function readYear(ctx: Reader, year: number): Promise<RegisterYear> {
 async function withConfidentialFacts(ctx: Reader, year: number): Promise<Map<string, ActorFigures>> {
   const { rows } = await sql<{ id: string }>`select distinct s.id from register.standing_company_fact as f
     join register.actor as a on a.id = f.actor_id join register.actor as s on s.id = coalesce(a.survivor_id, a.id)
-    where f.confidential and left(f.date, 4) = ${String(year)} and s.state = 'listed' and ${owned(ctx, 's')}`.execute(
+    where f.confidential and left(f.date, 4) = ${String(year)} and ${listedFor(ctx, 's')} and ${owned(ctx, 's')}`.execute(
     ctx.db,
   );
   const ids = rows.map((row) => row.id);

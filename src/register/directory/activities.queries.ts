@@ -3,6 +3,7 @@ import { type NafNomenclature, naf2025Codes, nafSection, referenceStanding } fro
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { listedFor } from '../core/visibility.queries.ts';
 
 export interface ActorActivity {
   readonly slug: string;
@@ -37,7 +38,7 @@ async function actorActivities(ctx: Reader, nomenclature: NafNomenclature): Prom
     select a.slug, a.name, a.siren,
       (array_agg(r.content order by r.rank desc) filter (where r.nomenclature = ${nomenclature}))[1] as code
     from register.standing_reading as r join register.actor as a on a.id = r.actor_id and a.siren = r.siren
-    where r.aspect = 'activity' and a.state = 'listed' and ${owned(ctx, 'a')}
+    where r.aspect = 'activity' and ${listedFor(ctx, 'a')} and ${owned(ctx, 'a')}
     group by a.id order by a.sort_name collate "C", a.slug collate "C"`.execute(ctx.db);
   const lacking = rows.filter((row) => row.code === null).map((row) => row.siren);
   const inSirene = nomenclature === 'NAF2025' ? await naf2025Codes(ctx, lacking) : null;

@@ -21,6 +21,7 @@ import { readNotes } from '../contacts/queries.ts';
 import type { ActorRelation } from '../core/actor.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { territoryUrl } from '../core/territory.page.ts';
+import { teamReader } from '../core/visibility.queries.ts';
 import { listOfFindings } from '../discovery/list.page.tsx';
 import { readProposals } from '../discovery/queries.ts';
 import { type ArchivedActor, archivedActors } from '../editing/queries.ts';
@@ -156,7 +157,12 @@ export function downloadForm(others: readonly TerritoryFiles[]): ActScreens {
     refusals: {},
     next: (_, visit) => {
       // Without a query, so that no list is filtered.
-      const body = zipStream(entries({ ...visit, url: new URL(visit.url.pathname, visit.url) }, others));
+      const body = zipStream(
+        entries(
+          { ...visit, ctx: teamReader(visit.ctx), url: new URL(visit.url.pathname, visit.url) },
+          others,
+        ),
+      );
       const response = download(body, `totem-${civilDay(visit.ctx.now())}.zip`, 'application/zip');
       response.headers.set('cache-control', 'private, no-store');
       return response;

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { readRelations } from '../actors/actor.queries.ts';
 import type { ActorRelation } from '../core/actor.rules.ts';
 import { owned, ownedActor, type Reader, territoryOf } from '../core/territory.queries.ts';
+import { listedFor } from '../core/visibility.queries.ts';
 
 export async function importedFiles(ctx: Reader): Promise<{ name: string; sha256: string }[]> {
   const { rows } = await sql<{ name: string; sha256: string }>`
@@ -35,7 +36,7 @@ export function archivedRelations(ctx: Reader): Promise<ActorRelation[]> {
   const [from, to] = [isArchived(ctx, 'f'), isArchived(ctx, 't')];
   return readRelations(
     ctx,
-    sql`(${from} and (${to} or t.state = 'listed') or ${to} and f.state = 'listed')`,
+    sql`(${from} and (${to} or ${listedFor(ctx, 't')}) or ${to} and ${listedFor(ctx, 'f')})`,
     sql`register.standing_relation as r
       join register.actor as f on f.id = r.from_id join register.actor as t on t.id = r.to_id`,
   );

@@ -75,6 +75,7 @@ export type MergeRefusal =
   | 'ABSORBED_MERGED'
   | 'SURVIVOR_WITHDRAWN'
   | 'ABSORBED_WITHDRAWN'
+  | 'VISIBILITY_DIFFERS'
   | 'MERGED_MEANWHILE'
   | 'PROFILES_MOVED';
 
@@ -135,6 +136,8 @@ function standingRefusals(survivor: ProfileNow, absorbed: ProfileNow): MergeRefu
   if (absorbed.state === 'merged') refusals.push('ABSORBED_MERGED');
   if (survivor.state === 'withdrawn') refusals.push('SURVIVOR_WITHDRAWN');
   if (absorbed.state === 'withdrawn') refusals.push('ABSORBED_WITHDRAWN');
+  // A merge would publish the team-only profile's values, or take the public one out of the directory.
+  if (survivor.visibility !== absorbed.visibility) refusals.push('VISIBILITY_DIFFERS');
   return refusals;
 }
 

@@ -118,6 +118,10 @@ export const mergeRefusals = {
     fr: 'L’autre organisation a été retirée de l’annuaire.',
     en: 'The other organisation has been removed from the directory.',
   },
+  VISIBILITY_DIFFERS: {
+    fr: 'Une de ces organisations est publique, l’autre est visible seulement par l’équipe. Donnez-leur la même visibilité, puis fusionnez-les.',
+    en: 'One of these organisations is public and the other is team only. Give them the same visibility, then merge them.',
+  },
   MERGED_MEANWHILE: {
     fr: 'Quelqu’un vient de fusionner une de ces organisations. Rien n’a été enregistré.',
     en: 'Someone has just merged one of these organisations. Nothing was saved.',

@@ -11,6 +11,7 @@ import { mergedValues } from '../actors/values.rules.ts';
 import { cachedByActor } from '../core/cache.queries.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { teamReader } from '../core/visibility.queries.ts';
 import { type MergedLinks, mergedLinks } from '../links/links.rules.ts';
 import {
   byConsequence,
@@ -206,7 +207,10 @@ export interface PairTold {
 export async function tellPair(ctx: Reader, slugs: readonly [string, string]): Promise<PairTold | null> {
   const known = await profilesNow(ctx, slugs);
   const ids = slugs.flatMap((slug) => known.get(slug)?.id ?? []);
-  const [first, second] = [await findActor(ctx, slugs[0]), await findActor(ctx, slugs[1])];
+  const [first, second] = [
+    await findActor(teamReader(ctx), slugs[0]),
+    await findActor(teamReader(ctx), slugs[1]),
+  ];
   if (first === null || second === null || slugs[0] === slugs[1]) return null;
   const readings = [await actorReadings(ctx, slugs[0]), await actorReadings(ctx, slugs[1])] as const;
   const read = await profilesPrint(ctx.db, ids);

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { among } from '#kit/db/parameters.ts';
 import { cachedRows, type RowsOptions, type Those } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { listedFor } from '../core/visibility.queries.ts';
 import { readFigures } from './figures.queries.ts';
 import type { ActorFigures } from './figures.rules.ts';
 
@@ -29,7 +30,7 @@ async function figuresAfterEdits(
   held: readonly string[],
 ): Promise<string[]> {
   const { rows } = await sql<{ id: string }>`${namingCompanies(ids)}
-    union all select a.id from register.actor as a where ${among('a.id', ids)} and (${among('a.id', held)}) <> (a.state = 'listed' and coalesce(
+    union all select a.id from register.actor as a where ${among('a.id', ids)} and (${among('a.id', held)}) <> (${listedFor(ctx, 'a')} and coalesce(
       (select true from register.actor_figure where actor_id = a.id limit 1),
       (select true from register.company_fact where actor_id = a.id limit 1),
       (select true from register.actor where survivor_id = a.id limit 1), false))`.execute(ctx.db);
@@ -47,7 +48,7 @@ export const publicFigureRows = cachedRows(
     const figures = await readFigures(ctx, 'public', those.ids);
     if (figures.size === 0) return [];
     const { rows } = await sql<{ id: string; rank: number }>`select id, rank from register.actor
-    where ${among('id', [...figures.keys()])} and state = 'listed' and ${owned(ctx)}`.execute(ctx.db);
+    where ${among('id', [...figures.keys()])} and ${listedFor(ctx)} and ${owned(ctx)}`.execute(ctx.db);
     return rows.flatMap((row) => {
       const own = figures.get(row.id);
       return own ? { ...row, ...own } : [];

@@ -7,6 +7,7 @@ import { among } from '#kit/db/parameters.ts';
 import { readSource, type SourceJson } from '../actors/actor.queries.ts';
 import type { FactSource, Mark } from '../core/actor.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { namesPublicActor } from '../core/visibility.queries.ts';
 import { type ContentColumns, contentOf } from '../model/figure.rules.ts';
 import type { FactReport, FactsByType, Party } from './fact.rules.ts';
 import { type ActorFigures, combineFigures, type IndicatorFigure, type YearlyType } from './figures.rules.ts';
@@ -54,14 +55,15 @@ export function sharesConfidentialYear(actors: Actors): RawBuilder<boolean> {
     where ${actors} and c.confidential and c.type in ('turnover', 'net_turnover', 'headcount', 'round')))`;
 }
 
-/** A party that left the register is no longer named, unless the import that listed it was merely undone. */
-const parties = sql`(
+/** A party that left the register is no longer named, unless the import that listed it was merely undone. Only the team reads a team-only one. */
+const parties = (audience: Audience): RawBuilder<unknown> => sql`(
   select jsonb_agg(jsonb_build_object('name', case when s.state = 'listed' then s.name else p.name end,
     'slug', case when s.state = 'listed' then s.slug end) order by p.position)
   from register.company_fact_party as p
   left join register.actor as o on o.id = p.actor_id
   left join register.actor as s on s.id = coalesce(o.survivor_id, o.id)
-  where p.fact_id = f.id and (s.id is null or s.state = 'listed' or s.id not in (select actor_id from register.actor_left)))`;
+  where p.fact_id = f.id and (s.id is null or s.state = 'listed' or s.id not in (select actor_id from register.actor_left))
+    ${audience === 'public' ? sql`and (s.id is null or ${namesPublicActor('s.id')})` : sql``})`;
 
 interface ReportRow extends Omit<FactReport, 'source' | 'parties'> {
   readonly actorId: string;
@@ -91,7 +93,7 @@ async function readReports(db: ReadDb, actors: Actors, audience: Audience): Prom
       f.note, f.source_id as "sourceId", f.mark,
       f.read_on as "readOn", f.rank::int, false as "fromFigures",
       f.id in (select disputes from register.waiting_fact_request where disputes is not null) as disputed,
-      case when f.type in ('round', 'grant', 'debt', 'exit', 'held_share') then ${parties} end as parties
+      case when f.type in ('round', 'grant', 'debt', 'exit', 'held_share') then ${parties(audience)} end as parties
     from register.actor as a join register.standing_company_fact as f on f.actor_id = a.id
     where ${actors} ${audience === 'public' ? sql`and not ${isConfidential(actors)}` : sql``} order by f.rank`.execute(
     db,

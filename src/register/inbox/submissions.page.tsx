@@ -86,7 +86,11 @@ export const submissions: Origin<Submission, string> = {
       proposed: field.show(row.profile[field.key] ?? null, lang),
     }));
     const mayAttach = row.actor !== null || likely.some((one) => one.state === 'listed');
-    const effects = [mayAttach ? w.attachHint : w.decideLead, site.mail !== 'none' && w.mailed];
+    const effects = [
+      mayAttach ? w.attachHint : w.decideLead,
+      row.isTeamOnly && w.staysTeamOnly,
+      site.mail !== 'none' && w.mailed,
+    ];
     return {
       slug: row.actor?.slug,
       effect: effects.filter(Boolean).join(' '),

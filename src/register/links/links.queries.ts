@@ -1,7 +1,6 @@
 import { sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
 import { compareTexts, replaceRows } from '#kit/cache/sorted-rows.ts';
-import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
@@ -9,6 +8,7 @@ import { readSource, relationWitnesses, type SourceJson } from '../actors/actor.
 import type { ActorLink, ActorName, FactSource, LinkEnd, Mark } from '../core/actor.rules.ts';
 import { cachedByActor, type Those, thoseActors } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { listedFor } from '../core/visibility.queries.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
 import { type ActorFilters, countFilters } from '../model/filters.rules.ts';
 import type { StandingLink } from '../model/import-plan.rules.ts';
@@ -52,14 +52,14 @@ interface KeptLinksRow extends Omit<KeptLink, 'other' | 'source'> {
 }
 
 /** The links of an actor that stand, for the team that keeps them. */
-export async function keptLinks(ctx: Pick<Ctx, 'db'>, actorId: string): Promise<KeptLink[]> {
+export async function keptLinks(ctx: Reader, actorId: string): Promise<KeptLink[]> {
   const { rows } = await sql<KeptLinksRow>`
     select r.id, r.type, case when r.from_id = ${actorId}::uuid then 'outward' else 'inward' end as direction,
       o.slug, o.name, r.from_date as "fromDate", r.until_date as "untilDate", to_jsonb(s) as source, r.mark,
       i.number::text as "importNumber", r.entered_at as "enteredAt"
     from register.standing_relation as r
     join register.actor as o on o.id = case when r.from_id = ${actorId}::uuid then r.to_id else r.from_id end
-      and o.state = 'listed'
+      and ${listedFor(ctx, 'o')}
     join register.source as s on s.id = r.source_id
     left join register.import as i on i.id = r.import_id
     where r.from_id = ${actorId}::uuid or r.to_id = ${actorId}::uuid
@@ -160,7 +160,7 @@ async function readLinks(ctx: Reader, those: Those): Promise<SortedLink[]> {
 async function linkEnds(ctx: Reader, ids: ReadonlySet<string>): Promise<Map<string, SortedEnd>> {
   const { rows } = await sql<SortedEnd>`
     select id, slug, name, kind, sort_name as "sortName", ${owned(ctx)} as asked from register.actor
-    where state = 'listed' and ${among('id', [...ids])}`.execute(ctx.db);
+    where ${listedFor(ctx)} and ${among('id', [...ids])}`.execute(ctx.db);
   return new Map(rows.map((row) => [row.id, row]));
 }
 

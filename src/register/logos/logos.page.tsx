@@ -1,12 +1,17 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { eachMandate, may, type Viewer } from '#kit/context/viewer.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { findScope } from '#people/public.ts';
 import { shownActor } from '../actors/values.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
+import { registerPermissions } from '../core/permissions.ts';
+import { teamReader } from '../core/visibility.queries.ts';
 import { behindOpenLink, claimOf, claimPath } from '../updates/claim-link.page.ts';
 import { answerLogo, proposeLogo, requireLogoEditor, setLogo, storeLogo } from './actions.ts';
 import { Logo } from './logo.component.tsx';
@@ -25,12 +30,27 @@ const accept = '.png,.jpg,.jpeg,.webp,.gif,.svg';
 const queuePath = '/territoire/logos';
 
 /** GET /logos/acteurs/:hash. Cached for a day only, since a logo may be removed. */
-export const showActorLogo: Screen = async ({ ctx, params: { hash = '' } }) => {
-  const bytes = found((await isShownLogo(ctx, hash)) ? await logoBytes(ctx, hash) : null);
+export const showActorLogo: Screen = async ({ ctx, viewer, params: { hash = '' } }) => {
+  const isPublic = await isShownLogo(ctx, hash);
+  const isShown = isPublic || (await isOwnLogo(ctx, viewer, hash));
+  const bytes = found(isShown ? await logoBytes(ctx, hash) : null);
   return new Response(new Uint8Array(bytes), {
-    headers: { 'content-type': 'image/png', 'cache-control': 'public, max-age=86400' },
+    headers: {
+      'content-type': 'image/png',
+      'cache-control': isPublic ? 'public, max-age=86400' : 'private, no-store',
+    },
   });
 };
+
+/** Whether an actor shows this image in a territory whose team the viewer is on. */
+async function isOwnLogo({ db }: Ctx, viewer: Viewer, hash: string): Promise<boolean> {
+  for (const one of eachMandate(viewer)) {
+    const id = may(one, registerPermissions, 'actor.edit') ? one.acting?.organisationId : undefined;
+    const territory = id === undefined ? null : await findScope({ db }, 'territory', id);
+    if (territory && (await isShownLogo(teamReader({ db, territory }), hash))) return true;
+  }
+  return false;
+}
 
 /** /acteurs/:slug/logo */
 export const logoForm: ActScreens = actScreens({

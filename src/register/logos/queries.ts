@@ -2,6 +2,7 @@ import { buffer } from 'node:stream/consumers';
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { listedFor } from '../core/visibility.queries.ts';
 import type { StoredLogo } from './rules.ts';
 
 /** The last row of the actor `a`, as `shown`; without one, the last row of a profile merged into it. */
@@ -26,10 +27,10 @@ export async function actorLogos(
 }
 
 /** Whether a listed actor shows this image: the store also holds private files, and logos that were refused or removed. */
-export async function isShownLogo(ctx: Pick<Ctx, 'db'>, sha256: string): Promise<boolean> {
+export async function isShownLogo(ctx: Reader, sha256: string): Promise<boolean> {
   const { rows } = await sql`
     select from register.logo as used join register.actor as a on a.id = register.survivor(used.actor_id) ${shownLogo}
-    where a.state = 'listed' and used.sha256 = ${sha256} and shown.sha256 = ${sha256} limit 1`.execute(
+    where ${listedFor(ctx, 'a')} and used.sha256 = ${sha256} and shown.sha256 = ${sha256} limit 1`.execute(
     ctx.db,
   );
   return rows.length > 0;

@@ -4,6 +4,7 @@ import type { ReadDb } from '#kit/db/database.ts';
 import { findKnownUnits, type TellableUnit } from '#sirene/public.ts';
 import { type ActorProfile, findActor } from '../actors/actor.queries.ts';
 import type { ActorName } from '../core/actor.rules.ts';
+import { teamReader } from '../core/visibility.queries.ts';
 import { type Answer, type MatchState, type SeenCandidate, toldReasons } from '../model/match-state.rules.ts';
 import { findLease, type Lease } from './lease.queries.ts';
 import { answeredOnline, bearersOf, heardUnits, type OnlineAnswered } from './online.queries.ts';
@@ -105,7 +106,7 @@ export async function matchQuestion(
   slug: string,
 ): Promise<QuestionShown | null> {
   const question = await findQuestion(ctx.db, slug);
-  const profile = question === null ? null : await findActor(ctx, slug);
+  const profile = question === null ? null : await findActor(teamReader(ctx), slug);
   if (question === null || profile === null) return null;
   const seen = question.asking?.candidates ?? [];
   const sirens = seen.map((one) => one.siren);

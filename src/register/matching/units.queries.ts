@@ -6,6 +6,8 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { type Edition, findKnownUnits, findUnit, isSiren, type TellableUnit } from '#sirene/public.ts';
 import type { ActorName } from '../core/actor.rules.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import { listedFor } from '../core/visibility.queries.ts';
 import {
   type LinkMethod,
   type LinkReason,
@@ -104,7 +106,7 @@ interface Row {
 }
 
 /** The legal units of a listed actor; null for an address that is nobody's. */
-export async function actorUnits(ctx: Pick<Ctx, 'db'>, slug: string): Promise<ActorUnits | null> {
+export async function actorUnits(ctx: Reader, slug: string): Promise<ActorUnits | null> {
   if (!/^[a-z0-9-]+$/.test(slug)) return null;
   const states = await sql<{ state: MatchState }>`
     select m.state from register.actor_matching as m join register.actor as a on a.id = m.actor_id
@@ -115,7 +117,7 @@ export async function actorUnits(ctx: Pick<Ctx, 'db'>, slug: string): Promise<Ac
     select l.id, l.siren, l.method, l.score, l.reasons, l.from_date, l.until_date, l.at, l.edition_title,
       l.edition_day::text as edition_day,
       coalesce((select jsonb_agg(jsonb_build_object('slug', b.slug, 'name', b.name) order by b.slug collate "C")
-        from register.unit_link as o join register.actor as b on b.id = o.actor_id and b.state = 'listed'
+        from register.unit_link as o join register.actor as b on b.id = o.actor_id and ${listedFor(ctx, 'b')}
         where o.siren = l.siren and b.territory_id = a.territory_id and o.actor_id <> l.actor_id), '[]') as shared
     from register.unit_link as l join register.actor as a on a.id = l.actor_id
     where a.slug = ${slug} order by l.rank`.execute(ctx.db);
@@ -145,13 +147,13 @@ function unitLink(row: Row, unit: TellableUnit | null): UnitLink {
 }
 
 async function successorsOf(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   slug: string,
 ): Promise<(ActorName & { readonly siren: string | null })[]> {
   const { rows } = await sql<ActorName & { siren: string | null }>`
     select distinct b.slug, b.name, b.siren from register.actor as a
     join register.standing_relation as r on r.from_id = a.id and r.type = 'became'
-    join register.actor as b on b.id = r.to_id and b.state = 'listed'
+    join register.actor as b on b.id = r.to_id and ${listedFor(ctx, 'b')}
     where a.slug = ${slug} order by b.slug`.execute(ctx.db);
   return rows;
 }

@@ -5,8 +5,10 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Panel } from '#kit/lists/list.ts';
 import { isTeam } from '../contacts/forms.page.tsx';
+import { visibilityKey } from '../core/visibility.rules.ts';
 import { editWords } from '../editing/messages.ts';
 import type { Field } from '../fields/field.rules.ts';
+import { teamOnlyNotice } from '../open-data/still-published.page.tsx';
 import { currentYear, readActors } from '../table/rows.queries.ts';
 import type { BlockProps } from './block.component.tsx';
 import { ContactsBlock } from './contacts.page.tsx';
@@ -57,7 +59,15 @@ export async function teamBlocks(
 
 /** The territory's own columns, then the main shipped fields. */
 function panelFields({ ctx }: Visit, fields: readonly Field[]): Field[] {
-  const main = ['kind', 'domains', 'commune', `headcount_${currentYear(ctx) - 1}`, 'website', 'siren'];
+  const main = [
+    visibilityKey,
+    'kind',
+    'domains',
+    'commune',
+    `headcount_${currentYear(ctx) - 1}`,
+    'website',
+    'siren',
+  ];
   return [
     ...fields.filter((field) => field.own),
     ...main.flatMap((key) => fields.filter((one) => one.key === key)),
@@ -82,6 +92,7 @@ export async function actorPanel(visit: Visit, which: Which, sources: HistorySou
         <a href="#record-history">{historyWords.title[visit.lang]}</a>
       </div>
       <RecordNotice visit={visit} record={record} />
+      {record.isTeamOnly && (await teamOnlyNotice(visit, record.id))}
       {details}
       {history}
     </div>

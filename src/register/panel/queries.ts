@@ -8,6 +8,7 @@ import type { HistorySubject } from './history.rules.ts';
 export type Profiles = Omit<HistorySubject, 'addresses'> & {
   readonly kind: string;
   readonly isActive: boolean;
+  readonly isTeamOnly: boolean;
 };
 
 export type Which = { readonly slug: string } | { readonly rank: number };
@@ -16,7 +17,7 @@ export type Which = { readonly slug: string } | { readonly rank: number };
 export async function findProfiles(ctx: Reader, which: Which): Promise<Profiles | null> {
   if ('slug' in which && !/^[a-z0-9-]+$/.test(which.slug)) return null;
   const { rows } = await sql<Profiles>`
-    select a.id, a.slug, a.name, a.kind, a.active_until is null as "isActive",
+    select a.id, a.slug, a.name, a.kind, a.active_until is null as "isActive", a.visibility = 'team' as "isTeamOnly",
       array[a.id::text] || merged.ids as ids, array[a.slug] || merged.slugs as slugs,
       array[a.name] || a.other_names || merged.names as names, array_remove(array[a.siren] || merged.sirens, null) as sirens
     from register.actor as a, lateral (

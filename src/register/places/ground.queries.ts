@@ -4,6 +4,7 @@ import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
 import { byName, communeCounts, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { listedFor } from '../core/visibility.queries.ts';
 import type { Position, Shape } from './contours.rules.ts';
 import { communeName, epciOf, perimeterOf } from './epci.rules.ts';
 import { communePoint, townNear } from './gazetteer.rules.ts';
@@ -95,7 +96,7 @@ async function readPoints(ctx: Reader, those: Those): Promise<ActorPoint[]> {
         union all select actor_id, longitude, latitude, true from register.geocoding
       ) as known where ${those('actor_id')} order by actor_id, geocoded
     ) as p on p.actor_id = a.id
-    where a.state = 'listed' and ${owned(ctx, 'a')} and ${those('a.id')}`.execute(ctx.db);
+    where ${listedFor(ctx, 'a')} and ${owned(ctx, 'a')} and ${those('a.id')}`.execute(ctx.db);
   return rows;
 }
 

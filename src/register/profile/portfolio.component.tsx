@@ -27,7 +27,7 @@ export async function readPortfolio(visit: Visit, { actor, relations }: ActorPro
   const funded = relations
     .filter((one) => one.type === 'funded_by' && one.to.slug === actor.slug)
     .map((one) => one.from);
-  const all = [...(await backedCompanies(ctx.db, actor.slug)), ...funded].sort((a, b) =>
+  const all = [...(await backedCompanies(ctx, actor.slug)), ...funded].sort((a, b) =>
     a.name.localeCompare(b.name, lang),
   );
   const slugs = [...new Set(all.map((one) => one.slug))];

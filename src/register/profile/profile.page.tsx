@@ -42,6 +42,7 @@ import { logoPath } from '../logos/rules.ts';
 import { ActorUnitsSection, unitsJson } from '../matching/units.component.tsx';
 import { actorUnits } from '../matching/units.queries.ts';
 import { memberBadges } from '../memberships/queries.ts';
+import { teamOnlyNotice } from '../open-data/still-published.page.tsx';
 import { FieldsBlock } from '../panel/fields.page.tsx';
 import { panelWords } from '../panel/messages.ts';
 import { RecordNotice } from '../panel/notice.page.tsx';
@@ -193,7 +194,12 @@ async function drawProfile(
           </div>
           <FigureDetails visit={visit} profile={profile} whole={whole} />
           <Provenance visit={visit} profile={profile} whole={whole} />
-          <ProfileLife visit={visit} actor={actor} confirmedOn={whole.life.confirmedOn} />
+          <ProfileLife
+            visit={visit}
+            actor={actor}
+            confirmedOn={whole.life.confirmedOn}
+            isClaimable={!record?.isTeamOnly}
+          />
         </div>
       </>
     ),
@@ -206,6 +212,7 @@ async function teamNotices(visit: Visit, record: TeamRecord): Promise<VNode> {
       {await changeNotice(visit, { slug: record.slug })}
       {await deletionNotice(visit, record.slug)}
       <RecordNotice visit={visit} record={record} />
+      {record.isTeamOnly && (await teamOnlyNotice(visit, record.id))}
     </>
   );
 }

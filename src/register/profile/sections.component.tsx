@@ -330,10 +330,11 @@ interface LifeProps {
   readonly actor: Actor;
   /** The last day on which anything said of it was read or confirmed. */
   readonly confirmedOn: string | null;
+  readonly isClaimable: boolean;
 }
 
 /** How fresh a profile is, and where to say that something is wrong. */
-export function ProfileLife({ visit, actor, confirmedOn }: LifeProps) {
+export function ProfileLife({ visit, actor, confirmedOn, isClaimable }: LifeProps) {
   const { lang } = visit;
   const w = inLang(reviewWords, lang);
   const old = freshnessOf(confirmedOn, actor.kind, civilDay(visit.ctx.now())) === 'to review';
@@ -350,9 +351,11 @@ export function ProfileLife({ visit, actor, confirmedOn }: LifeProps) {
           </>
         )}
       </p>
-      <p>
-        <a href={visit.href(`/acteurs/${actor.slug}/revendication`)}>{w.claim}</a>
-      </p>
+      {isClaimable && (
+        <p>
+          <a href={visit.href(`/acteurs/${actor.slug}/revendication`)}>{w.claim}</a>
+        </p>
+      )}
     </div>
   );
 }

@@ -22,6 +22,7 @@ import { findActors } from '../actors/actor.queries.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { listedFor } from '../core/visibility.queries.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
 import type { ServiceName } from '../model/entity-types.rules.ts';
 import { type AskedRow, type Entity, identified, type Met, named } from './candidates.rules.ts';
@@ -43,7 +44,7 @@ const actorRows = cachedRows(
   async (ctx: Reader, those: Those) => {
     const { rows } = await sql<KnownActor & { id: string }>`
       select id, slug, name, other_names as "otherNames", kind, siren, commune, commune_code as "communeCode", website
-      from register.actor where state = 'listed' and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
+      from register.actor where ${listedFor(ctx)} and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
     return rows;
   },
   { compare: (a, b) => compareTexts(a.slug, b.slug) },

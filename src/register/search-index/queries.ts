@@ -5,6 +5,7 @@ import { memoize } from '#kit/base/memoize.ts';
 import { subdomainNames } from '../actors/subdomains.queries.ts';
 import { cachedByActor, cachedRows, type Those, thoseActors } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { listedFor, namesPublicActor } from '../core/visibility.queries.ts';
 import type { IndexedActor } from './documents.rules.ts';
 import { createSearchIndex, type SearchIndex } from './search-index.rules.ts';
 import type { LinkCounts } from './select-actors.rules.ts';
@@ -32,6 +33,7 @@ export async function searchIndex(ctx: Reader): Promise<Searchable> {
 }
 
 const cachedIndex = cachedByActor({
+  hasTeamCopy: true,
   load: async (ctx): Promise<Searchable> => ({
     index: await readWhole(ctx),
     ownFields: await subdomainNames(ctx),
@@ -54,8 +56,9 @@ interface LinkCountRow {
 const linkCountRows = cachedRows(async (ctx, those): Promise<LinkCountRow[]> => {
   const { rows } = await sql<LinkCountRow>`
     select a.id, a.rank, count(*)::int as links from register.actor as a
-    join (select from_id as id from register.standing_relation where ${those('from_id')}
-      union all select to_id from register.standing_relation where ${those('to_id')}) as end_of on end_of.id = a.id
+    join (select from_id as id from register.standing_relation where ${those('from_id')} and ${namesPublicActor('to_id')}
+      union all select to_id from register.standing_relation where ${those('to_id')} and ${namesPublicActor('from_id')}
+    ) as end_of on end_of.id = a.id
     where ${owned(ctx, 'a')} and ${those('a.id')} group by a.id`.execute(ctx.db);
   return rows;
 });
@@ -73,7 +76,9 @@ function isWorn({ documents }: SearchIndex): boolean {
   return documents.dead > deadMin && documents.dead * 2 > documents.size;
 }
 
-const columns = sql`a.rank, a.state = 'listed' as listed, a.sort_name as "sortName", a.search_names as names,
+const columns = (
+  ctx: Reader,
+): RawBuilder<unknown> => sql`a.rank, ${listedFor(ctx, 'a')} as listed, a.sort_name as "sortName", a.search_names as names,
   register.plain(coalesce(a.commune, '')) as town,
   substr(a.search_text, length(a.search_names) + 1) as texts,
   a.kind, a.layer, a.domains, a.subdomains, a.commune, a.commune_code as "communeCode", a.active_from as "activeFrom"`;
@@ -84,8 +89,8 @@ async function readWhole(ctx: Reader): Promise<SearchIndex> {
   const reasons = await readReasons(ctx, owned(ctx, 'a'));
   let after = { sortName: '', rank: -1 };
   for (;;) {
-    const { rows } = await sql<ActorRow>`select ${columns} from register.actor as a
-      where (a.sort_name collate "C", a.rank) > (${after.sortName}::text collate "C", ${after.rank}::int) and a.state = 'listed' and ${owned(ctx, 'a')}
+    const { rows } = await sql<ActorRow>`select ${columns(ctx)} from register.actor as a
+      where (a.sort_name collate "C", a.rank) > (${after.sortName}::text collate "C", ${after.rank}::int) and ${listedFor(ctx, 'a')} and ${owned(ctx, 'a')}
       order by a.sort_name collate "C", a.rank limit ${batchRows}`.execute(ctx.db);
     index.put(withReasons(rows, reasons));
     const last = rows.at(-1);
@@ -98,7 +103,7 @@ async function readWhole(ctx: Reader): Promise<SearchIndex> {
 
 async function readChanged(ctx: Reader, those: Those): Promise<readonly IndexedActor[]> {
   const written = sql`${those('a.id')} and ${owned(ctx, 'a')}`;
-  const { rows } = await sql<ActorRow>`select ${columns} from register.actor as a
+  const { rows } = await sql<ActorRow>`select ${columns(ctx)} from register.actor as a
     where ${written} order by a.sort_name collate "C", a.rank`.execute(ctx.db);
   return withReasons(rows, await readReasons(ctx, those('i.actor_id')));
 }

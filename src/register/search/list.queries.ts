@@ -11,6 +11,7 @@ import {
 import { facetNames } from '../actors/subdomains.queries.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { listedFor, visibleTo } from '../core/visibility.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
@@ -105,6 +106,7 @@ export interface SuggestedActor {
   readonly name: string;
   readonly kind: Kind;
   readonly commune: string | null;
+  readonly isTeamOnly: boolean;
   /** The other name that what was typed is found in; null when it is the actor’s own, or none. */
   readonly matched: string | null;
   /** The code of its legal form where another one suggested bears the same name (`namesakeForms`); undefined elsewhere. */
@@ -125,7 +127,7 @@ export async function suggestedActors(ctx: Reader, typed: string): Promise<Sugge
   const { total, match, ranks } = await matchedActors(ctx, { ...everyActor, q: typed });
   const first = ranks('relevance', new Map(), 0, suggestedMax);
   const { rows } = await sql<Row>`
-    select a.slug, a.name, a.other_names as "otherNames", a.kind, a.commune, a.siren
+    select a.slug, a.name, a.other_names as "otherNames", a.kind, a.commune, a.siren, a.visibility = 'team' as "isTeamOnly"
     from unnest(${first}::int[]) with ordinality as cut (rank, place) join register.actor as a on a.rank = cut.rank
     order by cut.place`.execute(ctx.db);
   const namesakes = await namesakeForms(ctx, rows);
@@ -148,7 +150,7 @@ export async function listedActors(
   slugs: readonly string[],
   options?: { withdrawn: true },
 ): Promise<Actor[]> {
-  const state = options ? sql`a.state <> 'merged'` : sql`a.state = 'listed'`;
+  const state = options ? sql`a.state <> 'merged' and ${visibleTo(ctx, 'a')}` : listedFor(ctx, 'a');
   const { rows } = await sql<ActorDbRow>`select ${cardColumns} from register.actor as a ${actorSources}
     where a.slug = any(${slugs}::text[]) and ${state} order by a.sort_name collate "C", a.slug`.execute(
     ctx.db,

@@ -1,17 +1,24 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
 import { json } from '#kit/http/answers.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { legalFormName } from '../actors/display.rules.ts';
+import { registerPermissions } from '../core/permissions.ts';
+import { teamReader } from '../core/visibility.queries.ts';
+import { visibilities } from '../core/visibility.rules.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
 import { suggestedActors } from './list.queries.ts';
 import { suggestWords } from './messages.ts';
 import { readFilters } from './read-filters.rules.ts';
 import { type Suggestions, typedMin } from './suggestions.rules.ts';
 
-/** GET /acteurs/suggestions?q=: the first actors for what is being typed; none below two letters. */
+/** GET /acteurs/suggestions?q=: the first actors for what is being typed; none below two letters. The team also gets its team-only ones. */
 export const suggestActorsTyped: Screen = async (visit) => {
-  const { ctx, lang } = visit;
+  const { lang, viewer } = visit;
+  const { territory } = visit.ctx;
+  const isTeam = territory && mayWithAny(viewer, registerPermissions, 'actor.edit', territory.id);
+  const ctx = isTeam ? teamReader(visit.ctx) : visit.ctx;
   const w = inLang(suggestWords, lang);
   const { q } = readFilters(visit.url.searchParams).request.filters;
   const found =
@@ -25,11 +32,11 @@ export const suggestActorsTyped: Screen = async (visit) => {
         : w.said(shown, formatNumber(found.total, lang));
   const answer: Suggestions = {
     ...{ query: q, total: found.total, match: found.match, said },
-    suggestions: found.actors.map(({ slug, name, kind, commune, matched, namesake }) => ({
+    suggestions: found.actors.map(({ slug, name, kind, commune, matched, namesake, isTeamOnly }) => ({
       href: visit.href(`/acteurs/${slug}`),
       name,
       also: matched === null ? null : w.also(matched),
-      kind: kinds[kind][lang],
+      kind: isTeamOnly ? `${kinds[kind][lang]} (${visibilities.team[lang]})` : kinds[kind][lang],
       place: commune ?? w.noPlace,
       legalForm: namesake === undefined ? null : legalFormName(namesake)[lang],
     })),

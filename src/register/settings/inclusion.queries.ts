@@ -6,6 +6,7 @@ import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { byName, countIn } from '../core/listed.queries.ts';
 import { actorIdOf, owned, type Reader } from '../core/territory.queries.ts';
+import { listedFor } from '../core/visibility.queries.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { type InclusionReason, inclusionReasons } from '../model/inclusion.rules.ts';
 
@@ -34,7 +35,7 @@ const partsRows = cachedRows(
       select a.id, a.slug, a.name, a.sort_name as "sortName", case when s.reasons is null then array['none']
         when s.reasons = '{activity}' then array['activity', 'activity_alone'] else s.reasons end as parts
       from register.actor as a left join stated as s on s.actor_id = a.id
-      where a.state = 'listed' and ${owned(ctx, 'a')} and ${those('a.id')}`.execute(ctx.db);
+      where ${listedFor(ctx, 'a')} and ${owned(ctx, 'a')} and ${those('a.id')}`.execute(ctx.db);
     return rows;
   },
   { compare: byName },

@@ -113,7 +113,8 @@ function reply(
   { verdict, message, signature, territoryUrl }: Verdict,
 ): Message {
   const w = inLang(replyWords, submission.lang);
-  const answer = verdict === 'accepted' ? w.accepted(`${territoryUrl}/acteurs/${actor?.slug}`) : w.refused;
+  const accepted = submission.isTeamOnly ? w.recorded : w.accepted(`${territoryUrl}/acteurs/${actor?.slug}`);
+  const answer = verdict === 'accepted' ? accepted : w.refused;
   const body = [w.hello, answer, message, `-- \n${signature[submission.lang]}`].filter(Boolean).join('\n\n');
   return { recipient: submission.email, subject: w.subject(submission.company), body };
 }

@@ -51,6 +51,10 @@ export const submissionWords = {
     fr: 'Si vous acceptez, le demandeur est ajouté aux contacts de l’organisation. Une organisation existante n’est pas modifiée.',
     en: 'Accepting adds the requester to the organisation’s contacts. An existing organisation does not change.',
   },
+  staysTeamOnly: {
+    fr: 'Elle reste visible seulement par l’équipe. Pour la publier, changez d’abord sa visibilité.',
+    en: 'It stays visible to the team only. To publish it, change its visibility first.',
+  },
   newProfile: { fr: 'Non, créer une organisation', en: 'No, add an organisation' },
   attached: { fr: (name: string) => `Rattachée à ${name}`, en: (name: string) => `Attached to ${name}` },
   decideLead: {
@@ -74,6 +78,10 @@ export const replyWords = {
     en: (name: string) => `Your request to list ${name}`,
   },
   hello: { fr: 'Bonjour,', en: 'Hello,' },
+  recorded: {
+    fr: 'L’équipe a bien enregistré votre demande. Votre entreprise ne figure pas dans l’annuaire public pour le moment.\n\nVos coordonnées ne sont pas publiées. L’équipe les garde pour vous écrire.',
+    en: 'The team has recorded your request. Your company is not in the public directory for now.\n\nYour contact details are not published. The team keeps them so that it can contact you.',
+  },
   accepted: {
     fr: (url: string) =>
       `Votre entreprise figure dans l’annuaire :\n${url}\n\nVos coordonnées ne sont pas publiées. L’équipe les garde pour vous écrire.`,

@@ -22,6 +22,8 @@ export interface Submission {
   readonly state: 'waiting' | 'accepted' | 'refused';
   /** The listed profile that it is attached to, or that accepting it added. */
   readonly actor: Pick<KnownActor, 'id' | 'slug' | 'name'> | null;
+  /** That profile is known to the team only. */
+  readonly isTeamOnly: boolean;
   readonly undo: {
     readonly decision: string;
     readonly changeId: string | null;
@@ -34,7 +36,8 @@ export async function readSubmissions(ctx: Reader): Promise<Submission[]> {
   const { rows } = await sql<Submission>`
     select id, profile, profile ->> 'name' as company, name, email, lang, at, state, undo,
       (select jsonb_build_object('id', a.id, 'slug', a.slug, 'name', a.name) from register.actor as a
-        where a.id = register.survivor(s.actor_id) and a.state = 'listed') as actor
+        where a.id = register.survivor(s.actor_id) and a.state = 'listed') as actor,
+      exists (select from register.actor where id = s.actor_id and state <> 'withdrawn' and visibility = 'team') as "isTeamOnly"
     from register.submission as s where ${owned(ctx)} order by state = 'waiting' desc, at desc, id`.execute(
     ctx.db,
   );

@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { FieldChoice } from '#kit/fields/field.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { teamOnlyIds } from '../core/visibility.queries.ts';
 import { type FieldType, fieldTypes } from '../model/shipped-fields.rules.ts';
 import { type Participation, participation, readAnswers, readCampaigns, readInvitations } from './queries.ts';
 import { isAmount, surveyFields, tableKeys } from './questions.rules.ts';
@@ -31,16 +32,23 @@ export interface SurveyResults extends Participation {
   readonly questions: readonly SurveyQuestion[];
 }
 
-/** The territory's survey about this year; null without one. It holds confidential values: the caller applies the secrecy rules. */
+/**
+ * The territory's survey about this year, without the team-only actors; null without one. It holds confidential values: the caller
+ * applies the secrecy rules.
+ */
 export async function surveyResults(ctx: Reader, year: number): Promise<SurveyResults | null> {
   const campaign = (await readCampaigns(ctx)).find((one) => one.year === year);
   if (!campaign) return null;
-  const accepted = (await readAnswers(ctx, campaign.id)).filter((one) => one.state === 'accepted');
+  const hidden = await teamOnlyIds(ctx);
+  const isPublic = ({ actorId }: { readonly actorId: string }): boolean => !hidden.has(actorId);
+  const accepted = (await readAnswers(ctx, campaign.id)).filter(
+    (one) => one.state === 'accepted' && isPublic(one),
+  );
   return {
     campaignId: campaign.id,
     title: campaign.title,
     closesOn: campaign.closesOn,
-    ...participation(await readInvitations(ctx, campaign.id)),
+    ...participation((await readInvitations(ctx, campaign.id)).filter(isPublic)),
     accepted: accepted.length,
     questions: surveyFields(campaign)
       .filter(({ key }) => !tableKeys(campaign).includes(key))

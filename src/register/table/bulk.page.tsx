@@ -12,6 +12,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { visibilityKey } from '../core/visibility.rules.ts';
 import { archivedList } from '../editing/archive.page.tsx';
 import { editWords } from '../editing/messages.ts';
 import { withChange } from '../fields/change.rules.ts';
@@ -160,7 +161,8 @@ export const valueForm: ActScreens = bulkForm<ValueSelection>({
     const { lang, url } = visit;
     const table = await actorTable(visit);
     const fields = table.fields.filter((one) => one.editable && !singleKeys.includes(one.key));
-    const field = found(fields.find((one) => one.key === (url.searchParams.get('champ') ?? 'domains')));
+    const usual = url.searchParams.get('act') === visibilityKey ? visibilityKey : 'domains';
+    const field = found(fields.find((one) => one.key === (url.searchParams.get('champ') ?? usual)));
     const tabs = fields.map((one) => {
       const query = new URLSearchParams(url.search);
       query.set('champ', one.key);
@@ -215,6 +217,8 @@ function valueQuestion(field: Field, lang: Lang): Question {
   const base = { name: 'value', label: field.label[lang], optional: !field.required };
   const choices = listChoices(field, lang);
   if (field.type === 'choices') return { ...base, kind: 'ticks', choices };
+  if (field.key === visibilityKey)
+    return { ...base, kind: 'radio', hint: editWords.visibilityHint[lang], choices };
   const hint = field.required ? '' : tableWords.emptyClears[lang];
   if (choices.length > 0) return { ...base, kind: 'choice', hint, choices };
   return { ...base, kind: field.long ? 'long' : 'text', hint };

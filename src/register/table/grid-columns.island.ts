@@ -104,6 +104,8 @@ function cellContent(row: SheetRow, column: GridColumn, { words, panelAddress }:
     element('bdi', {}, ...(entry?.fault ? [text] : shownText(text, column))),
   );
   if (entry?.fault) content.append(hiddenText(` ${entry.fault}`));
+  if (id === 'name' && row.saved?.cells['visibility'] === words.teamOnly)
+    content.append(choiceTag({ label: words.teamOnly, colour: 'grey' }));
   if (id === 'name' && row.saved)
     content.append(cellLink(panelAddress(row.saved.key), fill(words.open, { name: text }), 'panel'));
   else if (id === 'name' && text === '') content.prepend(element('i', {}, words.newRow));

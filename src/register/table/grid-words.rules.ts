@@ -1,3 +1,5 @@
+import { visibilities } from '../core/visibility.rules.ts';
+
 /** The texts that the grid's script shows by itself. The server sends those of the reader's language. */
 export const gridWords = {
   label: { fr: 'Tableau des organisations', en: 'Table of organisations' },
@@ -9,6 +11,7 @@ export const gridWords = {
   newRow: { fr: 'Nouvelle organisation…', en: 'New organisation…' },
   open: { fr: 'Ouvrir {name}', en: 'Open {name}' },
   private: { fr: 'privé', en: 'private' },
+  teamOnly: visibilities.team,
   saving: { fr: 'Enregistrement…', en: 'Saving…' },
   copied: { fr: 'Cellules copiées.', en: 'Cells copied.' },
   undo: { fr: 'Annuler', en: 'Undo' },

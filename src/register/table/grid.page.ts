@@ -6,7 +6,9 @@ import { idempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { isFromProgram, Questions } from '#kit/imports/questions.ts';
+import { visibilityKey } from '../core/visibility.rules.ts';
 import { addedActors, type CellPlace, effectOf } from '../fields/change.rules.ts';
+import { stillPublishedText } from '../open-data/still-published.page.tsx';
 import { saveCells } from './cells.actions.ts';
 import { namesOf, readChanges } from './changes.queries.ts';
 import { fieldsByKey, linkedKeys } from './columns.rules.ts';
@@ -104,6 +106,9 @@ export const saveGridCells: Screen = async (visit) => {
   const sentences = [
     (changeId !== null || wrong === 0) && countsText(counts, lang),
     wrong > 0 && tableWords.notSaved[lang](wrong),
+    changeId !== null &&
+      rows.some((row) => row.shown.has(visibilityKey)) &&
+      (await stillPublishedText(visit, changeId)),
   ];
   return privateJson({
     message: sentences.filter(Boolean).join(' '),

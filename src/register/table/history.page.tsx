@@ -11,8 +11,10 @@ import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { undoDays } from '#people/public.ts';
 import { whoText } from '../core/author.component.ts';
 import { whoDecided } from '../core/author.queries.ts';
+import { visibilityKey } from '../core/visibility.rules.ts';
 import { type CellPlace, withChange } from '../fields/change.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
+import { stillPublishedNotice } from '../open-data/still-published.page.tsx';
 import { actingOf } from './change.actions.ts';
 import { type ChangedCell, tablePath } from './change.rules.ts';
 import { type Change, namesOf, readChanges } from './changes.queries.ts';
@@ -78,6 +80,8 @@ export async function changeNotice(
     const text = `${tableWords.undone[lang]} ${skipped}`;
     return <Notice kind={skipped ? 'warning' : 'success'} role="status" text={text} />;
   }
+  // A profile has its own notice, and `keys` holds three columns at most.
+  const mayHaveHidden = !slug && (change.keys.includes(visibilityKey) || change.keys.length > 2);
   return (
     <div data-change={undoAddress(visit, change.id)}>
       <Notice kind="success">
@@ -95,6 +99,7 @@ export async function changeNotice(
           />
         </div>
       </Notice>
+      {mayHaveHidden && (await stillPublishedNotice(visit, change.id))}
     </div>
   );
 }

@@ -1,5 +1,6 @@
 // The table as a shared list: what the page without scripts, the grid, the exports and the bulk actions all start from.
 
+import type { VNode } from 'preact';
 import { counted } from '#kit/base/grammar.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
@@ -8,6 +9,8 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { ChoiceFilter, Group, List, Panel, RowReader } from '#kit/lists/list.ts';
 import { type ListQuery, queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
 import { contactWords } from '../contacts/messages.ts';
+import { teamReader } from '../core/visibility.queries.ts';
+import { visibilities, visibilityKey } from '../core/visibility.rules.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { communeContent } from '../fields/parse.rules.ts';
@@ -44,6 +47,16 @@ export function nameOf(actor: StoredActor): string {
   return String(actor.values['name']);
 }
 
+function NameCell({ visit, actor }: { visit: Visit; actor: StoredActor }): VNode {
+  const link = <a href={visit.href(`/acteurs/${actor.slug}`)}>{nameOf(actor)}</a>;
+  if (actor.values[visibilityKey] !== 'team') return link;
+  return (
+    <>
+      {link} <span class="tag">{visibilities.team[visit.lang]}</span>
+    </>
+  );
+}
+
 export async function actorTable(visit: Visit): Promise<ActorTable> {
   const { ctx, lang } = visit;
   actingOf(visit);
@@ -72,7 +85,7 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
     slices.set(JSON.stringify(slice), asked);
     return asked;
   };
-  const link = (actor: StoredActor) => <a href={visit.href(`/acteurs/${actor.slug}`)}>{nameOf(actor)}</a>;
+  const link = (actor: StoredActor) => <NameCell visit={visit} actor={actor} />;
   const list: List<StoredActor> = {
     path: tablePath,
     title: w.title,
@@ -111,6 +124,7 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
     },
     actions: [
       { path: `${tablePath}/selection/valeur`, label: w.setValue },
+      { path: `${tablePath}/selection/valeur`, act: visibilityKey, label: w.setVisibility },
       { path: `${tablePath}/selection/confirmation`, label: w.confirm },
       { path: `${tablePath}/selection/adhesion`, label: memberWords.memberships[lang] },
       { path: `${tablePath}/selection/enquete`, label: contactWords.invite[lang] },
@@ -146,7 +160,7 @@ export async function choiceFilters(
   { ctx, lang }: Visit,
   fields: readonly Field[],
 ): Promise<ChoiceFilter<StoredActor>[]> {
-  const { counts, nameOf: facetName } = await matchedActors(ctx, everyActor);
+  const { counts, nameOf: facetName } = await matchedActors(teamReader(ctx), everyActor);
   const collator = new Intl.Collator(lang);
   const towns = [...counts.facets.commune.keys()]
     .filter((code) => code !== unknownValue)

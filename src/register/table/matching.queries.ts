@@ -10,6 +10,7 @@ import { sortedRows } from '#kit/lists/values.ts';
 import { contactKeys, isContactKey } from '../contacts/cells.rules.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { cacheKey } from '../core/territory.queries.ts';
+import { teamReader } from '../core/visibility.queries.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { isMembershipKey, membershipKeys, reminderColumn } from '../memberships/cells.rules.ts';
@@ -126,7 +127,7 @@ async function indexedTest(
   const holding = async (values: readonly string[]): Promise<Set<number> | null> => {
     if (values.length === 0) return null;
     const facet = String(indexedFacets[condition.filter.id]);
-    const { total, ranks } = await matchedActors(ctx, { ...everyActor, [facet]: values });
+    const { total, ranks } = await matchedActors(teamReader(ctx), { ...everyActor, [facet]: values });
     return new Set(ranks('name', new Map(), 0, total));
   };
   const wanted = await holding(wantedValues(condition));
@@ -138,13 +139,13 @@ async function indexedTest(
 async function searchedRanks(request: TableRequest, filters: ActorFilters): Promise<readonly number[]> {
   const { ctx, query } = request;
   const own = await ownMatches(request);
-  const { total, ranks, match } = await matchedActors(ctx, { ...filters, q: query.search });
+  const { total, ranks, match } = await matchedActors(teamReader(ctx), { ...filters, q: query.search });
   const byRelevance = query.search !== '' && !query.sort;
   let found = ranks(byRelevance ? 'relevance' : 'name', new Map(), 0, total);
   if (own.size > 0) {
     // Names that only come close to the words give way to a column that has them.
     const exact = new Set(match === 'exact' ? found : []);
-    const all = await matchedActors(ctx, filters);
+    const all = await matchedActors(teamReader(ctx), filters);
     const named = all
       .ranks('name', new Map(), 0, all.total)
       .filter((rank) => own.has(rank) || exact.has(rank));

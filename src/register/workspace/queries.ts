@@ -5,6 +5,7 @@ import type { ActorName } from '../core/actor.rules.ts';
 import { cachedForActors } from '../core/cache.queries.ts';
 import { listedRows } from '../core/listed.queries.ts';
 import { type Reader, territoriesCached } from '../core/territory.queries.ts';
+import { teamReader } from '../core/visibility.queries.ts';
 import { unfinishedImports } from './drafts.queries.ts';
 
 interface Listed {
@@ -32,5 +33,5 @@ export const draftImports = cached({
 
 /** Null for an actor that is not, or no longer, in this territory's directory. */
 export async function listedName(ctx: Reader, id: string): Promise<ActorName | null> {
-  return (await listedRows(ctx)).find((row) => row.id === id) ?? null;
+  return (await listedRows(teamReader(ctx))).find((row) => row.id === id) ?? null;
 }

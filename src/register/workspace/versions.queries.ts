@@ -16,8 +16,8 @@ interface RecordVersion {
   readonly identifiers?: { readonly actorId: string | null };
 }
 
-function hashOf(values: RawBuilder<unknown>): RawBuilder<string> {
-  return sql`left(md5(row(${values})::text), 16)`;
+function hashOf(values: RawBuilder<unknown>, suffix: RawBuilder<unknown> = sql`''`): RawBuilder<string> {
+  return sql`left(md5(row(${values})::text || ${suffix}), 16)`;
 }
 
 /** On the row `a`: listed or archived, neither merged nor withdrawn with its import. */
@@ -32,8 +32,10 @@ const identifiers = sql`jsonb_build_object('actorId', a.id) as identifiers`;
 export const actorVersions: (ctx: Reader) => Promise<readonly RecordVersion[]> = cachedRows(
   async (ctx: Reader, those: Those) => {
     const columns = sql.raw(storedColumns.map((name) => `a.${name}`).join(', '));
+    const values = sql`a.slug, a.archive_reason, ${columns}, own.cells, reasons.cells, p.latitude, p.longitude`;
+    // A public actor keeps the version that endpoints stored before actors had a visibility.
     const { rows } = await sql<RecordVersion>`
-      select a.id, ${hashOf(sql`a.slug, a.archive_reason, ${columns}, own.cells, reasons.cells, p.latitude, p.longitude`)} as version
+      select a.id, ${hashOf(values, sql`replace(a.visibility, 'public', '')`)} as version
       from register.actor as a
       left join (select actor_id, jsonb_object_agg(field, value) as cells from register.standing_own_value
         where ${those('actor_id')} group by 1) as own on own.actor_id = a.id

@@ -1,4 +1,10 @@
-import { type CohortWithMembers, followGoals, listCohorts, membersOf } from '#champions/public.ts';
+import {
+  type CohortWithMembers,
+  followGoals,
+  listCohorts,
+  membersOf,
+  withoutTeamOnlyNames,
+} from '#champions/public.ts';
 import { eventYear } from '#events/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -62,8 +68,10 @@ async function readYear(
     members: await membershipYear(ctx, year),
     events: await eventYear(ctx, year),
     survey: await surveyResults(ctx, year),
-    cohort: cohort ? { ...cohort, members: await membersOf(ctx, cohort) } : null,
-    earlierCohort: earlier ? { ...earlier, members: await membersOf(ctx, earlier) } : null,
+    cohort: cohort ? { ...cohort, members: withoutTeamOnlyNames(await membersOf(ctx, cohort)) } : null,
+    earlierCohort: earlier
+      ? { ...earlier, members: withoutTeamOnlyNames(await membersOf(ctx, earlier)) }
+      : null,
     goals,
     commitments: await territoryCommitments(ctx, territoryId, until),
   };

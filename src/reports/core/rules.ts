@@ -127,3 +127,7 @@ export function entriesOf({ sections }: Content): Entry[] {
 export function currentEdition(editions: readonly Edition[], year: number): Edition | undefined {
   return editions.find((one) => one.year === year && one.withdrawal === null);
 }
+
+export function editionPath({ year, number }: Edition, file = ''): string {
+  return `${publicPath}/${year}${file}?edition=${number}`;
+}

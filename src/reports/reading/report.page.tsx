@@ -11,17 +11,20 @@ import { page } from '#kit/ui/page.tsx';
 import { headlines } from '../content/assembly.rules.ts';
 import { reportWords } from '../core/messages.ts';
 import { readEditions } from '../core/queries.ts';
-import { currentEdition, type Edition, type Format, formats, publicPath } from '../core/rules.ts';
+import {
+  currentEdition,
+  type Edition,
+  editionPath,
+  type Format,
+  formats,
+  publicPath,
+} from '../core/rules.ts';
 import { Entries, ReportBody } from './body.component.tsx';
 import { fileName, renderReport } from './document.component.ts';
 import { readingWords } from './messages.ts';
 import { editionText, readOnText } from './wording.component.ts';
 
 export const queued = createQueue();
-
-function editionPath({ year, number }: Edition, file = ''): string {
-  return `${publicPath}/${year}${file}?edition=${number}`;
-}
 
 /** The editions of the year in the address, and the one asked for: the latest by default. */
 async function editionAsked({ ctx, params, url }: Visit): Promise<{ edition: Edition; all: Edition[] }> {

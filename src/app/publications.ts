@@ -1,0 +1,26 @@
+import { cohortPath, cohortsOfActors } from '#champions/public.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import type { SiteFrame } from '#kit/http/visit.ts';
+import { editionPath, editionsNaming, reportWords } from '#reports/public.ts';
+
+/** The cohorts and the annual reports that name one of these organisations. */
+export const publicationsNaming: NonNullable<SiteFrame['publicationsNaming']> = async (
+  { ctx, lang },
+  actors,
+) => {
+  const cohorts = await cohortsOfActors(
+    ctx,
+    actors.map((one) => one.slug),
+  );
+  const reports = await editionsNaming(
+    ctx,
+    actors.map((one) => one.name),
+  );
+  return [
+    ...cohorts.map((one) => ({ path: cohortPath(one), label: one.title[lang] })),
+    ...reports.map((one) => ({
+      path: editionPath(one),
+      label: `${reportWords.title[lang](one.year)} (${reportWords.edition[lang](one.number, formatDay(one.publishedAt, lang))})`,
+    })),
+  ];
+};
