@@ -20,7 +20,9 @@ export interface LinkedActor {
   readonly slug: string;
   readonly name: string;
   readonly siren: string | null;
+  /** It has a public page. */
   readonly isListed: boolean;
+  readonly isTeamOnly: boolean;
 }
 
 export interface Application extends Filing {

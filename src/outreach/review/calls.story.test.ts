@@ -389,3 +389,45 @@ onPeople(
     assert.ok(Object.values(await revoked()).every(Boolean));
   },
 );
+
+onPeople('a team-only winner is not published, and the office’s call does not find it', async (world) => {
+  const [office, team] = [
+    await world.enter('mandate/programme-office'),
+    await world.enter('mandate/territory-lead'),
+  ];
+  for (const [number, visibility] of [
+    [1, 'public'],
+    [2, 'team'],
+  ] as const)
+    await saveForm(team, '/acteurs/nouveau', {
+      name: nameOf(number),
+      kind: 'startup',
+      siren: sirenOf(number),
+      visibility,
+    });
+  const call = await openPlaceCall(team, '/places', { prize: 'cohort', places: '2' });
+  const [one, two] = [await applyFor(world, call, 1), await applyFor(world, call, 2)];
+  await decide(team, call, { [one.id]: 'chosen', [two.id]: 'chosen' });
+  (await team.get(call)).shows(winnerWords.teamOnly);
+  await press(team, call, winnerWords.publish);
+  const citizen = world.visitor();
+  const results = await citizen.get(call);
+  assert.deepEqual(
+    [numbersIn(results), numbersIn(await citizen.follow(results, callWords.cohort))],
+    [[1], [1]],
+  );
+
+  await saveForm(team, '/acteurs/nouveau', {
+    name: nameOf(3),
+    kind: 'startup',
+    siren: sirenOf(3),
+    visibility: 'team',
+  });
+  const national = await openPlaceCall(office, '/places', {
+    titleFr: 'Cap sur Porto',
+    prize: 'cohort',
+    places: '2',
+  });
+  const { id } = await applyFor(world, national, 3);
+  assert.partialDeepStrictEqual(await storedRow(world, 'outreach.application', { id }), { actor_id: null });
+});

@@ -165,6 +165,11 @@ export function NextStep({ visit, thing, steps }: Props): ComponentChildren {
     <>
       <Names visit={visit} intro={w.doubtful} links={doubtful.map(linkOf)} />
       <Names visit={visit} intro={w.unlinked} links={unlinked.map(linkOf)} />
+      <Names
+        visit={visit}
+        intro={w.teamOnly}
+        links={chosen.filter((one) => one.actor?.isTeamOnly).map(linkOf)}
+      />
       <Names visit={visit} intro={w.incomplete} links={pages} />
       {!call.resultsAt && chosen.length > 0 && <steps.winners.Form visit={visit} thing={thing} />}
     </>

@@ -41,6 +41,10 @@ export const winnerWords = {
     fr: 'Ces lauréats ressemblent à une organisation de l’annuaire. Ouvrez leur candidature pour dire si c’est la même :',
     en: 'These winners resemble an organisation in the directory. Open their application to say whether it is the same one:',
   },
+  teamOnly: {
+    fr: 'Ces lauréats sont visibles seulement par l’équipe du territoire. Pour qu’ils figurent dans la liste publique, la promotion ou la délégation, rendez leur fiche publique avant de publier les lauréats :',
+    en: 'Only the territory’s team can see these winners. For them to appear in the public list, the cohort or the delegation, make their profile public before you publish the winners:',
+  },
   incomplete: {
     fr: 'Il manque la commune ou la présentation de ces lauréats. Complétez leur page avant de diffuser le dossier de presse :',
     en: 'These winners have no town or no pitch. Complete their page before you share the press kit:',

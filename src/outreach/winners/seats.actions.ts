@@ -13,6 +13,8 @@ import { cohortWithdrawal } from './messages.ts';
 /** A cohort takes only organisations of the register; a delegation also takes a company by its SIREN. */
 function seatDue(call: PlaceCall, application: Application): string | null {
   if (!hasPublicWinners(call) || application.state !== 'chosen' || call.prize === 'list') return null;
+  // A seat is public. One that was given before the organisation was hidden stays.
+  if (application.actor?.isTeamOnly && application.seat !== application.actor.slug) return null;
   if (application.actor) return application.actor.slug;
   return call.prize === 'mission' && application.siret ? `siren:${sirenOf(application)}` : null;
 }

@@ -198,7 +198,7 @@ story('the team works with a team-only company as with any other', async (world)
   }
 });
 
-story(
+onPeople(
   'what was published stays, the team is told, and what is published next leaves the company out',
   async (world) => {
     const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
