@@ -7,14 +7,17 @@ export interface ZipEntry {
   readonly content: string | Uint8Array | ReadableStream<Uint8Array> | null;
 }
 
-/** An archive written as it is downloaded, one entry at a time and without compression. */
+/**
+ * An archive written as it is downloaded, one entry at a time. An entry's size then follows its data, which Java's `ZipInputStream`
+ * accepts only for the deflate method. Level 0 uses that method and does not compress.
+ */
 export function zipStream(entries: AsyncIterable<ZipEntry>): ReadableStream<Uint8Array> {
   const chunks = Readable.from(zipChunks(entries), { objectMode: false });
   return Readable.toWeb(chunks, { strategy: { highWaterMark: 2 } }) as ReadableStream<Uint8Array>;
 }
 
 async function* zipChunks(entries: AsyncIterable<ZipEntry>): AsyncGenerator<Uint8Array> {
-  const { Zip, ZipPassThrough } = await import('fflate');
+  const { Zip, ZipDeflate } = await import('fflate');
   const ready: Uint8Array[] = [];
   let size = 0;
   const zip = new Zip((error, chunk) => {
@@ -25,7 +28,7 @@ async function* zipChunks(entries: AsyncIterable<ZipEntry>): AsyncGenerator<Uint
   });
   for await (const { path, content } of entries) {
     const name = path.map((part) => part.replace(/[\\/:*?"<>|\p{Cc}]|^\.+/gu, '_')).join('/');
-    const file = new ZipPassThrough(content === null ? `${name}.MISSING` : name);
+    const file = new ZipDeflate(content === null ? `${name}.MISSING` : name, { level: 0 });
     zip.add(file);
     const isWhole = typeof content === 'string' || content instanceof Uint8Array;
     for await (const chunk of isWhole ? [Buffer.from(content)] : (content ?? [])) {

@@ -1,6 +1,7 @@
 // Import this file with `await import()`: the library is large, and most processes never write a workbook.
 import { type ColumnDef, writeXlsx, writeXlsxStream } from 'hucre/xlsx';
 import { isPlainDate } from '../dates/calendar.ts';
+import { xmlCharacters } from './xml.ts';
 
 const layouts = {
   text: { numFmt: '@', width: 34 },
@@ -23,14 +24,30 @@ export function xlsxStream(
   columns: readonly SheetColumn[],
   rows: Iterable<readonly Cell[]> | AsyncIterable<readonly Cell[]>,
 ): ReadableStream<Uint8Array> {
+  if (!canDeflate()) return inMemoryStream(sheetName, columns, rows);
   async function* typedRows(): AsyncGenerator<(Cell | Date)[]> {
     for await (const row of rows) yield row.map((cell, index) => typedCell(cell, columns[index]));
   }
   return writeXlsxStream(typedRows(), {
-    name: sheetName,
+    name: sheetNames([sheetName])[0] ?? '',
     columns: columns.map(columnOf),
     freezePane: { rows: 1 },
-    compress: canDeflate(),
+  });
+}
+
+/** Without compression, the library streams entries whose size follows their data, which Java refuses. */
+function inMemoryStream(
+  name: string,
+  columns: readonly SheetColumn[],
+  rows: Iterable<readonly Cell[]> | AsyncIterable<readonly Cell[]>,
+): ReadableStream<Uint8Array> {
+  return new ReadableStream({
+    async start(controller) {
+      const all: (readonly Cell[])[] = [];
+      for await (const row of rows) all.push(row);
+      controller.enqueue(await xlsxOfSheets([{ name, columns, rows: all }]));
+      controller.close();
+    },
   });
 }
 
@@ -60,7 +77,7 @@ export function xlsxOfSheets(sheets: readonly Sheet[]): Promise<Uint8Array> {
 export function sheetNames(titles: readonly string[]): string[] {
   const taken = new Set(['', 'history']);
   return titles.map((title) => {
-    const plain = title
+    const plain = xmlCharacters(title)
       .replace(/[[\]:*?/\\\s\p{Cc}]+/gu, ' ')
       .replaceAll("'", '’')
       .trim();
@@ -78,7 +95,7 @@ export function sheetNames(titles: readonly string[]): string[] {
 }
 
 function columnOf({ head, type }: SheetColumn): ColumnDef {
-  return { ...layouts[type], header: head, width: Math.max(layouts[type].width, head.length + 2) };
+  return { ...layouts[type], header: cellText(head), width: Math.max(layouts[type].width, head.length + 2) };
 }
 
 function typedCell(cell: Cell, column: SheetColumn | undefined): Cell | Date {
@@ -86,8 +103,12 @@ function typedCell(cell: Cell, column: SheetColumn | undefined): Cell | Date {
   // A year or a month alone stays text: a spreadsheet would invent its day. So does a day before its calendar starts.
   if (column?.type === 'date' && isPlainDate(cell) && cell >= '1900-03-01')
     return new Date(`${cell}T00:00:00Z`);
+  return cellText(cell);
+}
+
+function cellText(text: string): string {
   // A workbook reads `_x0041_` as a character's code, unless its first underscore is itself escaped.
-  return cell.replace(/_(?=x[\da-f]{4}_)/gi, '_x005F_');
+  return xmlCharacters(text).replace(/_(?=x[\da-f]{4}_)/gi, '_x005F_');
 }
 
 /** Node has this format from 20.12. */

@@ -65,16 +65,23 @@ export function xmlLatin1(root: Xml): Uint8Array {
 
 /** Makes well-formed XML of markup that was escaped for HTML, which allows `]]>` and control characters in a text. */
 export function htmlEscapedToXml(markup: string): string {
-  return markup.replace(forbidden, '').replaceAll(']]>', ']]&gt;');
+  return xmlCharacters(markup).replaceAll(']]>', ']]&gt;');
 }
 
 const forbidden = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 
+/**
+ * The text without what XML 1.0 forbids (section 2.2): most controls, U+FFFE, U+FFFF and lone surrogates. A vertical tab or a form
+ * feed, which word processors use as a break, becomes a space. Every writer of XML passes its texts through here.
+ */
+export function xmlCharacters(text: string): string {
+  return text.replace(forbidden, (character) => (character === '\v' || character === '\f' ? ' ' : ''));
+}
+
 function escapeXml(text: string): string {
-  return text
+  return xmlCharacters(text)
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')
-    .replaceAll('"', '&quot;')
-    .replace(forbidden, '');
+    .replaceAll('"', '&quot;');
 }

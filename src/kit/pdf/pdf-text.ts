@@ -1,4 +1,5 @@
 import { isArticleNumber } from '../base/article-numbers.ts';
+import { xmlCharacters } from '../formats/xml.ts';
 
 /** Signs that no reader sees and that the standard or the reader's trust forbids; a tab is a space on paper. */
 const unseen =
@@ -18,12 +19,14 @@ const risky = /\p{M}|\p{Default_Ignorable_Code_Point}|\p{Bidi_Control}/u;
  * A sign of `unshown` (one no font here can draw) becomes its code, `[U+1F680]`: visible, and never silently lost.
  */
 export function settable(text: string, unshown: ReadonlySet<string>, care: Care = 'usual'): string {
-  const clean = text
+  const visible = text
     .toWellFormed()
     .normalize('NFC')
     .replaceAll('\r\n', '\n')
     .replaceAll(/[\t\u2028\u2029\u0085]/g, (sign) => (sign === '\t' ? ' ' : '\n'))
     .replace(unseen, '');
+  // A DOCX file and a PDF's metadata are XML.
+  const clean = xmlCharacters(visible);
   if (unshown.size === 0 && care === 'usual') return clean;
   const shown = (sign: string) =>
     !unshown.has(sign) && (care === 'usual' || (safe.test(sign) && !risky.test(sign)));
