@@ -4,6 +4,8 @@ export type ActsNumberRefusal = 'NUMBER_EMPTY' | 'NUMBER_OVER_15_CHARACTERS';
 
 const numberMax = 15;
 export const objectMax = 500;
+/** The S²LOW platform takes one character fewer than the schema. */
+const sentObjectMax = 499;
 
 /**
  * Puts an act number into the form @CTES takes: letters, digits and underscores, 15 at most (`NumeroInterne`,
@@ -19,11 +21,11 @@ export function actsNumber(id: string): Result<string, ActsNumberRefusal> {
   return number.length > numberMax ? refuse('NUMBER_OVER_15_CHARACTERS') : ok(number);
 }
 
-/** The object of an act within the 500 characters of @CTES (`Objet`), cut at a word; SCDL keeps it whole. */
+/** The object of an act within the 499 characters that can be sent (`Objet`), cut at a word; SCDL keeps it whole. */
 export function actsObject(object: string): string {
-  if (object.length <= objectMax) return object;
-  const cut = object.slice(0, objectMax - 3);
+  if (object.length <= sentObjectMax) return object;
+  const cut = object.slice(0, sentObjectMax - 3);
   const space = cut.lastIndexOf(' ');
   // Three dots, not the one character: @CTES files are ISO-8859-1.
-  return `${space > objectMax / 2 ? cut.slice(0, space) : cut}...`;
+  return `${space > sentObjectMax / 2 ? cut.slice(0, space) : cut}...`;
 }

@@ -150,7 +150,7 @@ function Remedies({
   act: Deliberation;
   refusals: readonly ActesRefusal[];
 }) {
-  const numbering = refusals.includes('NUMBER_MISSING') || refusals.includes('MATTER_MISSING');
+  const numbering = refusals.some((code) => code.startsWith('NUMBER_') || code === 'MATTER_MISSING');
   return (
     <ul class="row">
       {numbering && (

@@ -31,8 +31,8 @@ export const exportWords = {
     en: (name: string) => `Name the signed extract ${name}, as the message refers to it by that name.`,
   },
   actesCut: {
-    fr: 'L’objet dépasse 500 caractères : il est raccourci dans ce message uniquement.',
-    en: 'The subject is over 500 characters, so it is shortened in this message only.',
+    fr: 'L’objet dépasse 499 caractères : il est raccourci dans ce message uniquement.',
+    en: 'The subject is over 499 characters, so it is shortened in this message only.',
   },
   actesRehearsal: {
     fr: 'Répétition, sans valeur juridique : à ne pas envoyer. L’objet du message le précise.',

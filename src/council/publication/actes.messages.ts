@@ -33,17 +33,13 @@ export const actesWords = {
   },
   object: { fr: 'Objet transmis', en: 'Subject sent' },
   objectHint: {
-    fr: 'Pour le message @CTES seulement, 500 caractères au plus. Videz le champ pour reprendre le titre du point.',
-    en: 'For the @CTES message only, up to 500 characters. Clear the field to use the item’s title.',
+    fr: 'Pour le message @CTES seulement, 499 caractères au plus. Videz le champ pour reprendre le titre du point.',
+    en: 'For the @CTES message only, up to 499 characters. Clear the field to use the item’s title.',
   },
   annexes: { fr: 'Annexes', en: 'Annexes' },
   annexesHint: {
     fr: 'Les pièces cochées sont transmises avec la délibération.',
     en: 'Ticked attachments are sent with the resolution.',
-  },
-  unusualAnnex: {
-    fr: 'Ni un PDF ni une image : cochez seulement si votre plateforme accepte ce format.',
-    en: 'Not a PDF or an image: tick it only if your platform accepts this format.',
   },
   closedSession: {
     fr: 'Huis clos : vérifiez que votre plateforme ne publie pas les annexes.',
@@ -108,8 +104,8 @@ export const actesRefusals = {
     en: 'Enter the département’s number, for example 38 or 2A.',
   },
   OBJECT_TOO_LONG: {
-    fr: 'Raccourcissez l’objet : @CTES accepte 500 caractères au plus.',
-    en: 'Shorten the subject: @CTES accepts up to 500 characters.',
+    fr: 'Raccourcissez l’objet : 499 caractères au plus peuvent être transmis.',
+    en: 'Shorten the subject: up to 499 characters can be sent.',
   },
   NO_ACT_TICKED: { fr: 'Cochez au moins une délibération.', en: 'Tick at least one resolution.' },
   SENDING_REQUIRED: {

@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import { type Piece, piecesOf } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
@@ -7,6 +8,7 @@ import { exportedObject } from '../deliberations/scdl/mapping.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import { type ActesAct, departmentOfAddress, isUsualAnnex, type Transmission } from './actes.rules.ts';
+import { readPublicity } from './queries.ts';
 
 /** What the clerk entered; an empty text for what they did not. */
 export async function readActesSettings(db: ReadDb, assemblyId: string): Promise<Transmission> {
@@ -65,6 +67,7 @@ export async function readActesContent(db: ReadDb, act: Deliberation): Promise<A
   const typedObject = row.object ?? defaultObject;
   return {
     number: act.number?.text ?? null,
+    sharesNumber: await sharesNumber(db, act.id),
     date: act.date,
     matter: act.matter,
     outcome: act.outcome,
@@ -73,6 +76,21 @@ export async function readActesContent(db: ReadDb, act: Deliberation): Promise<A
     typedObject,
     defaultObject,
     attachments,
-    annexes: attachments.filter((piece) => row.annexes?.includes(piece.id) ?? isUsualAnnex(piece)),
+    annexes: attachments.filter((piece) => isUsualAnnex(piece) && (row.annexes?.includes(piece.id) ?? true)),
   };
+}
+
+/** The register tells « 12a » from « 12A », and the platform does not. A deliberation that was sent keeps its message. */
+async function sharesNumber(db: ReadDb, deliberationId: string): Promise<boolean> {
+  const tables = db.withTables<RecordTables>();
+  const other = await tables
+    .selectFrom('council.register_number as own')
+    .innerJoin('council.register_number as other', 'other.assembly_id', 'own.assembly_id')
+    .select('other.deliberation_id')
+    .where('own.deliberation_id', '=', deliberationId)
+    .whereRef('other.series', '=', 'own.series')
+    .whereRef('other.acts_number', '<>', 'own.acts_number')
+    .where(sql<boolean>`upper(other.acts_number) = upper(own.acts_number)`)
+    .executeTakeFirst();
+  return other !== undefined && (await readPublicity(db, [deliberationId]))(deliberationId).sentOn === null;
 }

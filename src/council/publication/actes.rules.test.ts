@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { mediaTypes } from '#kit/files/file-types.ts';
 import { someAct } from '../../../test/harness/act-record.ts';
 import { hasSchemaOrSkip, schemaAssertion } from '../../../test/harness/schemas.ts';
 import { xsdFaults } from '../../../test/harness/xml-validator.ts';
+import { actsMatters } from '../law/acts-matter.rules.ts';
 import {
   type ActesAct,
   actesXml,
@@ -46,11 +48,32 @@ test('annexes are declared under names of the standard, whatever they were calle
   assertValid(bytes);
   assert.deepEqual(
     annexNames,
-    ['2.pdf', '3.jpg', '4.csv'].map((end) => `99_DE-${id}-1-1_${end}`),
+    ['2.pdf', '3.jpg'].map((end) => `99_DE-${id}-1-1_${end}`),
   );
-  assert.match(text, /actes:Nombre="3"/);
+  assert.match(text, /actes:Nombre="2"/);
   for (const name of annexNames) assert.ok(text.includes(`<actes:NomFichier>${name}<`));
   assert.deepEqual(annexes.map(isUsualAnnex), [true, true, false]);
+});
+
+test('the message meets what S²LOW checks beyond the schema', () => {
+  const docx = { filename: 'convention.docx', mediaType: mediaTypes.docx };
+  for (const [number, sent] of [
+    ['del-2027-12bis', 'DEL_2027_12BIS'],
+    ['n° 4 é', 'N_4_E'],
+    ['-a-', 'A'],
+  ] as const) {
+    const { bytes, text, id, annexNames } = message({ number, object: 'é'.repeat(500), annexes: [docx] });
+    assertValid(bytes);
+    assert.ok(text.includes(`actes:NumeroInterne="${sent}"`), text);
+    assert.equal(id, `038-999901242-20270225-${sent}-DE`);
+    assert.equal(/<actes:Objet>(.*)</.exec(text)?.[1]?.length, 499);
+    assert.deepEqual(annexNames, []);
+  }
+  assert.deepEqual(actesXml({ ...someAct({ object: ' \ufffe' }), sharesNumber: true }, platform), {
+    ok: false,
+    refusals: ['NUMBER_SHARED', 'OBJECT_MISSING'],
+  });
+  for (const { code } of actsMatters) assert.match(code, /^[1-9]\.[1-9]\d?$/, 'two levels, neither zero');
 });
 
 test('the département is read as clerks write it, and from an address only when it is certain', () => {

@@ -2,7 +2,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
-import { xml, xmlLatin1 } from '#kit/formats/xml.ts';
+import { xml, xmlCharacters, xmlLatin1 } from '#kit/formats/xml.ts';
 import { actsNumber, actsObject } from '../deliberations/identifiers.rules.ts';
 import type { ItemKind } from '../law/item-kind.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
@@ -12,6 +12,8 @@ export type ActesRefusal =
   | 'NUMBER_MISSING'
   | 'NUMBER_EMPTY'
   | 'NUMBER_OVER_15_CHARACTERS'
+  | 'NUMBER_SHARED'
+  | 'OBJECT_MISSING'
   | 'MATTER_MISSING'
   | 'SIREN_MISSING'
   | 'DATE_MISSING'
@@ -35,6 +37,8 @@ interface Attachment {
 /** What a message says of a deliberation. */
 export interface ActesAct extends Pick<Deliberation, 'date' | 'object' | 'outcome'> {
   readonly number: string | null;
+  /** Another deliberation has the same number once it is in capitals. */
+  readonly sharesNumber?: boolean;
   readonly matter: { readonly code: string } | null;
   readonly body: { readonly siret: string | null };
   readonly annexes?: readonly Attachment[];
@@ -59,26 +63,29 @@ const nature = { code: 1, letters: 'DE' };
 /**
  * The `actes:Acte` message of a deliberation (@CTES, actes v1.1, read in actesv1_1-slow.xsd), or every reason why there is
  * none: a number, a matter or a SIREN that is not known is not made up, and only what was adopted is sent (L2131-1 CGCT).
- * The envelope and the archive belong to the platform that transmits.
+ * The envelope and the archive belong to the platform that transmits. The message also meets the stricter checks of the S²LOW
+ * platform: a number in capitals that is used once, a subject of 1 to 499 characters, and no office file among the annexes.
  */
 export function actesXml(act: ActesAct, given: Transmission): Result<ActesMessage, ActesRefusal> {
-  const number = act.number === null ? null : actsNumber(act.number);
+  const number = sentNumber(act);
   const id = actesId(act, given.department);
   const refusals = [...refusalsOf(act, given)];
-  if (refusals.length > 0 || !number?.ok || id === null || act.date === null || act.matter === null)
+  if (refusals.length > 0 || number === null || id === null || act.date === null || act.matter === null)
     return refuse(...refusals);
   // Files are named by their rank in the message: nothing of an attachment's own name is kept.
   const fileName = (rank: number, extension: string): string =>
     `99_${nature.letters}-${id}-1-1_${rank}.${extension}`;
   const documentName = fileName(1, 'pdf');
-  const annexNames = (act.annexes ?? []).map((annex, index) => fileName(index + 2, extensionOf(annex)));
+  const annexNames = (act.annexes ?? [])
+    .filter(isUsualAnnex)
+    .map((annex, index) => fileName(index + 2, annexExtensions.get(annex.mediaType) ?? ''));
   const [first = '', second = ''] = act.matter.code.split('.');
   const root = xml(
     'actes:Acte',
     {
       'xmlns:actes': namespace,
       'actes:Date': act.date,
-      'actes:NumeroInterne': number.value,
+      'actes:NumeroInterne': number,
       'actes:CodeNatureActe': nature.code,
     },
     xml('actes:CodeMatiere1', { 'actes:CodeMatiere': first }),
@@ -97,12 +104,16 @@ export function actesXml(act: ActesAct, given: Transmission): Result<ActesMessag
 
 /** `IDActe`: département, SIREN, date, number and nature. Null while one of them is not known. */
 export function actesId(act: ActesAct, department: string): string | null {
-  const number = act.number === null ? null : actsNumber(act.number);
+  const number = sentNumber(act);
   const { siret } = act.body;
-  if (!number?.ok || siret === null || act.date === null || !departmentPattern.test(department)) return null;
-  return [department, siret.slice(0, 9), act.date.replaceAll('-', ''), number.value, nature.letters].join(
-    '-',
-  );
+  if (number === null || siret === null || act.date === null || !departmentPattern.test(department))
+    return null;
+  return [department, siret.slice(0, 9), act.date.replaceAll('-', ''), number, nature.letters].join('-');
+}
+
+function sentNumber(act: ActesAct): string | null {
+  const number = act.number === null ? null : actsNumber(act.number);
+  return number?.ok ? number.value.toUpperCase() : null;
 }
 
 /** A draft that was not adopted is no act, and neither is an item without a number. */
@@ -114,14 +125,15 @@ function isAdopted({ outcome }: Pick<Deliberation, 'outcome'>): boolean {
   return outcome !== 'rejected' && outcome !== 'not_adopted';
 }
 
-/** PDFs and images are annexes by default. The schema names no format, and a platform may refuse office files. */
-export function isUsualAnnex({ mediaType }: Attachment): boolean {
-  return [mediaTypes.pdf, mediaTypes.png, mediaTypes.jpeg].some((one) => one === mediaType);
-}
+const annexExtensions = new Map<string, string>([
+  [mediaTypes.pdf, 'pdf'],
+  [mediaTypes.png, 'png'],
+  [mediaTypes.jpeg, 'jpg'],
+]);
 
-function extensionOf({ mediaType }: Attachment): string {
-  const [type = 'bin'] = Object.entries(mediaTypes).find(([, one]) => one === mediaType) ?? [];
-  return type === 'jpeg' ? 'jpg' : type;
+/** Whether it can be an annex. The schema names no format, but S²LOW refuses an act that comes with an office file. */
+export function isUsualAnnex({ mediaType }: Attachment): boolean {
+  return annexExtensions.has(mediaType);
 }
 
 /** « 38 », « 2a » or « 974 » in the three characters of @CTES; null for anything else. */
@@ -177,6 +189,8 @@ function* refusalsOf(act: ActesAct, given: Transmission): Generator<ActesRefusal
     const number = actsNumber(act.number);
     if (!number.ok) yield* number.refusals;
   }
+  if (act.sharesNumber) yield 'NUMBER_SHARED';
+  if (xmlCharacters(act.object).trim() === '') yield 'OBJECT_MISSING';
   if (act.matter === null) yield 'MATTER_MISSING';
   if (act.body.siret === null) yield 'SIREN_MISSING';
   if (act.date === null) yield 'DATE_MISSING';
@@ -198,6 +212,11 @@ export const actesRefusalWords: Readonly<Record<ActesRefusal, Said>> = {
     fr: 'le numéro dépasse 15 caractères, le maximum accepté par @CTES',
     en: 'the number is longer than the 15 characters that @CTES accepts',
   },
+  NUMBER_SHARED: {
+    fr: 'une autre délibération a le même numéro une fois écrit en majuscules : changez l’un des deux',
+    en: 'another resolution has the same number once it is in capitals: change one of the two',
+  },
+  OBJECT_MISSING: { fr: 'l’objet transmis est vide', en: 'the subject to send is empty' },
   MATTER_MISSING: { fr: 'la matière n’a pas été choisie', en: 'no subject category has been chosen' },
   SIREN_MISSING: {
     fr: 'le SIREN de l’assemblée n’est pas connu',

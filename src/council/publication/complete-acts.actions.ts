@@ -21,7 +21,7 @@ import type { Deliberation } from '../model/deliberation.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import { actesWords } from './actes.messages.ts';
 import type { ActesContent } from './actes.queries.ts';
-import { actField, type Transmission, typedDepartment } from './actes.rules.ts';
+import { actField, isUsualAnnex, type Transmission, typedDepartment } from './actes.rules.ts';
 import type { ExtractDetails } from './extract.rules.ts';
 import { saveText } from './text.actions.ts';
 
@@ -155,7 +155,9 @@ function messageChange({ act, content }: SittingActs['outgoing'][number], form: 
   if (!(field in form.values)) return null;
   const object = oneLine(form.text(field)) || oneLine(content.defaultObject);
   const ticked = new Set(form.all(actField('annexes', act)));
-  const annexes = content.attachments.map((piece) => piece.id).filter((id) => ticked.has(id));
+  const annexes = content.attachments
+    .filter((piece) => isUsualAnnex(piece) && ticked.has(piece.id))
+    .map((piece) => piece.id);
   const hasSameAnnexes = annexes.join() === content.annexes.map((piece) => piece.id).join();
   if (hasSameAnnexes && object === oneLine(content.typedObject)) return null;
   const isOwnObject = object === oneLine(content.defaultObject);

@@ -149,13 +149,14 @@ function messageQuestions({ lang }: Visit, { act, details, content }: Outgoing):
     lines: 2,
     optional: true,
   };
-  if (content.attachments.length === 0) return [object];
-  const choices = content.attachments.map((piece) => ({
-    value: piece.id,
-    label: piece.filename,
-    hint: isUsualAnnex(piece) ? undefined : w.unusualAnnex,
-  }));
   const name = actField('annexes', act);
+  const notes = content.attachments
+    .filter((piece) => !isUsualAnnex(piece))
+    .map((piece): Question => ({ kind: 'note', name: piece.id, label: w.toConvert(piece.filename) }));
+  const choices = content.attachments
+    .filter(isUsualAnnex)
+    .map((piece) => ({ value: piece.id, label: piece.filename }));
+  if (choices.length === 0) return [object, ...notes];
   const hint = details.item.closedSession ? w.closedSession : w.annexesHint;
-  return [object, { kind: 'ticks', name, label: w.annexes, hint, choices, optional: true }];
+  return [object, { kind: 'ticks', name, label: w.annexes, hint, choices, optional: true }, ...notes];
 }

@@ -11,6 +11,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { recordRefusals } from '../minutes/messages.ts';
 import { actesRefusals, actesWords } from './actes.messages.ts';
 import {
+  type ActesRefusal,
   actesArchivePath,
   actesId,
   actesRefusalWords,
@@ -155,7 +156,9 @@ function Downloads({ visit, acts: { sitting, outgoing, settings } }: Props): VNo
           <ul>
             {[...Map.groupBy(refused, (one) => one.code)].map(([code, all]) => (
               <li key={code}>
-                <a href="#completer">{actesRefusalWords[code][visit.lang]}</a>
+                <a href={remedyAddress(visit, code, all[0]?.act.slug ?? '')}>
+                  {actesRefusalWords[code][visit.lang]}
+                </a>
                 {all.length < outgoing.length && ` (${all.map(({ act }) => act.number?.text).join(', ')})`}
               </li>
             ))}
@@ -182,6 +185,11 @@ function Downloads({ visit, acts: { sitting, outgoing, settings } }: Props): VNo
       )}
     </>
   );
+}
+
+/** A number is changed on its deliberation's page, and the rest in this page's form. */
+function remedyAddress(visit: Visit, code: ActesRefusal, slug: string): string {
+  return code.startsWith('NUMBER_') ? visit.href(`/conseil/deliberations/${slug}`) : '#completer';
 }
 
 function Annexes({ visit, one }: { readonly visit: Visit; readonly one: Outgoing }): VNode {

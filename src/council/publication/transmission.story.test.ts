@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
+import { runSql } from '../../../test/harness/association-board.ts';
 import { addItem, arrive, convene, draftSitting } from '../../../test/harness/convocation-steps.ts';
 import { accepted, laterOn, seatAssembly } from '../../../test/harness/own-council.ts';
 import { newCouncil } from '../../../test/harness/real-assembly.ts';
@@ -13,6 +14,7 @@ import { findDeliberation } from '../deliberations/queries.ts';
 import { recordRefusals } from '../minutes/messages.ts';
 import { deskWords } from '../sittings/desk.messages.ts';
 import { actesRefusals, actesWords as w } from './actes.messages.ts';
+import { actesRefusalWords } from './actes.rules.ts';
 import { findPublicity } from './queries.ts';
 import { preparingWords } from './register.messages.ts';
 
@@ -117,7 +119,7 @@ onPeople('a clerk completes, publishes and transmits a sitting’s acts together
       Buffer.from(all[`${idOf(1)}/${name}`] ?? []).toString(),
     );
   for (const rank of ranks) assertValid(Buffer.from(messageOf(files, rank), 'latin1'));
-  const [convention, plan, budget] = await Promise.all(attachments.map((file) => file.text()));
+  const [convention, plan] = await Promise.all(attachments.map((file) => file.text()));
   const extract = await (await clerk.raw(`/conseil/deliberations/${first}/extrait.pdf`)).text();
   assert.deepEqual(declared(files), [extract, convention, plan]);
   assert.ok(files[`a-convertir/${idOf(1)}/3-budget.csv`]);
@@ -129,8 +131,9 @@ onPeople('a clerk completes, publishes and transmits a sitting’s acts together
 
   const boxes = published.root.querySelectorAll(`[name="annexes-${first}"]`);
   const ids = boxes.map((box) => box.getAttribute('value') ?? '');
+  assert.equal(ids.length, 2, 'the CSV file cannot be ticked');
   await clerk.send(published.form(w.saveAll), { [`annexes-${first}`]: ids.slice(1) });
-  assert.deepEqual(declared(await unzipped(clerk, archive)), [extract, plan, budget]);
+  assert.deepEqual(declared(await unzipped(clerk, archive)), [extract, plan]);
 
   const stored = () =>
     Promise.all(
@@ -170,3 +173,30 @@ onPeople('a clerk completes, publishes and transmits a sitting’s acts together
   (await clerk.get(`/conseil/deliberations/${first}/extrait`)).shows('Absents (1) : Membre 4');
   assert.equal((await storedRows(world, 'council.extract_content', { corrections: 1 })).length, ranks.length);
 });
+
+onPeople(
+  'numbers go in capitals and only once, and an office file ticked earlier is not sent',
+  async (world) => {
+    const { clerk, base } = await closedSitting(world);
+    const acts = ranks.map((rank) => `/conseil/deliberations/${base.split('/').at(-1)}-point-${rank}`);
+    for (const [index, number] of ['del-1a', 'del-2a', 'DEL-2A'].entries())
+      await accepted(clerk, `${acts[index]}/numero`, { number, matterCode: '7.5', matterRank: '0' });
+    const settings = { department: '22', siret: '999 901 242 00019', classification: '01/09/2026' };
+    const page = await clerk.send((await clerk.get(`${base}/extraits`)).form(w.saveAll), settings);
+    page.shows(actesRefusalWords.NUMBER_SHARED);
+    await runSql(
+      world,
+      `insert into council.actes_message (deliberation_id, annexes)
+     select id, (select jsonb_agg(id) from evidence.piece where filename = 'budget.csv')
+     from council.deliberation where slug like '%-point-1'`,
+    );
+
+    const id = '022-999901242-20261229-DEL_1A-DE';
+    assert.deepEqual(Object.keys(await unzipped(clerk, page.link(w.download))), [
+      `${id}/${id}-1-1_0.xml`,
+      `${id}/99_DE-${id}-1-1_1.pdf`,
+      `a-convertir/${id}/3-budget.csv`,
+      'sommaire.csv',
+    ]);
+  },
+);

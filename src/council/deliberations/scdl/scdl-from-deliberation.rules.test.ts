@@ -105,5 +105,5 @@ test('H15: an act number fits @CTES or is refused, an object is cut at a word', 
   assert.equal(actsObject('court'), 'court');
   const cut = actsObject('mot '.repeat(160));
   assert.ok(cut.length <= 500 && cut.endsWith('mot...'));
-  assert.equal(actsObject('x'.repeat(640)).length, 500);
+  assert.equal(actsObject('x'.repeat(640)).length, 499);
 });
