@@ -3,6 +3,7 @@ import { memberBy, minutesItem, momentsOf } from '../minutes/build.rules.ts';
 import { type FullRecord, isTextOutdated, type MinutesItem } from '../minutes/minutes.rules.ts';
 import type { SavedText } from '../minutes/resolution-text.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
+import { recusalOf } from '../model/item-voices.rules.ts';
 import type { Member } from '../model/member-list.rules.ts';
 import type { ItemNow } from '../model/sitting.rules.ts';
 
@@ -12,7 +13,10 @@ export interface ExtractDetails {
   readonly openedAt: Date | null;
   readonly convenedAt: Date | null;
   readonly place: string | null;
+  /** Null when none is recorded, or when the recorded one withdrew from the item or was not there. */
   readonly chair: Member | null;
+  /** The members who withdrew from the item. */
+  readonly withdrawn: readonly Member[];
   readonly secretaries: readonly Member[];
   /** The item as the minutes tell it, with its counts and its names. */
   readonly item: MinutesItem;
@@ -27,12 +31,17 @@ export function extractDetails(record: FullRecord, item: ItemNow): ExtractDetail
   const { sitting } = record;
   const member = memberBy(record);
   const told = minutesItem(record, item, member);
+  const withdrawn = sitting.seats.filter((seat) => recusalOf(item, seat.id)).map((seat) => member(seat.id));
+  const chair = told.chair ?? (item.presidentSeatId === null ? null : member(item.presidentSeatId));
+  const isChair = (one: Member): boolean => one.seat === chair?.seat;
+  const hasChaired = !withdrawn.some(isChair) && (told.count?.present.some(isChair) ?? true);
   return {
     itemId: item.id,
     openedAt: momentsOf(sitting).openedAt,
     convenedAt: sitting.convocation?.sentAt ?? null,
     place: record.place,
-    chair: told.chair ?? (item.presidentSeatId === null ? null : member(item.presidentSeatId)),
+    chair: hasChaired ? chair : null,
+    withdrawn,
     secretaries: record.secretarySeatIds?.map((id) => member(id)) ?? [],
     item: told,
     text: told.text,

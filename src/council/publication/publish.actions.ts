@@ -40,6 +40,15 @@ export interface PreparedExtract {
 
 export type PublicationRefusal = RecordRefused | Fault<'EXTRACT_CHANGED'>;
 
+interface Publication {
+  readonly slug: string;
+  readonly author: string;
+  readonly capacity: string;
+  /** The version of the text that the clerk compared with the adopted amendments; null if they were not asked. */
+  readonly textVersion: number | null;
+  readonly once: string;
+}
+
 interface KeptFile {
   readonly lang: Lang;
   readonly sha256: string;
@@ -54,19 +63,17 @@ interface KeptFile {
 export async function publishAct(
   ctx: Ctx,
   viewer: Viewer,
-  given: { readonly slug: string; readonly author: string; readonly capacity: string; readonly once: string },
+  given: Publication,
   prepare: PrepareExtract,
 ): Promise<Result<null, PublicationRefusal>> {
   const asked = await readDeliberation(ctx, given.slug);
   if (!asked || asked.standing === 'historical') throw new Stop('NOT_FOUND');
   if (!may(viewer, recordPermissions, 'act.transmit', asked.assembly.organisationId))
     throw new Stop('NOT_FOUND');
-  const refusals: RecordRefused[] = [];
-  if (given.author === '') refusals.push({ field: 'author', code: 'AUTHOR_REQUIRED' });
-  if (given.capacity === '') refusals.push({ field: 'capacity', code: 'CAPACITY_REQUIRED' });
-  if (refusals.length > 0) return refuse(...refusals);
   const act = asked.number ? asked : await withNextNumber(ctx, asked);
   const { details, content, draw } = await prepare(act);
+  if (given.textVersion !== null && given.textVersion !== (details?.text?.version ?? 0))
+    return refuse({ field: null, code: 'EXTRACT_CHANGED' });
   const known = (await readPublicity(ctx.db, [act.id]))(act.id);
   const at = ctx.now();
   const author = { name: given.author, capacity: given.capacity };

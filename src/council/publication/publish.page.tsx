@@ -1,9 +1,8 @@
 import { currentCheckpoint, withCheckpoint } from '#journal/public.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
-import type { Result } from '#kit/base/result.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { ok, type Result } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { declareForm, type Sent } from '#kit/forms/declare-form.tsx';
-import type { FormContent } from '#kit/forms/form-spec.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
@@ -14,12 +13,14 @@ import { recordPermissions } from '../core/permissions.ts';
 import { readDeliberation } from '../deliberations/queries.ts';
 import { recordRefusals } from '../minutes/messages.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
+import { type ActToPublish, type AuthorRefusal, readAuthors } from './authors.rules.ts';
 import { extractCheckpoint } from './checkpoint.queries.ts';
 import { storeCorrectedExtracts } from './corrected-extract.actions.ts';
 import { type HeldRecord, readExtractDetails } from './extract.queries.ts';
-import { type ExtractDetails, lacksOf } from './extract.rules.ts';
+import { lacksOf } from './extract.rules.ts';
 import { Lacks } from './lacks.component.tsx';
 import { deadlineWords } from './messages.ts';
+import { publicationFields } from './publication-fields.component.tsx';
 import { type PreparedExtract, type PublicationRefusal, publishAct } from './publish.actions.ts';
 import { findPublicity, readPublishedExtract } from './queries.ts';
 import { extractContent, registerExtract } from './register.component.ts';
@@ -63,18 +64,6 @@ const transmissionForm = declareForm({
 
 export const publicationRefusals = { ...recordRefusals, ...preparingRefusals };
 
-/** The act's author (R2131-1 CGCT); the chair is suggested. */
-export function authorFields(lang: Lang, details: ExtractDetails | null): FormContent {
-  const w = inLang(deadlineWords, lang);
-  return {
-    values: { author: details?.chair?.name },
-    questions: [
-      { kind: 'text', name: 'author', label: w.author, maxlength: 200 },
-      { kind: 'text', name: 'capacity', label: w.capacity, hint: w.capacityHint, maxlength: 200 },
-    ],
-  };
-}
-
 async function prepareExtract(
   { ctx, site }: Visit,
   act: Deliberation,
@@ -94,14 +83,21 @@ async function prepareExtract(
   };
 }
 
-export function publishExtract(
+/** Checks every answer, then publishes each act in its own transaction: after a crash, the same button publishes the rest. */
+export async function publishExtracts(
   visit: Visit,
-  { slug }: Deliberation,
+  acts: readonly ActToPublish[],
   { form, once }: Sent,
   held?: HeldRecord,
-): Promise<Result<null, PublicationRefusal>> {
-  const given = { slug, author: form.text('author'), capacity: form.text('capacity'), once };
-  return publishAct(visit.ctx, visit.viewer, given, (act) => prepareExtract(visit, act, held));
+): Promise<Result<null, PublicationRefusal | AuthorRefusal>> {
+  const authors = readAuthors(acts, form);
+  if (!authors.ok) return authors;
+  for (const { act, author, capacity, textVersion } of authors.value) {
+    const given = { slug: act.slug, author, capacity, textVersion, once: held ? `${once}/${act.id}` : once };
+    const done = await publishAct(visit.ctx, visit.viewer, given, (one) => prepareExtract(visit, one, held));
+    if (!done.ok) return done;
+  }
+  return ok(null);
 }
 
 export function issueCorrectedExtracts(visit: Visit, sittingSlug: string): Promise<void> {
@@ -115,13 +111,13 @@ const publicationForm = declareForm({
     const act = await ownAct(visit);
     return { act, details: await readExtractDetails(visit.ctx, act) };
   },
-  form: ({ lang }, { act, details }) => ({
-    ...authorFields(lang, details),
-    path: `${addressOf(act)}/publication`,
-    intro: deadlineWords.publishHint[lang],
-    button: deadlineWords.publish[lang],
+  form: (visit, one) => ({
+    ...publicationFields(visit, [one]),
+    path: `${addressOf(one.act)}/publication`,
+    intro: deadlineWords.publishHint[visit.lang],
+    button: deadlineWords.publish[visit.lang],
   }),
-  act: (visit, { act }, sent) => publishExtract(visit, act, sent),
+  act: (visit, one, sent) => publishExtracts(visit, [one], sent),
   refusals: publicationRefusals,
   back: (_visit, { act }) => addressOf(act),
 });

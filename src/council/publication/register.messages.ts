@@ -1,4 +1,4 @@
-import { counted } from '#kit/base/grammar.ts';
+import { counted, de } from '#kit/base/grammar.ts';
 
 /** The wording of an extract from the register. */
 export const registerWords = {
@@ -124,6 +124,33 @@ export const preparingWords = {
     en: (count: number) =>
       `${counted(count, 'en', 'resolution')} to publish. Check the table: a published extract is final, even if incomplete.`,
   },
+  chairedBy: {
+    fr: (name: string) => `Sous la présidence ${de(name)}`,
+    en: (name: string) => `Chaired by ${name}`,
+  },
+  noChair: { fr: 'Sans président de séance enregistré', en: 'No chair is recorded' },
+  withdrew: {
+    fr: (names: string) => `Déport : ${names}.`,
+    en: (names: string) => `Withdrew: ${names}.`,
+  },
+  amended: {
+    fr: (act: string) => `Délibération amendée : ${act}`,
+    en: (act: string) => `Amended resolution: ${act}`,
+  },
+  adoptedAmendment: {
+    fr: (number: number) => `Amendement n° ${number}, adopté`,
+    en: (number: number) => `Amendment no. ${number}, adopted`,
+  },
+  articlesToPublish: { fr: 'Articles à publier', en: 'Articles to publish' },
+  notEditedSince: {
+    fr: 'Le texte n’a pas été modifié depuis ce vote.',
+    en: 'The text has not been edited since this vote.',
+  },
+  editHeading: { fr: 'Rectifier le titre ou l’objet', en: 'Correct the title or the subject' },
+  matchesAmendments: {
+    fr: 'Le texte et les montants tiennent compte des amendements adoptés',
+    en: 'The text and the amounts include the adopted amendments',
+  },
   allPublished: { fr: 'Toutes les délibérations sont publiées.', en: 'All resolutions are published.' },
   zip: { fr: 'Télécharger les extraits (ZIP)', en: 'Download the extracts (ZIP)' },
 } as const;
@@ -132,6 +159,18 @@ export const preparingRefusals = {
   TEXT_PUBLISHED: {
     fr: 'Cette délibération est publiée : son texte se corrige par un rectificatif, depuis la page de la délibération.',
     en: 'This resolution is published: to change its text, add a correction from the resolution’s page.',
+  },
+  AUTHOR_WITHDREW: {
+    fr: 'Cette personne s’est déportée du point {text}. Saisissez le nom de celle qui l’a présidé.',
+    en: 'This person withdrew from item {text}. Enter the name of the person who chaired it.',
+  },
+  AMENDMENTS_UNCHECKED: {
+    fr: 'Un amendement a été adopté au point {text}. Reportez-le dans le texte, puis cochez la case.',
+    en: 'An amendment to item {text} was adopted. Add it to the text, then tick the box.',
+  },
+  CHAIRS_CHANGED: {
+    fr: 'Les délibérations à publier ou leur présidence ont changé. Vérifiez les auteurs, puis publiez de nouveau.',
+    en: 'The resolutions to publish or their chairs have changed. Check the authors, then publish again.',
   },
   EXTRACT_CHANGED: {
     fr: 'Le texte, le numéro ou un décompte vient d’être modifié. Relisez l’extrait, puis publiez de nouveau.',

@@ -1,7 +1,6 @@
 import type { VNode } from 'preact';
 import { pieceStream } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { ok } from '#kit/base/result.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { type ZipEntry, zipStream } from '#kit/files/zip-stream.ts';
 import { byField, declareForm } from '#kit/forms/declare-form.tsx';
@@ -20,8 +19,9 @@ import { completeActsForm } from './complete-acts.page.tsx';
 import { extractBytes } from './extract.page.tsx';
 import { Lacks } from './lacks.component.tsx';
 import { deadlineWords, extractWords } from './messages.ts';
+import { publicationFields } from './publication-fields.component.tsx';
 import { extractFilename } from './publicity.rules.ts';
-import { authorFields, publicationRefusals, publishExtract } from './publish.page.tsx';
+import { publicationRefusals, publishExtracts } from './publish.page.tsx';
 import { readPublishedExtract } from './queries.ts';
 import { preparingWords } from './register.messages.ts';
 import { loadExtracts, type Made } from './sitting-acts.page.ts';
@@ -30,20 +30,13 @@ import { extractsPath, textPath } from './text.rules.ts';
 
 const publishAllForm = declareForm({
   load: loadExtracts,
-  form: ({ lang }, { sitting, unpublished }) => ({
-    ...authorFields(lang, unpublished[0]?.details ?? null),
+  form: (visit, { sitting, unpublished }) => ({
+    ...publicationFields(visit, unpublished),
     path: extractsPath(sitting.slug),
-    intro: preparingWords.publishAllHint[lang](unpublished.length),
-    button: preparingWords.publishAll[lang],
+    intro: preparingWords.publishAllHint[visit.lang](unpublished.length),
+    button: preparingWords.publishAll[visit.lang],
   }),
-  // Each is published in its own transaction: after a refusal or a crash, the same button publishes the rest.
-  act: async (visit, { unpublished, held }, sent) => {
-    for (const { act } of unpublished) {
-      const done = await publishExtract(visit, act, { ...sent, once: `${sent.once}/${act.id}` }, held);
-      if (!done.ok) return done;
-    }
-    return ok(null);
-  },
+  act: (visit, { unpublished, held }, sent) => publishExtracts(visit, unpublished, sent, held),
   refusals: publicationRefusals,
   back: (_visit, { sitting }) => extractsPath(sitting.slug),
 });
