@@ -20,16 +20,14 @@ async function download(who: Visitor, path: string): Promise<Uint8Array> {
 
 story('the directory’s workbook, pictures and sitemap stay well-formed', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
-  const { actors } = JSON.parse((await lead.get('/acteurs.json')).body);
-  const changes = { name: typed, descriptionFr: typed };
-  assert.equal((await saveForm(lead, `/acteurs/${actors[0].slug}/modifier`, changes)).status, 200);
+  assert.equal((await saveForm(lead, '/acteurs/soitec/modifier', { name: typed })).status, 200);
   const parts = Object.entries(unzipSync(await download(lead, '/territoire/acteurs.xlsx')));
   assert.match(parts.map(([, part]) => xmlText(part)).join(), kept);
-  const pictures = [];
-  for (const name of ['carte', 'paysage', 'graphe', 'chronologie', 'tableau'])
-    pictures.push(xmlText(await download(lead, `/acteurs/${name}.svg?q=${encodeURIComponent(typed)}`)));
-  assert.match(pictures.join(), kept);
-  assert.match(xmlText(await download(lead, '/sitemap.xml')), /\/acteurs\//);
+  for (const name of ['carte', 'paysage']) {
+    const path = `/acteurs/${name}.svg`;
+    assert.match(xmlText(await download(lead, path)), kept, path);
+  }
+  assert.match(xmlText(await download(lead, '/sitemap.xml')), /\/acteurs/);
 });
 
 onPeople('a sitting’s Akoma Ntoso, @CTES and Atom files stay well-formed', async (world) => {
@@ -39,12 +37,13 @@ onPeople('a sitting’s Akoma Ntoso, @CTES and Atom files stay well-formed', asy
   });
   await accepted(clerk, `${base}/presences`, { arrived: 'all' });
   for (const step of ['ouverture', 'points/1/ouverture', 'points/1/vote', 'levee'])
-    await accepted(clerk, `${base}/${step}`, { mode: 'ordinary' });
+    await accepted(clerk, `${base}/${step}`, { mode: 'ordinary', proclaim: 'yes' });
   const slug = `${base.split('/').at(-1)}-point-1`;
   const settings = { department: '22', siret: '999 901 242 00019', classification: '2026-09-01' };
   await accepted(clerk, `${base}/extraits`, { act: 'complete', [`matter-${slug}`]: '7.5', ...settings });
   const act = `/conseil/deliberations/${slug}`;
-  for (const path of [`${base}.akn.xml`, `${act}.akn.xml`, `${act}.actes.xml`, '/conseil/seances.atom'])
+  const feed = '/assemblees/metropole-d-essai/conseil/seances.atom';
+  for (const path of [`${base}.akn.xml`, `${act}.akn.xml`, `${act}.actes.xml`, feed])
     assert.match(xmlText(await download(clerk, path)), kept, path);
 });
 

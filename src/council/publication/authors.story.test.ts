@@ -25,7 +25,7 @@ async function heldSitting(world: World, withdrawnFrom: number, isReplaced = tru
   const { clerk, base } = await clerkCouncil(world, { members: 6, items: 3 });
   const slugs = [1, 2, 3].map((rank) => `${base.split('/').at(-1)}-point-${rank}`);
   const step = (path: string, fields = {}) => accepted(clerk, `${base}/${path}`, fields);
-  const adopt = (rank: number) => step(`points/${rank}/vote`, { mode: 'ordinary' });
+  const adopt = (rank: number) => step(`points/${rank}/vote`, { mode: 'ordinary', proclaim: 'yes' });
   const text = (await clerk.get(`${base}/extraits`)).row(w.extracts, 'Affaire 3').link(w.writeText);
   await accepted(clerk, text, { articles: 'Fixe le tarif à 120 €.' });
   world.at('2026-11-29T17:45:00Z');
