@@ -57,6 +57,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/financements/dossiers/:id/observations': null,
   '/financements/dossiers/:id/titre': null,
   '/financements/dossiers/:id/abandon-recouvrement': null,
+  '/financements/dossiers/:id/dispense-rapport': `/financements/dossiers/${exampleId('application/loan')}/dispense-rapport`,
   '/financements/dossiers/:id/recouvrements/:file': null,
   // One applicant's own, or open at one moment only: test/browser/funding.test.ts goes there and looks.
   '/financements/dossiers/:id/proposition': null,

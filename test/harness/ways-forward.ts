@@ -27,7 +27,7 @@ export interface WayForward {
 
 /** The pages that links lead to, nearest first. Each is requested only when it is asked for. Fails on a server error. */
 export async function* linkedPages(
-  who: Visitor,
+  who: Pick<Visitor, 'get'>,
   { from = '/mon-espace', follows, depth = 3 }: Search,
 ): AsyncGenerator<SeenPage> {
   const distances = new Map([[from, 0]]);
@@ -52,7 +52,7 @@ export async function waysForward(who: Visitor, search: Search): Promise<WayForw
 
 /** The nearest form that passes this test, or null. No page is requested after it. */
 export async function findWayForward(
-  who: Visitor,
+  who: Pick<Visitor, 'get'>,
   search: Search,
   isWanted: (way: WayForward) => boolean,
 ): Promise<WayForward | null> {

@@ -42,7 +42,7 @@ export const duesOf = memoize((application: Application, today: string): readonl
     ...tranches
       .filter((one) => one.state === 'waiting' && needsClaim(application, one))
       .map((one) => due('tranche', one.dueOn, one.rank)),
-    ...(hasFinal ? [] : [due('final', application.proposal.finalReportOn)]),
+    ...(hasFinal || application.reportWaiver ? [] : [due('final', application.proposal.finalReportOn)]),
   ];
 });
 

@@ -201,6 +201,7 @@ export const stepTitles = {
   replyToRecovery: { fr: 'Envoyer vos observations', en: 'Send your reply' },
   claim: { fr: 'Enregistrer le titre de recette', en: 'Record the repayment claim' },
   abandonRecovery: { fr: 'Abandonner le recouvrement', en: 'Abandon the recovery' },
+  waiveReport: { fr: 'Solder sans rapport final', en: 'Close without a final report' },
   noteInsolvency: { fr: 'Signaler une procédure collective', en: 'Record insolvency proceedings' },
 } as const;
 
@@ -232,6 +233,7 @@ export const stepDone = {
 
 /** The links to these steps once there is something to edit. */
 export const editTitles = {
+  waiveReport: { fr: 'Modifier la dispense de rapport final', en: 'Edit the waiver of the final report' },
   amend: { fr: 'Modifier le projet d’avenant', en: 'Edit the draft amendment' },
   claim: { fr: 'Modifier le titre de recette', en: 'Edit the repayment claim' },
 } as const;
@@ -347,6 +349,10 @@ export const stepLeads = {
     fr: 'Le bénéficiaire est prévenu que ce remboursement ne lui est plus demandé.',
     en: 'The beneficiary is told that this repayment is no longer requested.',
   },
+  waiveReport: {
+    fr: 'Si le bénéficiaire ne remettra pas son rapport final, cette dispense arrête les relances et solde l’aide, une fois terminé tout recouvrement en cours. Elle ne réclame aucun remboursement : ouvrez un recouvrement pour les sommes non justifiées.',
+    en: 'If the beneficiary will not submit a final report, this waiver stops the reminders and closes the award, once any recovery has ended. It claims nothing back: start a recovery for amounts that are not justified.',
+  },
   noteInsolvency: {
     fr: 'En cas de sauvegarde, de redressement ou de liquidation, la créance doit être déclarée dans les deux mois suivant l’annonce au BODACC (code de commerce, art. R622-24).',
     en: 'If the beneficiary is in insolvency proceedings, you must file your claim as a creditor within two months of the notice in BODACC, the official bulletin (Commercial Code, art. R622-24).',
@@ -354,6 +360,15 @@ export const stepLeads = {
 } as const;
 
 export const stepWords = {
+  waivedOn: { fr: 'Dispense de rapport final, le {day}', en: 'Final report waived on {day}' },
+  waiverHint: {
+    fr: 'Le bénéficiaire les reçoit. Ils ne sont pas publics.',
+    en: 'The beneficiary receives them. They are not public.',
+  },
+  waiverEditHint: {
+    fr: 'Videz ce champ pour retirer la dispense : le rapport final sera de nouveau attendu.',
+    en: 'Clear this field to withdraw the waiver: the final report will be due again.',
+  },
   reference: { fr: 'Référence de la décision', en: 'Reference of the decision' },
   checked: { fr: 'Conditions que vous avez vérifiées', en: 'Conditions that you have checked' },
   moreTranches: { fr: 'Ajouter une tranche', en: 'Add an instalment' },

@@ -47,6 +47,7 @@ const tables = [
   'recovery_claim',
   'recovery_abandonment',
   'insolvency',
+  'report_waiver',
   'cost_review',
 ] as const;
 type ChildTable = (typeof tables)[number];

@@ -36,6 +36,7 @@ type Sequel = Pick<
   | 'amendments'
   | 'recoveries'
   | 'insolvency'
+  | 'reportWaiver'
 > &
   Partial<Holder>;
 
@@ -74,6 +75,8 @@ const columns = `
       counterpart_id as "counterpartId", award_id as "awardId", tranche_id as "trancheId", bank_reference as "bankReference",
       person_id as "personId", (select id from funding.entry as other where other.reverses = entry.id) as "reversedBy"
     from funding.entry where award_id = asked order by seq`)} as entries,
+  ${one(`select reasons, on_day as day from funding.report_waiver
+    where seq = (select max(seq) from funding.report_waiver ${its}) and reasons is not null`)} as "reportWaiver",
   ${one(`select published_on as "publishedOn", declared_on as "declaredOn"
     from funding.insolvency where application_id = asked order by seq desc limit 1`)} as insolvency`;
 

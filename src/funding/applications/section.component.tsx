@@ -19,6 +19,7 @@ import { editTitles, stepTitles } from './messages.ts';
 
 export function stepTitle(application: Application, step: Step): Said {
   if (step === 'amend' && pendingAmendment(application)) return editTitles.amend;
+  if (step === 'waiveReport' && application.reportWaiver) return editTitles.waiveReport;
   return step === 'claim' && openClaim(application) ? editTitles.claim : stepTitles[step];
 }
 

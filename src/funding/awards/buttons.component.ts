@@ -36,6 +36,7 @@ const sectionSteps: readonly Step[] = [
   'reopenCopy',
   'reissue',
   'correctCosts',
+  'waiveReport',
 ];
 
 /** The steps that the application waits for, the most pressing first. */

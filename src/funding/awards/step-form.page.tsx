@@ -54,6 +54,7 @@ const mailingSteps: readonly Step[] = [
   'review',
   'correctCosts',
   'decommit',
+  'waiveReport',
   'recover',
   'approveAmendment',
   'notifyRecovery',

@@ -49,6 +49,7 @@ import {
 } from './award.actions.ts';
 import { recordReturn, valueHolding } from './investment.actions.ts';
 import { reportForm } from './report-forms.component.tsx';
+import { waiveReport } from './report-waiver.actions.ts';
 import { fileReport } from './reports.actions.ts';
 import { correctCosts, reviewReport } from './review.actions.ts';
 import { costCorrectionForm, reviewForm } from './review-form.component.tsx';
@@ -130,6 +131,16 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
   report: stepForm('report', fileReport, reportForm),
   review: stepForm('review', reviewReport, reviewForm),
   correctCosts: stepForm('correctCosts', correctCosts, costCorrectionForm),
+  waiveReport: stepForm('waiveReport', waiveReport, ({ application: { reportWaiver } }, { ask, w }) => ({
+    saved: { reasons: reportWaiver?.reasons ?? '' },
+    questions: [
+      {
+        ...ask.reasons,
+        hint: reportWaiver ? w.waiverEditHint : w.waiverHint,
+        optional: reportWaiver !== null,
+      },
+    ],
+  })),
   recover: stepForm('recover', recordReturn, ({ application, visit }, { ask, w, lang }) => ({
     values: { day: actionContextOf(visit).today, ...claimValues(application) },
     questions: [

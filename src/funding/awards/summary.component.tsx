@@ -10,7 +10,8 @@ import { TypedText } from '#kit/ui/typed-text.tsx';
 import { ForeignReceipts } from '../applications/abroad.component.tsx';
 import { costNames } from '../applications/costs.messages.ts';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
-import { applicationWords, reportNames, trancheStateNames } from '../applications/messages.ts';
+import { applicationWords, reportNames, stepWords, trancheStateNames } from '../applications/messages.ts';
+import { StepLinks } from '../applications/section.component.tsx';
 import { leverageOf } from '../calls/ceilings.rules.ts';
 import { callWords, demandNames } from '../calls/messages.ts';
 import { conditionSaid } from '../calls/schedule.messages.ts';
@@ -28,13 +29,22 @@ const reportTones = { accepted: 'success', returned: 'warning', waiting: 'info' 
 
 export function Reports({ reports, ...reading }: Reading & { readonly reports: readonly Report[] }) {
   const w = inLang(applicationWords, reading.visit.lang);
+  const waiver = reading.reader === 'public' ? null : reading.application.reportWaiver;
   return (
     <section id="rapports">
       <h2>{w.reports}</h2>
+      {waiver && (
+        <dl class="facts">
+          <Fact term={worded(stepWords.waivedOn, { day: waiver.day }, reading.visit.lang)}>
+            <TypedText text={waiver.reasons} />
+          </Fact>
+        </dl>
+      )}
       {reports.length === 0 && <p class="muted">{w.noReport}</p>}
       {reports.toReversed().map((report) => (
         <ReportCard key={report.id} {...reading} report={report} />
       ))}
+      <StepLinks {...reading} among={['waiveReport']} />
     </section>
   );
 }

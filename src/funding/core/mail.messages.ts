@@ -41,6 +41,14 @@ export const mailWords = {
     fr: 'Le bénéficiaire a accepté l’attribution. La convention signée est à vérifier.',
     en: 'The beneficiary has accepted the award. Please check the signed agreement.',
   },
+  reportWaived: {
+    fr: 'Le rapport final ne vous est plus demandé. Motifs : {text}',
+    en: 'You no longer need to submit a final report. Reasons: {text}',
+  },
+  reportRequired: {
+    fr: 'La dispense de rapport final est retirée. Ce rapport vous est de nouveau demandé.',
+    en: 'The waiver has been withdrawn. Your final report is due again.',
+  },
   copySent: {
     fr: 'Un nouvel exemplaire de la convention signée est à vérifier.',
     en: 'Please check the new copy of the signed agreement.',
@@ -105,6 +113,7 @@ export const reminderWords = {
 
 /** What happened. The call and the project follow it in the subject. */
 export const mailSubjects = {
+  finalReport: { fr: 'Rapport final', en: 'Final report' },
   receipt: { fr: 'Demande reçue', en: 'Application received' },
   filed: { fr: 'Nouvelle demande', en: 'New application' },
   asked: { fr: 'Message du gestionnaire', en: 'Request from the fund manager' },

@@ -38,6 +38,7 @@ export const steps = {
   changeAccount: { by: 'applicant', from: ['running'], noun: 'compte' },
   review: { by: 'manager', from: ['running', 'closed'], noun: 'examen' },
   correctCosts: { by: 'manager', from: ['running', 'closed', 'cancelled'], noun: 'depenses' },
+  waiveReport: { by: 'manager', from: ['running', 'closed'], noun: 'dispense-rapport' },
   recover: { by: 'manager', from: ['running', 'closed'], noun: 'retour' },
   value: { by: 'manager', from: ['running', 'closed'], noun: 'valorisation' },
   decommit: { by: 'manager', from: ['awarded', 'running'], noun: 'degagement' },
@@ -73,9 +74,12 @@ export function stateOf(application: Application): ApplicationState {
   const { committed, paid } = awardTotals(application);
   if (committed === 0n) return 'cancelled';
   if (agreedOn === null) return 'awarded';
-  const needsNoReport =
-    isImported(application) || acceptedReports(application).some((one) => one.kind === 'final');
+  const needsNoReport = !lacksFinalReport(application) || application.reportWaiver !== null;
   return committed === paid && needsNoReport && !hasOpenDebt(application) ? 'closed' : 'running';
+}
+
+function lacksFinalReport(application: Application): boolean {
+  return !isImported(application) && !acceptedReports(application).some((one) => one.kind === 'final');
 }
 
 /** The state allows it, and there is something to do it to. */
@@ -93,6 +97,9 @@ export function isOpenTo(application: Application, step: Step): boolean {
     report: waitingReport(application) === null,
     review: waitingReport(application) !== null,
     correctCosts: step === 'correctCosts' && correctableReport(application) !== null,
+    waiveReport:
+      lacksFinalReport(application) &&
+      (application.reportWaiver !== null || (committed === paid && waitingReport(application) === null)),
     recover: paid > 0n,
     value: outstanding > 0n && application.instrument !== 'grant',
     decommit: committed > payable,

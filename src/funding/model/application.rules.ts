@@ -321,6 +321,8 @@ export interface Application extends Request {
   readonly entries: readonly Entry[];
   readonly amendments: readonly Amendment[];
   readonly recoveries: readonly Recovery[];
+  /** The manager's decision to close the award without a final report. */
+  readonly reportWaiver: { readonly reasons: string; readonly day: string } | null;
   readonly insolvency: { readonly publishedOn: string | null; readonly declaredOn: string | null } | null;
   /** Present after `withKnownDetails`, for the actions that write a letter or an agreement. */
   readonly known?: { readonly parties: Parties; readonly declaredAidNumber: string | null };

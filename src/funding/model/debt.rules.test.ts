@@ -19,6 +19,7 @@ function award(changes: object = {}, costShareMax: number | null = 6000, spentCe
     reports,
     entries: paid,
     recoveries: [],
+    reportWaiver: null,
     ...changes,
   } as unknown as Application;
 }

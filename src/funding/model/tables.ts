@@ -241,6 +241,7 @@ export type FundingTables = {
   };
   'funding.recovery_abandonment': Dated & { recovery_id: string; reasons: string };
   'funding.insolvency': OfApplication & Ordered & { published_on: string | null; declared_on: string | null };
+  'funding.report_waiver': OfApplication & Ordered & { reasons: string | null };
   'funding.reminder': { application_id: string; about: string; stage: 'soon' | 'late'; on_day: string };
   'funding.entry': Dated &
     Ordered & {

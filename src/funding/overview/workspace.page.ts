@@ -157,7 +157,9 @@ function followUpTasks(application: Application, today: string): Task[] {
   const path = applicationPath(application.id);
   const [debt, deadlines] = [debtOf(application, today), insolvencyDeadlines(application)];
   const tasks: Task[] = [];
-  if (pendingAmendment(application)) {
+  if (pendingAmendment(application) && !isOpenTo(application, 'approveAmendment'))
+    tasks.push(stepTask(application, 'abandonAmendment'));
+  else if (pendingAmendment(application)) {
     const needsVote = application.call.rules.demands.includes('committee');
     tasks.push(
       needsVote

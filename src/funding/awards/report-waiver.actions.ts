@@ -1,0 +1,20 @@
+import { FormReader } from '#kit/forms/form-reader.ts';
+import { stepAction } from '../applications/step.actions.ts';
+import { mailWords } from '../core/mail.messages.ts';
+
+/** Lets an award close without its final report, or corrects the reasons. Left blank, they withdraw the waiver. */
+export const waiveReport = stepAction('waiveReport', async ({ form, application, row }) => {
+  const read = new FormReader(form);
+  const isWithdrawn = application.reportWaiver !== null && !read.has('reasons');
+  const reasons = isWithdrawn ? null : read.text('reasons', 2000);
+  return read.result({
+    event: isWithdrawn ? 'report.required' : 'report.waived',
+    rows: { report_waiver: [{ ...row, reasons }] },
+    news: {
+      to: ['applicant'],
+      subject: 'finalReport',
+      says: isWithdrawn ? mailWords.reportRequired : mailWords.reportWaived,
+      text: reasons ?? '',
+    },
+  });
+});
