@@ -14,7 +14,7 @@ import { assemblyOfOrganisation } from '../assemblies/queries.ts';
 import { readFields, refusalsIn } from '../core/form.rules.ts';
 import { convocationNotice } from '../law/notice.rules.ts';
 import type { NoticeType, ProfileName } from '../law/profile.rules.ts';
-import type { Draft } from '../model/draft.rules.ts';
+import { type Draft, hasCarriedItem } from '../model/draft.rules.ts';
 import { type DraftFault, type PlanTyped, planForm } from './form.rules.ts';
 import { preparationWords } from './messages.ts';
 import { draftCrumbs, draftOf, preparationPath } from './request.page.ts';
@@ -93,7 +93,7 @@ function planFields(visit: Visit, { profile, draft, kinds, ...shown }: PlanPage)
       hour: planned ? formatHour(planned, 'fr') : '',
       venue: draft?.venue ?? 'hall',
       place: draft?.place ?? '',
-      notice: draft?.notice ?? 'first',
+      notice: kinds.find((kind) => kind === draft?.notice) ?? only ?? 'first',
       urgencyReason: draft?.urgencyReason ?? '',
     },
     questions: [
@@ -158,7 +158,8 @@ async function newSittingPage(visit: Visit): Promise<PlanPage> {
 async function planPage(visit: Visit): Promise<PlanPage> {
   const w = inLang(preparationWords, visit.lang);
   const draft = await draftOf(visit);
-  const kinds = draft.follows === null ? (['first', 'urgent'] as const) : (['second'] as const);
+  const kinds =
+    draft.follows !== null && hasCarriedItem(draft) ? (['second'] as const) : (['first', 'urgent'] as const);
   return {
     title: w.editPlan,
     lead: w.newLead,

@@ -10,7 +10,7 @@ import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
-import type { Draft } from '../model/draft.rules.ts';
+import { type Draft, hasCarriedItem } from '../model/draft.rules.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { lockSitting } from '../sittings/transaction.actions.ts';
 import { storePlan } from './agenda.writes.ts';
@@ -115,7 +115,8 @@ export function replanSitting(
   const { plan } = given;
   return changeDraft<null>(ctx, viewer, { ...given, event: 'sitting.replanned' }, async (tx, draft, at) => {
     const asked = { notice: plan.notice, day: civilDay(plan.plannedAt) };
-    const follows = draft.follows === null ? 'nothing' : 'a_sitting';
+    const isSecond = draft.follows !== null && (plan.notice === 'second' || hasCarriedItem(draft));
+    const follows = isSecond ? 'a_sitting' : 'nothing';
     const faults = planFaults(asked, { follows, today: civilDay(at) });
     if (faults.length > 0) return refuse(...faults);
     const db = tx.withTables<ConvocationTables>();
@@ -131,6 +132,7 @@ export function replanSitting(
         venue: plan.venue,
         place: plan.place,
         urgency_reason: plan.urgencyReason,
+        ...(!isSecond && { follows: null }),
       })
       .where('sitting_id', '=', draft.id)
       .execute();

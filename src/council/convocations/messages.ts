@@ -359,8 +359,8 @@ export const convocationRefusals: Readonly<Record<ConvocationCode, Said>> = {
     en: 'The reason for the urgency is missing.',
   },
   NOTHING_CARRIED: {
-    fr: 'Une seconde convocation doit reprendre au moins un point de la séance où le quorum n’a pas été atteint.',
-    en: 'A second notice must include at least one agenda item from the meeting that did not reach a quorum.',
+    fr: 'Une seconde convocation doit reprendre au moins un point de la séance où le quorum n’a pas été atteint. Sinon, modifiez la séance pour en faire une première convocation.',
+    en: 'A second notice must include at least one agenda item from the meeting that did not reach a quorum. Otherwise, edit the meeting to make it a first notice.',
   },
   VIDEO_NOT_OPEN: {
     fr: 'Un conseil municipal ne siège pas en visioconférence : choisissez un lieu.',

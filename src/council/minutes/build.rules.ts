@@ -158,7 +158,7 @@ function votesOf(record: FullRecord, item: ItemNow, member: Named): MinutesVote[
 }
 
 /** An item that fills several posts makes one deliberation, which names all those elected. */
-function decisionOf(item: ItemNow): MinutesItem['decision'] {
+export function decisionOf(item: ItemNow): MinutesItem['decision'] {
   const { withoutVote, nomination, state } = item;
   if (withoutVote && state === 'appointed')
     return { outcome: state, mode: 'no_ballot', wording: withoutVote.wording };

@@ -206,6 +206,8 @@ export type RecordRefusalCode =
   | 'SITTING_NOT_CLOSED'
   | 'SEATS_MISSING'
   | 'SEAT_UNKNOWN'
+  | 'CHAIR_NEVER_CAME'
+  | 'CHAIR_RECORDED'
   | 'SECRETARY_NEVER_CAME'
   | 'NAMED_TWICE'
   | 'NAMED_MEANWHILE'
@@ -254,6 +256,8 @@ export const recordArticles: Readonly<Record<RecordRefusalCode, string | null>> 
   SITTING_NOT_CLOSED: 'L2121-15 CGCT',
   SEATS_MISSING: 'L2121-15 CGCT',
   SEAT_UNKNOWN: null,
+  CHAIR_NEVER_CAME: 'L2121-14 CGCT',
+  CHAIR_RECORDED: 'L2121-14 CGCT',
   SECRETARY_NEVER_CAME: 'L2121-15 CGCT',
   NAMED_TWICE: null,
   NAMED_MEANWHILE: null,

@@ -79,20 +79,32 @@ const places: Readonly<Record<MinutesField, string>> = {
   DISCUSSIONS: '/proces-verbal/points',
 };
 
+/** The desk of a closed sitting has no forms left. */
+const placesOnceClosed: Readonly<Record<MinutesField, string>> = {
+  ...places,
+  PRESIDENT: '/secretaires',
+  PRESENT: '/rectificatifs',
+  REPRESENTED: '/rectificatifs',
+  BALLOTS: '/rectificatifs',
+};
+
 /** What the minutes lack of the twelve fields, each with its article and, for who writes them, the place where it is mended. */
 function MinutesMissing({
   visit,
   slug,
+  isClosed,
   faults,
   mends,
 }: {
   visit: Visit;
   slug: string;
+  isClosed: boolean;
   faults: readonly MinutesFault[];
   mends: boolean;
 }) {
   const w = inLang(recordWords, visit.lang);
   const base = `/conseil/seances/${slug}`;
+  const paths = isClosed ? placesOnceClosed : places;
   return (
     <>
       <p>{w.missingCount(faults.length)}</p>
@@ -100,7 +112,7 @@ function MinutesMissing({
         {faults.map((fault) => (
           <li key={fault.field} value={fault.number}>
             {mends && !perItem(fault) ? (
-              <a href={visit.href(base + places[fault.field])}>{fieldWords[fault.field][visit.lang]}</a>
+              <a href={visit.href(base + paths[fault.field])}>{fieldWords[fault.field][visit.lang]}</a>
             ) : (
               fieldWords[fault.field][visit.lang]
             )}{' '}
@@ -194,7 +206,7 @@ export function MinutesDesk({ visit, found, draft }: DeskProps): VNode {
 /** The mandatory fields that are missing, then the adopted texts that are. Only the first block a version. */
 function Gaps({ visit, draft, mends }: { visit: Visit; draft: MinutesDraft; mends: boolean }): VNode {
   const w = inLang(recordWords, visit.lang);
-  const { slug, items, assembly } = draft.record.sitting;
+  const { slug, items, assembly, state } = draft.record.sitting;
   const faults = minutesFaults(draft.minutes);
   const gaps = assembly.openTo === 'everybody' ? textGaps(draft.minutes) : { unwritten: [], outdated: [] };
   const links = (ranks: readonly number[]): VNode[] =>
@@ -207,7 +219,15 @@ function Gaps({ visit, draft, mends }: { visit: Visit; draft: MinutesDraft; mend
       ));
   return (
     <>
-      {faults.length > 0 && <MinutesMissing visit={visit} slug={slug} faults={faults} mends={mends} />}
+      {faults.length > 0 && (
+        <MinutesMissing
+          visit={visit}
+          slug={slug}
+          isClosed={state === 'closed'}
+          faults={faults}
+          mends={mends}
+        />
+      )}
       {faults.length === 0 && gaps.unwritten.length === 0 && <p>{w.nothingMissing}</p>}
       {(['unwritten', 'outdated'] as const).map(
         (gap) =>

@@ -10,8 +10,10 @@ import { hidden, those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { recordPermissions } from '../core/permissions.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
+import type { CouncilTables } from '../model/sitting.tables.ts';
 import { lockSitting, sittingEvent } from '../sittings/transaction.actions.ts';
 import { minutesOf, momentsOf } from './build.rules.ts';
+import { itemsToChair, lateChairRefusals } from './chair.rules.ts';
 import { minutesFaults, type RecordRefused, recordConstraints } from './checks.rules.ts';
 import { readFullRecord } from './full-record.queries.ts';
 import type { ItemWritten, SittingRecord } from './minutes.rules.ts';
@@ -54,6 +56,8 @@ export function nameSecretaries(
   given: {
     readonly slug: string;
     readonly seats: readonly number[];
+    /** Who chaired, for a sitting that closed without a recorded chair. */
+    readonly chair?: number | null;
     /** How many namings the form had seen. */
     readonly namings: number;
     readonly once: string;
@@ -62,8 +66,13 @@ export function nameSecretaries(
   return inRecord(ctx, viewer, 'secretaries.name', given, async (tx, kept, at) => {
     const { sitting } = kept;
     const life = await readMinutesLife(tx, sitting.id);
-    const refusals = [...refusalsOf(kept, given, life.adoption !== null)];
+    const chair = given.chair ?? null;
+    const refusals = [
+      ...refusalsOf(kept, given, life.adoption !== null),
+      ...(chair === null ? [] : lateChairRefusals(kept, chair)),
+    ];
     if (refusals.length > 0) return refuse(...refusals);
+    const chaired = chair === null ? [] : await recordLateChair(tx, kept, chair, at);
     await tx
       .withTables<RecordTables>()
       .insertInto('council.sitting_secretary')
@@ -76,8 +85,37 @@ export function nameSecretaries(
         }),
       )
       .execute();
-    return ok([sittingEvent(sitting, 'secretaries.named', { seats: [...given.seats] })]);
+    return ok([...chaired, sittingEvent(sitting, 'secretaries.named', { seats: [...given.seats] })]);
   });
+}
+
+async function recordLateChair(
+  tx: Tx,
+  { sitting }: SittingRecord,
+  number: number,
+  at: Date,
+): Promise<JournalEvent[]> {
+  const seat = present(
+    sitting.seats.find((one) => one.number === number),
+    'the seat was checked',
+  );
+  const items = itemsToChair(sitting, seat.id);
+  const cause = 'replaces_president' as const;
+  await tx
+    .withTables<CouncilTables>()
+    .insertInto('council.item_chair')
+    .values(
+      items.map((one) => ({
+        item_id: one.id,
+        rank: one.chairChanges + 1,
+        seat_id: seat.id,
+        cause,
+        reason: null,
+        at,
+      })),
+    )
+    .execute();
+  return items.map((one) => sittingEvent(sitting, 'chair.set', { item: one.rank, seat: number, cause }));
 }
 
 function* refusalsOf(

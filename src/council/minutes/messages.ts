@@ -33,6 +33,11 @@ export const recordWords = {
     en: 'At the start of the meeting, the council appoints one or more members as secretaries (L2121-15 CGCT). A new appointment replaces the previous one, which stays in the audit log.',
   },
   seats: { fr: 'Secrétaire de séance', en: 'Meeting secretary' },
+  lateChair: { fr: 'Présidence de séance', en: 'Chair of the meeting' },
+  lateChairHint: {
+    fr: 'Aucun président n’était présent. Indiquez qui a présidé la séance, si ce n’est pas déjà fait : le procès-verbal doit le nommer.',
+    en: 'No president attended. Say who chaired the meeting, unless that is already recorded: the minutes must name them.',
+  },
   moreSecretaries: { fr: 'Ajouter des secrétaires', en: 'Add more secretaries' },
   otherSecretary: { fr: (rank: number) => `Secrétaire ${rank}`, en: (rank: number) => `Secretary ${rank}` },
   listed: { fr: 'Délibérations examinées', en: 'Resolutions considered' },
@@ -316,6 +321,14 @@ const sentences: Readonly<Record<RecordRefusalCode, Said>> = {
   SEAT_UNKNOWN: {
     fr: 'Un de ces sièges est vacant ou n’existe pas.',
     en: 'One of these seats is vacant or does not exist.',
+  },
+  CHAIR_NEVER_CAME: {
+    fr: 'Ce membre n’a pas été noté présent, ou s’est déporté de tous les points. Choisissez un autre membre.',
+    en: 'This member is not recorded as present, or withdrew from every item. Choose another member.',
+  },
+  CHAIR_RECORDED: {
+    fr: 'La présidence de cette séance ne se modifie pas ici.',
+    en: 'The chair of this meeting cannot be changed here.',
   },
   SECRETARY_NEVER_CAME: {
     fr: 'Un de ces membres n’a pas été noté présent. Choisissez les secrétaires parmi les membres qui assistent à la séance.',

@@ -6,6 +6,7 @@ import { seatChoice } from '../core/seat-choice.rules.ts';
 import { memberList } from '../model/member-list.rules.ts';
 import { sittingCrumbs } from '../sittings/request.page.ts';
 import { memberBy } from './build.rules.ts';
+import { takesLateChair } from './chair.rules.ts';
 import { nameSecretaries } from './draft.actions.ts';
 import { recordRefusals, recordWords } from './messages.ts';
 import { findMinutes } from './queries.ts';
@@ -13,6 +14,11 @@ import { keptSittingOf } from './request.page.ts';
 
 /** A program may also send every seat number in `seats`, separated by commas. */
 const otherFields = ['seats2', 'seats3', 'seats4', 'seats5'];
+
+/** What is not a number names the seat 0, which nobody holds: it is refused, not dropped. */
+function seatNumber(text: string): number {
+  return /^\d{1,4}$/.test(text) ? Number(text) : 0;
+}
 
 /** /conseil/seances/:slug/secretaires: who is named, and the form that names. */
 export const secretariesForm: ActScreens = actScreens({
@@ -33,6 +39,14 @@ export const secretariesForm: ActScreens = actScreens({
         choices,
       }),
     );
+    const chair: Question = {
+      kind: 'picker',
+      name: 'chair',
+      label: w.lateChair,
+      hint: w.lateChairHint,
+      optional: true,
+      choices,
+    };
     return {
       title: w.secretaries,
       lead: w.secretariesLead,
@@ -43,19 +57,20 @@ export const secretariesForm: ActScreens = actScreens({
       questions: [
         { kind: 'picker', name: 'seats', label: w.seats, choices },
         { kind: 'group', name: 'others', label: w.moreSecretaries, folded: true, questions: others },
+        ...(takesLateChair(record) ? [chair] : []),
       ],
     };
   },
   act: (visit, { record }, { form, once }) =>
     nameSecretaries(visit.ctx, visit.viewer, {
       slug: record.sitting.slug,
-      // What is not a number names the seat 0, which nobody holds: it is refused, not dropped.
       seats: ['seats', ...otherFields]
         .map((name) => form.text(name))
         .join(',')
         .split(/[\s,;]+/)
         .filter((text) => text !== '')
-        .map((text) => (/^\d{1,4}$/.test(text) ? Number(text) : 0)),
+        .map(seatNumber),
+      chair: form.text('chair') === '' ? null : seatNumber(form.text('chair')),
       namings: Number(form.text('namings') || 'NaN'),
       once,
     }),

@@ -94,3 +94,8 @@ export interface PlannedItem {
   readonly rapporteur: string | null;
   readonly speeches: readonly PlannedSpeech[];
 }
+
+/** A second convocation that has lost all such items can only go on as an ordinary one. */
+export function hasCarriedItem({ items }: Pick<Draft, 'items'>): boolean {
+  return items.some((item) => item.carriedFrom !== null);
+}

@@ -191,12 +191,14 @@ async function onceClosed(ctx: Ctx, sitting: PendingSitting, profile: ProfileNam
     if (informs && due && !metOn && !profile.startsWith('commune'))
       all.push({ path: '/conseil/echeances', label: about(w[key], sitting.title), due });
   }
-  const acts = after.acts.filter(({ publicity }) => !publicity.publishedAt || !publicity.receivedOn);
+  const acts = after.acts.filter(
+    ({ publicity, isRejected }) => !publicity.publishedAt || !(isRejected || publicity.receivedOn),
+  );
   return [
     ...all,
-    ...acts.map(({ slug, title }) => ({
+    ...acts.map(({ slug, title, isRejected }) => ({
       path: `/conseil/deliberations/${slug}/publicite`,
-      label: about(w.publish, title),
+      label: about(isRejected ? deadlineWords.publish : w.publish, title),
       due: null,
     })),
   ];

@@ -4,9 +4,10 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { titleSaid } from '../core/wording.rules.ts';
-import { momentsOf } from '../minutes/build.rules.ts';
+import { decisionOf, momentsOf } from '../minutes/build.rules.ts';
 import { findMinutes, type MinutesFound } from '../minutes/queries.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
+import type { SittingNow } from '../model/sitting.rules.ts';
 import { type Deadline, deadlineOf } from './deadlines.rules.ts';
 import { type ActPublicity, extractSlot, extractSubject } from './publicity.rules.ts';
 
@@ -94,6 +95,8 @@ export async function findPublicity(ctx: Pick<Ctx, 'db'>, deliberationId: string
 export interface ActDeadlines {
   readonly slug: string;
   readonly title: Said;
+  /** A rejected draft is published, and not sent to the préfecture. */
+  readonly isRejected: boolean;
   readonly publicity: ActPublicity;
   readonly deadlines: readonly Deadline[];
 }
@@ -156,17 +159,21 @@ export async function sittingDeadlines(
       deadlineOf('minutes_online', { from: adoptedOn, metOn: publishedOn }, today),
       deadlineOf('minutes_to_communes', { from: adoptedOn, metOn: sendings.minutes }, today),
     ],
-    acts: await actDeadlines(ctx, sitting.id, today),
+    acts: await actDeadlines(ctx, found.record.sitting, today),
   };
 }
 
-async function actDeadlines(ctx: Pick<Ctx, 'db'>, sittingId: string, today: string): Promise<ActDeadlines[]> {
+async function actDeadlines(
+  ctx: Pick<Ctx, 'db'>,
+  sitting: SittingNow,
+  today: string,
+): Promise<ActDeadlines[]> {
   const rows = await ctx.db
     .withTables<RecordTables>()
     .selectFrom('council.deliberation as d')
     .innerJoin('council.item as i', 'i.id', 'd.item_id')
-    .select(['d.id', 'd.slug', 'i.title_fr', 'i.title_en'])
-    .where('d.sitting_id', '=', sittingId)
+    .select(['d.id', 'd.slug', 'd.item_id', 'i.title_fr', 'i.title_en'])
+    .where('d.sitting_id', '=', sitting.id)
     .orderBy('i.rank')
     .orderBy('d.slug')
     .execute();
@@ -177,9 +184,12 @@ async function actDeadlines(ctx: Pick<Ctx, 'db'>, sittingId: string, today: stri
   return rows.map((row) => {
     const publicity = publicityOf(row.id);
     const { publishedAt, receivedOn } = publicity;
+    const item = sitting.items.find((one) => one.id === row.item_id);
+    const outcome = item && decisionOf(item)?.outcome;
     return {
       slug: row.slug,
       title: titleSaid(row.title_fr, row.title_en),
+      isRejected: outcome === 'rejected' || outcome === 'not_adopted',
       publicity,
       deadlines: [
         deadlineOf('act_online', { from: publishedAt === null ? null : civilDay(publishedAt) }, today),
