@@ -16,6 +16,7 @@ import { loadRuleSet } from '../rule-sets/forms.page.ts';
 import { testableFields } from '../rule-sets/queries.ts';
 import type { RuleSet } from '../rule-sets/rule-set.rules.ts';
 import { decideByHand } from './actions.ts';
+import { companyExportNames } from './export-names.rules.ts';
 import { handNames, reasonText, selectionWords, verdictNames } from './messages.ts';
 import { missingFactLabel } from './missing-facts.component.tsx';
 import { missingWords } from './missing-facts.messages.ts';
@@ -61,6 +62,7 @@ export async function companyList(visit: Visit, given?: RuleSet): Promise<Compan
     path: ruleSetPath(ruleSet),
     title: w.companies,
     fileName: 'selection',
+    exportNames: companyExportNames,
     count: (count) =>
       lang === 'fr' ? counted(count, lang, 'entreprise') : counted(count, lang, 'company', 'companies'),
     rows: verdicts.flatMap((verdict) => withVerdict(run, verdict)),

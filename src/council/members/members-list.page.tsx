@@ -6,6 +6,7 @@ import type { List, ListColumn, Recipient } from '#kit/lists/list.ts';
 import { memberPermissions } from '../core/permissions.ts';
 import type { HoldingNow } from '../model/assembly.rules.ts';
 import { holdsOn } from '../model/holding.rules.ts';
+import { memberExportNames } from './export-names.rules.ts';
 import { MemberLink, memberName, SubstituteLine } from './members.component.tsx';
 import { memberWords } from './messages.ts';
 import type { MembersFound } from './queries.ts';
@@ -22,6 +23,7 @@ export function membersList(visit: Visit, members: MembersFound): List<HoldingNo
     path: '/conseil/membres',
     title: w.sitting,
     fileName: visit.lang === 'fr' ? 'membres' : 'members',
+    exportNames: memberExportNames,
     count: w.count,
     rows: today.sitting.toSorted((a, b) => a.number - b.number),
     // The seat's next holder must not inherit a tick.

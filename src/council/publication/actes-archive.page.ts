@@ -15,6 +15,7 @@ import {
   askedTransmission,
   isUsualAnnex,
 } from './actes.rules.ts';
+import { summaryHeadings } from './export-names.rules.ts';
 import { extractBytes } from './extract.page.tsx';
 import type { HeldRecord } from './extract.queries.ts';
 import { readPublishedExtract } from './queries.ts';
@@ -50,7 +51,7 @@ export async function downloadActesArchive(visit: Visit): Promise<Response> {
         yield file;
       }
     }
-    const summary = toCsv([w.number, w.object, w.matter, w.file, w.content], lines);
+    const summary = toCsv(summaryHeadings[visit.lang], lines);
     yield { path: ['sommaire.csv'], content: spreadsheetText(summary) };
   }
   return download(zipStream(entries()), `actes-${sitting.slug}.zip`, 'application/zip');

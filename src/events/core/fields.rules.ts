@@ -1,9 +1,10 @@
 // An event's fields. One that is added here, with its column, is in the form, the public page, the team's list and the API.
 import { ok } from '#kit/base/result.ts';
 import { faultOf } from '#kit/fields/faults.ts';
-import { declareFields, type ValuesOf } from '#kit/fields/record.ts';
+import { declareFields, type FieldDeclaration, type ValuesOf } from '#kit/fields/record.ts';
+import { eventFieldExportNames } from './export-names.rules.ts';
 
-export const eventFields = declareFields({
+const declarations = {
   title: {
     type: 'text',
     label: { fr: 'Titre', en: 'Title' },
@@ -98,7 +99,9 @@ export const eventFields = declareFields({
     max: 100_000,
     names: { list: 'places' },
   },
-});
+} as const satisfies Record<string, FieldDeclaration>;
+
+export const eventFields = declareFields(declarations, eventFieldExportNames);
 
 export type EventValues = ValuesOf<typeof eventFields>;
 

@@ -12,6 +12,7 @@ import type { List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ownEvent, requireTeam } from '../core/access.page.ts';
+import { eventExportNames } from '../core/export-names.rules.ts';
 import { type EventValues, eventDetails, eventFields } from '../core/fields.rules.ts';
 import { eventWords } from '../core/messages.ts';
 import { eventPermissions } from '../core/permissions.ts';
@@ -40,6 +41,7 @@ export async function eventList(visit: Visit): Promise<List<TerritoryEvent>> {
     path: eventsPath,
     title: e.events,
     fileName: 'evenements',
+    exportNames: eventExportNames,
     count: e.count,
     rows: (await readEvents(visit.ctx)).reverse(),
     key: (row) => row.id,

@@ -9,6 +9,7 @@ import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { registrationsPath, type TerritoryEvent } from '../core/rules.ts';
 import { undoChange } from './actions.ts';
+import { registrationExportNames } from './export-names.rules.ts';
 import { registrationRefusals, registrationWords } from './messages.ts';
 import { readRegistrations } from './queries.ts';
 import type { Registration } from './rules.ts';
@@ -33,6 +34,7 @@ export function listOf(
     path,
     title: event.title,
     fileName: 'inscrits',
+    exportNames: registrationExportNames,
     count: w.count,
     rows: held.filter((row) => row.state !== 'removed'),
     key: (row) => row.id,

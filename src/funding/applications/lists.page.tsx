@@ -22,6 +22,7 @@ import { fundingPermissions } from '../model/rights.rules.ts';
 import { awaitedColumn, awardActions } from './award-steps.component.ts';
 import { costNames } from './costs.messages.ts';
 import { grantDesk } from './desk.component.tsx';
+import { applicationExportNames } from './export-names.rules.ts';
 import { expectedNow, StateBadge, turnOf } from './list.component.tsx';
 import { applicationWords, bulkTitles, countWords, stateNames } from './messages.ts';
 import { ownApplications } from './queries.ts';
@@ -42,6 +43,7 @@ export async function applicationsList(visit: Visit): Promise<DeskList<Applicati
     path: applicationsPath,
     title: w.list,
     fileName: lang === 'fr' ? 'dossiers-de-financement' : 'funding-applications',
+    exportNames: applicationExportNames,
     count: countWords.applications[lang],
     rows,
     key: (one) => one.id,
@@ -72,6 +74,7 @@ export async function awardsList(visit: Visit): Promise<List<Application>> {
     path: awardsPath,
     title: w.awards,
     fileName: visit.lang === 'fr' ? 'aides' : 'awards',
+    exportNames: applicationExportNames,
     count: countWords.awards[visit.lang],
     rows,
     key: (one) => one.id,

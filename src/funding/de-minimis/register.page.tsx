@@ -13,7 +13,7 @@ import { findUnits, type NaceClass, naceClass } from '#sirene/public.ts';
 import { readAwards } from '../applications/queries.ts';
 import { deMinimisOn } from '../calls/ceilings.rules.ts';
 import { rehearsalNotice } from '../core/layout.component.tsx';
-import { fundingWords, instrumentNames, selectionWords } from '../core/messages.ts';
+import { fundingWords, selectionWords } from '../core/messages.ts';
 import { DoneNotice, selectionForm } from '../core/selection.page.tsx';
 import { isKnownByName, legalUnitOf, sirenOf } from '../model/beneficiary.rules.ts';
 import { suppliedAidNumber } from '../model/de-minimis.rules.ts';
@@ -24,6 +24,7 @@ import { fundingPermissions, withAnyMandate } from '../model/rights.rules.ts';
 import { type Books, booksOf } from '../payments/list.page.tsx';
 import { paymentWords } from '../payments/messages.ts';
 import { markDeclared, unmarkDeclared } from './actions.ts';
+import { aidExportNames } from './export-names.rules.ts';
 import { aidStateNames, deMinimisRefusals, doneWords, registerWords } from './messages.ts';
 import { readAids } from './queries.ts';
 import { type Aid, numberField, versionOf } from './rules.ts';
@@ -66,6 +67,7 @@ export async function registerList(visit: Visit, books?: Books): Promise<List<Ai
     path: deMinimisPath,
     title: w.title,
     fileName: standing === 'real' ? 'de-minimis' : 'de-minimis-repetition',
+    exportNames: aidExportNames,
     count: w.count,
     rows: aids.sort((a, b) => order(a).localeCompare(order(b))),
     key: (one) => one.award.id,
@@ -81,6 +83,8 @@ export async function registerList(visit: Visit, books?: Books): Promise<List<Ai
       : [],
   };
 }
+
+const instruments = aidExportNames.instrument.values;
 
 function nameOf({ award }: Aid): string {
   return `${award.beneficiary}, ${award.title}`;
@@ -132,10 +136,10 @@ function columnsOf(
       names.manager,
       ({ award }) => managerOn(award.call.envelope, award.decision.day)?.name ?? null,
     ),
-    exported('instrument', names.instrument, (one) => instrumentNames[one.award.instrument][lang]),
+    exported('instrument', names.instrument, (one) => instruments[one.award.instrument][lang]),
     exported('nace', w.sector, (one) => sectors.get(legalUnitOf(one.award))?.code ?? null),
     exported('reglement', w.regulation, (one) =>
-      worded(registerWords.regulationName, deMinimisOn(one.award.decision.day), lang),
+      worded(aidExportNames.reglement.values.name, deMinimisOn(one.award.decision.day), lang),
     ),
     {
       type: 'choice',

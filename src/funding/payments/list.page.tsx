@@ -30,6 +30,7 @@ import {
 import { applicationPath, awardsPath, inBooks, paymentsPath, statementsPath } from '../model/paths.rules.ts';
 import { fundingPermissions, isInterested, oversees, withAnyMandate } from '../model/rights.rules.ts';
 import { paymentActs, selectionPath } from '../model/selection.rules.ts';
+import { paymentExportNames } from './export-names.rules.ts';
 import { Links, linksOf, type Owed, orderStateCell } from './lists.component.tsx';
 import { bankRefusals, doneWords, paymentStateNames, paymentWords, statementWords } from './messages.ts';
 import { type PaymentObstacles, readPaymentObstacles } from './queries.ts';
@@ -113,6 +114,7 @@ export async function paymentsList(visit: Visit, books?: Books): Promise<List<Pa
     path: paymentsPath,
     title: w.payments,
     fileName: standing === 'real' ? fileName : `${fileName}-repetition`,
+    exportNames: paymentExportNames,
     count: w.count,
     rows: [...payable, ...orders.filter((one) => sectionOf[one.state] !== 'regles'), ...settled],
     key: (one) => one.id,

@@ -3,6 +3,7 @@ import { memoize } from '#kit/base/memoize.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { sheetOf } from '#kit/lists/export.ts';
+import { exportedColumns } from '#kit/lists/exported-columns.ts';
 import { foldedText } from '#kit/lists/filters.ts';
 import { type BulkAction, type DataColumn, dataColumns, type List, type ListSheet } from '#kit/lists/list.ts';
 import { textOf } from '#kit/lists/values.ts';
@@ -15,6 +16,7 @@ import {
 import { distinct } from '#kit/questionnaire/reading/shown.ts';
 import { completenessNames, completenessWords } from '../completeness/messages.ts';
 import { type Completeness, completenessStates } from '../completeness/rules.ts';
+import { deskExportNames, ownerExportNames } from './export-names.rules.ts';
 import { deskWords } from './messages.ts';
 import {
   type AnsweredCall,
@@ -49,7 +51,10 @@ export function deskList<Row extends object>(
     examines = eachMandate(viewer).some((one) => rows.some((row) => desk.mayExamine(one, row))),
   } = options;
   const own = reads ? progressColumns(list, desk, lang, !examines || !!options.hidesCompleteness) : [];
-  const takenHeads = [...dataColumns(list), ...own].map((one) => one.head);
+  const exportNames = { ...deskExportNames, ...list.exportNames };
+  const takenHeads = exportedColumns([...dataColumns(list), ...own], exportNames, lang).map(
+    (one) => one.head,
+  );
   const actions = deskSteps.map(
     (act): BulkAction => ({ path: examinationPath(list.path), act, label: stepName(act, lang) }),
   );
@@ -59,6 +64,7 @@ export function deskList<Row extends object>(
   return {
     ...list,
     desk,
+    exportNames,
     columns: [
       ...list.columns,
       ...own,
@@ -191,11 +197,11 @@ export function ownerColumns<Row>(
   applicant: Desk<Row>['applicant'],
   lang: Lang,
 ): DataColumn<{ readonly owner: Row }>[] {
-  const w = inLang(deskWords, lang);
+  const w = inLang(ownerExportNames, lang);
   return [
-    { type: 'text', id: 'dossier', head: w.application, value: ({ owner }) => list.name(owner) },
-    { type: 'text', id: 'candidat', head: w.applicant, value: ({ owner }) => applicant(owner) },
-    { type: 'text', id: 'identifiant', head: w.key, value: ({ owner }) => list.key(owner) },
+    { type: 'text', id: 'dossier', head: w.dossier, value: ({ owner }) => list.name(owner) },
+    { type: 'text', id: 'candidat', head: w.candidat, value: ({ owner }) => applicant(owner) },
+    { type: 'text', id: 'identifiant', head: w.identifiant, value: ({ owner }) => list.key(owner) },
   ];
 }
 

@@ -1,9 +1,11 @@
 // The columns of a ranking, for every kind of call.
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import type { ListColumn } from '#kit/lists/list.ts';
+import type { ExportNames } from '#kit/fields/export-names.ts';
+import type { DataColumn, ListColumn } from '#kit/lists/list.ts';
 import { juryWords } from '../panels/messages.ts';
 import type { NamedCriterion, ScoreScale } from '../reviews/scale.rules.ts';
+import { criterionExportName, scoreExportNames, spreadExportName } from './export-names.rules.ts';
 import { rankingWords } from './messages.ts';
 import { hundredths, type Placing, type Scored, type Summary } from './ranking.rules.ts';
 import { scoreText } from './reviews.component.tsx';
@@ -33,7 +35,7 @@ export function numberColumn<Row>(
 /** The rank, the mean, the number of reviews and the spread. */
 export function scoreColumns(lang: Lang): Column[] {
   const w = inLang(rankingWords, lang);
-  return [
+  const columns: DataColumn<Ranked>[] = [
     {
       ...numberColumn<Ranked>('rang', w.rank, (row) => row.rank),
       cell: (row) => (
@@ -64,6 +66,8 @@ export function scoreColumns(lang: Lang): Column[] {
     { ...numberColumn<Ranked>('basse', w.lowest, (row) => row.lowest), exportOnly: true },
     { ...numberColumn<Ranked>('haute', w.highest, (row) => row.highest), exportOnly: true },
   ];
+  const names: ExportNames = scoreExportNames;
+  return columns.map((one) => ({ ...one, exportName: names[one.id] }));
 }
 
 /** Each criterion's mean and spread. */
@@ -74,6 +78,7 @@ export function criterionColumns(lang: Lang, criteria: readonly NamedCriterion[]
     return [
       {
         ...numberColumn<Ranked>(id, head, (row) => row.criteria.get(key)?.mean ?? null),
+        exportName: criterionExportName(name, formatNumber(weight, lang)),
         cell: (row) => (
           <>
             {scoreText(row.criteria.get(key)?.mean ?? null, lang)}
@@ -83,6 +88,7 @@ export function criterionColumns(lang: Lang, criteria: readonly NamedCriterion[]
       },
       {
         ...numberColumn<Ranked>(`ecart_${id}`, w.spreadOf(name), (row) => spreadOf(row.criteria.get(key))),
+        exportName: spreadExportName(name),
         exportOnly: true,
       },
     ];

@@ -11,6 +11,7 @@ import { juryWords } from '../panels/messages.ts';
 import { wholeKey } from '../reviews/review-form.rules.ts';
 import { ChangedLink } from './changed.component.tsx';
 import { criterionColumns, numberColumn, rankingDefinition, scoreColumns } from './columns.component.tsx';
+import { rankingExportNames } from './export-names.rules.ts';
 import { rankingWords } from './messages.ts';
 import { type Calibrated, calibrated, type RankedApplication, rank } from './ranking.rules.ts';
 import { ApplicationReviews } from './reviews.component.tsx';
@@ -42,6 +43,7 @@ function listOf(visit: Visit, jury: Jury): { list: List<RankedApplication>; corr
     path: rankingPath(jury.call),
     title: names.ranking,
     fileName: `classement-${jury.call.slug}`,
+    exportNames: rankingExportNames,
     count: w.count,
     rows,
     key: (row) => row.application.id,

@@ -30,6 +30,7 @@ import {
   setClosed,
   setUpJury,
 } from './actions.ts';
+import { linkHeadings } from './export-names.rules.ts';
 import { setupRefusals, setupWords } from './messages.ts';
 
 /** `jurorId` is set for the forms on a juror's row. */
@@ -210,7 +211,7 @@ const links: ManagerForm<IssuedLink[]> = {
     return handOutLinks(asked);
   },
   file: (issued, { lang, site }) => {
-    const heads = [setupWords.name, setupWords.email, setupWords.link].map((one) => one[lang]);
+    const heads = linkHeadings.map((one) => one[lang]);
     const rows = issued.map(({ name, email, token }) => [
       name,
       email,

@@ -4,6 +4,7 @@ import { ok, type Result, refuse } from '../base/result.ts';
 import { formatInstant } from '../dates/instant.ts';
 import { formatPartialDate } from '../dates/partial-date.ts';
 import { cleanCell, isPlaceholder } from './cells.ts';
+import { exportedChoice, yesNoExportLabels } from './export-names.ts';
 import { faultOf, unknownChoices } from './faults.ts';
 import {
   type CellValue,
@@ -23,8 +24,8 @@ type Declared = Omit<Field, 'parse' | 'parseAnswer' | 'show'>;
 type Parsed = Result<CellValue, FieldFault>;
 
 const yesNo: readonly FieldChoice[] = [
-  { code: 'yes', label: { fr: 'Oui', en: 'Yes' }, parent: null },
-  { code: 'no', label: { fr: 'Non', en: 'No' }, parent: null },
+  { code: 'yes', label: { fr: 'Oui', en: 'Yes' }, exportLabel: yesNoExportLabels.yes, parent: null },
+  { code: 'no', label: { fr: 'Non', en: 'No' }, exportLabel: yesNoExportLabels.no, parent: null },
 ];
 
 /** A field from its declaration, which may be stored data, such as a questionnaire's. For a record's fields, see `declareFields`. */
@@ -32,7 +33,7 @@ export function describeField(options: FieldOptions & { readonly key: string }):
   const { type, required = false } = options;
   const field: Declared = {
     ...options,
-    choices: choicesOf(options),
+    choices: withExportLabels(choicesOf(options), options),
     many: options.many ?? type === 'choices',
     long: type === 'long' || type === 'markdown',
     required,
@@ -57,6 +58,14 @@ export function describeField(options: FieldOptions & { readonly key: string }):
 function choicesOf({ type, choices = [] }: FieldOptions): readonly FieldChoice[] {
   if (isList(choices)) return type === 'boolean' && choices.length === 0 ? yesNo : choices;
   return Object.entries(choices).map(([code, label]) => ({ code, label, parent: null }));
+}
+
+function withExportLabels(
+  choices: readonly FieldChoice[],
+  { exportName }: FieldOptions,
+): readonly FieldChoice[] {
+  if (!exportName?.values) return choices;
+  return choices.map((one) => ({ ...one, exportLabel: exportedChoice(exportName, one.code) }));
 }
 
 function isList(choices: NonNullable<FieldOptions['choices']>): choices is readonly FieldChoice[] {

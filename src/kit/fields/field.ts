@@ -38,6 +38,8 @@ export type CellValue = string | readonly string[] | null;
 export interface FieldChoice {
   readonly code: string;
   readonly label: Said;
+  /** In files, from its field's `exportName`. */
+  readonly exportLabel?: Said | undefined;
   /** The choice under which this one is listed. */
   readonly parent: string | null;
   /** By default, one by its rank. */
@@ -69,10 +71,18 @@ export interface FieldNames {
   readonly column?: string | false;
   /** The id of its list column, in addresses. */
   readonly list?: string;
-  /** Of its list column and export. By default, the label. */
+  /** Of its list column. By default, the label. */
   readonly heading?: Said;
   /** Other headings under which an import recognises it. */
   readonly headings?: readonly string[];
+}
+
+/** A column's heading in files. `{year}` stands for the year in the column's id, or else in its heading on the page. */
+export interface ExportName extends Said {
+  /** By code. A choice that is absent keeps its label: it is one that users named. */
+  readonly values?: Readonly<Record<string, Said>>;
+  /** Another released heading. The file repeats the column under it, after the others. */
+  readonly formerly?: Said;
 }
 
 export interface FieldOptions {
@@ -90,6 +100,8 @@ export interface FieldOptions {
   /** Several texts. `choices` is always a list. */
   readonly many?: boolean;
   readonly names?: FieldNames;
+  /** Its heading and values in files, which an import also reads. Absent for a field that users name. */
+  readonly exportName?: ExportName | undefined;
   /** Replaces parts of the form's question: `{ kind: 'radio' }`, `{ autocomplete: 'off' }`. */
   readonly question?: Partial<
     Pick<Question, 'kind' | 'width' | 'autocomplete' | 'lines' | 'maxlength' | 'when' | 'optional'>

@@ -91,7 +91,13 @@ function readYesNo(text: string, choices: readonly FieldChoice[]): string | null
   const yes = parseBoolean(text);
   if (yes !== null) return yes ? 'yes' : 'no';
   const isNamed = (name: string): boolean => name.toLowerCase() === text.toLowerCase();
-  return choices.find(({ label }) => isNamed(label.fr) || isNamed(label.en))?.code ?? null;
+  const names = ({ label, exportLabel = label }: FieldChoice): string[] => [
+    label.fr,
+    label.en,
+    exportLabel.fr,
+    exportLabel.en,
+  ];
+  return choices.find((one) => names(one).some(isNamed))?.code ?? null;
 }
 
 function readEmail(text: string): string | null {
@@ -104,7 +110,7 @@ function readPhone(text: string): string | null {
   return text.replace(/\D/g, '').length >= 4 && !text.includes('@') ? tidyValue(text) : null;
 }
 
-/** A choice by its name in either language, otherwise by its code. Of two with the same name, the later one. */
+/** A choice by its name in either language, on pages or in files, otherwise by its code. Of two with the same name, the later one. */
 export function choiceParser(
   choices: readonly FieldChoice[],
   simplify: (text: string) => string = plainWords,
@@ -112,6 +118,9 @@ export function choiceParser(
   const wordsOf = (text: string): string => simplify(text) || text;
   const codes = new Map([
     ...choices.map(({ code }) => [wordsOf(code), code] as const),
+    ...choices.flatMap(({ code, exportLabel }) =>
+      exportLabel ? [exportLabel.en, exportLabel.fr].map((name) => [wordsOf(name), code] as const) : [],
+    ),
     ...choices.map(({ code, label }) => [wordsOf(label.en), code] as const),
     ...choices.map(({ code, label }) => [wordsOf(label.fr), code] as const),
   ]);

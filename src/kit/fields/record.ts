@@ -4,6 +4,7 @@ import type { Cents } from '../base/money.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
 import type { Fault } from '../http/form.ts';
 import { describeField } from './describe.ts';
+import type { ExportNames } from './export-names.ts';
 import { faultOf } from './faults.ts';
 import {
   type CellValue,
@@ -55,10 +56,15 @@ export type ValuesOf<F> = {
   readonly [Key in keyof F]: F[Key] extends RecordField<infer Value> ? Value : never;
 };
 
+/** `exportNames` are by key, for a record that a list exports. */
 export function declareFields<const D extends Readonly<Record<string, FieldDeclaration>>>(
   declarations: D,
+  exportNames: ExportNames = {},
 ): { readonly [Key in keyof D]: RecordField<Declared<D[Key]>> } {
-  const fields = Object.entries(declarations).map(([key, one]) => [key, recordField(key, one)]);
+  const fields = Object.entries(declarations).map(([key, one]) => [
+    key,
+    recordField(key, { ...one, exportName: exportNames[key] }),
+  ]);
   return Object.fromEntries(fields);
 }
 

@@ -20,7 +20,10 @@ const byType: Readonly<Partial<Record<FieldType, Partial<TargetField>>>> = {
 /** A field as something that a file's column may hold. It is recognised under the heading that its list exports. Read its cells with `cellChanges`. */
 export function targetField(field: Field): TargetField {
   const { key, label, names = {} } = field;
-  const headings = [names.heading ?? label, label].flatMap(({ fr, en }) => [fr, en]);
+  const headings = [field.exportName ?? label, names.heading ?? label, label].flatMap(({ fr, en }) => [
+    fr,
+    en,
+  ]);
   return {
     name: key,
     label: names.heading ?? label,

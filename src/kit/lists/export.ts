@@ -6,8 +6,8 @@ import type { Sheet } from '../formats/xlsx.ts';
 import { download } from '../http/answers.ts';
 import { streamOf } from '../http/stream-of.ts';
 import type { Visit } from '../http/visit.ts';
+import { exportedColumns } from './exported-columns.ts';
 import { type DataColumn, dataColumns, type List, type ListSheet } from './list.ts';
-import { listWords } from './messages.ts';
 import { readQuery } from './query.ts';
 import { allRows, exportedRows } from './rows.ts';
 import { textOf } from './values.ts';
@@ -17,6 +17,8 @@ export type ExportFormat = (typeof exportFormats)[number];
 
 type Cell = string | number | null;
 
+const sheetName = { fr: 'Liste', en: 'List' };
+
 /** The rows that the address filters or selects, on all pages, as a file. */
 export async function exportList<Row>(
   visit: Visit,
@@ -24,9 +26,8 @@ export async function exportList<Row>(
   format: ExportFormat,
 ): Promise<Response> {
   const chosen = readQuery(list, visit.url.searchParams).columns;
-  const columns = dataColumns(list)
-    .filter((one) => one.isId || (chosen?.includes(one.id) ?? !one.pageOnly))
-    .map((one) => ({ ...one, head: one.exportHead ?? one.head }));
+  const kept = dataColumns(list).filter((one) => one.isId || (chosen?.includes(one.id) ?? !one.pageOnly));
+  const columns = exportedColumns(kept, list.exportNames, visit.lang);
   const batches = await exportedRows(visit, list);
   const name = `${list.fileName}-${civilDay(visit.ctx.now())}.${format}`;
   let response: Response;
@@ -42,7 +43,7 @@ export async function exportList<Row>(
       ({ details }) => chosen?.some((id) => details.includes(id)) ?? true,
     );
     response = download(
-      await workbookOf(listWords.sheet[visit.lang], columns, batches, sheets),
+      await workbookOf(sheetName[visit.lang], columns, batches, sheets),
       name,
       mediaTypes.xlsx,
     );
@@ -68,6 +69,7 @@ async function workbookOf<Row>(
 }
 
 interface SheetDeclaration<Row, Line> extends Omit<ListSheet<Row>, 'read'> {
+  /** They are on no page, so their headings are those of the file. */
   readonly columns: readonly DataColumn<Line>[];
   readonly lines: (rows: readonly Row[]) => readonly Line[] | Promise<readonly Line[]>;
 }

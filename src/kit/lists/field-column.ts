@@ -12,7 +12,11 @@ const yesNoValues: Readonly<Record<string, string>> = { yes: 'oui', no: 'non' };
 const yesNoColours: Readonly<Record<string, ChoiceColour>> = { yes: 'green', no: 'grey' };
 
 export function fieldColumn<Row>(field: Field, lang: Lang, read: (row: Row) => CellValue): DataColumn<Row> {
-  const base = { id: field.names?.list ?? field.key, head: (field.names?.heading ?? field.label)[lang] };
+  const base = {
+    id: field.names?.list ?? field.key,
+    head: (field.names?.heading ?? field.label)[lang],
+    exportName: field.exportName,
+  };
   const known =
     <Value>(convert: (text: string) => Value) =>
     (row: Row): Value | null => {
@@ -21,9 +25,10 @@ export function fieldColumn<Row>(field: Field, lang: Lang, read: (row: Row) => C
     };
   const shown = (row: Row): string | null => field.show(read(row), lang) || null;
   const listed = (code: string): string => (field.type === 'boolean' && yesNoValues[code]) || code;
-  const choices = field.choices.map(({ code, label, parent, colour }) => ({
+  const choices = field.choices.map(({ code, label, exportLabel, parent, colour }) => ({
     value: listed(code),
     label: label[lang],
+    exportLabel: exportLabel?.[lang],
     parent,
     colour: colour ?? (field.type === 'boolean' ? yesNoColours[code] : undefined),
   }));

@@ -3,6 +3,8 @@ import type { ChoiceColour } from '../base/colours.ts';
 import type { Lang } from '../base/i18n.ts';
 import type { Cents } from '../base/money.ts';
 import type { PartialDate } from '../dates/partial-date.ts';
+import type { ExportNames } from '../fields/export-names.ts';
+import type { ExportName } from '../fields/field.ts';
 import type { Sheet } from '../formats/xlsx.ts';
 import type { Choice } from '../forms/fields.tsx';
 
@@ -14,14 +16,18 @@ export interface ListChoice extends Choice {
   readonly parent?: string | null;
   /** Shown without a colour, as a town is. */
   readonly plain?: boolean;
+  /** In files. It comes before the one in `exportNames`. */
+  readonly exportLabel?: string | undefined;
 }
 
 interface ColumnBase<Row> {
   /** Its name in the address: `?tri=<id>`, `?<id>=`, `?<id>-min=`. */
   readonly id: string;
   readonly head: string;
-  /** The heading in files, where a released one differs from the page's. */
-  readonly exportHead?: string;
+  /** For a column that several lists share. Otherwise see the list's `exportNames`. */
+  readonly exportName?: ExportName | undefined;
+  /** Replaces a text's value in files, where that value is made of a page's labels. */
+  readonly exported?: (row: Row) => string | null;
   /** Replaces the formatted value on the page. */
   readonly cell?: (row: Row) => ComponentChildren;
   /** Its cells take several lines rather than widen the table. */
@@ -206,6 +212,8 @@ export interface List<Row> {
   readonly title: string;
   /** Of the exported file: ASCII, without an extension. */
   readonly fileName: string;
+  /** The headings and values of its files, for every column that users do not name. */
+  readonly exportNames?: ExportNames;
   /** « 12 dossiers » */
   readonly count: (count: number) => string;
   /** Only those that the reader may see, in their default order. */

@@ -40,7 +40,6 @@ export const listWords = {
   exportXlsx: { fr: 'Exporter (Excel)', en: 'Export (Excel)' },
   exportCsv: { fr: 'Exporter (CSV)', en: 'Export (CSV)' },
   exportSelection: { fr: 'Exporter la sélection', en: 'Export selection' },
-  sheet: { fr: 'Liste', en: 'List' },
   selection: { fr: 'Sélection', en: 'Selection' },
   select: { fr: (name: string) => `Sélectionner ${name}`, en: (name: string) => `Select ${name}` },
   selectPage: { fr: 'Sélectionner les lignes de cette page', en: 'Select the rows of this page' },

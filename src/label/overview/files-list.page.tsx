@@ -33,6 +33,7 @@ import { stateNames } from '../core/messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { FileBadges } from '../examination/desk.component.tsx';
+import { fileExportNames } from './export-names.rules.ts';
 import {
   type FileFilters,
   filedStates,
@@ -60,6 +61,7 @@ export async function filesList(visit: Visit): Promise<DeskList<FileRow>> {
     path: '/instruction',
     title: w.title,
     fileName: lang === 'fr' ? 'candidatures' : 'applications',
+    exportNames: fileExportNames,
     count: (count) => w.count(formatNumber(count, lang), count > 1),
     rows: (slice) => readListed(visit, list, me, slice),
     key: (file) => file.slug,

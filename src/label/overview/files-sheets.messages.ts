@@ -1,3 +1,4 @@
+// Programs read these headings: add to them, and never reword one.
 export const sheetWords = {
   answers: { fr: 'Réponses rédigées', en: 'Written answers' },
   question: { fr: 'Question', en: 'Question' },

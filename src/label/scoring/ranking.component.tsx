@@ -18,6 +18,7 @@ import { stateNames } from '../core/messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { namedCriteria } from '../model/score-scale.rules.ts';
+import { rankingExportNames } from './export-names.rules.ts';
 import { juryResultsWords } from './results.messages.ts';
 import { type RankedDossier, type ReadResults, rankedDossiers } from './results.queries.ts';
 import { reviewWords } from './review.messages.ts';
@@ -37,6 +38,7 @@ export function sessionRanking({ visit, jury, results }: Props): List<RankedDoss
     path: `/jury/${jury.slug}/resultats`,
     title: sharedJuryWords.ranking[lang],
     fileName: `classement-${jury.slug}`,
+    exportNames: rankingExportNames,
     count: (count) => office.count(formatNumber(count, lang), count > 1),
     rows: rankedDossiers(jury, results),
     key: (row) => row.slug,
@@ -60,7 +62,13 @@ export function sessionRanking({ visit, jury, results }: Props): List<RankedDoss
         exportOnly: true,
       },
       ...scoreColumns(lang),
-      { id: 'etat', head: office.state, type: 'text', value: (row) => stateNames[row.state][lang] },
+      {
+        id: 'etat',
+        head: office.state,
+        type: 'text',
+        value: (row) => stateNames[row.state][lang],
+        exported: (row) => rankingExportNames.etat.values[row.state][lang],
+      },
       ...adjustedColumns(lang),
       ...criterionColumns(
         lang,

@@ -38,6 +38,7 @@ import { outreachPermissions } from '../core/access.rules.ts';
 import { doubtsAbout, type Matcher } from '../winners/links.rules.ts';
 import { readMatcher } from '../winners/queries.ts';
 import { examinationTabs } from './call.page.tsx';
+import { applicationExportNames } from './export-names.rules.ts';
 import { reviewWords } from './messages.ts';
 
 const all = { ...callWords, ...applicationWords, ...reviewWords };
@@ -120,6 +121,7 @@ export async function applicationList(visit: Visit): Promise<DeskList<Row> & { c
     path: applicationsPath(call),
     title: `${w.applications} – ${call.title[lang]}`,
     fileName: `candidatures-${call.slug}`,
+    exportNames: applicationExportNames,
     count: w.count,
     rows,
     key: (row) => row.id,

@@ -7,6 +7,7 @@ import type { List, ListColumn } from '#kit/lists/list.ts';
 import { organisationNameIn } from '#kit/ui/organisation-name.ts';
 import { hiddenFromDemo } from '../core/demo.queries.ts';
 import { keptOrganisation, listsMandatesOf, mayKeepMandate } from '../core/permissions.ts';
+import { mandateExportNames } from './export-names.rules.ts';
 import { listMandates, type MandateHeld } from './mandates.queries.ts';
 import { mandateWords } from './messages.ts';
 import type { MandateState } from './rules.ts';
@@ -38,6 +39,7 @@ export async function mandatesList(visit: Visit): Promise<List<MandateHeld>> {
     path: '/mandats',
     title: w.title,
     fileName: lang === 'fr' ? 'personnes' : 'people',
+    exportNames: mandateExportNames,
     count: w.count,
     rows,
     key: (row) => row.id,
@@ -98,7 +100,6 @@ function columnsOf(visit: Visit, rows: readonly MandateHeld[]): ListColumn<Manda
       type: 'choice',
       id: 'organisation',
       head: w.organisation,
-      exportHead: 'Organisation',
       value: (row) => row.organisationId,
       choices: [...organisations].map(([value, name]) => ({ value, label: organisationNameIn(name, lang) })),
       // Among hundreds of applicants, one is found by the search.

@@ -16,6 +16,7 @@ import { readFiltered, selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { page } from '#kit/ui/page.tsx';
 import { replayWebhooks } from './endpoints.actions.ts';
 import { contextUnder, doneNotice, followed, ownEndpoints, webhookTabs } from './endpoints.page.tsx';
+import { deliveryExportNames } from './export-names.rules.ts';
 import { type Delivery, endpointOfDelivery, readDeliveries } from './log.queries.ts';
 import { deliveryStates, failureWords, webhookRefusals, webhookWords } from './messages.ts';
 import type { Endpoint } from './queries.ts';
@@ -94,6 +95,7 @@ export async function deliveryList(visit: Visit): Promise<List<Delivery>> {
     path: deliveriesPath,
     title: w.deliveriesTitle,
     fileName: 'webhooks',
+    exportNames: deliveryExportNames,
     count: w.deliveryCount,
     rows: (slice) => {
       const query = readQuery(list, visit.url.searchParams);

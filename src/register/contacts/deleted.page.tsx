@@ -16,6 +16,7 @@ import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { purgeRows, restoreRows } from './actions.ts';
+import { deletedExportNames } from './export-names.rules.ts';
 import { isTeam } from './forms.page.tsx';
 import { contactRefusals, contactWords, deletedWords } from './messages.ts';
 import { type DeletedRow, readDeleted } from './queries.ts';
@@ -34,6 +35,7 @@ export async function deletedList(visit: Visit): Promise<List<DeletedRow>> {
     path: deletedPath,
     title: w.title,
     fileName: 'corbeille',
+    exportNames: deletedExportNames,
     count: (count) => counted(count, lang, w.item),
     rows: await deletedRows(visit),
     key: (row) => row.id,

@@ -5,15 +5,17 @@ import {
   type Changes,
   declareFields,
   type FaultAt,
+  type FieldDeclaration,
   type ValuesOf,
 } from '#kit/fields/record.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { addressFaults } from '../updates/claims.rules.ts';
+import { contactFieldExportNames } from './export-names.rules.ts';
 
 // The browser would offer the user's own details.
 const question = { autocomplete: 'off' };
 
-export const contactFields = declareFields({
+const declarations = {
   name: { type: 'text', label: { fr: 'Nom', en: 'Name' }, question, names: { list: 'nom' } },
   jobTitle: {
     type: 'text',
@@ -46,7 +48,9 @@ export const contactFields = declareFields({
     blank: false,
     names: { list: 'principal' },
   },
-});
+} as const satisfies Record<string, FieldDeclaration>;
+
+export const contactFields = declareFields(declarations, contactFieldExportNames);
 
 export type ContactValues = ValuesOf<typeof contactFields>;
 

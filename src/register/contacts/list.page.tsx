@@ -14,6 +14,7 @@ import { page } from '#kit/ui/page.tsx';
 import { type OpenPanel, withPanel } from '../core/panel.page.ts';
 import { deleteRows } from './actions.ts';
 import { deletedPath, deletionNotice } from './deleted.page.tsx';
+import { contactExportNames } from './export-names.rules.ts';
 import { contactFields } from './fields.rules.ts';
 import { isTeam } from './forms.page.tsx';
 import { contactRefusals, contactWords, deletedWords } from './messages.ts';
@@ -31,6 +32,7 @@ export async function contactList(
     path,
     title: w.title,
     fileName: 'contacts',
+    exportNames: contactExportNames,
     count: (count) => counted(count, visit.lang, 'contact'),
     rows: await readContacts(visit.ctx, 'all'),
     key: (row) => row.id,

@@ -11,6 +11,7 @@ import type { OnlineRegister } from '#sirene/public.ts';
 import { actingOf } from '../table/change.actions.ts';
 import { sizes } from './criteria.rules.ts';
 import { decideProposals, undoDecision, versionOf } from './decisions.actions.ts';
+import { findingExportNames } from './export-names.rules.ts';
 import { findingKinds, findingsPath, kindOf, type Proposal, sourceOfFinding } from './finding.rules.ts';
 import {
   describeProposal,
@@ -35,6 +36,7 @@ export function listOfFindings(visit: Visit, rows: readonly Proposal[]): List<Pr
     path: findingsPath,
     title: w.title,
     fileName: 'propositions',
+    exportNames: findingExportNames,
     count: w.count,
     rows,
     keptParameters: ['ecartees'],
@@ -79,7 +81,8 @@ export function listOfFindings(visit: Visit, rows: readonly Proposal[]): List<Pr
         head: w.state,
         type: 'text',
         exportOnly: true,
-        value: (row) => (row.state === 'waiting' ? w.waiting : w.dismissedList),
+        value: (row) =>
+          findingExportNames.etat.values[row.state === 'waiting' ? 'waiting' : 'dismissed'][lang],
       },
     ],
     empty: { title: w.empty, text: stateShown(visit) === 'waiting' ? w.emptyHint : w.emptyDismissed },

@@ -4,6 +4,7 @@ import { archivedList } from '../editing/archive.page.tsx';
 import type { ArchivedActor } from '../editing/queries.ts';
 import type { StoredActor } from '../fields/field.rules.ts';
 import { listColumn } from '../table/columns.rules.ts';
+import { tableExportNames } from '../table/export-names.rules.ts';
 import { tableWords } from '../table/messages.ts';
 import { currentYear, readActors, readTableFields } from '../table/rows.queries.ts';
 
@@ -13,7 +14,7 @@ export async function archivedTable(
   archived: readonly ArchivedActor[],
 ): Promise<List<ArchivedActor & StoredActor>> {
   const { ctx, lang } = visit;
-  const { path, title, fileName, count, key, name, columns, empty } = await archivedList(visit);
+  const { path, title, fileName, exportNames, count, key, name, columns, empty } = await archivedList(visit);
   const fields = (await readTableFields(ctx)).filter((field) => field.key !== 'name');
   const ids = archived.map((one) => one.id);
   const keys = fields.map((field) => field.key);
@@ -22,6 +23,7 @@ export async function archivedTable(
     path,
     title,
     fileName,
+    exportNames: { ...tableExportNames, ...exportNames },
     count,
     key,
     name,

@@ -14,6 +14,7 @@ import { actorFieldNames } from '../actors/fields.messages.ts';
 import { profilesNow } from '../actors/lookup.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { setArchived } from './actions.ts';
+import { archiveExportNames } from './export-names.rules.ts';
 import { editWords } from './messages.ts';
 import { type ArchivedActor, archivedActors } from './queries.ts';
 import { afterChange, offerUndo } from './undo-offer.page.ts';
@@ -76,6 +77,7 @@ export async function archivedList(visit: Visit): Promise<List<ArchivedActor>> {
     path: '/territoire/archives',
     title: w.archivedCaption,
     fileName: 'archives',
+    exportNames: archiveExportNames,
     count: (count) => counted(count, lang, 'organisation'),
     rows: await archivedActors(visit.ctx),
     key: (one) => one.slug,

@@ -11,6 +11,7 @@ import {
 } from '#kit/fields/field.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { visibilities, visibilityKey } from '../core/visibility.rules.ts';
+import { actorExportNames } from '../model/export-names.rules.ts';
 import { inclusionText } from '../model/inclusion.rules.ts';
 import { type ShippedKey, shippedFields } from '../model/shipped-fields.rules.ts';
 import { frenchCommunes } from '../places/communes.rules.ts';
@@ -19,7 +20,7 @@ import { actorChoiceParser, communeContent, fieldFault, shippedParsers, townPars
 
 type Declared = Pick<
   Field,
-  'key' | 'label' | 'type' | 'choices' | 'many' | 'long' | 'required' | 'own' | 'public'
+  'key' | 'label' | 'type' | 'choices' | 'many' | 'long' | 'required' | 'own' | 'public' | 'exportName'
 >;
 
 /** `own`: the territory's own sectors or kinds, offered after the shipped ones. */
@@ -31,7 +32,8 @@ export function shippedField(
   const { label, type, vocabulary = {}, many = false, long = false, required = false } = shippedFields[key];
   const shipped = Object.entries(vocabulary).map(([code, name]) => ({ code, label: name, parent: null }));
   const choices = [...shipped, ...own];
-  return describe({ key, label, type, choices, many, long, required, own: false, public: true }, parseOne);
+  const names = { label, exportName: actorExportNames[key] };
+  return describe({ key, ...names, type, choices, many, long, required, own: false, public: true }, parseOne);
 }
 
 /** The town, for a territory with this perimeter. */
@@ -83,6 +85,7 @@ const shippedTexts: Readonly<Record<string, (value: string, lang: Lang) => strin
 const visibilityChoice = describe({
   key: visibilityKey,
   label: { fr: 'Visibilité de la fiche', en: 'Profile visibility' },
+  exportName: actorExportNames.visibility,
   type: 'choice',
   choices: [
     { code: 'public', label: visibilities.public, parent: null, colour: 'green' },

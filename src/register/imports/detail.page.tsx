@@ -29,6 +29,7 @@ import {
   undoForm,
   unseenRows,
 } from './detail-forms.page.ts';
+import { remarkHeadings } from './export-names.rules.ts';
 import { FileLeftOut, SameFile } from './file-notes.component.tsx';
 import { factsImportPath, importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import {
@@ -221,12 +222,11 @@ function stateNotice(visit: Visit, one: ImportNow, progress: ImportProgress | nu
 export const downloadRefused: Screen = async (visit) => {
   const one = await ownImport(visit);
   const judged = found(one.judged);
-  const w = inLang(importStepsWords, visit.lang);
   const rows = await listImportRows(visit.ctx, one.id, ['refused', 'alert'], 'all');
   // A row with cells too many keeps them: they are why it is here.
   const width = Math.max(judged.columns.length, ...rows.map((row) => row.cells.length));
   const headings = Array.from({ length: width }, (_, index) => judged.columns[index]?.heading ?? '');
-  const head = [...headings, w.line, w.reason];
+  const head = [...headings, ...remarkHeadings[visit.lang]];
   const lines = rows.map(({ cells, line, remarks }) => [
     ...Array.from({ length: width }, (_, index) => cells[index] ?? ''),
     line,

@@ -8,6 +8,7 @@ import { undoDays } from '#people/public.ts';
 import { actingOf } from '../table/change.actions.ts';
 import { namesOfAuthors } from './decide.page.ts';
 import { type Decision, inboxPath, type OriginId } from './decision.rules.ts';
+import { inboxExportNames } from './export-names.rules.ts';
 import { inboxWords, originNames, verdictNames } from './messages.ts';
 import { type Entry, readEntries } from './origins.page.ts';
 import { readDecisions } from './queries.ts';
@@ -50,6 +51,7 @@ export async function entryList(visit: Visit): Promise<InboxList<Entry>> {
     path: inboxPath,
     title: w.title,
     fileName: 'a-traiter',
+    exportNames: inboxExportNames,
     count: w.count,
     rows,
     keptParameters: ['vue'],
@@ -97,6 +99,7 @@ export async function decisionList(visit: Visit): Promise<InboxList<Decision>> {
     path: inboxPath,
     title: w.handled,
     fileName: 'decisions',
+    exportNames: inboxExportNames,
     count: w.count,
     rows,
     keptParameters: ['vue'],

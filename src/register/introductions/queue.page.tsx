@@ -14,6 +14,7 @@ import { submissionWords } from '../submissions/messages.ts';
 import { answerWords, invitationWords } from '../survey/messages.ts';
 import { actingOf } from '../table/change.actions.ts';
 import { decideIntroductions, reopenIntroductions } from './actions.ts';
+import { introductionExportNames } from './export-names.rules.ts';
 import { refusals } from './form.page.ts';
 import { introductionStates, introductionWords } from './messages.ts';
 import { type Introduction, readIntroductions, recipientsOf } from './queries.ts';
@@ -27,10 +28,12 @@ export async function introductionList(
   actingOf(visit);
   const w = inLang(introductionWords, lang);
   const states = inLang(introductionStates, lang);
+  const unsent = { label: w.acceptedNotSent, exportLabel: introductionExportNames.etat.values.unsent[lang] };
   return {
     path: queuePath,
     title: w.title,
     fileName: 'mises-en-relation',
+    exportNames: introductionExportNames,
     count: submissionWords.count[lang],
     rows: await readIntroductions(ctx),
     key: (row) => row.id,
@@ -52,7 +55,9 @@ export async function introductionList(
         head: invitationWords.state[lang],
         type: 'choice',
         filter: true,
-        choices: choicesOf(visit.site.mail === 'none' ? { ...states, forwarded: w.acceptedNotSent } : states),
+        choices: choicesOf(states).map((one) =>
+          one.value === 'forwarded' && visit.site.mail === 'none' ? { ...one, ...unsent } : one,
+        ),
         value: (row) => row.state,
       },
     ],

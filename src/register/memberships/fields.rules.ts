@@ -1,9 +1,10 @@
-import { declareFields, type ValuesOf } from '#kit/fields/record.ts';
+import { declareFields, type FieldDeclaration, type ValuesOf } from '#kit/fields/record.ts';
+import { memberFieldExportNames } from './export-names.rules.ts';
 
 // The browser would offer the user's own details.
 const question = { autocomplete: 'off' };
 
-export const memberFields = declareFields({
+const declarations = {
   /** Not stored for a member who has a profile: it is that profile's name. */
   organisation: {
     type: 'text',
@@ -94,6 +95,8 @@ export const memberFields = declareFields({
     ],
     names: { list: 'paiement', heading: { fr: 'Paiement', en: 'Payment' } },
   },
-});
+} as const satisfies Record<string, FieldDeclaration>;
+
+export const memberFields = declareFields(declarations, memberFieldExportNames);
 
 export type MemberValues = ValuesOf<typeof memberFields>;

@@ -10,6 +10,7 @@ import {
 import { cancellationHeading, cellWords, headingWords, isBlank, tickOf } from '#kit/imports/status-words.ts';
 import { headingField, type ImportTarget } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
+import { memberFieldExportNames } from './export-names.rules.ts';
 import { memberFields } from './fields.rules.ts';
 import {
   isMethod,
@@ -241,7 +242,7 @@ export const membersTarget: ImportTarget = {
       // The list's own export starts with a column that repeats the organisation or the person.
       if (
         index === 0 &&
-        Object.values(memberFields.name.label).includes(headings[3] ?? '') &&
+        Object.values<string>(memberFieldExportNames.name).includes(headings[3] ?? '') &&
         /^(?:Adhérent|Member)$/.test(heading)
       )
         return null;

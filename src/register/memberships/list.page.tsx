@@ -9,6 +9,7 @@ import type { NoticeProps } from '#kit/ui/notice.tsx';
 import { isTeam } from '../contacts/forms.page.tsx';
 import { readContacts } from '../contacts/queries.ts';
 import { undoChange } from './actions.ts';
+import { memberExportNames } from './export-names.rules.ts';
 import { memberFields } from './fields.rules.ts';
 import { memberRefusals, memberWords } from './messages.ts';
 import { countChanged } from './queries.ts';
@@ -92,6 +93,7 @@ export function listOf<Row extends Membership>(visit: Visit, rows: readonly Row[
     path: membersPath,
     title: w.title,
     fileName: 'adherents',
+    exportNames: memberExportNames,
     count: w.count,
     rows,
     key: (row) => row.id,

@@ -1,7 +1,8 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Actor, ActorRelation } from '../core/actor.rules.ts';
 import { plainFields } from '../core/plain-fields.rules.ts';
-import { domains, kinds, layers, relationTypes } from '../core/vocabulary.rules.ts';
+import { relationTypes } from '../core/vocabulary.rules.ts';
+import { actorExportNames } from './export-names.rules.ts';
 
 type Cell = string | null;
 
@@ -22,14 +23,14 @@ const releasedColumns: readonly Column<Actor>[] = [
   column('name', 'Nom', 'Name', (a) => a.name),
   listColumn('other_names', 'Autres noms, séparés par |', 'Other names, separated by |', (a) => a.otherNames),
   column('kind', 'Type, en code', 'Kind, as a code', (a) => a.kind),
-  column('kind_fr', 'Type, en français', 'Kind, in French', (a) => kinds[a.kind].fr),
+  column('kind_fr', 'Type, en français', 'Kind, in French', (a) => actorExportNames.kind.values[a.kind].fr),
   column('siren', 'SIREN, 9 chiffres', 'SIREN, 9 digits', (a) => a.siren),
   column('siren_source', 'Source du SIREN', 'Source of the SIREN', (a) => a.sirenSource?.url ?? null),
   column('commune', 'Commune', 'Town', (a) => a.commune),
   column('commune_code', 'Code INSEE de la commune', 'INSEE code of the town', (a) => a.communeCode),
   column('layer', 'Couche, en code', 'Layer, as a code', (a) => a.layer),
   column('layer_fr', 'Couche, en français', 'Layer, in French', (a) =>
-    a.layer === null ? null : layers[a.layer].fr,
+    a.layer === null ? null : actorExportNames.layer.values[a.layer].fr,
   ),
   listColumn(
     'domains',
@@ -38,7 +39,7 @@ const releasedColumns: readonly Column<Actor>[] = [
     (a) => a.domains,
   ),
   listColumn('domains_fr', 'Domaines, en français', 'Fields, in French', (a) =>
-    a.domains.map((domain) => domains[domain].fr),
+    a.domains.map((domain) => actorExportNames.domains.values[domain].fr),
   ),
   listColumn(
     'subdomains',

@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { type Domain, domains, type Kind, kinds, type Layer, layers } from '../core/vocabulary.rules.ts';
+import { actorExportNames } from './export-names.rules.ts';
 import { headingKey } from './import-fields.rules.ts';
 
 /** Other ways of writing the kinds, in lists of real territories; « entreprise » alone tells no kind. */
@@ -46,11 +47,13 @@ const otherKinds: Readonly<Record<string, Kind>> = {
 };
 
 export function readKind(cell: string): Kind | null {
-  return codeOf(cell, kinds) ?? otherKinds[headingKey(cell)] ?? null;
+  return (
+    codeOf(cell, kinds) ?? codeOf(cell, actorExportNames.kind.values) ?? otherKinds[headingKey(cell)] ?? null
+  );
 }
 
 export function readLayer(cell: string): Layer | null {
-  return codeOf(cell, layers);
+  return codeOf(cell, layers) ?? codeOf(cell, actorExportNames.layer.values);
 }
 
 const otherDomains: ReadonlyMap<string, Domain> = new Map([
@@ -60,7 +63,12 @@ const otherDomains: ReadonlyMap<string, Domain> = new Map([
 ]);
 
 export function readDomain(cell: string): Domain | null {
-  return codeOf(cell, domains) ?? otherDomains.get(headingKey(cell)) ?? null;
+  return (
+    codeOf(cell, domains) ??
+    codeOf(cell, actorExportNames.domains.values) ??
+    otherDomains.get(headingKey(cell)) ??
+    null
+  );
 }
 
 export interface ReadDomains {

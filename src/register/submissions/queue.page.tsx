@@ -1,5 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { exportedText } from '#kit/fields/export-names.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
@@ -12,6 +13,7 @@ import { territoryUrl } from '../core/territory.page.ts';
 import { answerStates, answerWords, invitationWords } from '../survey/messages.ts';
 import { actingOf } from '../table/change.actions.ts';
 import { decideSubmissions, undoSubmissions, versionOf } from './decisions.actions.ts';
+import { submissionExportNames } from './export-names.rules.ts';
 import { queuePath, refusals } from './form.page.tsx';
 import { submissionWords } from './messages.ts';
 import { readSubmissions, type Submission, submissionFields } from './queries.ts';
@@ -29,6 +31,8 @@ export async function submissionList(visit: Visit): Promise<List<Submission>> {
       type: 'text',
       exportOnly: field.key !== 'commune',
       value: (row) => field.show(row.profile[field.key] ?? null, lang) || null,
+      exportName: field.exportName,
+      exported: (row) => exportedText(field, row.profile[field.key] ?? null, lang) || null,
     }),
   );
   const states = choicesOf(inLang(answerStates, lang), ['waiting', 'accepted', 'refused']);
@@ -36,6 +40,7 @@ export async function submissionList(visit: Visit): Promise<List<Submission>> {
     path: queuePath,
     title: w.title,
     fileName: 'demandes-ajout',
+    exportNames: submissionExportNames,
     count: w.count,
     rows,
     key: (row) => row.id,

@@ -6,6 +6,7 @@ import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { exportedColumns } from '#kit/lists/exported-columns.ts';
 import { fieldColumn } from '#kit/lists/field-column.ts';
 import type { DataColumn, List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
@@ -20,6 +21,7 @@ import { campaignFrame, loadCampaign } from './campaign.page.tsx';
 import { campaignPath } from './campaign.rules.ts';
 import { comparison, originalTexts } from './comparison.component.tsx';
 import { decideAnswers, takenAnswers, undoDecision, versionOf } from './decisions.actions.ts';
+import { answerExportNames } from './export-names.rules.ts';
 import {
   answerStates,
   answerWords,
@@ -45,6 +47,11 @@ function valueColumn(field: Field, lang: Lang, exportOnly: boolean): DataColumn<
   return { ...column, exportOnly, filter: false };
 }
 
+function exportHeading(field: Field, lang: Lang): string {
+  const column = valueColumn(field, lang, true);
+  return exportedColumns([column], answerExportNames, lang)[0]?.head ?? column.head;
+}
+
 function tableColumn(field: Field, lang: Lang): DataColumn<Answer> {
   const { key } = field;
   const value = (row: Answer): string | null =>
@@ -63,6 +70,8 @@ export async function answerList(
   const asked = surveyFields(campaign);
   const labels = (fields: readonly Field[], values: object): string[] =>
     fields.filter(({ key }) => key in values).map((one) => one.label[lang]);
+  const headings = (fields: readonly Field[], values: object): string[] =>
+    fields.filter(({ key }) => key in values).map((one) => exportHeading(one, lang));
   const changes = (row: Answer): string[] => [
     ...labels(profile, row.answers),
     ...(row.logo ? [questionnaireWords.logo[lang]] : []),
@@ -71,6 +80,7 @@ export async function answerList(
     path,
     title: w.title,
     fileName: `enquete-${campaign.year}`,
+    exportNames: answerExportNames,
     count: w.count,
     rows: await readAnswers(ctx, campaign.id),
     key: (row) => row.id,
@@ -109,8 +119,19 @@ export async function answerList(
         head: questionnaireWords.confidential[lang],
         type: 'text',
         value: (row) => labels(asked, row.confidential).join(', ') || null,
+        exported: (row) => headings(asked, row.confidential).join(', ') || null,
       },
-      { id: 'fiche', head: w.changed, type: 'text', value: (row) => changes(row).join(', ') || null },
+      {
+        id: 'fiche',
+        head: w.changed,
+        type: 'text',
+        value: (row) => changes(row).join(', ') || null,
+        exported: (row) =>
+          [
+            ...headings(profile, row.answers),
+            ...(row.logo ? [answerExportNames.fiche.values.logo[lang]] : []),
+          ].join(', ') || null,
+      },
       ...profile.map((field) => valueColumn(field, lang, true)),
       {
         id: 'corrections',
@@ -119,7 +140,7 @@ export async function answerList(
         exportOnly: true,
         value: (row) =>
           [...originalTexts([...profile, ...asked], row, lang)]
-            .map(([field, text]) => `${field.label[lang]} = ${text}`)
+            .map(([field, text]) => `${exportHeading(field, lang)} = ${text}`)
             .join(' | ') || null,
       },
     ],

@@ -10,6 +10,7 @@ import { messageStates, unsubscribedAmong } from '#people/public.ts';
 import { contactWords } from '../contacts/messages.ts';
 import { campaignFrame, loadCampaign } from './campaign.page.tsx';
 import { campaignPath } from './campaign.rules.ts';
+import { invitationExportNames } from './export-names.rules.ts';
 import { awaitsAnswer, awaitsMail } from './links.actions.ts';
 import { campaignWords, invitationStates, invitationWords } from './messages.ts';
 import { type Invitation, readInvitations } from './queries.ts';
@@ -55,6 +56,7 @@ export async function invitationList(visit: Visit): Promise<InvitationList> {
     path,
     title: w.title,
     fileName: `invitations-${campaign.year}`,
+    exportNames: invitationExportNames,
     count: (count) => counted(count, lang, 'invitation'),
     rows: await withStates(visit, await readInvitations(ctx, campaign.id)),
     key: (row) => row.id,

@@ -20,6 +20,7 @@ import { readContacts } from '../contacts/queries.ts';
 import { actorTable } from '../table/list.page.tsx';
 import { addressFaults } from '../updates/claims.rules.ts';
 import { campaignPath, surveysPath } from './campaign.rules.ts';
+import { invitationExportNames } from './export-names.rules.ts';
 import { type InvitationRow, invitationList } from './invitations.page.tsx';
 import {
   awaitsAnswer,
@@ -82,12 +83,8 @@ async function sendLinks(
   });
   if (!done.ok) return done;
   if (byMail) return ok(campaignPath({ id: campaignId }, `invitations?envoyes=${done.value.length}`));
-  const heads = [
-    contactWords.organisation,
-    invitationWords.contact,
-    contactWords.email,
-    invitationWords.link,
-  ];
+  const { organisation, contact, courriel, lien } = invitationExportNames;
+  const heads = [organisation, contact, courriel, lien];
   // An organisation whose contacts have no address is invited without one: the file still says whom to ask for.
   const contacts = await readContacts(
     visit.ctx,

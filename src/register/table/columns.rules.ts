@@ -3,6 +3,7 @@
 import type { ChoiceColour } from '#kit/base/colours.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { exportedText } from '#kit/fields/export-names.ts';
 import { valueList } from '#kit/fields/field.ts';
 import type { DataColumn, ListChoice, NumberRange } from '#kit/lists/list.ts';
 import { contactColumns, isContactKey } from '../contacts/cells.rules.ts';
@@ -110,7 +111,10 @@ export function listColumn(field: Field, lang: Lang, year: number): DataColumn<S
   const base = {
     id: key,
     head: field.label[lang],
-    ...(key === 'kind' && lang === 'fr' && { exportHead: 'Type d’acteur' }),
+    exportName: field.exportName,
+    ...(field.choices.length > 0 && {
+      exported: (actor: StoredActor) => exportedText(field, field.read(actor), lang) || null,
+    }),
     exportOnly:
       !field.own &&
       ![...usualKeys(year), 'website', visibilityKey].includes(key) &&

@@ -22,6 +22,7 @@ import { matchedActors } from '../search/filters.queries.ts';
 import { actingOf } from './change.actions.ts';
 import { tablePath } from './change.rules.ts';
 import { listChoices } from './columns.rules.ts';
+import { tableExportNames } from './export-names.rules.ts';
 import { type GridSource, pageColumn } from './grid-data.component.tsx';
 import { type TableOrder, tableOrder } from './matching.queries.ts';
 import { tableWords } from './messages.ts';
@@ -90,6 +91,7 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
     path: tablePath,
     title: w.title,
     fileName: 'organisations',
+    exportNames: tableExportNames,
     count: (count) => counted(count, lang, 'organisation'),
     rows,
     async *batches(ticked) {

@@ -22,7 +22,7 @@ import {
   type QuestionItem,
   type Questionnaire,
 } from '../definition.ts';
-import { fillingWords } from '../messages.ts';
+import { answerExportWords } from './export-names.ts';
 import { answerText, distinct, shownValue } from './shown.ts';
 
 /** Where a list finds its answers. */
@@ -104,7 +104,7 @@ export function answerColumns<Row>(
       return budgetSides.map((side) => ({
         type: 'money',
         id: `${latest.key}-${side === 'costs' ? 'depenses' : 'ressources'}`,
-        head: `${latest.label[lang]} – ${fillingWords.totalOf[lang](side)}`,
+        head: `${latest.label[lang]} – ${answerExportWords.totalOf[lang][side]}`,
         value: (row) =>
           own(row, (item, answers) => budgetTotal(budgetLines(item as BudgetItem, answers, lang), side)),
       }));
@@ -136,7 +136,7 @@ export interface AnswerSheet<Row> {
 
 /** One sheet for each repeated block and each budget of any version. */
 export function answerSheets<Row>({ versions, of }: AnswerSource<Row>, lang: Lang): AnswerSheet<Row>[] {
-  const w = inLang(fillingWords, lang);
+  const w = inLang(answerExportWords, lang);
   const rank: DataColumn<SheetRow<Row>> = {
     type: 'number',
     id: 'ligne',

@@ -1,0 +1,23 @@
+// Programs read these headings and values: add to them, and never reword one.
+import type { ExportNames } from '#kit/fields/export-names.ts';
+
+export const memberFieldExportNames = {
+  organisation: { fr: 'Organisation', en: 'Organisation' },
+  name: { fr: 'Nom de la personne', en: 'Person’s name' },
+  email: { fr: 'Adresse électronique', en: 'E-mail address' },
+  year: { fr: 'Année', en: 'Year' },
+  category: { fr: 'Catégorie', en: 'Category' },
+  duesCents: { fr: 'Cotisation', en: 'Dues' },
+  paid: {
+    fr: 'Paiement',
+    en: 'Payment',
+    values: {
+      yes: { fr: 'Payée', en: 'Paid' },
+      no: { fr: 'Non payée', en: 'Not paid' },
+    },
+  },
+} as const satisfies ExportNames;
+
+export const memberExportNames = {
+  adherent: { fr: 'Adhérent', en: 'Member' },
+} as const satisfies ExportNames;
