@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { listWords } from '#kit/lists/messages.ts';
 import { openSheets } from '#kit/tables/read-sheets.ts';
 import { sqlOn } from './other-file.ts';
 import type { SeenPage, Visitor } from './visitor.ts';
@@ -82,4 +83,16 @@ export async function mailedTo(world: World, subject = 'Réunion de lundi'): Pro
   return (rows as { recipient: string; subject: string }[])
     .filter((one) => one.subject === subject)
     .map((one) => one.recipient);
+}
+
+/** Saves the list at this address as a view of the team. */
+export async function saveView(reader: Visitor, address: string, name: string): Promise<SeenPage> {
+  const form = await reader.follow(await reader.get(address), listWords.saveView);
+  return reader.send(form.form(listWords.saveView), { name });
+}
+
+/** The address of a saved view's tab. */
+export async function viewAddress(reader: Visitor, list: string, name: string): Promise<string> {
+  const tabs = (await reader.get(list)).root.querySelectorAll('.list-views a[href*=onglet]');
+  return tabs.find((one) => one.text === name)?.attributes['href'] ?? assert.fail(`no view « ${name} »`);
 }

@@ -49,6 +49,7 @@ export async function companyList(visit: Visit, given?: RuleSet): Promise<Compan
     id: 'manque',
     filter: true,
     label: missingWords.fact[lang],
+    choicesFromRows: true,
     choices: missing.map((one) => ({
       value: one.key,
       label: missingFactLabel(one, ruleSet, fields, lang),
@@ -69,7 +70,7 @@ export async function companyList(visit: Visit, given?: RuleSet): Promise<Compan
     key: (one) => actorOf(run, one).slug,
     name: (one) => actorOf(run, one).name,
     columns: columnsOf(visit, ruleSet, run),
-    filters: missing.length > 0 ? [lacking] : [],
+    filters: [lacking],
     empty: { title: w.noCompany, text: w.companiesNote },
     actions: [{ path: handDecisionPath(ruleSet), label: w.decide }],
   };

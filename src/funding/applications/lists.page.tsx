@@ -125,6 +125,7 @@ function columnsOf(
       head: names.call,
       value: (one) => one.call.slug,
       choices: choicesOf(Object.fromEntries(calls)),
+      choicesFromRows: true,
       filter: true,
       exportOnly: true,
     },

@@ -71,6 +71,7 @@ export function deskList<Row extends object>(
       ...replyColumns(desk.calls, takenHeads, lang),
       sheets.length > 0 && { ...key, exportOnly: true, searchable: false },
     ],
+    removableFilters: /^(completude$|reponse-)/,
     alsoSearched: searchedAnswers(desk.calls, lang),
     sheets,
     downloads: reads ? [{ path: `${list.path}.zip`, label: deskWords.attachments[lang] }] : [],

@@ -29,12 +29,13 @@ export function FilterEditor<Row>(props: ListProps<Row>): VNode {
   const { visit, list, query } = props;
   const { lang } = visit;
   const asked = visit.url.searchParams.get('filtre');
-  const filter =
-    filtersOf(list).find((one) => one.id === asked) ?? query.conditions.find(isUnreadable)?.filter;
+  const filters = [...query.conditions.map((one) => one.filter), ...filtersOf(list)];
+  const filter = filters.find((one) => one.id === asked) ?? query.conditions.find(isUnreadable)?.filter;
   if (!filter) return <TurboFrame id={editorFrame} />;
   const w = inLang(chipWords, lang);
   const condition = query.conditions.find((one) => one.filter.id === filter.id) ?? noCondition(filter);
   const conditions = query.conditions.filter((one) => one !== condition);
+  const unapplied = query.unapplied.filter((one) => one.id !== filter.id);
   return (
     <TurboFrame id={editorFrame}>
       <form
@@ -82,7 +83,7 @@ export function FilterEditor<Row>(props: ListProps<Row>): VNode {
         <button class="button list-apply" data-kind="secondary" type="submit">
           {w.apply}
         </button>
-        <HiddenFields parameters={queryParameters({ ...query, conditions })} />
+        <HiddenFields parameters={queryParameters({ ...query, conditions, unapplied })} />
       </form>
     </TurboFrame>
   );

@@ -53,14 +53,34 @@ function columnFilter<Row>(column: DataColumn<Row>): Filter<Row> {
     const value = column.value(row);
     return value === null ? [] : [value];
   };
-  return { ...base, choices: column.choices, values };
+  return { ...base, choices: column.choices, choicesFromRows: column.choicesFromRows ?? false, values };
+}
+
+/** Adds to a filter whose choices come from the rows the values that the address asks for and no row has. */
+export function withAskedChoices<Row>(
+  list: List<Row>,
+  filter: Filter<Row>,
+  parameters: URLSearchParams,
+): Filter<Row> {
+  if (filter.type !== 'choice' || !filter.choicesFromRows) return filter;
+  const asked = [filter.id, `${filter.id}-sauf`].flatMap((name) => parameters.getAll(name));
+  const absent = new Set(asked.map((one) => one.trim()));
+  for (const known of ['', filter.emptyValue ?? '', ...filter.choices.map((one) => one.value)])
+    absent.delete(known);
+  const added = [...absent].map((value) => ({
+    value,
+    label: list.formerName?.(filter.id, value) ?? value,
+    plain: true,
+    isAbsent: true,
+  }));
+  return added.length === 0 ? filter : { ...filter, choices: [...filter.choices, ...added] };
 }
 
 export function noCondition<Row>(filter: Filter<Row>): Condition<Row> {
   return { filter, oneOf: [], noneOf: [], contains: '', min: null, max: null, empty: null };
 }
 
-/** Null when the address asks nothing of this filter. An unknown choice is ignored. */
+/** Null when the address asks nothing of this filter. What it cannot hold is left to `readUnapplied`. */
 export function readCondition<Row>(filter: Filter<Row>, parameters: URLSearchParams): Condition<Row> | null {
   const text = (suffix: string): string =>
     (parameters.get(`${filter.id}-${suffix}`) ?? '').trim().slice(0, 100);

@@ -1,10 +1,10 @@
 // Remembers each person's last view of each list, in a cookie sent to that list only.
 import { sha256 } from '../base/ids.ts';
 import type { Visit } from '../http/visit.ts';
-import { isUnreadable } from './filters.ts';
 import { mainOnlyHeader } from './names.ts';
 import type { ListProps } from './props.ts';
-import { queryParameters } from './query.ts';
+import { storedParameters, storedText } from './query.ts';
+import { isBlocked } from './unapplied.ts';
 
 const keptSeconds = 365 * 24 * 3600;
 /** Browsers drop a cookie of more than 4,096 bytes. */
@@ -33,19 +33,19 @@ export function lastViewAddress<Row>(props: ListProps<Row>): string | null {
   const referer = request.headers.get('referer') ?? '';
   const from = URL.canParse(referer) ? new URL(referer) : null;
   if (!remembered || !isRemembered(props) || url.search !== '' || from?.host !== url.host) return null;
-  const query = new URLSearchParams(Buffer.from(remembered, 'base64url').toString());
+  const query = storedParameters(props.list, Buffer.from(remembered, 'base64url').toString());
   const isFromList = from.pathname.replace(/^\/en(?=\/)/, '') === props.visit.address;
   return isFromList || query.size === 0 ? null : `${url.pathname}?${query}`;
 }
 
 /** The `set-cookie` value that remembers this view, without its search or the page's own parameters, such as a year. Null when nothing changes. */
 export function lastViewCookie<Row>(props: ListProps<Row>): string | null {
-  const { visit, query } = props;
+  const { visit, list, query } = props;
   const { url, request, site } = visit;
   const isPrefetch = request.headers.has('x-sec-purpose') || request.headers.has('sec-purpose');
-  if (!isRemembered(props) || isPrefetch || query.conditions.some(isUnreadable)) return null;
-  const view = queryParameters({ ...query, search: '', kept: [] });
-  const value = Buffer.from(String(new URLSearchParams(view))).toString('base64url');
+  if (!isRemembered(props) || isPrefetch || isBlocked(query)) return null;
+  const view = storedText(list, { ...query, search: '', kept: [] });
+  const value = Buffer.from(view).toString('base64url');
   // The address that follows an action often holds nothing but its notice.
   const isChosen = value !== '' || url.search === '' || request.headers.has(mainOnlyHeader);
   if (!isChosen || value === (visit.cookie(cookieName(visit)) ?? '') || value.length > lengthMax) return null;

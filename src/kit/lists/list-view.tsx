@@ -10,12 +10,13 @@ import { listWords } from './messages.ts';
 import { editorFrame, mainOnlyHeader, panelFrame, withoutTable } from './names.ts';
 import { panelView } from './panel.tsx';
 import { addressWith, type ListProps } from './props.ts';
-import { filterParameters, queryParameters, readQuery, withParameters } from './query.ts';
+import { filterParameters, noFilters, queryParameters, readQuery, withParameters } from './query.ts';
 import { shownSections } from './rows.ts';
 import { viewParts } from './saved-views.tsx';
 import { SelectionBar } from './selection-bar.tsx';
 import { ListTable, pageNumbers, SectionPages, type TableProps } from './table.tsx';
 import { SearchForm, Toolbar } from './toolbar.tsx';
+import { UnappliedNotice } from './unapplied-notice.tsx';
 
 interface Options {
   /** The list is one section of a longer page: it keeps its search, and has neither saved views nor a remembered one. */
@@ -62,6 +63,7 @@ export async function listView<Row>(
       data-turbo-prefetch="false"
     >
       <DoneNotices visit={visit} />
+      <UnappliedNotice {...props} />
       {hasTools && <Toolbar {...props} total={total} search={isSection && search} viewLinks={views?.links} />}
       {above}
       {total === 0 ? <Empty {...props} /> : <Rows {...props} total={total} hasTable={hasTable} />}
@@ -110,7 +112,7 @@ function Rows<Row>(props: TableProps<Row> & { total: number; hasTable: boolean }
 
 function Empty<Row>({ visit, list, query }: ListProps<Row>): VNode {
   const w = inLang(listWords, visit.lang);
-  const unfiltered = queryParameters({ ...query, search: '', conditions: [], any: false });
+  const unfiltered = queryParameters({ ...query, ...noFilters });
   const action = { path: withParameters(list.path, unfiltered), label: w.clear };
   const empty =
     filterParameters(query).length > 0 ? { title: w.noMatch, text: w.noMatchHint, action } : list.empty;

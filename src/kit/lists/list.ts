@@ -18,6 +18,8 @@ export interface ListChoice extends Choice {
   readonly plain?: boolean;
   /** In files. It comes before the one in `exportNames`. */
   readonly exportLabel?: string | undefined;
+  /** Set by the list on a value that the address asks for and no row has. */
+  readonly isAbsent?: boolean;
 }
 
 interface ColumnBase<Row> {
@@ -76,6 +78,8 @@ export type DataColumn<Row> = ColumnBase<Row> &
         readonly value: (row: Row) => string | null;
         /** In their sort order. */
         readonly choices: readonly ListChoice[];
+        /** See `ChoiceFilter`. */
+        readonly choicesFromRows?: boolean;
       }
     | {
         readonly type: 'choices';
@@ -99,6 +103,8 @@ export interface ChoiceFilter<Row> {
   readonly id: string;
   readonly label: string;
   readonly choices: readonly ListChoice[];
+  /** The choices are the values that the rows have. A filter on another value is then applied as it is, rather than refused. */
+  readonly choicesFromRows?: boolean;
   /** The choices that the row has. */
   readonly values: (row: Row) => readonly string[];
   /** Comes first under « + Filtre ». */
@@ -206,6 +212,12 @@ export interface ListSheet<Row> {
   readonly read: (rows: readonly Row[]) => Promise<Omit<Sheet, 'name'>>;
 }
 
+interface KeptValue {
+  readonly label: string;
+  readonly accepts: (value: string) => boolean;
+  readonly implied?: string;
+}
+
 /** A working list as one reader may see it. The page, the exports and the bulk actions all start from it. */
 export interface List<Row> {
   readonly path: string;
@@ -247,6 +259,14 @@ export interface List<Row> {
   readonly pageSize?: number;
   /** The page's own query parameters, which the list's links and forms carry along. */
   readonly keptParameters?: readonly string[];
+  /** For those of them that choose the rows. Another value gives none; without one, links and saved views carry the `implied` one. */
+  readonly keptValues?: Readonly<Record<string, KeptValue>>;
+  /** Matches the ids of the filters that may be gone. Without it, `?<id>=` looks like any other parameter of the page. */
+  readonly removableFilters?: RegExp;
+  /** The name that a column had, or with `value` one of its choices. */
+  readonly formerName?: (id: string, value?: string) => string | undefined;
+  /** For a column that moves on to later years: the id that always means today's year, as `{ turnover: 'turnover_2025' }`. Views keep that one. */
+  readonly datedIds?: Readonly<Record<string, string>>;
   /** What belongs in the list, and how to add the first row. */
   readonly empty: { readonly title: string; readonly text: string; readonly action?: BulkAction | false };
   readonly actions?: readonly BulkAction[];

@@ -37,6 +37,14 @@ export const listWords = {
     fr: 'Essayez un autre mot, ou retirez un filtre.',
     en: 'Try another word, or remove a filter.',
   },
+  blocked: {
+    fr: 'Aucune ligne n’est affichée, car un filtre ne peut pas être appliqué.',
+    en: 'No rows are shown because a filter cannot be applied.',
+  },
+  blockedAction: {
+    fr: 'Ce filtre ne peut pas être appliqué. Revenez à la liste pour le corriger ou le retirer.',
+    en: 'This filter cannot be applied. Go back to the list to change or remove it.',
+  },
   exportXlsx: { fr: 'Exporter (Excel)', en: 'Export (Excel)' },
   exportCsv: { fr: 'Exporter (CSV)', en: 'Export (CSV)' },
   exportSelection: { fr: 'Exporter la sélection', en: 'Export selection' },
@@ -129,4 +137,28 @@ export const boundFaults = {
     en: 'Enter an amount in euros, for example 12,000.50.',
   },
   date: { fr: 'Saisissez une date, par exemple 31/12/2026.', en: 'Enter a date, for example 31/12/2026.' },
+} as const;
+
+/** Why a filter cannot be applied, from its column and the part at fault. */
+export const unappliedWords = {
+  column: {
+    fr: (head: string, _text: string) => `La colonne « ${head} » n’existe pas ou plus dans cette liste.`,
+    en: (head: string, _text: string) => `The column “${head}” is not, or no longer, in this list.`,
+  },
+  choice: {
+    fr: (head: string, text: string) => `Le choix « ${text} » n’existe pas ou plus dans « ${head} ».`,
+    en: (head: string, text: string) => `“${text}” is not, or no longer, a choice in “${head}”.`,
+  },
+  absent: {
+    fr: (head: string, text: string) => `Aucune ligne n’a la valeur « ${text} » dans « ${head} ».`,
+    en: (head: string, text: string) => `No row has the value “${text}” in “${head}”.`,
+  },
+  operator: {
+    fr: (head: string, text: string) => `La condition « ${text} » ne s’applique pas à « ${head} ».`,
+    en: (head: string, text: string) => `The condition “${text}” does not apply to “${head}”.`,
+  },
+  value: {
+    fr: (head: string, text: string) => `La valeur « ${text} » n’est pas reconnue pour « ${head} ».`,
+    en: (head: string, text: string) => `The value “${text}” is not recognised for “${head}”.`,
+  },
 } as const;

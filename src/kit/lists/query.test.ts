@@ -4,8 +4,9 @@ import type { Visit } from '../http/visit.ts';
 import { chipText } from './chip-text.ts';
 import { isOneOf } from './filters.ts';
 import type { List } from './list.ts';
-import { queryParameters, readQuery } from './query.ts';
+import { queryParameters, readQuery, storedParameters, storedText } from './query.ts';
 import { matchingRows, orderedKeys, readFiltered, selectedRows, shownSections } from './rows.ts';
+import { filterFaults } from './unapplied.ts';
 
 interface Row {
   readonly name: string;
@@ -80,7 +81,8 @@ test('each kind of condition keeps its rows, and reads the same from the address
   const expected = {
     'town=lille': 'AC',
     'town=roubaix&town=lille': 'ABC',
-    'town=nowhere': 'ABCDE',
+    'town=nowhere&town=sete': 'D',
+    'utm_source=x&fait=oui&town=&town-operateur=sauf&groupe=gone&tri=gone': 'ABCDE',
     'town-sauf=lille&town-sauf=sete': 'BE',
     'town-sauf=lille&town-vide=non': 'BD',
     'town=lille&town-vide=oui&town-operateur=sauf': 'BD',
@@ -110,7 +112,43 @@ test('each kind of condition keeps its rows, and reads the same from the address
     for (const condition of queryOf(search).conditions)
       assert.notEqual(chipText(condition, 'fr'), '', search);
   }
-  await assert.rejects(matchingRows(visitTo('staff-min=douze'), list));
+});
+
+test('a filter that cannot be applied gives no rows, stops a selection, and stays in the address', async () => {
+  const reasons = {
+    'town=nowhere': 'choice',
+    'town-sauf=nowhere': 'choice',
+    'town-sauf=lille&town-sauf=nowhere': 'choice',
+    'town=lille&town=nowhere&town-operateur=sauf': 'choice',
+    'town=nowhere&town-vide=oui': 'choice',
+    'town=nowhere&staff-min=1&filtres=ou&groupe=town': 'choice',
+    'gone-min=1': 'column',
+    'gone-vide=oui': 'column',
+    [String(storedParameters(list, 'gone=1&tri=name'))]: 'column',
+    'staff-min=douze': 'number',
+    'day-max=demain': 'date',
+    'town-vide=peut-etre': 'value',
+    'staff=12': 'operator',
+    'staff-contient=1': 'operator',
+    'staff-plus-de=12': 'operator',
+    'town-min=1': 'operator',
+    'town=lille&town-operateur=pas': 'operator',
+  };
+  for (const [search, reason] of Object.entries(reasons))
+    for (const address of [search, String(new URLSearchParams(queryParameters(queryOf(search))))]) {
+      const found = filterFaults(queryOf(address)).map((one) => one.reason);
+      assert.deepEqual([found, (await pageOf(address))?.total], [[reason], 0], address);
+      assert.deepEqual(await orderedKeys(list, queryOf(address), 'fr'), [], address);
+      for (const selection of ['selection=tout', 'selection=page', 'ligne=A'])
+        await assert.rejects(selectedRows(visitTo(`${address}&${selection}`), list), address);
+    }
+});
+
+test('a stored query names the year of a column that moves on', () => {
+  const dated = { ...list, datedIds: { staff: 'staff_2025' } };
+  const stored = storedText(dated, readQuery(dated, new URLSearchParams('staff-min=1&tri=-staff')));
+  assert.equal(stored, 'staff_2025-min=1&tri=-staff_2025');
+  assert.deepEqual(readQuery(dated, storedParameters(dated, stored)), queryOf('staff-min=1&tri=-staff'));
 });
 
 test('a reader that applies some conditions gets those alone, and the list applies the others', async () => {

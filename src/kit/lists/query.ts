@@ -1,12 +1,22 @@
 // What an address asks of a list, and the addresses that ask it.
 import { isId } from '../base/ids.ts';
-import { type Condition, conditionParameters, type Filter, filtersOf, readCondition } from './filters.ts';
+import {
+  type Condition,
+  conditionParameters,
+  type Filter,
+  filtersOf,
+  readCondition,
+  withAskedChoices,
+} from './filters.ts';
 import { type DataColumn, dataColumns, type List, type Sort } from './list.ts';
+import { readUnapplied, type UnappliedFilter, withMissingColumnsMarked } from './unapplied.ts';
 
 export interface ListQuery<Row> {
   readonly search: string;
   /** The chips. */
   readonly conditions: readonly Condition<Row>[];
+  /** The filters that cannot be applied. They stay in every address until the reader removes them. */
+  readonly unapplied: readonly UnappliedFilter[];
   /** A row that meets any condition is kept. Only with two conditions or more. */
   readonly any: boolean;
   /** Null for the list's default order. */
@@ -21,11 +31,17 @@ export interface ListQuery<Row> {
   readonly view: string | null;
 }
 
-/** An unknown choice, order or group is ignored. */
-export function readQuery<Row>(list: List<Row>, parameters: URLSearchParams): ListQuery<Row> {
+/** What clearing the filters changes in a query. */
+export const noFilters = { search: '', conditions: [], unapplied: [], any: false } as const;
+
+/** An unknown order or group is ignored. */
+export function readQuery<Row>(list: List<Row>, address: URLSearchParams): ListQuery<Row> {
+  const undated = Object.entries(list.datedIds ?? {}).map(([id, dated]) => [dated, id]);
+  const parameters = new URLSearchParams(withIdsReplaced([...address], Object.fromEntries(undated)));
   const text = (name: string): string => (parameters.get(name) ?? '').trim().slice(0, 100);
-  const filters = filtersOf(list);
+  const filters = filtersOf(list).map((filter) => withAskedChoices(list, filter, parameters));
   const conditions = filters.flatMap((filter) => readCondition(filter, parameters) ?? []);
+  const unapplied = readUnapplied(list, filters, parameters);
   const sorted = dataColumns(list).find(
     (one) => one.sortable !== false && one.id === text('tri').replace(/^-/, ''),
   );
@@ -34,17 +50,40 @@ export function readQuery<Row>(list: List<Row>, parameters: URLSearchParams): Li
   return {
     search: text('q'),
     conditions,
-    any: conditions.length > 1 && text('filtres') === 'ou',
+    unapplied,
+    any: conditions.length + unapplied.length > 1 && text('filtres') === 'ou',
     sort: sorted ? { id: sorted.id, descending: text('tri').startsWith('-') } : null,
     group,
     collapsed: group ? [...new Set(parameters.getAll('replie'))] : [],
     columns: chosenColumns(list, parameters.getAll('colonne')),
     view: isId(text('onglet')) ? text('onglet') : null,
     kept: (list.keptParameters ?? []).flatMap((name): [string, string][] => {
-      const value = parameters.get(name);
-      return value === null ? [] : [[name, value]];
+      const value = parameters.get(name) || (list.keptValues?.[name]?.implied ?? parameters.get(name));
+      return value === null || unapplied.some(({ id }) => id === name) ? [] : [[name, value]];
     }),
   };
+}
+
+/** The same parameters about other columns, in the filters, the order, the groups and the choice of columns. */
+export function withIdsReplaced(
+  parameters: readonly [string, string][],
+  replacements: Readonly<Record<string, string>>,
+): [string, string][] {
+  const ids = new Map(Object.entries(replacements));
+  const replaced = (text: string): string => text.replace(/\w+/, (id) => ids.get(id) ?? id);
+  return parameters.map(([name, value]) =>
+    ['tri', 'groupe', 'colonne'].includes(name) ? [name, replaced(value)] : [replaced(name), value],
+  );
+}
+
+/** The query as it is stored, so that it means the same in later years. */
+export function storedText<Row>(list: List<Row>, query: ListQuery<Row>): string {
+  return String(new URLSearchParams(withIdsReplaced(queryParameters(query), list.datedIds ?? {})));
+}
+
+/** The address parameters of a stored query. */
+export function storedParameters<Row>(list: List<Row>, text: string): URLSearchParams {
+  return withMissingColumnsMarked(list, filtersOf(list), new URLSearchParams(text));
 }
 
 /** Dates are grouped by year. */
@@ -69,10 +108,12 @@ export function isShown<Row>(column: DataColumn<Row>, { columns }: ListQuery<Row
 }
 
 /** The search and the filters in use. */
-export function filterParameters<Row>({ search, conditions, any }: ListQuery<Row>): [string, string][] {
+export function filterParameters<Row>(query: ListQuery<Row>): [string, string][] {
+  const { search, conditions, unapplied, any } = query;
   const all: [string, string][] = [
     ['q', search],
     ...conditions.flatMap(conditionParameters),
+    ...unapplied.flatMap((one) => one.parameters),
     ['filtres', any ? 'ou' : ''],
   ];
   return all.filter(([, value]) => value !== '');

@@ -1,15 +1,16 @@
 // The rows of a list that a request asks for: filtered, sorted, cut into pages, selected.
 
-import { inLang, type Lang } from '../base/i18n.ts';
+import type { Lang } from '../base/i18n.ts';
 import { isResuming, keptForm } from '../http/expired-sign-in.ts';
 import { Stop } from '../http/stop.ts';
 import type { Visit } from '../http/visit.ts';
 import { askedPage } from '../ui/paged.tsx';
-import { type Condition, combinedTest, conditionTest, foldedText, isUnreadable } from './filters.ts';
+import { type Condition, combinedTest, conditionTest, foldedText } from './filters.ts';
 import { groupRows, summedColumns } from './groups.ts';
 import { dataColumns, type Group, type List, type RowReader, type Section, type Slice } from './list.ts';
-import { boundFaults, listWords } from './messages.ts';
+import { listWords } from './messages.ts';
 import { type ListQuery, readQuery } from './query.ts';
+import { faultText, filterFaults, isBlocked } from './unapplied.ts';
 import { sortedRows, textOf } from './values.ts';
 
 /** A group, and those of its rows that are on the page asked for. */
@@ -39,6 +40,7 @@ export async function shownSections<Row>(
 ): Promise<ShownSection<Row>[]> {
   const size = pageSizeOf(list);
   const whole = { id: 'page', caption: list.title };
+  if (isBlocked(query)) return [{ ...whole, rows: [], total: 0 }];
   if (query.group) return [{ ...whole, ...(await groupedPage(visit, list, query)) }];
   if (typeof list.rows === 'function')
     return [{ ...whole, ...(await readPage(list.rows, askedPage(visit), size)) }];
@@ -111,6 +113,7 @@ export async function orderedKeys<Row>(
   query: ListQuery<Row>,
   lang: Lang,
 ): Promise<readonly string[]> {
+  if (isBlocked(query)) return [];
   if (list.keys) return list.keys();
   const rows = await orderedRows(list, query, lang);
   if (!list.sections || query.group) return rows.map(list.key);
@@ -153,7 +156,7 @@ async function readPage<Row>(read: RowReader<Row>, page: number, limit: number):
   return read({ offset: (Math.ceil(first.total / limit) - 1) * limit, limit });
 }
 
-/** Every row that the address's search and filters keep. A file or an action is never made from an unreadable filter. */
+/** Every row that the address's search and filters keep. A file or an action is never made from a filter that cannot be applied. */
 export async function matchingRows<Row>(visit: Visit, list: List<Row>): Promise<readonly Row[]> {
   return orderedRows(list, checkedQuery(visit, list), visit.lang);
 }
@@ -164,10 +167,10 @@ export async function selectedRows<Row>(visit: Visit, list: List<Row>): Promise<
   if (scope === 'tout') return matchingRows(visit, list);
   if (scope === 'page')
     return (await shownSections(visit, list, checkedQuery(visit, list))).flatMap((one) => one.rows);
+  checkedQuery(visit, list);
   const keys = tickedKeys(visit);
   if (keys.size === 0) return [];
   if (!list.batches) return (await matchingRows(visit, list)).filter((row) => keys.has(list.key(row)));
-  checkedQuery(visit, list);
   return rowsWithKeys(list, keys);
 }
 
@@ -208,13 +211,14 @@ export async function withSelection(visit: Visit): Promise<Visit> {
 
 function checkedQuery<Row>(visit: Visit, list: List<Row>): ListQuery<Row> {
   const query = readQuery(list, visit.url.searchParams);
-  const filter = query.conditions.find(isUnreadable)?.filter;
-  if (!filter || filter.type === 'text' || filter.type === 'choice') return query;
-  const fault = (lang: Lang): string => `${filter.label} — ${inLang(boundFaults, lang)[filter.type]}`;
-  throw new Stop('BODY_UNREADABLE', { fr: fault('fr'), en: fault('en') });
+  const faults = filterFaults(query).filter((one) => one.blocksRows);
+  if (faults.length === 0) return query;
+  const why = (lang: Lang): string =>
+    [...faults.map((one) => faultText(one, lang)), listWords.blockedAction[lang]].join(' ');
+  throw new Stop('BODY_UNREADABLE', { fr: why('fr'), en: why('en') });
 }
 
-export function filteredRows<Row>(
+function filteredRows<Row>(
   list: List<Row>,
   all: readonly Row[],
   { search, conditions, any, sort }: ListQuery<Row>,
@@ -249,6 +253,7 @@ export async function readSlice<Row>(
   lang: Lang,
   slice: Slice,
 ): Promise<{ readonly rows: readonly Row[]; readonly total: number; readonly groups: readonly Group[] }> {
+  if (isBlocked(query)) return { rows: [], total: 0, groups: [] };
   if (typeof list.rows === 'function' && (list.groups || !query.group))
     return { ...(await list.rows(slice)), groups: (await list.groups?.()) ?? [] };
   const rows = await orderedRows(list, query, lang);

@@ -6,7 +6,7 @@ import type { ListHead } from '../ui/list-page.tsx';
 import { Icon } from '../ui/menu.tsx';
 import { listWords } from './messages.ts';
 import type { ListProps } from './props.ts';
-import { type ListQuery, queryParameters, readQuery, withParameters } from './query.ts';
+import { type ListQuery, readQuery, storedParameters, storedText, withParameters } from './query.ts';
 
 /** The form that saves, renames, updates and deletes a view. */
 export const viewFormPath = '/listes/vue';
@@ -18,16 +18,13 @@ export interface ViewParts extends Pick<ListHead, 'all' | 'views' | 'addView'> {
   readonly links: VNode | null;
 }
 
-function savedText<Row>(query: ListQuery<Row>): string {
-  return String(new URLSearchParams(queryParameters({ ...query, view: null })));
-}
-
 export async function viewParts<Row>({ visit, list, query }: ListProps<Row>): Promise<ViewParts> {
   const w = inLang(listWords, visit.lang);
   const team = await visit.site.listViews?.(visit, list.path);
+  const savedText = (one: ListQuery<Row>): string => storedText(list, { ...one, view: null });
   const shown = savedText(query);
   const isShown = (view: ListView): boolean =>
-    savedText(readQuery(list, new URLSearchParams(view.query))) === shown;
+    savedText(readQuery(list, storedParameters(list, view.query))) === shown;
   const current =
     team?.views.find((view) => view.id === query.view) ??
     (shown === '' ? undefined : team?.views.find(isShown));
@@ -42,7 +39,7 @@ export async function viewParts<Row>({ visit, list, query }: ListProps<Row>): Pr
     all,
     current: current?.id ?? null,
     views: team.views.map((view) => ({
-      path: withParameters(list.path, [...new URLSearchParams(view.query), ['onglet', view.id]]),
+      path: withParameters(list.path, [...storedParameters(list, view.query), ['onglet', view.id]]),
       label: view === current && isChanged ? w.changedView(view.name) : view.name,
       current: view === current,
     })),

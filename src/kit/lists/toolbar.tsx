@@ -13,6 +13,7 @@ import {
   canGroup,
   filterParameters,
   isShown,
+  noFilters,
   offeredColumns,
   queryParameters,
   withParameters,
@@ -60,7 +61,7 @@ export function Toolbar<Row>(props: Props<Row>): VNode {
           <a
             id="list-clear"
             class="tool no-print"
-            href={addressWith(props, { search: '', conditions: [], any: false })}
+            href={addressWith(props, noFilters)}
             aria-label={w.clear}
             rel="nofollow"
           >
@@ -174,7 +175,10 @@ function Chip<Row>(props: ListProps<Row> & { condition: Condition<Row>; rank: nu
         </EditorLink>
         <a
           class="no-print"
-          href={addressWith(props, { conditions, any: query.any && conditions.length > 1 })}
+          href={addressWith(props, {
+            conditions,
+            any: query.any && conditions.length + query.unapplied.length > 1,
+          })}
           aria-label={w.remove(filter.label)}
           rel="nofollow"
         >

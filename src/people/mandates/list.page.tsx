@@ -94,6 +94,7 @@ function columnsOf(visit: Visit, rows: readonly MandateHeld[]): ListColumn<Manda
       choices: roles
         .filter((role) => held.has(role))
         .map((role) => ({ value: role, label: roleNames[role][lang] })),
+      choicesFromRows: true,
       filter: true,
     },
     {
@@ -102,6 +103,7 @@ function columnsOf(visit: Visit, rows: readonly MandateHeld[]): ListColumn<Manda
       head: w.organisation,
       value: (row) => row.organisationId,
       choices: [...organisations].map(([value, name]) => ({ value, label: organisationNameIn(name, lang) })),
+      choicesFromRows: true,
       // Among hundreds of applicants, one is found by the search.
       filter: organisations.size > 1 && organisations.size <= 100,
     },

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { valueList } from '#kit/fields/field.ts';
 import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
@@ -16,7 +17,7 @@ import { fieldTypes } from '../model/shipped-fields.rules.ts';
 import { editColumn, retypeColumn, setPublic, setRemoved } from './actions.ts';
 import { afterChange, askedKey, columnPath, fromTable, listPath, tableAddress } from './list.page.tsx';
 import { colourNames, columnRefusals, columnWords, typeNames } from './messages.ts';
-import { type ColumnUse, columnCells, viewsUsing } from './queries.ts';
+import { type ColumnUse, columnCells, type ViewUse, viewsUsing } from './queries.ts';
 import { type Cell, hasChoices, retype } from './retype.rules.ts';
 
 /** Finds the champion rule sets that use a column; a higher module gives it. */
@@ -26,7 +27,7 @@ interface Loaded {
   readonly column: OwnColumn;
   readonly cells: readonly Cell[];
   readonly ruleSets: readonly ColumnUse[];
-  readonly views: readonly ColumnUse[];
+  readonly views: readonly ViewUse[];
 }
 
 /** The forms of one column. Each change that reaches beyond its name says first what it affects. */
@@ -72,10 +73,19 @@ function frame({ lang, path }: Visit, { key, label }: OwnColumn): Pick<ActPage, 
   };
 }
 
+/** How many organisations have the choice, and which views filter on it. */
+function choiceHint({ cells, views }: Loaded, code: string, lang: Lang): string {
+  const w = inLang(columnWords, lang);
+  const names = views.filter((view) => view.choices.includes(code)).map((view) => view.name[lang]);
+  const count = w.choiceUse(cells.filter((cell) => valueList(cell.value).includes(code)).length);
+  return names.length === 0 ? count : `${count} ${w.choiceViews(names)}`;
+}
+
 function editForm(load: Load): ActScreens {
   return actScreens({
     load: async (visit) => ({ ...(await load(visit)), table: await tableAddress(visit) }),
-    page: (visit, { column, cells, table }) => {
+    page: (visit, loaded) => {
+      const { column, table } = loaded;
       const w = inLang(columnWords, visit.lang);
       const { label } = column;
       const choices = hasChoices(column.type) ? column.choices.filter((choice) => !choice.removed) : [];
@@ -85,7 +95,7 @@ function editForm(load: Load): ActScreens {
           kind: 'text',
           name: code,
           label: w.choice(index + 1),
-          hint: w.choiceUse(cells.filter((cell) => valueList(cell.value).includes(code)).length),
+          hint: choiceHint(loaded, code, visit.lang),
           maxlength: 100,
         },
         {
@@ -127,9 +137,15 @@ function editForm(load: Load): ActScreens {
         button: w.save,
       };
     },
-    act: ({ ctx, viewer }, { column }, { form, once }) => editColumn({ ctx, viewer, once }, column.key, form),
+    act: async ({ ctx, viewer }, { column, views, table }, { form, once }) => {
+      const done = await editColumn({ ctx, viewer, once }, column.key, form);
+      const isRemoved = (code: string): boolean => code in form.values && form.text(code) === '';
+      // The list of columns names the views that lose a choice.
+      const back = views.some((view) => view.choices.some(isRemoved)) ? null : table;
+      return done.ok ? ok(back ?? afterChange(column.key)) : done;
+    },
     refusals: columnRefusals,
-    next: (key, _, { table }) => table ?? afterChange(key),
+    next: (path) => path,
   });
 }
 

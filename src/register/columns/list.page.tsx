@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
@@ -16,7 +17,7 @@ import { tablePath } from '../table/change.rules.ts';
 import { tableWords } from '../table/messages.ts';
 import { addColumn, moveColumn, setRemoved } from './actions.ts';
 import { columnRefusals, columnWords, typeNames } from './messages.ts';
-import { valueCounts } from './queries.ts';
+import { type ColumnUse, valueCounts, viewsOfRemovedChoices } from './queries.ts';
 
 export const listPath = '/territoire/colonnes';
 
@@ -111,6 +112,21 @@ export const restoreForm: DeclaredForm<string> = declareForm({
   back: () => listPath,
 });
 
+function ViewsToCorrect({ visit, views }: { visit: Visit; views: readonly ColumnUse[] }): VNode | null {
+  if (views.length === 0) return null;
+  return (
+    <Notice kind="warning" text={columnWords.viewsToCorrect[visit.lang]}>
+      <ul>
+        {views.map(({ name, path }) => (
+          <li key={path}>
+            <a href={visit.href(path)}>{name[visit.lang]}</a>
+          </li>
+        ))}
+      </ul>
+    </Notice>
+  );
+}
+
 /** GET /territoire/colonnes: the territory's own columns, in their order, then the removed ones. */
 export async function showColumns(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
@@ -118,6 +134,7 @@ export async function showColumns(visit: Visit): Promise<Response> {
   const [columns, counts] = [await ownColumns(ctx), await valueCounts(ctx)];
   const [shown, removed] = [columns.filter((one) => !one.removed), columns.filter((one) => one.removed)];
   const changed = columns.find((one) => one.key === visit.url.searchParams.get('colonne'));
+  const views = changed && !changed.removed ? await viewsOfRemovedChoices(ctx, changed) : [];
   const filled = ({ key }: { key: string }): string => formatNumber(counts.get(key) ?? 0, lang);
   const moves = (index: number): Button[] =>
     (['up', 'down'] as const)
@@ -143,6 +160,7 @@ export async function showColumns(visit: Visit): Promise<Response> {
             )}
           </Notice>
         )}
+        <ViewsToCorrect visit={visit} views={views} />
         <DataTable
           caption={w.title}
           hideCaption

@@ -60,6 +60,14 @@ export const columnWords = {
     fr: (count: number) => `Utilisé pour ${counted(count, 'fr', 'organisation')}.`,
     en: (count: number) => `Used for ${counted(count, 'en', 'organisation')}.`,
   },
+  choiceViews: {
+    fr: (names: readonly string[]) => `Vues enregistrées qui l’utilisent : ${names.join(', ')}.`,
+    en: (names: readonly string[]) => `Saved views that use it: ${names.join(', ')}.`,
+  },
+  viewsToCorrect: {
+    fr: 'Ces vues enregistrées filtrent sur un choix retiré. Corrigez leur filtre, ou ajoutez de nouveau ce choix.',
+    en: 'These saved views filter on a removed choice. Change their filter, or add the choice again.',
+  },
   choicesHint: {
     fr: 'Effacez un choix pour le retirer des organisations. Si vous l’ajoutez de nouveau, il réapparaît pour ces organisations.',
     en: 'Clear a choice to remove it from organisations. If you add it again, it reappears for those organisations.',
@@ -98,8 +106,8 @@ export const columnWords = {
     en: 'No champion selection or saved view uses it.',
   },
   usesBreak: {
-    fr: 'Ces sélections traiteront la valeur comme inconnue, et le filtre sera retiré de ces vues. Les promotions déjà publiées ne changent pas.',
-    en: 'These selections will treat the value as unknown, and the filter will be removed from these views. Published cohorts are not affected.',
+    fr: 'Ces sélections traiteront la valeur comme inconnue. Les vues de l’équipe seront vides jusqu’à ce que leur filtre soit corrigé, et les vues publiques perdront ce filtre. Les promotions déjà publiées ne changent pas.',
+    en: 'These selections will treat the value as unknown. Team views will be empty until their filter is changed, and public views will lose that filter. Published cohorts are not affected.',
   },
   makePublic: { fr: 'Rendre publique', en: 'Make public' },
   makePublicLead: {

@@ -3,6 +3,9 @@ import type { Said } from '#kit/base/i18n.ts';
 import { owned, ownedActor, type Reader } from '../core/territory.queries.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import type { OwnColumn } from '../fields/field.rules.ts';
+import { membersPath } from '../memberships/rules.ts';
+import { datedQuery } from '../saved-views/list-views.queries.ts';
+import { tablePath } from '../table/change.rules.ts';
 import type { Cell } from './retype.rules.ts';
 
 /** Every stored value of a column, by actor name. A value whose choices were all removed is null. */
@@ -29,14 +32,41 @@ export interface ColumnUse {
   readonly path: string;
 }
 
+export interface ViewUse extends ColumnUse {
+  /** The codes of the column's choices that its filter names. */
+  readonly choices: readonly string[];
+}
+
+interface ViewRow {
+  readonly id: string;
+  readonly name: Said;
+  readonly slug: string;
+  /** Null for a public view. */
+  readonly list: string | null;
+  readonly query: string;
+  readonly savedAt: Date;
+}
+
 /** The saved views whose address names the column. */
-export async function viewsUsing(ctx: Reader, key: string): Promise<ColumnUse[]> {
-  const { rows } = await sql<ColumnUse>`select jsonb_build_object('fr', name_fr, 'en', name_en) as name,
-      case picture when 'table' then '/territoire/acteurs?' || query else '/vues/' || slug end as path
-    from register.saved_view as v where ${owned(ctx)} and coalesce(list_path, '/territoire/acteurs') = '/territoire/acteurs'
+export async function viewsUsing(ctx: Reader, key: string): Promise<ViewUse[]> {
+  const { rows } =
+    await sql<ViewRow>`select id, jsonb_build_object('fr', name_fr, 'en', name_en) as name, slug, query,
+      case picture when 'table' then coalesce(list_path, ${tablePath}) end as list, saved_at as "savedAt"
+    from register.saved_view as v where ${owned(ctx)} and coalesce(list_path, ${tablePath}) in (${tablePath}, ${membersPath})
       and query ~ ${`${key}(\\D|$)`}
       and not exists (select from register.saved_view_withdrawal as w where w.view_id = v.id) order by name_fr`.execute(
-    ctx.db,
-  );
-  return rows;
+      ctx.db,
+    );
+  return rows.map(({ id, name, slug, list, query, savedAt }) => ({
+    name,
+    path: list === null ? `/vues/${slug}` : `${list}?${datedQuery(list, query, savedAt)}&onglet=${id}`,
+    choices: [key, `${key}-sauf`].flatMap((parameter) => new URLSearchParams(query).getAll(parameter)),
+  }));
+}
+
+/** The saved views that filter on a choice which the column no longer has. */
+export async function viewsOfRemovedChoices(ctx: Reader, { key, choices }: OwnColumn): Promise<ViewUse[]> {
+  const removed = choices.filter((choice) => choice.removed).map((choice) => choice.code);
+  if (removed.length === 0) return [];
+  return (await viewsUsing(ctx, key)).filter((view) => view.choices.some((code) => removed.includes(code)));
 }

@@ -17,22 +17,33 @@ export function isDuesReminder({ path, query }: ListAddress): boolean {
 }
 
 /** The parameters that change how the rows are shown, not which. */
-const layoutParameters: ReadonlySet<string> = new Set(['tri', 'colonne', 'groupe', 'page', 'fiche']);
+const layoutParameters: ReadonlySet<string> = new Set([
+  'tri',
+  'colonne',
+  'groupe',
+  'page',
+  'fiche',
+  'onglet',
+]);
+
+/** A view names the year that the list's address leaves out while it is the main one. */
+const mainYear = /(?<=^(?:membership|turnover))_\d{4}/;
 
 function filtersOf(query: URLSearchParams): string {
   return [...query]
-    .filter(([name, value]) => value !== '' && !layoutParameters.has(name))
-    .map((pair) => JSON.stringify(pair))
+    .filter(([name, value]) => value !== '' && name !== 'annee' && !layoutParameters.has(name))
+    .map(([name, value]) => JSON.stringify([name.replace(mainYear, ''), value]))
     .sort()
     .join();
 }
 
 /** The view that has exactly these filters. Without a filter, the mailing came from the whole table. */
-export function viewWithFilters<View extends { readonly query: string }>(
+export function viewWithFilters<View extends { readonly id?: string; readonly query: string }>(
   views: readonly View[],
   query: URLSearchParams,
 ): View | null {
   const filters = filtersOf(query);
   if (filters === '') return null;
-  return views.find((view) => filtersOf(new URLSearchParams(view.query)) === filters) ?? null;
+  const same = views.filter((view) => filtersOf(new URLSearchParams(view.query)) === filters);
+  return same.find((view) => view.id === query.get('onglet')) ?? same[0] ?? null;
 }

@@ -6,7 +6,7 @@ import type { StoredActor } from '../fields/field.rules.ts';
 import { listColumn } from '../table/columns.rules.ts';
 import { tableExportNames } from '../table/export-names.rules.ts';
 import { tableWords } from '../table/messages.ts';
-import { currentYear, readActors, readTableFields } from '../table/rows.queries.ts';
+import { readActors, readTableFields, readTableYears } from '../table/rows.queries.ts';
 
 /** The columns of the list of archived actors, then every column of the table. */
 export async function archivedTable(
@@ -16,6 +16,7 @@ export async function archivedTable(
   const { ctx, lang } = visit;
   const { path, title, fileName, exportNames, count, key, name, columns, empty } = await archivedList(visit);
   const fields = (await readTableFields(ctx)).filter((field) => field.key !== 'name');
+  const years = await readTableYears(ctx);
   const ids = archived.map((one) => one.id);
   const keys = fields.map((field) => field.key);
   const stored = new Map((await readActors(ctx, { ids }, keys)).map((one) => [one.id, one]));
@@ -35,7 +36,7 @@ export async function archivedTable(
     columns: [
       ...columns,
       { id: 'id', head: tableWords.id[lang], type: 'text', value: (actor) => actor.slug },
-      ...fields.map((field) => listColumn(field, lang, currentYear(ctx))),
+      ...fields.map((field) => listColumn(field, lang, years)),
     ],
   };
 }

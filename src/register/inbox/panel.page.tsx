@@ -3,7 +3,8 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Panel } from '#kit/lists/list.ts';
-import { matchingRows } from '#kit/lists/rows.ts';
+import { readQuery } from '#kit/lists/query.ts';
+import { orderedKeys } from '#kit/lists/rows.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
@@ -70,7 +71,7 @@ export async function entryPanel(visit: Visit, list: InboxList<Entry>, key: stri
   if (!entry) return null;
   const { origin, row } = entry;
   const detail = await origin.show(visit, row);
-  const next = keyAfter((await matchingRows(visit, list)).map(list.key), key) ?? '';
+  const next = keyAfter(await orderedKeys(list, readQuery(list, visit.url.searchParams), lang), key) ?? '';
   const hidden = { item: key, seen: origin.version(row), list: placeOf(visit.url.search), next };
   const amend = (await origin.amend?.(visit, row)) ?? null;
   const thing = { hidden, entry, amend, asked: (await origin.ask?.(visit, row)) ?? null };

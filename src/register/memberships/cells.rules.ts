@@ -28,9 +28,17 @@ export function membershipKeyYear(key: string): number | null {
   return isYear(year) ? Number(year) : null;
 }
 
-/** Also the filter `membership`. */
 export function isMembershipKey(key: string): boolean {
-  return key === 'membership' || membershipKeyYear(key) !== null;
+  return membershipKeyYear(key) !== null;
+}
+
+/** The filter on who is a member that year, has not paid, or has not renewed. */
+export function statusKey(year: number): string {
+  return `membership_${year}`;
+}
+
+export function statusKeyYear(key: string): number | null {
+  return /^membership_\d{4}$/.test(key) ? Number(key.slice(-4)) : null;
 }
 
 export function isDuesKey(key: string): boolean {

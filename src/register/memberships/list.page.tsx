@@ -13,17 +13,23 @@ import { memberExportNames } from './export-names.rules.ts';
 import { memberFields } from './fields.rules.ts';
 import { memberRefusals, memberWords } from './messages.ts';
 import { countChanged } from './queries.ts';
-import { isYear, type Membership, membersOfYear, membersPath } from './rules.ts';
+import { isYear, type Membership, membersOfYear, membersPath, openingYear } from './rules.ts';
 
 export function thisYear({ ctx }: Visit): number {
   return Number(civilDay(ctx.now()).slice(0, 4));
 }
 
-/** The year in the address, or else the current one. Stops anybody outside the team. */
-export function askedYear(visit: Visit): number {
+/** The year in the address, or else `usual`. Stops anybody outside the team. */
+export function askedYear(visit: Visit, usual: number = thisYear(visit)): number {
   if (!isTeam(visit)) throw new Stop('NOT_FOUND');
   const asked = visit.url.searchParams.get('annee') ?? '';
-  return isYear(asked) ? Number(asked) : thisYear(visit);
+  return isYear(asked) ? Number(asked) : usual;
+}
+
+/** The year whose members the list shows. */
+export function listedYear(visit: Visit, all: readonly Membership[]): number {
+  const recorded = [...new Set(all.map((row) => row.year))];
+  return askedYear(visit, openingYear(recorded, thisYear(visit)));
 }
 
 export function yearPath(year: number): string {
@@ -54,6 +60,7 @@ function columns(visit: Visit, rows: readonly Membership[]): ListColumn<Membersh
       type: 'choice',
       cell: (row) => row.category,
       choices: categories.map((one) => ({ value: one, label: one })),
+      choicesFromRows: true,
       value: (row) => row.category,
     },
     ...Object.values(others),
@@ -83,11 +90,13 @@ async function recipientsOf({ ctx, lang }: Visit, rows: readonly Membership[]): 
   });
 }
 
+const lapsedView = 'non-renouvelees';
+
 export function isLapsedView({ url }: Visit): boolean {
-  return url.searchParams.get('vue') === 'non-renouvelees';
+  return url.searchParams.get('vue') === lapsedView;
 }
 
-export function listOf<Row extends Membership>(visit: Visit, rows: readonly Row[]): List<Row> {
+export function listOf<Row extends Membership>(visit: Visit, rows: readonly Row[], year?: number): List<Row> {
   const w = inLang(memberWords, visit.lang);
   return {
     path: membersPath,
@@ -100,6 +109,10 @@ export function listOf<Row extends Membership>(visit: Visit, rows: readonly Row[
     name: (row) => memberName(row, visit.lang),
     columns: columns(visit, rows),
     keptParameters: ['annee', 'vue'],
+    keptValues: {
+      annee: { label: w.year, accepts: isYear, ...(year && { implied: String(year) }) },
+      vue: { label: w.title, accepts: (value) => value === lapsedView },
+    },
     empty: isLapsedView(visit)
       ? { title: w.allRenewed, text: w.allRenewedHint }
       : { title: w.empty, text: w.emptyHint },
@@ -113,7 +126,7 @@ export function listOf<Row extends Membership>(visit: Visit, rows: readonly Row[
 }
 
 export function askedRows(visit: Visit, all: readonly Membership[]): readonly Membership[] {
-  const year = askedYear(visit);
+  const year = listedYear(visit, all);
   return isLapsedView(visit) ? membersOfYear(all, year).notRenewed : all.filter((row) => row.year === year);
 }
 

@@ -4,7 +4,7 @@ import { selectFields } from '#kit/fields/sql.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
-import { membershipCells, membershipRow } from './cells.rules.ts';
+import { membershipCells, membershipRow, statusKey } from './cells.rules.ts';
 import { memberFields } from './fields.rules.ts';
 import { type ImportHistory, type Membership, type MembershipYear, type Terms, yearTotals } from './rules.ts';
 
@@ -118,7 +118,15 @@ export async function membershipFields(ctx: Reader): Promise<Field[]> {
   ];
 }
 
-/** Adds `member`, which is unknown in a year without memberships, `membership`, which the table filters on, and the cells of `years`. */
+/** The values of the table's filter on one organisation's memberships. */
+function statusIn(year: number, rows: readonly Membership[]): string[] {
+  const current = rows.filter((row) => row.year === year);
+  return current.length > 0
+    ? ['yes', ...(current.some((row) => row.paid) ? [] : ['unpaid'])]
+    : ['no', ...(rows.some((row) => row.year === year - 1) ? ['lapsed'] : [])];
+}
+
+/** Adds `member`, which is unknown in a year without memberships, and the status and the cells of `years`. */
 export async function withMemberships(
   ctx: Reader,
   actors: readonly StoredActor[],
@@ -135,15 +143,11 @@ export async function withMemberships(
   );
   return actors.map((actor) => {
     const rows = held.get(actor.id) ?? [];
-    const current = rows.filter((row) => row.year === year);
-    const membership =
-      current.length > 0
-        ? ['yes', ...(current.some((row) => row.paid) ? [] : ['unpaid'])]
-        : ['no', ...(rows.some((row) => row.year === year - 1) ? ['lapsed'] : [])];
-    const values = { ...actor.values, membership, member: isRecorded ? (membership[0] ?? null) : null };
+    const values = { ...actor.values, member: isRecorded ? (statusIn(year, rows)[0] ?? null) : null };
     for (const one of years)
       Object.assign(
         values,
+        { [statusKey(one)]: statusIn(one, rows) },
         membershipCells(
           one,
           rows.find((row) => row.year === one),

@@ -36,6 +36,12 @@ export interface ImportHistory {
   readonly deleted: readonly Membership[];
 }
 
+/** The year that the members are shown for unless another is asked: the latest that has begun and has any. */
+export function openingYear(recorded: readonly number[], thisYear: number): number {
+  const begun = recorded.filter((year) => year <= thisYear);
+  return begun.length > 0 ? Math.max(...begun) : thisYear;
+}
+
 export function isYear(text: string): boolean {
   return /^(199|2[01]\d)\d$/.test(text);
 }

@@ -69,7 +69,7 @@ function Values({ visit, stored, fields, isEditable }: Props): VNode {
                 <bdi>{text}</bdi>
               )}
             </p>
-            {isEditable && (
+            {isEditable && field.editable && (
               <cellForm.Form
                 visit={visit}
                 thing={{ actor, field, stored }}

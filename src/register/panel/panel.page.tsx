@@ -9,7 +9,8 @@ import { visibilityKey } from '../core/visibility.rules.ts';
 import { editWords } from '../editing/messages.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { teamOnlyNotice } from '../open-data/still-published.page.tsx';
-import { currentYear, readActors } from '../table/rows.queries.ts';
+import { turnoverKey } from '../table/columns.rules.ts';
+import { currentYear, readActors, readTableYears } from '../table/rows.queries.ts';
 import type { BlockProps } from './block.component.tsx';
 import { ContactsBlock } from './contacts.page.tsx';
 import { duesBlock } from './dues.page.tsx';
@@ -57,14 +58,38 @@ export async function teamBlocks(
   return { details, history };
 }
 
-/** The territory's own columns, then the main shipped fields. */
-function panelFields({ ctx }: Visit, fields: readonly Field[]): Field[] {
+/**
+ * The organisation's latest headcount and turnover, whatever their years, and its funds raised. A recent headcount that it lacks is there to be
+ * filled in, or shows Sirene's bracket.
+ */
+async function latestFigureKeys({ ctx }: Visit, id: string): Promise<string[]> {
+  const years = await readTableYears(ctx);
+  const stored = found((await readActors(ctx, { ids: [id] }, ['funds_raised']))[0]);
+  const isFilled = (key: string): boolean => (stored.values[key] ?? null) !== null;
+  const latest = (all: readonly number[], keyOf: (year: number) => string): string[] =>
+    all
+      .toSorted((a, b) => b - a)
+      .map(keyOf)
+      .filter(isFilled)
+      .slice(0, 1);
+  const recent = new Set([years.headcount.main, currentYear(ctx) - 1]);
+  return [
+    ...latest(years.headcount.all, (year) => `headcount_${year}`),
+    ...[...recent].map((year) => `headcount_${year}`).filter((key) => !isFilled(key)),
+    ...latest(years.turnover.all, (year) => turnoverKey(year, years)),
+    ...['funds_raised'].filter(isFilled),
+  ];
+}
+
+/** The territory's own columns, then the main shipped fields and the latest figures. */
+async function panelFields(visit: Visit, record: TeamRecord): Promise<Field[]> {
+  const { fields } = record;
   const main = [
     visibilityKey,
     'kind',
     'domains',
     'commune',
-    `headcount_${currentYear(ctx) - 1}`,
+    ...(await latestFigureKeys(visit, record.id)),
     'website',
     'siren',
   ];
@@ -80,7 +105,7 @@ export async function actorPanel(visit: Visit, which: Which, sources: HistorySou
   if (!record) return null;
   const path = `/acteurs/${record.slug}`;
   const w = inLang(panelWords, visit.lang);
-  const shown = { title: w.fields, fields: panelFields(visit, record.fields) };
+  const shown = { title: w.fields, fields: await panelFields(visit, record) };
   const { details, history } = await teamBlocks({ visit, record, level: 'h3' }, shown, sources);
   const body = (
     <div class="record">

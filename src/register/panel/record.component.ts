@@ -4,7 +4,7 @@ import { type Contact, readContacts } from '../contacts/queries.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { actorFields } from '../fields/queries.ts';
 import { tableFields } from '../table/columns.rules.ts';
-import { currentYear } from '../table/rows.queries.ts';
+import { readTableYears } from '../table/rows.queries.ts';
 import type { HistoryEntry, HistorySubject } from './history.rules.ts';
 import type { Profiles } from './queries.ts';
 
@@ -26,6 +26,6 @@ export type HistorySource = (
 
 export async function readTeamRecord({ ctx }: Visit, profiles: Profiles): Promise<TeamRecord> {
   const [contacts, declared] = await Promise.all([readContacts(ctx, [profiles.id]), actorFields(ctx)]);
-  const fields = tableFields(declared, currentYear(ctx));
+  const fields = tableFields(declared, { ...(await readTableYears(ctx)), members: [] });
   return { ...profiles, contacts, fields, addresses: contacts.flatMap((one) => one.email ?? []) };
 }

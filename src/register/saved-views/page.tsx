@@ -19,8 +19,10 @@ import { registerPermissions } from '../core/permissions.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { filtersSaid } from '../model/facet-label.rules.ts';
 import { addressOf } from '../model/filters.rules.ts';
+import { ownFilterText } from '../model/own-filters.rules.ts';
 import { addressWith, framePath, isPicture, type Picture, picturePaths } from '../model/pictures.rules.ts';
-import { countActors } from '../search/filters.queries.ts';
+import { ListNotices } from '../search/filters.component.tsx';
+import { readLooking } from '../search/filters.queries.ts';
 import { saveView, withdrawView } from './actions.ts';
 import { viewRefusals, viewWords } from './messages.ts';
 import { savedRequest, viewAddress } from './rules.ts';
@@ -86,7 +88,10 @@ export const showSavedView: Screen = async (visit) => {
   const { picture, query } = view;
   const today = civilDay(visit.ctx.now());
   const { filters, extra } = savedRequest(picture, new URLSearchParams(query), today);
-  const { total } = await countActors(visit.ctx, filters);
+  const { counts, notices } = await readLooking(visit.ctx, new URLSearchParams(query));
+  const { total, own } = counts;
+  const applied = own.flatMap((facet) => facet.applied.map(String));
+  const ignored = (filters.own ?? []).filter((one) => !applied.includes(String(one)));
   const said = filtersSaid(filters, lang, await facetNames(visit.ctx));
   return page(visit, {
     title,
@@ -102,6 +107,11 @@ export const showSavedView: Screen = async (visit) => {
     actions: [{ path: viewAddress(picture, query), label: w.open, main: true }],
     body: (
       <>
+        <ListNotices
+          notices={notices}
+          lang={lang}
+          more={ignored.map((one) => ownFilterText(one, own, lang))}
+        />
         <section class="stack" data-gap="small" aria-labelledby="same">
           <h2 id="same">{w.same}</h2>
           <ul>

@@ -103,7 +103,7 @@ interface ReadBatch {
 
 async function readBatch(writer: Writer, { rows, lang, ask }: Batch): Promise<ReadBatch> {
   const keys = rows.flatMap((row) => row.cells.map((cell) => cell.column));
-  const fields = fieldsByKey(await readTableFields(writer), keys.filter(membershipKeyYear));
+  const fields = fieldsByKey(await readTableFields(writer, keys), keys.filter(membershipKeyYear));
   const actors = await readEditedRows(
     writer,
     rows.flatMap((row) => row.id ?? []),

@@ -25,6 +25,7 @@ import {
   isExact,
   readBracket,
 } from './headcount.rules.ts';
+import type { TableYears } from './years.rules.ts';
 
 /** Its value is in cents. */
 function amountField(key: string, label: Said): Field {
@@ -36,20 +37,39 @@ function amountField(key: string, label: Said): Field {
   };
 }
 
-const amountKeys = ['turnover', 'funds_raised'];
+/** The main year's column is `turnover`. */
+export function turnoverKey(year: number, { turnover }: TableYears): string {
+  return year === turnover.main ? 'turnover' : `turnover_${year}`;
+}
+
+function turnoverField(year: number, years: TableYears): Field {
+  return amountField(turnoverKey(year, years), { fr: `Chiffre d’affaires ${year}`, en: `Turnover ${year}` });
+}
+
+function isAmountKey(key: string): boolean {
+  return /^(turnover(_\d{4})?|funds_raised)$/.test(key);
+}
 
 export function isFigure(key: string): boolean {
-  return amountKeys.includes(key) || key === bracketsField.key || headcountYear(key) !== null;
+  return isAmountKey(key) || key === bracketsField.key || headcountYear(key) !== null;
 }
 
-function usualKeys(year: number): string[] {
-  return ['name', 'kind', 'domains', 'commune', `headcount_${year - 1}`];
+function usualKeys({ headcount }: TableYears): string[] {
+  return ['name', 'kind', 'domains', 'commune', `headcount_${headcount.main}`];
 }
 
-/** The usual columns, the territory's own, the others, the amounts, the main contact, this year's membership and the visibility. */
-export function tableFields(fields: readonly Field[], year: number, hasMembers = false): Field[] {
-  const all = [...fields, ...[year - 1, year, year - 2].map(headcountField)];
-  const usual = usualKeys(year).flatMap((key) => all.filter((one) => one.key === key));
+function shownFigureKeys(years: TableYears): string[] {
+  return [
+    ...years.headcount.shown.map((year) => `headcount_${year}`),
+    ...years.turnover.shown.map((year) => turnoverKey(year, years)),
+    'funds_raised',
+  ];
+}
+
+/** The usual columns, the territory's own, the others, the amounts, the main contact, each year's membership and the visibility. */
+export function tableFields(fields: readonly Field[], years: TableYears): Field[] {
+  const all = [...fields, ...years.headcount.all.map(headcountField)];
+  const usual = usualKeys(years).flatMap((key) => all.filter((one) => one.key === key));
   return [
     ...new Set([
       ...usual,
@@ -57,11 +77,12 @@ export function tableFields(fields: readonly Field[], year: number, hasMembers =
       ...all.filter((one) => one.key === 'website'),
       ...all.filter((one) => one.key !== visibilityKey),
     ]),
-    amountField('turnover', { fr: `Chiffre d’affaires ${year - 1}`, en: `Turnover ${year - 1}` }),
+    ...years.turnover.all.map((year) => turnoverField(year, years)),
     amountField('funds_raised', { fr: 'Fonds levés', en: 'Funds raised' }),
     bracketsField,
     ...contactColumns,
-    ...(hasMembers ? [...membershipColumns(year), reminderColumn] : []),
+    ...years.members.flatMap((year) => membershipColumns(year)),
+    ...(years.members.length > 0 ? [reminderColumn] : []),
     ...all.filter((one) => one.key === visibilityKey),
   ];
 }
@@ -106,7 +127,7 @@ export function listChoices(field: Field, lang: Lang): ListChoice[] {
   }));
 }
 
-export function listColumn(field: Field, lang: Lang, year: number): DataColumn<StoredActor> {
+export function listColumn(field: Field, lang: Lang, years: TableYears): DataColumn<StoredActor> {
   const { key, type } = field;
   const base = {
     id: key,
@@ -117,8 +138,8 @@ export function listColumn(field: Field, lang: Lang, year: number): DataColumn<S
     }),
     exportOnly:
       !field.own &&
-      ![...usualKeys(year), 'website', visibilityKey].includes(key) &&
-      !amountKeys.includes(key) &&
+      ![...usualKeys(years), 'website', visibilityKey].includes(key) &&
+      !shownFigureKeys(years).includes(key) &&
       !isContactKey(key),
     cell: (actor: StoredActor): string => cellText(field, actor, lang),
   };
@@ -128,8 +149,7 @@ export function listColumn(field: Field, lang: Lang, year: number): DataColumn<S
       const [text] = valueList(field.read(actor));
       return text === undefined ? null : convert(text);
     };
-  if (amountKeys.includes(key) || isDuesKey(key))
-    return { ...base, type: 'money', filter: true, value: as(BigInt) };
+  if (isAmountKey(key) || isDuesKey(key)) return { ...base, type: 'money', filter: true, value: as(BigInt) };
   if (headcountYear(key) !== null) {
     const value = (actor: StoredActor): number | null =>
       isExact(field.read(actor)) ? Number(field.read(actor)) : null;

@@ -5,9 +5,11 @@ import type { StoredActor } from '../fields/field.rules.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import type { ActorFigures } from '../figure-data/figures.rules.ts';
 import { latestOf } from '../figure-data/summary.rules.ts';
+import { turnoverKey } from './columns.rules.ts';
 import { bracketsField, bracketsOf, headcountValue, sireneBrackets, sireneKey } from './headcount.rules.ts';
+import type { TableYears } from './years.rules.ts';
 
-function figureValues({ facts, years }: ActorFigures, year: number): Record<string, CellValue> {
+function figureValues({ facts, years }: ActorFigures, columns: TableYears): Record<string, CellValue> {
   const values: Record<string, CellValue> = {};
   for (const one of years) {
     const content = one.shown[0]?.content;
@@ -15,18 +17,19 @@ function figureValues({ facts, years }: ActorFigures, year: number): Record<stri
       values[`headcount_${one.year}`] = headcountValue(content.words);
   }
   for (const { date, number } of facts.headcount) values[`headcount_${date}`] = number?.toString() ?? null;
-  values['turnover'] =
-    facts.turnover.find((one) => one.date === String(year - 1))?.euroCents?.toString() ?? null;
+  for (const { date, euroCents } of facts.turnover)
+    values[turnoverKey(Number(date), columns)] = euroCents?.toString() ?? null;
   values['funds_raised'] = latestOf(facts).raised.euroCents?.toString() ?? null;
   return values;
 }
 
-/** Adds the headcounts, last year's turnover and the funds raised. Sirene's bracket stands in where no recent headcount is known. */
+/** Adds the headcounts, the turnovers and the funds raised. Sirene's bracket stands in where no recent headcount is known. */
 export async function withFigures(
   ctx: Reader,
   actors: readonly StoredActor[],
-  year: number,
+  years: TableYears,
 ): Promise<StoredActor[]> {
+  const { main, all } = years.headcount;
   const held = await readFigures(
     ctx,
     'team',
@@ -34,10 +37,10 @@ export async function withFigures(
   );
   const read = actors.map((actor) => {
     const figures = held.get(actor.id);
-    return figures ? { ...actor, values: { ...actor.values, ...figureValues(figures, year) } } : actor;
+    return figures ? { ...actor, values: { ...actor.values, ...figureValues(figures, years) } } : actor;
   });
   const sirenToAsk = ({ values }: StoredActor): string | null =>
-    values[`headcount_${year}`] || values[`headcount_${year - 1}`]
+    all.some((year) => year >= main && values[`headcount_${year}`])
       ? null
       : (values['siren']?.toString() ?? null);
   const bands = await sizeBands(
@@ -46,8 +49,8 @@ export async function withFigures(
   );
   return read.map((actor) => {
     const bracket = sireneBrackets[bands.get(sirenToAsk(actor) ?? '') ?? ''];
-    const values = { ...actor.values, ...(bracket && { [sireneKey(`headcount_${year - 1}`)]: bracket }) };
-    const brackets = bracketsOf(values, year);
+    const values = { ...actor.values, ...(bracket && { [sireneKey(`headcount_${main}`)]: bracket }) };
+    const brackets = bracketsOf(values, all);
     return brackets === null ? actor : { ...actor, values: { ...values, [bracketsField.key]: brackets } };
   });
 }

@@ -15,6 +15,7 @@ import {
   withParameters,
 } from '#kit/lists/query.ts';
 import { readSlice } from '#kit/lists/rows.ts';
+import { faultText, filterFaults } from '#kit/lists/unapplied.ts';
 import { colourOf } from '#kit/lists/values.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
@@ -29,6 +30,7 @@ import {
   groupedText,
 } from './grid.rules.ts';
 import { type GridWords, gridWords } from './grid-words.rules.ts';
+import type { TableYears } from './years.rules.ts';
 
 export interface GridSource<Row extends StoredActor> {
   readonly list: List<Row>;
@@ -55,8 +57,8 @@ export function rowWith(visit: Visit, actor: StoredActor, fields: readonly Field
 }
 
 /** A column of the plain table, whose choices look as they do in the grid. */
-export function pageColumn(field: Field, lang: Lang, year: number): DataColumn<StoredActor> {
-  const column = listColumn(field, lang, year);
+export function pageColumn(field: Field, lang: Lang, years: TableYears): DataColumn<StoredActor> {
+  const column = listColumn(field, lang, years);
   const quantities = quantitiesOf(field, lang);
   if (quantities !== 'none')
     return { ...column, cell: (actor) => groupedText(cellText(field, actor, lang), { quantities }, lang) };
@@ -128,8 +130,10 @@ export async function gridBlock<Row extends StoredActor>(
   const fields = [...shown.values()];
   const { rows, total, groups } = await readSlice(source.list, source.query, visit.lang, slice);
   let [rank, end] = [0, groups[0]?.keys.length ?? Infinity];
+  const unapplied = filterFaults(source.query).map((fault) => faultText(fault, visit.lang));
   return {
     total,
+    ...(unapplied.length > 0 && { unapplied }),
     rows: rows.map((row, at) => {
       while (slice.offset + at >= end) end += groups[++rank]?.keys.length ?? Infinity;
       const group = groups[rank]?.key;

@@ -62,6 +62,8 @@ export interface GridGroup {
 
 export interface GridBlock {
   readonly total: number;
+  /** Why some filters cannot be applied. */
+  readonly unapplied?: readonly string[];
   readonly rows: readonly GridRow[];
   readonly columns: readonly GridColumn[];
   /** In the order of the rows. Empty unless the address asks for groups. */

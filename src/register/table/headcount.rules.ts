@@ -101,8 +101,9 @@ export const bracketsField: Field = {
 };
 
 /** « 10-19 (2025) », for each of the table's years that has a bracket. */
-export function bracketsOf(values: StoredActor['values'], year: number): string | null {
-  const texts = [year, year - 1, year - 2].flatMap((one) => {
+export function bracketsOf(values: StoredActor['values'], years: readonly number[]): string | null {
+  const latestFirst = years.toSorted((a, b) => b - a);
+  const texts = latestFirst.flatMap((one) => {
     const key = `headcount_${one}`;
     const bracket = inexactHeadcount(key, { values });
     return bracket === null ? [] : `${bracket} (${values[key] ? one : 'Sirene'})`;

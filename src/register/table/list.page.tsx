@@ -3,7 +3,6 @@
 import type { VNode } from 'preact';
 import { counted } from '#kit/base/grammar.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { hasArea } from '#kit/context/areas.ts';
 import { valueList } from '#kit/fields/field.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ChoiceFilter, Group, List, Panel, RowReader } from '#kit/lists/list.ts';
@@ -14,26 +13,22 @@ import { visibilities, visibilityKey } from '../core/visibility.rules.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { communeContent } from '../fields/parse.rules.ts';
+import { actorFields, ownColumns } from '../fields/queries.ts';
 import { rowVersion, versionHeading } from '../fields/version.rules.ts';
+import { statusKey } from '../memberships/cells.rules.ts';
 import { memberWords } from '../memberships/messages.ts';
-import { membershipYears } from '../memberships/queries.ts';
 import { everyActor } from '../model/filters.rules.ts';
+import { frenchCommunes } from '../places/communes.rules.ts';
 import { matchedActors } from '../search/filters.queries.ts';
 import { actingOf } from './change.actions.ts';
 import { tablePath } from './change.rules.ts';
-import { listChoices } from './columns.rules.ts';
+import { fieldsByKey, listChoices, tableFields } from './columns.rules.ts';
 import { tableExportNames } from './export-names.rules.ts';
 import { type GridSource, pageColumn } from './grid-data.component.tsx';
 import { type TableOrder, tableOrder } from './matching.queries.ts';
 import { tableWords } from './messages.ts';
-import {
-  actorBatches,
-  actorRecipients,
-  currentYear,
-  listedIds,
-  readActors,
-  readTableFields,
-} from './rows.queries.ts';
+import { actorBatches, actorRecipients, listedIds, readActors, readTableYears } from './rows.queries.ts';
+import type { TableYears } from './years.rules.ts';
 
 export interface ActorTable extends List<StoredActor> {
   readonly rows: RowReader<StoredActor>;
@@ -62,9 +57,9 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
   const { ctx, lang } = visit;
   actingOf(visit);
   const w = inLang(tableWords, lang);
-  const fields = await readTableFields(ctx);
+  const years = await readTableYears(ctx);
+  const fields = tableFields(await actorFields(ctx), years);
   const keys = fields.map((field) => field.key);
-  const year = currentYear(ctx);
   let order: Promise<TableOrder> | undefined;
   const ordered = (): Promise<TableOrder> => {
     order ??= tableOrder({ ctx, list, fields, query, lang });
@@ -106,7 +101,7 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
     columns: [
       { id: 'id', head: w.id, type: 'text', isId: true, sortable: false, value: (actor) => actor.slug },
       ...fields.map((field) => ({
-        ...pageColumn(field, lang, year),
+        ...pageColumn(field, lang, years),
         ...(field.key === 'name' && { cell: link }),
       })),
       {
@@ -118,7 +113,9 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
         value: (actor) => rowVersion(actor, exported),
       },
     ],
-    filters: [...(await choiceFilters(visit, fields)), ...(await membershipFilters(visit))],
+    filters: [...(await choiceFilters(visit, fields)), ...membershipFilters(visit, years)],
+    ...(await removedFilters(visit)),
+    datedIds: datedIds(years),
     empty: {
       title: w.empty,
       text: w.emptyHint,
@@ -145,17 +142,36 @@ async function actorPanel({ ctx }: Visit, key: string): Promise<Panel | null> {
   return { title: nameOf(actor), path: `/acteurs/${actor.slug}`, body: null };
 }
 
-async function membershipFilters({ ctx, lang }: Visit): Promise<ChoiceFilter<StoredActor>[]> {
-  if (!hasArea(ctx, 'members') || (await membershipYears(ctx)).length === 0) return [];
-  return [
-    {
-      id: 'membership',
-      label: memberWords.filter[lang](currentYear(ctx)),
-      choices: Object.entries(memberWords.filterChoices[lang]).map(([value, label]) => ({ value, label })),
-      filter: true,
-      values: (actor) => valueList(actor.values['membership'] ?? 'no'),
+/** One for each year. That of the main year is `membership`. */
+function membershipFilters({ lang }: Visit, { members }: TableYears): ChoiceFilter<StoredActor>[] {
+  return members.map((year, rank) => ({
+    id: rank === 0 ? 'membership' : statusKey(year),
+    label: memberWords.filter[lang](year),
+    choices: Object.entries(memberWords.filterChoices[lang]).map(([value, label]) => ({ value, label })),
+    filter: rank === 0,
+    values: (actor) => valueList(actor.values[statusKey(year)] ?? 'no'),
+  }));
+}
+
+function datedIds({ turnover, members: [year] }: TableYears): Record<string, string> {
+  return { turnover: `turnover_${turnover.main}`, ...(year && { membership: statusKey(year) }) };
+}
+
+/** Which of an organisation's filters may be gone, and what they were called. */
+export async function removedFilters({
+  ctx,
+  lang,
+}: Visit): Promise<Pick<List<StoredActor>, 'removableFilters' | 'formerName'>> {
+  const columns = await ownColumns(ctx);
+  return {
+    removableFilters: /^(col_\d+|membership|[a-z_]+_\d{4})(-|$)/,
+    formerName: (id, value) => {
+      if (id === 'commune') return frenchCommunes().byCode.get(value ?? '')?.name;
+      const column = columns.find(({ key }) => key === id);
+      if (value !== undefined) return column?.choices.find(({ code }) => code === value)?.name;
+      return (column ?? fieldsByKey([], [id]).get(id))?.label[lang];
     },
-  ];
+  };
 }
 
 export async function choiceFilters(
@@ -177,6 +193,7 @@ export async function choiceFilters(
       label: field.label[lang],
       filter: ['kind', 'domains', 'commune'].includes(field.key),
       choices,
+      choicesFromRows: field.key === 'commune',
       ...(!field.required && { emptyValue: unknownValue }),
       values:
         field.key === 'commune'

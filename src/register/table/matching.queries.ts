@@ -6,6 +6,7 @@ import { type Condition, combinedTest, conditionTest, type Filter } from '#kit/l
 import { groupRows, type SummedColumn, summedColumns } from '#kit/lists/groups.ts';
 import { type DataColumn, dataColumns, type Group, type List } from '#kit/lists/list.ts';
 import { type ListQuery, queryParameters } from '#kit/lists/query.ts';
+import { isBlocked } from '#kit/lists/unapplied.ts';
 import { sortedRows } from '#kit/lists/values.ts';
 import { contactKeys, isContactKey } from '../contacts/cells.rules.ts';
 import { plainText } from '../core/plain-text.rules.ts';
@@ -13,7 +14,13 @@ import { cacheKey } from '../core/territory.queries.ts';
 import { teamReader } from '../core/visibility.queries.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
-import { isMembershipKey, membershipKeys, reminderColumn } from '../memberships/cells.rules.ts';
+import {
+  membershipKeys,
+  membershipKeyYear,
+  reminderColumn,
+  statusKey,
+  statusKeyYear,
+} from '../memberships/cells.rules.ts';
 import { type ActorFilters, everyActor, type Facet } from '../model/filters.rules.ts';
 import { matchedActors } from '../search/filters.queries.ts';
 import { readByRank } from './by-rank.rules.ts';
@@ -52,7 +59,8 @@ const indexedFacets: Readonly<Record<string, Facet>> = {
 };
 
 /** Kept until the next write, so that the rows that follow and the side panel do not filter and sort again. */
-export function tableOrder(request: TableRequest): Promise<TableOrder> {
+export async function tableOrder(request: TableRequest): Promise<TableOrder> {
+  if (isBlocked(request.query)) return { ranks: [], groups: [] };
   return keptOrder(request.ctx, request);
 }
 
@@ -105,9 +113,10 @@ async function filteredRanks(request: TableRequest): Promise<readonly number[]> 
   return tests.length === 0 ? found : found.filter(combinedTest(tests, any));
 }
 
-/** The index does not know the territory's own kinds. */
+/** The index does not know the territory's own kinds, and would ignore a town where nobody is listed. */
 function isIndexed({ filter, oneOf, noneOf, empty }: Condition<StoredActor>): boolean {
   if (filter.type !== 'choice' || !(filter.id in indexedFacets)) return false;
+  if (filter.choices.some((one) => one.isAbsent)) return false;
   return filter.id !== 'kind' || (empty === null && ![...oneOf, ...noneOf].some((one) => one.includes('.')));
 }
 
@@ -177,10 +186,11 @@ async function ownMatches({ ctx, fields, query, lang }: TableRequest): Promise<S
 }
 
 /** Columns that are read at one go are kept together, and so are the numbers that a group adds up. */
-function valuesWith({ ctx, fields }: TableRequest, key: string): Promise<readonly StoredActor[]> {
+function valuesWith({ ctx, list, fields }: TableRequest, key: string): Promise<readonly StoredActor[]> {
   const year = currentYear(ctx);
-  if (isMembershipKey(key))
-    return memberValues(ctx, ['membership', ...Object.values(membershipKeys(year))], year);
+  const membersOf = membershipKeyYear(key) ?? statusKeyYear(list.datedIds?.[key] ?? key);
+  if (membersOf !== null)
+    return memberValues(ctx, [statusKey(membersOf), ...Object.values(membershipKeys(membersOf))], year);
   if (isContactKey(key)) return contactValues(ctx, Object.keys(contactKeys), year);
   if (key === reminderColumn.key) return reminderValues(ctx, [key], year);
   const figures = fields.filter((one) => isFigure(one.key));

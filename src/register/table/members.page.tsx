@@ -14,8 +14,8 @@ import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { membershipColumns, membershipRow, reminderColumn } from '../memberships/cells.rules.ts';
 import {
   askedRows,
-  askedYear,
   isLapsedView,
+  listedYear,
   listOf,
   memberName,
   noticeOf,
@@ -25,9 +25,10 @@ import {
 import { memberWords } from '../memberships/messages.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import { type Membership, membersPath, yearTotals } from '../memberships/rules.ts';
+import { actingOf } from './change.actions.ts';
 import { type GridSource, gridData, pageColumn } from './grid-data.component.tsx';
-import { choiceFilters } from './list.page.tsx';
-import { currentYear, readActors, readTableFields } from './rows.queries.ts';
+import { choiceFilters, removedFilters } from './list.page.tsx';
+import { readActors, readTableFields, readTableYears } from './rows.queries.ts';
 import { newColumnAction, tableTabs } from './table.page.tsx';
 
 /** `editedId` is the organisation's id, or the membership's for a row that has only the membership's cells. */
@@ -79,22 +80,24 @@ async function memberRows(
 
 export async function memberTable(visit: Visit): Promise<MemberTable> {
   const { ctx, lang } = visit;
-  const year = askedYear(visit) - Number(isLapsedView(visit));
-  const [all, tableFields] = [await readMemberships(ctx), await readTableFields(ctx)];
+  actingOf(visit);
+  const [all, tableFields] = [await readMemberships(ctx), await readTableFields(ctx, [])];
+  const [listed, years] = [listedYear(visit, all), await readTableYears(ctx, [])];
+  const year = listed - Number(isLapsedView(visit));
   const others = organisationFields(tableFields);
   const rows = await memberRows(
     visit,
     askedRows(visit, all),
     others.map((field) => field.key),
   );
-  const released = listOf(visit, rows);
+  const released = listOf(visit, rows, listed);
   const list: List<MemberRow> = {
     ...released,
     rows,
     columns: [
       ...released.columns,
       ...others.map((field) => ({
-        ...pageColumn(field, lang, currentYear(ctx)),
+        ...pageColumn(field, lang, years),
         exportOnly:
           ![reminderColumn.key, ...shownShipped, 'contact', 'contact_email'].includes(field.key) &&
           !field.own,
@@ -102,6 +105,7 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
       })),
     ],
     filters: await choiceFilters(visit, others),
+    ...(await removedFilters(visit)),
   };
   const [, category, dues, paid] = membershipColumns(year);
   const readOnly = (
@@ -172,7 +176,7 @@ async function memberPanel(
 function YearSummary({ visit, all }: { visit: Visit; all: readonly Membership[] }): VNode {
   const { lang } = visit;
   const w = inLang(memberWords, lang);
-  const year = askedYear(visit);
+  const year = listedYear(visit, all);
   const { count, unpaid, joined, duesPaidCents, paidWithoutAmount, notRenewed } = yearTotals(all, year);
   const years = [...new Set([year, thisYear(visit), ...all.map((row) => row.year)])].sort((a, b) => b - a);
   const totals = [
@@ -205,8 +209,8 @@ function YearSummary({ visit, all }: { visit: Visit; all: readonly Membership[] 
 /** GET /territoire/adherents?annee=&vue=non-renouvelees */
 export async function showMembers(visit: Visit, open?: OpenPanel): Promise<Response> {
   const w = inLang(memberWords, visit.lang);
-  const year = askedYear(visit);
   const table = await memberTable(visit);
+  const year = listedYear(visit, table.all);
   const panel = async (key: string): Promise<Panel | null> => memberPanel(visit, await table.find(key), open);
   return page(visit, {
     title: `${w.title} ${year}`,

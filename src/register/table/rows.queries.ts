@@ -23,6 +23,8 @@ import { listClaimants } from '../updates/claimants.queries.ts';
 import { isFigure, tableFields } from './columns.rules.ts';
 import { withFigures } from './figures.queries.ts';
 import { headcountYear, sireneKey } from './headcount.rules.ts';
+import { enteredFigures } from './years.queries.ts';
+import { type TableYears, tableYears } from './years.rules.ts';
 
 export interface TableReader extends Reader {
   now(): Date;
@@ -32,9 +34,32 @@ export function currentYear(ctx: TableReader): number {
   return Number(civilDay(ctx.now()).slice(0, 4));
 }
 
-export async function readTableFields(ctx: TableReader & AreaState): Promise<Field[]> {
-  const hasMembers = hasArea(ctx, 'members') && (await membershipYears(ctx)).length > 0;
-  return tableFields(await actorFields(ctx), currentYear(ctx), hasMembers);
+const noFigures = { headcount: [], turnover: [], enteredIn: null };
+
+/** With `keys` that name no figure, the figures' years are not read. */
+export async function readTableYears(
+  ctx: TableReader & AreaState,
+  keys?: readonly string[],
+): Promise<TableYears> {
+  const figures = (keys?.some(isFigure) ?? true) ? await enteredFigures(ctx) : noFigures;
+  return tableYears(figures, hasArea(ctx, 'members') ? await membershipYears(ctx) : [], currentYear(ctx));
+}
+
+/** With `keys`, only the columns that they name are sure to be there. */
+export async function readTableFields(
+  ctx: TableReader & AreaState,
+  keys?: readonly string[],
+): Promise<Field[]> {
+  return tableFields(await actorFields(ctx), await readTableYears(ctx, keys));
+}
+
+/** Null unless `keys` names a figure. */
+async function figureYearsFor(
+  ctx: Reader,
+  keys: readonly string[],
+  year: number,
+): Promise<TableYears | null> {
+  return keys.some(isFigure) ? tableYears(await enteredFigures(ctx), [], year) : null;
 }
 
 /** Actors with their values. Memberships, contacts and figures, confidential ones included, are read only if `keys` names one. */
@@ -43,7 +68,8 @@ export async function readActors(
   which: { readonly ids: readonly string[] } | { readonly ranks: readonly number[] },
   keys: readonly string[],
 ): Promise<StoredActor[]> {
-  return withLinkedValues(ctx, await storedActors(ctx, which), keys);
+  const figureYears = await figureYearsFor(ctx, keys, currentYear(ctx));
+  return withLinkedValues(ctx, await storedActors(ctx, which), keys, figureYears);
 }
 
 /** Adds the values that are not stored with an actor. */
@@ -51,6 +77,7 @@ async function withLinkedValues(
   ctx: TableReader,
   stored: StoredActor[],
   keys: readonly string[],
+  figureYears: TableYears | null,
 ): Promise<StoredActor[]> {
   let actors = stored;
   if (actors.length === 0) return actors;
@@ -59,7 +86,7 @@ async function withLinkedValues(
     actors = await withMemberships(ctx, actors, currentYear(ctx), years);
   if (keys.includes(reminderColumn.key)) actors = await withLastReminder(ctx, actors);
   if (keys.some(isContactKey)) actors = await withMainContact(ctx, actors);
-  return keys.some(isFigure) ? withFigures(ctx, actors, currentYear(ctx)) : actors;
+  return figureYears ? withFigures(ctx, actors, figureYears) : actors;
 }
 
 /** The rows that an edit names, by id: listed actors, and members outside the directory. */
@@ -138,6 +165,7 @@ async function readValues(
   condition: RawBuilder<unknown>,
   keys: readonly string[],
   year: number,
+  figureYears: TableYears | null = null,
 ): Promise<StoredActor[]> {
   // Sirene's bracket of headcount is found by the SIREN.
   const read = [...keys.filter(isStoredKey), ...(keys.some(isFigure) ? ['siren'] : [])];
@@ -151,7 +179,7 @@ async function readValues(
   const slim: StoredActor[] = [];
   for (let from = 0; from < ids.length; from += valuesBatchSize) {
     const stored = await someStoredValues(ctx, ids.slice(from, from + valuesBatchSize), read);
-    for (const actor of await withLinkedValues(reader, stored, keys)) {
+    for (const actor of await withLinkedValues(reader, stored, keys, figureYears)) {
       const values: Record<string, CellValue> = {};
       for (const key of kept) values[key] = actor.values[key] ?? null;
       slim.push({ id: actor.id, slug: '', rank: actor.rank, values });
@@ -167,15 +195,16 @@ function isStoredKey(key: string): boolean {
 type Values = (ctx: Reader, keys: readonly string[], year: number) => Promise<readonly StoredActor[]>;
 
 function cachedValues(reloadOn: readonly string[], condition: RawBuilder<unknown> = sql`true`): Values {
-  return cachedRows(
-    (ctx: Reader, those: Those, keys: readonly string[], year: number) =>
-      readValues(ctx, those, condition, keys, year),
+  const read = cachedRows(
+    (ctx: Reader, those: Those, keys: readonly string[], year: number, figureYears: TableYears | null) =>
+      readValues(ctx, those, condition, keys, year, figureYears),
     {
       ...figureDependencies,
       reloadOn: [...(figureDependencies.reloadOn ?? []), ...reloadOn],
       reloadAfter: ['sirene/edition'],
     },
   );
+  return async (ctx, keys, year) => read(ctx, keys, year, await figureYearsFor(ctx, keys, year));
 }
 
 /** They depend on no other actor. A view may filter, sort and group by several. */

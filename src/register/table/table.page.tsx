@@ -7,7 +7,7 @@ import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { listWords } from '#kit/lists/messages.ts';
-import { withParameters } from '#kit/lists/query.ts';
+import { storedText, withParameters } from '#kit/lists/query.ts';
 import { withSelection } from '#kit/lists/rows.ts';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction, Tab } from '#kit/ui/page-head.tsx';
@@ -73,7 +73,8 @@ export function tableTabs({ ctx, lang }: Visit, current: string): Tab[] {
 
 /** /territoire/acteurs/vues/nouvelle: the released address of the form that every list now shares. */
 export const viewForm: ActScreens = listViewForm(async (visit) => {
-  const query = (await actorTable(await withSelection(visit))).address.slice(tablePath.length + 1);
+  const table = await actorTable(await withSelection(visit));
+  const query = storedText(table, table.query);
   const teamId = actingOf(visit).organisationId;
   return { teamId, path: tablePath, address: tablePath, query, hidden: { list: query } };
 });

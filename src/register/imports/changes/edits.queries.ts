@@ -9,6 +9,8 @@ import { editFaults, ownColumns, storedActors } from '../../fields/queries.ts';
 import { readVersion } from '../../fields/version.rules.ts';
 import { withBuiltIn } from '../../figures/built-in.rules.ts';
 import { readIndicators } from '../../figures/indicators.queries.ts';
+import { isMembershipKey, membershipColumns } from '../../memberships/cells.rules.ts';
+import { isYear } from '../../memberships/rules.ts';
 import { sameContent } from '../../model/actor-fields.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { Difference } from '../../model/import-plan.rules.ts';
@@ -40,6 +42,14 @@ function withNewTerms(field: Field, columns: readonly MappedColumn[]): Field {
   return shippedField(field.key, [...field.choices.filter(({ parent }) => parent !== null), ...created]);
 }
 
+/** With the membership columns of the years in the file's headings: it may have been exported in another year. */
+function withExportedYears(fields: readonly Field[], columns: readonly MappedColumn[]): readonly Field[] {
+  if (!fields.some(({ key }) => isMembershipKey(key))) return fields;
+  const years = new Set(columns.map(({ heading }) => heading.slice(-4)).filter(isYear));
+  const dated = [...years].flatMap((year) => membershipColumns(Number(year)));
+  return [...fields, ...dated.filter(({ key }) => !fields.some((field) => field.key === key))];
+}
+
 export interface ExportRow {
   /** The row without the cells that were compared, for whatever else it brings, such as links. */
   readonly rest: ChosenRow;
@@ -54,7 +64,8 @@ export async function readExport(
   rows: readonly ChosenRow[],
   known: readonly KnownActor[],
 ): Promise<Map<number, ExportRow>> {
-  const fields = (await readTableFields(ctx)).map((field) => withNewTerms(field, columns));
+  const dated = withExportedYears(await readTableFields(ctx), columns);
+  const fields = dated.map((field) => withNewTerms(field, columns));
   const indicators = withBuiltIn(await readIndicators(ctx.db, ctx.territory));
   const own = filledColumns(columns, await ownColumns(ctx), fields);
   const exported = exportedFields(

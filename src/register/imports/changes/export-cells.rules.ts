@@ -39,13 +39,13 @@ export function exportedFields(
   const headed = (names: readonly string[] = []): MappedColumn[] =>
     columns.filter((one) => one.field === null && names.includes(one.heading));
   const yearless = (heading: string): string => headingKey(heading.replace(/\d{4}/, ''));
+  const readOnly = fields.filter(({ editable }) => !editable);
+  const headedBy = (heading: string, reduce: (text: string) => string): Field | undefined =>
+    readOnly.find(({ label }) => [label.fr, label.en].map(reduce).includes(reduce(heading)));
+  const readOnlyKey = ({ heading }: MappedColumn): string | undefined =>
+    (headedBy(heading, headingKey) ?? headedBy(heading, yearless))?.key;
   const groupsOf = ({ key, editable, label }: Field): MappedColumn[][] => {
-    if (!editable)
-      return [
-        columns.filter(
-          (one) => !one.own && [label.fr, label.en].map(yearless).includes(yearless(one.heading)),
-        ),
-      ];
+    if (!editable) return [columns.filter((one) => !one.own && readOnlyKey(one) === key)];
     if (isContactKey(key) || membershipKeyYear(key) !== null || key === visibilityKey)
       return [columns.filter((one) => !one.own && [label.fr, label.en].includes(one.heading))];
     if (!isShippedKey(key)) return [];
