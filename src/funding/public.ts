@@ -5,7 +5,6 @@ export { awardsTo, ownApplications, readAwards } from './applications/queries.ts
 export { sayVerdict } from './audit/verdict.command.ts';
 export { type BooksVerdict, verifyBooks } from './audit/verification.queries.ts';
 export { whyVoteApprovesNothing } from './committee/queries.ts';
-export { namesBankDetails } from './jury/rules.ts';
 export { publishedCalls as readCalls, readEnvelopes } from './ledger/envelopes.queries.ts';
 export { type Application, type Award, isAward } from './model/application.rules.ts';
 export { awardTotals, lastResult, stateOf } from './model/application-state.rules.ts';

@@ -1,11 +1,11 @@
 import type { AnswerSource } from '#kit/questionnaire/reading/columns.ts';
 import type { Application } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
-import { questionnaireOf } from '../model/questionnaire.rules.ts';
+import { questionnaireVersions } from '../model/questionnaire.rules.ts';
 
 /** The answers to one call, for columns, sheets and merge fields. */
 export function answerSource(call: Call): AnswerSource<Application> {
-  const versions = call.versions.map((one) => questionnaireOf(one.rules));
+  const versions = questionnaireVersions(call);
   return {
     versions,
     idPrefix: `reponse-${call.slug}`,

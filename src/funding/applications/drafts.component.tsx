@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import type { Piece } from '#evidence/public.ts';
+import { documentWords } from '#intake/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
@@ -55,7 +56,7 @@ export function DraftSaved({
   );
 }
 
-/** In the form: the files that will be submitted and that no question in view shows. */
+/** In the form: the files that no question in view shows. Those of a hidden question will not be submitted. */
 export function OtherDocuments(
   props: Props & { readonly call: Call; readonly files: readonly Piece[] },
 ): VNode | null {
@@ -67,11 +68,12 @@ export function OtherDocuments(
   if (rows.length === 0) return null;
   return (
     <dl class="facts">
-      {rows.map(({ slot, text }) => (
+      {rows.map(({ key, slot, text }) => (
         <Fact key={slot} term={text[visit.lang]}>
           {filesIn(files, slot)
             .map((file) => file.filename)
             .join(', ')}
+          {key !== null && <p class="field-hint">{documentWords.notFiled[visit.lang]}</p>}
         </Fact>
       ))}
     </dl>

@@ -3,7 +3,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { afterFiling, documentSlots, filesIn, slotOf } from '#kit/questionnaire/files.ts';
+import { afterFiling, documentSlots, type Filed, filesIn, slotOf } from '#kit/questionnaire/files.ts';
 import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -17,6 +17,7 @@ import { applicationPath, exchangesPath, teamPath, versionPath } from '../model/
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { fundingPermissions, isApplicant, mayQuestion, withAnyMandate } from '../model/rights.rules.ts';
 import { filingWords } from './drafts.messages.ts';
+import { withoutHiddenFiles } from './filling.component.ts';
 import { mayCorrect } from './forms.rules.ts';
 import { Pieces, type Reading } from './list.component.tsx';
 import { ownApplications } from './queries.ts';
@@ -115,15 +116,24 @@ export async function filingDetails(reading: Reading): Promise<VNode | null> {
   );
 }
 
+interface RepliesProps extends Reading {
+  /** For a reader who may not read every answer. */
+  readonly shown?: Pick<Filed, 'questionnaire' | 'answers'>;
+}
+
 /** The answers and the documents, under the questionnaire that they were filed with. Not for the public. */
-export function Replies(reading: Reading): VNode | null {
+export function Replies({ shown, ...reading }: RepliesProps): VNode | null {
   const { lang } = reading.visit;
   const { call, replies } = reading.application;
-  const pieces = reading.pieces.filter((one) => !one.withdrawal);
+  const { questionnaire, answers } = shown ?? {
+    questionnaire: questionnaireOf(call.rules),
+    answers: replies,
+  };
+  const pieces = withoutHiddenFiles(reading.application, reading.pieces).filter((one) => !one.withdrawal);
   const slots = documentSlots(questionnaireOf(call.rules), pieces).filter(
     ({ slot }) => filesIn(pieces, slot).length > 0,
   );
-  if (slots.length === 0 && Object.keys(replies).length === 0) return null;
+  if (slots.length === 0 && Object.keys(answers).length === 0) return null;
   const files = (slot: string): VNode | null =>
     filesIn(pieces, slot).length === 0 ? null : (
       <>
@@ -138,8 +148,8 @@ export function Replies(reading: Reading): VNode | null {
       <h2>{filingWords.answers[lang]}</h2>
       <AnswersView
         lang={lang}
-        questionnaire={questionnaireOf(call.rules)}
-        answers={replies}
+        questionnaire={questionnaire}
+        answers={answers}
         files={(key) => files(slotOf(key))}
       />
       {others.length > 0 && (

@@ -1,13 +1,16 @@
 // A call's questionnaire in the application form and in a correction.
+
 import type { Piece } from '#evidence/public.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { filesIn, slotOf } from '#kit/questionnaire/files.ts';
+import { filedFiles, filesIn, slotOf } from '#kit/questionnaire/files.ts';
 import type { FillingSetup } from '#kit/questionnaire/filling.ts';
 import { unitFacts } from '#sirene/public.ts';
 import { ownFieldsOf } from '../calls/own-fields.messages.ts';
+import type { Application } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import type { Draft } from './drafts.queries.ts';
+import { filedRequest } from './files.rules.ts';
 
 export function fillingSetup({ ctx }: Visit, { rules }: Call, files: readonly Piece[]): FillingSetup {
   return {
@@ -24,4 +27,10 @@ export function draftSetup({ versions }: Call, draft: Draft): Pick<FillingSetup,
     versions[Number(draft.fields['callVersion']) - 1] ??
     versions.findLast((one) => one.publishedAt <= draft.savedAt);
   return { stored: draft.fields, storedUnder: version && questionnaireOf(version.rules) };
+}
+
+/** An application's files, without those of the questions that its answers hide. */
+export function withoutHiddenFiles(application: Application, files: readonly Piece[]): Piece[] {
+  const { call } = application;
+  return filedFiles(filedRequest(call, application), ownFieldsOf(call.rules), files);
 }

@@ -1,3 +1,4 @@
+import { withdrawDocuments } from '#intake/writes.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, refuse } from '#kit/base/result.ts';
@@ -8,7 +9,8 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { answerContext } from '../calls/own-fields.messages.ts';
+import { filedFiles } from '#kit/questionnaire/files.ts';
+import { answerContext, ownFieldsOf } from '../calls/own-fields.messages.ts';
 import { holdCall } from '../calls/versions.queries.ts';
 import { mailWords } from '../core/mail.messages.ts';
 import { recordAct } from '../ledger/record.actions.ts';
@@ -18,6 +20,7 @@ import { applicationSubject } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { attachedFiles, deadlineFor } from './drafts.queries.ts';
+import { filedRequest } from './files.rules.ts';
 import { readRequest, readTerms } from './forms.rules.ts';
 import { assignToJury } from './jury.actions.ts';
 import { tell } from './notify.actions.ts';
@@ -77,6 +80,9 @@ export async function fileApplication(
         at: received,
       })
       .execute();
+    const filed = filedFiles(filedRequest(call, typed.value), ownFieldsOf(call.rules), files);
+    for (const file of files.filter((one) => !filed.includes(one)))
+      await withdrawDocuments(tx, hand, applicationSubject(id), file.id);
     const application = { id, call, organisationId, title: said.title };
     const news = { hand, application, amount: askedCents, day: hand.today };
     await tell(tx, [

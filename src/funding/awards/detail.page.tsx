@@ -25,6 +25,7 @@ import { Amendments } from '../amendments/section.component.tsx';
 import { managerNotes } from '../applications/desk.component.tsx';
 import { filingWords } from '../applications/drafts.messages.ts';
 import { filingDetails, filingNotice } from '../applications/filing.component.tsx';
+import { withoutHiddenFiles } from '../applications/filling.component.ts';
 import { expectedNow, Pieces, type Reading, StateBadge } from '../applications/list.component.tsx';
 import { applicationWords, stepDone } from '../applications/messages.ts';
 import { findApplication } from '../applications/queries.ts';
@@ -356,7 +357,8 @@ export const downloadRecoveryLetter: Screen = async (visit) => {
 
 /** GET /financements/dossiers/:id/pieces/:piece: an agreement or a receipt. */
 export const downloadPiece: Screen = async (visit) => {
-  const { pieces, reader } = await readingOf(visit);
-  const piece = found(pieces.find((one) => reader !== 'public' && one.id === visit.params['piece']));
+  const { application, pieces, reader } = await readingOf(visit);
+  const filed = withoutHiddenFiles(application, pieces);
+  const piece = found(filed.find((one) => reader !== 'public' && one.id === visit.params['piece']));
   return found(await pieceStream(visit.ctx, piece));
 };

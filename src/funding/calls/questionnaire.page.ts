@@ -44,6 +44,7 @@ const ofDraft = questionnaireEditor({
       intro: callWords.alreadyAsked[lang],
       questionnaire: draft.questionnaire,
       ownFields: ownFieldsOf(draft.call.rules),
+      hasJury: true,
     };
   },
   save: (visit, { draft }, sent, edit) => editDraftQuestionnaire(actionContextOf(visit), draft, sent, edit),
@@ -64,6 +65,7 @@ const ofPublishedCall = questionnaireEditor({
       questionnaire: await workingCopy(visit.ctx, call),
       published: questionnaireOf(call.rules),
       ownFields: ownFieldsOf(call.rules),
+      hasJury: true,
     };
   },
   save: (visit, { call }, sent, edit) => editQuestionnaire(actionContextOf(visit), call, sent, edit),

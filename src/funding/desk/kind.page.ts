@@ -6,6 +6,7 @@ import { choicesOf } from '#kit/forms/questions.tsx';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { notedApplication } from '../applications/desk.component.tsx';
+import { withoutHiddenFiles } from '../applications/filling.component.ts';
 import { applicationsList } from '../applications/lists.page.tsx';
 import { findApplication } from '../applications/queries.ts';
 import { askApplicant, askedReasons, checkApplication, stopUnlessSide } from '../exchanges/actions.ts';
@@ -32,8 +33,10 @@ export const grantDeskKind: DeskKind<Application> = {
     const subjects = rows.map((one) => applicationSubject(one.id));
     const pieces = await piecesBySubject(ctx, subjects);
     // These files are passed on to those who assess, so bank details stay out.
-    return ({ id }) =>
-      (pieces.get(applicationSubject(id)) ?? []).filter((one) => !one.withdrawal && !isStatement(one));
+    return (row) =>
+      withoutHiddenFiles(row, pieces.get(applicationSubject(row.id)) ?? []).filter(
+        (one) => !one.withdrawal && !isStatement(one),
+      );
   },
   outcomes: ['complete', 'incomplete', 'unchecked'],
   reasons: ({ lang }) => {

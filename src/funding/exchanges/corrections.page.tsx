@@ -3,13 +3,14 @@ import { DifferenceTable, formDifferences } from '#intake/parts.tsx';
 import { formatDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { juryAnswers } from '#kit/questionnaire/reading/for-jury.ts';
 import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
 import { applicationQuestions } from '../applications/apply.page.tsx';
 import { statementValues } from '../applications/forms.rules.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationsById } from '../applications/queries.ts';
 import { versionWords } from '../calls/messages.ts';
-import { withoutBankDetails } from '../jury/application.component.tsx';
+import { juryQuestions } from '../jury/application.component.tsx';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { exchangeWords } from './messages.ts';
 import { type Correction, correctionsOf } from './queries.ts';
@@ -43,15 +44,16 @@ export function Corrections({
   );
 }
 
-/** For a juror: the corrections after `since`, without bank details or anything of the proposed terms. */
+/** For a juror: the corrections after `since`, without what is hidden from the jury or anything of the proposed terms. */
 export async function laterCorrections(visit: Visit, id: string, since: Date): Promise<VNode> {
   const application = found((await applicationsById(visit.ctx, [id]))[0]);
+  const questions = juryQuestions(application);
   const corrections = (await correctionsOf(visit.ctx, id))
     .filter(({ at }) => at > since)
     .map(({ previous, content: { lapsedTerms: _, ...content }, ...one }) => ({
       ...one,
-      previous: { ...previous, replies: withoutBankDetails(application, previous.replies) },
-      content: { ...content, replies: withoutBankDetails(application, content.replies) },
+      previous: { ...previous, replies: juryAnswers(questions, previous.replies) },
+      content: { ...content, replies: juryAnswers(questions, content.replies) },
     }));
   return <Corrections visit={visit} application={application} corrections={corrections} />;
 }

@@ -2,7 +2,8 @@ import type { VNode } from 'preact';
 import type { CallKind } from '#jury/public.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { Answers } from '#kit/questionnaire/answers.ts';
+import type { Questionnaire } from '#kit/questionnaire/definition.ts';
+import { juryAnswers, juryQuestionnaire } from '#kit/questionnaire/reading/for-jury.ts';
 import { Replies } from '../applications/filing.component.tsx';
 import { juryCallOf } from '../applications/jury.queries.ts';
 import { applicationsById } from '../applications/queries.ts';
@@ -10,15 +11,11 @@ import { RequestFacts } from '../awards/summary.component.tsx';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
 import type { Application } from '../model/application.rules.ts';
 import { juryKind } from '../model/paths.rules.ts';
-import { questionnaireOf } from '../model/questionnaire.rules.ts';
-import { filedDocument, filedDocuments } from './queries.ts';
-import { namesBankDetails } from './rules.ts';
+import { questionnaireOf, questionnaireVersions } from '../model/questionnaire.rules.ts';
+import { filedDocument, filedDocuments } from './files.component.ts';
 
-export function withoutBankDetails({ call }: Application, replies: Answers): Answers {
-  const bankKeys = questionnaireOf(call.rules)
-    .items.filter(({ label }) => namesBankDetails(label.fr, label.en))
-    .map((one) => one.key);
-  return Object.fromEntries(Object.entries(replies).filter(([key]) => !bankKeys.includes(key)));
+export function juryQuestions({ call }: Application): Questionnaire {
+  return juryQuestionnaire(questionnaireOf(call.rules), questionnaireVersions(call));
 }
 
 /** An application as a juror or a committee member reads it: what was submitted, without contacts or bank details. */
@@ -27,19 +24,14 @@ export async function filedApplication(
   application: Application,
   filePath: (pieceId: string) => string,
 ): Promise<VNode> {
-  const replies = withoutBankDetails(application, application.replies);
   const pieces = await filedDocuments(visit.ctx, application);
-  const reading = {
-    visit,
-    application: { ...application, replies },
-    pieces,
-    filePath,
-    reader: 'overseer',
-  } as const;
+  const reading = { visit, application, pieces, filePath, reader: 'overseer' } as const;
+  const questionnaire = juryQuestions(application);
+  const answers = juryAnswers(questionnaire, application.replies);
   return (
     <>
       <RequestFacts {...reading} />
-      <Replies {...reading} />
+      <Replies {...reading} shown={{ questionnaire, answers }} />
     </>
   );
 }

@@ -11,7 +11,7 @@ import { type Application, isAward } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { oversees } from '../model/rights.rules.ts';
 import { filedApplication } from './application.component.tsx';
-import { filedDocument } from './queries.ts';
+import { filedDocument } from './files.component.ts';
 
 /** The application at this address, if it was put before a committee of which this person is a member. */
 async function memberApplication(visit: Visit): Promise<Application | undefined> {

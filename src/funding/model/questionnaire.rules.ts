@@ -2,7 +2,7 @@
 import { memoize } from '#kit/base/memoize.ts';
 import { rowsMax } from '#kit/forms/form-reader.ts';
 import type { QuestionItem, Questionnaire } from '#kit/questionnaire/definition.ts';
-import type { CallRow, CallRules } from './call.rules.ts';
+import type { Call, CallRow, CallRules } from './call.rules.ts';
 
 export const rowKinds = ['question', 'document'] as const;
 
@@ -21,6 +21,11 @@ export const questionnaireOf: (rules: CallRules) => Questionnaire = memoize(
       lastKey: rowsMax,
     },
 );
+
+/** Oldest first. */
+export function questionnaireVersions({ versions }: Call): Questionnaire[] {
+  return versions.map((one) => questionnaireOf(one.rules));
+}
 
 export function withQuestionnaire(rules: CallRules, questionnaire: Questionnaire): CallRules {
   const { questions: _, documents: __, ...others } = rules;

@@ -1,4 +1,5 @@
 // A territory's own funding applications, for the download of all its data. It holds only what an applicant may read.
+
 import type { Piece } from '#evidence/public.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { ZipEntry } from '#kit/files/zip-stream.ts';
@@ -7,6 +8,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { documentFile, documentsOf } from '../agreements/queries.ts';
 import { attachedFiles, draftsOf } from '../applications/drafts.queries.ts';
+import { withoutHiddenFiles } from '../applications/filling.component.ts';
 import { renderIssued } from '../applications/issued.queries.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { ownApplications } from '../applications/queries.ts';
@@ -58,7 +60,7 @@ async function* applicationFiles(reading: Reading): AsyncGenerator<ZipEntry> {
   }
   for (const { fileName, write } of (await recoveryDocuments(reading)).values())
     yield { path: [`${fileName}.pdf`], content: await renderIssued(visit, application, write(), 'pdf') };
-  yield* attachments(visit, pieces);
+  yield* attachments(visit, withoutHiddenFiles(application, pieces));
 }
 
 async function* attachments({ ctx }: Visit, pieces: readonly Piece[]): AsyncGenerator<ZipEntry> {

@@ -100,6 +100,7 @@ export function documentForms<Thing extends Documents>(owner: Owner<Thing>): Doc
     View: ({ visit, thing, filling }) => {
       const slots = documentSlots(thing.questionnaire, thing.files);
       const missing = missingDocuments(filling);
+      const inView = evaluateFilling(filling).shown;
       const asked = slots.find(({ key }) => key !== null && key === visit.url.searchParams.get('question'));
       const shown = slots.filter(
         ({ slot }) => filesIn(thing.files, slot).length > 0 || missing.some((one) => one.slot === slot),
@@ -112,6 +113,7 @@ export function documentForms<Thing extends Documents>(owner: Owner<Thing>): Doc
               visit={visit}
               thing={thing}
               slot={one}
+              isHidden={one.key !== null && !inView.has(one.key)}
               button={({ id, filename }) => (
                 <removal.Form visit={visit} thing={{ ...thing, piece: id }} about={filename} />
               )}
@@ -131,14 +133,17 @@ interface SlotProps {
   readonly visit: Visit;
   readonly thing: Documents;
   readonly slot: DocumentSlot;
+  /** The other answers hide its question. */
+  readonly isHidden: boolean;
   button(piece: Piece): VNode;
 }
 
-function SlotFiles({ visit, thing, slot, button }: SlotProps): VNode {
+function SlotFiles({ visit, thing, slot, isHidden, button }: SlotProps): VNode {
   const files = filesIn(thing.files, slot.slot);
   return (
     <section class="stack" data-gap="small">
       <h2>{slot.text[visit.lang]}</h2>
+      {isHidden && <p class="field-hint">{documentWords.notFiled[visit.lang]}</p>}
       {files.length === 0 && (
         <p>
           <span class="badge" data-tone="warning">

@@ -9,6 +9,10 @@ export const documentWords = {
   attach: { fr: 'Joindre', en: 'Attach' },
   toAttach: { fr: 'À joindre', en: 'Not attached yet' },
   attached: { fr: 'Le document est joint.', en: 'The document has been attached.' },
+  notFiled: {
+    fr: 'Vos réponses masquent cette question : ce document ne fait pas partie du dossier déposé.',
+    en: 'Your answers hide this question, so this document is not part of the submitted application.',
+  },
   remove: { fr: 'Retirer', en: 'Remove' },
   removed: { fr: 'Le document est retiré.', en: 'The document has been removed.' },
 } as const;

@@ -41,6 +41,10 @@ const messages = {
     fr: 'Saisissez un SIRET valide, de 14 chiffres.',
     en: 'Enter a valid SIRET, with 14 digits.',
   },
+  IBAN_INVALID: {
+    fr: 'Saisissez un IBAN valide, tel qu’il figure sur le relevé d’identité bancaire.',
+    en: 'Enter a valid IBAN, as it appears on your bank statement.',
+  },
 } as const satisfies Record<string, Said>;
 
 export type FaultCode = keyof typeof messages;

@@ -1,8 +1,12 @@
 // What a questionnaire asks, as its owner stores it. See docs/reference/questionnaires.md.
+
 import { z } from 'zod';
+import { parseIban } from '../base/iban.ts';
 import { memoize } from '../base/memoize.ts';
+import { ok, refuse } from '../base/result.ts';
 import { describeField } from '../fields/describe.ts';
-import type { Field } from '../fields/field.ts';
+import { faultOf } from '../fields/faults.ts';
+import type { Field, Parser } from '../fields/field.ts';
 
 export const limits = {
   /** Questions, columns, sections and texts together. */
@@ -35,6 +39,7 @@ export const answerTypes = [
   'link',
   'file',
   'siret',
+  'iban',
 ] as const;
 export type AnswerType = (typeof answerTypes)[number];
 
@@ -56,8 +61,11 @@ const test = z.object({ key, op: z.enum(operators), value: z.string().optional()
 const condition = z.object({ match: z.enum(['all', 'any']), tests: z.array(test).min(1).max(limits.tests) });
 const common = { key, label: said, hint: said.optional(), when: condition.optional() };
 
+/** `hiddenFromJury` is absent until somebody chooses: see `jurySetting`. */
+const answered = { ...common, hiddenFromJury: z.boolean().optional() };
+
 const question = z.object({
-  ...common,
+  ...answered,
   kind: z.literal('question'),
   type: z.enum(answerTypes),
   required: z.boolean(),
@@ -70,14 +78,14 @@ const question = z.object({
 });
 
 const rows = z.object({
-  ...common,
+  ...answered,
   kind: z.literal('rows'),
   required: z.boolean(),
   columns: z.array(question).max(limits.columns),
 });
 
 const budget = z.object({
-  ...common,
+  ...answered,
   kind: z.literal('budget'),
   required: z.boolean(),
   costs: entries,
@@ -138,12 +146,18 @@ export function isBounded(type: AnswerType): boolean {
   return type === 'integer' || type === 'number' || type === 'amount' || type === 'day';
 }
 
+const readIban: Parser = (text) => {
+  const iban = parseIban(text);
+  return iban ? ok(iban) : refuse(faultOf('IBAN_INVALID'));
+};
+
 /** The field that reads and shows a question's answer. It leaves `required` and the bounds to `evaluate`. */
 export const fieldOf: (question: QuestionItem) => Field = memoize(
   ({ key, type, label, hint, choices = [], maxLength }: QuestionItem): Field =>
     describeField({
       key,
-      type: type === 'file' ? 'text' : type,
+      type: type === 'file' || type === 'iban' ? 'text' : type,
+      ...(type === 'iban' && { parseOne: readIban }),
       label,
       ...(hint && { hint }),
       ...(isText(type) && { max: maxLength ?? (type === 'text' ? 256 : 5000) }),

@@ -1,7 +1,9 @@
 // Where the files of a questionnaire's file questions are kept: one slot of the owner's record for each question.
 import type { Said } from '../base/i18n.ts';
-import { answerName } from './answers.ts';
+import type { Field } from '../fields/field.ts';
+import { type Answers, answerName, answerTexts, type Texts } from './answers.ts';
 import { isFile, type Questionnaire } from './definition.ts';
+import { evaluate } from './evaluate.ts';
 
 export interface DocumentSlot {
   readonly slot: string;
@@ -33,6 +35,30 @@ export function documentSlots({ items }: Questionnaire, files: readonly Attached
       .filter((slot) => slot.startsWith('document-') && !asked.some((one) => one.slot === slot))
       .map((slot) => ({ key: null, slot, text: { fr: 'Autre document', en: 'Other document' } })),
   ];
+}
+
+/** What was filed, with the owner's own fields as its form would send them in French. */
+export interface Filed {
+  readonly questionnaire: Questionnaire;
+  readonly answers: Answers;
+  readonly ownTexts: Texts;
+}
+
+/** Leaves out the files of the questions that the filed answers hide. */
+export function filedFiles<File extends Attached>(
+  filed: Filed,
+  ownFields: readonly Field[],
+  files: readonly File[],
+): File[] {
+  const { questionnaire, answers, ownTexts } = filed;
+  const attached = questionnaire.items
+    .filter(isFile)
+    .filter(({ key }) => filesIn(files, slotOf(key)).length > 0);
+  if (attached.length === 0 || !questionnaire.items.some((item) => item.when)) return [...files];
+  const texts = { ...ownTexts, ...answerTexts(questionnaire, answers, 'fr') };
+  const { shown } = evaluate(questionnaire, texts, { lang: 'fr', ownFields });
+  const hidden = attached.flatMap(({ key }) => (shown.has(key) ? [] : filesIn(files, slotOf(key))));
+  return files.filter((file) => !hidden.includes(file));
 }
 
 /** For a form whose file questions are its own fields: their names, for its `otherFileFields`. */

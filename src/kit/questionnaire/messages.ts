@@ -18,6 +18,7 @@ export const typeNames = {
   link: { fr: 'Lien', en: 'Link' },
   file: { fr: 'Document à joindre', en: 'Document to attach' },
   siret: { fr: 'SIRET', en: 'SIRET' },
+  iban: { fr: 'IBAN', en: 'IBAN' },
 } as const satisfies Record<AnswerType, Said>;
 
 export const kindNames = {
@@ -79,6 +80,8 @@ export const summaryWords = {
   optional: { fr: 'facultatif', en: 'optional' },
   choices: { fr: 'Choix', en: 'Choices' },
   prefilled: { fr: 'Prérempli d’après le SIRET', en: 'Filled in from the SIRET' },
+  hiddenFromJury: { fr: 'Masqué au jury.', en: 'Hidden from the jury.' },
+  readByJury: { fr: 'Visible par le jury.', en: 'Visible to the jury.' },
   openBudget: { fr: 'Des lignes peuvent être ajoutées.', en: 'Lines can be added.' },
   order: { fr: 'Ordre des questions', en: 'Order of the questions' },
   named: {

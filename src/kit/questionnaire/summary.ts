@@ -1,4 +1,5 @@
 // A questionnaire in words: what each item asks, and what changed between two versions.
+
 import { isDeepStrictEqual } from 'node:util';
 import { inLang, type Lang, type Said } from '../base/i18n.ts';
 import type { Field } from '../fields/field.ts';
@@ -15,6 +16,7 @@ import {
   type Questionnaire,
 } from './definition.ts';
 import { checkNames, factNames, fillingWords, kindNames, summaryWords, typeNames } from './messages.ts';
+import { hasHiddenType } from './reading/for-jury.ts';
 
 /** Null where a version does not have it. */
 export interface Difference {
@@ -66,6 +68,9 @@ export function itemDetails(item: Item, fields: readonly Field[], lang: Lang): s
         ]
       : []),
     ...(item.kind === 'budget' ? budgetDetails(item, lang) : []),
+    'hiddenFromJury' in item && item.hiddenFromJury !== undefined && !hasHiddenType(item)
+      ? w[item.hiddenFromJury ? 'hiddenFromJury' : 'readByJury']
+      : '',
     item.when ? w.shownIf(conditionText(item.when, fields, lang)) : '',
   ].filter((line) => line !== '');
 }

@@ -6,6 +6,7 @@ import { story } from '../../../test/harness/world.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
 import { missingFrom } from '../dossier/tasks.rules.ts';
+import { entrustedDeposit } from '../scoring/reviews.queries.ts';
 import { questionnaireIn } from './draft-file.rules.ts';
 import { findEditionDraft } from './queries.ts';
 
@@ -105,6 +106,7 @@ story('a draft follows the questionnaire of an erratum, and a deposit keeps its 
     const items = [
       { ...question, key: '1', label: said(label) },
       { ...question, key: '2', label: said('Sites'), when },
+      { ...question, key: '4', type: 'email', required: false, label: said('Référent') },
     ];
     const rules = [
       {
@@ -113,7 +115,7 @@ story('a draft follows the questionnaire of an erratum, and a deposit keeps its 
         message: said('Trop peu de membres'),
       },
     ];
-    const text = JSON.stringify({ ...file, effect, questionnaire: { items, rules, lastKey: 3 } });
+    const text = JSON.stringify({ ...file, effect, questionnaire: { items, rules, lastKey: 4 } });
     assert.equal(
       (await office.post(path, { act: 'publish', once: `publish-${file.version}`, file: text })).status,
       200,
@@ -128,10 +130,12 @@ story('a draft follows the questionnaire of an erratum, and a deposit keeps its 
   await publish('Adhérents');
   assert.deepEqual(await answer({ reply1: '200' }), ['questionnaire.2']);
   assert.deepEqual(await answer({ reply1: '5', reply2: '7' }), ['eligibility.3']);
-  assert.deepEqual(await answer({ reply1: '42' }), []);
+  assert.deepEqual(await answer({ reply1: '42', reply4: 'lea@iroise.invalid' }), []);
   const deposit = await fileEverything(lead, dossier);
   await publish('Bénévoles');
-  assert.match((await office.get(deposit)).text, /Adhérents\s*42/);
+  assert.match((await office.get(deposit)).text, /Adhérents\s*42.*lea@iroise/s);
+  // What an expert's page, PDF, DOCX and zip are made from.
+  assert.deepEqual((await entrustedDeposit(world.ctx, id))?.content.questionnaire?.answers, { 1: '42' });
   assert.doesNotMatch((await lead.get(`${dossier}/dossier/questionnaire`)).text, /Bénévoles/);
   const listed = async (query: string) =>
     (await exported(office, await office.get(`/instruction?${query}`))).map((row) => [
@@ -149,6 +153,6 @@ story('a draft follows the questionnaire of an erratum, and a deposit keeps its 
   await office.post(editor, copy);
   assert.equal(
     questionnaireIn(present(await findEditionDraft(world.ctx, call.slug), 'a draft').file).items.length,
-    3,
+    4,
   );
 });

@@ -25,6 +25,7 @@ export const questionnaireScreens: ActScreens = questionnaireEditor({
       questionnaire: questionnaireIn(draft.file),
       ownFields: [],
       withoutFiles: true,
+      hasJury: true,
     };
   },
   save: async ({ ctx, viewer }, { draft: { slug, version } }, sent, edit) => {

@@ -2,7 +2,6 @@
 
 import type { VNode } from 'preact';
 import type { Piece } from '#evidence/public.ts';
-import { namesBankDetails } from '#funding/public.ts';
 import { DifferenceTable } from '#intake/parts.tsx';
 import type { NotedApplication } from '#intake/public.ts';
 import { formatSiret } from '#kit/base/siren.ts';
@@ -11,14 +10,15 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { documentSlots, filesIn, slotOf } from '#kit/questionnaire/files.ts';
 import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
+import { juryAnswers, juryFiles, juryQuestionnaire } from '#kit/questionnaire/reading/for-jury.ts';
 import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
 import { Fact } from '#kit/ui/fact.tsx';
-import type { Application } from '../calls/application.rules.ts';
+import type { Application, Filing } from '../calls/application.rules.ts';
 import { applicationPath, type CallWithQuestions, type PlaceCall, questionsOf } from '../calls/call.rules.ts';
 import { callWords } from '../calls/messages.ts';
 import { previousFiling } from '../calls/queries.ts';
+import { filedFilesOf } from './files.component.ts';
 import { applicationWords } from './messages.ts';
-import { filesOf } from './queries.ts';
 
 export function notedOf(call: PlaceCall, { id, name }: Application): NotedApplication {
   return { id, title: name, path: applicationPath(call, id) };
@@ -85,32 +85,22 @@ export async function filedAnswers(
       visit={visit}
       questionnaire={questionsOf(call, application.version)}
       application={application}
-      files={await filesOf(visit.ctx, application)}
+      files={await filedFilesOf(visit.ctx, call, application)}
       pathOf={(id) => filePath(call, application, id)}
     />
   );
 }
 
-/** A juror reads no question and no file that is named as bank details. */
 export async function jurorFiles(
   ctx: Ctx,
   call: CallWithQuestions,
   application: Application,
 ): Promise<Piece[]> {
-  const files = (await filesOf(ctx, application)).filter((one) => !namesBankDetails(one.filename));
-  const slots = call.versions.flatMap((version) => documentSlots(version));
-  const hidden = slots
-    .filter(({ text }) => namesBankDetails(text.fr, text.en))
-    .flatMap(({ slot }) => filesIn(files, slot));
-  return files.filter((one) => !hidden.includes(one));
+  return juryFiles(call.versions, await filedFilesOf(ctx, call, application));
 }
 
-export function jurorQuestions(call: CallWithQuestions, application: Application): Questionnaire {
-  const asked = questionsOf(call, application.version);
-  const items = asked.items.filter(
-    ({ kind, label }) => kind === 'section' || !namesBankDetails(label.fr, label.en),
-  );
-  return { ...asked, items };
+function jurorQuestions(call: CallWithQuestions, application: Application): Questionnaire {
+  return juryQuestionnaire(questionsOf(call, application.version), call.versions);
 }
 
 export async function jurorAnswers(
@@ -120,16 +110,16 @@ export async function jurorAnswers(
   pathOf: Props['pathOf'],
 ): Promise<VNode> {
   const files = await jurorFiles(visit.ctx, call, application);
-  return (
-    <Answers {...{ visit, application, files, pathOf }} questionnaire={jurorQuestions(call, application)} />
-  );
+  const questionnaire = jurorQuestions(call, application);
+  const answers = juryAnswers(questionnaire, application.answers);
+  return <Answers {...{ visit, questionnaire, files, pathOf }} application={{ ...application, answers }} />;
 }
 
 export async function lastCorrection(
   visit: Visit,
   call: CallWithQuestions,
   application: Application,
-  questions: Questionnaire = questionsOf(call, application.version),
+  reader?: 'juror',
 ): Promise<VNode | null> {
   const before = await previousFiling(visit.ctx, application.id);
   if (!before) return null;
@@ -138,7 +128,10 @@ export async function lastCorrection(
     { where: callWords.companyName, was: same(before.name), now: same(application.name) },
     { where: { fr: 'SIRET', en: 'SIRET' }, was: same(before.siret), now: same(application.siret) },
   ].filter(({ was, now }) => was?.fr !== now?.fr);
-  const answers = answerDifferences(questions, before.answers, application.answers);
+  const questions = reader ? jurorQuestions(call, application) : questionsOf(call, application.version);
+  const read = ({ answers }: Filing): Filing['answers'] =>
+    reader ? juryAnswers(questions, answers) : answers;
+  const answers = answerDifferences(questions, read(before), read(application));
   const title = applicationWords.lastCorrection[visit.lang];
   return (
     <>

@@ -11,18 +11,27 @@ import { answerBlocks } from '#kit/questionnaire/reading/shown.ts';
 import { letterheadOf } from '#people/public.ts';
 import { questionsOf } from '../calls/call.rules.ts';
 import { callWords, stateNames } from '../calls/messages.ts';
+import type { Reading } from './access.page.ts';
 import type { Held } from './actions.ts';
+import { filedFilesOf } from './files.component.ts';
 import { applicationWords } from './messages.ts';
 import { filesOf } from './queries.ts';
 
-export async function downloadFile({ ctx }: Visit, { application }: Held, id: string): Promise<Response> {
-  return found(await pieceStream(ctx, found((await filesOf(ctx, application)).find((one) => one.id === id))));
+export async function downloadFile(
+  { ctx }: Visit,
+  { call, application, isAuthor }: Reading,
+  id: string,
+): Promise<Response> {
+  const files = await (isAuthor ? filesOf(ctx, application) : filedFilesOf(ctx, call, application));
+  return found(await pieceStream(ctx, found(files.find((one) => one.id === id))));
 }
 
 export async function downloadReceipt({ ctx, lang }: Visit, { call, application }: Held): Promise<Response> {
   const w = inLang({ ...callWords, ...applicationWords }, lang);
   const { name, siret, number, version, answers, filedAt } = application;
-  const files = (await filesOf(ctx, application)).map((one) => `${one.filename} (SHA-256 ${one.sha256})`);
+  const files = (await filedFilesOf(ctx, call, application)).map(
+    (one) => `${one.filename} (SHA-256 ${one.sha256})`,
+  );
   const section = (text: string, blocks: PdfBlock[]): PdfBlock[] =>
     blocks.length > 0 ? [{ kind: 'heading', level: 1, text }, ...blocks] : [];
   const document: PdfDocument = {

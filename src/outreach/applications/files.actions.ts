@@ -6,13 +6,14 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { isFile } from '#kit/questionnaire/definition.ts';
-import { filesIn, slotOf } from '#kit/questionnaire/files.ts';
+import { filedFiles, filesIn, slotOf } from '#kit/questionnaire/files.ts';
 import type { Done } from '../calls/actions.ts';
 import { isInPlay } from '../calls/application.rules.ts';
 import { applicationSubject, questionsOf } from '../calls/call.rules.ts';
+import { ownFields } from '../calls/messages.ts';
 import { applicationEvent, changeApplication, type Held, noteCorrection } from './actions.ts';
 import { filesOf, requestsOf } from './queries.ts';
-import { versionToFill, whyNotFiled } from './rules.ts';
+import { filedOf, versionToFill, whyNotFiled } from './rules.ts';
 
 /** Files change on the same terms as answers. */
 async function whyFrozen(
@@ -51,8 +52,9 @@ export function removeFile(hand: ActionContext, seen: Held, sent: Sent): Done {
     const required = questionsOf(call, application.version).items.filter(
       (one) => isFile(one) && one.required,
     );
+    const filed = filedFiles(filedOf(call, application), ownFields, files);
     const isLast = required
-      .map(({ key }) => filesIn(files, slotOf(key)))
+      .map(({ key }) => filesIn(filed, slotOf(key)))
       .some((own) => own.length === 1 && own[0]?.id === id);
     if (isLast && isInPlay(application)) return refuse({ field: null, code: 'LAST_FILE' });
     const count = await withdrawDocuments(tx, hand, applicationSubject(application.id), id);

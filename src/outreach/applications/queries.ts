@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { type Piece, piecesBySubject, piecesOf } from '#evidence/public.ts';
+import { type Piece, piecesOf } from '#evidence/public.ts';
 import { type AskedRequest, listRequests } from '#intake/public.ts';
 import { type JuryCall, ownApplicant, waitingLists, waitingPositions } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -25,17 +25,6 @@ export function requestsOf(ctx: Reader, applicationId: string): Promise<readonly
 
 export async function filesOf(ctx: Reader, { id }: Application): Promise<Piece[]> {
   return (await piecesOf(ctx, applicationSubject(id))).filter((one) => !one.withdrawal);
-}
-
-export async function attachedFiles(
-  ctx: Reader,
-  all: readonly Application[],
-): Promise<(one: Application) => readonly Piece[]> {
-  const bySubject = await piecesBySubject(
-    ctx,
-    all.map(({ id }) => applicationSubject(id)),
-  );
-  return ({ id }) => (bySubject.get(applicationSubject(id)) ?? []).filter((one) => !one.withdrawal);
 }
 
 export interface OpenRequest {

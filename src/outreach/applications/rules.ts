@@ -1,5 +1,6 @@
 import type { AskedRequest, RequestStore } from '#intake/public.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
+import type { Filed } from '#kit/questionnaire/files.ts';
 import { type Application, isApplicant, isUndecided } from '../calls/application.rules.ts';
 import {
   applicationPath,
@@ -7,6 +8,7 @@ import {
   manages,
   type PlaceCall,
   phaseOf,
+  questionsOf,
 } from '../calls/call.rules.ts';
 
 export const placeRequests: RequestStore = { schema: 'outreach', ownerColumn: 'application_id' };
@@ -67,4 +69,9 @@ export function versionToFill({ versions }: CallWithQuestions, application: Appl
 
 export function filesPath(call: PlaceCall, id: string): string {
   return `${applicationPath(call, id)}?vue=pieces`;
+}
+
+/** What decides which file questions an application shows. */
+export function filedOf(call: CallWithQuestions, { name, siret, version, answers }: Application): Filed {
+  return { questionnaire: questionsOf(call, version), answers, ownTexts: { name, siret: siret ?? '' } };
 }

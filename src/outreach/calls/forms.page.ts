@@ -166,6 +166,7 @@ const editing: EditorOwner<Editing & { readonly call: PlaceCall }> = {
       questionnaire: call.workingCopy,
       ...(call.state !== 'draft' && { published: questionsOf(call) }),
       ownFields,
+      hasJury: true,
     };
   },
   save: (visit, { call }, sent, edit) => editQuestions(actionContextOf(visit), call, sent, edit),

@@ -9,12 +9,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Held } from '../applications/actions.ts';
-import {
-  jurorAnswers,
-  jurorFiles,
-  jurorQuestions,
-  lastCorrection,
-} from '../applications/answers.component.tsx';
+import { jurorAnswers, jurorFiles, lastCorrection } from '../applications/answers.component.tsx';
 import { juryCallOf, openRequests } from '../applications/queries.ts';
 import { type ApplicationState, inState } from '../calls/application.rules.ts';
 import { applicationPath, juryKind } from '../calls/call.rules.ts';
@@ -43,7 +38,7 @@ export const placeCalls = (addActor: AddActor): CallKind => ({
   },
   changes: async (visit, id) => {
     const { call, application } = await held(visit.ctx, id);
-    return lastCorrection(visit, call, application, jurorQuestions(call, application));
+    return lastCorrection(visit, call, application, 'juror');
   },
   file: async (ctx, id, fileId) => {
     const { call, application } = await held(ctx, id);

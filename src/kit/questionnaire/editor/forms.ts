@@ -92,7 +92,7 @@ export function itemForm<Thing extends Editing>(owner: EditorOwner<Thing>): Decl
       const isChained = kind === 'question' && !held;
       return {
         path: thing.path,
-        hidden: { act: 'item', kind, key, parent: parent ?? '' },
+        hidden: { act: 'item', kind, key, parent: parent ?? '', ...(thing.hasJury && { juryAsked: 'yes' }) },
         questions: itemQuestions(thing.target, { ...thing, lang }),
         ...(held
           ? { saved: itemValues(held, { ...thing, lang }) }

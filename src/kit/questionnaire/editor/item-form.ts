@@ -1,5 +1,6 @@
 // The form of one question, section, text, table or budget.
-import { inLang, type Lang } from '../../base/i18n.ts';
+
+import { inLang, type Lang, type Said } from '../../base/i18n.ts';
 import { refuse } from '../../base/result.ts';
 import type { Field } from '../../fields/field.ts';
 import { formValue } from '../../fields/form.ts';
@@ -23,6 +24,7 @@ import {
   unitFacts,
 } from '../definition.ts';
 import { checkNames, factNames, fillingWords, typeNames } from '../messages.ts';
+import { jurySetting, namesBankDetails } from '../reading/for-jury.ts';
 import { conditionQuestions, conditionValues, readCondition } from './condition-form.ts';
 import { type Edited, Keys, type Located, locate, place, siblingsIn } from './edits.ts';
 import { entryQuestions, entryValues, readEntries } from './entries-form.tsx';
@@ -41,6 +43,7 @@ interface Setting {
   readonly ownFields: readonly Field[];
   readonly lang: Lang;
   readonly withoutFiles?: boolean;
+  readonly hasJury?: boolean;
 }
 
 const prefillTypes: readonly AnswerType[] = ['text', 'long', 'day'];
@@ -61,7 +64,7 @@ export function itemQuestions(target: ItemTarget, setting: Setting): Question[] 
   );
 }
 
-function allQuestions(target: ItemTarget, { questionnaire, ownFields, lang }: Setting): Question[] {
+function allQuestions(target: ItemTarget, { questionnaire, ownFields, lang, hasJury }: Setting): Question[] {
   const w = inLang(editorWords, lang);
   const { kind, key, parent } = target;
   const held = locate(questionnaire, key)?.item;
@@ -84,11 +87,19 @@ function allQuestions(target: ItemTarget, { questionnaire, ownFields, lang }: Se
     folded: true,
     questions,
   });
+  const isAnswered = kind !== 'note' && kind !== 'section';
   const questions: (Question | false)[] = [
     { ...text, name: 'labelFr', label: w.labelOf(kind) },
     ...(kind === 'question' ? questionSettings(target, held, fields, lang) : []),
     ...(kind === 'budget' ? budgetSettings(held, ownFields, lang) : []),
-    kind !== 'note' && kind !== 'section' && { kind: 'tick', name: 'required', label: w.required },
+    isAnswered && { kind: 'tick', name: 'required', label: w.required },
+    isAnswered &&
+      hasJury === true && {
+        kind: 'tick',
+        name: 'hiddenFromJury',
+        label: w.hideFromJury,
+        hint: w.hideFromJuryHint,
+      },
     ...hint('hintFr', w.hint),
     fields.length > 0 && folded('condition', w.showOnlyIf, conditionQuestions(held?.when, fields, lang)),
     folded('english', w.english, [
@@ -207,6 +218,7 @@ export function itemValues(
     ...conditionValues(item.when, testableFields(questionnaire.items, ownFields), lang),
     after: after ?? 'start',
     required: tick('required' in item && item.required),
+    hiddenFromJury: tick(jurySetting(item)),
     ...(item.kind === 'question' && {
       ...entryValues('choices', item.choices),
       type: item.type,
@@ -224,7 +236,16 @@ export function itemValues(
   };
 }
 
-type Common = Pick<QuestionItem, 'key' | 'label' | 'hint' | 'when' | 'required'>;
+type Common = Pick<QuestionItem, 'key' | 'label' | 'hint' | 'when' | 'required' | 'hiddenFromJury'>;
+
+/** A form without the box keeps the setting. A box left empty stores nothing, so the item is not marked as changed. */
+function readJurySetting(read: EditorReader, label: Said, held: Item | undefined): boolean | undefined {
+  const chosen = held && 'hiddenFromJury' in held ? held.hiddenFromJury : undefined;
+  const isTicked = read.has('hiddenFromJury');
+  if (!isTicked && !read.has('juryAsked')) return chosen;
+  const wasOn = (held !== undefined && jurySetting(held)) || namesBankDetails(label.fr, label.en);
+  return isTicked || wasOn || chosen !== undefined ? isTicked : undefined;
+}
 
 function readQuestion(
   read: EditorReader,
@@ -291,7 +312,12 @@ export function withItem(
     hint: read.optionalSaid('hint', limits.text),
     when: parent ? undefined : readCondition(read, testableFields(questionnaire.items, ownFields)),
   };
-  const common = { ...base, required: read.has('required') };
+  const hiddenFromJury = readJurySetting(read, base.label, held);
+  const common = {
+    ...base,
+    required: read.has('required'),
+    ...(hiddenFromJury !== undefined && { hiddenFromJury }),
+  };
   const itemOf = (): Item => {
     if (kind === 'question') return readQuestion(read, common, target, held, keys);
     if (kind === 'budget') return readBudget(read, common, held, keys, ownFields);

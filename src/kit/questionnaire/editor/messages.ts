@@ -122,6 +122,11 @@ export const editorWords = {
     en: 'By default, 256 for a short text and 5,000 for a long one.',
   },
   prefill: { fr: 'Préremplir d’après le SIRET', en: 'Fill in from the SIRET' },
+  hideFromJury: { fr: 'Masquer la réponse au jury', en: 'Hide the answer from the jury' },
+  hideFromJuryHint: {
+    fr: 'Pour un RIB ou des coordonnées personnelles. Vaut aussi pour les dossiers déjà déposés. Les types « Adresse électronique », « Téléphone » et « IBAN » sont toujours masqués.',
+    en: 'For bank or personal details. It also applies to applications already submitted. The types “E-mail address”, “Phone number” and “IBAN” are always hidden.',
+  },
   noPrefill: { fr: 'Ne pas préremplir', en: 'Do not fill in' },
   open: { fr: 'Le candidat peut ajouter ses propres postes', en: 'The applicant can add their own items' },
   checks: { fr: 'Contrôles avant le dépôt', en: 'Checks before submission' },

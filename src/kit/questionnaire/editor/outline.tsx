@@ -1,4 +1,5 @@
 // The editor's first page: the items in their order, then the eligibility rules.
+
 import type { VNode } from 'preact';
 import { inLang } from '../../base/i18n.ts';
 import type { Field } from '../../fields/field.ts';
@@ -7,6 +8,7 @@ import type { Visit } from '../../http/visit.ts';
 import { conditionText, testableFields } from '../conditions.ts';
 import type { Item } from '../definition.ts';
 import { fillingWords, kindNames, summaryWords } from '../messages.ts';
+import { hasHiddenType, jurySetting } from '../reading/for-jury.ts';
 import { itemDetails } from '../summary.ts';
 import { type Change, itemChanges } from '../versions.ts';
 import type { rowActs } from './forms.ts';
@@ -75,6 +77,12 @@ function ItemList(props: ListProps): VNode {
   const { visit, thing, items, fields, changes, buttons } = props;
   const { lang } = visit;
   const w = inLang(editorWords, lang);
+  const detailsOf = (item: Item): string[] => {
+    const details = itemDetails(item, fields, lang);
+    if (!thing.hasJury || !(hasHiddenType(item) || jurySetting(item))) return details;
+    const hidden = summaryWords.hiddenFromJury[lang];
+    return [...details.filter((line) => line !== hidden), hidden];
+  };
   return (
     <ol class="editor-items">
       {items.map((item, rank) => {
@@ -97,7 +105,7 @@ function ItemList(props: ListProps): VNode {
                   </span>
                 )}
               </p>
-              {itemDetails(item, fields, lang).map((line) => (
+              {detailsOf(item).map((line) => (
                 <p key={line} class="field-hint">
                   {shortened(line, 300)}
                 </p>

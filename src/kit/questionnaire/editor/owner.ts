@@ -32,6 +32,8 @@ export interface Editing {
   readonly ownFields: readonly OwnField[];
   /** The owner asks for files in a way of its own, or for none. */
   readonly withoutFiles?: boolean;
+  /** Jurors read the answers, so each question can be hidden from them. */
+  readonly hasJury?: boolean;
   /** Nobody applies with it, so no eligibility rule is offered. One that came with a copy can still be removed. */
   readonly withoutEligibility?: boolean;
 }
