@@ -13,6 +13,7 @@ import type { Link, Task, Tool, WorkspaceSource } from '#kit/http/workspace.ts';
 import { workspace as label } from '#label/overview/workspace.page.ts';
 import { workspace as outreach } from '#outreach/overview/overview.page.tsx';
 import { placesWorkspace } from '#outreach/review/workspace.page.ts';
+import { endingsWorkspace } from '#people/endings/workspace.page.ts';
 import { mailWorkspace } from '#people/outbox/failures.page.tsx';
 import { ownMailWorkspace } from '#people/outbox/own-mail.page.tsx';
 import { privacyWorkspace } from '#people/privacy/requests.page.tsx';
@@ -43,6 +44,7 @@ export const sources: readonly WorkspaceSource[] = [
   mailWorkspace,
   ownMailWorkspace,
   webhookWorkspace,
+  endingsWorkspace,
   privacyWorkspace,
   guides,
 ];

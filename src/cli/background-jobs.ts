@@ -4,13 +4,14 @@ import { nobody } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { settleDeadlines } from '#label/deadlines/actions.ts';
 import { settleConflicts } from '#label/jury/conflict-refresh.actions.ts';
+import { mailEndings } from '#people/endings/actions.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
 
 const startDeadlinesEveryMs = 60_000;
 
 /**
  * Works out the deadlines of labels and of awards, and the conflicts of experts, while the program runs; at its start first: what passed
- * meanwhile. Answers how to stop.
+ * meanwhile. It also warns of roles, tokens and webhooks that end. Answers how to stop.
  */
 export function startDeadlines(parts: AppParts): () => Promise<void> {
   const ctx = contextOf(parts, nobody);
@@ -26,6 +27,7 @@ export function startDeadlines(parts: AppParts): () => Promise<void> {
     await settleDeadlines(ctx, parts.publicUrl).catch(failed('deadlines'));
     await settleConflicts(ctx).catch(failed('conflicts'));
     await settleDay(civilDay(ctx.now())).catch(failed('dues'));
+    await mailEndings(ctx, parts.publicUrl).catch(failed('endings'));
     await issueCredentials(ctx, parts.publicUrl).catch(failed('credentials'));
   };
   let running: Promise<unknown> = settle();

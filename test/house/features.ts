@@ -36,6 +36,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'tokens',
     'account',
     'webhooks',
+    'endings',
     'privacy',
     'workspace',
     'example',

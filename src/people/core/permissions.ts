@@ -28,6 +28,12 @@ const keptAtHome: Partial<Record<Role, keyof typeof peoplePermissions>> = {
   territory_editor: 'editor_mandate.keep',
 };
 
+/** The role that gives this one in its own organisation; null if only an administrator does. */
+export function giverOf(role: Role): Role | null {
+  const verb = keptAtHome[role];
+  return verb === undefined ? null : peoplePermissions[verb][0];
+}
+
 /** May this viewer grant or end a mandate of this role on this organisation? */
 export function mayKeepMandate(viewer: Viewer, role: Role, organisationId: string): boolean {
   if (may(viewer, peoplePermissions, 'mandate.keep')) return true;

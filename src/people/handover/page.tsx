@@ -7,6 +7,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { hiddenFromDemo } from '../core/demo.queries.ts';
+import { departureNotice } from '../mandates/departure-notice.component.tsx';
 import {
   colleaguesPath,
   type HandoverFile,
@@ -84,8 +85,11 @@ async function loadDeparture(visit: Visit, sources: readonly HandoverSource[]): 
 /** /mandats/:id/passation */
 export function handoverForm(sources: readonly HandoverSource[]): ActScreens {
   return actScreens({
-    load: (visit) => loadDeparture(visit, sources),
-    page: ({ lang, href }, { from, successors, files }) => {
+    load: async (visit) => {
+      const departure = await loadDeparture(visit, sources);
+      return { ...departure, warning: await departureNotice(visit, [departure.from]) };
+    },
+    page: ({ lang, href }, { from, successors, files, warning }) => {
       const w = inLang(handoverWords, lang);
       const nameOf = ({ name }: MandateHeld): string => name ?? mandateWords.nameErased[lang];
       return {
@@ -93,6 +97,7 @@ export function handoverForm(sources: readonly HandoverSource[]): ActScreens {
         kicker: `${nameOf(from)}, ${roleNames[from.role][lang]}`,
         crumbs: [{ path: colleaguesPath, label: w.title }],
         closed: successors.length === 0 ? w.alone : null,
+        before: successors.length > 0 && warning,
         button: w.send,
         questions: [
           {

@@ -7,6 +7,7 @@ import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows } from '#kit/lists/rows.ts';
 import { mayKeepMandate } from '../core/permissions.ts';
 import { endEachMandate } from './bulk-end.actions.ts';
+import { departureNotice } from './departure-notice.component.tsx';
 import { isKept as isKeptUnderAnyRole, mandatesList } from './list.page.tsx';
 import type { MandateHeld } from './mandates.queries.ts';
 import { mandateRefusals, mandateWords } from './messages.ts';
@@ -28,6 +29,7 @@ export const bulkEndForm: ActScreens = bulkForm<MandateHeld>({
     const names = selected.slice(0, namesShown).map(list.name);
     if (selected.length > namesShown) names.push('…');
     const applies = (row: MandateHeld): boolean => row.state !== 'ended' && isKept(row);
+    const ending = selected.filter(applies);
     return {
       list,
       applies,
@@ -36,7 +38,7 @@ export const bulkEndForm: ActScreens = bulkForm<MandateHeld>({
         lead: keepsNone
           ? listWords.named[visit.lang](w.noneKept, names)
           : `${w.endSelectedLead} ${w.endUndo}`,
-        intro: await seatNotice(visit, selected.filter(applies)),
+        intro: [await departureNotice(visit, ending), await seatNotice(visit, ending)],
         questions: [{ kind: 'day', name: 'day', label: w.ends, hint: w.endHint }],
         values: { day: civilDay(visit.ctx.now()) },
         button: { label: w.endSelected, kind: 'danger' },

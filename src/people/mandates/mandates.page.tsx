@@ -13,6 +13,7 @@ import { page } from '#kit/ui/page.tsx';
 import { hiddenFromDemo } from '../core/demo.queries.ts';
 import { directoryPermissions, mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
 import { MailNotice } from '../outbox/mail-notice.component.tsx';
+import { departureNotice } from './departure-notice.component.tsx';
 import { handoverPath, mayHandOver } from './handover.rules.ts';
 import { MandateBadge, mandatesList } from './list.page.tsx';
 import { endMandate } from './mandates.actions.ts';
@@ -122,6 +123,7 @@ export async function showMandate(visit: Visit): Promise<Response> {
         {mandate.state !== 'ended' && !last && (
           <section aria-labelledby="end">
             <h2 id="end">{w.endTitle}</h2>
+            {await departureNotice(visit, [mandate])}
             {await seatNotice(visit, [mandate])}
             <endForm.Form visit={visit} thing={mandate} />
           </section>

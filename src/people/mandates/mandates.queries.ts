@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Role } from '#kit/context/viewer.ts';
@@ -46,6 +47,18 @@ export async function mandatesOfPerson(
 ): Promise<MandateHeld[]> {
   const rows = await mandates(ctx).where('person.id', '=', personId).orderBy('mandate.role').execute();
   return rows.map((row) => ({ ...row, state: mandateState(row, civilDay(ctx.now())) }));
+}
+
+/** The current and future mandates of each role and organisation in which one ends by this day. */
+export async function mandatesEndingBy(ctx: Pick<Ctx, 'db' | 'now'>, day: string): Promise<MandateHeld[]> {
+  const today = civilDay(ctx.now());
+  const rows = await mandates(ctx)
+    .where(sql<boolean>`(mandate.ends_on is null or mandate.ends_on > ${today})
+      and (mandate.organisation_id, mandate.role) in
+        (select organisation_id, role from people.mandate where ends_on > ${today} and ends_on <= ${day})`)
+    .orderBy('mandate.id')
+    .execute();
+  return rows.map((row) => ({ ...row, state: mandateState(row, today) }));
 }
 
 /** One mandate, or null. */

@@ -221,3 +221,21 @@ export const restoreRefusals = {
     en: 'Enter a date after the current end date',
   },
 } as const;
+
+export const departureWords = {
+  lastHolder: {
+    fr: (role: string) =>
+      `Personne d’autre n’a le rôle « ${role} » aujourd’hui. Sans successeur, il n’aura plus de titulaire.`,
+    en: (role: string) =>
+      `Nobody else holds the role “${role}” today. Without a successor, it will have no holder.`,
+  },
+  tokens: {
+    fr: (count: number) => `Jetons d’API qui perdront ces droits : ${count}.`,
+    en: (count: number) => `API tokens that will lose these rights: ${count}.`,
+  },
+  webhooks: {
+    fr: (count: number) => `Webhooks qui s’arrêteront : ${count}.`,
+    en: (count: number) => `Webhooks that will stop: ${count}.`,
+  },
+  inviteSuccessor: { fr: 'Inviter un successeur', en: 'Invite a successor' },
+} as const;

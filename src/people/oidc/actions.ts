@@ -36,8 +36,8 @@ export async function signInWithIdentity(
     { personId, method: 'oidc', device, lang: given.lang },
     async (tx) => {
       if (linked) return ok([]);
-      await endSessionsIfRequired(ctx, tx, personId, '');
-      return ok([await addIdentity(tx, personId, given, 'verified_email', ctx.now())]);
+      const hadTokens = await endSessionsIfRequired(ctx, tx, personId, '');
+      return ok([await addIdentity(tx, personId, { ...given, hadTokens }, 'verified_email', ctx.now())]);
     },
     { oidc_identity_once: 'LINKED_ELSEWHERE' as const },
   );
@@ -56,26 +56,42 @@ export async function linkIdentity(
     once: null,
     events: (event) => event,
     work: async (tx) => {
-      await endSessionsIfRequired(ctx, tx, personId, sessionToken);
-      return ok(await addIdentity(tx, personId, given, 'holder', ctx.now()));
+      const hadTokens = await endSessionsIfRequired(ctx, tx, personId, sessionToken);
+      return ok(await addIdentity(tx, personId, { ...given, hadTokens }, 'holder', ctx.now()));
     },
     constraints: { oidc_identity_once: 'LINKED_ELSEWHERE' },
   });
 }
 
-/** Where the provider replaces links, a new identity ends the account's other sessions and its API tokens, which a link may have led to. */
-async function endSessionsIfRequired(ctx: Ctx, tx: Tx, personId: string, keptToken: string): Promise<void> {
-  if (ctx.requiredIssuer === undefined) return;
-  await sql`delete from people.api_token where person_id = ${personId}`.execute(tx);
+/**
+ * Where the provider replaces links, a new identity ends the account's other sessions and its API tokens, which a link may have led to.
+ * Answers whether a token was revoked.
+ */
+async function endSessionsIfRequired(
+  ctx: Ctx,
+  tx: Tx,
+  personId: string,
+  keptToken: string,
+): Promise<boolean> {
+  if (ctx.requiredIssuer === undefined) return false;
+  const tokens = await sql`delete from people.api_token where person_id = ${personId} returning id`.execute(
+    tx,
+  );
   await sql`delete from people.session where person_id = ${personId} and token_hash <> ${sha256(keptToken)}`.execute(
     tx,
   );
+  return tokens.rows.length > 0;
 }
 
 async function addIdentity(
   tx: Tx,
   personId: string,
-  { identity: { issuer, subject }, providerName, lang }: Identified,
+  {
+    identity: { issuer, subject },
+    providerName,
+    lang,
+    hadTokens,
+  }: Identified & { readonly hadTokens: boolean },
   by: 'holder' | 'verified_email',
   at: Date,
 ): Promise<JournalEvent> {
@@ -86,7 +102,8 @@ async function addIdentity(
     .values({ id, person_id: personId, issuer, subject, created_at: at })
     .execute();
   const w = inLang(oidcWords, lang);
-  await notifyHolder(tx, personId, { subject: w.linkedSubject, body: w.linkedBody(providerName) }, at);
+  const body = [w.linkedBody(providerName), ...(hadTokens ? [w.tokensRevoked] : [])].join('\n\n');
+  await notifyHolder(tx, personId, { subject: w.linkedSubject, body }, at);
   return { event: 'identity.linked', subject: `people/person/${personId}`, data: { identity: id, by } };
 }
 

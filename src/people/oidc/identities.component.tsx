@@ -40,6 +40,7 @@ export function LinkedIdentities({ visit, provider, identities }: Props): VNode 
           { head: w.action, cell: unlink },
         ]}
       />
+      {provider?.emailLinks === 'off' && <p>{w.linkEndsTokens}</p>}
       {provider && (
         <form method="post" action={visit.href('/mon-compte/identites')} data-turbo="false">
           <button type="submit" class="button" data-kind="secondary">

@@ -14,6 +14,14 @@ export const oidcWords = {
     fr: (name: string) => `Associer une identité ${name}`,
     en: (name: string) => `Link an identity from ${name}`,
   },
+  linkEndsTokens: {
+    fr: 'Associer une identité ferme vos autres sessions et révoque vos jetons d’API.',
+    en: 'Linking an identity ends your other sessions and revokes your API tokens.',
+  },
+  tokensRevoked: {
+    fr: 'Vos jetons d’API ont été révoqués. Créez-en d’autres dans « Mon compte », « Jetons d’API ».',
+    en: 'Your API tokens have been revoked. Create new ones under "My account", "API tokens".',
+  },
   unlink: { fr: 'Dissocier', en: 'Unlink' },
   lastIdentity: {
     fr: 'Ce site impose la connexion par son fournisseur d’identité. Associez une autre identité avant de dissocier celle-ci, ou demandez un lien de connexion à la personne qui gère le serveur.',

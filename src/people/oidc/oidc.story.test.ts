@@ -5,10 +5,14 @@ import { says } from '../../../test/harness/funding-steps.ts';
 import { type LocalProvider, type ProviderUser, startProvider } from '../../../test/harness/oidc-provider.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { addKey, approve, eventsLike } from '../../../test/harness/passkey-steps.ts';
+import { storedMail } from '../../../test/harness/stored.ts';
 import { signIn } from '../../../test/harness/territories.ts';
 import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import { appointAdministrator, issuePersonalLinks } from '../sign-in/operator.actions.ts';
+import { tokenWords } from '../tokens/messages.ts';
+import { tokensPath } from '../tokens/rules.ts';
+import { oidcWords } from './messages.ts';
 import { createIdentityProvider } from './provider.gateway.ts';
 
 const email = 'anna@armor.example';
@@ -219,8 +223,11 @@ withProvider(
     const earlier = site.visitor();
     await earlier.post(used, {});
     assert.equal((await earlier.get(sessions)).path, sessions, 'links work until an identity is linked');
+    (await earlier.get(sessions)).shows(oidcWords.linkEndsTokens);
+    await earlier.send((await earlier.get(tokensPath)).form(tokenWords.create), { name: 'Carte' });
 
     await site.signIn(verified);
+    await storedMail(site.world, { to: email, body: oidcWords.tokensRevoked });
     assert.match((await earlier.get(sessions)).path, /^\/connexion/);
     assert.equal((await site.visitor().get(unused)).status, 404);
     assert.equal((await site.visitor().post(unused, {})).status, 404);

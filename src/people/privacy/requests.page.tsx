@@ -14,6 +14,8 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { isDemoVisitor } from '../core/demo.queries.ts';
 import { peopleWords } from '../core/messages.ts';
+import { departureNotice } from '../mandates/departure-notice.component.tsx';
+import { mandatesOfPerson } from '../mandates/mandates.queries.ts';
 import { WithAddress } from '../outbox/address.component.tsx';
 import { erasePerson, exportPerson, whyNotErasable } from './actions.ts';
 import { personalDataFile } from './export.page.tsx';
@@ -178,14 +180,16 @@ export const eraseForm: ActScreens = actScreens({
     const [obstacle] = await whyNotErasable(ctx, visit.viewer, subject);
     // The search reads every table, so it is made for the form alone, and never for a demo visitor.
     const searches = !obstacle && visit.request.method === 'GET' && !(await isDemoVisitor(visit));
+    const mandates = subject.personId && !obstacle ? await mandatesOfPerson(ctx, subject.personId) : [];
     return {
       subject,
       obstacle,
+      departure: await departureNotice(visit, mandates),
       grounds: subject.name === null ? [] : await groundsForName(ctx, subject.personId),
       mentions: searches && subject.name ? await countMentions(ctx, subject.name) : [],
     };
   },
-  page: ({ lang }, { subject, obstacle, grounds, mentions }) => {
+  page: ({ lang }, { subject, obstacle, departure, grounds, mentions }) => {
     const w = inLang(privacyWords, lang);
     return {
       kicker: [nameOf(subject, lang), subject.email].filter(Boolean).join(', '),
@@ -195,6 +199,7 @@ export const eraseForm: ActScreens = actScreens({
       closed: obstacle ? eraseRefusals[obstacle][lang] : null,
       before: !obstacle && (
         <>
+          {departure}
           <Mentions lang={lang} mentions={mentions} />
           <ErasureNotice lang={lang} grounds={grounds} />
         </>
