@@ -14,6 +14,7 @@ export {
   type Confidentiality,
   companiesWithPublicFacts,
   portraitFacts,
+  publicBrackets,
   publicFacts,
   publicFactsEvenWithdrawn,
   readConfidentiality,
@@ -39,6 +40,7 @@ export { confidentialColumns } from './fields/confidential-answers.queries.ts';
 export { shippedField } from './fields/describe.rules.ts';
 export type { Field, StoredActor } from './fields/field.rules.ts';
 export { actorFields } from './fields/queries.ts';
+export type { YearBracket } from './figure-data/bracket.rules.ts';
 export {
   type Company,
   type CompanyFact,

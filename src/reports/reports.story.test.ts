@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
 import { domains } from '#register/public.ts';
@@ -15,7 +14,6 @@ import { answerSurvey, createSurvey, downloadLinks } from '../../test/harness/su
 import { territoryLead } from '../../test/harness/territories.ts';
 import type { Visitor } from '../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../test/harness/world.ts';
-import { cohortBefore, cohortOfYear } from './content/cohorts.rules.ts';
 import { measureNames, measureWords } from './content/messages.ts';
 import { sectionTitles } from './core/messages.ts';
 import type { Content } from './core/rules.ts';
@@ -205,14 +203,17 @@ onPeople('a report counts members, events, survey answers and the cohort', async
   assert.equal(report.root.querySelector('#jobs h2')?.text, sectionTitles.jobs.fr);
   assert.equal(report.root.querySelector('#goals h2')?.text, 'Objectifs');
   const yearOfPublication = await draftReport(lead, 2027);
-  assert.match(yearOfPublication.text, /Entrées Alpha/);
+  assert.throws(
+    () => reportCard(yearOfPublication, 'Champions'),
+    'a cohort entered late stays in its own year',
+  );
 
   await importFacts(lead, 'Nom;CA 2026\nAlpha;2 M€\nBeta;8 M€\n');
   await publishCohort(
     lead,
     await writeRules(lead, 'Promotion 2026', criteriaFields('turnover >= 5 M€'), 2026),
   );
-  const next = await draftReport(lead, 2026);
+  const next = await lead.get(`${team}/2027`);
   assert.match(reportCard(next, 'Sorties'), /^Sorties 1 /);
   assert.match(next.text, /Entrées Beta Sorties Alpha/);
 });
@@ -240,7 +241,7 @@ onPeople('a report has the territory’s own sectors, kinds and colour, and noth
   });
   const preview = await draftReport(lead, 2026);
   assert.match(reportCard(preview, measureNames.sectors.fr[0]), /3 sur 4 FinTech 2 Santé 1 /);
-  assert.match(reportCard(preview, measureNames.kinds.fr[0]), /PME 2 .*Deeptech 1 /);
+  assert.match(reportCard(preview, measureNames.kinds.fr[0]), /PME 2 .*Start-up 2 .*dont Deeptech 1 /);
   preview.lacks(readingWords.unknown, domains.finance, 'ent.csv');
   assert.match(reportCard(preview, 'Emplois'), /Liste de Tech Littoral/);
   const table = await lead.follow(preview.notice('info'), w.remedies.fr.table);
@@ -259,18 +260,4 @@ onPeople('a report has the territory’s own sectors, kinds and colour, and noth
     for (const part of shown.root.querySelectorAll('main table, .report-bars'))
       assert.ok(!part.text.includes(domains.finance.fr), path);
   }
-});
-
-test('a cohort belongs to the year of its publication, or else to that of its reference date', () => {
-  const cohort = (asOf: string, published: string) => ({ asOf, publishedAt: new Date(published) });
-  const latest = cohort('2025-12-31', '2026-12-29T10:00:00Z');
-  const sameYear = cohort('2025-12-31', '2026-03-01T10:00:00Z');
-  const first = cohort('2023-12-31', '2024-02-01T10:00:00Z');
-  const cohorts = [latest, sameYear, first];
-  assert.deepEqual(
-    [2027, 2026, 2025, 2024, 2022].map((year) => cohortOfYear(cohorts, year)),
-    [undefined, latest, latest, first, undefined],
-  );
-  assert.equal(cohortBefore(cohorts, latest), first);
-  assert.equal(cohortBefore(cohorts, first), undefined);
 });

@@ -20,8 +20,19 @@ export type Condition =
   | { readonly all: readonly Condition[] }
   | { readonly any: readonly Condition[] };
 
+/** Both ends are included. `high` is null for « 250 or more ». */
+export interface Range {
+  readonly low: string;
+  readonly high: string | null;
+}
+
+/** Holds, by fact, the range of a value that is not known exactly. A symbol, since a fact may have any name. */
+export const ranges: unique symbol = Symbol('ranges');
+
 /** Decimal strings; null or absent is unknown. */
-export type Facts = Readonly<Record<string, string | null>>;
+export interface Facts extends Readonly<Record<string, string | null>> {
+  readonly [ranges]?: ReadonlyMap<string, Range>;
+}
 
 /** Null is unknown. */
 export type Truth = boolean | null;
@@ -30,8 +41,12 @@ export function factOf(facts: Facts, name: string): string | null {
   return Object.hasOwn(facts, name) ? (facts[name] ?? null) : null;
 }
 
+function knownOf(facts: Facts, name: string): string | Range | null {
+  return factOf(facts, name) ?? facts[ranges]?.get(name) ?? null;
+}
+
 export function evaluate(condition: Condition, facts: Facts): Truth {
-  if ('fact' in condition) return compare(condition, factOf(facts, condition.fact));
+  if ('fact' in condition) return compare(condition, knownOf(facts, condition.fact));
   const decides = 'any' in condition;
   let result: Truth = !decides;
   for (const part of partsOf(condition)) {
@@ -44,17 +59,29 @@ export function evaluate(condition: Condition, facts: Facts): Truth {
 
 /** Whether enough facts are known for the condition to hold under some thresholds. */
 export function mayHold(condition: Condition, facts: Facts): boolean {
-  if ('fact' in condition) return factOf(facts, condition.fact) !== null;
+  if ('fact' in condition) return knownOf(facts, condition.fact) !== null;
   const holds = (part: Condition): boolean => mayHold(part, facts);
   return 'all' in condition ? condition.all.every(holds) : condition.any.some(holds);
 }
 
 /** With conflicting thresholds, the result is known only if they all give the same. */
-function compare(comparison: Comparison, value: string | null): Truth {
+function compare(comparison: Comparison, value: string | Range | null): Truth {
   if (value === null) return null;
-  if ('value' in comparison) return holds(value, comparison.op, comparison.value);
-  const results = new Set(comparison.values?.map((one) => holds(value, comparison.op, one.value)));
-  return results.size === 1 ? results.has(true) : null;
+  if ('value' in comparison) return truthOf(value, comparison.op, comparison.value);
+  const results = new Set(comparison.values?.map((one) => truthOf(value, comparison.op, one.value)));
+  return results.size === 1 && !results.has(null) ? results.has(true) : null;
+}
+
+/** A range decides when all its values give the same result. */
+function truthOf(value: string | Range, op: Operator, threshold: string): Truth {
+  if (typeof value === 'string') return holds(value, op, threshold);
+  const atLow = holds(value.low, op, threshold);
+  const atHigh = value.high === null ? op.startsWith('>') : holds(value.high, op, threshold);
+  if (atLow !== atHigh) return null;
+  if (op !== '=' || atLow) return atLow;
+  const isInside =
+    holds(value.low, '<', threshold) && (value.high === null || holds(value.high, '>', threshold));
+  return isInside ? null : false;
 }
 
 function holds(value: string, op: Operator, threshold: string): boolean {

@@ -1,6 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { evaluate, type Operator, type Truth } from '../evaluator/condition.rules.ts';
-import { type Company, measurerOf, type Reference } from '../metrics/measure.rules.ts';
+import { type Company, factsOf, measurerOf, type Reference } from '../metrics/measure.rules.ts';
 
 export const goalFacts = ['headcount', 'turnover', 'raised', 'valuation'] as const;
 
@@ -37,7 +37,7 @@ export function progressOf(
   const { fact, op, value, startYear } = goal;
   const meetsAt = (reference: Reference): ((company: Company) => Truth) => {
     const measure = measurerOf(fact, reference);
-    return (company) => evaluate({ fact, op, value }, { [fact]: measure(company).value });
+    return (company) => evaluate({ fact, op, value }, factsOf({ [fact]: measure(company) }));
   };
   const [now, atStart] = [meetsAt(cohort), meetsAt({ asOf: `${startYear}-12-31`, year: startYear })];
   return {

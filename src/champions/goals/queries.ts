@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { publicBrackets } from '#register/public.ts';
 import { cohortCompanies, listCohorts } from '../cohorts/queries.ts';
 import type { Cohort } from '../core/cohort.rules.ts';
 import { type Goal, type GoalContent, type Progress, progressOf } from './goal.rules.ts';
@@ -28,7 +29,14 @@ export async function followGoals(ctx: Reader): Promise<FollowedGoal[]> {
   const cohorts = await Promise.all(
     own.map(async (cohort) => {
       const companies = await cohortCompanies(ctx, cohort);
-      return { cohort, members: companies.map(({ actor, facts }) => ({ ...actor, facts })) };
+      const ids = companies.map((one) => one.member.actorId);
+      const brackets = await publicBrackets(ctx, goals.some((goal) => goal.fact === 'headcount') ? ids : []);
+      const members = companies.map(({ member, actor, facts }) => ({
+        ...actor,
+        facts,
+        brackets: brackets.get(member.actorId),
+      }));
+      return { cohort, members };
     }),
   );
   return goals.map((goal) => ({

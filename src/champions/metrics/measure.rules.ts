@@ -1,4 +1,5 @@
 // Computes the facts of a selection from what the register holds of a company.
+
 import { addDays, addMonths, lastDay } from '#kit/dates/calendar.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
 import {
@@ -10,7 +11,9 @@ import {
   lacksAmount,
   latestFact,
   openOffices,
+  type YearBracket,
 } from '#register/public.ts';
+import { type Facts, type Range, ranges } from '../evaluator/condition.rules.ts';
 import { compareDecimals, decimalOf, quotient } from '../evaluator/decimal.rules.ts';
 import { type FactName, isYear, type MetricKey, splitFact } from './catalogue.rules.ts';
 
@@ -23,11 +26,14 @@ export type Gap =
   | 'foreign_currency'
   | 'undisclosed'
   | 'imprecise_date'
-  | 'stale';
+  | 'stale'
+  | 'bracket';
 
 export interface Measure {
   readonly value: string | null;
   readonly gap?: Gap;
+  /** What is known of a value that was given as a bracket. */
+  readonly range?: Range;
   /** The year that the gap is about. */
   readonly year?: number;
   /** Computed from at least one confidential figure. */
@@ -42,8 +48,22 @@ export interface Reference {
   readonly year: number;
 }
 
-export type Company = Pick<Listed, 'facts' | 'activeFrom' | 'activeUntil'>;
+export type Company = Pick<Listed, 'facts' | 'activeFrom' | 'activeUntil'> & {
+  readonly brackets?: readonly YearBracket[] | undefined;
+};
 type Measurer = (company: Company) => Measure;
+
+/** Measures, as the evaluator reads them. */
+export function factsOf(measures: Readonly<Partial<Record<string, Measure>>>): Facts {
+  const values: Record<string, string | null> = {};
+  let known: Map<string, Range> | undefined;
+  for (const fact in measures) {
+    const measure = measures[fact];
+    values[fact] = measure?.value ?? null;
+    if (measure?.range) known = (known ?? new Map<string, Range>()).set(fact, measure.range);
+  }
+  return known ? { ...values, [ranges]: known } : values;
+}
 
 /** The first and last day of a period. */
 interface Window {
@@ -214,9 +234,14 @@ function lowestRate(rates: readonly Rate[]): string {
   return rates.map((rate) => quotient(...rate)).reduce((a, b) => (compareDecimals(a, b) <= 0 ? a : b));
 }
 
-function headcount({ facts }: Company, year: number): Measure {
+function headcount({ facts, brackets }: Company, year: number): Measure {
   const fact = facts.headcount.find((one) => Number(one.date) === year);
-  return fact ? citing([fact], { value: String(fact.number) }) : { value: null, gap: 'missing_year', year };
+  if (fact) return citing([fact], { value: String(fact.number) });
+  const bracket = brackets?.find((one) => one.year === year);
+  if (!bracket) return { value: null, gap: 'missing_year', year };
+  const { low, high, source, confidential } = bracket;
+  const range = { low: String(low), high: Number.isFinite(high) ? String(high) : null };
+  return { value: null, gap: 'bracket', range, sources: [source], ...(confidential && { confidential }) };
 }
 
 /** The sum of the deals of a period, added to `base` cents. */

@@ -29,10 +29,17 @@ const gaps: Readonly<Record<Gap, Said>> = {
   },
   undisclosed: { fr: 'un montant n’est pas divulgué', en: 'an amount is undisclosed' },
   imprecise_date: { fr: 'une date n’est pas assez précise', en: 'a date is not precise enough' },
+  bracket: { fr: 'tranche de {low} à {high}', en: 'range of {low} to {high}' },
   stale: { fr: 'la dernière valeur est trop ancienne', en: 'the latest value is too old' },
 };
 
-export function gapText({ gap, year }: Measure, lang: Lang): string {
+const openBracket: Said = { fr: '{low} ou plus', en: '{low} or more' };
+
+export function gapText({ gap, year, range }: Measure, lang: Lang): string {
+  if (range) {
+    const text = range.high === null ? openBracket : gaps.bracket;
+    return text[lang].replace('{low}', range.low).replace('{high}', range.high ?? '');
+  }
   return gap ? gaps[gap][lang].replace('{year}', String(year)) : words.unknown[lang];
 }
 

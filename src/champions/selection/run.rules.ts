@@ -5,7 +5,7 @@ import { handTrack } from '../core/cohort.rules.ts';
 import { evaluate, factOf, mayHold } from '../evaluator/condition.rules.ts';
 import { type Company, type Decision, type Rules, select, type Verdict } from '../evaluator/select.rules.ts';
 import type { FactName } from '../metrics/catalogue.rules.ts';
-import type { Measure } from '../metrics/measure.rules.ts';
+import { factsOf, type Measure } from '../metrics/measure.rules.ts';
 import { type Criteria, compile, sortFacts } from '../rule-sets/rule-set.rules.ts';
 
 /** The owner's own decision on a company. */
@@ -115,11 +115,9 @@ export function handDecisionsOf(run: Run): (HandDecision & { readonly id: string
   });
 }
 
-const companyOf = memoize(({ id, region, measures }: Measured): Company => {
-  const facts: Record<string, string | null> = {};
-  for (const fact in measures) facts[fact] = measures[fact as FactName]?.value ?? null;
-  return { id, group: region, facts };
-});
+const companyOf = memoize(
+  ({ id, region, measures }: Measured): Company => ({ id, group: region, facts: factsOf(measures) }),
+);
 
 export function withVerdict({ decisions }: Run, verdict: Verdict): Decision[] {
   return decisions.filter((one) => one.verdict === verdict);

@@ -134,12 +134,15 @@ export interface CohortTotal {
   readonly years: readonly YearTotal[];
 }
 
-/** A yearly total is that of the latest year known for at least half as many companies as the best-known year. */
+const earlierYearsMax = 2;
+
+/** A yearly total is that of the latest complete year known for at least half as many companies as the best-known year. */
 export function cohortTotal(champions: readonly Champion[], type: HeadlineType, day: string): CohortTotal {
   const years = yearTotals(
     champions.map((one) => one.facts),
     type,
     day,
+    champions.map((one) => one.actor.activeUntil),
   );
   if (type === 'round') {
     const known = champions.flatMap((one) => one.headlines.round.quantity ?? []);
@@ -154,7 +157,10 @@ export function cohortTotal(champions: readonly Champion[], type: HeadlineType, 
     };
   }
   const best = Math.max(1, ...years.map((one) => one.companies));
-  const chosen = years.findLast((one) => one.companies * 2 >= best);
+  const widelyKnown = years.filter((one) => one.companies * 2 >= best);
+  const isRecent = (one: YearTotal): boolean => one.year >= (widelyKnown.at(-1)?.year ?? 0) - earlierYearsMax;
+  const chosen =
+    widelyKnown.findLast((one) => one.expected === undefined && isRecent(one)) ?? widelyKnown.at(-1);
   if (!chosen) return { total: null, companies: 0, year: null, growth: null, isMinimum: false, years };
   const pairs = champions.flatMap(({ facts }) => {
     const [before, after] = [chosen.year - 1, chosen.year].flatMap((year) =>

@@ -10,6 +10,7 @@ import {
   headlineWords,
   quantityText,
   sourceName,
+  type YearTotal,
   yearText,
 } from '#register/public.ts';
 import type { Cohort } from '../core/cohort.rules.ts';
@@ -65,6 +66,10 @@ export function CohortCharts({ lang, cohort, showcase, csv }: Props & { csv: str
           const cited = new Set(years.flatMap((one) => one.facts.map((fact) => fact.source.slug)));
           const label = headlineWords[type][lang];
           const unknown = <span class="unknown">{headlineWords.unknown[lang]}</span>;
+          const totalText = (one: YearTotal): string | null => {
+            const text = yearText(type, one, lang);
+            return one.expected === undefined ? text : `${text} (${headlineWords.incomplete[lang]})`;
+          };
           return (
             <div key={type}>
               <YearChart lang={lang} type={type} years={years} of={cohort.selected} />
@@ -81,7 +86,7 @@ export function CohortCharts({ lang, cohort, showcase, csv }: Props & { csv: str
                   rows={years}
                   columns={[
                     { head: w.year, cell: (one) => one.year },
-                    { head: w.total, num: true, cell: (one) => yearText(type, one, lang) ?? unknown },
+                    { head: w.total, num: true, cell: (one) => totalText(one) ?? unknown },
                     { head: w.companies, num: true, cell: (one) => one.companies },
                   ]}
                 />

@@ -8,6 +8,7 @@ import { cachedForActors, cachedRows, idsOfSlugs, type Those, thoseActors } from
 import { byName } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor, publicReader, teamReader, visibleTo } from '../core/visibility.queries.ts';
+import { headcountBrackets, type YearBracket } from '../figure-data/bracket.rules.ts';
 import { figureDependencies } from '../figure-data/cache.queries.ts';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import {
@@ -18,10 +19,11 @@ import {
   type FactType,
   type Party,
 } from '../figure-data/fact.rules.ts';
-import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
+import { type Audience, readFacts, readFigures } from '../figure-data/figures.queries.ts';
 import { type ListedSource, listedSources } from '../sources/queries.ts';
 
-type SortedCompany = Company & { readonly sortName: string };
+type CompanyWithBrackets = Company & { readonly brackets?: readonly YearBracket[] };
+type SortedCompany = CompanyWithBrackets & { readonly sortName: string };
 
 const companies = cachedRows(
   (ctx: Reader, those: Those, audience: Audience) => readCompanies(ctx, those, audience, listedFor(ctx)),
@@ -34,14 +36,17 @@ async function readCompanies(
   audience: Audience,
   state: RawBuilder<boolean>,
 ): Promise<SortedCompany[]> {
-  const facts = await readFacts(ctx, audience, those.ids);
+  const figures = await readFigures(ctx, audience, those.ids);
   const { rows } = await sql<Omit<SortedCompany, 'facts'>>`
     select id, slug, name, kind, siren, commune_code as "communeCode", domains, active_from as "activeFrom",
       active_until as "activeUntil", sort_name as "sortName"
     from register.actor where ${state} and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
-  return rows
-    .filter((row) => companyKinds.includes(row.kind) || facts.has(row.id))
-    .map((row) => ({ ...row, facts: facts.get(row.id) ?? noFacts }));
+  return rows.flatMap((row) => {
+    const { facts = noFacts, years = [] } = figures.get(row.id) ?? {};
+    if (!companyKinds.includes(row.kind) && Object.values(facts).every((one) => one.length === 0)) return [];
+    const brackets = headcountBrackets(years);
+    return { ...row, facts, ...(brackets.length > 0 && { brackets }) };
+  });
 }
 
 /**
@@ -53,7 +58,7 @@ export function companiesWithConfidentialFacts(ctx: Reader): Promise<readonly Co
 }
 
 /** The same without the team-only actors, for a selection: its result is published. */
-export function selectableCompanies(ctx: Reader): Promise<readonly Company[]> {
+export function selectableCompanies(ctx: Reader): Promise<readonly CompanyWithBrackets[]> {
   return companies(publicReader(ctx), 'team');
 }
 
@@ -107,7 +112,17 @@ export function publicFactsEvenWithdrawn(
   return factsBySlug(ctx, slugs, 'public', { withdrawn: true });
 }
 
-/** The same for a few actors that a page presents each time. */
+/** By actor id, the public headcounts that are known only as a bracket. */
+export async function publicBrackets(
+  ctx: Reader,
+  ids: readonly string[],
+): Promise<Map<string, YearBracket[]>> {
+  if (ids.length === 0) return new Map();
+  const figures = [...(await readFigures(ctx, 'public', ids))];
+  return new Map(figures.map(([id, { years }]) => [id, headcountBrackets(years)]));
+}
+
+/** The public facts of a few actors that a page presents each time. */
 export const portraitFacts = cachedForActors({ actors: idsOfSlugs, load: publicFacts });
 
 /** What decides whether a stored copy of an actor's figures may still be shown. */

@@ -78,6 +78,8 @@ export interface Column {
   readonly year: number;
   readonly label: string;
   readonly height: number | null;
+  /** For an incomplete year, the height of a dashed box that stands for the missing figures. */
+  readonly expectedHeight?: number | undefined;
   readonly text: string;
   /** Below the year: for how many it is known. */
   readonly coverage: string;
@@ -112,6 +114,7 @@ export function ColumnBlock({ x, y, width, title, note, columns }: ColumnsProps)
       {columns.map((one, rank) => {
         const left = x + rank * step;
         const tall = one.height === null ? 0 : Math.max(one.height > 0 ? 2 : 0, one.height * plot);
+        const dashed = (one.expectedHeight ?? 0) * plot;
         const value = values || one.chosen ? one.text : '';
         const near = columns.some(
           (each) => each.chosen && each !== one && Math.abs(each.year - one.year) < every,
@@ -121,6 +124,15 @@ export function ColumnBlock({ x, y, width, title, note, columns }: ColumnsProps)
         const shown = [value, year, coverage].filter((each) => each !== '').join(' ');
         return (
           <Linked key={one.year} href={one.href} said={one.said} shown={shown}>
+            {dashed > 0 && (
+              <rect
+                class="p-unknown"
+                x={left + 4}
+                y={line - dashed}
+                width={Math.max(2, step - 8)}
+                height={dashed}
+              />
+            )}
             {one.height === null ? (
               <rect class="p-unknown" x={left + 4} y={line - 14} width={Math.max(2, step - 8)} height={14} />
             ) : (
@@ -136,7 +148,7 @@ export function ColumnBlock({ x, y, width, title, note, columns }: ColumnsProps)
               <text
                 class="p-small"
                 x={left + step / 2}
-                y={line - (one.height === null ? 14 : tall) - 5}
+                y={line - (one.height === null ? 14 : Math.max(tall, dashed)) - 5}
                 text-anchor="middle"
               >
                 {value}
@@ -327,12 +339,13 @@ function creations(board: Board, lang: Lang, href: Href): Column[] {
 function indicatorColumns(board: Board, indicator: Indicator, lang: Lang, href: Href): Column[] {
   const years = yearsShown(board, indicator.code);
   const totals = years.map((year) => totalOf(board, indicator.code, year));
-  const most = Math.max(...totals.map((one) => Math.abs(Number(one.sum ?? 0))), 1);
+  const most = Math.max(...totals.map((one) => Math.abs(Number(one.expected ?? one.sum ?? 0))), 1);
   return totals.map((total) => ({
     year: total.year,
     label: periodLabel(indicator, total.year),
     height: total.sum === null ? null : Math.max(0, Number(total.sum)) / most,
-    text: total.sum === null ? '' : sumShort(total.sum, indicator.measure, lang).replace(/\s?€/, ''),
+    expectedHeight: total.expected === undefined ? undefined : Number(total.expected) / most,
+    text: columnText(total, indicator, lang),
     coverage: `${total.known}/${formatNumber(board.numbers.total, lang)}`,
     said: columnSaid(total, indicator, board, lang),
     href: href(behindAddress(board, indicator.code, total.year)),
@@ -340,15 +353,21 @@ function indicatorColumns(board: Board, indicator: Indicator, lang: Lang, href: 
   }));
 }
 
+function columnText({ sum, expected }: FigureTotal, { measure }: Indicator, lang: Lang): string {
+  if (sum === null) return '';
+  return `${expected === undefined ? '' : '≥'}${sumShort(sum, measure, lang).replace(/\s?€/, '')}`;
+}
+
 function columnSaid(total: FigureTotal, indicator: Indicator, board: Board, lang: Lang): string {
   const number = (count: number) => formatNumber(count, lang);
   const period = periodSaid(indicator.kind, String(total.year), lang);
+  const mark = total.expected === undefined ? '' : `, ${dashboardWords.incompleteYear[lang]}`;
   const covered = dashboardWords.coverage[lang](
     total.known,
     number(total.known),
     number(board.numbers.total),
   );
-  return `${dashboardWords.bar[lang](period, sumSaid(total.sum, indicator, lang))}, ${covered}`;
+  return `${dashboardWords.bar[lang](period, sumSaid(total.sum, indicator, lang))}, ${covered}${mark}`;
 }
 
 /** An academic year is written short: « 13-14 ». */

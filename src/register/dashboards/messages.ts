@@ -108,6 +108,7 @@ export const dashboardWords = {
   count: { fr: 'Organisations', en: 'Organisations' },
   share: { fr: 'Part', en: 'Share' },
   creations: { fr: 'Créations par année', en: 'New organisations by year' },
+  incompleteYear: { fr: 'année incomplète', en: 'incomplete year' },
   creationsNote: {
     fr: (known: string, total: string) =>
       `organisations dont l’année de création est connue : ${known} sur ${total}`,

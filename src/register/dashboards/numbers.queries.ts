@@ -1,13 +1,14 @@
 import { memoize } from '#kit/base/memoize.ts';
+import { recentResults } from '#kit/base/recent-results.ts';
 import { rowCounter } from '#kit/cache/row-counter.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Span } from '../actors/active-years.rules.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
-import { byName, communeCounts, type ListedRow } from '../core/listed.queries.ts';
+import { byName, communeCounts, type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
-import { publicFigureRows } from '../figure-data/cache.queries.ts';
+import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
 import type { Figure } from '../figure-data/figures.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { listedFigures } from '../figures/figures.queries.ts';
@@ -92,11 +93,21 @@ export const figureTotals = keptByArguments(readFigureTotals);
 
 async function readFigureTotals(ctx: Reader, filters: ActorFilters): Promise<FigureTotal[]> {
   const [indicators, figures] = await Promise.all([totalledIndicators(ctx), publicFigureRows(ctx)]);
-  if (countFilters(filters) === 0) return wholeTotals(figures, indicators);
-  return totalsOf(await listedFigures(ctx, filters), indicators);
+  if (countFilters(filters) > 0) return totalsOf(await listedFigures(ctx, filters), indicators);
+  const closed = (await listedRows(ctx)).filter((row) => row.activeUntil !== null);
+  const closings = new Map(closed.map((row) => [row.id, row.activeUntil]));
+  return wholeTotals(figures, indicators)(JSON.stringify([...closings]), () =>
+    totalsOf(
+      figures.map(({ id, years }) => ({ years, activeUntil: closings.get(id) ?? null })),
+      indicators,
+    ),
+  );
 }
 
-const wholeTotals = memoize(totalsOf);
+/** Kept while the figures, the indicators and the closing dates stay the same. */
+const wholeTotals = memoize((_figures: readonly FiguresRow[], _indicators: readonly TypedIndicator[]) =>
+  recentResults<FigureTotal[]>(1),
+);
 
 /** By indicator's code, the sum of these actors' latest public figures up to this year. For a yearly flow, the year's total. */
 export const latestTotals = keptByArguments(readLatestTotals);

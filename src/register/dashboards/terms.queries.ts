@@ -6,8 +6,9 @@ import type { OwnField } from '../core/actor.rules.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { everyActor } from '../model/filters.rules.ts';
 import { isDomain } from '../model/taxonomy.rules.ts';
-import type { TermCount, TermCounts } from './dashboard.rules.ts';
+import { facetLines, type TermCount, type TermCounts, withOwnTerms } from './dashboard.rules.ts';
 
 /** An actor that has an own kind or sector counts there, and not under the shipped one above it. */
 export async function countTerms(ctx: Reader, rows: readonly ListedRow[]): Promise<TermCounts> {
@@ -22,9 +23,49 @@ export async function countTerms(ctx: Reader, rows: readonly ListedRow[]): Promi
   return { kind: largestFirst(byKind), domain: largestFirst(bySector) };
 }
 
+interface TermLine extends TermCount {
+  /** It is counted in the shipped kind or sector above it too, and named « dont … ». */
+  readonly isPart: boolean;
+}
+
+export type TermLines = Readonly<Record<keyof TermCounts, readonly TermLine[]>>;
+
+/** The directory's count of each shipped kind and sector, the largest first, with the territory's own as the dashboard shows them. */
+export async function countTermLines(ctx: Reader, rows: readonly ListedRow[]): Promise<TermLines> {
+  const terms = await countTerms(ctx, rows);
+  const linesOf = (facet: keyof TermCounts, codes: readonly string[]): TermLine[] => {
+    const counts = [...Map.groupBy(codes, (code) => code)].map(([value, all]) => ({
+      value,
+      label: null,
+      count: all.length,
+    }));
+    const shipped = facetLines(facet, counts, everyActor).sort(
+      (a, b) => b.count - a.count || a.key.localeCompare(b.key),
+    );
+    const lines = withOwnTerms(facet, shipped, terms);
+    return lines.map(({ key, label, count }) => ({
+      code: key,
+      name: label,
+      count,
+      isOwn: key.includes('.'),
+      isPart: lines.some((one) => key.startsWith(`${one.key}.`)),
+    }));
+  };
+  return {
+    kind: linesOf(
+      'kind',
+      rows.map((row) => row.kind),
+    ),
+    domain: linesOf(
+      'domain',
+      rows.flatMap((row) => row.domains.filter(isDomain)),
+    ),
+  };
+}
+
 /** The same for every listed actor. */
-export const listedTerms: (ctx: Reader) => Promise<TermCounts> = keptUntilAct(async (ctx) =>
-  countTerms(ctx, await listedRows(ctx)),
+export const listedTerms: (ctx: Reader) => Promise<TermLines> = keptUntilAct(async (ctx) =>
+  countTermLines(ctx, await listedRows(ctx)),
 );
 
 export async function hasOwnTerms(ctx: Reader): Promise<boolean> {

@@ -5,6 +5,7 @@ import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
 import { publicFigureRows } from '../figure-data/cache.queries.ts';
+import { companyKinds } from '../figure-data/fact.rules.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import type { ActorFigures, TotalledType } from '../figure-data/figures.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
@@ -13,9 +14,8 @@ import { type LatestTotal, latestKnown } from '../figures/latest.rules.ts';
 import { compareYears, type YearComparison, yearQuantity } from '../figures/totals.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
-import type { TermCounts } from './dashboard.rules.ts';
 import { latestTotals } from './numbers.queries.ts';
-import { countTerms } from './terms.queries.ts';
+import { countTermLines, type TermLines } from './terms.queries.ts';
 
 export interface RegisterTotal {
   readonly type: TotalledType;
@@ -35,7 +35,9 @@ export interface RegisterTotal {
 /** Counts of companies, without those known to have started after the year or closed before it. */
 interface YearCompanies {
   readonly total: number;
-  readonly terms: TermCounts;
+  readonly terms: TermLines;
+  /** The directory's other companies, by kind: with these, the counts are the directory's. */
+  readonly leftOut: TermLines['kind'];
   readonly withDomain: number;
   /** Those that have a founding date. */
   readonly dated: number;
@@ -48,23 +50,26 @@ export interface RegisterYear {
   readonly totals: readonly RegisterTotal[];
 }
 
-const companyKinds = ['startup', 'sme', 'large_company'];
-
 async function countCompanies(ctx: Reader, rows: readonly ListedRow[], year: number): Promise<YearCompanies> {
   const counts = { total: 0, withDomain: 0, dated: 0, created: 0 };
   const companies: ListedRow[] = [];
+  const others: ListedRow[] = [];
   for (const row of rows) {
     const { kind, domains, activeFrom, activeUntil } = row;
     if (!companyKinds.includes(kind)) continue;
     const from = activeFrom === null ? null : Number.parseInt(activeFrom, 10);
     if (from === year) counts.created += 1;
-    if ((from ?? year) > year || (activeUntil !== null && Number.parseInt(activeUntil, 10) < year)) continue;
+    if ((from ?? year) > year || (activeUntil !== null && Number.parseInt(activeUntil, 10) < year)) {
+      others.push(row);
+      continue;
+    }
     counts.total += 1;
     if (from !== null) counts.dated += 1;
     if (domains.length > 0) counts.withDomain += 1;
     companies.push(row);
   }
-  return { ...counts, terms: await countTerms(ctx, companies) };
+  const leftOut = (await countTermLines(ctx, others)).kind.filter((one) => !one.isPart);
+  return { ...counts, terms: await countTermLines(ctx, companies), leftOut };
 }
 
 /** A year of the register. It holds confidential values: the caller applies the secrecy rules. */

@@ -6,6 +6,7 @@ import { type FigureContent, plainNumber, sameFigure } from '../model/figure.rul
 import type { Indicator } from '../model/indicator.rules.ts';
 import { sourceName } from '../sources/name.rules.ts';
 import type { TypedIndicator } from './built-in.rules.ts';
+import { incompleteYears, type YearlyValues } from './coverage.rules.ts';
 
 /**
  * What the shown figures of some actors add up to, for one indicator and one year: their sum, over how many of them it is known.
@@ -30,6 +31,8 @@ export interface FigureTotal {
   readonly readOn: string | null;
   /** Set on a recent headcount or turnover that lacks too much of an earlier year's to be quoted in its place. */
   readonly isPartial?: true;
+  /** Set on an incomplete year: `sum` with the missing actors at their last value. It is drawn, never quoted. */
+  readonly expected?: string;
 }
 
 export function noTotal(code: string, year: number): FigureTotal {
@@ -141,18 +144,40 @@ export function yearsOf({ type, code }: TypedIndicator, years: readonly YearFigu
   return years.filter((one) => one.type === type && (type !== null || one.shown[0]?.code === code));
 }
 
+interface ActorYears extends Pick<ActorFigures, 'years'> {
+  readonly activeUntil?: string | null;
+}
+
+function yearlyValues(indicator: TypedIndicator, { years, activeUntil }: ActorYears): YearlyValues {
+  const byYear = new Map<number, bigint>();
+  for (const one of yearsOf(indicator, years)) {
+    const quantity = yearQuantity(one);
+    if (quantity !== null) byYear.set(one.year, quantity);
+  }
+  return { byYear, closedIn: activeUntil ? Number(activeUntil.slice(0, 4)) : null };
+}
+
 /** The totals of these actors, by indicator and then year. A year in which nothing is known is absent. */
 export function totalsOf(
-  actors: readonly Pick<ActorFigures, 'years'>[],
+  actors: readonly ActorYears[],
   indicators: readonly TypedIndicator[],
 ): FigureTotal[] {
   const years = actors.flatMap((one) => one.years);
   return indicators
     .toSorted((a, b) => (a.code < b.code ? -1 : 1))
     .flatMap((indicator) => {
+      // A year without a round is no missing answer.
+      const incomplete = incompleteYears(
+        indicator.type === 'round' ? [] : actors.map((one) => yearlyValues(indicator, one)),
+      );
       const totals = [...Map.groupBy(yearsOf(indicator, years), (one) => one.year)]
         .sort(([a], [b]) => a - b)
-        .map(([year, own]) => totalOfYear(indicator, year, own));
+        .map(([year, own]): FigureTotal => {
+          const [total, expected] = [totalOfYear(indicator, year, own), incomplete.get(year)];
+          return expected === undefined
+            ? total
+            : { ...total, expected: sumText(expected, indicator.measure) };
+        });
       const { type } = indicator;
       return type === 'headcount' || type === 'turnover' ? markPartial(actors, type, totals) : totals;
     });

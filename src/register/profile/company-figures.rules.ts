@@ -5,6 +5,7 @@ import { earliestDay } from '#kit/dates/partial-date.ts';
 import { type CompanyFact, type FactsByType, isYearTotal, lacksAmount } from '../figure-data/fact.rules.ts';
 import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import { isStale, latestFact, totalOf } from '../figure-data/summary.rules.ts';
+import { incompleteYears, type YearlyValues } from '../figures/coverage.rules.ts';
 
 /** What a profile, the showcase and its PDF say first of a company. */
 export const headlineTypes = ['round', 'turnover', 'headcount'] as const;
@@ -15,6 +16,7 @@ export const headlineWords = {
   turnover: { fr: 'Chiffre d’affaires', en: 'Turnover' },
   headcount: { fr: 'Effectif', en: 'Headcount' },
   unknown: { fr: 'non connu', en: 'not known' },
+  incomplete: { fr: 'partiel', en: 'partial' },
   undisclosed: { fr: 'non communiqué', en: 'undisclosed' },
   stale: { fr: 'chiffre ancien', en: 'old figure' },
   disputed: { fr: 'contesté par l’entreprise', en: 'disputed by the company' },
@@ -125,16 +127,36 @@ export interface YearTotal {
   readonly companies: number;
   /** Those of the year, including undisclosed amounts, which count in no total. */
   readonly facts: readonly CompanyFact[];
+  /** Set on an incomplete year: its total with the missing companies at their last value. It is drawn, never quoted. */
+  readonly expected?: bigint | undefined;
 }
 
 const yearsShown = 5;
 
-/** The five years up to the last one with a fact, summed over these companies. Empty when there is no fact. */
-export function yearTotals(companies: readonly FactsByType[], type: HeadlineType, day: string): YearTotal[] {
+/**
+ * The five years up to the last one with a fact, summed over these companies. Empty when there is no fact.
+ * `closings` gives the closing date of each company, in the same order.
+ */
+export function yearTotals(
+  companies: readonly FactsByType[],
+  type: HeadlineType,
+  day: string,
+  closings: readonly (string | null)[] = [],
+): YearTotal[] {
   const yearOf = (fact: CompanyFact): number => Number(fact.date.slice(0, 4));
   const past = companies.map((facts) => facts[type].filter((one) => earliestDay(one.date) <= day));
   const last = past.flat().reduce((latest, one) => Math.max(latest, yearOf(one)), 0);
   if (last === 0) return [];
+  const yearly = past.map((facts, rank): YearlyValues => {
+    const values = facts.flatMap((fact) => {
+      const quantity = quantityOf(fact);
+      return quantity === null ? [] : [[yearOf(fact), quantity] as const];
+    });
+    const closing = closings[rank];
+    return { byYear: new Map(values), closedIn: closing ? Number(closing.slice(0, 4)) : null };
+  });
+  // A year without a round is no missing answer.
+  const incomplete = incompleteYears(type === 'round' ? [] : yearly);
   return Array.from({ length: yearsShown }, (_, index) => {
     const year = last - yearsShown + 1 + index;
     const own = past.map((facts) => facts.filter((one) => yearOf(one) === year));
@@ -146,6 +168,7 @@ export function yearTotals(companies: readonly FactsByType[], type: HeadlineType
       total: known.length === 0 ? null : sumCents(known.flat()),
       companies: known.length,
       facts: own.flat(),
+      expected: incomplete.get(year),
     };
   });
 }

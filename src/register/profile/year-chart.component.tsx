@@ -17,18 +17,19 @@ export const yearChartSize = { width: 320, height: columnsHeight } as const;
 export function YearChart({ lang, type, years, of }: ChartProps): VNode {
   const w = inLang(headlineWords, lang);
   const { width, height } = yearChartSize;
-  const most = Math.max(1, ...years.map((one) => Number(one.total)));
+  const most = Math.max(1, ...years.map((one) => Number(one.expected ?? one.total)));
   const columns = years.map((one) => {
-    const text = yearText(type, one, lang);
+    const text = one.expected === undefined ? yearText(type, one, lang) : w.incomplete;
     return {
       year: one.year,
       label: String(one.year),
       height: one.total === null ? null : Number(one.total) / most,
+      expectedHeight: one.expected === undefined ? undefined : Number(one.expected) / most,
       text: text ?? '?',
       coverage: of === undefined ? '' : `${one.companies}/${of}`,
       said: `${one.year}, ${text ?? w.unknown}`,
       href: null,
-      chosen: one === years.at(-1),
+      chosen: one === years.findLast((each) => each.expected === undefined),
     };
   });
   return (

@@ -1,5 +1,6 @@
 import { memoize } from '#kit/base/memoize.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { type Bracket, headcountBrackets } from '../figure-data/bracket.rules.ts';
 import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { latestOf } from '../figure-data/summary.rules.ts';
@@ -32,15 +33,30 @@ const sortableOf = memoize((rows: readonly FiguresRow[]): SortableFigures => {
   return figures;
 });
 
-/** The ranks of the actors within the limits; null when none is set. An unknown figure is within no limit. */
+/** By rank, the latest headcounts that are brackets. */
+const latestBrackets = memoize((rows: readonly FiguresRow[]): ReadonlyMap<number, Bracket> => {
+  const latest = rows.flatMap((row) => {
+    const bracket = headcountBrackets(row.years).at(-1);
+    const exactYear = Number(latestOfRow(row).headcount?.date ?? 0);
+    return bracket && bracket.year > exactYear ? [[row.rank, bracket] as const] : [];
+  });
+  return new Map(latest);
+});
+
+/**
+ * The ranks of the actors within the limits; null when none is set. An unknown figure is within no limit, and a bracket only if
+ * all of it is.
+ */
 export async function withinLimits(ctx: Reader, filters: FigureFilters): Promise<Set<number> | null> {
   const limits = figureLimits(filters);
   if (limits.length === 0) return null;
   const { headcount, raised } = await sortableFigures(ctx);
+  const brackets = latestBrackets(await publicFigureRows(ctx));
   const passes = (rank: number): boolean =>
     limits.every(([name, limit]) => {
-      const value = (name === 'raisedMin' ? raised : headcount).get(rank);
+      const bracketEnd = brackets.get(rank)?.[name === 'headcountMax' ? 'high' : 'low'];
+      const value = name === 'raisedMin' ? raised.get(rank) : (bracketEnd ?? headcount.get(rank));
       return value !== undefined && (name === 'headcountMax' ? value <= limit : value >= limit);
     });
-  return new Set([...headcount.keys(), ...raised.keys()].filter(passes));
+  return new Set([...headcount.keys(), ...brackets.keys(), ...raised.keys()].filter(passes));
 }

@@ -10,6 +10,7 @@ import { contactColumns, isContactKey } from '../contacts/cells.rules.ts';
 import { visibilityKey } from '../core/visibility.rules.ts';
 import { tableField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
+import { readBracket } from '../figure-data/bracket.rules.ts';
 import {
   isDuesKey,
   membershipColumns,
@@ -23,7 +24,6 @@ import {
   headcountYear,
   inexactHeadcount,
   isExact,
-  readBracket,
 } from './headcount.rules.ts';
 import type { TableYears } from './years.rules.ts';
 

@@ -1,48 +1,12 @@
 // A year's headcount as a cell: an exact number "12", a bracket "10-19", or the source's words, such as « plus de 250 ».
+
 import type { Lang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { tidyValue } from '#kit/base/text.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import { tableField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
-
-/** Both ends are included. `high` is infinite for « 250 et plus ». */
-export interface Bracket {
-  readonly low: number;
-  readonly high: number;
-}
-
-const count = String.raw`(\d{1,3}(?:[ .,]\d{3}){1,2}|\d{1,9})`;
-const people = '(?: (?:salari[ée]e?s?|employ[ée]e?s?|emplois?|personnes?|pers\\.?|people|staff|etp|fte))?';
-const orMore = ' (?:et|ou|or|and) (?:plus|more|over|\\+)';
-
-const patterns: readonly (readonly [string, (first: number, second: number) => Bracket])[] = [
-  [
-    `(?:(?:de|entre|from|between) )?${count} ?(?:[-–—]|à|a|to|et|and|ou|or) ?${count}`,
-    (low, high) => ({ low, high }),
-  ],
-  [`${count} ?\\+`, (low) => ({ low, high: Infinity })],
-  [`${count}${people}${orMore}`, (low) => ({ low, high: Infinity })],
-  [`(?:≥|>=|au moins|at least) ?${count}`, (low) => ({ low, high: Infinity })],
-  [`(?:>|\\+ ?de|plus de|over|more than) ?${count}`, (under) => ({ low: under + 1, high: Infinity })],
-  [`(?:≤|<=|au plus|jusqu[’']à|up to|at most) ?${count}`, (high) => ({ low: 0, high })],
-  [`(?:<|- ?de|moins de|under|(?:less|fewer) than) ?${count}`, (over) => ({ low: 0, high: over - 1 })],
-];
-
-const readers = patterns.map(([pattern, make]) => [new RegExp(`^${pattern}${people}$`, 'i'), make] as const);
-
-export function readBracket(text: string): Bracket | null {
-  const words = tidyValue(text.slice(0, 100)).replace(/\s/g, ' ');
-  for (const [pattern, make] of readers) {
-    const [first, second = 0] = (pattern.exec(words)?.slice(1) ?? []).map((one) =>
-      Number(one.replace(/\D/g, '')),
-    );
-    if (first === undefined) continue;
-    const bracket = make(first, second);
-    return bracket.low <= bracket.high ? bracket : null;
-  }
-  return null;
-}
+import { readBracket } from '../figure-data/bracket.rules.ts';
 
 /** The same bracket has one value however it was written. Open ones, and other words, stay as they are. */
 export function headcountValue(words: string): string {

@@ -4,9 +4,10 @@ import { test } from 'node:test';
 import { formOf } from '#kit/http/form.ts';
 import { Questions } from '#kit/imports/questions.ts';
 import { ownField } from '../fields/describe.rules.ts';
+import { readBracket } from '../figure-data/bracket.rules.ts';
 import { readClipboard } from './clipboard.rules.ts';
 import { groupedText } from './grid.rules.ts';
-import { headcountField, readBracket } from './headcount.rules.ts';
+import { headcountField } from './headcount.rules.ts';
 import { batchNotation } from './paste.rules.ts';
 
 const own = (key, type) => ownField({ key, label: { fr: key, en: key }, type, choices: [], public: false });

@@ -115,7 +115,9 @@ export function goalMeasures({ goals, cohort, year, today }: YearData): Measure[
     };
     const label = both((lang) => `${goal.title[lang]} (${w.goal[lang](goal.target, goal.endYear)})`);
     const isKnown = step && (step.unknown === 0 || step.unknown < step.cohort.selected);
-    return [{ key: goal.id, section: 'goals', label, display: figure(isKnown ? step.reached : null), note }];
+    const basis = isKnown && step.unknown > 0 ? note.coverage : undefined;
+    const display = figure(isKnown ? step.reached : null);
+    return [{ key: goal.id, section: 'goals', label, display, basis, note }];
   });
 }
 

@@ -12,11 +12,17 @@ export function figure(count: number | null): Display {
 }
 
 /** Largest first. */
-export function countChart(counts: readonly { readonly label: Said; readonly value: number }[]): Display {
+type Counts = readonly { readonly label: Said; readonly value: number }[];
+
+export function countChart(counts: Counts): Display {
+  return orderedChart(counts.toSorted((a, b) => b.value - a.value));
+}
+
+export function orderedChart(counts: Counts): Display {
   const bars = counts
     .filter((one) => one.value > 0)
     .map((one) => ({ ...one, text: both((lang) => formatNumber(one.value, lang)) }));
-  return { kind: 'chart', bars: bars.sort((a, b) => b.value - a.value) };
+  return { kind: 'chart', bars };
 }
 
 type Origin = Omit<Note, 'definition'>;

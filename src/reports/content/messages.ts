@@ -91,12 +91,9 @@ export const measureNames = {
   cohort: {
     fr: [
       'Champions',
-      'Entreprises retenues dans la dernière promotion publiée dans l’année ou, à défaut, évaluée dans l’année.',
+      'Entreprises retenues dans la promotion de l’année. Une promotion ne compte que dans un rapport annuel.',
     ],
-    en: [
-      'Champions',
-      'Companies selected for the last cohort published in the year or, failing that, assessed in it.',
-    ],
+    en: ['Champions', 'Companies selected for the year’s cohort. A cohort counts in one annual report only.'],
   },
   entered: {
     fr: ['Entrées', 'Entreprises de cette promotion qui n’étaient pas dans la précédente.'],
@@ -129,6 +126,12 @@ export const measureWords = {
     en: (part: number, whole: number) => outOf(part, whole, 'en'),
   },
   directory: { fr: 'Annuaire tenu par l’équipe', en: 'The team’s directory' },
+  alsoListed: {
+    fr: (year: number, kinds: string) =>
+      `L’annuaire compte en plus les entreprises fermées avant ${year} ou créées après : ${kinds}`,
+    en: (year: number, kinds: string) =>
+      `The directory also counts companies closed before ${year} or founded after it: ${kinds}`,
+  },
   companyKinds: {
     fr: 'Start-up, PME, ETI et grandes entreprises de l’annuaire.',
     en: 'Startups and small, medium and large companies in the directory.',

@@ -1,4 +1,5 @@
 import {
+  type Cohort,
   type CohortWithMembers,
   followGoals,
   listCohorts,
@@ -16,7 +17,8 @@ import {
   type SurveyResults,
   surveyResults,
 } from '#register/public.ts';
-import { cohortBefore, cohortOfYear } from './cohorts.rules.ts';
+import type { Edition } from '../core/rules.ts';
+import { cohortBefore, cohortOfYear, reportedYears } from './cohorts.rules.ts';
 
 /** Everything that a report of one year draws on, confidential values included. */
 export interface YearData {
@@ -39,26 +41,27 @@ export interface YearData {
 export async function yearReader(
   ctx: Ctx,
   territoryId: string,
-  reportYear: number,
+  editions: readonly Edition[],
 ): Promise<(year: number) => Promise<YearData>> {
   const cohorts = (await listCohorts(ctx)).filter((one) => one.owner.id === territoryId);
-  const goals = await followGoals(ctx);
-  // Otherwise a cohort assessed on last year's figures would be compared with itself.
-  const reported = cohortOfYear(cohorts, reportYear);
-  const others = cohorts.filter((one) => one !== reported);
-  return (year) => readYear(ctx, territoryId, year, year === reportYear ? cohorts : others, goals);
+  const shared = { cohorts, reportedIn: reportedYears(cohorts, editions), goals: await followGoals(ctx) };
+  return (year) => readYear(ctx, territoryId, year, shared);
+}
+
+interface SharedData extends Pick<YearData, 'goals'> {
+  readonly cohorts: readonly Cohort[];
+  readonly reportedIn: ReadonlyMap<Cohort, number>;
 }
 
 async function readYear(
   ctx: Ctx,
   territoryId: string,
   year: number,
-  cohorts: Awaited<ReturnType<typeof listCohorts>>,
-  goals: YearData['goals'],
+  { cohorts, reportedIn, goals }: SharedData,
 ): Promise<YearData> {
   const today = civilDay(ctx.now());
   const until = today < `${year}-12-31` ? today : `${year}-12-31`;
-  const cohort = cohortOfYear(cohorts, year);
+  const cohort = cohortOfYear(cohorts, year, reportedIn);
   const earlier = cohort && cohortBefore(cohorts, cohort);
   return {
     year,

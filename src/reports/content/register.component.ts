@@ -1,16 +1,16 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { formatShare } from '#kit/base/numbers.ts';
+import { formatNumber, formatShare } from '#kit/base/numbers.ts';
 import { ageDetail, ageText, latestWords, type RegisterTotal, sumShort, sumText } from '#register/public.ts';
 import { both, type Measure } from '../core/rules.ts';
-import { countChart, type Fingerprints, figure, measuresFrom, remarkOf } from './measure.component.ts';
+import { type Fingerprints, figure, measuresFrom, orderedChart, remarkOf } from './measure.component.ts';
 import { measureWords as w } from './messages.ts';
 import type { YearData } from './queries.ts';
 import { releaseSum, sumOf } from './secrecy.rules.ts';
 
 /** For last year's column, a directory that is mostly undated cannot tell which companies existed. */
-export function companyMeasures({ register, today }: YearData, isLastYear: boolean): Measure[] {
-  const { total, dated, created, terms, withDomain } = register.companies;
+export function companyMeasures({ register, today, year }: YearData, isLastYear: boolean): Measure[] {
+  const { total, dated, created, terms, withDomain, leftOut } = register.companies;
   const isMostlyUndated = dated * 2 < total;
   if (total === 0 || (isLastYear && isMostlyUndated)) return [];
   const measure = measuresFrom('companies', {
@@ -20,9 +20,13 @@ export function companyMeasures({ register, today }: YearData, isLastYear: boole
     day: today,
   });
   const chart = (key: 'kinds' | 'sectors', counts: typeof terms.kind, coverage?: Said): Measure => ({
-    ...measure(key, countChart(counts.map(({ name, count }) => ({ label: name, value: count }))), coverage),
-    // Earlier editions counted own terms under the shipped ones, so their bars do not compare with these.
-    key: counts.some((one) => one.isOwn) ? `${key}-own` : key,
+    ...measure(key, orderedChart(counts.map(({ name, count }) => ({ label: name, value: count }))), coverage),
+    // Earlier editions counted own terms under the shipped ones, or apart from them, so their bars do not compare with these.
+    key: counts.some((one) => one.isOwn) ? `${key}-with-own` : key,
+  });
+  const others = both((lang) => {
+    const kinds = leftOut.map(({ name, count }) => `${name[lang]} (${formatNumber(count, lang)})`);
+    return w.alsoListed[lang](year, kinds.join(', '));
   });
   const isCreatedKnown = created > 0 || !isMostlyUndated;
   const datedShare = both((lang) => w.datedShare[lang](w.outOf[lang](dated, total)));
@@ -32,7 +36,7 @@ export function companyMeasures({ register, today }: YearData, isLastYear: boole
       ...measure('created', figure(isCreatedKnown ? created : null)),
       basis: isCreatedKnown && dated < total ? datedShare : undefined,
     },
-    chart('kinds', terms.kind),
+    { ...chart('kinds', terms.kind), basis: leftOut.length > 0 ? others : undefined },
     {
       ...chart(
         'sectors',

@@ -19,7 +19,8 @@ import {
   memberMeasures,
 } from './activity.component.ts';
 import { type Omission, omissionsOf, publishedFingerprints, sectionsOf } from './assembly.rules.ts';
-import { yearReader } from './queries.ts';
+import { cohortShown } from './cohorts.rules.ts';
+import { type YearData, yearReader } from './queries.ts';
 import { companyMeasures, totalMeasures } from './register.component.ts';
 import { surveyMeasures } from './survey.component.ts';
 
@@ -32,12 +33,11 @@ export async function draftContent(
   const { year, settings } = draft;
   const territory = found(await findOrganisation(ctx, found(ctx.territory).slug));
   const reports = editions.map((one) => one.content);
-  const readYear = await yearReader(ctx, territory.id, year);
-  const measuresOf = async (wanted: number): Promise<Measure[]> => {
-    const data = await readYear(wanted);
-    const earlier = publishedFingerprints(reports, wanted);
+  const readYear = await yearReader(ctx, territory.id, editions);
+  const measuresOf = (data: YearData): Measure[] => {
+    const earlier = publishedFingerprints(reports, data.year);
     return [
-      ...companyMeasures(data, wanted < year),
+      ...companyMeasures(data, data.year < year),
       ...data.register.totals.flatMap((total) => totalMeasures(data, total, earlier)),
       ...memberMeasures(data),
       ...eventMeasures(data),
@@ -48,12 +48,18 @@ export async function draftContent(
     ];
   };
   const lastYear = currentEdition(editions, year - 1);
+  const data = await readYear(year);
+  // Releases could publish one cohort in two reports.
+  const isRepeated = lastYear && data.cohort && cohortShown([data.cohort], lastYear);
+  const published = lastYear ? entriesOf(lastYear.content) : [];
   const material = {
     settings,
     titleOf: sectionTitle,
-    measures: await measuresOf(year),
-    published: lastYear ? entriesOf(lastYear.content) : [],
-    computed: await measuresOf(year - 1),
+    measures: measuresOf(data),
+    published: published.filter(
+      ({ section }) => !isRepeated || (section !== 'cohort' && section !== 'goals'),
+    ),
+    computed: measuresOf(await readYear(year - 1)),
   };
   const { colour } = site.identity;
   const content = {

@@ -68,7 +68,8 @@ export const editWords = {
       members: 'aucune adhésion n’est enregistrée pour cette année.',
       events: 'aucun événement publié n’a commencé dans l’année. Les événements à venir ne sont pas comptés.',
       survey: 'aucune réponse n’a été acceptée pour cette année.',
-      cohort: 'aucune promotion n’a été publiée dans l’année, ni n’a sa date de référence dans l’année.',
+      cohort:
+        'aucune promotion ne relève de cette année. Une promotion compte dans un seul rapport, en général celui de l’année de sa publication.',
       goals: 'aucun résultat d’objectif n’est connu, et aucun engagement n’est à publier.',
     },
     en: {
@@ -78,7 +79,8 @@ export const editWords = {
       members: 'no membership is recorded for this year.',
       events: 'no published event has started in the year. Upcoming events are not counted.',
       survey: 'no answer has been accepted for this year.',
-      cohort: 'no cohort was published in the year or has its reference date in it.',
+      cohort:
+        'no cohort belongs to this year. A cohort counts in one report only, usually that of the year of its publication.',
       goals: 'no goal has a known result, and there is no commitment to publish.',
     },
   },

@@ -43,7 +43,7 @@ const timeline: Body = async (visit) => {
 const actors: Body = async (visit) => {
   const w = inLang(pageWords, visit.lang);
   const counts = (await listedTerms(visit.ctx)).kind;
-  const total = counts.reduce((sum, one) => sum + one.count, 0);
+  const total = counts.reduce((sum, one) => sum + (one.isPart ? 0 : one.count), 0);
   const rows = counts.map(({ code, name, isOwn, count }) => ({
     name: name[visit.lang],
     address: `/acteurs?${isOwn ? 'ownKind' : 'kind'}=${encodeURIComponent(code)}`,

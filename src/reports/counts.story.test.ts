@@ -1,0 +1,80 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { headlineWords } from '#register/public.ts';
+import { saveForm } from '../../test/harness/actor-steps.ts';
+import { criteriaFields, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';
+import { importFacts } from '../../test/harness/fact-steps.ts';
+import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
+import { draftReport, publishReport, reportCard } from '../../test/harness/report-steps.ts';
+import { storedRow } from '../../test/harness/stored.ts';
+import { onPeople } from '../../test/harness/world.ts';
+import { cohortBefore, cohortOfYear } from './content/cohorts.rules.ts';
+import { measureNames } from './content/messages.ts';
+
+test('a cohort belongs to one year', () => {
+  const cohort = (asOf: string, published: string) => ({ asOf, publishedAt: new Date(published) });
+  const latest = cohort('2025-12-31', '2026-12-29T10:00:00Z');
+  const sameYear = cohort('2025-12-31', '2026-03-01T10:00:00Z');
+  const first = cohort('2023-12-31', '2024-02-01T10:00:00Z');
+  const years = (cohorts: (typeof first)[], reported = new Map()) =>
+    [2027, 2026, 2025, 2024, 2023].map((year) => cohortOfYear(cohorts, year, reported));
+  const none = undefined;
+  assert.deepEqual(years([latest, sameYear, first]), [none, latest, none, first, none]);
+  assert.deepEqual(years([latest], new Map([[latest, 2025]])), [none, none, latest, none, none]);
+  const [current, old] = [cohort('2026-12-31', '2026-12-31T10:00:00Z'), cohort('2023-12-31', '2026-12-30')];
+  assert.deepEqual(years([current, old, latest]), [none, current, latest, none, old]);
+  assert.equal(cohortBefore([latest, sameYear, first], latest), first);
+  assert.equal(cohortBefore([latest, sameYear, first], first), undefined);
+});
+
+onPeople('the report counts startups as the directory does, and a cohort in one year only', async (world) => {
+  world.at('2026-12-31T10:00:00Z');
+  const lead = await world.enter('mandate/territory-lead');
+  await saveForm(lead, '/territoire/taxonomie/types/nouveau', { nameFr: 'Deeptech', kind: 'startup' });
+  const list = 'Nom;Type;Date de création\nAlpha;Deeptech;2010\nBeta;Start-up;2010\nGamma;Start-up;2026\n';
+  await confirmImport(lead, await judgeList(lead, list));
+  await importFacts(lead, 'Nom;Effectif 2025\nAlpha;40\nBeta;2\n');
+  await publishCohort(lead, await writeRules(lead, 'Promotion', criteriaFields('headcount >= 10')));
+  const kinds = measureNames.kinds.fr[0];
+  const [earlier, report] = [await draftReport(lead, 2025), await draftReport(lead, 2026)];
+  (await lead.get('/acteurs?kind=startup')).shows('Alpha', 'Beta', 'Gamma');
+  assert.match(reportCard(report, kinds), /Start-up 3 .*dont Deeptech 1 /);
+  assert.match(reportCard(earlier, kinds), /Start-up \(1\).*Start-up 2 /);
+  assert.throws(() => reportCard(earlier, 'Champions'));
+  assert.doesNotMatch(reportCard(report, 'Champions'), /2025\s*:|recalcul/);
+
+  // Without the published report, the new cohort would take 2026 and send the first one to 2025.
+  await publishReport(lead, report);
+  await importFacts(lead, 'Nom;Effectif 2026\nBeta;30\n');
+  await publishCohort(lead, await writeRules(lead, 'Dernière', criteriaFields('headcount >= 10'), 2026));
+  const again = await lead.get('/territoire/rapports/2025');
+  assert.equal(again.status, 200);
+  assert.throws(() => reportCard(again, 'Champions'));
+});
+
+onPeople('a bracket meets a threshold, and a year with few answers is not a fall', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const rows = ['Alpha;PME;10-19', 'Beta;PME;5-19', 'Gamma;PME;1-9', 'Delta;PME;900', 'Kappa;PME;100'];
+  await confirmImport(lead, await judgeList(lead, `Nom;Type;Effectif 2025\n${rows.join('\n')}\n`));
+  await importFacts(lead, 'Nom;Effectif 2026\nKappa;206\n');
+  const cohort = await publishCohort(
+    lead,
+    await writeRules(lead, 'Promotion', criteriaFields('headcount >= 10')),
+  );
+  assert.partialDeepStrictEqual(await storedRow(world, 'champions.cohort'), { selected: 3, undecided: 1 });
+  cohort.shows('Alpha');
+  const goal = { titleFr: 'Grandes', target: '3', fact: 'headcount', op: '>=', value: '10', source: 'Plan' };
+  await saveForm(lead, '/champions/objectifs/nouveau', { ...goal, startYear: '2024', endYear: '2030' });
+  assert.match((await draftReport(lead, 2026)).text, /Grandes \(objectif\s:\s3 en 2030\) 3 /);
+
+  const visitor = world.visitor();
+  const directory = await visitor.get('/acteurs?headcountMin=10&headcountMax=19');
+  directory.shows('Alpha');
+  directory.lacks('Beta', 'Gamma', 'Delta');
+  const chart = (await visitor.get('/champions')).root.querySelector('.year-chart');
+  assert.match(
+    chart?.getAttribute('aria-label') ?? '',
+    new RegExp(`2025, 1\\s000\\. 2026, ${headlineWords.incomplete.fr}$`),
+  );
+  assert.match((await visitor.get('/acteurs/tableau')).body, /≥206/);
+});
