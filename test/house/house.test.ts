@@ -181,6 +181,7 @@ const writesWithoutRequester = [
   'journal/checkpoints/keys.actions.ts',
   'journal/checkpoints/timestamps.actions.ts',
   'label/deadlines/actions.ts',
+  'people/endings/actions.ts',
   'people/outbox/delivery.actions.ts',
   'people/privacy/uploads.writes.ts',
   'people/sign-in/operator.actions.ts',
