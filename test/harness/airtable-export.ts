@@ -80,6 +80,16 @@ export const englishAirtable: readonly AirtableColumn[] = [
   ['Files', 'column:text:new', attachment],
 ];
 
+/** Members and prospects, with accounts. Every turnover starts with 7654. */
+export const airtableWithProspects: readonly AirtableColumn[] = [
+  ['Entreprise', 'name', name],
+  ['Statut', 'column:choice:new', cycle('Adhérent', 'Prospect', 'Adhérent', 'En veille')],
+  ['Site', 'website', (row) => `https://www.${host(row)}`],
+  ['Effectif 2025', 'figure:effectif', (row) => String(row + 10)],
+  ['CA 2025', 'figure:chiffre-d-affaires', (row) => `€${7_654_000 + row}.00`],
+  ['Suivi par', 'column:choice:new', cycle('Claire Fictive', 'Paul Fictif')],
+];
+
 export function airtableExport(columns: readonly AirtableColumn[], rowCount = 200): string {
   const rows = Array.from({ length: rowCount }, (_, row) => columns.map(([, , cell]) => cell(row)));
   return toCsv(

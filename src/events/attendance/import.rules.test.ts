@@ -30,6 +30,11 @@ const cases: readonly (readonly [string, Answers, string])[] = [
     { column: 'attended' },
     'Ada Thorne present; Ben Usk registered',
   ],
+  [
+    'First Name,Last Name,Email,Fees Paid\nAda,Thorne,ada@thorne.example,0.00\nBen,Usk,ben@usk.example,0.00',
+    {},
+    'Ada Thorne registered; Ben Usk registered',
+  ],
   ['first-name-doubled.csv', {}, 'Lise Orvanne registered; Malo Brécourt registered'],
   ['declined-and-waiting.csv', {}, 'Lise Orvanne registered; Inès Tessandier waiting'],
   ['own-export.csv', {}, 'Lise Orvanne registered; Malo Brécourt waiting'],

@@ -78,7 +78,7 @@ onPeople('a refused figure names the cause, keeps what was typed and writes noth
   assert.equal((await listSources(world.ctx)).length, 1);
 });
 
-onPeople('a figure is corrected or withdrawn once, and its indicator’s page keeps it', async (world) => {
+onPeople('a figure is corrected or withdrawn once, and only its editors still see it', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const [first = ''] = links(await addFigure(lead), 'Corriger');
   const [second = ''] = links(await lead.submit(await lead.get(first), save, { Valeur: '1300' }), 'Corriger');
@@ -93,6 +93,9 @@ onPeople('a figure is corrected or withdrawn once, and its indicator’s page ke
     (await lead.get('/chiffres/emplois')).text,
     /valeurs, corrigées 1 250,5.*retirées 1 300.*Doublons/,
   );
+  const read = await world.visitor().get('/chiffres/emplois');
+  assert.equal(read.status, 200);
+  assert.doesNotMatch(read.text, /1 250,5|1 300|Doublons/);
 });
 
 onPeople('events are listed by date, whatever the order of entry, and can be withdrawn', async (world) => {

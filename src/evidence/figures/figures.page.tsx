@@ -1,4 +1,5 @@
 import { inLang, untranslated } from '#kit/base/i18n.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { csvDownload, json } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
@@ -7,10 +8,11 @@ import { page } from '#kit/ui/page.tsx';
 import { type Figure, type IndicatorFigures, isUnknown, singleValue } from '../core/figure.rules.ts';
 import { ManageLinks } from '../core/manage-links.component.tsx';
 import { figurePageWords } from '../core/messages.ts';
+import { editVerbs, evidencePermissions } from '../core/permissions.ts';
 import { MarksKey } from '../sources/citation.component.tsx';
 import { figureColumns, figureRows, figuresJson } from './export.rules.ts';
 import { FigureBody, FigureValue, RivalFigures } from './figure.component.tsx';
-import { allFigures, findIndicator } from './queries.ts';
+import { allFigures, findIndicator, indicatorOwner } from './queries.ts';
 
 /** GET /chiffres: every indicator, rivals side by side, unknown said. */
 export const showFigures: Screen = async (visit) => {
@@ -110,6 +112,12 @@ function groupsOf(all: readonly IndicatorFigures[], visit: Visit) {
   return groups.filter((group) => group.indicators.length > 0);
 }
 
+/** Only those who edit an indicator see its corrected and withdrawn values. */
+async function editsIndicator({ ctx, viewer }: Visit, id: string): Promise<boolean> {
+  const owner = (await indicatorOwner(ctx, id)) ?? undefined;
+  return Object.values(editVerbs).some((verb) => mayWithAny(viewer, evidencePermissions, verb, owner));
+}
+
 /** GET /chiffres/:slug: the definition, then every value with its perimeter, source, date and mark, each at its anchor. */
 export const showFigure: Screen = async (visit) => {
   const w = inLang(figurePageWords, visit.lang);
@@ -117,6 +125,7 @@ export const showFigure: Screen = async (visit) => {
     await findIndicator(visit.ctx, visit.params['slug'] ?? ''),
   );
   const name = indicator.name[visit.lang];
+  const seesHistory = replaced.length + withdrawn.length > 0 && (await editsIndicator(visit, indicator.id));
   return page(visit, {
     title: name,
     description: indicator.definition[visit.lang],
@@ -136,7 +145,7 @@ export const showFigure: Screen = async (visit) => {
           { id: 'corrections', title: w.replaced, past: replaced },
           { id: 'retraits', title: w.withdrawn, past: withdrawn },
         ]
-          .filter(({ past }) => past.length > 0)
+          .filter(({ past }) => seesHistory && past.length > 0)
           .map(({ id, title, past }) => (
             <section key={id} class="stack" aria-labelledby={id}>
               <h2 id={id}>{title}</h2>

@@ -151,6 +151,12 @@ export async function findIndicator(
   };
 }
 
+/** The id of the organisation that owns an indicator; null for one that nobody owns. */
+export async function indicatorOwner(ctx: Pick<Ctx, 'db'>, id: string): Promise<string | null> {
+  const indicators = ctx.db.withTables<EvidenceTables>().selectFrom('evidence.indicator');
+  return (await indicators.select('owner_id').where('id', '=', id).executeTakeFirst())?.owner_id ?? null;
+}
+
 /** An indicator in one language, for lists and choices. */
 export interface IndicatorInLang {
   readonly id: string;

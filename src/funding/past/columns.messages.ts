@@ -97,9 +97,22 @@ const paymentSubject = /\b(?:paiement|versement|virement|reglement|mandat|paymen
 /** In Totem's own list, these columns are neither the amount awarded nor what was paid. */
 const repaymentHeading = /^(?:rembourse|repaid|aide definitive|final amount of the award)$/;
 
+const grantUse =
+  /^(?:fonctionnement|investissement|equipement|projet|action|exceptionnelle|non (?:precisee?|renseignee?))$/;
+
+/** « Nature de la subvention » may only say what each grant is for. */
+function describesGrants(heading: string, cells: readonly string[]): boolean {
+  return (
+    /\bsubventions?\b/.test(heading) &&
+    cells.length > 0 &&
+    cells.every((cell) => grantUse.test(plainWords(cell)))
+  );
+}
+
 /** What a column holds where its heading alone misleads. */
 function byValues(field: string | null, heading: string, cells: readonly string[]): string | null {
-  if (repaymentHeading.test(heading)) return null;
+  if (repaymentHeading.test(heading) || (field === 'instrument' && describesGrants(heading, cells)))
+    return null;
   const isDecision = /^(?:decision|avis|deliberation)\b/.test(heading);
   if (isDecision && field !== 'day' && cells.length > 0) {
     if (field === null && mostly('date', cells)) return null;
@@ -158,6 +171,25 @@ function withShortHeadings(
   });
 }
 
+/** A file without any date may give each award's year. */
+function withYearAsDay(
+  fields: readonly (string | null)[],
+  plain: readonly string[],
+  rows: readonly SheetRow[],
+): (string | null)[] {
+  const holds = (kind: 'date' | 'year', index: number): boolean =>
+    fields[index] === null && mostly(kind, samplesOf(rows, index));
+  const isDated = fields.includes('day') || fields.some((_, index) => holds('date', index));
+  const years = plain.flatMap((heading, index) =>
+    holds('year', index) &&
+    /\b(?:annee|exercice|millesime|year|fy)\b/.test(heading) &&
+    !/crea|fond|found/.test(heading)
+      ? index
+      : [],
+  );
+  return fields.map((field, index) => (!isDated && years.length === 1 && years[0] === index ? 'day' : field));
+}
+
 function review(
   guessed: readonly (string | null)[],
   written: readonly string[],
@@ -175,7 +207,7 @@ function review(
     if (field === 'amount' || field === 'day') return best.includes(index) ? field : null;
     return best[0] === index ? field : null;
   });
-  return withShortHeadings(chosen, plain, rows);
+  return withYearAsDay(withShortHeadings(chosen, plain, rows), plain, rows);
 }
 
 /** Columns of SCDL, 360Giving and Totem's own list that change nothing. */
@@ -226,6 +258,8 @@ export const awardsTarget: ImportTarget = {
     ...traits[name],
   })),
   review,
-  ignores: (heading) => [standardHeading, repaymentHeading].some((one) => one.test(wordsOf(heading))),
+  ignores: (heading, cells) =>
+    [standardHeading, repaymentHeading].some((one) => one.test(wordsOf(heading))) ||
+    describesGrants(wordsOf(heading), cells),
   suspects,
 };

@@ -102,6 +102,20 @@ const cases: readonly (readonly [file: string, result: readonly string[], answer
   ],
   ['siren-for-siret.csv', ['Morvaux +14000 2024-03-14', 'Nervaux +8000 2024-03-14']],
   ['title-rows.csv', ['Lantenac +26000 2024-03-14']],
+  ['grants-by-year.csv', ['? partial-day'], { column: 'ignored' }],
+  [
+    'grants-by-year.csv',
+    ['ATELIER +12000 2024-12-31', 'ATELIER +3500 2024-12-31', 'LES +8000 2025-12-31'],
+    { column: 'ignored', 'partial-day': 'last' },
+  ],
+  [list('', 'Alpha;Essai;5000;03/2024'), ['Alpha +5000 2024-03-01'], { 'partial-day': 'first' }],
+  [list('', 'Alpha;Essai;5000;2026'), ['Alpha +5000 2026-11-23'], { 'partial-day': 'last' }],
+  [
+    list(payment, 'Alpha;Essai;5000;2024;5000;15/04/2024'),
+    ['Alpha +5000 2024-04-15 paid 5000 2024-04-15'],
+    { 'partial-day': 'last' },
+  ],
+  [list('', 'Alpha;Essai;5000;2024'), [], { asks: '' }],
   ['360giving.csv', ['Larkfield +20000 2024-03-14']],
   ['unseen-outcomes.csv', ['? column']],
   ['unseen-outcomes.csv', ['? value:Feu vert', '? value:Retoqué'], { column: 'status' }],
@@ -232,6 +246,14 @@ test('the preview names each payment that is left out, and each other currency',
   assert.deepEqual(
     details.map((one) => /[A-Z]{3}|francs/.exec(one)?.[0]),
     ['USD', 'CHF', 'francs', 'GBP', 'CHF'],
+  );
+});
+
+test('a list by year asks little, and names its row of 0 €', async () => {
+  assert.deepEqual((await tried('grants-by-year.csv')).open, ['column']);
+  assert.deepEqual(
+    [...(await leftOut('grants-by-year.csv', { column: 'ignored', 'partial-day': 'last' })).keys()],
+    [5],
   );
 });
 

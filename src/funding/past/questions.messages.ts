@@ -94,6 +94,23 @@ export const rowQuestions = {
     options: optionsOf({ ...instrumentNames, skip: skipRows }),
     released: 'grant',
   }),
+  partialDay: {
+    name: 'partial-day',
+    label: {
+      fr: 'Des aides n’ont qu’une année ou un mois. À quel jour faut-il les enregistrer ?',
+      en: 'Some awards have only a year or a month. On which day should they be recorded?',
+    },
+    options: optionsOf({
+      last: {
+        fr: 'Au dernier jour de l’année ou du mois (aujourd’hui s’il est à venir)',
+        en: 'On the last day of the year or month (today if that is still to come)',
+      },
+      first: { fr: 'Au premier jour de l’année ou du mois', en: 'On the first day of the year or month' },
+      skip: skipRows,
+    }),
+    released: 'skip',
+    remembered: true,
+  } as ImportQuestion,
   undated: {
     name: 'undated',
     label: {

@@ -5,6 +5,8 @@ import { sha256 } from '#kit/base/ids.ts';
 import { sumCents } from '#kit/base/money.ts';
 import { parseSiren, parseSiret } from '#kit/base/siren.ts';
 import { plainWords } from '#kit/base/text.ts';
+import { lastDay } from '#kit/dates/calendar.ts';
+import { earliestDay } from '#kit/dates/partial-date.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import { decisionOf } from '#kit/imports/decision-words.ts';
 import type { ImportQuestion } from '#kit/imports/questions.ts';
@@ -14,7 +16,7 @@ import { type Instrument, instruments } from '../model/call.rules.ts';
 import { rehearsalMark, type Standing } from '../model/envelope.rules.ts';
 import { paymentState, paymentsOf } from './payments.actions.ts';
 import { rowQuestions } from './questions.messages.ts';
-import { type AwardRow, dayOf, type RowFault, storedWords } from './rules.ts';
+import { type AwardRow, dayOf, type RowFault, type StatedPayment, storedWords } from './rules.ts';
 import {
   namesLoanTerm,
   otherCurrencyIn,
@@ -76,6 +78,22 @@ function whyNoAward(
     : null;
 }
 
+/** The day of an award. For a year or a month, the file's answer gives it, but never later than a payment or today. */
+function awardDay(
+  row: ImportRow,
+  payments: readonly StatedPayment[],
+  file: ImportFile,
+  today: string,
+): string | null {
+  const date = row.date('day');
+  if (!date || date.length === 10) return dayOf(date);
+  const answer = file.ask(rowQuestions.partialDay, row.cell('day'));
+  const first = earliestDay(date);
+  if (answer !== 'last') return answer === 'first' ? dayOf(first) : null;
+  const limits = [lastDay(date), today, ...payments.flatMap((one) => one.day ?? [])];
+  return dayOf(first > today ? first : limits.filter((day) => day >= first).sort()[0]);
+}
+
 function readRow(row: ImportRow, file: ImportFile, standing: Standing, today: string): AwardRow | RowFault {
   const { cell, line } = row;
   const beneficiary = cell('beneficiary');
@@ -96,7 +114,7 @@ function readRow(row: ImportRow, file: ImportFile, standing: Standing, today: st
   const cents = back?.cents ?? row.all('amount')[0]?.amount();
   if (!cents) return 'AMOUNT_INVALID';
   if (typeof paid === 'string') return paid;
-  const day = back?.day ?? dayOf(row.date('day'));
+  const day = back?.day ?? awardDay(row, paid.payments, file, today);
   if (day === null) return 'DAY_INVALID';
   if ([day, ...paid.payments.map((one) => one.day ?? day)].some((one) => one > today)) return 'DAY_TO_COME';
   const isDeMinimis = cell('deMinimis') === '' ? false : parseBoolean(cell('deMinimis'));

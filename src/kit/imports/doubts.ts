@@ -15,7 +15,11 @@ const decidingHeading =
   /\b(?:statuts?|status|state|etat|situation|decision|avis|issue|resultat|result|outcome|type|kind|nature|devise|currency|monnaie|part|quote|share|taux|pourcentage|percent\w*|pa[iy]\w*|regle\w*|rembours\w*|refund\w*|annul\w*|cancel\w*|void\w*|presen\w*|attend(?:ed|ance))\b/;
 /** This list only spares questions: a heading that it lacks is asked about. */
 const describingHeading =
-  /\b(?:nom|prenom|name|civilite|sexe|genre|gender|adresse|address|rue|ville|city|town|commune|departement|region|pays|country|secteurs?|sectors?|filiere|activite|metier|profession|poste|job|langue|language|naissance|birth|tel|telephone|phone|mobile|id|identifiant|code)\b/;
+  /\b(?:nom|prenom|name|civilite|sexe|genre|gender|adresse|address|rue|ville|city|town|commune|departement|region|pays|country|secteurs?|sectors?|filiere|direction|activite|metier|profession|poste|job|langue|language|naissance|birth|tel|telephone|phone|mobile|id|identifiant|code)\b/;
+
+function isShare(cell: string): boolean {
+  return /^0[.,]\d*[1-9]|^\d\d?(?:[.,]\d+)? ?%$/.test(cell);
+}
 
 /** Whether a column looks like a status, a kind, a currency, a share, or a date that only some rows have. */
 export function mayDecide(heading: string, cells: readonly string[], rowCount: number): boolean {
@@ -25,7 +29,6 @@ export function mayDecide(heading: string, cells: readonly string[], rowCount: n
   );
   if (cells.length === 0) return false;
   if (mostly('currency', cells)) return cells.some((cell) => cell !== 'EUR' && cell !== '€');
-  const isShare = (cell: string): boolean => /^0[.,]\d*[1-9]|^\d\d?(?:[.,]\d+)? ?%$/.test(cell);
   if (mostly('number', cells) && cells.some(isShare)) return true;
   if (describingHeading.test(words) && !decidingHeading.test(words)) return false;
   const isPartlyFilled = cells.length < rowCount;
@@ -37,6 +40,42 @@ export function mayDecide(heading: string, cells: readonly string[], rowCount: n
 
 function examplesOf(cells: readonly string[]): string[] {
   return [...new Set(cells.slice(0, 2000))].slice(0, 5).map((cell) => cell.slice(0, 40));
+}
+
+const zero = /^\D{0,4}0(?:[.,]0+)?\D{0,4}$/;
+
+/** Whether none of the `open` fields could hold this column, so that asking about it would change nothing. */
+function changesNothing(
+  target: ImportTarget,
+  open: readonly TargetField[],
+  heading: string,
+  cells: readonly string[],
+): boolean {
+  const distinct = [...new Set(cells)];
+  if (mostly('number', distinct) && distinct.every((cell) => zero.test(cell))) return true;
+  if (
+    open.some(({ vocabulary }) =>
+      distinct.some((cell) => /\p{L}|%|[.,]/u.test(cell) && vocabulary?.knows(cell)),
+    )
+  )
+    return false;
+  // A status may be coded with a digit, but no status, kind or currency is an amount.
+  const isAmounts =
+    mostly('number', distinct) &&
+    distinct.some((cell) => /\d\D?\d\D?\d/.test(cell)) &&
+    !distinct.some(isShare);
+  if (isAmounts)
+    return open.every(({ vocabulary, holds }) =>
+      vocabulary ? !distinct.some(vocabulary.knows) : holds === 'currency',
+    );
+  const words = ` ${plainWords(heading)} `;
+  const isOfNames = ({ name, holds, decides, headings = [] }: TargetField): boolean =>
+    holds === 'name' &&
+    !decides &&
+    !target.required?.flat().includes(name) &&
+    headings.some((one) => words.includes(` ${plainWords(one)} `));
+  // "Lead Investors" holds names, as "Investors" does.
+  return !decidingHeading.test(words) && mostly('name', distinct) && target.fields.some(isOfNames);
 }
 
 const ignored = 'ignored';
@@ -64,7 +103,8 @@ export function askUnreadColumns(
     const cells = samplesOf(rows, column.index);
     const isDoubtful =
       target.suspects?.(column.heading, cells) || mayDecide(column.heading, cells, rows.length);
-    if (target.ignores?.(column.heading) || !isDoubtful) return column;
+    if (target.ignores?.(column.heading, cells) || !isDoubtful) return column;
+    if (changesNothing(target, open, column.heading, cells)) return column;
     const answer = ask({
       name: questionName('column', plainWords(column.heading) || column.index),
       label: questionWords.unreadColumn(columnName(column)),

@@ -68,7 +68,7 @@ export function rowFilter(columns: readonly ColumnChoice[]): (row: SheetRow) => 
 }
 
 /** Notion writes a linked record as its name followed by its page. */
-function withoutPageLinks(cell: string): string {
+export function withoutPageLinks(cell: string): string {
   return cell.replace(
     / \((?:https:\/\/(?:[\w-]+\.)?notion\.(?:so|site|com)\/[^\s)]*|[^\s()]+\.(?:md|csv|html))\)/g,
     '',

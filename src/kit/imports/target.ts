@@ -71,7 +71,7 @@ export interface ImportTarget {
   /** Words that add nothing to a heading here: with « subvention », « Objet de la subvention » is « Objet ». */
   readonly fillers?: readonly string[];
   /** Tells the columns that decide nothing here, such as a ticket's name. They are left out without a question. */
-  ignores?(heading: string): boolean;
+  ignores?(heading: string, cells: readonly string[]): boolean;
   /** Tells further unread columns to ask about, such as amounts that may be payments. */
   suspects?(heading: string, cells: readonly string[]): boolean;
   /** For headings that a list cannot give, such as « CA 2024 (k€) ». */

@@ -1,6 +1,6 @@
 import { plainWords, tidyValue } from '../base/text.ts';
 import { notCalculated, type SheetRow } from '../tables/sheet.ts';
-import { splitNames } from './rows.ts';
+import { splitNames, withoutPageLinks } from './rows.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
 
 /** A value of the file that its field does not know. */
@@ -33,7 +33,7 @@ export function unknownValues(
     const vocabulary = fieldOf(target, column)?.vocabulary;
     if (vocabulary === undefined) return [];
     const cells = rows
-      .map((row) => row.cells[column.index] ?? '')
+      .map((row) => withoutPageLinks(row.cells[column.index] ?? ''))
       .filter((cell) => cell !== notCalculated && cell !== column.heading);
     const parts = Map.groupBy(
       // Airtable quotes a choice that holds a comma.

@@ -311,7 +311,7 @@ const publishing: readonly Reference[] = [
     match_question unit_decision unit_decision_end match_deferral match_lease reference_decision reference_decision_undone
     unit_reading actor_confirmation actor_confirmation_undone correction_answer correction_undone indicator
     indicator_withdrawal actor_figure figure_withdrawal relation relation_withdrawal actor_site actor_site_withdrawal
-    company_fact company_fact_withdrawal company_fact_import company_fact_answer
+    figure_visibility company_fact company_fact_withdrawal company_fact_import company_fact_answer
     subdomain subdomain_withdrawal own_value note sent_mail merge merge_undo pair_decision`.replace(
       /\w+/g,
       '$&.mandate_id',

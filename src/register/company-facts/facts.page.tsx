@@ -17,7 +17,7 @@ import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
 import { noFacts } from '../figure-data/count-once.rules.ts';
-import { allReports, type FactReport, type FactsByType } from '../figure-data/fact.rules.ts';
+import { allReports, type FactReport, type FactsByType, isAccounts } from '../figure-data/fact.rules.ts';
 import { freshMonths } from '../figure-data/summary.rules.ts';
 import { hasDuplicate } from '../figure-data/year-total.rules.ts';
 import { optionalSourceQuestions, sourceGiven } from '../figures/source-form.page.ts';
@@ -174,7 +174,7 @@ export const factForm: ActScreens = actScreens({
             mark: corrected.mark,
             readOn: corrected.readOn,
           }
-        : { mark: 'S', readOn: civilDay(visit.ctx.now()) },
+        : { mark: 'S', readOn: civilDay(visit.ctx.now()), confidential: isAccounts(type) ? 'yes' : '' },
       hidden: { type, remplace: replaces },
       button: factFormWords.save[lang],
     };

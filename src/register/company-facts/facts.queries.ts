@@ -19,7 +19,12 @@ import {
   type FactType,
   type Party,
 } from '../figure-data/fact.rules.ts';
-import { type Audience, readFacts, readFigures } from '../figure-data/figures.queries.ts';
+import {
+  type Audience,
+  confidentialYearlyFigures,
+  readFacts,
+  readFigures,
+} from '../figure-data/figures.queries.ts';
 import { type ListedSource, listedSources } from '../sources/queries.ts';
 
 type CompanyWithBrackets = Company & { readonly brackets?: readonly YearBracket[] };
@@ -132,11 +137,12 @@ export interface Confidentiality {
   readonly publicFacts: FactsByType;
 }
 
-/** By id, each actor of any territory that has had a confidential fact, itself or through a merge, even one that was undone. */
+/** By id, each actor of any territory that has had a confidential fact, headcount or turnover, itself or through a merge, even one that was undone. */
 export async function readConfidentiality({ db }: Pick<Ctx, 'db'>): Promise<Map<string, Confidentiality>> {
   const { rows } = await sql<Pick<Confidentiality, 'confidential'> & { id: string; survivorId: string }>`
     with recursive held (id, type, date) as (
       select actor_id, type, date from register.company_fact where confidential
+      union (${confidentialYearlyFigures})
       union
       select m.other, held.type, held.date from held join (
         select absorbed_id as id, survivor_id as other from register.merge

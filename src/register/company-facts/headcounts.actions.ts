@@ -3,8 +3,9 @@ import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Mark } from '../core/actor.rules.ts';
 import type { FactContent } from '../figure-data/fact.rules.ts';
-import { readFigures } from '../figure-data/figures.queries.ts';
+import { confidentialYearlyFigures, keptConfidential, readFigures } from '../figure-data/figures.queries.ts';
 import type { YearlyType } from '../figure-data/figures.rules.ts';
+import { storeFigureVisibility } from '../figures/visibility.actions.ts';
 import { type NewFact, storeFacts, storeWithdrawals } from './facts.actions.ts';
 
 export interface HeadcountChange {
@@ -92,7 +93,7 @@ export async function storeYearlyFigures(
   return withdrawn;
 }
 
-/** Copies withdrawn facts and figures, and returns the actors that got one. A figure is public: none comes back once confidential. */
+/** Copies withdrawn facts and figures, and returns the actors that got one. No figure comes back for a year that is now confidential. */
 async function enterAgain(
   tx: Tx,
   changes: readonly YearlyChange[],
@@ -104,7 +105,7 @@ async function enterAgain(
   );
   if (copies.length === 0) return new Set();
   const shared = sql`actor_id, number, note, source_id, mark, read_on`;
-  const { rows } = await sql<{ owner: string }>`with copies as (
+  const { rows } = await sql<{ owner: string; copy: string; confidential: boolean }>`with copies as (
       select * from jsonb_to_recordset(${JSON.stringify(copies)}::jsonb) as one (was uuid, copy uuid, owner uuid, hidden boolean)
     ), facts as (
       insert into register.company_fact (id, ${shared}, type, date, cents, currency, euro_cents, separate, confidential, mandate_id, entered_at)
@@ -115,21 +116,29 @@ async function enterAgain(
       select copy, ${shared}, indicator_id, measure, kind, period, amount_cents, words, unknown_reason, ${mandateId}::uuid, ${at}::timestamptz
       from copies join register.actor_figure on id = was where not hidden order by rank returning id
     )
-    select owner from copies where copy in (table facts union all table figures)`.execute(tx);
+    select owner, copy, exists (select from register.actor_figure as f where f.id = was and ${keptConfidential}) as confidential
+    from copies where copy in (table facts union all table figures)`.execute(tx);
+  const kept = rows.filter((row) => row.confidential).map((row) => row.copy);
+  await storeFigureVisibility(tx, kept, true, { mandateId, at });
   return new Set(rows.map((row) => row.owner));
 }
 
-/** The actors whose last figure entered for this year, withdrawn or not, was confidential. */
+/** The actors whose last fact entered for this year, or one of whose figures, is confidential, withdrawn or not. */
 export async function lastEnteredConfidential(
   tx: Tx,
   ids: readonly string[],
   { type, year }: Yearly,
 ): Promise<Set<string>> {
   const { rows } = await sql<{ id: string; confidential: boolean }>`
-    select distinct on (1) coalesce(a.survivor_id, a.id) as id, f.confidential
+    (select distinct on (1) coalesce(a.survivor_id, a.id) as id, f.confidential
     from register.actor as a join register.company_fact as f on f.actor_id = a.id
     where (a.id = any(${ids}::uuid[]) or a.survivor_id = any(${ids}::uuid[])) and f.type = ${type} and f.date = ${String(year)}
-    order by 1, f.rank desc`.execute(tx);
+    order by 1, f.rank desc)
+    union all select coalesce(a.survivor_id, a.id), true
+    from register.actor as a join (${confidentialYearlyFigures}) as f on f.actor_id = a.id
+    where (a.id = any(${ids}::uuid[]) or a.survivor_id = any(${ids}::uuid[])) and f.type = ${type} and f.date = ${String(year)}`.execute(
+    tx,
+  );
   return new Set(rows.filter((row) => row.confidential).map((row) => row.id));
 }
 

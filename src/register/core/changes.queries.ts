@@ -34,6 +34,7 @@ const actorTables: Readonly<Record<string, string>> = {
   actor_confirmation_undone: 'actor_confirmation',
   actor_figure: 'actor_figure',
   figure_withdrawal: 'actor_figure',
+  figure_visibility: 'figure_visibility',
   actor_site: 'actor_site',
   sent_mail: 'sent_mail',
   company_fact: 'company_fact',

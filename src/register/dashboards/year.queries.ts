@@ -6,7 +6,7 @@ import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
 import { publicFigureRows } from '../figure-data/cache.queries.ts';
 import { companyKinds } from '../figure-data/fact.rules.ts';
-import { readFigures } from '../figure-data/figures.queries.ts';
+import { confidentialYearlyFigures, readFigures } from '../figure-data/figures.queries.ts';
 import type { ActorFigures, TotalledType } from '../figure-data/figures.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { totalledIndicators } from '../figures/indicators.queries.ts';
@@ -114,9 +114,10 @@ async function readYear(ctx: Reader, year: number): Promise<RegisterYear> {
 }
 
 async function withConfidentialFacts(ctx: Reader, year: number): Promise<Map<string, ActorFigures>> {
-  const { rows } = await sql<{ id: string }>`select distinct s.id from register.standing_company_fact as f
+  const { rows } = await sql<{ id: string }>`select distinct s.id from (
+      select actor_id, type, date from register.standing_company_fact where confidential union all (${confidentialYearlyFigures})) as f
     join register.actor as a on a.id = f.actor_id join register.actor as s on s.id = coalesce(a.survivor_id, a.id)
-    where f.confidential and left(f.date, 4) = ${String(year)} and ${listedFor(ctx, 's')} and ${owned(ctx, 's')}`.execute(
+    where left(f.date, 4) = ${String(year)} and ${listedFor(ctx, 's')} and ${owned(ctx, 's')}`.execute(
     ctx.db,
   );
   const ids = rows.map((row) => row.id);

@@ -68,6 +68,11 @@ export function isYearly(type: FactType): boolean {
   return type === 'turnover' || type === 'net_turnover' || type === 'headcount';
 }
 
+/** Turnover and the other amounts of a company's accounts. Pages propose to keep them confidential. */
+export function isAccounts(type: FactType): boolean {
+  return measures[type] === 'amount';
+}
+
 export function kindsOf(type: FactType): Readonly<Partial<Record<FactKind, Said>>> {
   if (type === 'round') return roundKinds;
   return type === 'exit' ? exitKinds : {};

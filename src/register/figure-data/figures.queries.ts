@@ -12,7 +12,7 @@ import { type ContentColumns, contentOf } from '../model/figure.rules.ts';
 import type { FactReport, FactsByType, Party } from './fact.rules.ts';
 import { type ActorFigures, combineFigures, type IndicatorFigure, type YearlyType } from './figures.rules.ts';
 
-/** The team also reads confidential facts. */
+/** The team also reads confidential facts and figures. */
 export type Audience = 'public' | 'team';
 
 /** A condition on `register.actor as a`. It must include the profiles merged into those wanted. */
@@ -37,7 +37,7 @@ const countsPeople = sql`i.code ~ 'effectif|emploi|salari|(^|-)etp($|-)'`;
  * Whether the figure `f` (of the actor `a` and the indicator `i`) gives away a confidential turnover, headcount or total raised of the
  * same company and year. Withdrawn facts count: withdrawing a fact does not publish it.
  */
-export function repeatsConfidentialFact(actors: Actors): RawBuilder<boolean> {
+function repeatsConfidentialFact(actors: Actors): RawBuilder<boolean> {
   return sql`case when f.amount_cents is not null or (f.number is not null and ${countsPeople})
     then (coalesce(a.survivor_id, a.id), left(f.period, 4), f.measure = 'money', coalesce(f.amount_cents, round(f.number)::bigint)) in (
       select coalesce(a.survivor_id, a.id), c.date, c.type <> 'headcount', coalesce(c.euro_cents, c.cents, c.number)
@@ -47,13 +47,19 @@ export function repeatsConfidentialFact(actors: Actors): RawBuilder<boolean> {
     else false end`;
 }
 
-/** Whether the company has had a confidential fact of the same year and measure (people or money) as the figure `f`, whatever its value. */
-export function sharesConfidentialYear(actors: Actors): RawBuilder<boolean> {
-  return sql`((f.measure = 'money' or ${countsPeople}) and (coalesce(a.survivor_id, a.id), left(f.period, 4), f.measure = 'money') in (
-    select coalesce(a.survivor_id, a.id), left(c.date, 4), c.type <> 'headcount'
-    from register.actor as a join register.company_fact as c on c.actor_id = a.id
-    where ${actors} and c.confidential and c.type in ('turnover', 'net_turnover', 'headcount', 'round')))`;
-}
+/** Whether the team chose to keep the figure `f` confidential. */
+export const keptConfidential: RawBuilder<boolean> = sql`coalesce((select v.confidential from register.figure_visibility as v
+  where v.figure_id = f.id order by v.rank desc limit 1), false)`;
+
+/**
+ * A query for the headcounts and turnovers that are kept confidential as figures, withdrawn or not. It has the columns of a fact:
+ * `actor_id`, `type` and `date`.
+ */
+export const confidentialYearlyFigures: RawBuilder<unknown> = sql`select * from (
+  select f.actor_id, ${indicatorType('a.territory_id')} as type, left(f.period, 4) as date
+  from register.actor_figure as f join register.actor as a on a.id = f.actor_id join register.indicator as i on i.id = f.indicator_id
+  where f.id in (select figure_id from register.figure_visibility where confidential) and ${keptConfidential}
+  ) as one where type is not null`;
 
 /** A party that left the register is no longer named, unless the import that listed it was merely undone. Only the team reads a team-only one. */
 const parties = (audience: Audience): RawBuilder<unknown> => sql`(
@@ -72,7 +78,7 @@ interface ReportRow extends Omit<FactReport, 'source' | 'parties'> {
 }
 
 /** The kind of a fact, including the yearly totals that surveys stored without one. */
-function kindOf(alias: string): RawBuilder<string | null> {
+export function kindOf(alias: string): RawBuilder<string | null> {
   return sql`case when ${sql.ref(`${alias}.id`)} in (select fact_id from register.earlier_year_total) then 'year_total'
     else ${sql.ref(`${alias}.kind`)} end`;
 }
@@ -120,7 +126,7 @@ async function readIndicatorFigures(db: ReadDb, actors: Actors, audience: Audien
   const { rows } = await sql<FigureRow>`select * from (
     select coalesce(a.survivor_id, a.id) as "actorId", f.id, i.code, ${indicatorType('a.territory_id')} as type, f.period,
       f.number::text, f.amount_cents, f.words, f.unknown_reason, f.note, f.source_id as "sourceId", f.mark, f.read_on as "readOn",
-      f.rank::int, ${repeatsConfidentialFact(actors)} as confidential
+      f.rank::int, ${keptConfidential} or ${repeatsConfidentialFact(actors)} as confidential
     from register.actor as a join register.actor_figure as f on f.actor_id = a.id
     join register.indicator as i on i.id = f.indicator_id
     where ${actors} and not exists (select from register.figure_withdrawal as w where w.figure_id = f.id)

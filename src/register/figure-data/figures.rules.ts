@@ -15,7 +15,7 @@ export type TotalledType = YearlyType | 'round';
 export interface IndicatorFigure extends ActorFigure {
   readonly code: string;
   readonly type: YearlyType | null;
-  /** It repeats a confidential fact. */
+  /** The team keeps it confidential, or it repeats a confidential fact. */
   readonly confidential: boolean;
 }
 

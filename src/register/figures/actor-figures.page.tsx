@@ -25,7 +25,7 @@ export const showActorFigures: Screen = async (visit) => {
   const slug = visit.params['slug'] ?? '';
   const { actor } = found(await findActor(visit.ctx, slug));
   const moved = await movedNotice(visit, slug);
-  const enters = may(visit.viewer, figurePermissions, 'figure.enter');
+  const enters = may(visit.viewer, figurePermissions, 'figure.enter', visit.ctx.territory?.id);
   const told = await actorFigures(visit.ctx, slug, enters ? 'team' : 'public');
   const canEnter = enters && (await readIndicators(visit.ctx.db, visit.ctx.territory)).length > 0;
   const standing = told.filter((one) => one.years.length > 0);

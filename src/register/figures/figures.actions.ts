@@ -12,6 +12,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { listedActor } from '../actors/lookup.queries.ts';
 import type { ValuesOrigin } from '../actors/values.actions.ts';
 import { figurePermissions } from '../core/permissions.ts';
+import { keptConfidential } from '../figure-data/figures.queries.ts';
 import { columnsOf, type FigureContent } from '../model/figure.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import type { FigureTables, RegisterTables } from '../model/tables.ts';
@@ -20,13 +21,16 @@ import { listedSources } from '../sources/queries.ts';
 import { orTeamSource, type SourceFault, sourceFaults, sourceOf } from '../sources/rules.ts';
 import {
   type FigureFault,
+  type FigureVisibility,
   fullSource,
   type GivenFigure,
   type GivenFigureSource,
+  isKeptConfidential,
   type ReadFigure,
   readFigure,
 } from './forms.rules.ts';
 import { readIndicators } from './indicators.queries.ts';
+import { storeFigureVisibility, withCorrected } from './visibility.actions.ts';
 
 export interface NewFigure {
   readonly id?: string;
@@ -38,6 +42,7 @@ export interface NewFigure {
   readonly replaces: string | null;
   /** Of the file; null for what no file brought. */
   readonly line: number | null;
+  readonly confidential?: boolean | undefined;
 }
 
 const atOnce = 2_000;
@@ -79,6 +84,8 @@ export async function storeFigures(
         with ordinality as one (id, actor_id, indicator_id, measure, kind, period, number, amount_cents, words, unknown_reason,
           note, replaces, line, place) order by one.place`.execute(tx);
   }
+  const hidden = rows.filter((_, index) => figures[index]?.confidential).map((row) => row.id);
+  if (hidden.length > 0) await storeFigureVisibility(tx, await withCorrected(tx, hidden), true, origin);
   return rows.map((row) => row.id);
 }
 
@@ -93,6 +100,8 @@ export interface FigureDraft extends GivenFigure {
   readonly source: GivenFigureSource;
   /** The figure that this one corrects; empty for a figure beside the others. */
   readonly replaces: string;
+  /** Without it, a new figure is public and a correction is as confidential as what it replaces. */
+  readonly visibility?: FigureVisibility | undefined;
   readonly once: string;
 }
 
@@ -127,7 +136,10 @@ export async function enterFigure(
       const { mark, readOn } = sourceOf(source);
       const stored = known.find((one) => one.slug === draft.source.known);
       const sourceId = stored?.id ?? (await storeSource(tx, sourceOf(source), at));
-      const figure = { ...read.value, actorId, replaces: before?.id ?? null, line: null };
+      const confidential = draft.visibility
+        ? isKeptConfidential(draft.visibility, indicator)
+        : before?.confidential;
+      const figure = { ...read.value, actorId, replaces: before?.id ?? null, line: null, confidential };
       const origin = { sourceId, mark, readOn, importId: null, mandateId: acting.id, at };
       const [id] = await storeFigures(tx, [figure], origin);
       return ok(present(id, 'one figure was stored'));
@@ -140,11 +152,13 @@ interface Before {
   readonly id: string;
   readonly indicator_id: string;
   readonly period: string;
+  readonly confidential: boolean;
 }
 
 async function figureOf(tx: Tx, id: string, actorId: string): Promise<Before> {
   if (!isId(id)) throw new Stop('NOT_FOUND');
-  const { rows } = await sql<Before>`select id, indicator_id, period from register.own_figure
+  const { rows } = await sql<Before>`select id, indicator_id, period, ${keptConfidential} as confidential
+    from register.own_figure as f
     where id = ${id}::uuid and actor_id = ${actorId}::uuid`.execute(tx);
   const [one] = rows;
   if (one === undefined) throw new Stop('NOT_FOUND');

@@ -11,12 +11,7 @@ import { actorOwner, type Reader } from '../core/territory.queries.ts';
 import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
-import {
-  type Audience,
-  readFigures,
-  repeatsConfidentialFact,
-  sharesConfidentialYear,
-} from '../figure-data/figures.queries.ts';
+import { type Audience, readFigures } from '../figure-data/figures.queries.ts';
 import type { Figure, YearFigures } from '../figure-data/figures.rules.ts';
 import { type FigureBecause, whyShown } from '../figure-data/shown.rules.ts';
 import { type ActorFigure, type ContentColumns, contentOf } from '../model/figure.rules.ts';
@@ -59,7 +54,7 @@ export interface FiguresOfIndicator {
   readonly indicator: Indicator;
   /** The most recent first. */
   readonly years: readonly FiguresOfYear[];
-  /** Corrected or withdrawn, the last entered first. */
+  /** Corrected or withdrawn, the last entered first. Empty for the public. */
   readonly gone: readonly GoneFigure[];
 }
 
@@ -75,11 +70,9 @@ interface HistoryRow extends ContentColumns, FigureEntry {
   readonly withdrawnAt: Date | null;
 }
 
-/** Every figure ever entered for an actor, the last first. The public does not see those that a confidential one may have replaced. */
-async function readHistory(ctx: Pick<Ctx, 'db'>, id: string, audience: Audience): Promise<HistoryRow[]> {
+/** Every figure ever entered for an actor, the last first. */
+async function readHistory(ctx: Pick<Ctx, 'db'>, id: string): Promise<HistoryRow[]> {
   const actors = sql<boolean>`(a.id = ${id}::uuid or a.survivor_id = ${id}::uuid)`;
-  const isPublic = sql`not ${repeatsConfidentialFact(actors)} and (not ${sharesConfidentialYear(actors)}
-    or exists (select from register.standing_figure as standing where standing.id = f.id))`;
   const { rows } = await sql<HistoryRow>`
     select f.id, i.code, f.period, f.number::text as number, f.amount_cents, f.words, f.unknown_reason, f.note, to_jsonb(s) as source,
       f.mark, f.read_on as "readOn", f.rank::int, m.number::text as "importNumber", f.entered_at as "enteredAt",
@@ -89,12 +82,12 @@ async function readHistory(ctx: Pick<Ctx, 'db'>, id: string, audience: Audience)
     join register.source as s on s.id = f.source_id
     left join register.import as m on m.id = f.import_id
     left join register.figure_withdrawal as w on w.figure_id = f.id
-    where ${actors} ${audience === 'public' ? sql`and ${isPublic}` : sql``}
+    where ${actors}
     order by f.rank desc`.execute(ctx.db);
   return rows;
 }
 
-/** An actor's figures, with its headcount and turnover, by indicator and year; those that no longer stand apart. */
+/** An actor's figures, with its headcount and turnover, by indicator and year; for the team, also those that no longer stand. */
 export async function actorFigures(
   ctx: Pick<Ctx, 'db'>,
   slug: string,
@@ -107,7 +100,8 @@ export async function actorFigures(
   if (id === undefined) return [];
   const read = (await readFigures(ctx, audience, [id])).get(id)?.years ?? [];
   const years = read.filter((one) => one.type !== 'round').sort((a, b) => b.year - a.year);
-  const history = await readHistory(ctx, id, audience);
+  const readIds = new Set(years.flatMap((one) => [...one.shown, ...one.competing]).map((one) => one.id));
+  const history = (await readHistory(ctx, id)).filter((row) => audience === 'team' || readIds.has(row.id));
   if (years.length + history.length === 0) return [];
   const indicators = withBuiltIn(await readIndicators(ctx.db, (await actorOwner(ctx, slug)) ?? undefined));
   return byIndicator(indicators, years, history);
@@ -201,7 +195,7 @@ export async function* figureBatches(
     yield actors.flatMap((actor) => fileFigures(actor, indicators, withFacts));
 }
 
-/** Every figure of these actors, listed or not, with those that repeat a confidential fact. For the territory's team only. */
+/** Every figure of these actors, listed or not, confidential ones included. For the territory's team only. */
 export async function teamFigures(
   ctx: Reader,
   actors: readonly (ActorName & { readonly id: string })[],

@@ -134,7 +134,7 @@ story(
     assert.equal(page.status, 200, page.text.slice(0, 400));
     assert.match(page.text, /Levées de fonds Définition Sommes apportées au capital/);
     await enter(lead, { Chiffre: 'levees-de-fonds', Année: '2014', 'Un nombre': '3,5 M€' });
-    assert.match((await world.visitor().get(kalray)).text, /2014 3 500 000 €/);
+    assert.match((await lead.get(kalray)).text, /2014 3 500 000 € confidentiel/i);
     const onDate = { ...filled, 'Nom en français': 'Capital', 'Nom en anglais': 'Capital', Quand: 'on_date' };
     await lead.submit(await lead.get('/acteurs/indicateurs/nouveau'), 'Enregistrer cette définition', onDate);
     const dated = await enter(lead, { Chiffre: 'capital', Année: '30/06/2014', 'Un nombre': '77' });

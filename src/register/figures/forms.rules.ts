@@ -55,6 +55,17 @@ export interface GivenFigure {
   readonly note: string;
 }
 
+/** `accounts`: confidential if it is an amount of money, else public. */
+export const figureVisibilities = ['accounts', 'confidential', 'public'] as const;
+export type FigureVisibility = (typeof figureVisibilities)[number];
+
+export function isKeptConfidential(
+  visibility: FigureVisibility,
+  { measure }: Pick<Indicator, 'measure'>,
+): boolean {
+  return visibility === 'accounts' ? measure === 'money' : visibility === 'confidential';
+}
+
 export type FigureFaultCode =
   | 'INDICATOR_MISSING'
   | 'PERIOD_INVALID'

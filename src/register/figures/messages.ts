@@ -92,6 +92,17 @@ export const figureWords = {
 } as const;
 
 /** What the two forms ask. */
+export const figureVisibilityWords = {
+  question: { fr: 'Qui peut voir ce chiffre ?', en: 'Who can see this figure?' },
+  accounts: {
+    fr: 'L’équipe seulement si c’est un montant en euros, sinon tout le monde',
+    en: 'Only the team if it is an amount in euros, otherwise everyone',
+  },
+  confidential: { fr: 'L’équipe seulement (confidentiel)', en: 'Only the team (confidential)' },
+  public: { fr: 'Tout le monde (public)', en: 'Everyone (public)' },
+  unknown: { fr: 'Choisissez qui peut voir ce chiffre.', en: 'Choose who can see this figure.' },
+} as const;
+
 export const figureFormWords = {
   defineTitle: { fr: 'Définir un chiffre', en: 'Define a figure' },
   defineLead: {

@@ -1,5 +1,5 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { ok } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
@@ -13,8 +13,9 @@ import { sourceFaultWords } from '../sources/messages.ts';
 import { listedSources } from '../sources/queries.ts';
 import { enterFigure } from './figures.actions.ts';
 import { actorFigures } from './figures.queries.ts';
+import { figureVisibilities } from './forms.rules.ts';
 import { readIndicators } from './indicators.queries.ts';
-import { figureFaultWords, figureFormWords, figureWords } from './messages.ts';
+import { figureFaultWords, figureFormWords, figureVisibilityWords, figureWords } from './messages.ts';
 import { optionalSourceQuestions, sourceGiven } from './source-form.page.ts';
 
 /** /acteurs/:slug/chiffres/nouveau: a figure with its source; `remplace` names the one that it corrects. */
@@ -56,14 +57,18 @@ export const figureForm: ActScreens = actScreens({
       }),
       questions: [
         ...figureQuestions(lang, indicators),
+        visibilityQuestion(lang, replaces !== ''),
         optionalSourceQuestions(lang, sources, replaces !== ''),
       ],
-      values: { readOn: civilDay(ctx.now()), mark: 'S', ...corrected?.values },
+      values: { readOn: civilDay(ctx.now()), mark: 'S', visibility: 'accounts', ...corrected?.values },
       hidden: { replaces },
       button: figureFormWords.save[lang],
     };
   },
   act: async ({ ctx, viewer }, { actor: { slug }, replaces }, { form, once }) => {
+    const visibility = figureVisibilities.find((one) => one === form.text('visibility'));
+    if (visibility === undefined && form.text('visibility') !== '')
+      return refuse({ field: 'visibility', code: 'VISIBILITY_UNKNOWN' as const });
     const done = await enterFigure(ctx, viewer, {
       slug,
       indicator: form.text('indicator'),
@@ -74,11 +79,12 @@ export const figureForm: ActScreens = actScreens({
       note: form.text('note'),
       source: sourceGiven(form),
       replaces,
+      visibility,
       once,
     });
     return done.ok ? ok(`/acteurs/${slug}/chiffres#chiffre-${done.value}`) : done;
   },
-  refusals: { ...sourceFaultWords, ...figureFaultWords },
+  refusals: { ...sourceFaultWords, ...figureFaultWords, VISIBILITY_UNKNOWN: figureVisibilityWords.unknown },
   next: (path: string) => path,
 });
 
@@ -112,6 +118,17 @@ function figureQuestions(lang: Lang, indicators: readonly Indicator[]): Question
   ];
 }
 
+function visibilityQuestion(lang: Lang, isCorrection: boolean): Question {
+  const w = inLang(figureVisibilityWords, lang);
+  const offered = figureVisibilities.filter((value) => !isCorrection || value !== 'accounts');
+  return {
+    kind: 'radio',
+    name: 'visibility',
+    label: w.question,
+    choices: offered.map((value) => ({ value, label: w[value] })),
+  };
+}
+
 /** The figure to correct, as the form first shows it; null when it stands no more. */
 async function correctedFigure(visit: Visit, slug: string, id: string) {
   const { lang } = visit;
@@ -133,6 +150,7 @@ async function correctedFigure(visit: Visit, slug: string, id: string) {
         note: one.note ?? '',
         known: one.source.slug,
         mark: one.mark,
+        visibility: one.confidential ? 'confidential' : 'public',
       },
     };
   }

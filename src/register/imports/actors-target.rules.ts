@@ -13,6 +13,7 @@ import { isSummaryRow } from '#kit/tables/layout.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { websiteKey } from '../actors/domains.rules.ts';
 import { nameKey } from '../actors/name-index.rules.ts';
+import { townColumn } from '../actors/town-column.rules.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
@@ -28,7 +29,7 @@ import {
 import type { Indicator } from '../model/indicator.rules.ts';
 import { readKind } from '../model/taxonomy.rules.ts';
 import { holdsDates, yearsOfHeading } from './column-values.rules.ts';
-import { contactColumns, holdsPeople, namesColleagues } from './contact-columns.rules.ts';
+import { contactColumns, holdsPeople, namesColleagues, namesContacts } from './contact-columns.rules.ts';
 import { keptAddress, noYear, withYear } from './new-columns.rules.ts';
 import { ownOf, ownTargetFields } from './own-columns.rules.ts';
 import { termVocabulary } from './own-terms.rules.ts';
@@ -111,6 +112,14 @@ function review(
       : field;
   });
   if (!fields.includes('name')) fields[nameColumn(fields, headings, rows)] = 'name';
+  const townAt = isExport ? -1 : townColumn(fields, headings, rows);
+  if (townAt >= 0) fields[townAt] = 'commune';
+  const file = {
+    nameAt: fields.indexOf('name'),
+    hasAddresses: headings.some((_, index) =>
+      (['email', 'phone'] as const).some((kind) => mostly(kind, samplesOf(rows, index))),
+    ),
+  };
   const kept = headings.map((heading, index) => {
     const [field = null, cells] = [fields[index], samplesOf(rows, index)];
     if (field === 'website' && isHeaded(index)) return field;
@@ -121,7 +130,7 @@ function review(
     if (mostly('email', cells)) return 'contact_email';
     if (mostly('phone', cells) && !/\b(?:code|id|ref|dossier|fax)\b/.test(headingKey(heading)))
       return 'contact_phone';
-    return holdsPeople(heading, rows, index) ? 'contact_name' : null;
+    return namesContacts(heading, rows, index, file) ? 'contact_name' : null;
   });
   const isSingle = (field: string | null): boolean => !fieldOf(target, { field })?.repeats;
   return kept.map((field, index) => (isSingle(field) && kept.indexOf(field) < index ? null : field));

@@ -11,8 +11,11 @@ import { removeDiscardedUploads } from '#people/writes.ts';
 import { listAgain, showValues, storeActors, storeValues } from '../actors/values.actions.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { inBatches, withProgress } from '../core/progress.actions.ts';
+import { visibilityKey } from '../core/visibility.rules.ts';
 import { storeChange } from '../fields/history.actions.ts';
+import type { FieldEdit } from '../fields/queries.ts';
 import { type FieldAuthor, writeChanges, writeOwnValues } from '../fields/values.actions.ts';
+import { storeVisibility } from '../fields/visibility.actions.ts';
 import { withBuiltIn } from '../figures/built-in.rules.ts';
 import { type NewFigure, storeFigures } from '../figures/figures.actions.ts';
 import { storeBuiltIn } from '../figures/indicators.actions.ts';
@@ -32,12 +35,13 @@ import { writeContacts } from './changes/contacts.actions.ts';
 import { isContactColumn, withoutContact } from './changes/contacts.rules.ts';
 import { editedCells } from './changes/edits.queries.ts';
 import { createOwn, ownEdits } from './own.actions.ts';
-import { type PlanOrigin, placePlan } from './place-plan.rules.ts';
+import { type PlacedPlan, type PlanOrigin, placePlan } from './place-plan.rules.ts';
 import { type ImportPlan, planOfImport, type Ticked } from './plan.queries.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
 import { storeJudged } from './preview.actions.ts';
 import { holdImport, type ImportNow } from './queries.ts';
 import { discardFile } from './upload.actions.ts';
+import { isTeamOnly } from './visibility/rules.ts';
 
 /** Keeps the source of the list and those that its rows cite; answers which is the source of a row. */
 export async function storeRowSources(
@@ -195,6 +199,7 @@ async function writePlan(
   const origin = { importId: held.id, ...by };
   await inBatches(created, actorsAtOnce, advance, (some) => storeActors(tx, held.territoryId, some));
   await listAgain(tx, placed.listedAgain);
+  await storeVisibility(tx, visibilitiesAgain(placed));
   await inBatches(values, valuesAtOnce, advance, (some) =>
     storeValues(tx, some, { sourceId: listId, mark, readOn, ...origin }),
   );
@@ -206,6 +211,16 @@ async function writePlan(
   const keptRows = hasContacts ? rows.map((row) => withoutContact(row, columns)) : changedRows;
   await (storesAgain ? storeRows : nameCreatedActors)(tx, held.id, keptRows, advance);
   return { sourceId: listId, rows };
+}
+
+/** An actor that comes back after its import was undone is new again: this file decides who sees it. */
+function visibilitiesAgain({ rows, listedAgain }: PlacedPlan): FieldEdit[] {
+  const hidden = new Set(rows.filter(isTeamOnly).map((row) => row.actor));
+  return listedAgain.map((actorId) => ({
+    actorId,
+    key: visibilityKey,
+    value: hidden.has(actorId) ? 'team' : 'public',
+  }));
 }
 
 type RowSources = Awaited<ReturnType<typeof storeRowSources>>;

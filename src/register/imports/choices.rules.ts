@@ -50,7 +50,13 @@ export function proposeChoices<Earlier extends Choices & { readonly isSameSource
   const columns = proposeColumns(target, sheet, headerLine, follows);
   const isSameList = follows !== undefined && likeness(headings, follows) === 1;
   // What a list is about, such as its members' kind, is not told by its headings alone.
-  const answers = follows?.isSameSource && (target !== factsTarget || isSameList) ? follows.answers : {};
+  const followed = follows?.isSameSource && (target !== factsTarget || isSameList) ? follows.answers : {};
+  // This file may hold prospects although the last one had none, so « all public » is not carried over.
+  const answers = Object.fromEntries(
+    Object.entries(followed).filter(
+      ([name, answer]) => name !== 'visibility' || (isSameList && answer !== 'public'),
+    ),
+  );
   const confidential = follows?.answers['confidential'];
   return {
     sheet,

@@ -31,6 +31,8 @@ import { judgeImport } from './preview.actions.ts';
 import { type ImportNow, importOfFile } from './queries.ts';
 import { ActorsQuestions, FactsQuestions } from './questions.component.tsx';
 import { importStepsWords } from './steps.messages.ts';
+import { asksVisibilityField, askVisibility } from './visibility/questions.rules.ts';
+import { citesPublicSource } from './visibility/rules.ts';
 
 interface Draft {
   readonly one: ImportNow;
@@ -72,12 +74,19 @@ export async function reviewOf(
   given: Given,
   rows?: Promise<ChosenRow[]>,
 ): Promise<Review> {
-  const review = await reviewChoices(
+  const read = await reviewChoices(
     file,
     () => rows ?? rowsOfFile(ctx, one, file.target, file.choices),
     given,
   );
-  return file.target === factsTarget ? askAboutFacts(review, thisYear(ctx), await actorFinder(ctx)) : review;
+  const review =
+    file.target === factsTarget ? askAboutFacts(read, thisYear(ctx), await actorFinder(ctx)) : read;
+  const { form } = given;
+  askVisibility(review, {
+    isPublicSource: citesPublicSource(one.source),
+    asks: (name) => form === undefined || form.text(asksVisibilityField) !== '' || form.text(name) !== '',
+  });
+  return review;
 }
 
 /** A new list of organisations, with private columns suggested for what no field keeps. */
@@ -98,10 +107,10 @@ async function firstReview(
   return reviewOf(visit, one, { ...file, choices }, { made: choices, earlier }, reading);
 }
 
-/** A kind or a year that only became a question with the columns just sent is shown before it counts. */
+/** A kind, a year or a visibility that only became a question with the columns just sent is shown before it counts. */
 function unseenFaults({ questions }: Review): ChoiceFault[] {
   return questions.asked
-    .filter(({ name, isSuggested }) => isSuggested && /^(?:kind$|year-)/.test(name))
+    .filter(({ name, isSuggested }) => isSuggested && /^(?:kind$|year-|visibility)/.test(name))
     .map(({ name }) => questionFault(name));
 }
 
@@ -224,7 +233,7 @@ async function draw(
     sheets: one.seen.sheets,
     faults,
     sent,
-    form: { path: visit.path },
+    form: { path: visit.path, hidden: { [asksVisibilityField]: 'yes' } },
     actions: [
       {
         path: `${visit.path}?${otherQuery}`,

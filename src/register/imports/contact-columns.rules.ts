@@ -34,7 +34,7 @@ function mostlyPeople(rows: readonly SheetRow[], index: number): boolean {
 
 const contactRole =
   /\b(?:contacts?|dirigeante?s?|(?:co)?fondat(?:eur|rice)s?|(?:co)?founders?|ceo|cto|pdg|dg|presidente?|gerante?|direct(?:eur|rice|or)|interlocut(?:eur|rice)|representante?|porteu(?:r|se)|personne|person)\b/;
-const colleague = /\b(?:par|by|owner|assign\w*|chargee?|collaborat\w*|account manager|suivi)\b/;
+const colleague = /\b(?:par|by|owner|proprietaire|assign\w*|chargee?|collaborat\w*|account manager|suivi)\b/;
 
 function looksLikePerson(cell: string): boolean {
   return /^\p{Lu}[\p{L}'’.-]*(?: (?:de|du|le|la|van|d['’]\p{L}+|\p{Lu}[\p{L}'’.-]*)){1,3}$/u.test(cell);
@@ -44,6 +44,23 @@ function looksLikePerson(cell: string): boolean {
 export function namesColleagues(heading: string, cells: readonly string[]): boolean {
   const isRepeated = cells.length >= 8 && new Set(cells).size * 4 <= cells.length;
   return colleague.test(headingKey(heading)) || isRepeated;
+}
+
+/**
+ * Whether people under this heading are the organisations' contacts. Where the heading does not say so, they are only if the
+ * file also says how to reach them and nobody stands for two organisations.
+ */
+export function namesContacts(
+  heading: string,
+  rows: readonly SheetRow[],
+  index: number,
+  file: { readonly nameAt: number; readonly hasAddresses: boolean },
+): boolean {
+  if (!holdsPeople(heading, rows, index)) return false;
+  if (contactRole.test(headingKey(heading))) return true;
+  const filled = rows.filter(({ cells }) => cells[index]);
+  const pairs = new Set(filled.map(({ cells }) => `${cells[index]}\n${cells[file.nameAt]}`));
+  return file.hasAddresses && new Set(samplesOf(rows, index)).size * 4 > pairs.size * 3;
 }
 
 /** Whether a column holds one person's name a row, by its values and any word of its heading. */

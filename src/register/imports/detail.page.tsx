@@ -9,6 +9,7 @@ import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { askedPage, PageLinks } from '#kit/ui/paged.tsx';
 import { type ImportProgress, importProgress } from '../core/progress.actions.ts';
+import { actorFields } from '../fields/queries.ts';
 import { type Outcome, outcomes } from '../model/import-plan.rules.ts';
 import { isAlert, isFault } from '../model/import-row.rules.ts';
 import { importWords } from '../sources/messages.ts';
@@ -42,6 +43,7 @@ import {
 } from './queries.ts';
 import { remarkText } from './remarks.component.tsx';
 import { importRefusals, importStepsWords } from './steps.messages.ts';
+import { ListPublication } from './visibility/publication.component.tsx';
 
 const pageSize = 50;
 
@@ -145,6 +147,14 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged) {
     <>
       <section class="stack" aria-labelledby="fate">
         <h2 id="fate">{draft ? w.whatWould : w.whatHappened}</h2>
+        {draft && (
+          <ListPublication
+            lang={visit.lang}
+            judged={judged}
+            remarks={remarks}
+            fields={await actorFields(visit.ctx)}
+          />
+        )}
         <OutcomeLinks
           visit={visit}
           path={path}

@@ -269,3 +269,18 @@ test('a list of rounds is dated by its one column of dates, and its renamed type
   assert.match((await read(file('Date de création'))).join(), /^\? /);
   assert.deepEqual((await readFacts(file('Date'))).table.renamedKinds, [['Pré-seed', 'seed']]);
 });
+
+test('a column that changes nothing is left out without a question', async () => {
+  const rounds = [
+    'Company,Date,Amount,Round,Investors,Lead Investors',
+    'Orvalys,2024-03-14,2000000,Seed,Fonds B,Fonds B',
+    'Talvenor,2023-06-20,3000000,Series A,Fonds C,Fonds C',
+  ];
+  assert.deepEqual(await read(rounds.join('\n')), [
+    'seed 2024-03-14 2000000 EUR Fonds B',
+    'series_a 2023-06-20 3000000 EUR Fonds C',
+  ]);
+  const accounts =
+    'Entreprise;Millésime 1;CA 1;Résultat 1\nOrvalys;2024;850000;-12000\nTalvenor;2024;640000;31500';
+  assert.deepEqual(await read(accounts), ['turnover 2024 850000 EUR', 'turnover 2024 640000 EUR']);
+});

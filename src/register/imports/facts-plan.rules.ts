@@ -22,6 +22,7 @@ import {
   type FactContent,
   type FactReport,
   type FactType,
+  isAccounts,
   isYearTotal,
 } from '../figure-data/fact.rules.ts';
 import { SameThingIndex } from '../figure-data/same-thing.rules.ts';
@@ -258,17 +259,22 @@ function linked(index: ActorIndex, content: FactContent): FactContent {
   return { ...content, parties };
 }
 
+interface ReadFact extends Omit<PlannedFact, 'outcome' | 'replaces'> {
+  /** Its row does not say whether it is confidential. */
+  readonly isUnmarked: boolean;
+}
+
 /** What importing the file would do to the register as it is. */
 export function planFacts(
   { table, source: list, confidential }: FactsDraft,
   register: FactsRegister,
   today: string,
 ): FactsPlan {
-  const { index, companies } = register;
+  const { index } = register;
   const { columns } = table;
   const conventions = conventionsOf(table);
   const places = new Map<string, number>(columns.map((one, at) => [one.name, at]));
-  const read: Omit<PlannedFact, 'outcome' | 'replaces'>[] = [];
+  const read: ReadFact[] = [];
   const faults: RowFault<RowFaultCode>[] = [...(table.faults ?? [])];
   for (const { line, cells, separate } of table.rows) {
     const year = cells.find((text, at) => text !== '' && columns[at]?.name === 'year') ?? '';
@@ -307,16 +313,28 @@ export function planFacts(
             field === 'value' ? at : (places.get(field) ?? places.get(field === 'date' ? 'year' : '')),
           );
       else if (typeof actor !== 'string' && source !== null)
-        read.push({ line, actor, source, content: linked(index, fact.value) });
+        read.push({
+          line,
+          actor,
+          source,
+          content: linked(index, fact.value),
+          isUnmarked: given.confidential === '',
+        });
     }
   }
+  return { facts: withOutcomes(read, table, register), faults: faults.sort((a, b) => a.line - b.line) };
+}
+
+function withOutcomes(read: readonly ReadFact[], table: FactsTable, register: FactsRegister): PlannedFact[] {
   const named = new Set(read.map((one) => one.actor.id));
-  const stored = new Map(companies.filter((one) => named.has(one.id)).map((one) => [one.id, one.facts]));
+  const stored = new Map(
+    register.companies.filter((one) => named.has(one.id)).map((one) => [one.id, one.facts]),
+  );
   const removed = Map.groupBy(register.removed ?? [], (one) => one.actor);
   const held = new Map<string, HeldFacts>();
   // Confidential rows first: a public copy of one, anywhere in the file, is then skipped.
   const ordered = read.toSorted((a, b) => Number(b.content.confidential) - Number(a.content.confidential));
-  const facts = ordered.map((one): PlannedFact => {
+  const facts = ordered.map(({ isUnmarked, ...one }): PlannedFact => {
     const own =
       held.get(one.actor.id) ??
       new HeldFacts(allReports(stored.get(one.actor.id)), removed.get(one.actor.id) ?? []);
@@ -324,7 +342,11 @@ export function planFacts(
     const { content } = one;
     const subject = yearKey(one.actor.id, isYearTotal(content) ? 'raised' : content.type, content.date);
     const isWithheld = !content.confidential && Boolean(register.confidential?.has(subject));
-    return { ...one, ...own.plan(content, isWithheld) };
+    // It is compared as the file gives it, so that the default hides nothing that is already public.
+    const planned = { ...one, ...own.plan(content, isWithheld) };
+    const isHidden =
+      table.hidesAccounts && isUnmarked && isAccounts(content.type) && planned.outcome !== 'known';
+    return isHidden ? { ...planned, content: { ...content, confidential: true } } : planned;
   });
-  return { facts: facts.sort((a, b) => a.line - b.line), faults: faults.sort((a, b) => a.line - b.line) };
+  return facts.sort((a, b) => a.line - b.line);
 }

@@ -70,6 +70,8 @@ export interface FactsTable {
   readonly renamedKinds?: readonly (readonly [text: string, code: FactKind | FactType])[];
   /** The type of the rows, when no column gives it. */
   readonly type?: FactType;
+  /** New accounts are confidential, unless their row says that they are not. */
+  readonly hidesAccounts?: boolean;
   readonly dateOrder?: ColumnChoice['dateOrder'];
 }
 
@@ -283,6 +285,7 @@ export function factsTable(
     emptiedKinds: [...emptiedKinds],
     renamedKinds: [...readKinds].flatMap(renaming),
     type: isFactType(type) ? type : undefined,
+    ...(choices.answers['accounts'] === 'confidential' && { hidesAccounts: true }),
     dateOrder: choices.columns.find((one) => one.field === 'date')?.dateOrder,
   };
 }

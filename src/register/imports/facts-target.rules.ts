@@ -204,6 +204,7 @@ const vocabularies: Readonly<Record<string, Vocabulary>> = {
 const types: Readonly<Record<string, TargetField['type']>> = { date: 'date', value: 'amount', unit: 'unit' };
 const kindsOfValues: Readonly<Record<string, TargetField['holds']>> = {
   company: 'name',
+  parties: 'name',
   siren: 'siren',
   currency: 'currency',
   year: 'date',

@@ -21,8 +21,8 @@ export const factImportWords = {
   },
   visibility: { fr: 'Confidentialité', en: 'Confidentiality' },
   visibilityPublic: {
-    fr: 'Données publiques, sauf les lignes marquées confidentielles',
-    en: 'Public, except rows marked as confidential',
+    fr: 'Selon le type de donnée et la colonne « Confidentiel »',
+    en: 'By type of entry and by the “Confidential” column',
   },
   emptiedKinds: {
     fr: 'Types de levée de fonds non reconnus, laissés vides',

@@ -18,6 +18,7 @@ import { typeText } from '../company-facts/display.rules.ts';
 import { FactDetails, FactValue } from '../company-facts/facts.component.tsx';
 import { factFields } from '../company-facts/fields.rules.ts';
 import { factFaultWords, factWords } from '../company-facts/messages.ts';
+import { teamOnlyIds } from '../core/visibility.queries.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { factKinds, factTypes } from '../figure-data/fact.rules.ts';
 import { fullSource } from '../figures/forms.rules.ts';
@@ -40,6 +41,8 @@ import { findImport } from './queries.ts';
 import { importStepsWords } from './steps.messages.ts';
 import { keepFile, startImport } from './upload.actions.ts';
 import { readSheets } from './upload.page.tsx';
+import { FactsPublication } from './visibility/publication.component.tsx';
+import { asksVisibilityField } from './visibility/questions.rules.ts';
 
 export const showTemplate: Screen = ({ lang }) =>
   csvDownload(templateText[lang].replaceAll('\n', '\r\n'), 'modele-faits.csv');
@@ -66,7 +69,7 @@ export const uploadForm: ActScreens = actScreens({
         sourceQuestions(lang, sources, markQuestion(lang)),
       ],
       values: { mark: 'S', readOn: civilDay(visit.ctx.now()) },
-      hidden: { [asksField]: 'yes' },
+      hidden: { [asksField]: 'yes', [asksVisibilityField]: 'yes' },
       button: w.preview,
     };
   },
@@ -223,7 +226,8 @@ export const previewForm: ActScreens = actScreens({
   load: async ({ ctx, params, viewer }: Visit) => {
     const draft = found(await plannedImport(ctx, params['id'] ?? '', civilDay(ctx.now())));
     const upload = await findImport(ctx.db, viewer.acting?.organisationId ?? '', draft.id);
-    return { ...draft, upload, choices: upload && (await draftChoices(ctx.db, upload)) };
+    const choices = upload && (await draftChoices(ctx.db, upload));
+    return { ...draft, upload, choices, teamOnly: await teamOnlyIds(ctx) };
   },
   page: (visit, draft) => {
     const w = inLang(factImportWords, visit.lang);
@@ -246,6 +250,9 @@ export const previewForm: ActScreens = actScreens({
       crumbs: importCrumbs(visit),
       before: (
         <>
+          {draft.state === 'draft' && (
+            <FactsPublication lang={visit.lang} facts={draft.plan.facts} teamOnly={draft.teamOnly} />
+          )}
           <FileLeftOut lang={visit.lang} one={draft.upload} choices={draft.choices} />
           <Preview visit={visit} draft={draft} />
         </>

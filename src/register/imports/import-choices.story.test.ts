@@ -106,7 +106,10 @@ onPeople(
     const next = await sendOwnFile(lead, file(2024), 'chiffres-2024.csv');
     assert.match(next.text, /Le choix des colonnes est repris d’un fichier qui avait les mêmes en-têtes/);
     const stored = await lead.submit(await checkColumns(lead, next), 'Importer ces données');
-    assert.match((await lead.get('/acteurs/orvalys/faits')).text, /2024 850 000 USD.*chiffres-2024\.csv/);
+    assert.match(
+      (await lead.get('/acteurs/orvalys/faits/gestion')).text,
+      /2024 850 000 USD.*chiffres-2024\.csv/,
+    );
     await lead.submit(stored, 'Annuler cet import');
     assert.equal((await published(lead, '/acteurs/faits-entreprises.csv')).length, 2);
     assert.match(

@@ -72,8 +72,9 @@ story(
 
     await lead.submit(await lead.get(applied.path), 'Annuler tout l’import');
     const after = await world.visitor().get('/acteurs/kalray/chiffres');
-    assert.doesNotMatch(after.text.replace(/Chiffres corrigés ou retirés.*/, ''), /1 040/);
-    assert.match(after.text, /Chiffres corrigés ou retirés \(3\)/);
+    assert.equal(after.status, 200);
+    assert.doesNotMatch(after.text, /1 040/);
+    assert.match((await lead.get(after.path)).text, /Chiffres corrigés ou retirés \(3\)/);
     assert.equal((await world.visitor().get('/acteurs/corolle/chiffres')).status, 404);
   },
 );

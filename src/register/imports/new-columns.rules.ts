@@ -6,7 +6,7 @@ import { cleanCell } from '#kit/fields/cells.ts';
 import { columnName } from '#kit/imports/answers.ts';
 import { mostly } from '#kit/imports/column-values.ts';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
-import { type ChosenRow, splitNames } from '#kit/imports/rows.ts';
+import { type ChosenRow, splitNames, withoutPageLinks } from '#kit/imports/rows.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
@@ -26,11 +26,11 @@ export function cellsOf(rows: readonly ChosenRow[], index: number): string[] {
   const cells = rows
     .map(({ cells: all }) => all[index] ?? '')
     .filter((cell) => cell !== '' && cell !== notCalculated);
-  const clean = new Map([...new Set(cells)].map((cell) => [cell, cleanCell(cell).text]));
+  const clean = new Map([...new Set(cells)].map((cell) => [cell, cleanCell(withoutPageLinks(cell)).text]));
   return cells.flatMap((cell) => clean.get(cell) || []);
 }
 
-function dataRows({ columns }: Choices, rows: readonly ChosenRow[]): ChosenRow[] {
+export function dataRows({ columns }: Choices, rows: readonly ChosenRow[]): ChosenRow[] {
   return rows.filter((row) => !row.ragged && !isSummaryRow(row.cells) && !isHeaderAgain(row, columns));
 }
 
@@ -147,8 +147,8 @@ const yearWords = {
     en: `Which year do the figures in column ${column} refer to?`,
   }),
   yearHint: {
-    fr: 'Un chiffre daté apparaît sur la page publique et compte dans les totaux.',
-    en: 'A figure with a year appears on the public page and counts in the totals.',
+    fr: 'Un chiffre daté rejoint les chiffres de l’organisation. S’il est public, il compte dans les totaux.',
+    en: 'A figure with a year joins the organisation’s figures. If it is public, it counts in the totals.',
   },
   noYear: {
     fr: 'Année inconnue : les garder dans une colonne privée',

@@ -59,7 +59,7 @@ onPeople(
       );
       assert.deepEqual(
         questionsOf(proposed).filter((name) => !name.startsWith('year-')),
-        ['kind'],
+        ['kind', 'visibility'],
       );
       const preview = await checkColumns(lead, proposed);
       // The second list's names resemble the first's.

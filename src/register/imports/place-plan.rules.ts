@@ -1,15 +1,22 @@
 import { assert } from '#kit/base/result.ts';
 import { shownColumns } from '../actors/values.rules.ts';
 import { newSlug } from '../core/actor.rules.ts';
+import type { Visibility } from '../core/visibility.rules.ts';
 import type { ActorColumns, ActorField, FieldContent, FieldValue } from '../model/actor-fields.rules.ts';
 import type { PlacedLink } from '../model/import-plan.rules.ts';
 import type { ActorSite } from '../model/site.rules.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
+import { isTeamOnly } from './visibility/rules.ts';
 
 /** What a plan writes, once those it creates have an id and an address. */
 export interface PlacedPlan {
   readonly rows: readonly PlannedRow[];
-  readonly created: readonly { readonly id: string; readonly slug: string; readonly columns: ActorColumns }[];
+  readonly created: readonly {
+    readonly id: string;
+    readonly slug: string;
+    readonly columns: ActorColumns;
+    readonly visibility: Visibility;
+  }[];
   readonly values: readonly {
     readonly actorId: string;
     readonly field: ActorField;
@@ -61,13 +68,19 @@ export function placePlan(
   const fresh = new Set(ids.values());
   const byActor = Map.groupBy(placed, (one) => one.actorId);
   const slugs = new Set(taken);
+  const hidden = new Set(rows.filter(isTeamOnly).map((row) => row.actor));
   const created = [...fresh].map((id) => {
     const own = (byActor.get(id) ?? []).map(
       ({ origin, ...one }, rank): FieldValue => ({ id: '', rank, ...one, ...origin }),
     );
     const columns = shownColumns(own, new Map());
     assert(columns !== null, 'an actor is created with its name and its kind');
-    return { id, slug: newSlug(columns.name, slugs), columns };
+    return {
+      id,
+      slug: newSlug(columns.name, slugs),
+      columns,
+      visibility: hidden.has(id) ? 'team' : 'public',
+    } as const;
   });
   return {
     rows,

@@ -94,13 +94,13 @@ export function withFigures(
       const content = read.value;
       if (before.some((one) => one.sourceKey === sourceKey && sameFigure(one.content, content))) continue;
       const rival = before.some((one) => !sameFigure(one.content, content));
-      const shown = current
-        .get(actor)
-        ?.years.find(
-          (one) => String(one.year) === figure.year && indicatorOfYear(one, indicators) === indicator,
-        )?.shown[0];
+      const [shown, ...competing] = figuresOfYear(current.get(actor), figure.year, indicator, indicators);
+      // An import never makes a confidential figure public.
+      const confidential =
+        figure.confidential ??
+        [shown, ...competing].some((one) => one?.confidential && sameFigure(one.content, content));
       const code = shown
-        ? effectOn(shown, content, figure.year, source)
+        ? effectOn(shown, { content, period: figure.year, confidential }, source, indicator)
         : rival
           ? 'FIGURE_BESIDE'
           : 'FIGURE_ADDED';
@@ -129,12 +129,25 @@ export function withFigures(
         replaced: shown && storedOf(shown.content),
       });
       if (content.is === 'words') remarks.push(wordsRemark(indicator, text));
-      figures.push({ indicator, period: figure.year, content });
+      figures.push({ indicator, period: figure.year, content, ...(confidential && { confidential }) });
       now.set(key, [...before, { actor, code: figure.code, year: figure.year, content, sourceKey }]);
     }
     const outcome = row.outcome === 'unchanged' && figures.length > 0 ? 'updated' : row.outcome;
     return { ...row, outcome, remarks: [...row.remarks, ...remarks], figures };
   });
+}
+
+/** The one that is shown comes first. */
+function figuresOfYear(
+  held: ActorFigures | undefined,
+  year: string,
+  indicator: TypedIndicator,
+  indicators: readonly TypedIndicator[],
+): Figure[] {
+  const own = held?.years.find(
+    (one) => String(one.year) === year && indicatorOfYear(one, indicators) === indicator,
+  );
+  return own ? [...own.shown, ...own.competing] : [];
 }
 
 function wordsRemark({ type }: TypedIndicator, text: string): RowRemark {
@@ -164,13 +177,16 @@ function removedRemark(
 /** Whether a new figure will be shown instead of the current one. */
 function effectOn(
   shown: Figure,
-  content: FigureContent,
-  year: string,
+  { content, period, confidential }: Pick<Figure, 'content' | 'period' | 'confidential'>,
   { mark, readOn }: ImportSource,
+  { type }: TypedIndicator,
 ): RowRemark['code'] {
   if (sameFigure(shown.content, content)) return 'FIGURE_CONFIRMS';
   if (content.is === 'words' && storedOf(shown.content)) return 'FIGURE_BESIDE';
-  const added = { ...shown, content, period: year, mark, readOn, rank: Number.MAX_SAFE_INTEGER };
+  // Between two headcounts or turnovers that are as reliable, the public one is shown.
+  if (type !== null && mark === shown.mark && confidential !== shown.confidential && storedOf(shown.content))
+    return confidential ? 'FIGURE_BESIDE' : 'FIGURE_ADDED';
+  const added = { ...shown, content, period, mark, readOn, rank: Number.MAX_SAFE_INTEGER };
   return byShownRule(added, shown) < 0 ? 'FIGURE_ADDED' : 'FIGURE_BESIDE';
 }
 

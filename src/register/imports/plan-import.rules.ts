@@ -26,6 +26,7 @@ import { type GivenSite, type StandingSite, siteStands } from '../model/site.rul
 import { type CitedSource, sourceOfRow } from '../sources/rules.ts';
 import { type GivenValue, type ReadRow, readRow } from './read-row.rules.ts';
 import { type FoundLink, findLinks, planLinks } from './resolve-links.rules.ts';
+import { rowVisibility } from './visibility/rules.ts';
 
 /** A header that comes again further down, as printed lists have on each page. */
 export function isHeaderAgain(
@@ -180,7 +181,18 @@ export function matchRows(
     );
     return settle(row, [...remarks, ...found.remarks], found, index, terms);
   });
-  return withLinks(met, index);
+  return withLinks(withTeamOnly(met, terms.columns), index);
+}
+
+/** Notes the new organisations that stay out of the directory. Of several rows about one, any is enough. */
+function withTeamOnly(met: readonly Met[], columns: readonly MappedColumn[]): Met[] {
+  const visibilityOf = rowVisibility(columns);
+  const hidden = new Set(met.filter(({ row }) => visibilityOf(row.cells) === 'team').map((one) => one.actor));
+  return met.map((one) =>
+    one.creates !== 'no' && hidden.has(one.actor)
+      ? { ...one, remarks: [...one.remarks, { code: 'TEAM_ONLY' }] }
+      : one,
+  );
 }
 
 /** Who a link goes to may stand further down the list: links are looked for once every row was met. */

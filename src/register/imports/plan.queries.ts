@@ -55,6 +55,7 @@ import {
   planRows,
 } from './plan-import.rules.ts';
 import type { ImportNow } from './queries.ts';
+import { withStillPublic } from './visibility/queries.ts';
 
 interface Row extends ContentColumns {
   readonly actor: string;
@@ -239,11 +240,12 @@ export async function planOfImport(
   );
   const proposed = isOwnFile(one) ? await withOwnNews(ctx, edited, standing) : edited;
   const isGuarded = ({ line }: PlannedRow): boolean => !exported?.has(line) && !ticked.replaced?.has(line);
+  const kept = await keepConfidential(ctx, proposed, chosen.columns);
   const planned = await withFinalOutcomes(
     ctx,
     await keepTyped(
       ctx,
-      await keepConfidential(ctx, proposed, chosen.columns),
+      exported ? kept : await withStillPublic(ctx, kept, chosen.columns),
       isGuarded,
       chosen.columns,
       standing,
@@ -252,7 +254,7 @@ export async function planOfImport(
   return {
     rows: planned,
     counts: countOutcomes(planned),
-    difference: fingerprint(planned),
+    difference: fingerprint(planned, chosen.columns),
     slugs: await takenSlugs(ctx.db),
   };
 }
@@ -349,19 +351,21 @@ function countOutcomes(rows: readonly PlannedRow[]): OutcomeCounts {
   return counts;
 }
 
-function fingerprint(rows: readonly PlannedRow[]): string {
+function fingerprint(rows: readonly PlannedRow[], columns: readonly MappedColumn[]): string {
+  const confidential = columns.flatMap(({ index, figure }) => (figure?.confidential ? index : []));
   return sha256(
-    JSON.stringify(
-      rows.map(({ line, outcome, actor, changes, remarks, links, site, source }) => [
-        line,
-        outcome,
-        actor,
-        changes,
-        remarks,
-        links,
-        site,
-        source,
-      ]),
-    ),
+    confidential.join() +
+      JSON.stringify(
+        rows.map(({ line, outcome, actor, changes, remarks, links, site, source }) => [
+          line,
+          outcome,
+          actor,
+          changes,
+          remarks,
+          links,
+          site,
+          source,
+        ]),
+      ),
   );
 }

@@ -23,6 +23,7 @@ import { actorsTargetOf, rowsOfFile, storeChoices } from './choices.actions.ts';
 import { asText, withUnits } from './column-values.rules.ts';
 import { planOfImport } from './plan.queries.ts';
 import { findImport, holdImport, type Judged } from './queries.ts';
+import { withVisibility } from './visibility/questions.rules.ts';
 
 /**
  * Reads a list of actors with these choices, and keeps what each row would become: nothing enters the register. A new preview
@@ -48,7 +49,8 @@ export async function judgeImport(
     const choices = read ? made : { ...made, columns: askNotation(target, made.columns, all, answered) };
     const nameOf = ({ index, heading, own }: MappedColumn): string =>
       own?.key ? (fieldOf(target, made.columns[index] ?? { field: null })?.label.fr ?? '') : heading;
-    const columns = withUnits(mappedColumns(choices), all, nameOf);
+    const mapped = withVisibility(mappedColumns(choices), { target, choices, rows: all });
+    const columns = withUnits(mapped, all, nameOf);
     const rows = all
       .filter(rowFilter(choices.columns))
       .map(cellWriter(target, choices))

@@ -113,6 +113,11 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     fr: 'plusieurs organisations portent ce nom : précisez la commune, le SIREN ou l’identifiant de l’organisation',
     en: 'several organisations have this name: enter the town, the SIREN or the organisation ID',
   },
+  TEAM_ONLY: { fr: 'visible par l’équipe seulement', en: 'visible to the team only' },
+  STAYS_PUBLIC: {
+    fr: 'déjà dans l’annuaire public, et y reste : changez sa visibilité dans le tableau',
+    en: 'already in the public directory, and stays there: change its visibility in the table',
+  },
   ROW_HIDDEN: {
     fr: 'la ligne est masquée ou filtrée dans le classeur',
     en: 'the row is hidden or filtered out in the workbook',

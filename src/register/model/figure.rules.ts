@@ -82,6 +82,7 @@ export interface FigureColumn {
   readonly year: string;
   /** Of ten: 3 for « (k€) ». */
   readonly power: number;
+  readonly confidential?: true;
 }
 
 /** A figure that a row of a list brings. */
@@ -89,6 +90,7 @@ export interface PlannedFigure {
   readonly indicator: Indicator;
   readonly period: string;
   readonly content: FigureContent;
+  readonly confidential?: boolean;
 }
 
 /** Names what one actor has of one subject, such as `headcount`, in one year. */

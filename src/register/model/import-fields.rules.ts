@@ -377,4 +377,6 @@ export interface MappedColumn {
   readonly own?: { readonly type: FieldType; readonly key: string | null };
   /** The currency sign or percent sign of an own column of numbers. A new column has it in its name. */
   readonly unit?: string;
+  /** Set on one column at most: a new organisation is public only if its cell has one of these values, by `statusKey`. */
+  readonly publicValues?: readonly string[];
 }

@@ -76,6 +76,8 @@ export type RowNoteCode =
   | 'CELL_KEPT'
   | 'TYPED_KEPT'
   | 'CONFIDENTIAL_KEPT'
+  | 'TEAM_ONLY'
+  | 'STAYS_PUBLIC'
   | 'CELL_CONFLICT'
   | 'CELL_UNREAD'
   | 'CELL_READ_ONLY'

@@ -21,7 +21,6 @@ import {
 } from '../actors/json.rules.ts';
 import { sameSiren, type WithdrawalCause, whyWithdrawn, withdrawnAt } from '../actors/lookup.queries.ts';
 import { valueWords } from '../actors/values.messages.ts';
-import { actorValues } from '../actors/values.queries.ts';
 import { CompanyFacts, hasFacts } from '../company-facts/facts.component.tsx';
 import { deletionNotice } from '../contacts/deleted.page.tsx';
 import type { Actor, ActorName } from '../core/actor.rules.ts';
@@ -66,6 +65,7 @@ import {
   ProfileSites,
   WhyHere,
 } from './sections.component.tsx';
+import { visibleValues } from './values.page.tsx';
 
 /** What the page of an actor tells besides its facts and links, and what this visitor may do there. */
 async function wholeProfile(visit: Visit, { actor }: ActorProfile) {
@@ -78,7 +78,7 @@ async function wholeProfile(visit: Visit, { actor }: ActorProfile) {
     units: found(await actorUnits(ctx, slug)),
     sites: await actorSites(ctx, slug),
     ...(await profileFigures(ctx, slug)),
-    told: await actorValues(ctx, slug),
+    told: await visibleValues(ctx, viewer, slug),
     reasons: await actorInclusion(ctx, slug),
     sharing: await sameSiren(ctx, siren, slug),
     merges: await mergeHistory(ctx, slug),

@@ -1,6 +1,7 @@
 import { MarksKey } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
-import { may } from '#kit/context/viewer.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { may, type Viewer } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
@@ -10,13 +11,36 @@ import { findActor } from '../actors/actor.queries.ts';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { becauseText, contentText, ValueTable } from '../actors/values.component.tsx';
 import { valueWords } from '../actors/values.messages.ts';
-import { actorValues, differentContents, holdsDenial } from '../actors/values.queries.ts';
+import { actorValues, differentContents, type FieldTold, holdsDenial } from '../actors/values.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
-import { importPermissions } from '../core/permissions.ts';
+import { importPermissions, registerPermissions } from '../core/permissions.ts';
 import { profileWords } from '../core/profile.messages.ts';
 import { MergeNotice } from '../duplicates/history.component.tsx';
 import { mergeHistory } from '../duplicates/merges.queries.ts';
+import { contentKey } from '../model/actor-fields.rules.ts';
 import { chooseValue } from './values.actions.ts';
+
+/** Drops the values that were removed, or that the team replaced with its own entry. Sources that merely disagree stay side by side. */
+function withoutReplaced(told: FieldTold): FieldTold[] {
+  const shown = told.values.find((one) => one.id === told.shownId);
+  const values = told.values.filter((one) =>
+    shown?.enteredBy === 'decision'
+      ? contentKey(one.content) === contentKey(shown.content)
+      : !told.hidden.has(one),
+  );
+  if (values.length === told.values.length) return [told];
+  if (values.length === 0) return [];
+  const because = told.because === 'adds_up' ? 'adds_up' : values.length === 1 ? 'only' : 'agreed';
+  return [{ ...told, values, because, hidden: new Set() }];
+}
+
+/** The values of an actor that this reader may see: only its territory's team sees those that were replaced. */
+export async function visibleValues(ctx: Ctx, viewer: Viewer, slug: string): Promise<FieldTold[]> {
+  const told = await actorValues(ctx, slug);
+  return may(viewer, registerPermissions, 'actor.edit', ctx.territory?.id)
+    ? told
+    : told.flatMap(withoutReplaced);
+}
 
 /** GET /acteurs/:slug/valeurs: every value of every fact, side by side, with its source; which is shown, and why. */
 export const showValues: Screen = async (visit) => {
@@ -25,7 +49,7 @@ export const showValues: Screen = async (visit) => {
   const slug = visit.params['slug'] ?? '';
   const { actor } = found(await findActor(visit.ctx, slug));
   const merges = await mergeHistory(visit.ctx, slug);
-  const told = await actorValues(visit.ctx, slug);
+  const told = await visibleValues(visit.ctx, visit.viewer, slug);
   const chooses = may(visit.viewer, importPermissions, 'value.choose');
   return page(visit, {
     title: w.title(actor.name),

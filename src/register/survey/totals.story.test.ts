@@ -155,7 +155,7 @@ onPeople('an old file brings back neither a corrected figure nor a confidential 
   const remarksOf = async ({ path }: SeenPage): Promise<string[]> =>
     (await countRemarks(world.ctx, path.split('/').at(-1) ?? '')).map(({ code }) => code).sort();
   const figures = 'Nom;Site;Effectif 2026;CA 2026 (€);Effectif 2025\nAlgolab;algolab.example;7319;654321;~5';
-  const first = await preview(figures);
+  const first = await checkColumns(lead, await sendOwnFile(lead, figures), { accounts: 'public' });
   assert.match(first.text, new RegExp(`${summaryWords.toCheck.fr} 1 ligne.*~5`));
   await confirmImport(lead, first);
   const rounds =
@@ -181,7 +181,7 @@ onPeople('an old file brings back neither a corrected figure nor a confidential 
   repeated.shows(outcomeWords.removed);
   repeated.shows(factImportWords.nothing);
   const old = /7\s?319|654\s?321/;
-  assert.match((await company.get('/acteurs/algolab/chiffres')).text, old);
+  assert.match((await lead.get('/acteurs/algolab/chiffres')).text, old);
 
   const reissue = await lead.follow(await lead.get(`${survey}/invitations`), invitationWords.reissue);
   const [second = ''] = (await downloadLinks(lead, reissue.path)).values();

@@ -19,9 +19,9 @@ export interface CellContext {
   panelAddress(key: string): string;
 }
 
-export function headText({ head, isPrivate, isEditable }: GridColumn, words: GridWords): string {
-  const notes = [isPrivate && words.private, !isEditable && words.readOnly].filter(Boolean);
-  return notes.length === 0 ? head : `${head} (${notes.join(', ')})`;
+export function headText({ head, audience, isEditable }: GridColumn, words: GridWords): string {
+  const notes = [words[audience === 'team' ? 'private' : audience], !isEditable && words.readOnly];
+  return `${head} (${notes.filter(Boolean).join(', ')})`;
 }
 
 export function usualWidth({ id, head, isMultiple, isNumber, link }: GridColumn): number {

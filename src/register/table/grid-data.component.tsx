@@ -1,4 +1,5 @@
 // A list as the grid reads it: its columns, its groups and a block of rows.
+
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
@@ -17,6 +18,8 @@ import {
 import { readSlice } from '#kit/lists/rows.ts';
 import { faultText, filterFaults } from '#kit/lists/unapplied.ts';
 import { colourOf } from '#kit/lists/values.ts';
+import { yearVisibilities } from '../company-facts/visibility.queries.ts';
+import type { YearVisibility } from '../company-facts/visibility.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { tablePath } from './change.rules.ts';
@@ -29,7 +32,8 @@ import {
   type GridRow,
   groupedText,
 } from './grid.rules.ts';
-import { type GridWords, gridWords } from './grid-words.rules.ts';
+import { fill, type GridWords, gridWords } from './grid-words.rules.ts';
+import { columnAudience } from './visibility/audience.rules.ts';
 import type { TableYears } from './years.rules.ts';
 
 export interface GridSource<Row extends StoredActor> {
@@ -84,8 +88,9 @@ function quantitiesOf({ type, own, label }: Field, lang: Lang): GridColumn['quan
   return own ? 'except years' : 'all';
 }
 
-function gridColumn(visit: Visit, listId: string, field: Field): GridColumn {
+function gridColumn(visit: Visit, listId: string, field: Field, held: readonly YearVisibility[]): GridColumn {
   const { key, type } = field;
+  const audience = columnAudience(field, held);
   const choices = listChoices(field, visit.lang);
   const isConfigurable = field.own && mayConfigure(visit);
   return {
@@ -95,7 +100,8 @@ function gridColumn(visit: Visit, listId: string, field: Field): GridColumn {
     isEditable: field.editable,
     isNumber: type === 'number',
     quantities: quantitiesOf(field, visit.lang),
-    isPrivate: !field.public,
+    isPrivate: audience === 'team',
+    audience,
     choices:
       choices.length > 0
         ? choices.map(({ label }, rank) => ({ label, colour: colourOf({ choices }, rank) }))
@@ -129,6 +135,7 @@ export async function gridBlock<Row extends StoredActor>(
   const shown = shownFields(source);
   const fields = [...shown.values()];
   const { rows, total, groups } = await readSlice(source.list, source.query, visit.lang, slice);
+  const held = await yearVisibilities(visit.ctx);
   let [rank, end] = [0, groups[0]?.keys.length ?? Infinity];
   const unapplied = filterFaults(source.query).map((fault) => faultText(fault, visit.lang));
   return {
@@ -139,9 +146,28 @@ export async function gridBlock<Row extends StoredActor>(
       const group = groups[rank]?.key;
       return { ...sourceRow(visit, source, fields, row), ...(group !== undefined && { group }) };
     }),
-    columns: [...shown].map(([listId, field]) => gridColumn(visit, listId, field)),
+    columns: [...shown].map(([listId, field]) => gridColumn(visit, listId, field, held)),
     groups: groups.map((group) => gridGroup(group, shown)),
   };
+}
+
+/** Without scripts, the headings have no marks: this line says who can see each column. */
+function PrivateColumns({ lang, columns }: { lang: Lang; columns: readonly GridColumn[] }): VNode {
+  const w = inLang(gridWords, lang);
+  const named = (text: string, audience: GridColumn['audience']): string => {
+    const heads = columns.filter((one) => one.audience === audience).map((one) => one.head);
+    return heads.length === 0 ? '' : fill(text, { names: heads.join(', ') });
+  };
+  const sentences = [
+    named(w.publicColumns, 'public'),
+    named(w.mixedColumns, 'mixed'),
+    named(w.teamColumns, 'team'),
+  ];
+  return (
+    <noscript>
+      <p class="muted">{sentences.filter(Boolean).join(' ')}</p>
+    </noscript>
+  );
 }
 
 /** The grid's place in the page, and its first rows. */
@@ -177,6 +203,7 @@ export async function gridData<Row extends StoredActor>(
   const json = JSON.stringify(data).replaceAll('<', '\\u003c');
   return (
     <>
+      <PrivateColumns lang={visit.lang} columns={block.columns} />
       <script type="application/json" id="grid-data" dangerouslySetInnerHTML={{ __html: json }} />
       <div id="grid-frame" class="grid-frame" />
     </>

@@ -119,7 +119,7 @@ export class GridHeadings {
     heading.append(
       element('button', { type: 'button', tabIndex: -1, ariaLabel: label, ariaHasPopup: 'menu', onclick }),
     );
-    heading.toggleAttribute('data-read-only', !column.isEditable);
+    heading.setAttribute('data-audience', column.audience);
     return heading;
   }
 

@@ -5,6 +5,9 @@ export interface GridChoice {
   readonly colour: string | null;
 }
 
+/** Who can see a column. `mixed`: some of its figures are public and others confidential. */
+export type ColumnAudience = 'public' | 'team' | 'mixed';
+
 export interface GridColumn {
   readonly id: string;
   /** Its name in the address, in `tri` and `colonne`. */
@@ -15,6 +18,7 @@ export interface GridColumn {
   /** Which of its four-digit numbers are quantities. A team's own column may hold years or codes. */
   readonly quantities: 'all' | 'except years' | 'none';
   readonly isPrivate: boolean;
+  readonly audience: ColumnAudience;
   /** Null where any text is typed. */
   readonly choices: readonly GridChoice[] | null;
   /** Several choices may be ticked. */

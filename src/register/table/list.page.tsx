@@ -28,6 +28,7 @@ import { type GridSource, pageColumn } from './grid-data.component.tsx';
 import { type TableOrder, tableOrder } from './matching.queries.ts';
 import { tableWords } from './messages.ts';
 import { actorBatches, actorRecipients, listedIds, readActors, readTableYears } from './rows.queries.ts';
+import { selectedFigureWords } from './visibility/figures.messages.ts';
 import type { TableYears } from './years.rules.ts';
 
 export interface ActorTable extends List<StoredActor> {
@@ -125,6 +126,7 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
       { path: `${tablePath}/selection/valeur`, label: w.setValue },
       { path: `${tablePath}/selection/valeur`, act: visibilityKey, label: w.setVisibility },
       { path: `${tablePath}/selection/confirmation`, label: w.confirm },
+      { path: `${tablePath}/selection/chiffres`, label: selectedFigureWords.action[lang] },
       { path: `${tablePath}/selection/adhesion`, label: memberWords.memberships[lang] },
       { path: `${tablePath}/selection/enquete`, label: contactWords.invite[lang] },
       { path: `${tablePath}/selection/archivage`, label: w.archive },

@@ -11,6 +11,7 @@ import { showHistory, undoForm } from './history.page.tsx';
 import { actorTable } from './list.page.tsx';
 import { memberList, showMembers } from './members.page.tsx';
 import { showTable, viewDeletion, viewForm } from './table.page.tsx';
+import { figureVisibilityForm } from './visibility/figures.page.ts';
 
 const edit = those(registerPermissions, 'actor.edit');
 
@@ -23,6 +24,7 @@ export const tableRoutes: readonly Route[] = [
   at('POST', '/territoire/acteurs/annulation', edit, undoForm.postOn(showHistory)),
   ...form('/territoire/acteurs/selection/valeur', edit, valueForm),
   ...form('/territoire/acteurs/selection/confirmation', edit, confirmationForm),
+  ...form('/territoire/acteurs/selection/chiffres', edit, figureVisibilityForm),
   ...form('/territoire/acteurs/selection/adhesion', edit, organisationsForm(tableSelection)),
   ...form('/territoire/acteurs/selection/archivage', edit, archiveForm),
   ...form('/territoire/archives/selection/restauration', edit, restorationForm),

@@ -86,7 +86,7 @@ story(
     assert.deepEqual(itemKeys(done), []);
     assert.equal(await contacts(world), 0);
 
-    const values = await visitor.get(`${profile}/valeurs`);
+    const values = await lead.get(`${profile}/valeurs`);
     assert.match(
       values.text,
       /https:\/\/minalogic\.eu affichée .*Déclaration de l’acteur, Minalogic, 24 novembre 2026/,

@@ -61,7 +61,10 @@ story(
     assert.equal((await json(visitor, 'minalogic'))['website'], null, 'unknown is no empty text');
     const row = /^minalogic,.*$/m.exec(await (await visitor.raw('/acteurs.csv')).text())?.[0] ?? 'none';
     assert.match(row, /,2005,,,/, 'no website in files either');
-    const values = await visitor.get('/acteurs/minalogic/valeurs');
+    const read = await visitor.get('/acteurs/minalogic/valeurs');
+    assert.equal(read.status, 200);
+    assert.doesNotMatch(read.text, /https:\/\/www\.minalogic\.com /);
+    const values = await lead.get('/acteurs/minalogic/valeurs');
     assert.match(values.text, /suit le même ordre de priorité/, 'the rule is said');
     assert.match(values.text, /Information affichée comme non connue, car elle a été démentie\./);
     assert.match(
@@ -125,7 +128,8 @@ story('of several other names one goes and one comes, each answered apart', asyn
   assert.match((await visitor.get('/boite-locale')).text, /Autres noms, retirer « GIFT » : accepté/);
   assert.deepEqual((await json(visitor, 'linksium'))['otherNames'], ['SATT Linksium Grenoble Alpes']);
   assert.equal((await visitor.get('/acteurs?q=GIFT')).root.querySelectorAll('.card-title a').length, 0);
-  const values = await visitor.get('/acteurs/linksium/valeurs');
+  assert.doesNotMatch((await visitor.get('/acteurs/linksium/valeurs')).text, /« GIFT »|GIFT n’est plus/);
+  const values = await lead.get('/acteurs/linksium/valeurs');
   assert.match(values.text, /valeurs sont affichées, sauf celles qui ont été démenties/);
   assert.match(values.text, /GIFT n’est plus affichée/);
   // Lists go on writing it: they still mean this actor.

@@ -1,0 +1,30 @@
+import { sql } from 'kysely';
+import { newId } from '#kit/base/ids.ts';
+import type { Tx } from '#kit/db/database.ts';
+
+const batchSize = 5_000;
+
+/** Makes these figures confidential or public. */
+export async function storeFigureVisibility(
+  tx: Tx,
+  figureIds: readonly string[],
+  confidential: boolean,
+  { mandateId, at }: { readonly mandateId: string | null; readonly at: Date },
+): Promise<void> {
+  for (let from = 0; from < figureIds.length; from += batchSize) {
+    const rows = figureIds.slice(from, from + batchSize).map((figure) => ({ id: newId(at), figure }));
+    await sql`insert into register.figure_visibility (id, figure_id, actor_id, confidential, at, mandate_id)
+      select one.id, one.figure, (select actor_id from register.actor_figure where id = one.figure), ${confidential}::boolean,
+        ${at}::timestamptz, ${mandateId}::uuid
+      from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as one (id uuid, figure uuid)`.execute(tx);
+  }
+}
+
+/** These figures, and those that they corrected, directly or not. Withdrawing a correction brings back what it replaced. */
+export async function withCorrected(tx: Tx, figureIds: readonly string[]): Promise<string[]> {
+  const { rows } = await sql<{ id: string }>`with recursive chain (id) as (
+      select unnest(${figureIds}::uuid[])
+      union select f.replaces from chain join register.actor_figure as f on f.id = chain.id where f.replaces is not null)
+    select id from chain`.execute(tx);
+  return rows.map((row) => row.id);
+}

@@ -1,0 +1,187 @@
+import assert from 'node:assert/strict';
+import { listedNames } from '../../../test/harness/actor-steps.ts';
+import { airtableExport, airtableWithProspects } from '../../../test/harness/airtable-export.ts';
+import { caseBytes } from '../../../test/harness/cases.ts';
+import { sendFacts } from '../../../test/harness/fact-steps.ts';
+import {
+  beginImport,
+  checkColumns,
+  confirmImport,
+  sendOwnFile,
+  settled,
+} from '../../../test/harness/import-steps.ts';
+import { storedRows } from '../../../test/harness/stored.ts';
+import { rowsOf } from '../../../test/harness/table-steps.ts';
+import { onPeople } from '../../../test/harness/world.ts';
+import { readContacts } from '../contacts/queries.ts';
+import { factImportWords } from './facts.messages.ts';
+import { remarkWords } from './rows.messages.ts';
+import { importStepsWords } from './steps.messages.ts';
+import { publicationWords } from './visibility/messages.ts';
+
+const fieldsOf = (page) => page.form('Aperçu').fields;
+const sentenceOf = (page) => page.root.querySelector('#publication')?.text ?? '';
+const importOwn = async (lead, text, fields = {}, name = 'liste.csv') =>
+  confirmImport(lead, await checkColumns(lead, await sendOwnFile(lead, text, name), fields));
+
+async function publicTurnovers(world) {
+  const { body } = await world.visitor().get('/acteurs/faits-entreprises.csv');
+  return (body.match(/\b7654\d{3}\b/g) ?? []).filter((one, at, all) => all.indexOf(one) === at).sort();
+}
+
+onPeople('an Airtable export imported as proposed publishes no prospect and no turnover', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const proposed = await sendOwnFile(
+    lead,
+    airtableExport(airtableWithProspects, 8),
+    'Entreprises-Grid view.csv',
+  );
+  assert.partialDeepStrictEqual(fieldsOf(proposed), {
+    ...Object.fromEntries(airtableWithProspects.map(([, field], index) => [`c${index}`, field])),
+    visibility: 'column-1',
+    accounts: 'confidential',
+  });
+  const preview = await checkColumns(lead, proposed);
+  const [published = '', kept = ''] = sentenceOf(preview).split(';');
+  for (const part of [publicationWords.organisations.fr(4), 'Effectif 2025'])
+    assert.ok(published.includes(part), published);
+  for (const part of [publicationWords.organisations.fr(4), 'CA 2025']) assert.ok(kept.includes(part), kept);
+  await confirmImport(lead, preview);
+
+  const visitor = world.visitor();
+  assert.deepEqual((await listedNames(visitor)).sort(), ['Brémolys', 'Dolvalys', 'Orvalys', 'Sivralys']);
+  const hidden = /Talvelys|Cimélys|Kavelys|Morvalys|7\D{0,6}654|7[,.]65? ?M/;
+  for (const path of [
+    '/',
+    '/acteurs',
+    '/acteurs.csv',
+    '/acteurs/orvalys',
+    '/acteurs/orvalys.json',
+    '/acteurs/orvalys/chiffres',
+    '/acteurs/orvalys/faits',
+    '/acteurs/chiffres.csv',
+    '/acteurs/chiffres.json',
+    '/acteurs/faits-entreprises.csv',
+    '/acteurs/tableau',
+    '/acteurs/tableau.csv',
+    '/api/v1/actors',
+    '/api/v1/facts',
+    '/sitemap.xml',
+  ]) {
+    const page = await visitor.get(path);
+    assert.equal(page.status, 200, path);
+    const text = page.body.startsWith('<!') ? page.text : page.body.replace(/[\da-f-]{32,}/g, '');
+    assert.doesNotMatch(text, hidden, path);
+  }
+  assert.equal((await visitor.get('/acteurs/talvelys')).status, 404);
+  assert.match((await visitor.get('/acteurs/orvalys/chiffres')).text, /10 emplois/);
+  const rows = await rowsOf(lead);
+  assert.equal(rows.filter((row) => Object.values(row.cells).some((cell) => /7\s654/.test(cell))).length, 8);
+});
+
+onPeople(
+  'a file’s organisations are public or team-only as answered, and a doubtful status is asked about',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const names = async () => (await listedNames(world.visitor())).sort();
+    const preview = await checkColumns(lead, await sendOwnFile(lead, 'Nom;Site\nOrvalys;orvalys.example'), {
+      visibility: 'team',
+    });
+    assert.ok(sentenceOf(preview).startsWith(publicationWords.nothing.fr));
+    const applied = await confirmImport(lead, preview);
+    assert.deepEqual(await names(), []);
+    await lead.submit(applied, importStepsWords.undo.fr);
+    await importOwn(lead, 'Nom;Site\nOrvalys;orvalys.example');
+    assert.deepEqual(await names(), ['Orvalys']);
+
+    const unknown = await sendOwnFile(
+      lead,
+      'Nom;Statut\nTalvenor;Tiède\nKavetel;Signé\nOrvalys;Tiède',
+      'suivi.csv',
+    );
+    assert.equal((await checkColumns(lead, unknown)).status, 422);
+    const values = await checkColumns(lead, unknown, { visibility: 'column-1' });
+    const asked = Object.entries(fieldsOf(values)).filter(([name]) => name.startsWith('visibility-'));
+    assert.deepEqual(
+      asked.map(([, answer]) => answer),
+      ['team', 'team'],
+    );
+    const answered = await checkColumns(lead, values, { [asked[1]?.[0] ?? '']: 'public' });
+    assert.ok(answered.text.includes(remarkWords.STAYS_PUBLIC.fr));
+    await confirmImport(lead, answered);
+    assert.deepEqual(await names(), ['Kavetel', 'Orvalys']);
+
+    await importOwn(lead, 'Nom,Prospect\nHubragen,x\nEstiavia,', {}, 'cases.csv');
+    await importOwn(lead, 'Nom,Statut\nFulmitek,SAS\nNuvelab,SARL', {}, 'formes.csv');
+    assert.deepEqual(await names(), ['Estiavia', 'Fulmitek', 'Kavetel', 'Nuvelab', 'Orvalys']);
+  },
+);
+
+onPeople(
+  'accounts are public for a public source or a released post, and no import publishes a confidential one',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const list = (name, amount) => `Nom;Statut;Site;CA 2024\n${name};Prospect;${name}.example;${amount}`;
+    const released = async (text) => {
+      const form = (await sendOwnFile(lead, text, 'programme.csv')).form('Aperçu');
+      const fields = Object.entries(form.fields).filter(
+        ([name]) => !/^(?:visibility|accounts|asksVisibility)/.test(name),
+      );
+      await confirmImport(
+        lead,
+        await settled(lead, await lead.post(form.action, Object.fromEntries(fields))),
+      );
+    };
+    await released(list('Orvalys', 7654001));
+    const cited = await beginImport(lead, 'Nom;Site;CA 2024\nTalvenor;talvenor.example;7654002');
+    assert.partialDeepStrictEqual(fieldsOf(cited), { accounts: 'public', visibility: 'public' });
+    await confirmImport(lead, await checkColumns(lead, cited));
+    await importOwn(lead, list('Kavetel', 7654003), { visibility: 'public' });
+    await released(list('Kavetel', 7654003));
+    assert.deepEqual(await publicTurnovers(world), ['7654001', '7654002']);
+
+    const facts = async (text, fields) => {
+      const preview = await sendFacts(lead, text, fields);
+      await lead.submit(preview, factImportWords.apply.fr);
+      return sentenceOf(preview);
+    };
+    const own = { url: '', licence: '' };
+    const sentence = await facts('Entreprise;CA 2023;CA 2024;Effectif 2023\nOrvalys;7654004;7654001;12', own);
+    assert.match(sentence, /effectif.*;.*chiffre d’affaires/);
+    await facts(
+      'Entreprise;Fait;Date;Valeur;Confidentiel\nOrvalys;CA;2020;7654007;non\nOrvalys;CA;2019;7654008;',
+      own,
+    );
+    await facts('Entreprise;CA 2022\nOrvalys;7654005', {});
+    await facts('Entreprise;CA 2021\nOrvalys;7654006', { ...own, asksVisibility: '' });
+    assert.deepEqual(await publicTurnovers(world), ['7654001', '7654002', '7654005', '7654006', '7654007']);
+  },
+);
+
+onPeople(
+  'a CRM’s owner is no contact, its towns are read, and Notion’s linked records are links',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    await importOwn(lead, caseBytes('companies/actors/pipedrive-organisations.csv'));
+    const actors = await storedRows(world, 'register.actor');
+    assert.deepEqual(actors.map((one) => one['commune']).sort(), [
+      'Bernin',
+      'Grenoble',
+      'Meylan',
+      'Échirolles',
+    ]);
+    assert.equal((await listedNames(world.visitor())).includes('Brécourt Optique'), false);
+    const unseen =
+      'Nom;Parrain;Ancrage;CP\nFonds Belledonne;Camille Durel;Bernin;38190\nKavetel;Hugo Marval;Crolles;38920';
+    const proposed = await sendOwnFile(lead, unseen, 'autre.csv');
+    assert.partialDeepStrictEqual(fieldsOf(proposed), { c1: 'column:text:new', c2: 'commune' });
+    await confirmImport(lead, await checkColumns(lead, proposed));
+    assert.deepEqual(await readContacts(world.ctx, 'all'), []);
+
+    await importOwn(lead, caseBytes('companies/actors/notion-linked-records.csv'), {}, 'notion.csv');
+    assert.deepEqual(
+      (await storedRows(world, 'register.relation')).map((one) => one['type']),
+      ['member_of'],
+    );
+  },
+);

@@ -1,0 +1,37 @@
+// What an import says about what becomes public.
+import { counted } from '#kit/base/grammar.ts';
+import type { Lang } from '#kit/base/i18n.ts';
+
+export const publicationWords = {
+  nothing: { fr: 'Cet import ne rend rien public', en: 'This import makes nothing public' },
+  published: {
+    fr: (parts: string) => `Cet import rend publics : ${parts}`,
+    en: (parts: string) => `This import makes public: ${parts}`,
+  },
+  kept: {
+    fr: (parts: string) => ` ; seule l’équipe verra : ${parts}`,
+    en: (parts: string) => `; only the team will see: ${parts}`,
+  },
+  organisations: {
+    fr: (n: number) => counted(n, 'fr', 'nouvelle organisation', 'nouvelles organisations'),
+    en: (n: number) => counted(n, 'en', 'new organisation'),
+  },
+  columns: {
+    fr: (names: readonly string[]) =>
+      `${names.length > 1 ? 'les colonnes' : 'la colonne'} ${quoted(names, 'fr')}`,
+    en: (names: readonly string[]) =>
+      `${names.length > 1 ? 'the columns' : 'the column'} ${quoted(names, 'en')}`,
+  },
+  otherColumns: {
+    fr: (n: number) => counted(n, 'fr', 'colonne privée', 'colonnes privées'),
+    en: (n: number) => counted(n, 'en', 'private column'),
+  },
+  facts: {
+    fr: (n: number, types: string) => `${counted(n, 'fr', 'donnée')} (${types})`,
+    en: (n: number, types: string) => `${counted(n, 'en', 'entry', 'entries')} (${types})`,
+  },
+} as const;
+
+function quoted(names: readonly string[], lang: Lang): string {
+  return names.map((name) => (lang === 'fr' ? `« ${name} »` : `“${name}”`)).join(', ');
+}

@@ -1,0 +1,177 @@
+// Asks what a file makes public: its organisations, and its accounts.
+import { counted } from '#kit/base/grammar.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import { columnName } from '#kit/imports/answers.ts';
+import { type Ask, questionName } from '#kit/imports/questions.ts';
+import type { Review } from '#kit/imports/review.ts';
+import { fieldOf } from '#kit/imports/target.ts';
+import { chosenValue } from '#kit/imports/values.ts';
+import { isAccounts } from '../../figure-data/fact.rules.ts';
+import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import { factsTarget, isFactType, readTypeOrKind } from '../facts-target.rules.ts';
+import { dataRows, noYear } from '../new-columns.rules.ts';
+import {
+  hasUnknownStatus,
+  marksTeamRows,
+  readStatus,
+  type StatusColumn,
+  statusColumn,
+  statusKey,
+  statusValuesMax,
+} from './rules.ts';
+
+const words = {
+  companies: {
+    fr: 'Les nouvelles organisations de ce fichier vont-elles dans l’annuaire public ?',
+    en: 'Do this file’s new organisations go in the public directory?',
+  },
+  companiesHint: {
+    fr: 'Celles que Totem connaît déjà gardent leur visibilité.',
+    en: 'Those that Totem already knows keep their visibility.',
+  },
+  allPublic: { fr: 'Oui, toutes', en: 'Yes, all of them' },
+  allTeam: { fr: 'Non, seule l’équipe les voit', en: 'No, only the team sees them' },
+  byColumn: (heading: string): Said => ({
+    fr: `Cela dépend de la colonne « ${heading} »`,
+    en: `It depends on the column “${heading}”`,
+  }),
+  value: (heading: string, text: string, count: number): Said => ({
+    fr: `${heading} : ${text ? `« ${text} »` : 'cellule vide'} (${counted(count, 'fr', 'ligne')})`,
+    en: `${heading}: ${text ? `“${text}”` : 'blank cell'} (${counted(count, 'en', 'row')})`,
+  }),
+  valueUnknown: {
+    fr: 'Totem ne connaît pas cette valeur : vérifiez ce choix.',
+    en: 'Totem does not know this value: check this choice.',
+  },
+  public: { fr: 'Dans l’annuaire public', en: 'In the public directory' },
+  team: { fr: 'Équipe seulement', en: 'Team only' },
+  accounts: {
+    fr: 'Qui peut voir le chiffre d’affaires et les autres comptes de ce fichier ?',
+    en: 'Who can see the turnover and other accounts in this file?',
+  },
+  accountsHint: {
+    fr: 'Les chiffres déjà enregistrés ne changent pas. Vous pourrez modifier ce choix dans le tableau, pour une sélection.',
+    en: 'Figures that are already stored do not change. You can change this choice later in the table, for a selection.',
+  },
+  confidential: { fr: 'L’équipe seulement (confidentiel)', en: 'Only the team (confidential)' },
+  published: { fr: 'Tout le monde (public)', en: 'Everyone (public)' },
+} as const;
+
+/** Sent by the pages that ask these questions. Without it, an unanswered one is not asked, and everything is public as it used to be. */
+export const asksVisibilityField = 'asksVisibility';
+
+export interface VisibilityContext {
+  readonly isPublicSource: boolean;
+  /** Whether the question of this name is asked. */
+  asks(name: string): boolean;
+}
+
+const describedFields = /^(?:name|other_names|slug|version|commune|address|contact_|source_|link_|figure:)/;
+
+function statusColumns({ choices, rows }: Review): StatusColumn[] {
+  const data = dataRows(choices, rows);
+  return choices.columns.flatMap(({ index, heading, field }) => {
+    if (describedFields.test(field ?? '') || field?.startsWith('summary_')) return [];
+    const cells = data.map((row) => row.cells[index] ?? '');
+    return statusColumn(index, heading, cells) ?? [];
+  });
+}
+
+function valueQuestion(index: number, key: string): string {
+  return questionName('visibility', index, key);
+}
+
+function askValues({ index, heading, values }: StatusColumn, ask: Ask): void {
+  for (const [key, { text, count }] of values) {
+    const read = readStatus(heading, key);
+    ask({
+      name: valueQuestion(index, key),
+      label: words.value(heading, text, count),
+      hint: read === undefined ? words.valueUnknown : undefined,
+      options: (['public', 'team'] as const).map((value) => ({ value, label: words[value] })),
+      suggested: read ?? 'team',
+      remembered: true,
+    });
+  }
+}
+
+/** Nothing is preselected where a column may mark prospects and Totem cannot tell which. */
+function askCompanies(review: Review, { isPublicSource }: VisibilityContext): void {
+  const { ask } = review.questions;
+  const all = statusColumns(review);
+  const offered = all.filter(({ values }) => values.size <= statusValuesMax);
+  const isExport = review.choices.columns.some(({ field }) => field === 'version');
+  const stated = all.filter(
+    (one) => isExport && /^(?:Visibilité de la fiche|Profile visibility)$/.test(one.heading),
+  );
+  const marking = (stated.some(marksTeamRows) ? stated : all).filter(marksTeamRows);
+  // An export's rows are seldom new, so it does not wait for an answer.
+  const inDoubt = isExport ? 'team' : undefined;
+  const [only] = marking.length === 1 ? marking.filter((one) => offered.includes(one)) : [];
+  const isDoubtful = marking.length > 0 || (!isPublicSource && all.some(hasUnknownStatus));
+  const isLikely = (one: StatusColumn): boolean => marksTeamRows(one) || hasUnknownStatus(one);
+  const answer = ask({
+    name: 'visibility',
+    label: words.companies,
+    hint: words.companiesHint,
+    options: [
+      { value: 'public', label: words.allPublic },
+      { value: 'team', label: words.allTeam },
+      ...offered
+        .filter((one) => one.values.size > 1 || isLikely(one))
+        .map((one) => ({ value: `column-${one.index}`, label: words.byColumn(columnName(one)) })),
+    ],
+    suggested: only ? `column-${only.index}` : isDoubtful ? inDoubt : 'public',
+  });
+  const chosen = offered.find(({ index }) => answer === `column-${index}`);
+  if (chosen) askValues(chosen, ask);
+}
+
+function holdsAccounts({ target, choices: { columns, answers }, rows }: Review): boolean {
+  if (target !== factsTarget)
+    return columns.some((one) => fieldOf(target, one)?.type === 'amount' && one.year !== noYear);
+  const isOfAccounts = (name: string | null = null): boolean => isFactType(name) && isAccounts(name);
+  const inCells = columns
+    .filter(({ field }) => field === 'type' || field === 'kind')
+    .flatMap((column) =>
+      [...new Set(rows.map(({ cells }) => cells[column.index] ?? ''))].map(
+        (cell) => chosenValue(column, cell) ?? readTypeOrKind(cell),
+      ),
+    );
+  const named = [answers['factType'], ...columns.map(({ field }) => field), ...inCells];
+  return !answers['confidential'] && named.some(isOfAccounts);
+}
+
+export function askVisibility(review: Review, context: VisibilityContext): void {
+  if (review.target !== factsTarget && context.asks('visibility')) askCompanies(review, context);
+  if (!context.asks('accounts') || !holdsAccounts(review)) return;
+  review.questions.ask({
+    name: 'accounts',
+    label: words.accounts,
+    hint: words.accountsHint,
+    options: [
+      { value: 'confidential', label: words.confidential },
+      { value: 'public', label: words.published },
+    ],
+    suggested: context.isPublicSource ? 'public' : 'confidential',
+  });
+}
+
+/** The columns of a list of organisations, with the answers written into them. */
+export function withVisibility(
+  columns: readonly MappedColumn[],
+  { target, choices, rows }: Pick<Review, 'target' | 'choices' | 'rows'>,
+): MappedColumn[] {
+  const { answers } = choices;
+  return columns.map((column) => {
+    const { index, field, figure } = column;
+    const isAmount = fieldOf(target, choices.columns[index] ?? { field: null })?.type === 'amount';
+    if (figure && isAmount && answers['accounts'] === 'confidential')
+      return { ...column, figure: { ...figure, confidential: true } };
+    if (answers['visibility'] === 'team' && field === 'name') return { ...column, publicValues: [] };
+    if (answers['visibility'] !== `column-${index}`) return column;
+    const isPublic = (key: string): boolean => answers[valueQuestion(index, key)] === 'public';
+    const cells = new Set(rows.map((row) => row.cells[index] ?? ''));
+    return { ...column, publicValues: [...new Set([...cells].map(statusKey))].filter(isPublic) };
+  });
+}

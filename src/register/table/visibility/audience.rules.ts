@@ -1,0 +1,23 @@
+import type { YearVisibility } from '../../company-facts/visibility.rules.ts';
+import type { Field } from '../../fields/field.rules.ts';
+import type { ColumnAudience } from '../grid.rules.ts';
+import { bracketsField, headcountYear } from '../headcount.rules.ts';
+
+/** The facts that a column shows. A null year stands for all of them. */
+function factsOf({ key, label }: Field): { readonly type: string; readonly year: string | null } | null {
+  if (key === 'funds_raised') return { type: 'round', year: null };
+  if (key === bracketsField.key) return { type: 'headcount', year: null };
+  const year = /\d{4}/.exec(label.en)?.[0] ?? null;
+  if (headcountYear(key) !== null) return { type: 'headcount', year };
+  return /^turnover(?:_|$)/.test(key) ? { type: 'turnover', year } : null;
+}
+
+/** Who can see a column. For a column of figures, it depends on the figures that it holds. */
+export function columnAudience(field: Field, held: readonly YearVisibility[]): ColumnAudience {
+  const facts = factsOf(field);
+  if (facts === null) return field.public ? 'public' : 'team';
+  const own = held.filter(({ type, year }) => type === facts.type && year === (facts.year ?? year));
+  if (own.length === 0) return facts.type === 'turnover' ? 'team' : 'public';
+  if (own.every((one) => one.confidential)) return 'team';
+  return own.some((one) => one.confidential) ? 'mixed' : 'public';
+}

@@ -1,0 +1,106 @@
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { type Result, refuse } from '#kit/base/result.ts';
+import type { ActScreens, Sent } from '#kit/forms/act-screens.tsx';
+import type { FormRefusal } from '#kit/forms/faults.ts';
+import type { Question } from '#kit/forms/questions.tsx';
+import type { Visit } from '#kit/http/visit.ts';
+import { bulkForm } from '#kit/lists/bulk-form.tsx';
+import { selectedRows } from '#kit/lists/rows.ts';
+import { changeFigureVisibility } from '../../company-facts/visibility.actions.ts';
+import { storedFigures } from '../../company-facts/visibility.queries.ts';
+import { figureGroups, groupOf, type StoredFigure } from '../../company-facts/visibility.rules.ts';
+import type { StoredActor } from '../../fields/field.rules.ts';
+import { figureVisibilityWords } from '../../figures/messages.ts';
+import { listVersions } from '../../open-data/queries.ts';
+import { actorTable } from '../list.page.tsx';
+import { figureGroupNames, selectedFigureRefusals, selectedFigureWords } from './figures.messages.ts';
+
+const choices = ['confidential', 'public'] as const;
+
+function questionsOf(figures: readonly StoredFigure[], lang: Lang): Question[] {
+  const w = inLang(selectedFigureWords, lang);
+  const byGroup = Map.groupBy(figures, groupOf);
+  const groups = figureGroups.map((value) => {
+    const own = byGroup.get(value) ?? [];
+    const hidden = own.filter((one) => one.confidential).length;
+    return { value, label: figureGroupNames[value][lang], hint: w.counts(own.length - hidden, hidden) };
+  });
+  const years = [...new Set(figures.map((one) => one.year))].sort().reverse();
+  return [
+    {
+      kind: 'radio',
+      name: 'visibility',
+      label: w.who,
+      choices: choices.map((value) => ({ value, label: figureVisibilityWords[value][lang] })),
+    },
+    { kind: 'ticks', name: 'figures', label: w.which, choices: groups },
+    {
+      kind: 'choice',
+      name: 'year',
+      label: w.year,
+      prompt: w.everyYear,
+      optional: true,
+      choices: years.map((value) => ({ value, label: value })),
+    },
+  ];
+}
+
+/** Says what was published and cannot be changed. The open data's versions hold the figures of indicators, and no company fact. */
+async function publishedNote({ ctx, lang }: Visit, figures: readonly StoredFigure[]): Promise<Question> {
+  const w = inLang(selectedFigureWords, lang);
+  const exported = figures.filter((one) => one.measure !== null && !one.confidential);
+  const numbers = (await listVersions(ctx))
+    .filter(({ at }) => exported.some((one) => one.enteredAt <= at))
+    .map((one) => one.number);
+  const label = numbers.length > 0 ? `${w.reports} ${w.versions(numbers.join(', '))}` : w.reports;
+  return { kind: 'note', name: 'published', label };
+}
+
+async function change(
+  { ctx, viewer }: Visit,
+  rows: readonly StoredActor[],
+  { form, once }: Sent,
+): Promise<Result<number, FormRefusal<string>>> {
+  const visibility = choices.find((one) => one === form.text('visibility'));
+  const groups = figureGroups.filter((one) => form.all('figures').includes(one));
+  if (visibility === undefined) return refuse({ field: 'visibility', code: 'VISIBILITY_MISSING' });
+  if (groups.length === 0) return refuse({ field: 'figures', code: 'GROUP_MISSING' });
+  return changeFigureVisibility(ctx, viewer, {
+    actorIds: rows.map((row) => row.id),
+    confidential: visibility === 'confidential',
+    groups,
+    year: form.text('year') || null,
+    once,
+  });
+}
+
+/** /territoire/acteurs/selection/chiffres: makes the figures of the selected organisations confidential or public. */
+export const figureVisibilityForm: ActScreens = bulkForm<StoredActor>({
+  load: async (visit) => {
+    const w = inLang(selectedFigureWords, visit.lang);
+    const list = await actorTable(visit);
+    const ids = (await selectedRows(visit, list)).map((row) => row.id);
+    const figures = (await storedFigures(visit.ctx, ids)).filter((one) => one.stands);
+    const owners = new Set(figures.map((one) => one.actorId));
+    return {
+      list,
+      applies: (row) => owners.has(row.id),
+      page: {
+        title: w.action,
+        lead: w.lead,
+        questions: [...questionsOf(figures, visit.lang), await publishedNote(visit, figures)],
+        values: { visibility: 'confidential', figures: 'accounts' },
+        button: w.save,
+      },
+      act: async (request, rows, sent) => {
+        const done = await change(request, rows, sent);
+        if (done.ok) return done;
+        return {
+          ok: false,
+          refusals: rows.flatMap((row) => done.refusals.map((refusal) => ({ row, refusal }))),
+        };
+      },
+    };
+  },
+  refusals: selectedFigureRefusals,
+});
