@@ -169,6 +169,7 @@ export interface KeptAct {
 
 /** What is settled when a decision is signed, and the papers that say it. */
 export interface DraftedAct {
+  readonly number: number;
   /** The moment that the papers bear. */
   readonly at: Date;
   readonly until: PartialDate | null;

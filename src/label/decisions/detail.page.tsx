@@ -133,7 +133,7 @@ export function DecisionsTaken({ visit, candidature, decisions }: DecisionsTaken
     <>
       {notified(decisions).map((decision) => (
         <section key={decision.id} aria-labelledby={`decision-${decision.number}`}>
-          <h2 id={`decision-${decision.number}`}>{w.taken(decision.number)}</h2>
+          <h2 id={`decision-${decision.number}`}>{w.taken(decision.act.number)}</h2>
           <DecisionNotified visit={visit} candidature={candidature} decision={decision} />
           <ActLink visit={visit} slug={candidature.slug} number={decision.number} />
           <AppealList

@@ -15,6 +15,7 @@ import { findAim } from '../candidatures/queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { periodEnd } from '../model/label-deadlines.rules.ts';
+import { nextActNumber } from './act-number.queries.ts';
 import { lastAppealDay } from './appeal-clock.rules.ts';
 import { actFilename, actSlot, actSubject, type KeptAct, periodOf } from './decision.rules.ts';
 import { type ActFacts, decisionDocument } from './document.component.ts';
@@ -57,8 +58,9 @@ export function keepAct({ ctx, viewer, site }: Visit): KeepAct {
       outcome !== 'refused' &&
       outcome !== 'sent_back' &&
       givesLabel(candidature.call.content.variants, (await findAim(ctx, candidature.id)).variant);
+    const number = await nextActNumber(ctx);
     const facts: ActFacts = {
-      ...{ candidature, number: decision.number, text: { ...text, outcome }, at, until },
+      ...{ candidature, number, text: { ...text, outcome }, at, until },
       record: await decisionRecord(ctx, candidature),
       atSubmission: await callAtSubmission(ctx, candidature),
       notice: decision.notices.at(-1) ?? null,
@@ -73,11 +75,11 @@ export function keepAct({ ctx, viewer, site }: Visit): KeepAct {
     const files: KeptAct[] = [];
     for (const lang of languages) {
       const bytes = await renderPdf(withCheckpoint(decisionDocument(lang, facts), checkpoint), letterhead);
-      const filename = actFilename(candidature.slug, decision.number, lang);
+      const filename = actFilename(candidature.slug, number, lang);
       const kept = { lang, filename, sha256: sha256(bytes), bytes: bytes.byteLength };
       await ctx.files.put(kept.sha256, bytes, mediaTypes.pdf);
       files.push(kept);
     }
-    return { at, until, capacity: facts.capacity, appealUntil: facts.appealUntil, files };
+    return { number, at, until, capacity: facts.capacity, appealUntil: facts.appealUntil, files };
   };
 }

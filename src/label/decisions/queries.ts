@@ -36,6 +36,8 @@ export interface ReplyNotice extends SignedBy {
   readonly reply: { readonly text: string; readonly at: Date } | null;
 }
 export interface DecisionAct extends SignedBy {
+  /** The number printed on it. */
+  readonly number: number;
   readonly version: number;
   readonly until: PartialDate | null;
   readonly capacity: Said;
@@ -57,6 +59,7 @@ export interface Appeal {
 export interface Decision {
   readonly id: string;
   readonly candidatureId: string;
+  /** Its rank among the candidature's decisions, which addresses and forms use. People read the number of its act. */
   readonly number: number;
   readonly state: 'writing' | 'in_approval' | 'taken';
   readonly steps: readonly ChainStep[];
@@ -111,7 +114,10 @@ export async function readDecisions(
     texts: own(texts, id),
     signatures: own(signatures, id),
     notices: notices.filter((one) => one.decisionId === id),
-    act: actOf(acts.find((row) => row.decision_id === id)),
+    act: actOf(
+      acts.find((row) => row.decision_id === id),
+      number,
+    ),
     appeals: appeals.filter((one) => one.decisionId === id),
   }));
 }
@@ -126,11 +132,18 @@ function signedBy({ at, person_id, mandate_id }: Signed): SignedBy {
   return { at, personId: person_id, mandateId: mandate_id };
 }
 
-function actOf(row: DecisionTables['label.decision_act'] | undefined): DecisionAct | null {
+function actOf(row: DecisionTables['label.decision_act'] | undefined, rank: number): DecisionAct | null {
   if (!row) return null;
   const { version, until, capacity_fr, capacity_en, appeal_until } = row;
   const capacity = { fr: capacity_fr, en: capacity_en };
-  return { version, until, capacity, appealUntil: appeal_until, ...signedBy(row) };
+  return {
+    number: row.number ?? rank,
+    version,
+    until,
+    capacity,
+    appealUntil: appeal_until,
+    ...signedBy(row),
+  };
 }
 
 async function readNotices(ctx: Pick<Ctx, 'db'>, ids: readonly string[]) {

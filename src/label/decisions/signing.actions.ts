@@ -17,6 +17,7 @@ import { signature } from '../core/permissions.ts';
 import type { DecisionOutcome } from '../model/advice.rules.ts';
 import type { ChainAnswer } from '../model/approval-chain.rules.ts';
 import type { DecisionTables } from '../model/decision.tables.ts';
+import { nextActNumber } from './act-number.queries.ts';
 import { actSlot, actSubject, type DraftedAct, type KeptAct } from './decision.rules.ts';
 import { isLast, type SignFault, signFaults } from './decision-signing.rules.ts';
 import { exceedsLimit, lockLabelLimit } from './label-limit.queries.ts';
@@ -63,6 +64,26 @@ export async function signDecision(
   const judged = judge(ctx, viewer, file, input);
   if (!judged.ok) return judged;
   const drafted = judged.value.last ? await keep(file, judged.value.draft) : null;
+  const signed = await recordAnswer(ctx, viewer, input, { file, judged: judged.value, drafted });
+  // Another act took the number while this one was drawn: it is drawn again with the next.
+  if (!signed.ok && drafted !== null && (await nextActNumber(ctx)) > drafted.number)
+    return signDecision(ctx, viewer, input, keep);
+  return signed;
+}
+
+interface Prepared {
+  readonly file: DecisionFile;
+  readonly judged: Judged;
+  /** Null unless this answer takes the decision. */
+  readonly drafted: DraftedAct | null;
+}
+
+function recordAnswer(
+  ctx: Ctx,
+  viewer: Viewer,
+  input: SignInput,
+  { file, judged, drafted }: Prepared,
+): Promise<Result<Signed, SignRefusal>> {
   const { candidature } = file;
   return runAction<Signed, SignRefusal>(ctx, {
     allowed: hidden(officePermissions, 'instruction.read'),
@@ -87,7 +108,7 @@ export async function signDecision(
       );
       if (!again.ok) return again;
       // The act that was drawn tells the same as what is held.
-      if (told(again.value) !== told(judged.value)) return refuse('TEXT_CHANGED');
+      if (told(again.value) !== told(judged)) return refuse('TEXT_CHANGED');
       const { draft } = again.value;
       const grants = drafted !== null && presentText(draft).outcome === 'labelled';
       if (grants && (await exceedsLimit({ db: readOnly(tx) }, candidature))) return refuse('LABEL_LIMIT');
@@ -98,7 +119,11 @@ export async function signDecision(
       const moved = await take(tx, ctx, viewer, { file, draft, drafted, place: input.place });
       return moved ? ok({ decisionId: draft.id, taken: drafted.files }) : refuse('OUTCOME_NOT_POSSIBLE');
     },
-    constraints: { decision_signature_mandate: 'SIGNED_ALREADY', decision_signature_once: 'TEXT_CHANGED' },
+    constraints: {
+      decision_signature_mandate: 'SIGNED_ALREADY',
+      decision_signature_once: 'TEXT_CHANGED',
+      decision_act_number: 'TEXT_CHANGED',
+    },
   });
 }
 
@@ -154,14 +179,14 @@ async function take(tx: Tx, ctx: Ctx, viewer: Viewer, taking: Taking): Promise<b
   const { file, draft, drafted, place } = taking;
   const { candidature } = file;
   const text = presentText(draft) as SavedText & { outcome: DecisionOutcome };
-  const { at, until, capacity, appealUntil } = drafted;
+  const { number, at, until, capacity, appealUntil } = drafted;
   const name = outcomeNames[text.outcome];
   const step = await takeStep(tx, at, viewer, {
     candidatureId: candidature.id,
     event: text.outcome,
     basis: {
-      fr: noticeWords.basis.fr(draft.number, name.fr),
-      en: noticeWords.basis.en(draft.number, name.en),
+      fr: noticeWords.basis.fr(number, name.fr),
+      en: noticeWords.basis.en(number, name.en),
     },
     details: until === null ? {} : { until },
   });
@@ -174,7 +199,7 @@ async function take(tx: Tx, ctx: Ctx, viewer: Viewer, taking: Taking): Promise<b
   await db
     .insertInto('label.decision_act')
     .values({
-      ...{ decision_id: draft.id, version: text.version, until, appeal_until: appealUntil },
+      ...{ decision_id: draft.id, number, version: text.version, until, appeal_until: appealUntil },
       ...{ capacity_fr: capacity.fr, capacity_en: capacity.en, ...signature(viewer, at) },
     })
     .execute();

@@ -52,7 +52,7 @@ export function TeamDecision({ visit, candidature, decision, advice, outside, is
   );
   return (
     <section aria-labelledby={`decision-${number}`}>
-      <h2 id={`decision-${number}`}>{w.decision(number)}</h2>
+      <h2 id={`decision-${number}`}>{w.decision(act.number)}</h2>
       <DecisionNotified visit={visit} candidature={candidature} decision={decision} />
       <ActLink visit={visit} slug={candidature.slug} number={number} />
       {isOutside && (

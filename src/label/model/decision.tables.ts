@@ -9,7 +9,7 @@ interface Signed {
   mandate_id: string;
 }
 
-/** The tables of migrations 0126 and 0130, which say what each column holds. */
+/** The tables of migrations 0126, 0130 and 1070, which say what each column holds. */
 export type DecisionTables = {
   'label.approval_chain': Signed & {
     id: string;
@@ -55,6 +55,7 @@ export type DecisionTables = {
     capacity_fr: string;
     capacity_en: string;
     appeal_until: string;
+    number: number | null;
   };
   'label.appeal': Signed & {
     id: string;
