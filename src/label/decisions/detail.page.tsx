@@ -16,6 +16,7 @@ import { DeskRooms } from '../examination/desk.component.tsx';
 import type { AdviceContent } from '../model/advice.rules.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import { programmeEvents } from '../model/candidature-steps.rules.ts';
+import { type DossierScore, dossierScore } from '../scoring/results.queries.ts';
 import { ActLink, AppealList, DecisionNotified, notified } from './decision.component.tsx';
 import { outcomesFrom } from './decision.rules.ts';
 import { DecisionDraft } from './draft.page.tsx';
@@ -24,6 +25,7 @@ import { limitsOf } from './label-limit.page.tsx';
 import { decisionWords } from './messages.ts';
 import { chainFor, type Decision, presentText, writtenChains } from './queries.ts';
 import { type DecisionRecord, decisionRecord } from './record.queries.ts';
+import { ScoreFact } from './scores.component.tsx';
 
 /** The committee's final advice, for those who decide on it: what it advises, its synthesis, its reasons criterion by criterion. */
 export function DecisionAdvice({ visit, advice }: { readonly visit: Visit; readonly advice: AdviceContent }) {
@@ -62,10 +64,15 @@ export function DecisionAdvice({ visit, advice }: { readonly visit: Visit; reado
   );
 }
 
-type DecisionFactsProps = { readonly visit: Visit; readonly slug: string; readonly record: DecisionRecord };
+type DecisionFactsProps = {
+  readonly visit: Visit;
+  readonly slug: string;
+  readonly record: DecisionRecord;
+  readonly score: DossierScore | null;
+};
 
 /** What the decision rests on: the filed version, the advice, what is still open. */
-export function DecisionFacts({ visit, slug, record }: DecisionFactsProps) {
+export function DecisionFacts({ visit, slug, record, score }: DecisionFactsProps) {
   const { lang } = visit;
   const w = inLang(decisionWords, lang);
   const { deposit, advice, written, open } = record;
@@ -82,6 +89,7 @@ export function DecisionFacts({ visit, slug, record }: DecisionFactsProps) {
             <span class="unknown">{w.depositNone}</span>
           )}
         </Fact>
+        {score && <ScoreFact visit={visit} score={score} />}
         <Fact term={w.advice}>
           {advice ? (
             <>
@@ -193,7 +201,12 @@ export async function showDecision(visit: Visit): Promise<Response> {
       <>
         <DeskRooms visit={visit} file={candidature} />
         <StandingNotice visit={visit} candidature={candidature} />
-        <DecisionFacts visit={visit} slug={slug} record={await decisionRecord(ctx, candidature)} />
+        <DecisionFacts
+          visit={visit}
+          slug={slug}
+          record={await decisionRecord(ctx, candidature)}
+          score={await dossierScore(ctx, candidature.id)}
+        />
         {deciding && (
           <DecisionDraft visit={visit} path={path} file={file} steps={steps} names={names} limits={limits} />
         )}

@@ -4,6 +4,7 @@ import { rankingWords } from '#jury/ranking/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { readOnly } from '#kit/db/database.ts';
 import { correct, linkWith } from '../../../test/harness/corrections.ts';
+import { decided, moveTo } from '../../../test/harness/decision-steps.ts';
 import {
   addJury,
   dossierSlug,
@@ -238,5 +239,34 @@ story(
     assert.match(wrong.text, /à la fois le budget et le coût/);
     assert.equal((await mission.get(`${address}?hypothese=${exampleId('nowhere')}`)).status, 404);
     assert.match((await mission.get(results)).text, /2,8/);
+  },
+);
+
+story(
+  'the authority reads the scores from the decision’s page, and nothing names an expert',
+  async (world) => {
+    const jury = await addJury(world, [
+      [1, 1],
+      [2, 2],
+    ]);
+    await give(world, jury, [1, 1], ['4']);
+    await give(world, jury, [2, 2], ['2']);
+    await moveTo(world, 'advised');
+    const authority = await world.enter('mandate/deciding-authority');
+    const decision = await authority.get(decided);
+    decision.shows(juryResultsWords.meanOf.fr('4', '5', 1));
+    const page = await authority.follow(decision, juryResultsWords.title);
+    const rows = await exported(authority, page);
+    assert.deepEqual(rows.map((row) => row[rankingWords.mean.fr]).sort(), ['2', '4']);
+    const csv = await authority.raw(`${results}.csv`);
+    assert.equal(csv.status, 200);
+    const named = /Expert \d \(fictif|\/expertise\//;
+    assert.match((await (await office(world)).get(results)).root.toString(), named);
+    for (const text of [page.root.toString(), JSON.stringify(rows), await csv.text()])
+      assert.doesNotMatch(text, named);
+    for (const link of page.root.querySelectorAll('main a[href^="/"]'))
+      assert.equal((await authority.raw(link.getAttribute('href'))).status, 200, link.getAttribute('href'));
+    assert.equal((await authority.raw(`${results}.json`)).status, 404);
+    assert.equal((await authority.post(`${results}/rappels`, {})).status, 404);
   },
 );

@@ -16,6 +16,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { stepActions } from '../candidatures/selection.component.ts';
 import { stateNames } from '../core/messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
+import { mayKeepJury } from '../core/office.permissions.ts';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { namedCriteria } from '../model/score-scale.rules.ts';
 import { rankingExportNames } from './export-names.rules.ts';
@@ -32,7 +33,7 @@ export function sessionRanking({ visit, jury, results }: Props): List<RankedDoss
   const groups = results.calibration?.groups ?? [];
   const sections = groups.map(({ experts }, index) => ({
     id: `groupe${index + 1}`,
-    caption: w.groupOf(index + 1, experts.join(', ')),
+    caption: mayKeepJury(visit.viewer) ? w.groupOf(index + 1, experts.join(', ')) : `${w.group} ${index + 1}`,
   }));
   return {
     path: `/jury/${jury.slug}/resultats`,
@@ -151,7 +152,7 @@ export function JuryWatch({ visit, jury, results }: Props) {
       flags.map((flag) => w[flag](titleOf(jury, id, visit), rawRank, rank ?? 0)),
     ),
     ...calibration.experts
-      .filter((one) => one.flags.includes('FAR_FROM_CONSENSUS'))
+      .filter((one) => mayKeepJury(visit.viewer) && one.flags.includes('FAR_FROM_CONSENSUS'))
       .map((one) => w.FAR_FROM_CONSENSUS(one.id, signed(one.offset))),
   ];
   return (

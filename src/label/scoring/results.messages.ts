@@ -3,6 +3,17 @@ import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
 /** What the office reads of the opinions of a session. */
 export const juryResultsWords = {
   title: { fr: 'Résultats des expertises', en: 'Review results' },
+  anonymousLead: {
+    fr: 'Les notes moyennes des experts, sans leurs noms. Les notes ajustées corrigent leurs différences de sévérité, et sont indicatives.',
+    en: 'The experts’ average scores, without their names. Adjusted scores allow for how strictly each expert marks, and are a guide only.',
+  },
+  decisions: { fr: 'Décisions', en: 'Decisions' },
+  expertScores: { fr: 'Notes des experts', en: 'Experts’ scores' },
+  meanOf: {
+    fr: (mean: string, max: string, reviews: number) => `${mean} sur ${max} en moyenne (${reviews} avis).`,
+    en: (mean: string, max: string, reviews: number) =>
+      `${mean} out of ${max} on average (${reviews} ${reviews === 1 ? 'review' : 'reviews'}).`,
+  },
   lead: {
     fr: 'Les notes brutes des experts, et les notes ajustées pour corriger leurs différences de sévérité. Les notes ajustées sont indicatives : la décision revient au comité.',
     en: 'The experts’ raw scores, and scores adjusted for how strictly each expert marks. Adjusted scores are a guide only: the committee makes the decision.',

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { resultsJson, resultsTable } from '#jury/public.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
@@ -12,6 +13,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { Empty } from '../core/empty.component.tsx';
+import { mayKeepJury } from '../core/office.permissions.ts';
 import { officeJury } from '../jury/access.page.ts';
 import { atField } from '../jury/reason-form.page.ts';
 import type { JuryDossier, ReviewedJurySession } from '../jury/sessions.queries.ts';
@@ -200,15 +202,50 @@ function State({ visit, review }: { readonly visit: Visit; readonly review: Revi
   );
 }
 
-/** GET /jury/:session/resultats: who has given what, raw scores beside calibrated ones, what to look at. For the office. */
+/** For the authority: the ranking and the reasons by criterion. Nothing tells who the experts are, or who gave which score. */
+async function anonymousResults({ visit, jury, results, reasons }: JuryOpinionsProps): Promise<Response> {
+  const { lang } = visit;
+  const w = inLang(juryResultsWords, lang);
+  const shown = { visit, jury, results };
+  const scored = jury.dossiers.filter(({ slug }) => results.counted.some((one) => one.dossier === slug));
+  const reasonsOf = ({ id, title }: JuryDossier): VNode => (
+    <details key={id} class="panel">
+      <summary>{title[lang]}</summary>
+      <ReasonList visit={visit} reasons={reasons.get(id) ?? []} />
+    </details>
+  );
+  return page(visit, {
+    title: w.title,
+    crumbs: [{ path: '/decisions', label: w.decisions }],
+    headers: { 'cache-control': 'private, no-store' },
+    heading: { kicker: jury.title[lang], lead: w.anonymousLead },
+    body:
+      scored.length === 0 ? (
+        <Empty title={w.noFigure} hint={w.nobodyHint} />
+      ) : (
+        <>
+          <JuryFigures {...shown} list={await listView(visit, sessionRanking(shown), { isSection: true })} />
+          <JuryWatch {...shown} />
+          <section aria-labelledby="opinions">
+            <h2 id="opinions">{w.opinions}</h2>
+            <p class="muted">{w.toldHint}</p>
+            {scored.map(reasonsOf)}
+          </section>
+        </>
+      ),
+  });
+}
+
+/** GET /jury/:session/resultats: who has given what, raw scores beside calibrated ones, what to look at. */
 export async function showJuryResults(visit: Visit): Promise<Response> {
   const jury = await officeJury(visit);
   const { ctx, lang } = visit;
   const w = inLang(juryResultsWords, lang);
   const results = await readResults(ctx, jury);
-  const reminders = await remindersOf(ctx, jury.id);
   const known = { jury, reviews: results.reviews, names: [...results.names.values()] };
   const reasons = new Map(jury.dossiers.map(({ id }) => [id, reasonsAmong(known, id)]));
+  if (!mayKeepJury(visit.viewer)) return anonymousResults({ visit, jury, results, reasons });
+  const reminders = await remindersOf(ctx, jury.id);
   const base = `/jury/${jury.slug}`;
   const shown = { visit, jury, results };
   return page(visit, {

@@ -82,6 +82,27 @@ export function rankedDossiers(jury: ReviewedJurySession, results: ReadResults):
   );
 }
 
+export interface DossierScore {
+  /** The session's slug. */
+  readonly session: string;
+  readonly mean: number;
+  readonly max: number;
+  readonly reviews: number;
+}
+
+/** A candidature's mean score in its last session, as the ranking gives it. Null if no review counts. */
+export async function dossierScore(
+  ctx: Pick<Ctx, 'db'>,
+  candidatureId: string,
+): Promise<DossierScore | null> {
+  const jury = await lastJuryOf(ctx, candidatureId);
+  if (!jury) return null;
+  const results = await readResults(ctx, jury);
+  const own = rankedDossiers(jury, results).find((one) => one.id === candidatureId);
+  if (!own || own.mean === null) return null;
+  return { session: jury.slug, mean: own.mean, max: results.scale.max, reviews: own.reviews.length };
+}
+
 /** When each expert of a session was last reminded. */
 export async function remindersOf(
   ctx: Pick<Ctx, 'db'>,

@@ -24,6 +24,8 @@ import { postWhatIf, showWhatIf } from './what-if.page.tsx';
 const reviewWrite = those(officePermissions, 'review.write');
 const reviewWriteHidden = hidden(officePermissions, 'review.write');
 const juryKeep = hidden(officePermissions, 'jury.keep');
+/** The authority reads the scores that it decides on, without the experts' names or their separate reviews. */
+const scoresRead = hidden(officePermissions, 'instruction.read');
 
 export const scoringRoutes: readonly Route[] = [
   at('GET', '/expertise', reviewWrite, showExpertise),
@@ -35,9 +37,9 @@ export const scoringRoutes: readonly Route[] = [
   ...downloadRoutes('/expertise/:assignment', reviewWriteHidden, entrustedVersion),
   at('GET', '/expertise/:assignment/pieces/:id', reviewWriteHidden, downloadEntrustedPiece),
   at('GET', '/expertise/:assignment/lettres/:id', reviewWriteHidden, showEntrustedLetter),
-  at('GET', '/jury/:session/resultats', juryKeep, showJuryResults),
-  at('GET', '/jury/:session/resultats.xlsx', juryKeep, downloadRanking),
-  at('GET', '/jury/:session/resultats.csv', juryKeep, downloadResultsCsv),
+  at('GET', '/jury/:session/resultats', scoresRead, showJuryResults),
+  at('GET', '/jury/:session/resultats.xlsx', scoresRead, downloadRanking),
+  at('GET', '/jury/:session/resultats.csv', scoresRead, downloadResultsCsv),
   at('GET', '/jury/:session/resultats.json', juryKeep, downloadResultsJson),
   at('POST', '/jury/:session/resultats/rappels', juryKeep, reminder.postOn(showJuryResults)),
   at('POST', '/jury/:session/resultats/reouvertures', juryKeep, reopening.postOn(showJuryResults)),
