@@ -35,7 +35,7 @@ export {
   type TurnKind,
   waitsForTeam,
 } from './requests/rules.ts';
-export { pendingSignUps, signedUpOrganisations } from './sign-up/queries.ts';
+export { contactOf, pendingSignUps, signedUpOrganisations } from './sign-up/queries.ts';
 export {
   type Applicant,
   type MailSite,

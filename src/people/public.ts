@@ -29,7 +29,8 @@ export {
   type PublicRole,
 } from './functions/queries.ts';
 export type { HandoverSource } from './handover/queries.ts';
-export { letterheadOf, programmeLetterhead } from './letterhead/queries.ts';
+export { letterheadOf, programmeLetterhead, savedLetterhead } from './letterhead/queries.ts';
+export { letterheadPath } from './letterhead/rules.ts';
 export type { HandoverFile } from './mandates/handover.rules.ts';
 export {
   addressesByOrganisation,

@@ -7,12 +7,12 @@ export const applicantWords = {
     en: 'Does your organisation already have an account?',
   },
   knownText: {
-    fr: 'Un SIRET ne donne pas accès aux dossiers existants. Demandez à un collègue de vous inviter. Si ce collègue a quitté la structure, écrivez au contact de l’appel, qui peut vous ajouter à l’équipe.',
-    en: 'Entering a SIRET does not give you access to existing applications. Ask a colleague to invite you. If they have left, write to the contact person for the call, who can add you to the organisation.',
+    fr: 'Un SIRET ne donne pas accès aux dossiers existants. Demandez à un collègue de vous inviter. Si ce collègue a quitté la structure, adressez-vous à l’organisateur de l’appel, qui peut vous ajouter à l’équipe.',
+    en: 'Entering a SIRET does not give you access to existing applications. Ask a colleague to invite you. If they have left, ask the call’s organiser, who can add you to the organisation.',
   },
   strangerText: {
-    fr: 'Si un tiers a utilisé votre SIRET, créez tout de même votre compte : ce tiers ne verra pas vos dossiers. Prévenez le contact de l’appel, qui vérifiera qui représente l’entreprise.',
-    en: 'If someone else has used your SIRET, create your account anyway: they will not see your applications. Tell the contact person for the call, who will check who represents the company.',
+    fr: 'Si un tiers a utilisé votre SIRET, créez tout de même votre compte : ce tiers ne verra pas vos dossiers. Prévenez l’organisateur de l’appel, qui vérifiera qui représente l’entreprise.',
+    en: 'If someone else has used your SIRET, create your account anyway: they will not see your applications. Tell the call’s organiser, who will check who represents the company.',
   },
   team: { fr: 'Votre équipe', en: 'Your team' },
   teamLead: {
@@ -34,8 +34,8 @@ export const applicantWords = {
     en: 'The invitation has been sent. Your colleague has 7 days to accept it.',
   },
   colleagueAwaits: {
-    fr: 'Ce site n’envoie pas de courriels. Demandez au contact de l’appel de valider l’invitation dans les 7 jours.',
-    en: 'This site does not send e-mail. Ask the contact person for the call to approve the invitation within 7 days.',
+    fr: 'Ce site n’envoie pas de courriels. Demandez à l’organisateur de l’appel de valider l’invitation dans les 7 jours.',
+    en: 'This site does not send e-mail. Ask the call’s organiser to approve the invitation within 7 days.',
   },
   existing: { fr: 'Structure déjà connue', en: 'Existing organisation' },
   existingHint: {

@@ -50,13 +50,18 @@ export async function openApplicant(
 }
 
 export function signUpCallOf(call: Call, today: string): SignUpCall {
+  const manager = managerOn(call.envelope, today);
   return {
     key: callSubject(call.id),
     title: call.title,
     path: callPath(call),
     list: { path: callsPath, label: fundingWords.calls },
     closed: callState(call, today) === 'open' ? null : fundingRefusals.CALL_NOT_OPEN,
-    contact: call.rules.contact ?? managerOn(call.envelope, today)?.name ?? null,
+    contact: {
+      name: manager?.name ?? null,
+      organisationId: manager?.organisationId ?? null,
+      details: call.rules.contact ?? null,
+    },
     applicant,
     linksPath: signUpLinksPath,
     createOrganisation: async (tx, { organisation, siret }, id, at) => {

@@ -18,8 +18,8 @@ export const signUpWords = {
     en: 'The manager has to approve your sign-up',
   },
   awaitsManagerText: {
-    fr: 'Ce site n’envoie pas de courriels. Prévenez le contact de l’appel : il a 7 jours pour valider l’inscription, puis vous transmet un lien de connexion.',
-    en: 'This site does not send e-mail. Tell the contact person for the call that you have signed up. They have 7 days to approve your sign-up, and will then give you a sign-in link.',
+    fr: 'Ce site n’envoie pas de courriels. Prévenez l’organisateur de l’appel : il a 7 jours pour valider l’inscription, puis vous transmet un lien de connexion.',
+    en: 'This site does not send e-mail. Tell the call’s organiser that you have signed up. They have 7 days to approve your sign-up, and will then give you a sign-in link.',
   },
   confirm: { fr: 'Confirmer mon inscription', en: 'Confirm my sign-up' },
   join: { fr: 'Rejoindre l’équipe', en: 'Join the team' },
@@ -38,6 +38,14 @@ export const signUpWords = {
   reject: { fr: 'Refuser', en: 'Reject' },
   call: { fr: 'Appel', en: 'Call' },
   contact: { fr: 'Contact', en: 'Contact' },
+  organiser: {
+    fr: 'Organisateur de l’appel',
+    en: 'Call organiser',
+  },
+  noContact: {
+    fr: 'L’organisateur n’a pas publié ses coordonnées sur ce site. Cherchez-les sur son propre site ou dans l’annonce de l’appel.',
+    en: 'The organiser has not published contact details on this site. Look for them on its own website or in the announcement of the call.',
+  },
   organisation: { fr: 'Structure', en: 'Organisation' },
   person: { fr: 'Nom de la personne', en: 'Name of the person' },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
@@ -61,8 +69,8 @@ export const signUpRefusals = {
     en: 'In a demo, use an address that ends in .invalid.',
   },
   NAME_TAKEN: {
-    fr: 'Ce nom est déjà inscrit. Si vous faites partie de son équipe, connectez-vous ou demandez-lui de vous inviter. Sinon, prévenez le contact de l’appel.',
-    en: 'This name is already registered. If you belong to its team, sign in or ask the team to invite you. Otherwise, tell the contact person for the call.',
+    fr: 'Ce nom est déjà inscrit. Si vous faites partie de son équipe, connectez-vous ou demandez-lui de vous inviter. Sinon, prévenez l’organisateur de l’appel.',
+    en: 'This name is already registered. If you belong to its team, sign in or ask the team to invite you. Otherwise, tell the call’s organiser.',
   },
   MAILBOX_LIMIT: {
     fr: 'Trois demandes ont déjà été faites pour cette adresse en 24 heures. Vous pouvez utiliser un lien déjà reçu.',

@@ -1,4 +1,3 @@
-import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
@@ -14,9 +13,10 @@ import { MailNotice } from '#people/parts.tsx';
 import { openingCookie } from '#people/public.ts';
 import { formatSiret } from '#sirene/public.ts';
 import { askForAccount, confirmSignUp } from './actions.ts';
+import { Contact } from './contact.component.tsx';
 import { signUpRefusals as refusals, signUpWords } from './messages.ts';
-import { pendingSignUps } from './queries.ts';
-import type { SignUp, SignUpCall, SignUpKind } from './rules.ts';
+import { contactOf, pendingSignUps } from './queries.ts';
+import type { CallContact, SignUp, SignUpCall, SignUpKind } from './rules.ts';
 
 function crumbsOf({ list, path, title }: SignUpCall, lang: Lang): Crumb[] {
   return [
@@ -25,19 +25,15 @@ function crumbsOf({ list, path, title }: SignUpCall, lang: Lang): Crumb[] {
   ];
 }
 
-function ContactLine({ lang, call }: { readonly lang: Lang; readonly call: SignUpCall }): VNode | null {
-  if (call.contact === null) return null;
-  return (
-    <dl class="facts">
-      <Fact term={signUpWords.contact[lang]}>{call.contact}</Fact>
-    </dl>
-  );
-}
+type ShownCall = SignUpCall & { readonly shownContact: CallContact };
 
 /** <call>/inscription. With `?envoi=`, what happens next. */
 export function signUpScreens(kind: SignUpKind): ActScreens {
-  const load = async (visit: Visit): Promise<SignUpCall> => found(await kind.atAddress(visit));
-  const screens = actScreens<SignUpCall, string, boolean>({
+  const load = async (visit: Visit): Promise<ShownCall> => {
+    const call = found(await kind.atAddress(visit));
+    return { ...call, shownContact: await contactOf(visit.ctx, call) };
+  };
+  const screens = actScreens<ShownCall, string, boolean>({
     refusals,
     load,
     page: (visit, call) => {
@@ -67,7 +63,7 @@ export function signUpScreens(kind: SignUpKind): ActScreens {
             {help.texts.map((text) => (
               <p key={text.fr}>{text[lang]}</p>
             ))}
-            <ContactLine lang={lang} call={call} />
+            <Contact lang={lang} contact={call.shownContact} />
           </section>
         ),
       };
@@ -83,7 +79,7 @@ export function signUpScreens(kind: SignUpKind): ActScreens {
   };
 }
 
-function drawSent(visit: Visit, call: SignUpCall): Response {
+function drawSent(visit: Visit, call: ShownCall): Response {
   const { lang } = visit;
   const w = inLang(signUpWords, lang);
   const needsApproval = visit.url.searchParams.get('envoi') === 'validation';
@@ -95,7 +91,7 @@ function drawSent(visit: Visit, call: SignUpCall): Response {
     body: (
       <>
         {!needsApproval && <MailNotice visit={visit} />}
-        <ContactLine lang={lang} call={call} />
+        <Contact lang={lang} contact={call.shownContact} />
       </>
     ),
   });

@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { SignUp } from './rules.ts';
+import { savedLetterhead } from '#people/public.ts';
+import type { CallContact, SignUp, SignUpCall } from './rules.ts';
 import type { SignUpTables } from './tables.ts';
 
 /** The sign-ups and invitations with this value that wait for their confirmation, oldest first. */
@@ -35,4 +36,10 @@ export async function signedUpOrganisations(ctx: Pick<Ctx, 'db'>, call: string |
     where confirmed_at is not null and call = coalesce(${call}, call)
     order by confirmed_at desc, sign_up.id desc`.execute(ctx.db);
   return rows;
+}
+
+export async function contactOf(ctx: Pick<Ctx, 'db'>, { contact }: SignUpCall): Promise<CallContact> {
+  if (contact.details !== null || contact.organisationId === null) return contact;
+  const letterhead = await savedLetterhead(ctx, contact.organisationId);
+  return { name: contact.name, details: letterhead.contact || letterhead.address || null };
 }

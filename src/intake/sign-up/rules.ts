@@ -41,6 +41,12 @@ export interface Applicant {
   recognise(ctx: Pick<Ctx, 'db'>, signUp: SignUp, ownIds: readonly string[]): Promise<string | null>;
 }
 
+/** Who runs a call, and their public address, phone number or site, one a line. */
+export interface CallContact {
+  readonly name: string | null;
+  readonly details: string | null;
+}
+
 /** A call, as its module describes it to the sign-up. */
 export interface SignUpCall {
   /** `<module>/call/<id>`. */
@@ -52,7 +58,8 @@ export interface SignUpCall {
   readonly list: { readonly path: string; readonly label: Said };
   /** Why nobody can sign up today. A link that was already sent still works. */
   readonly closed: Said | null;
-  readonly contact: string | null;
+  /** Without `details` of its own, the call shows those of the organisation's letterhead. */
+  readonly contact: CallContact & { readonly organisationId: string | null };
   readonly applicant: Applicant;
   /** Where its mailed links are, if not at `signUpLinksPath`. */
   readonly linksPath?: string;

@@ -62,6 +62,9 @@ async function createTerritory(
 
 export async function signUpCallOf(ctx: Pick<Ctx, 'db' | 'now'>, call: Call): Promise<SignUpCall> {
   const organisations = await listOrganisations(ctx);
+  const organiser =
+    organisations.find((one) => one.kind === 'programme_office') ??
+    organisations.find((one) => one.kind === 'instance');
   const isOffered = call.content.parameters.selfSignUp === true;
   const isOpen = callDoor(call, ctx.now()).kind === 'open';
   return {
@@ -70,7 +73,7 @@ export async function signUpCallOf(ctx: Pick<Ctx, 'db' | 'now'>, call: Call): Pr
     path: `/appels/${call.slug}`,
     list: { path: '/appels', label: callWords.calls },
     closed: !isOpen ? signUpRefusals.CALL_NOT_OPEN : isOffered ? null : words.notOffered,
-    contact: organisations.find((one) => one.kind === 'programme_office')?.name ?? null,
+    contact: { name: organiser?.name ?? null, organisationId: organiser?.id ?? null, details: null },
     applicant,
     createOrganisation: (tx, { organisation }, id, at) => createTerritory(tx, organisation, id, at),
     landing: async (reader, organisationId) => {

@@ -5,12 +5,12 @@ export const territorySignUpWords = {
     en: 'Does your territory already have an account?',
   },
   knownText: {
-    fr: 'Une inscription crée un nouveau territoire et ne donne accès à aucun dossier existant. Demandez à votre équipe de vous inviter. Si plus personne n’a accès au compte, écrivez au contact de l’appel.',
-    en: 'Signing up creates a new territory and gives no access to existing applications. Ask your team to invite you. If nobody can access the account any more, write to the contact person for the call.',
+    fr: 'Une inscription crée un nouveau territoire et ne donne accès à aucun dossier existant. Demandez à votre équipe de vous inviter. Si plus personne n’a accès au compte, adressez-vous à l’organisateur de l’appel.',
+    en: 'Signing up creates a new territory and gives no access to existing applications. Ask your team to invite you. If nobody can access the account any more, ask the call’s organiser.',
   },
   notOffered: {
-    fr: 'Pour cet appel, les comptes sont créés sur invitation. Écrivez au contact de l’appel.',
-    en: 'For this call, accounts are created by invitation. Write to the contact person for the call.',
+    fr: 'Pour cet appel, les comptes sont créés sur invitation. Adressez-vous à l’organisateur de l’appel.',
+    en: 'For this call, accounts are created by invitation. Ask the call’s organiser.',
   },
   isOpen: {
     fr: 'Tant que l’appel est ouvert, un territoire peut créer son compte depuis la page de l’appel.',
@@ -23,6 +23,14 @@ export const territorySignUpWords = {
   howToChange: {
     fr: 'Pour changer ce choix, préparez un erratum et modifiez « Inscription des territoires ».',
     en: 'To change this, prepare a correction of the call and edit “Sign-up for territories”.',
+  },
+  noContact: {
+    fr: 'La page d’inscription ne donne aucun moyen de vous joindre.',
+    en: 'The sign-up page gives no way to reach you.',
+  },
+  addContact: {
+    fr: 'Ajouter vos coordonnées à l’en-tête des documents',
+    en: 'Add your contact details to the letterhead',
   },
   signedUp: { fr: 'Territoires inscrits', en: 'Territories that signed up' },
   signedUpNote: {

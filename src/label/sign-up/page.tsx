@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { signUpApproval, signUpWords } from '#intake/parts.tsx';
-import { pendingSignUps, type SignUpCall, signedUpOrganisations } from '#intake/public.ts';
+import { contactOf, pendingSignUps, type SignUpCall, signedUpOrganisations } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatDay } from '#kit/dates/instant.ts';
@@ -8,10 +8,17 @@ import { byField, declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { MailNotice } from '#people/parts.tsx';
-import { hiddenFromDemo, invitedTeam, isDemoAddress } from '#people/public.ts';
+import {
+  hiddenFromDemo,
+  invitedTeam,
+  isDemoAddress,
+  letterheadPath,
+  listOrganisations,
+} from '#people/public.ts';
 import { callWords } from '../calls/messages.ts';
 import { type Call, lastEdition } from '../calls/queries.ts';
 import { decideSignUp, signUpCallOf, withdrawAccess } from './actions.ts';
@@ -126,6 +133,21 @@ async function unconfirmedTable(visit: Visit, call: SignUpCall): Promise<VNode |
   );
 }
 
+async function missingContactNotice(visit: Visit, call: SignUpCall): Promise<VNode | null> {
+  if ((await contactOf(visit.ctx, call)).details !== null) return null;
+  const w = inLang(territorySignUpWords, visit.lang);
+  const office = (await listOrganisations(visit.ctx)).find(({ id }) => id === call.contact.organisationId);
+  return (
+    <Notice kind="warning" text={w.noContact}>
+      {office && (
+        <p>
+          <a href={visit.href(letterheadPath(office.slug))}>{w.addContact}</a>
+        </p>
+      )}
+    </Notice>
+  );
+}
+
 /** GET /appels/:slug/inscriptions: who signed up for a call. */
 export const showSignUps: Screen = async (visit) => {
   const { lang } = visit;
@@ -152,6 +174,7 @@ export const showSignUps: Screen = async (visit) => {
     body: (
       <>
         {done === 'validation' && <MailNotice visit={visit} />}
+        {await missingContactNotice(visit, call)}
         {await approval.table(visit, call)}
         {await territoryTable(visit, call)}
         {await unconfirmedTable(visit, call)}

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { createApp } from '#app/app.ts';
 import { signUpRefusals, signUpWords } from '#intake/parts.tsx';
+import { letterheadWords } from '#people/letterhead/messages.ts';
 import { mailsTo } from '../../../test/harness/applying-steps.ts';
 import { correct, linkWith } from '../../../test/harness/corrections.ts';
 import { fills } from '../../../test/harness/funding-steps.ts';
@@ -114,3 +115,19 @@ onEmpty(
     assert.equal((await world.visitor().get('/territoires/vannes/acteurs')).status, 200);
   },
 );
+
+onEmpty('sign-up gives the office’s address, or says that it has published none', async (world) => {
+  const office = await (await ownProgramme(world)).person('Olga', ['programme_office', 'office']);
+  await publishLabelCall(office, 1, { selfSignUp: true });
+  const signUp = `${labelCall}/inscription`;
+  (await world.visitor().get(signUp)).shows(signUpWords.noContact);
+  const letterhead = await office.follow(await office.get(list), words.addContact);
+  await office.send(letterhead.form(letterheadWords.save), {
+    contact: '02 98 00 00 00\nlabel@armor.invalid',
+  });
+  for (const path of [signUp, `${signUp}?envoi=validation`]) {
+    const page = await world.visitor().get(path);
+    assert.equal(page.link('label@armor.invalid'), 'mailto:label@armor.invalid');
+    page.lacks(signUpWords.noContact);
+  }
+});

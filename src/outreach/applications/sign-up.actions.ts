@@ -40,7 +40,7 @@ export function signUpCallOf(call: CallWithQuestions, today: string): SignUpCall
     path: callPath(call),
     list: { path: ownerCallsPath(call), label: callWords.calls },
     closed: phaseOf(call, today) === 'open' ? null : callRefusals.CALL_NOT_OPEN,
-    contact: call.owner.name,
+    contact: { name: call.owner.name, organisationId: call.owner.id, details: null },
     applicant,
     createOrganisation: async (tx, { organisation: name, siret }, id, at) => {
       await enterApplicant(tx, name, at, id);

@@ -7,8 +7,8 @@ export const letterheadWords = {
     en: (name: string) => `The logo, name and address printed on documents from ${name}.`,
   },
   lead: {
-    fr: 'L’en-tête figure sur vos documents PDF et Word. Les documents déjà émis ne changent pas.',
-    en: 'The letterhead appears on your PDF and Word documents. Documents already issued do not change.',
+    fr: 'L’en-tête figure sur vos documents PDF et Word. Les documents déjà émis ne changent pas. Vos coordonnées s’affichent aussi sur la page d’inscription à vos appels.',
+    en: 'The letterhead appears on your PDF and Word documents. Documents already issued do not change. Your contact details also appear on the sign-up page of your calls.',
   },
   logo: { fr: 'Logo', en: 'Logo' },
   logoHint: { fr: 'PNG, JPEG ou SVG, 5 Mo au plus.', en: 'PNG, JPEG or SVG, up to 5 MB.' },
