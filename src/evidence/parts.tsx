@@ -10,6 +10,7 @@ export {
   privateFigureWords,
   readPrivateFigure,
 } from './editing/private-figure.component.ts';
+export { percentageCheck } from './editing/questions.component.ts';
 export { FigureInline, FigureValue, RivalFigures } from './figures/figure.component.tsx';
 export { PieceRow } from './pieces/piece.component.tsx';
 export { Mark, MarksKey, SourceLine } from './sources/citation.component.tsx';

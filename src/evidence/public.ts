@@ -35,6 +35,7 @@ export {
   singleValue,
   unitOf,
 } from './core/figure.rules.ts';
+export { percentageFault } from './core/percentage.rules.ts';
 export {
   corrected,
   correctedContent,

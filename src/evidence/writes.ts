@@ -4,6 +4,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { CommitmentEventKind, CommitmentKind, Wording } from './core/commitment.rules.ts';
 import type { Mark, Precision, Standing } from './core/figure.rules.ts';
 import type { EvidenceTables } from './core/tables.ts';
+import { isWithdrawn } from './corrections/queries.ts';
 
 export { addCorrection, type CorrectionResult, correctRecord } from './corrections/writes.ts';
 export { enterIndicator, enterOwnIndicator, withdrawFigureIfInForce } from './figures/writes.ts';
@@ -134,6 +135,7 @@ export async function publishCommitments(
     .selectFrom('evidence.commitment')
     .select('id')
     .where('subject', '=', act.subject)
+    .where((row) => row.not(isWithdrawn('evidence/commitment', 'commitment.id')))
     .execute();
   if (made.length === 0) return;
   await db

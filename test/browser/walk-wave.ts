@@ -30,7 +30,7 @@ export async function grenobleIsFollowed({ street }: Stage): Promise<void> {
   await office.opens(`${deskOf('grenoble')}/completude`);
   await office.page.getByLabel('Interlocuteur').selectOption({ label: 'Chargé de mission 1 (fictif)' });
   await office.presses('Déclarer le dossier complet');
-  await office.reads('En co-construction');
+  await office.reads('Complète, en instruction');
 }
 
 export async function directorIsWaived({ street }: Stage): Promise<void> {

@@ -38,13 +38,13 @@ async function explain(lead: Visitor, link: string): Promise<void> {
   }
 }
 
-/** The office accepts the file as complete and names its contact: co-construction begins. */
+/** The office accepts the file as complete and names its contact: the examination begins. */
 export async function acceptRehearsal(world: World): Promise<Visitor> {
   const office = await world.enter('mandate/programme-office');
   const page = await office.get(`${rehearsalDesk}/completude`);
   const contact =
     page.root.querySelector('select[name=contact] option:last-child')?.getAttribute('value') ?? '';
   const done = await office.submit(page, 'Déclarer le dossier complet', { Interlocuteur: contact });
-  assert.match(done.text, /En co-construction/, done.text.slice(0, 600));
+  assert.match(done.text, /Complète, en instruction/, done.text.slice(0, 600));
   return office;
 }

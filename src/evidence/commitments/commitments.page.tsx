@@ -6,6 +6,8 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { type CommitmentEvent, type Sum, sumByBook } from '../core/commitment.rules.ts';
 import { commitmentPageWords } from '../core/messages.ts';
+import { Corrections } from '../corrections/list.component.tsx';
+import { correctionsOf } from '../corrections/queries.ts';
 import { Mark, MarksKey, SourceLine } from '../sources/citation.component.tsx';
 import { CommitmentCard, Worded } from './commitment.component.tsx';
 import { findCommitment, listCommitments } from './queries.ts';
@@ -76,8 +78,12 @@ export const showPublicCommitment: Screen = async (visit) => {
   const w = inLang(commitmentPageWords, visit.lang);
   const commitment = found(await findCommitment(visit.ctx, visit.params['id'] ?? ''));
   // A draft's commitment is its authors' business: nothing here tells that it exists.
-  if (commitment.publishedAt === null) throw new Stop('NOT_FOUND');
-  const { wording, note, events } = commitment;
+  const { wording, note, events, publishedAt } = commitment;
+  if (publishedAt === null) throw new Stop('NOT_FOUND');
+  // The corrections made before it was published stay private.
+  const corrections = (await correctionsOf(visit.ctx, 'evidence/commitment', commitment.id)).filter(
+    (one) => one.at > publishedAt,
+  );
   const title = visit.lang === 'en' && wording.en !== null ? wording.en : wording.fr;
   return page(visit, {
     title,
@@ -104,6 +110,7 @@ export const showPublicCommitment: Screen = async (visit) => {
             </ol>
           )}
         </section>
+        <Corrections visit={visit} corrections={corrections} mayEdit={false} />
         <p class="muted">{w.slippageHow}</p>
         <MarksKey visit={visit} />
       </>

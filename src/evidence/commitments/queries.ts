@@ -74,11 +74,18 @@ async function read(
     const own = events
       .filter((event) => event.commitment_id === row.id)
       .map((event) => eventOf(event, sources));
-    return { ...made, events: own, now: commitmentNow(made, own) };
+    const { overridden_amounts = [], overridden_dues = [] }: CommitmentRow = row;
+    const counted = own.filter(({ id }) => !overridden_amounts.includes(id) && !overridden_dues.includes(id));
+    return { ...made, events: own, now: commitmentNow(made, counted) };
   });
 }
 
-type CommitmentRow = EvidenceTables['evidence.commitment'] & { published_at: Date | null };
+type CommitmentRow = EvidenceTables['evidence.commitment'] & {
+  published_at: Date | null;
+  /** Set by a correction: the ids of the earlier updates whose amount or date it replaces. */
+  overridden_amounts?: readonly string[];
+  overridden_dues?: readonly string[];
+};
 
 function madeOf(row: CommitmentRow, sources: Sources): CommitmentMade {
   return {

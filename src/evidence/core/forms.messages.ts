@@ -111,6 +111,10 @@ export const entryWords = {
   more_than: { fr: 'plus de', en: 'more than' },
   valueText: { fr: 'Texte à la place d’un nombre', en: 'Text instead of a number' },
   unknownReason: { fr: 'Raison pour laquelle le nombre n’est pas connu', en: 'Why the number is not known' },
+  aboveHundred: {
+    fr: 'Ce pourcentage peut dépasser 100 %',
+    en: 'This percentage can exceed 100%',
+  },
   ownUnit: { fr: 'Autre unité employée par la source', en: 'Other unit used by the source' },
   mark: { fr: 'Fiabilité', en: 'Reliability' },
   markHint: {
@@ -154,6 +158,14 @@ export const entryRefusals: Readonly<Record<EntryRefusal, Said>> = {
   NUMBER_AMBIGUOUS: {
     fr: 'Ce nombre est ambigu. S’il s’agit de milliers, saisissez-le sans séparateur (1250). S’il s’agit de décimales, ajoutez un zéro à la fin (1,2500).',
     en: 'This number is ambiguous. For thousands, enter it without a separator (1250). For a decimal, add a zero at the end (1.2500).',
+  },
+  SHARE_OUT_OF_RANGE: {
+    fr: 'Cet indicateur est une part d’un total : saisissez un pourcentage de 0 à 100.',
+    en: 'This indicator is a share of a total. Enter a percentage from 0 to 100.',
+  },
+  PERCENTAGE_UNCONFIRMED: {
+    fr: 'Une part ne peut pas dépasser 100 %. S’il s’agit d’une croissance ou d’un autre taux, ouvrez « Autres précisions » et cochez « Ce pourcentage peut dépasser 100 % ».',
+    en: 'A share cannot exceed 100%. If this is a growth rate or another ratio, open “More details” and tick “This percentage can exceed 100%”.',
   },
   ONE_VALUE: {
     fr: 'Saisissez soit un nombre, soit un texte, soit la raison pour laquelle le nombre n’est pas connu.',

@@ -9,6 +9,7 @@ import {
   type Precision,
   type Source,
 } from './figure.rules.ts';
+import { type Measured, percentageFault } from './percentage.rules.ts';
 
 type Dated = Readonly<Record<'at' | 'notBefore' | 'notAfter', string | null>>;
 
@@ -37,6 +38,8 @@ export type EntryRefusal =
   | 'BOUNDS_REVERSED'
   | 'NUMBER_INVALID'
   | 'NUMBER_AMBIGUOUS'
+  | 'SHARE_OUT_OF_RANGE'
+  | 'PERCENTAGE_UNCONFIRMED'
   | 'ONE_VALUE'
   | 'URL_INVALID'
   | 'CHOSEN_AND_NEW'
@@ -104,14 +107,20 @@ export function describesSource(read: EntryReader): boolean {
   );
 }
 
-export function readFigure(read: EntryReader): FigureEntry {
+/** `indicator` is undefined when the form names none that exists. */
+export function readFigure(read: EntryReader, indicator: Measured | undefined): FigureEntry {
   const says = readValue(read);
+  const unit = optionalSaid(read, 'ownUnit');
+  const fault = indicator && 'value' in says ? percentageFault(indicator, says.value, unit) : null;
+  // Only the page asks for a confirmation: a program's post has no `checksPercentage`.
+  if (fault === 'SHARE_OUT_OF_RANGE' || (fault && read.has('checksPercentage') && !read.has('aboveHundred')))
+    read.object('value', fault);
   if (!read.has('asOf') && !read.has('dateUnknown')) read.object('asOf', 'REQUIRED');
   return {
     says,
     asOf: optionalDate(read, 'asOf'),
     perimeter: read.said('perimeter', 500),
-    unit: optionalSaid(read, 'ownUnit'),
+    unit,
     mark: optionalChoice(read, 'mark', marks) ?? 'S',
     standing: optionalChoice(read, 'standing', ['most_sources', 'minority']) ?? 'equal',
     note: optionalSaid(read, 'note', longText),

@@ -12,7 +12,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
-import { correctionRefusals, correctionWords } from './messages.ts';
+import { correctionRefusals, correctionWords, draftCorrectionWords } from './messages.ts';
 import { correctionsOf } from './queries.ts';
 import type {
   CorrectedRecord,
@@ -34,6 +34,8 @@ export interface CorrectionPage {
   readonly saved?: FormValues;
   readonly withdrawable?: boolean;
   readonly isPrivate?: boolean;
+  /** Only its authors have read the record: the reason is optional, and a withdrawal is called a deletion. */
+  readonly isDraft?: boolean;
   /** Why the record is final: shown in place of the form, above its earlier corrections. */
   readonly closed?: string | null;
   readonly after?: ComponentChildren;
@@ -75,6 +77,7 @@ export function correctionScreens<Thing, Code extends string>(
         offered: offeredActions(loaded),
         former: formerValues(loaded.shown, form, visit.lang),
         formPath: visit.path,
+        defaultReason: loaded.shown.isDraft ? correctionWords.draftReason[visit.lang] : undefined,
         form,
         once,
       }),
@@ -103,7 +106,7 @@ function formerValues({ questions, saved }: CorrectionPage, form: Form, lang: La
 
 function pageOf(loaded: Loaded<unknown>, lang: Lang): ActPage {
   const { shown, history } = loaded;
-  const w = inLang(correctionWords, lang);
+  const w = inLang({ ...correctionWords, ...(shown.isDraft && draftCorrectionWords) }, lang);
   const offered = offeredActions(loaded);
   const withdrawal = history[0]?.action === 'withdrawn' ? history[0] : null;
   const buttons: Record<CorrectionAction, Button> = {
@@ -122,7 +125,7 @@ function pageOf(loaded: Loaded<unknown>, lang: Lang): ActPage {
     closed: shown.closed ?? null,
     questions: [
       ...(withdrawal ? [] : (shown.questions ?? [])),
-      { kind: 'text', name: 'reason', label: w.reason, hint, maxlength: 500 },
+      { kind: 'text', name: 'reason', label: w.reason, hint, maxlength: 500, optional: shown.isDraft },
     ],
     saved: withdrawal ? undefined : shown.saved,
     button: offered.map((value) => ({ ...buttons[value], name: 'act', value })),

@@ -5,6 +5,7 @@ export const correctionWords = {
   withdraw: { fr: 'Retirer', en: 'Withdraw' },
   restore: { fr: 'Rétablir', en: 'Restore' },
   reason: { fr: 'Motif', en: 'Reason' },
+  draftReason: { fr: 'Modification du brouillon', en: 'Change to the draft' },
   publicReason: {
     fr: 'Le motif et la date sont publics. La saisie d’origine est conservée.',
     en: 'The reason and the date are public. The original entry is kept.',
@@ -24,6 +25,16 @@ export const correctionWords = {
   corrected: { fr: 'Correction', en: 'Corrected' },
   withdrawn: { fr: 'Retrait', en: 'Withdrawn' },
   restored: { fr: 'Retrait annulé', en: 'Restored' },
+} as const;
+
+/** What differs for a record that is still a draft. */
+export const draftCorrectionWords = {
+  editOrWithdraw: { fr: 'Modifier ou supprimer', en: 'Edit or delete' },
+  withdraw: { fr: 'Supprimer', en: 'Delete' },
+  withdrawnOn: {
+    fr: (day: string) => `Cet élément a été supprimé le ${day}. Vous pouvez le rétablir.`,
+    en: (day: string) => `This item was deleted on ${day}. You can restore it.`,
+  },
 } as const;
 
 export const correctionRefusals = {

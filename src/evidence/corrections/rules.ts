@@ -31,6 +31,8 @@ export interface CorrectionRequest {
   readonly offered: readonly CorrectionAction[];
   readonly former: Correction['former'];
   readonly formPath: string;
+  /** Stands for a reason left blank. Without it, a reason is required. */
+  readonly defaultReason?: string | undefined;
   readonly form: Form;
   readonly once: string;
 }

@@ -75,7 +75,7 @@ export async function correctRecord<Code extends string = never, Content extends
   const action = offered.find((one) => one === (form.text('act') || offered[0]));
   const content = action === 'corrected' ? (rules.read?.(read) ?? null) : null;
   const former = content ? request.former : {};
-  const reason = read.text('reason', 500);
+  const reason = (!read.has('reason') && request.defaultReason) || read.text('reason', 500);
   const meanwhile = { field: null, code: 'CORRECTED_MEANWHILE' } as const;
   return runAction<CorrectionAction, Refused<Code>>(ctx, {
     allowed: rules.allowed,

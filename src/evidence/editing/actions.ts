@@ -132,7 +132,7 @@ export function saveIndicator(
 export interface FigureTarget {
   readonly owner: Owner;
   /** Those that may be chosen. */
-  readonly indicators: readonly Pick<Indicator, 'id' | 'slug'>[];
+  readonly indicators: readonly Pick<Indicator, 'id' | 'slug' | 'name' | 'definition' | 'unit'>[];
   readonly sources: readonly Source[];
   /** The slug of the indicator, when the link that led here imposes it. It is created if the owner lacks it. */
   readonly slug: string | null;
@@ -159,7 +159,7 @@ export function saveFigure(
   const knownIndicator =
     indicators.find((one) => one.slug === slug)?.id ?? chosen('indicator', indicators, read.has('nameFr'));
   const indicator = knownIndicator ? null : readIndicator(read);
-  const figure = readFigure(read);
+  const figure = readFigure(read, indicator ?? indicators.find((one) => one.id === knownIndicator));
   const knownSource = chosen('source', sources, describesSource(read));
   // Only a figure marked as not established may go without a source.
   const source = knownSource || (figure.mark === '?' && !describesSource(read)) ? null : readSource(read);

@@ -26,6 +26,7 @@ import {
   eventQuestions,
   figureQuestions,
   indicatorQuestions,
+  percentageCheck,
   sourceQuestions,
   whichIndicator,
   withEnglish,
@@ -59,7 +60,7 @@ export const figureForm: ActScreens = actScreens({
         ...(imposed ? [] : whichIndicator(lang, slug ? [] : indicators)),
         ...figureQuestions(lang, sources),
       ]),
-      hidden: formValues({ indicateur: slug, retour: back }),
+      hidden: { ...formValues({ indicateur: slug, retour: back }), ...percentageCheck },
       values: formValues({
         nameFr: given['nom'],
         nameEn: given['nomEn'],
@@ -93,6 +94,7 @@ export const figureCorrection: ActScreens = actScreens({
       before: <Definition lang={lang} indicator={indicator} />,
       closed: isInForce(figure) ? null : entryRefusals.NO_LONGER_IN_FORCE[lang],
       questions: withEnglish(lang, figureQuestions(lang, sources)),
+      hidden: percentageCheck,
       values: {
         ...figureValues(figure),
         ...formValues({ source: figure.source?.id, sourcePublisher: owner.name }),

@@ -6,20 +6,22 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import type { Figure } from '../core/figure.rules.ts';
+import type { Figure, Source } from '../core/figure.rules.ts';
 import { entryRefusals, entryWords } from '../core/forms.messages.ts';
 import {
   describesSource,
+  type EntryReader,
   type EntryRefusal,
   formValues,
   readFigure,
   readSource,
 } from '../core/forms.rules.ts';
+import type { Measured } from '../core/percentage.rules.ts';
 import { figureQuestions, withEnglish } from './questions.component.ts';
 
 /** A figure of a dossier is a number or a text: the dossier has its own way to say that one is not known. */
-export function privateFigureQuestions(lang: Lang): Question[] {
-  const asked = figureQuestions(lang, []).map((one) =>
+export function privateFigureQuestions(lang: Lang, sources: readonly Source[]): Question[] {
+  const asked = figureQuestions(lang, sources).map((one) =>
     one.kind === 'group'
       ? { ...one, questions: one.questions.filter(({ name }) => name !== 'unknownReasonFr') }
       : one,
@@ -44,29 +46,53 @@ export function figureValues(figure: Figure): Record<string, string> {
   });
 }
 
-export function privateFigureValues(figure: Figure): Record<string, string> {
-  const { source } = figure;
-  return {
-    ...figureValues(figure),
-    ...formValues({
-      sourceTitle: source?.title,
-      sourcePublisher: source?.publisher,
-      sourceUrl: source?.url,
-      sourcePublished: source?.published,
-    }),
-  };
+function sourceValues(source: Source | null | undefined): Record<string, string> {
+  return formValues({
+    sourceTitle: source?.title,
+    sourcePublisher: source?.publisher,
+    sourceUrl: source?.url,
+    sourcePublished: source?.published,
+  });
 }
 
-export function readPrivateFigure(
-  form: Form,
-  ids: Pick<Figure, 'id' | 'indicatorId' | 'replaces'>,
-): Result<Figure, Objection> {
+export function privateFigureValues(figure: Figure): Record<string, string> {
+  return { ...figureValues(figure), ...sourceValues(figure.source) };
+}
+
+export interface PrivateFigureTarget {
+  readonly id: string;
+  readonly indicator: Measured & { readonly id: string };
+  /** Those that may be chosen. */
+  readonly sources: readonly Source[];
+  readonly corrected: Figure | undefined;
+}
+
+function readPrivateSource(read: EntryReader, form: Form, target: PrivateFigureTarget): Source | null {
+  const { id, sources, corrected } = target;
+  if (!read.has('source')) {
+    const { publisher, title, url, published, note = null } = readSource(read);
+    return { id, key: id, publisher, title, url, published, note };
+  }
+  // A correction's form describes the former source. Left as it is, that description gives way to the choice.
+  const former = sourceValues(corrected?.source);
+  const isUnchanged = corrected && form.text('sourceTitleFr') === former['sourceTitleFr'];
+  if (describesSource(read) && !isUnchanged) read.object('source', 'CHOSEN_AND_NEW');
+  const chosen = read.choice(
+    'source',
+    sources.map((one) => one.id),
+  );
+  return sources.find((one) => one.id === chosen) ?? null;
+}
+
+export function readPrivateFigure(form: Form, target: PrivateFigureTarget): Result<Figure, Objection> {
   const read = new FormReader<EntryRefusal>(form);
-  const { says, ...entry } = readFigure(read);
+  const { says, ...entry } = readFigure(read, target.indicator);
   if ('unknownReason' in says) read.object('value', 'ONE_VALUE');
-  const source = entry.mark === '?' && !describesSource(read) ? null : readSource(read);
+  const isUnsourced = entry.mark === '?' && !describesSource(read) && !read.has('source');
   return read.result<Figure>({
-    ...ids,
+    id: target.id,
+    indicatorId: target.indicator.id,
+    replaces: target.corrected?.id ?? null,
     ...entry,
     value: null,
     precision: 'exact',
@@ -74,15 +100,7 @@ export function readPrivateFigure(
     unknownReason: null,
     ...says,
     replacedBy: null,
-    source: source && {
-      id: ids.id,
-      key: ids.id,
-      publisher: source.publisher,
-      title: source.title,
-      url: source.url,
-      published: source.published,
-      note: source.note ?? null,
-    },
+    source: isUnsourced ? null : readPrivateSource(read, form, target),
   });
 }
 

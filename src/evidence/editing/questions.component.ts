@@ -37,6 +37,9 @@ export function whichIndicator(lang: Lang, known: readonly Indicator[]): Questio
   ];
 }
 
+/** The hidden field of a figure form that makes it ask about a percentage above 100. */
+export const percentageCheck = { checksPercentage: 'yes' } as const;
+
 export function figureQuestions(lang: Lang, sources: readonly Source[]): Question[] {
   const w = inLang(entryWords, lang);
   const e = inLang(evidenceWords, lang);
@@ -47,6 +50,7 @@ export function figureQuestions(lang: Lang, sources: readonly Source[]): Questio
     { kind: 'text', name: 'valueTextFr', label: w.valueText, optional },
     { kind: 'text', name: 'unknownReasonFr', label: w.unknownReason, optional },
     { kind: 'tick', name: 'dateUnknown', label: w.dateUnknown },
+    { kind: 'tick', name: 'aboveHundred', label: w.aboveHundred },
     { kind: 'text', name: 'ownUnitFr', label: w.ownUnit, optional },
     { ...markChoice(lang, 'mark'), hint: w.markHint },
     { kind: 'choice', name: 'standing', label: w.standing, choices: standings, optional },

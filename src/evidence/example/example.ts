@@ -82,7 +82,7 @@ async function loadIndicator(
   const id = exampleId(`indicator/${slug}`);
   const form = sent(id, { name, definition, unit, rivals: reading === 'rivals', indicatorNote: note });
   await check(slug, saveIndicator(ctx, target.owner, null, form, { id, key: slug, rank }));
-  const figureTarget = { ...target, indicators: [{ id, slug }], slug, corrects: null };
+  const figureTarget = { ...target, indicators: [{ ...indicator, id, slug }], slug, corrects: null };
   for (const [index, figure] of figures.entries()) {
     const key = `figure/${slug}/${figure.key}`;
     const preset = { id: exampleId(key), rank: index };

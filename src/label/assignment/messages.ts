@@ -6,8 +6,8 @@ export const assignmentWords = {
     en: 'Totem suggests which experts review each application. Check the suggestion, then confirm it.',
   },
   costs: {
-    fr: 'Le coût mesure l’écart entre un expert et un dossier : 4 points par compétence manquante, 3 points si l’expert est de la même région ou si sa région n’est pas connue. Un coût bas est préférable.',
-    en: 'The cost shows how well an expert matches an application: 4 points for each missing skill, and 3 if the expert is from the same region or their region is not known. Lower is better.',
+    fr: 'Totem compte 4 points d’écart par compétence qui manque à un expert, et 3 s’il est de la même région que le dossier ou si sa région n’est pas connue. Moins il y a de points, mieux c’est.',
+    en: 'Totem counts 4 mismatch points for each skill that an expert lacks, and 3 if the expert is from the same region as the application or their region is not known. Fewer points are better.',
   },
   needBoth: {
     fr: 'Ajoutez au moins un dossier à la séance et attendez qu’un expert accepte l’invitation.',
@@ -29,7 +29,10 @@ export const assignmentWords = {
     fr: 'Équité : traiter en priorité le dossier dont les experts sont les moins adaptés',
     en: 'Fairness: give priority to the application with the least suitable experts',
   },
-  cost: { fr: 'Total : obtenir le coût total le plus bas', en: 'Total: get the lowest overall cost' },
+  cost: {
+    fr: 'Ensemble : choisir les experts les mieux adaptés en moyenne',
+    en: 'Overall: choose the experts who are most suitable on average',
+  },
   seed: { fr: 'Numéro du tirage au sort', en: 'Random draw number' },
   seedHint: {
     fr: 'Sert à départager les ex æquo. Le même numéro donne la même répartition.',
@@ -39,8 +42,9 @@ export const assignmentWords = {
   proposal: { fr: 'Proposition', en: 'Proposal' },
   sum: {
     fr: (cost: number, worst: number) =>
-      `Coût total ${cost} ; coût le plus élevé pour un dossier : ${worst}.`,
-    en: (cost: number, worst: number) => `Total cost ${cost}; highest cost for one application: ${worst}.`,
+      `Points d’écart entre les experts et les dossiers : ${cost} en tout, ${worst} au plus pour un dossier.`,
+    en: (cost: number, worst: number) =>
+      `Mismatch points between experts and applications: ${cost} in all, at most ${worst} for one application.`,
   },
   proven: {
     fr: 'C’est la meilleure répartition avec ces paramètres.',

@@ -2,6 +2,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { type PlainParts, plainParts } from '#kit/db/plain-texts.ts';
 import { asMarkdown } from '#kit/formats/plain-text.ts';
 import type { DepositContent, DepositPiece } from '../model/deposit-content.rules.ts';
+import type { IssuedDocument } from '../model/document-version.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
 
 /** A filed version as the public sees it: that it exists, when, and its hash. */
@@ -11,7 +12,7 @@ export interface DepositStub {
   readonly sha256: string;
 }
 
-export interface Deposit extends DepositStub {
+export interface Deposit extends DepositStub, IssuedDocument {
   readonly id: string;
   readonly personId: string;
   readonly mandateId: string;
@@ -43,7 +44,7 @@ export async function findDeposit(
     .withTables<LabelTables>()
     .selectFrom('label.deposit')
     .select(['id', 'number', 'at', 'sha256', 'content', 'pieces'])
-    .select(['person_id as personId', 'mandate_id as mandateId'])
+    .select(['person_id as personId', 'mandate_id as mandateId', 'document_version as documentVersion'])
     .select(plainParts('deposit', 'id').as('plain'))
     .where('candidature_id', '=', candidatureId)
     .where('number', '=', number)

@@ -1,5 +1,6 @@
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
 import { readForm } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
@@ -15,22 +16,27 @@ export function commitmentsPath(slug: string): string {
   return `/candidatures/${slug}/dossier/engagements`;
 }
 
+export function commitmentQuestions(lang: Lang): Question[] {
+  const w = inLang(commitmentWords, lang);
+  const kinds = commitmentKinds.map((kind) => ({ value: kind, label: w[kind] }));
+  return [
+    { kind: 'long', name: 'wording', label: w.wording, hint: w.wordingHint, maxlength: 1000 },
+    { kind: 'long', name: 'wording_en', label: w.wordingEn, optional: true, maxlength: 1000 },
+    { kind: 'text', name: 'owner', label: w.owner, hint: w.ownerHint, maxlength: 200 },
+    { kind: 'choice', name: 'kind', label: w.kind, width: 'medium', choices: kinds },
+    { kind: 'amount', name: 'amount', label: w.amount, hint: w.amountHint, optional: true },
+    { kind: 'date', name: 'due', label: w.due, hint: w.dateHint, optional: true },
+  ];
+}
+
 /** A new commitment: words, who, nature, amount and date if known. */
 export const newCommitment = declareForm({
   load: ({ params }) => params['slug'] ?? '',
   form: ({ lang }, slug) => {
     const w = inLang(commitmentWords, lang);
-    const kinds = commitmentKinds.map((kind) => ({ value: kind, label: w[kind] }));
     return {
       path: commitmentsPath(slug),
-      questions: [
-        { kind: 'long', name: 'wording', label: w.wording, hint: w.wordingHint, maxlength: 1000 },
-        { kind: 'long', name: 'wording_en', label: w.wordingEn, optional: true, maxlength: 1000 },
-        { kind: 'text', name: 'owner', label: w.owner, hint: w.ownerHint, maxlength: 200 },
-        { kind: 'choice', name: 'kind', label: w.kind, width: 'medium', choices: kinds },
-        { kind: 'amount', name: 'amount', label: w.amount, hint: w.amountHint, optional: true },
-        { kind: 'date', name: 'due', label: w.due, hint: w.dateHint, optional: true },
-      ],
+      questions: commitmentQuestions(lang),
       button: w.add,
     };
   },

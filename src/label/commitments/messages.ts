@@ -4,8 +4,8 @@ import type { Said } from '#kit/base/i18n.ts';
 export const commitmentWords = {
   title: { fr: 'Engagements', en: 'Commitments' },
   lead: {
-    fr: 'Retrouvez les engagements, leurs responsables et leurs échéances. Le montant et la date sont facultatifs. Le texte initial ne peut pas être modifié.',
-    en: 'Each commitment, who is responsible for it and when it is due. The amount and date are optional. The original text cannot be edited.',
+    fr: 'Retrouvez les engagements, leurs responsables et leurs échéances. Le montant et la date sont facultatifs.',
+    en: 'Each commitment, who is responsible for it and when it is due. The amount and date are optional.',
   },
   none: { fr: 'Aucun engagement pour l’instant', en: 'No commitments yet' },
   noneHint: {
@@ -38,8 +38,8 @@ export const commitmentWords = {
   addTitle: { fr: 'Ajouter un engagement', en: 'Add a commitment' },
   wording: { fr: 'Texte de l’engagement', en: 'Commitment text' },
   wordingHint: {
-    fr: 'Saisissez le texte exact de l’engagement. Il sera conservé tel quel.',
-    en: 'Enter the exact text of the commitment. It will be kept unchanged.',
+    fr: 'Saisissez le texte exact de l’engagement.',
+    en: 'Enter the exact text of the commitment.',
   },
   wordingEn: { fr: 'En anglais', en: 'In English' },
   owner: { fr: 'Qui s’engage', en: 'Committed by' },
@@ -90,7 +90,27 @@ export const commitmentWords = {
   },
 } as const;
 
+export const commitmentCorrectionWords = {
+  draft: {
+    fr: 'Cet engagement n’est ni déposé ni publié : vous pouvez le modifier ou le supprimer librement.',
+    en: 'This commitment has not been submitted or published, so you can edit or delete it freely.',
+  },
+  filed: {
+    fr: 'Cet engagement figure dans une version déposée, qui ne change pas. Ceux qui instruisent le dossier verront la date et le motif de votre correction.',
+    en: 'This commitment is in a submitted version, which does not change. Those who assess the application will see the date and reason of your correction.',
+  },
+  published: {
+    fr: 'Cet engagement est publié. Corrigez ici une erreur de saisie. Pour un report ou un nouveau montant, ajoutez plutôt une mise à jour.',
+    en: 'This commitment is published. Use this page to correct a mistake. For a postponement or a new amount, add an update instead.',
+  },
+  closed: {
+    fr: 'L’équipe ne peut pas corriger les engagements d’une candidature retirée ou d’un label antérieur.',
+    en: 'The team cannot correct the commitments of a withdrawn application or of a past label.',
+  },
+} as const;
+
 export const commitmentRefusals: Readonly<Record<string, Said>> = {
+  CORRECTION_CLOSED: commitmentCorrectionWords.closed,
   WORDING_REQUIRED: { fr: 'Saisissez le texte de l’engagement.', en: 'Enter the text of the commitment.' },
   OWNER_REQUIRED: {
     fr: 'Saisissez l’organisation qui s’engage.',

@@ -31,6 +31,7 @@ import {
   adviceOutcomes,
   expertsNamed,
 } from '../model/advice.rules.ts';
+import { documentVersion } from '../model/document-version.rules.ts';
 import { withoutNames } from '../model/expert-names.rules.ts';
 import type { CommitteeTables, OutsideAdviceTables } from '../model/jury.tables.ts';
 import type { LabelTables } from '../model/tables.ts';
@@ -91,6 +92,7 @@ export async function writeAdvice(
           version,
           sha256,
           content: JSON.stringify(content),
+          document_version: documentVersion,
           ...signature(viewer, at),
         })
         .execute();

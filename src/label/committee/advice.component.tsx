@@ -7,16 +7,20 @@ import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { AdviceDecision, AdviceOutcome, AdvicePoint } from '../model/advice.rules.ts';
 import { adviceWords, outcomeNames } from './advice.messages.ts';
 import type { GivenAdvice, OutsideAdvice } from './advice.queries.ts';
-import { legacyAdviceWords, legacyOutcomeNames } from './legacy-advice.messages.ts';
+import { firstOutcomeNames, legacyAdviceWords, legacyOutcomeNames } from './legacy-advice.messages.ts';
 
 /** The advice as it is handed to the applicant: drawn from what was frozen, so the same bytes whenever it is asked for. */
 export function adviceDocument(
   lang: Lang,
-  { content, sha256, at }: GivenAdvice,
+  { content, sha256, at, documentVersion }: GivenAdvice,
   head: PageHead,
 ): PdfDocument {
   const w = inLang(head === 'legacy' ? { ...adviceWords, ...legacyAdviceWords } : adviceWords, lang);
-  const outcomes = head === 'legacy' ? { ...outcomeNames, ...legacyOutcomeNames } : outcomeNames;
+  const outcomes = {
+    ...outcomeNames,
+    ...(documentVersion === null && firstOutcomeNames),
+    ...(head === 'legacy' && legacyOutcomeNames),
+  };
   const { decision } = content;
   return {
     standard: 'ua-1',

@@ -6,7 +6,7 @@ import type { AdviceOutcome } from '../model/advice.rules.ts';
 export const outcomeNames: Readonly<Record<AdviceOutcome, Said>> = {
   favourable: { fr: 'Favorable', en: 'Favourable' },
   favourable_with_reservations: { fr: 'Favorable avec réserves', en: 'Favourable with reservations' },
-  back_to_co_construction: { fr: 'Retour en co-construction', en: 'Sent back for further work' },
+  back_to_co_construction: { fr: 'Dossier à retravailler', en: 'Sent back for further work' },
   unfavourable: { fr: 'Défavorable', en: 'Unfavourable' },
 };
 

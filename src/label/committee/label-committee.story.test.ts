@@ -107,7 +107,7 @@ story('five dossiers with two members in conflict, from the order to a final adv
   });
   assert.match(
     consensus.text,
-    /Retour en co-construction.*Par consensus, sans vote.*6 présents hors déports \(minimum requis : 4\)/,
+    /Dossier à retravailler.*Par consensus, sans vote.*6 présents hors déports \(minimum requis : 4\)/,
   );
   const team = await world.enter('mandate/territory-lead');
   assert.equal((await team.get(adviceOf('brest'))).status, 404, 'not before the decision');

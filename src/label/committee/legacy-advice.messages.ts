@@ -16,3 +16,8 @@ export const legacyAdviceWords = {
 export const legacyOutcomeNames = {
   back_to_co_construction: { fr: 'Retour en co-construction', en: 'Back to co-construction' },
 } as const;
+
+/** The same for opinions of the first document version that have a letterhead. */
+export const firstOutcomeNames = {
+  back_to_co_construction: { fr: 'Retour en co-construction', en: 'Sent back for further work' },
+} as const;

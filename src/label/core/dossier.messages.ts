@@ -137,6 +137,18 @@ export const dossierWords = {
   },
   figureChoose: { fr: 'Chiffre présenté', en: 'Figure to submit' },
   figureNone: { fr: 'Aucun chiffre (indiquez pourquoi)', en: 'No figure (explain why)' },
+  figurePresent: {
+    fr: 'Présenter ce chiffre dans le dossier, à la place du chiffre actuel',
+    en: 'Present this figure in the application instead of the current one',
+  },
+  figureInDossier: {
+    fr: 'Dans le dossier :',
+    en: 'In the application:',
+  },
+  figureUnchosen: {
+    fr: 'Le dossier ne présente encore aucun chiffre pour cet indicateur.',
+    en: 'The application has no figure for this indicator yet.',
+  },
   figureNew: { fr: 'Saisir un chiffre', en: 'Enter a figure' },
   figureIsPrivate: {
     fr: 'Ce chiffre et sa source restent dans votre dossier : ils ne s’affichent pas avec les chiffres publics du territoire.',

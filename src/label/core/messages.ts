@@ -142,7 +142,7 @@ export const stateNames: Readonly<Record<CandidatureState, Said>> = {
   draft: { fr: 'brouillon', en: 'draft' },
   filed: { fr: 'déposée', en: 'submitted' },
   to_complete: { fr: 'à compléter', en: 'incomplete' },
-  co_construction: { fr: 'en co-construction', en: 'under review' },
+  co_construction: { fr: 'complète, en instruction', en: 'complete, being assessed' },
   proposed: { fr: 'proposée par la Mission', en: 'proposed by the programme office' },
   in_committee: { fr: 'devant le comité', en: 'before the committee' },
   advised: { fr: 'avis rendu', en: 'opinion given' },

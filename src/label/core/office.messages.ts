@@ -72,8 +72,8 @@ export const instructionWords = {
   },
   // Waivers.
   waiverLead: {
-    fr: 'Une dispense permet à l’équipe de ne pas remplir un point du dossier. Elle est publique, affichée à côté de ce point, et définitive.',
-    en: 'A waiver lets the team skip an item in the application. Waivers are public and final, and are shown next to the item.',
+    fr: 'Une dispense permet à l’équipe de ne pas remplir un point du dossier. Elle est publique et affichée à côté de ce point.',
+    en: 'A waiver lets the team skip an item in the application. Waivers are public, and are shown next to the item.',
   },
   noWaiver: { fr: 'Aucune dispense.', en: 'No waivers.' },
   item: { fr: 'Point du dossier', en: 'Application item' },

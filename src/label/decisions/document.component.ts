@@ -102,7 +102,7 @@ export const firstArticles: Readonly<Record<DecisionOutcome, Said<(title: string
     en: (title) => `The label is granted to the application “${title}”.`,
   },
   sent_back: {
-    fr: (title) => `La candidature « ${title} » est renvoyée en co-construction.`,
+    fr: (title) => `La candidature « ${title} » est renvoyée à son équipe pour être retravaillée.`,
     en: (title) => `The application “${title}” is sent back for further work.`,
   },
   refused: {

@@ -128,7 +128,7 @@ export const teamDecisionRefusals = {
 /** What was decided, as a sentence ends: « … : label accordé ». */
 export const outcomeNames: Readonly<Record<DecisionOutcome, Said>> = {
   labelled: { fr: 'label accordé', en: 'label granted' },
-  sent_back: { fr: 'renvoi en co-construction, avec recommandations', en: 'sent back, with recommendations' },
+  sent_back: { fr: 'renvoi à l’équipe, avec recommandations', en: 'sent back, with recommendations' },
   refused: { fr: 'label refusé', en: 'label refused' },
   confirmed: { fr: 'label confirmé', en: 'label confirmed' },
   revoked: { fr: 'label retiré', en: 'label withdrawn' },

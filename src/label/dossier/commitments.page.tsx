@@ -1,4 +1,4 @@
-import { CommitmentCard, Mark, MarksKey, SourceLine } from '#evidence/parts.tsx';
+import { CommitmentCard, CorrectionLink, Corrections, Mark, MarksKey, SourceLine } from '#evidence/parts.tsx';
 import {
   type Commitment,
   type CommitmentEvent,
@@ -17,6 +17,8 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { findCandidature, pastSources } from '../candidatures/queries.ts';
+import { commitmentCorrections } from '../commitments/correction.queries.ts';
+import { mayCorrectCommitment } from '../commitments/correction.rules.ts';
 import { commitmentsPath, newAmendment, newCommitment } from '../commitments/forms.page.ts';
 import { commitmentWords } from '../commitments/messages.ts';
 import { Empty } from '../core/empty.component.tsx';
@@ -30,10 +32,12 @@ export function CommitmentList({
   visit,
   commitments,
   path,
+  mayCorrect = false,
 }: {
   visit: Visit;
   commitments: readonly Commitment[];
   path: string | null;
+  mayCorrect?: boolean;
 }) {
   const w = inLang(commitmentWords, visit.lang);
   return (
@@ -42,11 +46,18 @@ export function CommitmentList({
         <div class="stack" data-gap="small" key={commitment.id}>
           <CommitmentCard visit={visit} commitment={commitment} linked={false} />
           {path !== null && (
-            <p>
+            <p class="row">
               <a href={visit.href(`${path}/${commitment.id}`)}>
                 {w.open}
                 <span class="visually-hidden">{w.named(commitment.wording.fr)}</span>
               </a>
+              {mayCorrect && (
+                <CorrectionLink
+                  visit={visit}
+                  path={`${path}/${commitment.id}/correction`}
+                  about={commitment.wording.fr}
+                />
+              )}
             </p>
           )}
         </div>
@@ -112,6 +123,8 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
   const commitments = await commitmentsOf(ctx, `label/candidature/${own.id}`);
   const promising = (await lettersInForce(ctx, own.id)).filter((letter) => letter.promise !== null);
   const path = commitmentsPath(slug);
+  const mayCorrect = mayCorrectCommitment(candidature);
+  const corrections = await commitmentCorrections(ctx, slug, ['draft', 'filed', 'published']);
   return page(visit, {
     title: w.title,
     ...dossierFrame(lang, candidature),
@@ -124,7 +137,7 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
         ) : (
           <>
             <CommitmentTotals visit={visit} commitments={commitments} />
-            <CommitmentList visit={visit} commitments={commitments} path={path} />
+            <CommitmentList visit={visit} commitments={commitments} path={path} mayCorrect={mayCorrect} />
             <MarksKey visit={visit} />
           </>
         )}
@@ -137,6 +150,7 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
         ) : (
           <Notice kind="info" text={w.closed} />
         )}
+        <Corrections visit={visit} corrections={corrections} mayEdit={mayCorrect} />
       </>
     ),
   });
@@ -177,6 +191,15 @@ export async function showTeamCommitment(visit: Visit): Promise<Response> {
     body: (
       <>
         <CommitmentCard visit={visit} commitment={commitment} level={2} linked={false} />
+        {mayCorrectCommitment(candidature) && (
+          <p>
+            <CorrectionLink
+              visit={visit}
+              path={`${list}/${commitment.id}/correction`}
+              about={commitment.wording.fr}
+            />
+          </p>
+        )}
         <History visit={visit} commitment={commitment} />
         <MarksKey visit={visit} />
         {mayAmendCommitment(candidature) && (

@@ -1,4 +1,4 @@
-import { piecesOf } from '#evidence/public.ts';
+import { findFigures, piecesOf } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { plainParts } from '#kit/db/plain-texts.ts';
 import { asMarkdown } from '#kit/formats/plain-text.ts';
@@ -27,7 +27,7 @@ export interface SavedDraft extends Draft {
 
 export async function readDraft(ctx: Ctx, candidatureId: string): Promise<SavedDraft> {
   const answers = await readAnswers(ctx, candidatureId);
-  const figures = await selectFigures(ctx, candidatureId).execute();
+  const figures = await choicesInForce(ctx, candidatureId);
   const blanks = await ctx.db
     .withTables<SupportTables>()
     .selectFrom('label.piece_blank')
@@ -91,6 +91,17 @@ async function readAnswers(
     .where('candidature_id', '=', candidatureId);
   const rows = await (question === undefined ? all : all.where('question', '=', question)).execute();
   return rows.map(({ plain, ...answer }) => ({ ...answer, text: asMarkdown(answer.text, plain?.['text']) }));
+}
+
+/** A figure of the territory that was corrected or withdrawn since it was chosen is never filed: the team chooses again. */
+async function choicesInForce(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<SavedFigure[]> {
+  const choices = await selectFigures(ctx, candidatureId).execute();
+  const chosen = await findFigures(
+    ctx,
+    choices.flatMap((one) => one.figureId ?? []),
+  );
+  const ended = chosen.filter(({ figure }) => figure.replacedBy !== null || figure.withdrawn);
+  return choices.filter((one) => !ended.some(({ figure }) => figure.id === one.figureId));
 }
 
 function selectFigures(ctx: Pick<Ctx, 'db'>, candidatureId: string) {

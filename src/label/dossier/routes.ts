@@ -1,5 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, signedIn, those } from '#kit/http/route-line.ts';
+import { commitmentCorrection } from '../commitments/correction.page.ts';
 import { supportPermissions } from '../core/permissions.ts';
 import { postQuestion, showQuestion } from './answers/question.page.tsx';
 import {
@@ -41,6 +42,7 @@ export const dossierRoutes: readonly Route[] = [
   at('POST', '/candidatures/:slug/dossier/engagements', commitmentManage, postCommitment),
   at('GET', '/candidatures/:slug/dossier/engagements/:id', commitmentManage, showTeamCommitment),
   at('POST', '/candidatures/:slug/dossier/engagements/:id', commitmentManage, postAmendment),
+  ...form('/candidatures/:slug/dossier/engagements/:id/correction', commitmentManage, commitmentCorrection),
   at('GET', '/candidatures/:slug/dossier/gouvernance', signedIn(), showGovernance),
   at('POST', '/candidatures/:slug/dossier/gouvernance', signedIn(), postGovernance),
   at('POST', '/candidatures/:slug/dossier/chiffres/:key/registre', signedIn(), postCount),

@@ -10,6 +10,8 @@ import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { answerBlocks as replyBlocks } from '#kit/questionnaire/reading/shown.ts';
 import { governanceWords } from '../dossier/governance/messages.ts';
 import { filingWords } from '../filing/messages.ts';
+import type { LetterPromise } from '../letters/letter.rules.ts';
+import type { SignedLetter } from '../letters/queries.ts';
 import type { CallCriterion } from '../model/call-content.rules.ts';
 import type { DepositCommitment, DepositPiece, Filled, Frozen } from '../model/deposit-content.rules.ts';
 import { colleges, holders } from '../model/governance.rules.ts';
@@ -49,7 +51,10 @@ export function dossierDocument(dossier: PrintedDossier, lang: Lang): PdfDocumen
         ]),
       ),
       ...chapter(w.governance, governanceBlocks(content, lang)),
-      ...chapter(w.commitments, commitmentBlocks(content.commitments, lang)),
+      ...chapter(w.commitments, [
+        ...commitmentBlocks(content.commitments, lang),
+        ...pledgeBlocks(dossier, lang),
+      ]),
       ...chapter(w.resolutions, resolutionBlocks(dossier, lang)),
       ...chapter(w.letters, letterBlocks(dossier, lang)),
       ...chapter(filingWords.recommendations[lang], recommendationBlocks(content, lang)),
@@ -148,19 +153,38 @@ function governanceBlocks({ governance }: Frozen, lang: Lang): PdfBlock[] {
   ];
 }
 
+function amountText(kind: string, cents: bigint | null, lang: Lang): string {
+  const w = inLang(downloadWords, lang);
+  if (kind === 'in_kind') return `${formatAmount(cents, lang)} (${w.inKind})`;
+  return kind === 'cash' ? formatAmount(cents, lang) : w.notApplicable;
+}
+
+/** A version that was submitted before pledges were printed keeps its bytes. */
+function printedPledge({ deposit }: PrintedDossier, { promise }: SignedLetter): LetterPromise | null {
+  return deposit?.documentVersion === null ? null : promise;
+}
+
+function pledgeBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
+  const w = inLang(downloadWords, lang);
+  const rows = dossier.letters.flatMap((letter) => {
+    const pledge = printedPledge(dossier, letter);
+    if (!pledge) return [];
+    const amount = amountText(pledge.kind, pledge.amountCents, lang);
+    return [[pledge.wording, letter.structureName, amount, formatPartialDate(pledge.due, lang)]];
+  });
+  const head = [w.commitment, w.owner, w.amount, w.due];
+  return rows.length === 0 ? [] : [{ kind: 'table', caption: w.pledgesCaption, head, rows }];
+}
+
 function commitmentBlocks(commitments: readonly DepositCommitment[], lang: Lang): PdfBlock[] {
   if (commitments.length === 0) return [];
   const w = inLang(downloadWords, lang);
   const cents = ({ amountCents }: DepositCommitment): bigint | null =>
     amountCents === null ? null : BigInt(amountCents);
-  const amount = (one: DepositCommitment): string => {
-    if (one.kind === 'in_kind') return `${formatAmount(cents(one), lang)} (${w.inKind})`;
-    return one.kind === 'cash' ? formatAmount(cents(one), lang) : w.notApplicable;
-  };
   const rows = commitments.map((one) => [
     one.wording[lang] ?? one.wording.fr,
     one.owner,
-    amount(one),
+    amountText(one.kind, cents(one), lang),
     formatPartialDate(one.due, lang),
   ]);
   const cash = commitments.filter((one) => one.kind === 'cash');
@@ -188,12 +212,25 @@ function resolutionBlocks({ deliberations, withdrawn }: PrintedDossier, lang: La
   return items.length === 0 ? [] : [{ kind: 'list', items }];
 }
 
-function letterBlocks({ letters }: PrintedDossier, lang: Lang): PdfBlock[] {
-  return letters.flatMap(({ structureName, body, signatoryName, capacity, signedAt }): PdfBlock[] => [
-    { kind: 'heading', level: 2, text: structureName },
-    { kind: 'paragraph', text: body },
-    muted([signatoryName, capacity, formatDay(signedAt, lang)].filter(Boolean).join(', ')),
-  ]);
+function pledgeParagraph({ kind, wording, amountCents, due }: LetterPromise, lang: Lang): PdfBlock {
+  const amount = amountText(kind, amountCents, lang);
+  return {
+    kind: 'paragraph',
+    text: downloadWords.pledge[lang](wording, amount, formatPartialDate(due, lang)),
+  };
+}
+
+function letterBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
+  return dossier.letters.flatMap((letter): PdfBlock[] => {
+    const { structureName, body, signatoryName, capacity, signedAt } = letter;
+    const pledge = printedPledge(dossier, letter);
+    return [
+      { kind: 'heading', level: 2, text: structureName },
+      { kind: 'paragraph', text: body },
+      ...(pledge ? [pledgeParagraph(pledge, lang)] : []),
+      muted([signatoryName, capacity, formatDay(signedAt, lang)].filter(Boolean).join(', ')),
+    ];
+  });
 }
 
 function recommendationBlocks({ recommendations = [] }: Frozen, lang: Lang): PdfBlock[] {

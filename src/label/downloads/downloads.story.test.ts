@@ -4,10 +4,13 @@ import { sampleFiles } from '#kit/files/sample-files.ts';
 import { fileRehearsal, rehearsalFile } from '../../../test/harness/filed-candidature.ts';
 import { addJury, expertMandate } from '../../../test/harness/jury-rows.ts';
 import { inviteLetter, signLetter } from '../../../test/harness/letter-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
+import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
 import { dossierWords } from '../core/dossier.messages.ts';
+import { letterSigningWords } from '../letters/signing.messages.ts';
 import { downloadWords as w } from './messages.ts';
 
 async function bytesOf(who: Visitor, path: string) {
@@ -76,3 +79,35 @@ story('an expert downloads the version assigned to them, without the steering bo
   assert.ok(xml.includes('ville complète') && !xml.includes(w.governance.fr));
   assert.equal((await (await world.enter(expertMandate(2))).raw(path)).status, 404);
 });
+
+story(
+  'a signed pledge is in the PDF, except in a version submitted before pledges were printed',
+  async (world) => {
+    const outsider = world.visitor();
+    const pledge = {
+      promise: 'cash',
+      promise_wording: 'Financer le démonstrateur',
+      promise_amount: '50 000',
+    };
+    const form = (await outsider.get((await inviteLetter(world)).link)).form(letterSigningWords.preview);
+    const letter = { capacity: 'Directrice', name: 'Signataire', body: 'Nous soutenons cette candidature.' };
+    await outsider.send((await outsider.send(form, { ...letter, ...pledge })).form(letterSigningWords.sign));
+    const lead = await fileRehearsal(world);
+    await sqlOn(
+      world,
+      `insert into label.deposit (id, candidature_id, number, at, person_id, mandate_id, content, sha256, pieces)
+     select gen_random_uuid(), candidature_id, 2, at, person_id, mandate_id, content, sha256, pieces from label.deposit
+     where content ->> 'candidature' = 'digital-grenoble-repetition'`,
+    );
+    const textOf = async (path) => pdfText(await bytesOf(lead, `${rehearsalFile}${path}`));
+    for (const path of ['/dossier.pdf', '/depots/1/dossier.pdf'])
+      assert.equal(
+        (await textOf(path)).match(/50 ?000 ?€/g)?.length,
+        2,
+        'with the commitments, and in the letter',
+      );
+    assert.doesNotMatch(await textOf('/depots/2/dossier.pdf'), /démonstrateur/);
+    assert.doesNotMatch(await textOf('/depots/1/recepisse.pdf'), /canonique/);
+    assert.match(await textOf('/depots/2/recepisse.pdf'), /canonique/);
+  },
+);

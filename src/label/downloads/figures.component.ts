@@ -73,7 +73,12 @@ export class PrintedFigures {
       return [{ kind: 'chart', caption: w.comparison(first.figure.perimeter[lang]), bars }];
     });
     const head = [w.indicator, w.value, w.perimeter, w.dateAndSource];
-    return [{ kind: 'table', caption: w.figures, head, rows }, ...series, ...comparisons];
+    const notes = given.flatMap(({ indicator, figure }): PdfBlock[] =>
+      figure.note
+        ? [{ kind: 'paragraph', text: `${indicator.name[lang]}. ${figure.note[lang]}`, muted: true }]
+        : [],
+    );
+    return [{ kind: 'table', caption: w.figures, head, rows }, ...notes, ...series, ...comparisons];
   }
 
   sources(): PdfBlock[] {

@@ -48,6 +48,16 @@ export const downloadWords = {
     fr: 'Engagements pris pour cette candidature',
     en: 'Commitments made for this application',
   },
+  pledgesCaption: {
+    fr: 'Engagements signés dans les lettres de soutien',
+    en: 'Commitments signed in the letters of support',
+  },
+  pledge: {
+    fr: (wording: string, amount: string, due: string) =>
+      `Engagement : ${wording}\nMontant : ${amount}\nÉchéance : ${due}`,
+    en: (wording: string, amount: string, due: string) =>
+      `Commitment: ${wording}\nAmount: ${amount}\nDue date: ${due}`,
+  },
   commitment: { fr: 'Engagement', en: 'Commitment' },
   owner: { fr: 'Qui s’engage', en: 'Committed by' },
   amount: { fr: 'Montant', en: 'Amount' },

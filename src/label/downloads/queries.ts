@@ -7,7 +7,7 @@ import {
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { answeredCall, type Call } from '../calls/queries.ts';
-import type { DepositStub } from '../candidatures/deposits.queries.ts';
+import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { type ExternalRecord, externalCall } from '../candidatures/external.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { letterVersions, type SignedLetter } from '../letters/queries.ts';
@@ -18,7 +18,7 @@ export interface DossierVersion {
   readonly candidature: Candidature;
   readonly content: Frozen & Pick<DepositContent, 'title' | 'carrier' | 'call'>;
   /** Null for the draft. */
-  readonly deposit: DepositStub | null;
+  readonly deposit: Deposit | null;
 }
 
 export interface PrintedDossier extends DossierVersion {

@@ -152,7 +152,7 @@ story(
     await handOn(world, 'sent_back', { recommendations: 'Nommer un directeur\nOuvrir un lieu' });
     const authority = await world.enter('mandate/deciding-authority');
     const taken = await authority.submit(await authority.get(decided), 'Signer la décision');
-    assert.match(taken.text, /Renvoi en co-construction, avec recommandations/);
+    assert.match(taken.text, /Renvoi à l’équipe, avec recommandations/);
     const early = await fileAgain(lead);
     assert.equal(early.status, 422);
     assert.match(early.text, /Répondez à chaque recommandation/);

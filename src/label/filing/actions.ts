@@ -27,6 +27,7 @@ import {
   depositOf,
   draftFingerprint,
 } from '../model/deposit-content.rules.ts';
+import { documentVersion } from '../model/document-version.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
 import { filingBasis, filingWords } from './messages.ts';
 import { filingDoor, readFiling } from './queries.ts';
@@ -64,6 +65,7 @@ export async function storeDeposit(
       person_id: present(viewer.personId, 'a team member is a person'),
       mandate_id: present(viewer.acting, 'a team member acts under a mandate').id,
       content: JSON.stringify(content),
+      document_version: documentVersion,
       pieces: JSON.stringify(content.pieces.flatMap(({ piece }) => ('given' in piece ? piece.given : []))),
     })
     .execute();

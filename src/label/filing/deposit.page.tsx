@@ -1,3 +1,4 @@
+import { Corrections } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
@@ -12,6 +13,7 @@ import { knownCandidature } from '../candidatures/access.page.ts';
 import { type Deposit, findDeposit } from '../candidatures/deposits.queries.ts';
 import { dossierFrame, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
+import { commitmentCorrections } from '../commitments/correction.queries.ts';
 import { AreaLink } from '../core/area-link.component.tsx';
 import { DownloadLinks } from '../core/download-links.component.tsx';
 import { labelWords } from '../core/messages.ts';
@@ -48,6 +50,9 @@ export const showDeposit: Screen = async (visit) => {
   const { slug, title, isExternal } = candidature;
   const call = isExternal ? await answeredCall(ctx, deposit.content.call) : candidature.call;
   const filedBy = (await personName(ctx, [deposit.personId])).get(deposit.personId) ?? null;
+  const corrections = (await commitmentCorrections(ctx, slug, ['filed', 'published'])).filter(({ id }) =>
+    deposit.content.commitments.some((one) => one.id === id),
+  );
   return page(visit, {
     title: isExternal ? w.version(number) : w.frozen(number),
     ...(ours ? dossierFrame(lang, candidature) : { crumbs: publicCrumbs(lang, slug, title) }),
@@ -70,6 +75,7 @@ export const showDeposit: Screen = async (visit) => {
         )}
         <FrozenAnswers visit={visit} slug={slug} call={call.content} content={deposit.content} />
         <FrozenSupport visit={visit} slug={slug} content={deposit.content} />
+        <Corrections visit={visit} corrections={corrections} mayEdit={false} />
         <FrozenGovernance visit={visit} content={deposit.content.governance} />
       </>
     ),

@@ -29,3 +29,11 @@ export const legacyReceiptWords = {
     en: 'Receipt drawn up by the program from the frozen version; asked for twice, it is identical to the byte.',
   },
 } as const;
+
+/** The same for receipts of the first document version that have a letterhead. */
+export const firstReceiptWords = {
+  hashHelp: {
+    fr: 'Cette empreinte permet de vérifier que le dossier n’a pas été modifié. Elle est calculée sur le fichier JSON de la version (forme canonique).',
+    en: 'This checksum lets you check that the application has not been changed. It is calculated from the version’s JSON file (canonical form).',
+  },
+} as const;

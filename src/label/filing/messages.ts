@@ -8,11 +8,11 @@ export const filingWords = {
   title: { fr: 'Déposer le dossier', en: 'Submit the application' },
   again: { fr: 'Déposer une nouvelle version', en: 'Submit a new version' },
   lead: {
-    fr: 'Relisez votre dossier avant de le déposer. Une copie numérotée sera conservée avec son empreinte. Votre brouillon restera modifiable.',
-    en: 'Check your application before you submit it. A numbered copy is kept with its checksum. You can still edit your draft afterwards.',
+    fr: 'Relisez votre dossier avant de le déposer. Une copie numérotée sera conservée et ne changera plus. Votre brouillon restera modifiable.',
+    en: 'Check your application before you submit it. A numbered copy is kept and never changes. You can still edit your draft afterwards.',
   },
   attests: {
-    fr: 'J’atteste que ces réponses sont sincères et que les raisons des blancs sont exactes, à ma connaissance.',
+    fr: 'J’atteste que ces réponses sont sincères et que les raisons données pour les éléments laissés vides sont exactes, à ma connaissance.',
     en: 'I certify that, to the best of my knowledge, these answers are truthful and the reasons given for blank items are accurate.',
   },
   button: { fr: 'Déposer', en: 'Submit' },
@@ -55,8 +55,8 @@ export const filingWords = {
   formerMember: { fr: 'un membre de l’équipe', en: 'a team member' },
   hash: { fr: 'Empreinte SHA-256', en: 'SHA-256 checksum' },
   hashHelp: {
-    fr: 'Vous pouvez recalculer cette empreinte à partir du fichier JSON de cette version (forme canonique).',
-    en: 'You can recalculate this checksum from this version’s JSON file (canonical form).',
+    fr: 'Ce code identifie cette version : il changerait si un seul caractère du dossier changeait. Vous n’avez rien à en faire.',
+    en: 'This code identifies this version. It would change if a single character of the application changed. You do not need to do anything with it.',
   },
   asJson: { fr: 'Cette version en JSON', en: 'This version as JSON' },
   frozen: {
@@ -200,8 +200,8 @@ export const receiptWords = {
     en: 'SHA-256 checksum of the submitted version',
   },
   hashHelp: {
-    fr: 'Cette empreinte permet de vérifier que le dossier n’a pas été modifié. Elle est calculée sur le fichier JSON de la version (forme canonique).',
-    en: 'This checksum lets you check that the application has not been changed. It is calculated from the version’s JSON file (canonical form).',
+    fr: 'Ce code identifie la version déposée : il changerait si un seul caractère du dossier changeait.',
+    en: 'This code identifies the submitted version. It would change if a single character of the application changed.',
   },
   pieces: { fr: 'Pièces', en: 'Documents' },
   noPieces: {

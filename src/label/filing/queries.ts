@@ -85,12 +85,13 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
       call: { slug, version, content },
       answers: draft.answers,
       figures: draft.figures,
-      chosen: chosen.map((one) =>
-        withEarlierValues(one, [
+      chosen: chosen.map((one) => ({
+        ...withEarlierValues(one, [
           ...recorded,
           ...counted.map(({ indicator, figure }) => ({ indicator, figures: [figure] })),
         ]),
-      ),
+        ...(counted.includes(one) && one.figure.note && { note: one.figure.note }),
+      })),
       pieces: draft.pieces,
       blanks: draft.blanks,
       waivers: draft.waivers,
@@ -127,7 +128,7 @@ export function frozenFigure({ indicator, figure }: CitedFigure): DepositFigure 
     value,
     precision,
     text,
-    unit: indicator.unit,
+    unit: figure.unit ?? indicator.unit,
     perimeter,
     source: source && { name: `${source.publisher}, ${source.title.fr}`, url: source.url },
     asOf,

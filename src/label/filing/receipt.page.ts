@@ -11,7 +11,7 @@ import type { Deposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { annexSlot } from '../model/completeness.rules.ts';
 import { readableDeposit } from './deposit.page.tsx';
-import { legacyReceiptWords } from './legacy-receipt.messages.ts';
+import { firstReceiptWords, legacyReceiptWords } from './legacy-receipt.messages.ts';
 import { receiptWords } from './messages.ts';
 
 /** Everything a receipt is made of. Nothing else enters it: the same deposit gives the same paper. */
@@ -24,12 +24,19 @@ export interface ReceiptFacts {
   readonly head: PageHead;
 }
 
-const wordsOf = (lang: Lang, head: PageHead) =>
-  inLang(head === 'legacy' ? { ...receiptWords, ...legacyReceiptWords } : receiptWords, lang);
+const wordsOf = (lang: Lang, { head, deposit }: Pick<ReceiptFacts, 'head' | 'deposit'>) =>
+  inLang(
+    {
+      ...receiptWords,
+      ...(deposit.documentVersion === null && firstReceiptWords),
+      ...(head === 'legacy' && legacyReceiptWords),
+    },
+    lang,
+  );
 
 /** The receipt of a deposit: number, moment, who under which mandate, and the fingerprint of all that was frozen. */
 export function receiptDocument(lang: Lang, facts: ReceiptFacts): PdfDocument {
-  const w = wordsOf(lang, facts.head);
+  const w = wordsOf(lang, facts);
   const { candidature, deposit, mandate } = facts;
   const { content } = deposit;
   const rehearsal = candidature.standing === 'rehearsal';
@@ -64,7 +71,7 @@ export function receiptDocument(lang: Lang, facts: ReceiptFacts): PdfDocument {
 }
 
 function pieceBlocks(lang: Lang, { candidature, deposit, head }: ReceiptFacts): PdfBlock[] {
-  const w = wordsOf(lang, head);
+  const w = wordsOf(lang, { head, deposit });
   const nameOf = (slot: string) =>
     candidature.call.content.pieces.find((one) => one.slot === slot)?.name[lang] ??
     (slot === annexSlot ? w.annex : slot);
@@ -86,7 +93,7 @@ function pieceBlocks(lang: Lang, { candidature, deposit, head }: ReceiptFacts): 
 }
 
 function letterBlocks(lang: Lang, { deposit, head }: ReceiptFacts): PdfBlock[] {
-  const w = wordsOf(lang, head);
+  const w = wordsOf(lang, { head, deposit });
   const rows = deposit.content.letters.map((one) => [
     one.structure,
     formatDay(new Date(one.signedAt), lang),

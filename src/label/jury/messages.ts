@@ -40,7 +40,7 @@ export const juryWords = {
     en: 'If left blank, the French title is used.',
   },
   standing: { fr: 'Nature', en: 'Type' },
-  rehearsal: { fr: 'Répétition', en: 'Practice run' },
+  rehearsal: { fr: 'Séance d’essai', en: 'Practice run' },
   real: { fr: 'Séance réelle', en: 'Real meeting' },
   progress: { fr: 'Avancement', en: 'Progress' },
   accepted: { fr: 'Experts ayant accepté', en: 'Experts who accepted' },

@@ -59,6 +59,8 @@ export interface DepositFigure {
   readonly source: { readonly name: string; readonly url: string | null } | null;
   readonly asOf: PartialDate | null;
   readonly mark: Mark;
+  /** The remark of a figure that was entered for this dossier. */
+  readonly note?: Said;
   /** The same figure at earlier dates, oldest first, for a chart. Absent when there is none. */
   readonly earlier?: readonly DepositFigure[];
 }

@@ -162,6 +162,7 @@ export type CommitteeTables = LabelTables &
       version: number;
       content: Jsonb<AdviceContent>;
       sha256: string;
+      document_version: number | null;
     };
   };
 

@@ -130,6 +130,7 @@ export type LabelTables = {
     content: Jsonb<DepositContent>;
     sha256: string;
     pieces: Jsonb<readonly DepositPiece[]>;
+    document_version: number | null;
   };
 };
 

@@ -1,3 +1,5 @@
+import { exampleId } from '#kit/base/ids.ts';
+
 /** Null where the example has no such record, or its id is made when it loads: it is the same form as the others. */
 export const correctionSamples: Readonly<Record<string, string | null>> = {
   '/international/hubs/statuts/:id': null,
@@ -10,6 +12,7 @@ export const correctionSamples: Readonly<Record<string, string | null>> = {
   '/labels/anterieurs/:slug/correction': '/labels/anterieurs/digital-grenoble-2014/correction',
   '/labels/anterieurs/:slug/etapes/:number': '/labels/anterieurs/digital-grenoble-2014/etapes/1',
   '/labels/anterieurs/:slug/engagements/:id': null,
+  '/candidatures/:slug/dossier/engagements/:id/correction': `/candidatures/digital-grenoble-repetition/dossier/engagements/${exampleId('commitment/repetition/E1')}/correction`,
   '/labels/imports/:id': null,
   '/labels/imports/:id/colonnes': null,
   '/financements/enveloppes/:slug/imports': '/financements/enveloppes/acceleration-repetition/imports',

@@ -256,11 +256,13 @@ export const postQuestion: Screen = async (visit) => {
     return draw(visit, at, { values: posted.values, faults: read.refusals }, 422);
   }
   const { act, text, reason, ready, version } = read.value;
+  // A reason without a text is a blank, whichever button sent it.
+  const isBlank = act === 'blank' || (text.trim() === '' && reason !== '');
   const done = await saveAnswer(visit.ctx, visit.viewer, {
     slug,
     question: at.place.question.key,
     text,
-    blankReason: act === 'blank' ? reason : null,
+    blankReason: isBlank ? reason : null,
     readiness: ready === 'yes' ? 'ready' : 'in_progress',
     version,
   });
@@ -276,7 +278,7 @@ export const postQuestion: Screen = async (visit) => {
   }
   if (byFetch)
     return json({ theirs: { text: stale.theirs?.text ?? '', version: stale.theirs?.version ?? 0 } }, 409);
-  const mine = { act, text, reason, ready };
+  const mine = { act: isBlank ? ('blank' as const) : act, text, reason, ready };
   return draw(visit, at, untouched, 422, { mine, theirs: stale.theirs });
 };
 

@@ -1,4 +1,5 @@
-import type { CitedFigure, Figure, Indicator } from '#evidence/public.ts';
+import { sql } from 'kysely';
+import { type CitedFigure, type Figure, type Indicator, percentageFault } from '#evidence/public.ts';
 import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -24,6 +25,7 @@ import {
   evidenceSlug,
   figuresForFile,
   isCounted,
+  type OfferedFigure,
   otherFigures,
   type RegisterCount,
   registerCount,
@@ -36,6 +38,7 @@ export type ChooseFigureRefusal =
   | { readonly code: 'DRAFT_CLOSED' }
   /** The figure is not one of this indicator, was replaced since, or says itself that it is unknown. */
   | { readonly code: 'FIGURE_NOT_OFFERED' }
+  | { readonly code: 'SHARE_OUT_OF_RANGE' }
   | { readonly code: 'STALE'; readonly theirs: SavedFigure | null };
 
 /** Chooses among the rival figures of an indicator, or leaves it blank with a reason (LBL-07, F1.10). Never averages. */
@@ -60,8 +63,11 @@ export async function chooseFigure(
     return ok({ version: before.version });
   }
   if (!mayStillChange(candidature.state)) return refuse({ code: 'DRAFT_CLOSED' });
-  if (figureId !== null && !(await isOffered(ctx, candidature, indicator, figureId))) {
-    return refuse({ code: 'FIGURE_NOT_OFFERED' });
+  if (figureId !== null) {
+    const figure = await offeredFigure(ctx, candidature, indicator, figureId);
+    if (!figure) return refuse({ code: 'FIGURE_NOT_OFFERED' });
+    const fault = figure.value === null ? null : percentageFault(indicator, figure.value, figure.unit);
+    if (fault === 'SHARE_OUT_OF_RANGE') return refuse({ code: fault });
   }
   const version = input.version + 1;
   const data = { indicator: input.indicator, version, figure: figureId };
@@ -102,17 +108,17 @@ export async function chooseFigure(
   return refuse({ code: 'STALE', theirs: await findFigureChoice(ctx, candidature.id, input.indicator) });
 }
 
-async function isOffered(
+async function offeredFigure(
   ctx: Ctx,
   candidature: Candidature,
   indicator: CallIndicator,
   figureId: string,
-): Promise<boolean> {
+): Promise<OfferedFigure | undefined> {
   const offered = [
     ...(await figuresForFile(ctx, candidature, indicator)),
     ...(await otherFigures(ctx, candidature.organisationId, indicator)),
   ];
-  return offered.some((one) => one.id === figureId);
+  return offered.find((one) => one.id === figureId);
 }
 
 export type AcceptCountRefusal = 'DRAFT_CLOSED' | 'COUNT_CHANGED';
@@ -123,18 +129,20 @@ interface Accepted {
   readonly indicator: string;
   /** The number that the person read. */
   readonly seen: string;
+  /** Also makes it the figure that the dossier presents. */
+  readonly isPresented: boolean;
   readonly once: string;
   readonly publicUrl: string;
 }
 
 /**
  * Takes what the register counts into the file, as a figure with its definition, perimeter, date and source, beside those already known.
- * It is not chosen by that: the team does so like for any other. Evidence and the journal are public, and learn neither where nor how many.
+ * Evidence and the journal are public, and learn neither where nor how many.
  */
 export async function acceptCount(
   ctx: Ctx,
   viewer: Viewer,
-  { slug, indicator, seen, once, publicUrl }: Accepted,
+  { slug, indicator, seen, isPresented, once, publicUrl }: Accepted,
 ): Promise<Result<null, AcceptCountRefusal | Repeated>> {
   await ownCandidature(ctx, viewer, slug);
   const {
@@ -156,7 +164,11 @@ export async function acceptCount(
     once,
     events: { event: 'figure.counted', subject: `label/draft/${candidatureId}`, data: { indicator } },
     work: async (tx) => {
-      await keepFigure(tx, viewer, at, candidatureId, { indicator: cited, figure });
+      await keepFigure(tx, viewer, at, candidatureId, {
+        indicator: cited,
+        figure,
+        presentedFor: isPresented ? indicator : null,
+      });
       return ok(null);
     },
   });
@@ -167,12 +179,17 @@ export function citedIndicator(asked: CallIndicator, at: Date): Indicator {
   return { id: newId(at), slug: evidenceSlug(asked), name, definition, unit, reading: 'rivals', note: null };
 }
 
+interface KeptFigure extends CitedFigure {
+  /** The key of the call's indicator, if the dossier presents this figure from now on. */
+  readonly presentedFor: string | null;
+}
+
 async function keepFigure(
   tx: Tx,
   viewer: Viewer,
   at: Date,
   candidatureId: string,
-  cited: CitedFigure,
+  { presentedFor, ...cited }: KeptFigure,
 ): Promise<void> {
   await tx
     .withTables<CandidatureTables>()
@@ -184,6 +201,24 @@ async function keepFigure(
       ...signature(viewer, at),
     })
     .execute();
+  if (presentedFor === null) return;
+  await lockDraft(tx, candidatureId);
+  const choice = {
+    figure_id: cited.figure.id,
+    blank_reason: null,
+    edited_by: signature(viewer, at).person_id,
+    edited_at: at,
+  };
+  await tx
+    .withTables<LabelTables>()
+    .insertInto('label.figure_choice')
+    .values({ candidature_id: candidatureId, indicator: presentedFor, version: 1, ...choice })
+    .onConflict((conflict) =>
+      conflict
+        .constraint('figure_choice_once')
+        .doUpdateSet({ ...choice, version: sql`label.figure_choice.version + 1` }),
+    )
+    .execute();
 }
 
 /** Adds a typed figure to those that the caller's own dossier may present, and answers its id. The journal learns nothing of it. */
@@ -191,7 +226,7 @@ export function enterFigure(
   ctx: Ctx,
   viewer: Viewer,
   candidatureId: string,
-  cited: CitedFigure,
+  kept: KeptFigure,
   sent: Sent,
 ): Promise<Result<string, 'DRAFT_CLOSED' | Repeated>> {
   return runAction<string, 'DRAFT_CLOSED'>(ctx, {
@@ -200,8 +235,8 @@ export function enterFigure(
     events: { event: 'figure.entered', subject: `label/draft/${candidatureId}` },
     work: async (tx) => {
       if (!mayStillChange((await holdCandidature(tx, candidatureId)).state)) return refuse('DRAFT_CLOSED');
-      await keepFigure(tx, viewer, ctx.now(), candidatureId, cited);
-      return ok(cited.figure.id);
+      await keepFigure(tx, viewer, ctx.now(), candidatureId, kept);
+      return ok(kept.figure.id);
     },
   });
 }

@@ -1,4 +1,4 @@
-import { privateFigureWords } from '#evidence/parts.tsx';
+import { privateFigureRefusals, privateFigureWords } from '#evidence/parts.tsx';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
@@ -42,10 +42,12 @@ type Props = {
   readonly path: string;
   readonly count: RegisterCount;
   readonly unit: string;
+  /** The dossier presents no figure yet, so taking the count also chooses it. */
+  readonly isPresented: boolean;
 };
 
 /** A number that the register can vouch for, with what it counts, where and when; the team takes it or leaves it. */
-export function CountedInRegister({ visit, path, count, unit }: Props) {
+export function CountedInRegister({ visit, path, count, unit, isPresented }: Props) {
   const { lang, ctx } = visit;
   const w = inLang(registerCountWords, lang);
   const places = count.territories.map((one) => `${one.name} (${one.code})`).join(', ');
@@ -64,7 +66,7 @@ export function CountedInRegister({ visit, path, count, unit }: Props) {
       <p>
         {w.perimeter} {places || w.wholeRegister}. <a href={visit.href(count.path)}>{w.see}</a>
       </p>
-      <acceptance.Form visit={visit} thing={{ path, seen: String(count.value) }} />
+      <acceptance.Form visit={visit} thing={{ path, seen: String(count.value), isPresented }} />
     </section>
   );
 }
@@ -76,6 +78,7 @@ const figureRefusals: Readonly<Record<string, Said>> = {
   FIGURE_REQUIRED: dossierWords.FIGURE_REQUIRED,
   REASON_REQUIRED: dossierWords.REASON_REQUIRED,
   REASON_TOO_LONG: dossierWords.REASON_TOO_LONG,
+  SHARE_OUT_OF_RANGE: privateFigureRefusals.SHARE_OUT_OF_RANGE,
   VERSION_REQUIRED: dossierWords.VERSION_REQUIRED,
 };
 
@@ -114,7 +117,7 @@ const figureChoice = declareForm({
     const w = inLang(dossierWords, lang);
     const listed = url.searchParams.has('autres') ? [...offered, ...others] : offered;
     const suggested = listed.length > 1 ? '' : (listed[0]?.id ?? 'none');
-    const kept = saved === null ? suggested : (saved.figureId ?? 'none');
+    const kept = saved === null ? (url.searchParams.get('chiffre') ?? suggested) : (saved.figureId ?? 'none');
     const choices = listed.map((one) => ({
       value: one.id,
       label: figureText(saidFigure(one), lang) + (one.recordedAs ? ` (${one.recordedAs[lang]})` : ''),
@@ -133,7 +136,7 @@ const figureChoice = declareForm({
     return {
       path,
       hidden: { version: String(saved?.version ?? 0) },
-      values: { figure: url.searchParams.get('chiffre') ?? kept, reason: saved?.blankReason },
+      values: { figure: kept, reason: saved?.blankReason },
       questions: [
         {
           kind: 'radio',
@@ -188,15 +191,18 @@ async function choose(
 }
 
 const acceptance = declareForm({
-  load: async (visit) => ({ path: figurePath(visit), seen: (await visit.form()).text('seen') }),
-  form: ({ lang }, { path, seen }) => ({
+  load: async (visit) => {
+    const form = await visit.form();
+    return { path: figurePath(visit), seen: form.text('seen'), isPresented: form.text('present') !== '' };
+  },
+  form: ({ lang }, { path, seen, isPresented }) => ({
     path: `${path}/registre`,
-    hidden: { seen },
-    intro: registerCountWords.acceptMeans[lang],
+    hidden: { seen, present: isPresented ? 'yes' : '' },
+    intro: registerCountWords[isPresented ? 'presentMeans' : 'acceptMeans'][lang],
     button: { label: registerCountWords.accept[lang], kind: 'secondary' },
   }),
-  act: ({ ctx, viewer, site, params: { slug = '', key = '' } }, { seen }, { once }) =>
-    acceptCount(ctx, viewer, { slug, indicator: key, seen, once, publicUrl: site.publicUrl }),
+  act: ({ ctx, viewer, site, params: { slug = '', key = '' } }, { seen, isPresented }, { once }) =>
+    acceptCount(ctx, viewer, { slug, indicator: key, seen, isPresented, once, publicUrl: site.publicUrl }),
   refusals: figureRefusals,
   back: (_, { path }) => path,
 });
@@ -238,6 +244,13 @@ async function draw(visit: Visit, choices: Choices): Promise<Response> {
     },
     body: (
       <>
+        {!gone && (
+          <p>
+            <strong>
+              {saved ? `${w.figureInDossier} ${choiceText(visit, offered, saved)}` : w.figureUnchosen}
+            </strong>
+          </p>
+        )}
         <p>{offered.length === 0 ? w.figureNoEvidence : w.figureLead}</p>
         {mayStillChange(candidature.state) && (
           <p class="row">
@@ -259,7 +272,13 @@ async function draw(visit: Visit, choices: Choices): Promise<Response> {
           <p class="muted">{registerCountWords.nothing[lang]}</p>
         )}
         {count !== null && mayStillChange(candidature.state) && (
-          <CountedInRegister visit={visit} path={path} count={count} unit={indicator.unit[lang]} />
+          <CountedInRegister
+            visit={visit}
+            path={path}
+            count={count}
+            unit={indicator.unit[lang]}
+            isPresented={gone || !saved?.figureId}
+          />
         )}
         <p>
           <a href={visit.href(`/candidatures/${slug}/dossier`)}>{w.backToTasks}</a>

@@ -18,6 +18,7 @@ export interface SaidFigure {
   readonly source: { readonly name: string; readonly url: string | null } | null;
   readonly asOf: PartialDate | null;
   readonly mark: Mark;
+  readonly note?: Said | null;
 }
 
 const precisions = {
@@ -65,7 +66,7 @@ export function FigureSource({ visit, figure }: { visit: Visit; figure: SaidFigu
       ) : (
         `${w.date}${colon}${formatPartialDate(figure.asOf, lang)}`
       )}
-      .
+      .{figure.note && ` ${figure.note[lang]}`}
     </>
   );
 }
@@ -73,5 +74,9 @@ export function FigureSource({ visit, figure }: { visit: Visit; figure: SaidFigu
 /** A figure of evidence in the words of this module's pages. */
 export function saidFigure(figure: OfferedFigure): SaidFigure {
   const { source } = figure;
-  return { ...figure, source: source && { name: source.publisher, url: source.url } };
+  return {
+    ...figure,
+    note: figure.isPrivate ? figure.note : null,
+    source: source && { name: source.publisher, url: source.url },
+  };
 }

@@ -33,5 +33,9 @@ export const registerCountWords = {
     fr: 'Ce chiffre sera ajouté à votre dossier avec son périmètre et sa date, sans être publié. Vous pourrez ensuite le choisir.',
     en: 'This figure will be added to your application with its scope and date, and will not be published. You can then choose it.',
   },
+  presentMeans: {
+    fr: 'Votre dossier présentera ce chiffre, avec son périmètre et sa date. Il ne sera pas publié.',
+    en: 'Your application will present this figure, with its scope and date. It will not be published.',
+  },
   publisher: { fr: 'Annuaire', en: 'Register of organisations' },
 } as const;

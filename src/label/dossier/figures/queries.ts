@@ -7,6 +7,8 @@ import {
   findFigures,
   type IndicatorFigures,
   isUnknown,
+  listSources,
+  type Source,
 } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { slugKey } from '#kit/base/slug-of.ts';
@@ -44,6 +46,19 @@ export async function countedFigures(ctx: Pick<Ctx, 'db'>, candidatureId: string
 }
 
 type Reading = Pick<Ctx, 'db'>;
+
+/** The sources that a typed figure may cite: those of the dossier's other figures, then the territory's. Each comes once. */
+export async function knownSources(ctx: Reading, { id, organisationId }: Candidature): Promise<Source[]> {
+  const typed = (await countedFigures(ctx, id)).flatMap(({ figure }) =>
+    figure.replacedBy === null ? (figure.source ?? []) : [],
+  );
+  const territory = await findScope(ctx, 'territory', organisationId);
+  const all = [...typed, ...(territory ? await listSources({ ...ctx, territory }) : [])];
+  const alike = Map.groupBy(all, (one) =>
+    JSON.stringify([one.publisher, one.title.fr, one.url, one.published]),
+  );
+  return [...alike.values()].flatMap(([first]) => first ?? []);
+}
 
 /** A figure that may be presented for an indicator, with what it counts. */
 export interface OfferedFigure extends Figure {
@@ -108,7 +123,7 @@ export async function otherFigures(
 function offered({ indicator, figures }: IndicatorFigures): OfferedFigure[] {
   return figures
     .filter((one) => !isUnknown(one) && one.replacedBy === null && !one.withdrawn)
-    .map((one) => ({ ...one, unit: indicator.unit }));
+    .map((one) => ({ ...one, unit: one.unit ?? indicator.unit }));
 }
 
 /** What the register counts for an indicator of evidence, on the territory of a candidature. */

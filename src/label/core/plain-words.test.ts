@@ -1,0 +1,16 @@
+import assert from 'node:assert/strict';
+import { globSync, readFileSync } from 'node:fs';
+import { test } from 'node:test';
+
+test('no text of the label or of a guide has a word that stopped newcomers', () => {
+  // Legacy texts are those of documents already issued, which keep their bytes.
+  const files = globSync(['src/label/**/*messages.ts', 'docs/guides/{office,territory}.*.md']).filter(
+    (path) => !path.includes('legacy-'),
+  );
+  assert.ok(files.length > 0);
+  const jargon = /co-construction|canonique|canonical|coût total|total cost|raisons des blancs/i;
+  assert.deepEqual(
+    files.filter((path) => jargon.test(readFileSync(path, 'utf8'))),
+    [],
+  );
+});

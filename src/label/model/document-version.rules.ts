@@ -1,0 +1,10 @@
+/**
+ * The version of the text of new dossiers, receipts and opinions. A stored one keeps the version it was issued under, so that
+ * its file keeps its bytes. Version 2 prints the pledges of letters of support, and has plainer words.
+ */
+export const documentVersion = 2;
+
+export interface IssuedDocument {
+  /** Null for the first version. */
+  readonly documentVersion: number | null;
+}
