@@ -257,7 +257,11 @@ story(
     decision.shows(juryResultsWords.meanOf.fr('4', '5', 1));
     const page = await authority.follow(decision, juryResultsWords.title);
     const rows = await exported(authority, page);
-    assert.deepEqual(rows.map((row) => row[rankingWords.mean.fr]).sort(), ['2', '4']);
+    assert.deepEqual(
+      rows.map((row) => row[rankingWords.mean.fr]),
+      ['4'],
+      'the other is still before the committee',
+    );
     const csv = await authority.raw(`${results}.csv`);
     assert.equal(csv.status, 200);
     const named = /Expert \d \(fictif|\/expertise\//;

@@ -17,7 +17,8 @@ import { stepActions } from '../candidatures/selection.component.ts';
 import { stateNames } from '../core/messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { mayKeepJury } from '../core/office.permissions.ts';
-import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
+import type { JuryDossier, ReviewedJurySession } from '../jury/sessions.queries.ts';
+import { takesReviews } from '../model/candidature-states.rules.ts';
 import { namedCriteria } from '../model/score-scale.rules.ts';
 import { rankingExportNames } from './export-names.rules.ts';
 import { juryResultsWords } from './results.messages.ts';
@@ -25,6 +26,11 @@ import { type RankedDossier, type ReadResults, rankedDossiers } from './results.
 import { reviewWords } from './review.messages.ts';
 
 type Props = { readonly visit: Visit; readonly jury: ReviewedJurySession; readonly results: ReadResults };
+
+/** The authority reads a dossier's scores once the committee has finished with it. */
+export function showsScores({ viewer }: Visit, { state }: Pick<JuryDossier, 'state'>): boolean {
+  return mayKeepJury(viewer) || !takesReviews(state);
+}
 
 /** A session's ranking: the columns of every jury, with the adjusted scores. */
 export function sessionRanking({ visit, jury, results }: Props): List<RankedDossier> {
@@ -41,11 +47,13 @@ export function sessionRanking({ visit, jury, results }: Props): List<RankedDoss
     fileName: `classement-${jury.slug}`,
     exportNames: rankingExportNames,
     count: (count) => office.count(formatNumber(count, lang), count > 1),
-    rows: rankedDossiers(jury, results),
+    rows: rankedDossiers(jury, results).filter((one) => showsScores(visit, one)),
     key: (row) => row.slug,
     name: (row) => row.title[lang],
     empty: { title: w.nobody, text: w.nobodyHint },
-    actions: stepActions(visit, ['avis', 'decision', 'signature'], jury.slug),
+    actions: mayKeepJury(visit.viewer)
+      ? stepActions(visit, ['avis', 'decision', 'signature'], jury.slug)
+      : [],
     sections:
       groups.length > 1
         ? { all: [...sections, { id: 'groupe0', caption: w.noFigure }], of: (row) => `groupe${row.group}` }
@@ -152,7 +160,7 @@ export function JuryWatch({ visit, jury, results }: Props) {
       flags.map((flag) => w[flag](titleOf(jury, id, visit), rawRank, rank ?? 0)),
     ),
     ...calibration.experts
-      .filter((one) => mayKeepJury(visit.viewer) && one.flags.includes('FAR_FROM_CONSENSUS'))
+      .filter((one) => one.flags.includes('FAR_FROM_CONSENSUS'))
       .map((one) => w.FAR_FROM_CONSENSUS(one.id, signed(one.offset))),
   ];
   return (

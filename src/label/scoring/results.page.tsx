@@ -5,6 +5,7 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { csvDownload, download, jsonText } from '#kit/http/answers.ts';
+import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { exportList } from '#kit/lists/export.ts';
 import { listView } from '#kit/lists/list-view.tsx';
@@ -18,7 +19,7 @@ import { officeJury } from '../jury/access.page.ts';
 import { atField } from '../jury/reason-form.page.ts';
 import type { JuryDossier, ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
-import { JuryFigures, JuryWatch, sessionRanking } from './ranking.component.tsx';
+import { JuryFigures, JuryWatch, sessionRanking, showsScores } from './ranking.component.tsx';
 import type { CriterionReasons } from './reasons-per-criterion.rules.ts';
 import { remindExpert } from './reminder.actions.ts';
 import { juryResultsWords, reminderMail, reopeningMail, resultsRefusals } from './results.messages.ts';
@@ -202,12 +203,21 @@ function State({ visit, review }: { readonly visit: Visit; readonly review: Revi
   );
 }
 
+/** The session at this address. For the authority, it does not exist until one of its dossiers has left the committee. */
+async function scoredJury(visit: Visit): Promise<ReviewedJurySession> {
+  const jury = await officeJury(visit);
+  if (mayKeepJury(visit.viewer) || jury.dossiers.some((one) => showsScores(visit, one))) return jury;
+  throw new Stop('NOT_FOUND');
+}
+
 /** For the authority: the ranking and the reasons by criterion. Nothing tells who the experts are, or who gave which score. */
 async function anonymousResults({ visit, jury, results, reasons }: JuryOpinionsProps): Promise<Response> {
   const { lang } = visit;
   const w = inLang(juryResultsWords, lang);
   const shown = { visit, jury, results };
-  const scored = jury.dossiers.filter(({ slug }) => results.counted.some((one) => one.dossier === slug));
+  const scored = jury.dossiers.filter(
+    (dossier) => showsScores(visit, dossier) && results.counted.some((one) => one.dossier === dossier.slug),
+  );
   const reasonsOf = ({ id, title }: JuryDossier): VNode => (
     <details key={id} class="panel">
       <summary>{title[lang]}</summary>
@@ -225,7 +235,6 @@ async function anonymousResults({ visit, jury, results, reasons }: JuryOpinionsP
       ) : (
         <>
           <JuryFigures {...shown} list={await listView(visit, sessionRanking(shown), { isSection: true })} />
-          <JuryWatch {...shown} />
           <section aria-labelledby="opinions">
             <h2 id="opinions">{w.opinions}</h2>
             <p class="muted">{w.toldHint}</p>
@@ -238,7 +247,7 @@ async function anonymousResults({ visit, jury, results, reasons }: JuryOpinionsP
 
 /** GET /jury/:session/resultats: who has given what, raw scores beside calibrated ones, what to look at. */
 export async function showJuryResults(visit: Visit): Promise<Response> {
-  const jury = await officeJury(visit);
+  const jury = await scoredJury(visit);
   const { ctx, lang } = visit;
   const w = inLang(juryResultsWords, lang);
   const results = await readResults(ctx, jury);
@@ -343,14 +352,14 @@ export const reopening = declareForm<string, string, unknown>({
 
 /** GET /jury/:session/resultats.xlsx: the ranking as its list shows it. */
 export const downloadRanking: Screen = async (visit) => {
-  const jury = await officeJury(visit);
+  const jury = await scoredJury(visit);
   const results = await readResults(visit.ctx, jury);
   return exportList(visit, sessionRanking({ visit, jury, results }), 'xlsx');
 };
 
 /** GET /jury/:session/resultats.csv: fixed columns for programs, one row for each dossier that the list's filters keep. */
 export const downloadResultsCsv: Screen = async (visit) => {
-  const jury = await officeJury(visit);
+  const jury = await scoredJury(visit);
   const results = await readResults(visit.ctx, jury);
   const kept = new Set(
     (await matchingRows(visit, sessionRanking({ visit, jury, results }))).map((one) => one.slug),

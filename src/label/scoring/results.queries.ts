@@ -16,6 +16,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { personName } from '#people/public.ts';
 import { type JuryDossier, lastJuryOf, type ReviewedJurySession } from '../jury/sessions.queries.ts';
+import { takesReviews } from '../model/candidature-states.rules.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
 import { scaleOf, type WhatIf, weightsOf } from '../model/score-scale.rules.ts';
 import { type CriterionReasons, reasonsPerCriterion } from './reasons-per-criterion.rules.ts';
@@ -90,7 +91,7 @@ export interface DossierScore {
   readonly reviews: number;
 }
 
-/** A candidature's mean score in its last session, as the ranking gives it. Null if no review counts. */
+/** A candidature's mean score in its last session, as the ranking gives it. Null while it is reviewed, or if no review counts. */
 export async function dossierScore(
   ctx: Pick<Ctx, 'db'>,
   candidatureId: string,
@@ -99,7 +100,7 @@ export async function dossierScore(
   if (!jury) return null;
   const results = await readResults(ctx, jury);
   const own = rankedDossiers(jury, results).find((one) => one.id === candidatureId);
-  if (!own || own.mean === null) return null;
+  if (!own || own.mean === null || takesReviews(own.state)) return null;
   return { session: jury.slug, mean: own.mean, max: results.scale.max, reviews: own.reviews.length };
 }
 
