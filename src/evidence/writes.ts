@@ -1,10 +1,10 @@
+import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { CommitmentEventKind, CommitmentKind, Wording } from './core/commitment.rules.ts';
 import type { Mark, Precision, Standing } from './core/figure.rules.ts';
 import type { EvidenceTables } from './core/tables.ts';
-import { isWithdrawn } from './corrections/queries.ts';
 
 export { addCorrection, type CorrectionResult, correctRecord } from './corrections/writes.ts';
 export { enterIndicator, enterOwnIndicator, withdrawFigureIfInForce } from './figures/writes.ts';
@@ -135,7 +135,10 @@ export async function publishCommitments(
     .selectFrom('evidence.commitment')
     .select('id')
     .where('subject', '=', act.subject)
-    .where((row) => row.not(isWithdrawn('evidence/commitment', 'commitment.id')))
+    .where(
+      sql<boolean>`id::text not in (select record_id from evidence.latest_correction
+        where kind = 'evidence/commitment' and action = 'withdrawn')`,
+    )
     .execute();
   if (made.length === 0) return;
   await db
