@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { labelsShape } from '#label/network/label-on.rules.ts';
+import { labelsShape } from '#label/model/label-on.rules.ts';
 import type { ApiOperation } from '#opendata/public.ts';
 
 /** Who held the label on a day. */

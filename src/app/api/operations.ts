@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { saidShape } from '#kit/api/shapes.ts';
-import { labelsShape } from '#label/network/label-on.rules.ts';
+import { labelsShape } from '#label/model/label-on.rules.ts';
 import * as council from '#opendata/council-schemas.rules.ts';
 import { figureShape, figuresShape } from '#opendata/figure-schemas.rules.ts';
 import type { ApiOperation, PublicApi } from '#opendata/public.ts';

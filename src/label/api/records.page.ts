@@ -2,12 +2,15 @@
 import { z } from 'zod';
 import type { ApiRequest } from '#kit/api/resource.ts';
 import { saidShape } from '#kit/api/shapes.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { listOrganisations } from '#people/public.ts';
 import { callDoor } from '../calls/opening-period.rules.ts';
 import { listCalls } from '../calls/queries.ts';
 import { eyesOf } from '../candidatures/access.page.ts';
 import { listCandidatures } from '../candidatures/queries.ts';
+import { standingOn } from '../candidatures/shown-state.rules.ts';
 import { candidatureStates } from '../model/candidature-states.rules.ts';
+import { standingShape } from '../model/label-on.rules.ts';
 import { callIds } from './queries.ts';
 
 const partialDate = z.string().nullable().describe('A year, a month or a day');
@@ -56,6 +59,8 @@ export const labelApplicationRecord = z.object({
   applicant: z.string().nullable(),
   territory: z.string().nullable(),
   state: z.enum(candidatureStates),
+  label: standingShape.describe('Whether it holds the label today. `state` is only the last step taken'),
+  renews: z.string().nullable().describe('For a renewal request, the slug of its label'),
   standing: z.enum(['historical', 'rehearsal', 'real']),
   url: z.string(),
 });
@@ -79,6 +84,8 @@ export async function labelApplications(
       applicant: one.carrier || null,
       territory: territories.get(one.organisationId) ?? null,
       state: one.state,
+      label: standingOn(one, civilDay(ctx.now())),
+      renews: one.renews,
       standing: one.standing,
       url: `${publicUrl}/candidatures/${one.slug}`,
     }));

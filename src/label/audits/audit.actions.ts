@@ -16,22 +16,22 @@ import { takeStep } from '../candidatures/steps.actions.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
 import { readAudit } from '../decisions/audit.queries.ts';
-import { readFollowUp } from '../follow-up/queries.ts';
 import { transition } from '../model/candidature-steps.rules.ts';
+import { firstAuditDay } from '../model/label-deadlines.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
 import { auditDelays, lastReplacement } from '../model/reply-period.rules.ts';
 import { type FindingDraft, type FindingRefusal, findingRefusals } from './audit.rules.ts';
 import { noticeMessage } from './messages.ts';
 import { tellTerritory } from './notices.actions.ts';
-import { copyAfter, copyBefore, openDeadlineOf } from './queries.ts';
+import { citableIn, copyAfter, copyBefore, openDeadlineOf } from './queries.ts';
 
 export type OpenAuditRefusal =
   | { readonly code: 'NOT_FROM_THIS_STATE' | 'AUDIT_OPEN' }
   | { readonly code: 'PERIOD_RUNNING'; readonly until: string };
 
 /**
- * Opens the audit of a label’s first year (T18), from its last day on, and freezes both copies that it compares: what was filed at the time
- * of the label, and what is true today. One at a time (JRY-22).
+ * Opens the audit of a label’s first year (T18), from six months before its end, and freezes both copies that it compares: what was filed
+ * at the time of the label, and what is true today. One at a time (JRY-22).
  */
 export async function openAudit(
   ctx: Ctx,
@@ -52,7 +52,8 @@ export async function openAudit(
       if (state === 'in_audit') refusals.push({ code: 'AUDIT_OPEN' });
       else if (standing === 'historical' || !transition(state, 'audit_opened', 'mission').ok)
         refusals.push({ code: 'NOT_FROM_THIS_STATE' });
-      if (end !== null && civilDay(at) < end) refusals.push({ code: 'PERIOD_RUNNING', until: end });
+      if (end !== null && civilDay(at) < firstAuditDay(end))
+        refusals.push({ code: 'PERIOD_RUNNING', until: firstAuditDay(end) });
       if (refusals.length > 0) return refuse(...refusals);
       const candidature = found(await findCandidature(held, slug));
       const [before, after] = [await copyBefore(held, id), await copyAfter(held, candidature)];
@@ -65,8 +66,8 @@ export async function openAudit(
         })
         .execute();
       const basis = {
-        fr: 'La première période est finie : la Mission fait le bilan avec le territoire.',
-        en: 'The first period has ended. The programme office is carrying out the label audit with the territory.',
+        fr: 'La Mission fait le bilan de la première période avec le territoire.',
+        en: 'The programme office is carrying out the audit of the first period with the territory.',
       };
       const step = { candidatureId: id, event: 'audit_opened', basis } as const;
       assert((await takeStep(tx, at, viewer, step)).ok, 'the table let this step through');
@@ -94,8 +95,8 @@ export async function addFinding(
       const held = { db: readOnly(tx), now: ctx.now };
       const audit = await readAudit(held, id);
       if (audit === null || audit.endedAt !== null) return refuse('NO_OPEN_AUDIT');
-      const deliveries = (await readFollowUp(held, id)).flatMap((one) => one.deliveries);
-      const known = { commitments: audit.after.commitments.map((one) => one.id), deliveries };
+      const { commitments, deliveries } = await citableIn(held, id, audit);
+      const known = { commitments: commitments.map((one) => one.id), deliveries };
       const refusals = findingRefusals(input.draft, known);
       if (refusals.length > 0) return refuse(...refusals);
       await tx
@@ -148,7 +149,9 @@ export async function giveAuditReport(
       const last = first ? lastReplacement(civilDay(first.at), reportDays) : null;
       if (last !== null && civilDay(at) > last) refusals.push({ code: 'REPORT_FINAL', since: last });
       if (input.said.trim() === '') refusals.push({ code: 'REPORT_REQUIRED' });
-      if (audit.findings.length === 0) refusals.push({ code: 'FINDINGS_MISSING' });
+      // A finding cites a commitment: with none, the report stands alone.
+      if (audit.findings.length === 0 && audit.after.commitments.length > 0)
+        refusals.push({ code: 'FINDINGS_MISSING' });
       if (refusals.length > 0) return refuse(...refusals);
       const said = input.said.trim();
       const told = { candidatureId: id, kind: 'audit_report', auditId: audit.id, said, replyDays } as const;

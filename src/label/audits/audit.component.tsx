@@ -23,6 +23,7 @@ import {
   type FigureChange,
 } from './audit.rules.ts';
 import { auditWords } from './messages.ts';
+import type { Citable } from './queries.ts';
 
 type AuditComparisonProps = { readonly visit: Visit; readonly audit: Audit; readonly call: CallContent };
 
@@ -97,6 +98,7 @@ function changeSaid({ lang }: Visit, change: FigureChange): string {
 
 function Commitments({ visit, rows }: { visit: Visit; rows: readonly ComparedCommitment[] }) {
   const w = inLang(auditWords, visit.lang);
+  if (rows.length === 0) return <p>{w.noCommitment}</p>;
   return (
     <DataTable
       caption={w.commitments}
@@ -184,17 +186,17 @@ function Facts({ visit, side }: { visit: Visit; side: CopiedCommitment }) {
 interface AuditFindingsProps {
   readonly visit: Visit;
   readonly audit: Audit;
-  readonly deliveries: readonly Delivery[];
+  readonly citable: Citable;
 }
 
 /** What the audit found, each citing a commitment and what shows it (J11.4). */
-export function Findings({ visit, audit, deliveries }: AuditFindingsProps) {
+export function Findings({ visit, audit, citable: { commitments, deliveries } }: AuditFindingsProps) {
   const w = inLang(auditWords, visit.lang);
   if (audit.findings.length === 0) return <p>{w.findingsNone}</p>;
   return (
     <ol class="stack">
       {audit.findings.map((one) => {
-        const about = audit.after.commitments.find(({ id }) => id === one.commitmentId);
+        const about = commitments.find(({ id }) => id === one.commitmentId);
         return (
           <li key={one.id} class="panel">
             <h3 lang="fr">{about?.wording.fr}</h3>

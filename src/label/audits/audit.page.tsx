@@ -11,32 +11,32 @@ import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
+import { standingOn } from '../candidatures/shown-state.rules.ts';
 import { StateBadge } from '../candidatures/status.component.tsx';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { type Audit, asReported, readAudit } from '../decisions/audit.queries.ts';
 import { deskTabs } from '../examination/desk.component.tsx';
-import type { Delivery } from '../follow-up/commitment-facts.rules.ts';
-import { readFollowUp } from '../follow-up/queries.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
+import { firstAuditDay } from '../model/label-deadlines.rules.ts';
 import { auditDelays, lastReplacement } from '../model/reply-period.rules.ts';
 import { addFinding, giveAuditReport, openAudit } from './audit.actions.ts';
 import { AuditComparison, deliverySaid, Findings } from './audit.component.tsx';
 import { auditRefusals, auditWords } from './messages.ts';
 import { Notices } from './notices.component.tsx';
-import { openDeadlineOf } from './queries.ts';
+import { type Citable, citableIn, openDeadlineOf } from './queries.ts';
 
 const auditPath = (slug: string) => `/instruction/${slug}/audit`;
 
 interface AuditOnDesk {
   readonly slug: string;
   readonly audit: Audit | null;
-  readonly deliveries: readonly Delivery[];
+  readonly citable: Citable;
 }
 
 async function loadAudit(visit: Visit): Promise<AuditOnDesk> {
   const { id, slug } = await knownCandidature(visit);
-  const deliveries = (await readFollowUp(visit.ctx, id)).flatMap((one) => one.deliveries);
-  return { slug, audit: await readAudit(visit.ctx, id), deliveries };
+  const audit = await readAudit(visit.ctx, id);
+  return { slug, audit, citable: await citableIn(visit.ctx, id, audit) };
 }
 
 export const opening = declareForm({
@@ -54,14 +54,14 @@ export const opening = declareForm({
 
 export const newFinding = declareForm({
   load: loadAudit,
-  form: (visit, { slug, audit, deliveries }) => {
+  form: (visit, { slug, citable }) => {
     const w = inLang(auditWords, visit.lang);
-    const commitments = (audit?.after.commitments ?? []).map(({ id, wording }) => ({
+    const commitments = citable.commitments.map(({ id, wording }) => ({
       value: id,
       label: wording.fr,
     }));
     const evidence = [
-      ...deliveries.map((one) => ({ value: one.id, label: deliverySaid(visit, one) })),
+      ...citable.deliveries.map((one) => ({ value: one.id, label: deliverySaid(visit, one) })),
       { value: 'address', label: w.anAddress },
       { value: 'none', label: w.noEvidence },
     ];
@@ -168,24 +168,28 @@ export async function showAudit(visit: Visit): Promise<Response> {
 async function notOpened(visit: Visit, { id, slug, state, standing }: Candidature) {
   const w = inLang(auditWords, visit.lang);
   const end = await openDeadlineOf(visit.ctx, id, 'trial_end');
+  const day = (date: string): string => formatPartialDate(date, visit.lang);
+  const isEarly = end !== null && civilDay(visit.ctx.now()) < firstAuditDay(end.due);
+  const mayOpen = state === 'labelled_trial' && standing !== 'historical' && mayInstruct(visit.viewer);
   return (
-    <div class="empty">
+    <section class="stack">
       <h2>{w.notYet}</h2>
-      <p>{end === null ? w.notYetHint : w.opensOn(formatPartialDate(end.due, visit.lang))}</p>
-      {state === 'labelled_trial' && standing !== 'historical' && mayInstruct(visit.viewer) && (
-        <opening.Form visit={visit} thing={slug} />
-      )}
-    </div>
+      <p>{end === null ? w.notYetHint : w.trialEnds(day(end.due))}</p>
+      {isEarly && <p>{w.opensOn(day(firstAuditDay(end.due)))}</p>}
+      {state === 'suspended' && <p>{w.liftFirst}</p>}
+      {mayOpen && !isEarly && <opening.Form visit={visit} thing={slug} />}
+    </section>
   );
 }
 
-async function opened(visit: Visit, { id, slug, call }: Candidature, audit: Audit) {
+async function opened(visit: Visit, candidature: Candidature, audit: Audit) {
+  const { id, slug, call } = candidature;
   const { ctx, lang } = visit;
   const w = inLang(auditWords, lang);
-  const deliveries = (await readFollowUp(ctx, id)).flatMap((one) => one.deliveries);
+  const citable = await citableIn(ctx, id, audit);
   const today = civilDay(ctx.now());
   const keeps = audit.endedAt === null && mayInstruct(visit.viewer);
-  const thing = { slug, audit, deliveries };
+  const thing = { slug, audit, citable };
   const reported = asReported(audit);
   const shown = mayInstruct(visit.viewer) ? audit : reported;
   const unreported = shown.findings.length - reported.findings.length;
@@ -195,12 +199,14 @@ async function opened(visit: Visit, { id, slug, call }: Candidature, audit: Audi
         {w.openedOn(formatDay(audit.at, lang))}{' '}
         {audit.endedAt !== null && w.endedOn(formatDay(audit.endedAt, lang))}
       </p>
+      {audit.endedAt === null && <LabelTerm visit={visit} candidature={candidature} />}
       <AuditComparison visit={visit} audit={audit} call={call.content} />
       <section aria-labelledby="constats">
         <h2 id="constats">{w.findings}</h2>
-        <Findings visit={visit} audit={shown} deliveries={deliveries} />
+        <Findings visit={visit} audit={shown} citable={citable} />
         {unreported > 0 && <Notice kind="info" text={w.unreported(unreported)} />}
-        {keeps && (
+        {keeps && citable.commitments.length === 0 && <p>{w.reportAlone}</p>}
+        {keeps && citable.commitments.length > 0 && (
           <section class="stack" aria-labelledby="constat">
             <h3 id="constat">{w.addFinding}</h3>
             <newFinding.Form visit={visit} thing={thing} />
@@ -217,6 +223,19 @@ async function opened(visit: Visit, { id, slug, call }: Candidature, audit: Audi
         <a href={visit.href(`/decisions/${slug}`)}>{w.decide}</a>
       </p>
     </>
+  );
+}
+
+/** Until when the label is held while the audit waits for its decision. */
+function LabelTerm({ visit, candidature }: { visit: Visit; candidature: Candidature }): VNode | null {
+  const w = inLang(auditWords, visit.lang);
+  const standing = standingOn(candidature, civilDay(visit.ctx.now()));
+  if (!('until' in standing) || standing.until === null) return null;
+  const day = formatPartialDate(standing.until, visit.lang);
+  return standing.kind === 'past_term' ? (
+    <Notice kind="warning" text={w.endedMeanwhile(day)} />
+  ) : (
+    <Notice kind="info" text={w.heldMeanwhile(day)} />
   );
 }
 

@@ -21,7 +21,7 @@ export type FindingRefusal =
   | 'URL_INVALID';
 
 interface Known {
-  /** The commitments of the frozen copy of today. */
+  /** The commitments that a finding may cite. */
   readonly commitments: readonly string[];
   readonly deliveries: readonly { readonly id: string; readonly commitmentId: string }[];
 }

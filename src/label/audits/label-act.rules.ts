@@ -69,11 +69,16 @@ export function actRefusals(facts: ActFacts): ActRefusal[] {
   return refusals;
 }
 
+/** The first day on which the office may open the renewal of a period that ends on this one. */
+export function firstRenewalDay(periodEnd: string): string {
+  return addDays(periodEnd, -inPlayDays);
+}
+
 /** None of these acts takes a day from the period that runs: that would be a withdrawal. */
 function periodRefusals({ act, today, until, periodEnd }: ActFacts): ActRefusal[] {
   if (periodEnd === null || today >= periodEnd) return [];
   if (act === 'not_renewed') return [{ code: 'PERIOD_RUNNING', until: periodEnd }];
-  const first = addDays(periodEnd, -inPlayDays);
+  const first = firstRenewalDay(periodEnd);
   if (act === 'put_back_in_play' && today < first) return [{ code: 'TOO_EARLY', until: first }];
   return until !== null && until < periodEnd ? [{ code: 'UNTIL_IN_PERIOD', until: periodEnd }] : [];
 }

@@ -1,6 +1,9 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
+import { addMonths, lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
@@ -9,19 +12,30 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
-import { renewalsOf } from '../candidatures/renewal.queries.ts';
+import { renewalCalls, renewalsOf } from '../candidatures/renewal.queries.ts';
+import { mayAskRenewal } from '../candidatures/renewal.rules.ts';
 import { asAuthority } from '../candidatures/route-guards.page.ts';
+import { lastLabelDay } from '../candidatures/shown-state.rules.ts';
 import { StateBadge } from '../candidatures/status.component.tsx';
 import { Empty } from '../core/empty.component.tsx';
+import { mayInstruct } from '../core/office.permissions.ts';
 import { readNotices } from '../decisions/audit.queries.ts';
+import { keepAct } from '../decisions/document.page.ts';
 import { deskTabs } from '../examination/desk.component.tsx';
 import { programmeEvents } from '../model/candidature-steps.rules.ts';
 import { actOnLabel } from './label.actions.ts';
-import { decidedActs, labelActs } from './label-act.rules.ts';
+import { decidedActs, firstRenewalDay, labelActs } from './label-act.rules.ts';
 import { announceNonRenewal } from './notices.actions.ts';
 import { Notices } from './notices.component.tsx';
+import { openDeadlineOf } from './queries.ts';
 import { RenewalList } from './renewal.component.tsx';
 import { actNames, labelActRefusals, labelActWords } from './renewal.messages.ts';
+
+/** The time to renew a label that the form suggests, after its last day. */
+const usualRenewalMonths = 6;
+
+/** Where the message about each act sends the team. */
+const teamPages = { put_back_in_play: '/renouvellement', renewed: '/decision', not_renewed: '' } as const;
 
 const actPath = (slug: string) => `/instruction/${slug}/label`;
 
@@ -30,7 +44,7 @@ export const decision = declareForm({
     const sent = (await visit.form()).text('act');
     return { act: found(labelActs.find((one) => one === sent)), candidature: await knownCandidature(visit) };
   },
-  form: ({ lang }, { act, candidature }) => {
+  form: ({ ctx, lang }, { act, candidature }) => {
     const w = inLang(labelActWords, lang);
     const reasons: Question = {
       kind: 'long',
@@ -40,8 +54,10 @@ export const decision = declareForm({
       maxlength: 5000,
     };
     const hint = act === 'put_back_in_play' ? w.untilPlay : w.untilPeriod;
+    const end = act === 'put_back_in_play' ? lastLabelDay(candidature, civilDay(ctx.now())) : null;
     return {
       path: actPath(candidature.slug),
+      values: { until: end && addMonths(lastDay(end), usualRenewalMonths) },
       hidden: { act },
       questions:
         act === 'not_renewed' ? [reasons] : [reasons, { kind: 'day', name: 'until', label: w.until, hint }],
@@ -50,11 +66,12 @@ export const decision = declareForm({
   },
   act: async (visit, { act, candidature: { slug, title } }, { form }) => {
     const { publicUrl } = visit.site;
-    const link = { fr: `${publicUrl}/candidatures/${slug}`, en: `${publicUrl}/en/candidatures/${slug}` };
+    const path = `/candidatures/${slug}${teamPages[act]}`;
+    const link = { fr: `${publicUrl}${path}`, en: `${publicUrl}/en${path}` };
     const until = form.text('until') || null;
     const input = { slug, act, reasons: form.text('reasons'), until, place: { title, link } };
-    const { ctx, viewer } = act === 'put_back_in_play' ? visit : asAuthority(visit);
-    const done = await actOnLabel(ctx, viewer, input);
+    const author = act === 'put_back_in_play' ? visit : asAuthority(visit);
+    const done = await actOnLabel(author.ctx, author.viewer, input, keepAct(author));
     return done.ok
       ? done
       : refuse(...done.refusals.map((one) => ('until' in one ? { ...one, day: one.until } : one)));
@@ -98,10 +115,13 @@ export async function showLabelActs(visit: Visit): Promise<Response> {
   const candidature = await knownCandidature(visit);
   const { id, slug, state } = candidature;
   const possible = candidature.standing === 'historical' ? [] : programmeEvents(viewer, state);
-  const acts = labelActs.filter((one) => possible.includes(one));
+  const end = state === 'confirmed' ? ((await openDeadlineOf(ctx, id, 'period_end'))?.due ?? null) : null;
+  const isEarly = end !== null && civilDay(ctx.now()) < firstRenewalDay(end);
+  const acts = isEarly ? [] : labelActs.filter((one) => possible.includes(one));
   const elsewhere = decidedActs.some((one) => possible.includes(one));
   const notices = await readNotices(ctx, id);
   const renewals = (await renewalsOf(ctx, id)).filter((one) => one.filed === 'yes' && !one.spent);
+  const lacksCall = renewals.length === 0 && (await renewalCalls(ctx, candidature)).length === 0;
   const announces = acts.includes('not_renewed');
   return page(visit, {
     title: w.title,
@@ -118,6 +138,7 @@ export async function showLabelActs(visit: Visit): Promise<Response> {
     },
     body: (
       <>
+        {end !== null && <RenewalNotice {...{ visit, end, lacksCall }} />}
         {elsewhere && (
           <Notice kind="info">
             <p>
@@ -125,7 +146,7 @@ export async function showLabelActs(visit: Visit): Promise<Response> {
             </p>
           </Notice>
         )}
-        {acts.length === 0 && !elsewhere && <Empty title={w.none} hint={w.noneHint} />}
+        {acts.length === 0 && !elsewhere && end === null && <Empty title={w.none} hint={w.noneHint} />}
         {acts.map((act) => (
           <section key={act} class="panel" aria-labelledby={`acte-${act}`}>
             <h2 id={`acte-${act}`}>{actNames[act][lang]}</h2>
@@ -138,7 +159,7 @@ export async function showLabelActs(visit: Visit): Promise<Response> {
             <announcement.Form visit={visit} thing={slug} />
           </section>
         )}
-        {state === 'back_in_play' && <RenewalList visit={visit} renewals={renewals} />}
+        {mayAskRenewal(candidature) && <RenewalList visit={visit} renewals={renewals} />}
         {notices.length > 0 && (
           <section aria-labelledby="dit">
             <h2 id="dit">{w.told}</h2>
@@ -148,4 +169,26 @@ export async function showLabelActs(visit: Visit): Promise<Response> {
       </>
     ),
   });
+}
+
+type RenewalNoticeProps = { readonly visit: Visit; readonly end: string; readonly lacksCall: boolean };
+
+/** Before the renewal is opened: its dates, and whether the team has a call to answer. */
+function RenewalNotice({ visit, end, lacksCall }: RenewalNoticeProps): VNode {
+  const { lang } = visit;
+  const w = inLang(labelActWords, lang);
+  return (
+    <>
+      <p>
+        {w.ends(formatPartialDate(end, lang))} {w.opensFrom(formatPartialDate(firstRenewalDay(end), lang))}
+      </p>
+      {lacksCall && mayInstruct(visit.viewer) && (
+        <Notice kind="warning" text={w.noCall}>
+          <p>
+            <a href={visit.href('/appels/brouillons')}>{w.prepareCall}</a>
+          </p>
+        </Notice>
+      )}
+    </>
+  );
 }

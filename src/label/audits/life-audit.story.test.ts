@@ -24,13 +24,13 @@ async function yearOver(world: World): Promise<{ id: string; promise: string }> 
 }
 
 story(
-  'the audit: not before the last day of the year, once, both copies frozen and compared',
+  'the audit: not before the last six months of the year, once, both copies frozen and compared',
   async (world) => {
     const { id } = await yearOver(world);
-    world.at('2027-11-22T22:59:00Z');
+    world.at('2027-05-22T21:59:00Z');
     const early = await (await world.enter('mandate/programme-office')).post(audit, {});
     assert.equal(early.status, 422);
-    assert.match(early.text, /La première période se termine le 23 novembre 2027/);
+    assert.match(early.text, /à partir du 23 mai 2027/);
     world.at('2027-11-22T23:00:00Z');
     const office = await world.enter('mandate/programme-office');
     const opened = await office.submit(await office.get(audit), 'Ouvrir le bilan');
@@ -198,7 +198,7 @@ story(
       const { kind, state, until } = labels.find((one) => one.slug === 'essai')?.standing ?? {};
       return [kind, state, until];
     };
-    assert.deepEqual(await on('2027-12-09'), ['held', 'in_audit', '2027-11-23']);
+    assert.deepEqual(await on('2027-12-09'), ['held', 'in_audit', '2028-05-23']);
     assert.deepEqual(await on('2028-01-31'), ['held', 'confirmed', '2030-12-10']);
     assert.deepEqual(await on('2028-02-29'), ['suspended', 'suspended', '2030-12-10']);
     assert.deepEqual(await on('2028-03-01'), ['held', 'confirmed', '2030-12-10']);

@@ -56,7 +56,7 @@ story('each period is renewed on a file of its own, that was not withdrawn', asy
     act: 'put_back_in_play',
     until: '2029-12-01',
   });
-  assert.match(await mailed(world), /remis en jeu.*décembre 2029/);
+  assert.match(await mailed(world), /renouvellement du label est ouvert.*décembre 2029/);
   assert.match((await renew(world)).text, /n’est pas automatique/);
   await askAndFile(world);
   assert.equal((await renew(world)).status, 200);
@@ -205,7 +205,7 @@ story('the file of a renewed label is closed: in no work list, and no longer sen
   assert.equal(late.status, 404);
   assert.match(
     (await world.visitor().get(`/candidatures/${slug}`)).text,
-    /Demande close.*Le label est renouvelé/,
+    /Renouvellement accordé.*Le label est renouvelé/,
   );
 });
 

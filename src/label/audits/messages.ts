@@ -19,6 +19,34 @@ export const auditWords = {
     fr: (day: string) => `Le bilan pourra être ouvert à partir du ${day}.`,
     en: (day: string) => `The audit can be opened from ${day}.`,
   },
+  trialEnds: {
+    fr: (day: string) =>
+      `Dernier jour de la première période : ${day}. Un bilan ouvert prolonge le label de six mois au plus après cette date.`,
+    en: (day: string) =>
+      `Last day of the first period: ${day}. An open audit extends the label by up to six months after that date.`,
+  },
+  liftFirst: {
+    fr: 'L’autorité doit d’abord lever la suspension du label.',
+    en: 'The authority must lift the label’s suspension first.',
+  },
+  heldMeanwhile: {
+    fr: (day: string) => `Le label reste valable pendant le bilan, jusqu’au ${day} au plus tard.`,
+    en: (day: string) => `The label remains valid during the audit, until ${day} at the latest.`,
+  },
+  endedMeanwhile: {
+    fr: (day: string) =>
+      `Le label a expiré après le ${day}. Le bilan peut encore aboutir : une confirmation rétablit le label à compter de sa signature.`,
+    en: (day: string) =>
+      `The label expired after ${day}. The audit can still be completed: a confirmation restores the label from the day it is signed.`,
+  },
+  noCommitment: {
+    fr: 'Aucun engagement n’était publié à l’ouverture du bilan.',
+    en: 'No commitment had been published when the audit opened.',
+  },
+  reportAlone: {
+    fr: 'L’équipe n’a publié aucun engagement. Vous pouvez envoyer le rapport sans constat.',
+    en: 'The team has not published any commitments. You can send the report without findings.',
+  },
   openedOn: { fr: (day: string) => `Ouvert le ${day}.`, en: (day: string) => `Opened on ${day}.` },
   endedOn: { fr: (day: string) => `Clos le ${day}.`, en: (day: string) => `Closed on ${day}.` },
   before: { fr: 'À l’attribution du label', en: 'When the label was granted' },
@@ -111,8 +139,8 @@ export const auditRefusals: Readonly<Record<string, Said>> = {
     en: 'An audit of this label is already open.',
   },
   PERIOD_RUNNING: {
-    fr: 'La première période se termine le {day}.',
-    en: 'The first period runs until {day}.',
+    fr: 'Le bilan pourra être ouvert à partir du {day}.',
+    en: 'The audit can be opened from {day}.',
   },
   NO_OPEN_AUDIT: { fr: 'Aucun bilan n’est ouvert.', en: 'No audit is open.' },
   COMMITMENT_REQUIRED: { fr: 'Choisissez l’engagement.', en: 'Choose the commitment.' },

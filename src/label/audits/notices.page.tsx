@@ -12,11 +12,11 @@ import { Empty } from '../core/empty.component.tsx';
 import { labelPermissions, ownCandidature } from '../core/permissions.ts';
 import { asReported, readAudit, readNotices } from '../decisions/audit.queries.ts';
 import { decisionPlace } from '../decisions/mail-link.page.ts';
-import { readFollowUp } from '../follow-up/queries.ts';
 import { AuditComparison, Findings } from './audit.component.tsx';
 import { auditWords, noticeRefusals, noticeWords } from './messages.ts';
 import { answerNotice } from './notices.actions.ts';
 import { Notices } from './notices.component.tsx';
+import { citableIn } from './queries.ts';
 
 const path = (slug: string) => `/candidatures/${slug}/dossier/observations`;
 
@@ -58,7 +58,7 @@ export async function showNotices(visit: Visit): Promise<Response> {
   // What the audit found is the territory's to read once its report is given, not while it is being written.
   const whole = last?.kind === 'audit_report' ? await readAudit(ctx, id) : null;
   const audit = whole && asReported(whole);
-  const deliveries = (await readFollowUp(ctx, id)).flatMap((one) => one.deliveries);
+  const citable = await citableIn(ctx, id, audit);
   return page(visit, {
     title: w.title,
     crumbs: fileCrumbs(lang, slug, candidature.title),
@@ -77,7 +77,7 @@ export async function showNotices(visit: Visit): Promise<Response> {
         {audit !== null && (
           <>
             <h2>{auditWords.findings[lang]}</h2>
-            <Findings visit={visit} audit={audit} deliveries={deliveries} />
+            <Findings visit={visit} audit={audit} citable={citable} />
             <AuditComparison visit={visit} audit={audit} call={candidature.call.content} />
           </>
         )}

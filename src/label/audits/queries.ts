@@ -2,7 +2,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { readFiling } from '../filing/queries.ts';
-import { commitmentFacts, copiedFact } from '../follow-up/commitment-facts.rules.ts';
+import { commitmentFacts, copiedFact, type Delivery } from '../follow-up/commitment-facts.rules.ts';
 import { type Followed, readFollowUp } from '../follow-up/queries.ts';
 import type { AuditCopy, CopiedCommitment } from '../model/audit-copy.rules.ts';
 import { frozenPart } from '../model/deposit-content.rules.ts';
@@ -58,6 +58,25 @@ function copiedCommitment({ commitment, deliveries, standing }: Followed): Copie
     amountCents: now.amountCents === null ? null : String(now.amountCents),
     facts: commitmentFacts(commitment, deliveries).map(copiedFact),
   };
+}
+
+export interface Citable {
+  readonly commitments: readonly Pick<CopiedCommitment, 'id' | 'wording'>[];
+  readonly deliveries: readonly Delivery[];
+}
+
+/** What a finding may cite: the commitments frozen by the audit, those published since, and their deliveries. */
+export async function citableIn(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  candidatureId: string,
+  audit: { readonly after: AuditCopy } | null,
+): Promise<Citable> {
+  const followed = await readFollowUp(ctx, candidatureId);
+  const frozen = audit?.after.commitments ?? [];
+  const later = followed
+    .map((one) => one.commitment)
+    .filter(({ id }) => !frozen.some((one) => one.id === id));
+  return { commitments: [...frozen, ...later], deliveries: followed.flatMap((one) => one.deliveries) };
 }
 
 /** The open deadline of this kind of a label, with its last day and since when it runs; null when none does, or its end is not known. */

@@ -9,10 +9,10 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
-import { type OpenEdition, openEditions } from '../calls/queries.ts';
+import type { OpenEdition } from '../calls/queries.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { type Candidature, findAim, findCandidature } from '../candidatures/queries.ts';
-import { renewalsOf } from '../candidatures/renewal.queries.ts';
+import { renewalCalls, renewalsOf } from '../candidatures/renewal.queries.ts';
 import { mayAskRenewal } from '../candidatures/renewal.rules.ts';
 import { labelPermissions, ownCandidature, signature } from '../core/permissions.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
@@ -85,7 +85,7 @@ export async function openRenewal(
 ): Promise<Result<{ slug: string }, OpenRenewalRefusal>> {
   await ownCandidature(ctx, viewer, input.slug);
   const label = found(await findCandidature(ctx, input.slug));
-  const edition = (await openEditions(ctx)).find((one) => one.slug === input.edition);
+  const edition = (await renewalCalls(ctx, label)).find((one) => one.slug === input.edition);
   const id = newId(ctx.now());
   return runAction<{ slug: string }, OpenRenewalRefusal>(ctx, {
     allowed: those(labelPermissions, 'candidature.file'),

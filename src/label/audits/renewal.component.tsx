@@ -1,7 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { RenewalFile } from '../candidatures/renewal.queries.ts';
-import { stateNames } from '../core/messages.ts';
+import { shownStateNames } from '../candidatures/shown-state.messages.ts';
 import { labelActWords } from './renewal.messages.ts';
 
 /** The candidatures by which a territory asks for its label again, and whether each was filed: a renewal is not automatic. */
@@ -16,7 +16,8 @@ export function RenewalList({ visit, renewals }: { visit: Visit; renewals: reado
         {renewals.map((one) => (
           <li key={one.id}>
             <a href={visit.href(`/candidatures/${one.slug}`)}>{one.title[lang]}</a>,{' '}
-            {stateNames[one.state][lang]}, {one.filed === 'yes' ? w.filed : w.notFiled}
+            {shownStateNames[one.granted ? 'renewal_granted' : one.state][lang]},{' '}
+            {one.filed === 'yes' ? w.filed : w.notFiled}
           </li>
         ))}
       </ul>

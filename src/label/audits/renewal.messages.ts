@@ -4,7 +4,7 @@ import type { LabelAct } from './label-act.rules.ts';
 /** What each act says of itself in the history; the reasons follow. */
 export const actBases: Readonly<Record<LabelAct, Said>> = {
   put_back_in_play: {
-    fr: 'La période arrive à son terme : le label est remis en jeu, comme pour tous les territoires.',
+    fr: 'La période arrive à son terme : le renouvellement du label est ouvert, comme pour tous les territoires.',
     en: 'The label period is ending, so the label is up for renewal. This applies to all territories.',
   },
   renewed: { fr: 'L’autorité renouvelle le label.', en: 'The authority renews the label.' },
@@ -52,6 +52,19 @@ export const labelActWords = {
     en: 'To confirm, withdraw or suspend the label, or lift its suspension, open',
   },
   decisionPage: { fr: 'la page de décision', en: 'the decision page' },
+  ends: {
+    fr: (day: string) => `Dernier jour du label : ${day}.`,
+    en: (day: string) => `Last day of the label: ${day}.`,
+  },
+  opensFrom: {
+    fr: (day: string) => `La Mission peut ouvrir son renouvellement à partir du ${day}. Sinon, il expire.`,
+    en: (day: string) => `The programme office can open its renewal from ${day}. Otherwise it expires.`,
+  },
+  noCall: {
+    fr: 'Aucun appel n’est ouvert : l’équipe ne peut pas encore préparer sa demande. Publiez un appel, ou ouvrez le renouvellement : elle répondra alors à l’appel d’origine du label.',
+    en: 'No call is open, so the team cannot prepare its request yet. Publish a call, or open the renewal: the team then applies under the label’s original call.',
+  },
+  prepareCall: { fr: 'Préparer un appel', en: 'Prepare a call' },
   renewals: { fr: 'Demandes de renouvellement', en: 'Renewal requests' },
   filed: { fr: 'dossier déposé', en: 'application submitted' },
   notFiled: { fr: 'pas encore déposé', en: 'not submitted yet' },
@@ -134,13 +147,21 @@ export const renewalWords = {
   },
   edition: { fr: 'À quel appel répondez-vous ?', en: 'Which call are you applying to?' },
   editionHint: {
-    fr: 'Seuls les appels ouverts sont proposés. Les éléments que l’appel choisi ne demande pas ne sont pas repris.',
-    en: 'Only open calls are listed. Items that the chosen call does not ask for are not copied.',
+    fr: 'Les appels ouverts sont proposés ou, à défaut, celui de votre label. Les éléments que l’appel choisi ne demande pas ne sont pas repris.',
+    en: 'Open calls are listed or, if there are none, your label’s own call. Items that the chosen call does not ask for are not copied.',
   },
   open: { fr: 'Créer la candidature', en: 'Create the application' },
   closed: {
     fr: 'Vous pourrez demander le renouvellement une fois le label confirmé.',
     en: 'You can apply for renewal once the label is confirmed.',
+  },
+  noCall: {
+    fr: 'Aucun appel n’est ouvert. Vous pourrez faire votre demande dès que la Mission aura publié un appel ou ouvert le renouvellement de votre label. Totem le lui rappelle à partir de six mois avant la fin du label.',
+    en: 'No call is open. You can apply as soon as the programme office publishes a call or opens your label’s renewal. Totem reminds the office from six months before the label ends.',
+  },
+  expired: {
+    fr: 'Ce label a expiré. Pour l’obtenir à nouveau, ouvrez une nouvelle candidature.',
+    en: 'This label has expired. To get it again, start a new application.',
   },
   leadOnly: {
     fr: 'Seul le responsable de l’équipe peut demander le renouvellement.',

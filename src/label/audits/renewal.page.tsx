@@ -1,10 +1,9 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
-import { openEditions } from '../calls/queries.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
-import { renewalsOf } from '../candidatures/renewal.queries.ts';
+import { renewalCalls, renewalsOf } from '../candidatures/renewal.queries.ts';
 import { mayAskRenewal } from '../candidatures/renewal.rules.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { openRenewal } from './renewal.actions.ts';
@@ -17,7 +16,7 @@ export const renewalScreens = actScreens({
     const candidature = await ownDossier(visit);
     return {
       candidature,
-      editions: await openEditions(visit.ctx),
+      editions: await renewalCalls(visit.ctx, candidature),
       renewals: await renewalsOf(visit.ctx, candidature.id),
     };
   },
@@ -26,13 +25,14 @@ export const renewalScreens = actScreens({
     const w = inLang(renewalWords, lang);
     const leads = may(visit.viewer, labelPermissions, 'candidature.file', candidature.organisationId);
     const choices = editions.map((one) => ({ value: one.slug, label: one.name[lang] }));
+    const whyNot = choices.length === 0 ? w.noCall : leads ? null : w.leadOnly;
     return {
       kicker: candidature.title[lang],
       title: w.title,
       lead: w.lead,
       crumbs: publicCrumbs(lang, candidature.slug, candidature.title),
       headers: { 'cache-control': 'private, no-store' },
-      closed: !mayAskRenewal(candidature) ? w.closed : leads ? null : w.leadOnly,
+      closed: mayAskRenewal(candidature) ? whyNot : candidature.state === 'expired' ? w.expired : w.closed,
       questions: [
         { kind: 'choice', name: 'edition', label: w.edition, hint: w.editionHint, prompt: false, choices },
       ],

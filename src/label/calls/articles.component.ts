@@ -184,6 +184,7 @@ function frameRows({ call, lang }: Composed): PdfFact[] {
     { label: w.visitReplyDays, value: days(parameters.visitReplyDays, replyDaysElse) },
     { label: w.replyDays, value: days(parameters.replyDays, usual.replyDays) },
     { label: w.auditReportDays, value: days(parameters.auditReportDays, usual.reportDays) },
+    ...(parameters.monthlyMeetings ? [{ label: w.meetings, value: w.monthly }] : []),
   ];
 }
 

@@ -133,6 +133,15 @@ export const frameFields: readonly DraftField[] = [
         ],
       },
       {
+        kind: 'choice',
+        name: 'monthlyMeetings',
+        label: said('Réunions de suivi du label', 'Follow-up meetings during the label'),
+        choices: [
+          { value: null, label: said('aucune n’est imposée', 'none required') },
+          { value: true, label: said('une par mois', 'one a month') },
+        ],
+      },
+      {
         ...{ kind: 'number', name: 'visitReplyDays' },
         label: said(
           'Jours pour répondre au compte rendu d’une visite',
@@ -142,13 +151,13 @@ export const frameFields: readonly DraftField[] = [
       {
         ...{ kind: 'number', name: 'replyDays' },
         label: said(
-          'Jours pour répondre à un audit ou à un refus envisagé',
+          'Jours pour répondre à un bilan ou à un refus envisagé',
           'Days to reply to an audit or a planned refusal',
         ),
       },
       {
         ...{ kind: 'number', name: 'auditReportDays' },
-        label: said('Jours pour remplacer un rapport d’audit', 'Days to replace an audit report'),
+        label: said('Jours pour remplacer un rapport de bilan', 'Days to replace an audit report'),
       },
       {
         ...{ kind: 'choice', name: 'oneSignatoryPerStructure' },

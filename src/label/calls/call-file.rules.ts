@@ -71,6 +71,7 @@ export const callFile = z.object({
     summaryFirst: z.boolean().default(false),
     outsideAdvice: z.boolean().nullish(),
     selfSignUp: z.boolean().nullish(),
+    monthlyMeetings: z.boolean().nullish(),
     auditReportDays: years.optional(),
     visitReplyDays: years.optional(),
     validUntil: partialDate.default(null),

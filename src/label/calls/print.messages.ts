@@ -51,6 +51,8 @@ export const printCallWords = {
     fr: 'Délai pour remplacer un rapport d’audit',
     en: 'Time allowed to replace an audit report',
   },
+  meetings: { fr: 'Réunions de suivi du label', en: 'Follow-up meetings during the label' },
+  monthly: { fr: 'une par mois', en: 'one a month' },
   days: {
     fr: (days: number) => counted(days, 'fr', 'jour'),
     en: (days: number) => counted(days, 'en', 'day'),

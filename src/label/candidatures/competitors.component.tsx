@@ -1,9 +1,9 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { stateNames } from '../core/messages.ts';
 import { placeSaid } from '../model/territory.rules.ts';
 import type { OnTheMap } from './competitors.queries.ts';
 import { openingWords } from './messages.ts';
+import { shownStateNames } from './shown-state.messages.ts';
 
 /** Where a candidature applies, and the others that ask for the same there (LBL-13). */
 export function WhereItApplies({ visit, map }: { readonly visit: Visit; readonly map: OnTheMap }) {
@@ -33,7 +33,7 @@ export function WhereItApplies({ visit, map }: { readonly visit: Visit; readonly
             {map.competing.map((one) => (
               <li key={one.slug}>
                 <a href={visit.href(`/candidatures/${one.slug}`)}>{one.title[lang]}</a>, {one.carrier},{' '}
-                {stateNames[one.state][lang]} ({map.abroad ? w.sameCity : w.shared(one.shared.length)})
+                {shownStateNames[one.state][lang]} ({map.abroad ? w.sameCity : w.shared(one.shared.length)})
               </li>
             ))}
           </ul>

@@ -1,17 +1,22 @@
 import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { findTerritory, type NamedTerritory } from '#register/public.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
+import type { TermParameters } from '../model/label-on.rules.ts';
 import { isSameCity, type PlaceAbroad, sharedCommunes } from '../model/territory.rules.ts';
+import { labelFactsOf, type StoredLabelFacts, selectLabelFacts } from './label-facts.queries.ts';
+import { callSummaries } from './progress.queries.ts';
 import { type Candidature, type Eyes, isKnownTo } from './queries.ts';
+import { type ShownState, shownState } from './shown-state.rules.ts';
 
 /** Another candidature to the same call that applies in some of the same communes, or in the same city abroad. */
 export interface Competing {
   readonly slug: string;
   readonly title: Said;
   readonly carrier: string;
-  readonly state: CandidatureState;
+  readonly state: ShownState;
   readonly shared: readonly string[];
 }
 
@@ -31,6 +36,8 @@ interface Row {
   readonly title_en: string;
   readonly carrier: string;
   readonly state: CandidatureState;
+  readonly facts: StoredLabelFacts;
+  readonly parameters: Partial<TermParameters> | null;
   readonly variant: string | null;
   readonly abroad: PlaceAbroad | null;
   readonly codes: readonly string[];
@@ -41,19 +48,21 @@ interface Row {
  * Every version of a call is the same call; a rehearsal only meets rehearsals.
  */
 export async function onTheMap(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Pick<Ctx, 'db' | 'now'>,
   { id, call, standing }: Candidature,
   eyes: Eyes,
 ): Promise<OnTheMap> {
   const { rows } = await sql<Row>`
+    with e as materialized (${callSummaries})
     select candidature.id, candidature.slug, title_fr, title_en, carrier, state, variant,
+      ${selectLabelFacts('candidature')} as facts, e.parameters,
       array_remove(array_agg(t.code order by t.kind, t.code), null) as codes,
       case when city is not null then jsonb_build_object('city', city, 'country', country) end as abroad
     from label.candidature as candidature
-    join label.edition as e on e.id = candidature.edition_id
+    join e on e.id = candidature.edition_id
     left join label.standing_territory as t on t.candidature_id = candidature.id
     where candidature.id = ${id} or (e.slug = ${call.slug} and standing = ${standing} and state not in ('abandoned', 'closed') and ${isKnownTo(eyes)})
-    group by candidature.id order by title_fr, candidature.slug`.execute(ctx.db);
+    group by candidature.id, e.parameters order by title_fr, candidature.slug`.execute(ctx.db);
   const { codes: own = [], abroad = null, variant } = rows.find((row) => row.id === id) ?? {};
   return {
     territories: own.flatMap((code) => findTerritory(code) ?? []),
@@ -61,8 +70,9 @@ export async function onTheMap(
     variant: call.content.variants.find((one) => one.key === variant)?.name ?? null,
     competing: rows
       .filter((row) => row.id !== id && (abroad === null || isSameCity(abroad, row.abroad)))
-      .map(({ title_fr: fr, title_en: en, codes, slug, carrier, state }) => ({
-        ...{ slug, carrier, state, title: { fr, en } },
+      .map(({ title_fr: fr, title_en: en, codes, slug, carrier, state, facts, parameters }) => ({
+        ...{ slug, carrier, title: { fr, en } },
+        state: shownState({ state, standing, label: labelFactsOf(facts, parameters) }, civilDay(ctx.now())),
         shared: sharedCommunes(own, codes),
       }))
       .filter((one) => abroad !== null || one.shared.length > 0),

@@ -41,6 +41,7 @@ export type ExpectedAct =
   | 'give_advice'
   | 'decide'
   | 'keep_commitments'
+  | 'open_audit'
   | 'decide_confirmation'
   | 'decide_renewal'
   | 'lift_or_end';
@@ -51,6 +52,8 @@ export interface FileStanding {
   readonly clock: CompletenessClock;
   /** Requests that wait for the team, those that wait for the office, and the earliest last day given to the team. */
   readonly requests: { readonly team: number; readonly office: number; readonly due: string | null };
+  /** It is a label whose last day has passed. */
+  readonly hasEnded?: boolean;
 }
 
 /** `due`: the last civil day, null without one. `days`: how many are left, 0 on the last day, below 0 when it is late. */
@@ -77,6 +80,7 @@ export function expectedNow(file: FileStanding, today: string): readonly Expecta
   }
   if (state === 'co_construction')
     return answers.length > 0 ? answers : [within('mission', 'go_on', null, today)];
+  if (state === 'labelled_trial' && file.hasEnded) return [within('mission', 'open_audit', null, today)];
   const next = nextOf[state];
   return next ? [within(...next, state === 'to_complete' ? requests.due : null, today)] : [];
 }

@@ -45,6 +45,10 @@ const acts: Readonly<Record<ExpectedAct, Said>> = {
     fr: 'L’équipe tient ses engagements',
     en: 'The team carries out its commitments',
   },
+  open_audit: {
+    fr: 'La première période est terminée : la Mission ouvre le bilan du label',
+    en: 'The first period has ended: the programme office opens the label audit',
+  },
   decide_confirmation: {
     fr: 'L’autorité confirme le label ou le retire',
     en: 'The authority confirms the label or withdraws it',

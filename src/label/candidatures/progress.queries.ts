@@ -3,7 +3,10 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
+import type { TermParameters } from '../model/label-on.rules.ts';
 import { completenessClock, type Expectation, expectedNow } from './expected-now.rules.ts';
+import { labelFactsOf, type StoredLabelFacts, selectLabelFacts } from './label-facts.queries.ts';
+import { type LabelFacts, standingOn } from './shown-state.rules.ts';
 
 /** A candidature with where it stands: who follows it, since when it is there, what is expected from whom. */
 export interface FileNow {
@@ -15,6 +18,7 @@ export interface FileNow {
   readonly organisationId: string;
   readonly standing: 'historical' | 'rehearsal' | 'real';
   readonly state: CandidatureState;
+  readonly label: LabelFacts;
   /** Null for a fact of the past. */
   readonly since: Date | null;
   /** The person of the office who follows it; null until completeness is accepted (LBL-08). */
@@ -37,6 +41,8 @@ interface Row {
   readonly since: Date | null;
   readonly clock_from: Date | null;
   readonly months: number | null;
+  readonly parameters: Partial<TermParameters> | null;
+  readonly label_facts: StoredLabelFacts;
   readonly contact_id: string | null;
   readonly asked: number;
   readonly answered: number;
@@ -53,12 +59,14 @@ export const callSummaries = sql`
 
 /** The months that each edition gives to check a file: read once, whatever the number of candidatures. */
 export const withEditions = sql`with edition as materialized (
-  select id, (content #>> '{parameters,completenessMonths}')::int as months from label.edition)`;
+  select id, (content #>> '{parameters,completenessMonths}')::int as months, content -> 'parameters' as parameters
+  from label.edition)`;
 
 /** All that tells where the candidatures `c` stand, for a few of them. Comes after `withEditions`. */
 export const filesNow = sql`
   c.id, c.slug, c.title_fr, c.title_en, c.carrier, c.organisation_id, c.standing, c.state, c.since, c.clock_from, waiting.*,
-    (select months from edition where id = c.edition_id),
+    (select months from edition where id = c.edition_id), (select parameters from edition where id = c.edition_id),
+    ${selectLabelFacts('c')} as label_facts,
     (select contact_id from label.contact where candidature_id = c.id and ended_at is null)
   from label.candidature as c cross join lateral (
     select count(*) filter (where state <> 'answered')::int as asked, count(*) filter (where state = 'answered')::int as answered,
@@ -70,11 +78,14 @@ export function fileOf(row: Row, today: Date): FileNow {
   const { months, clock_from: from, asked, answered } = row;
   const clock = months === null ? { kind: 'none' as const } : completenessClock(from, months, today);
   const requests = { team: asked, office: answered, due: row.asked_due };
+  const label = labelFactsOf(row.label_facts, row.parameters);
+  const hasEnded = standingOn({ state: row.state, label }, civilDay(today)).kind === 'past_term';
   return {
     ...{ id: row.id, slug: row.slug, title: { fr: row.title_fr, en: row.title_en }, carrier: row.carrier },
     ...{ organisationId: row.organisation_id, standing: row.standing, state: row.state, since: row.since },
+    label,
     contactId: row.contact_id,
-    expected: expectedNow({ state: row.state, clock, requests }, civilDay(today)),
+    expected: expectedNow({ state: row.state, clock, requests, hasEnded }, civilDay(today)),
     open: asked + answered,
     asked,
   };

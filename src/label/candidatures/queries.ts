@@ -7,6 +7,8 @@ import type { Call } from '../calls/queries.ts';
 import { wholeContent } from '../model/call-content.rules.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import type { CandidatureTables, LabelTables } from '../model/tables.ts';
+import { labelFactsOf, selectLabelFacts } from './label-facts.queries.ts';
+import type { LabelFacts } from './shown-state.rules.ts';
 
 /** Historical: a fact of the past with its sources. Rehearsal: invented to try the tool, and marked so. Real: yours. */
 export type Standing = 'historical' | 'rehearsal' | 'real';
@@ -20,6 +22,8 @@ export interface Candidature {
   readonly about: Said;
   readonly standing: Standing;
   readonly state: CandidatureState;
+  /** Pages show `shownState`, which reads this, and not the stored state. */
+  readonly label: LabelFacts;
   /** Grows at each change of the draft. */
   readonly version: number;
   readonly addedAt: Date;
@@ -64,6 +68,7 @@ export function selectCandidatures(
       'edition.closes',
       'edition.numerus_clausus',
       content.as('content'),
+      selectLabelFacts('candidature').as('label_facts'),
       sql<boolean>`candidature.known_from = 'never'`.as('is_external'),
       sql<
         string | null
@@ -86,6 +91,7 @@ export function candidatureOf(row: Row): Candidature {
     about: { fr: row.about_fr, en: row.about_en },
     standing: row.standing,
     state: row.state,
+    label: labelFactsOf(row.label_facts, row.content.parameters),
     version: row.version,
     addedAt: row.added_at,
     renews: row.renews,

@@ -1,21 +1,30 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { CallDoor } from '../calls/opening-period.rules.ts';
-import { labelWords, stateNames, stateTones } from '../core/messages.ts';
+import { labelWords } from '../core/messages.ts';
 import type { Expectation } from './expected-now.rules.ts';
 import { openingWords } from './messages.ts';
 import { expectedSentence, expectedWords } from './progress.messages.ts';
 import type { Candidature } from './queries.ts';
+import { shownStateNames, shownStateTones } from './shown-state.messages.ts';
+import { shownState } from './shown-state.rules.ts';
 
 type CandidatureSignsProps = { readonly visit: Visit; readonly candidature: Candidature };
 
-/** Where a candidature stands, in one word. */
-export function StateBadge({ visit, candidature }: CandidatureSignsProps) {
-  const name = stateNames[candidature.state][visit.lang];
+type StateBadgeProps = {
+  readonly visit: Visit;
+  readonly candidature: Pick<Candidature, 'state' | 'standing' | 'label'>;
+};
+
+/** Where a candidature stands today, in one word. */
+export function StateBadge({ visit, candidature }: StateBadgeProps) {
+  const state = shownState(candidature, civilDay(visit.ctx.now()));
+  const name = shownStateNames[state][visit.lang];
   return (
-    <span class="badge" data-tone={stateTones[candidature.state]}>
+    <span class="badge" data-tone={shownStateTones[state]}>
       {name.charAt(0).toUpperCase() + name.slice(1)}
     </span>
   );

@@ -8,7 +8,8 @@ test('no text of the label or of a guide has a word that stopped newcomers', () 
     (path) => !path.includes('legacy-'),
   );
   assert.ok(files.length > 0);
-  const jargon = /co-construction|canonique|canonical|coût total|total cost|raisons des blancs/i;
+  const jargon =
+    /co-construction|canonique|canonical|coût total|total cost|raisons des blancs|remise? en jeu|\ben audit/i;
   assert.deepEqual(
     files.filter((path) => jargon.test(readFileSync(path, 'utf8'))),
     [],

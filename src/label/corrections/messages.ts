@@ -8,7 +8,7 @@ export const recordWords = {
     fr: 'Si le comité est déjà convoqué, changez aussi la date de sa séance.',
     en: 'If the committee has already been convened, also change the date of its meeting.',
   },
-  finding: { fr: 'Constat d’audit', en: 'Audit finding' },
+  finding: { fr: 'Constat du bilan', en: 'Audit finding' },
   meeting: { fr: (day: string) => `Réunion du ${day}`, en: (day: string) => `Meeting of ${day}` },
   waiver: { fr: (item: string) => `Dispense : ${item}`, en: (item: string) => `Waiver: ${item}` },
   waiverLead: {
@@ -23,7 +23,7 @@ export const recordRefusals = {
     en: 'The application has been submitted, so its title and territory can only be corrected when the programme office asks.',
   },
   ALREADY_REPORTED: {
-    fr: 'Ce constat a été envoyé au territoire, ou l’audit est terminé. Si l’audit est en cours, ajoutez un nouveau constat.',
+    fr: 'Ce constat a été envoyé au territoire, ou le bilan est terminé. Si le bilan est en cours, ajoutez un nouveau constat.',
     en: 'This finding was sent to the territory, or the audit has ended. If the audit is still open, add a new finding.',
   },
   REVIEW_OVER: {

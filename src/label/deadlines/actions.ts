@@ -8,10 +8,11 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { addressesOfRole } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
+import { openEditions } from '../calls/queries.ts';
 import { endDeadlines } from '../candidatures/deadlines.actions.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
 import type { CandidatureEvent } from '../model/candidature-states.rules.ts';
-import type { Audience, DeadlineKind } from '../model/label-deadlines.rules.ts';
+import { type Audience, type DeadlineKind, deadlinePages } from '../model/label-deadlines.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
 import type { LabelTables } from '../model/tables.ts';
 import { expiryBasis, expiryMessage, reminderMessage } from './messages.ts';
@@ -146,7 +147,13 @@ async function settleOne(ctx: Ctx, publicUrl: string): Promise<Settled | NoneHel
       if (deadline.act !== null && deadline.due < civilDay(at))
         return ok({ settled: await act(ctx, tx, { ...deadline, act: deadline.act }, link), deadline });
       const daysLeft = daysBetween(civilDay(at), deadline.due);
-      await tell(ctx, tx, deadline, reminded, reminderMessage({ ...deadline, daysLeft, link }));
+      const lacksCall =
+        deadline.kind === 'period_end' &&
+        (await openEditions({ db: readOnly(tx), now: ctx.now })).length === 0;
+      await tell(ctx, tx, deadline, reminded, (who) => {
+        const path = deadlinePages[deadline.kind][who]?.replace(':slug', deadline.slug);
+        return reminderMessage({ ...deadline, daysLeft, lacksCall, link: path ? publicUrl + path : link });
+      });
       return ok({ settled: 'reminded', deadline });
     },
   );
@@ -173,7 +180,7 @@ async function act(
   const step = { candidatureId, event, basis, details: { until: due } };
   const taken = await takeStep(tx, ctx.now(), 'clock', step);
   if (!taken.ok) return 'moot';
-  await tell(ctx, tx, deadline, ['team', 'office', 'authority'], expiryMessage({ ...deadline, link }));
+  await tell(ctx, tx, deadline, ['team', 'office', 'authority'], () => expiryMessage({ ...deadline, link }));
   return 'acted';
 }
 
@@ -188,14 +195,15 @@ async function tell(
   tx: Tx,
   deadline: DueDeadline,
   who: readonly Audience[],
-  message: { subject: string; body: string },
+  messageTo: (audience: Audience) => { subject: string; body: string },
 ): Promise<void> {
   const held = { db: readOnly(tx), now: ctx.now };
-  const addresses = new Set<string>();
+  const addresses = new Map<string, Audience>();
   for (const one of new Set(who)) {
     const on = one === 'team' ? deadline.organisationId : undefined;
-    for (const address of await addressesOfRole(held, roleOf[one], on)) addresses.add(address);
+    for (const address of await addressesOfRole(held, roleOf[one], on)) addresses.set(address, one);
   }
   const from = { role: 'programme_office' } as const;
-  for (const recipient of addresses) await addMessage(tx, { recipient, ...message, from }, ctx.now());
+  for (const [recipient, audience] of addresses)
+    await addMessage(tx, { recipient, ...messageTo(audience), from }, ctx.now());
 }

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { daysBetween } from '#kit/dates/calendar.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
@@ -7,6 +8,9 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { candidatureConflicts, type TeamConflicts } from '../candidatures/membership.queries.ts';
 import { OfficeLink } from '../candidatures/navigation.component.tsx';
+import { type FileNow, filesInProgress } from '../candidatures/progress.queries.ts';
+import { lastLabelDay } from '../candidatures/shown-state.rules.ts';
+import { Day } from '../core/day.component.tsx';
 import { labelsWords } from '../network/messages.ts';
 import { deadlineNames, deadlineNext, deadlineWords } from './messages.ts';
 import { labelsWithoutEnd, listDeadlines, type OpenDeadline } from './queries.ts';
@@ -19,6 +23,7 @@ export const showDeadlines: Screen = async (visit) => {
   const all = await listDeadlines(ctx);
   const conflicts = await candidatureConflicts(ctx, visit.viewer);
   const endless = await labelsWithoutEnd(ctx);
+  const audited = (await filesInProgress(ctx, null)).filter((one) => one.state === 'in_audit');
   const parts = [
     { id: 'retard', title: w.late, none: w.lateNone, rows: all.filter((one) => one.due < today) },
     { id: 'venir', title: w.coming, none: w.comingNone, rows: all.filter((one) => one.due >= today) },
@@ -39,6 +44,7 @@ export const showDeadlines: Screen = async (visit) => {
             )}
           </section>
         ))}
+        {audited.length > 0 && <Audits visit={visit} rows={audited} conflicts={conflicts} today={today} />}
         {endless.length > 0 && (
           <section aria-labelledby="sans-terme">
             <h2 id="sans-terme">{w.unknown}</h2>
@@ -111,6 +117,36 @@ function Table({ visit, rows, caption, today, conflicts }: TableProps) {
         },
       ]}
     />
+  );
+}
+
+type AuditsProps = Omit<TableProps, 'rows' | 'caption'> & { readonly rows: readonly FileNow[] };
+
+function Audits({ visit, rows, today, conflicts }: AuditsProps): VNode {
+  const w = inLang(deadlineWords, visit.lang);
+  return (
+    <section>
+      <h2 id="bilans">{w.audits}</h2>
+      <DataTable
+        caption={w.audits}
+        hideCaption
+        rows={rows}
+        columns={[
+          {
+            head: w.label,
+            cell: ({ slug, title }) => (
+              <OfficeLink
+                visit={visit}
+                path={`/instruction/${slug}/audit`}
+                title={title}
+                conflict={conflicts.get(slug)}
+              />
+            ),
+          },
+          { head: w.heldUntil, cell: (one) => <Day visit={visit} date={lastLabelDay(one, today)} /> },
+        ]}
+      />
+    </section>
   );
 }
 

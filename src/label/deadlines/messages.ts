@@ -15,8 +15,8 @@ export const deadlineNames: Readonly<Record<DeadlineKind, Said>> = {
 /** What is expected, and of whom, once the day has come. */
 export const deadlineNext: Readonly<Record<DeadlineKind, Said>> = {
   trial_end: {
-    fr: 'La Mission ouvre le bilan du label. Un label encore suspendu ce jour-là expire le lendemain.',
-    en: 'The programme office opens the label audit. If the label is still suspended on that day, it expires the next day.',
+    fr: 'La Mission ouvre le bilan d’ici là, ce qui prolonge le label de six mois au plus. Sans bilan, ou s’il est suspendu, le label expire le lendemain.',
+    en: 'The programme office opens the audit by then, which extends the label by up to six months. Without an audit, or if it is suspended, the label expires the next day.',
   },
   period_end: {
     fr: 'La Mission ouvre le renouvellement du label au plus tard ce jour-là. Sinon, le label expire automatiquement le lendemain.',
@@ -43,6 +43,8 @@ export const deadlineWords = {
   lateNone: { fr: 'Rien n’est en retard.', en: 'Nothing is overdue.' },
   coming: { fr: 'À venir', en: 'Upcoming' },
   comingNone: { fr: 'Aucune échéance à venir.', en: 'No upcoming deadlines.' },
+  audits: { fr: 'Bilans en cours', en: 'Audits in progress' },
+  heldUntil: { fr: 'Fin du label sans décision', en: 'End of the label without a decision' },
   unknown: { fr: 'Labels sans date de fin connue', en: 'Labels with no known end date' },
   unknownLead: {
     fr: 'Aucune échéance n’est calculée pour ces labels, car leur appel n’en fixe pas la durée.',
@@ -77,7 +79,12 @@ interface Told {
   readonly link: string;
 }
 
-export function reminderMessage(told: Told): TranslatedMail {
+export const noOpenCall: Said = {
+  fr: 'Aucun appel n’est ouvert. L’équipe ne pourra demander le renouvellement que lorsque la Mission aura publié un appel, ou ouvert le renouvellement dans les 30 derniers jours du label.',
+  en: 'No call is open. The team cannot apply for renewal until the programme office publishes a call, or opens the renewal in the label’s last 30 days.',
+};
+
+export function reminderMessage(told: Told & { readonly lacksCall: boolean }): TranslatedMail {
   const one = (lang: 'fr' | 'en'): string => {
     const w = deadlineWords;
     const when = told.daysLeft >= 0 ? w.daysLeft[lang](told.daysLeft) : w.daysOver[lang](-told.daysLeft);
@@ -86,6 +93,7 @@ export function reminderMessage(told: Told): TranslatedMail {
       told.title[lang],
       `${deadlineNames[told.kind][lang]}${colon}${formatPartialDate(told.due, lang)} (${when}).`,
       deadlineNext[told.kind][lang],
+      ...(told.lacksCall ? [noOpenCall[lang]] : []),
     ].join('\n');
   };
   const subject = {

@@ -1,12 +1,13 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
-import { formatDay, formatInstant } from '#kit/dates/instant.ts';
+import { civilDay, formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
+import { lastLabelDay } from '../candidatures/shown-state.rules.ts';
 import { stateNames } from '../core/messages.ts';
 import type { CriterionReason } from '../model/advice.rules.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
@@ -151,6 +152,7 @@ export function DecisionNotified({ visit, candidature, decision }: DecisionNotif
   );
   const outcome = present(text.outcome, 'a decision has an outcome');
   const name = outcomeNames[outcome][lang];
+  const end = periodOf(outcome) === null ? null : lastLabelDay(candidature, civilDay(visit.ctx.now()));
   return (
     <>
       <p class="lead">{`${name.charAt(0).toUpperCase()}${name.slice(1)}.`}</p>
@@ -158,6 +160,7 @@ export function DecisionNotified({ visit, candidature, decision }: DecisionNotif
         {w.takenOn(formatDay(act.at, lang), act.capacity[lang])}{' '}
         {periodOf(outcome) !== null &&
           (act.until === null ? said.untilUnknown : said.until(formatPartialDate(act.until, lang)))}
+        {end !== null && end !== act.until && ` ${said.untilSince(formatPartialDate(end, lang))}`}
       </p>
       <DecisionSaid visit={visit} call={candidature.call.content} text={text} />
     </>

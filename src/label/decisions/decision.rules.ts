@@ -24,7 +24,7 @@ export function endsAudit(outcome: DecisionOutcome): boolean {
 /** Which period of the edition the outcome opens; null for one that gives no label. */
 export function periodOf(outcome: DecisionOutcome): 'first' | 'then' | null {
   if (outcome === 'labelled') return 'first';
-  return outcome === 'confirmed' ? 'then' : null;
+  return outcome === 'confirmed' || outcome === 'renewed' ? 'then' : null;
 }
 
 /** What may be decided from here: read in the table of steps and nowhere else. */

@@ -113,6 +113,10 @@ export const firstArticles: Readonly<Record<DecisionOutcome, Said<(title: string
     fr: (title) => `Le label de la candidature « ${title} » est confirmé.`,
     en: (title) => `The label granted to the application “${title}” is confirmed.`,
   },
+  renewed: {
+    fr: (title) => `Le label de la candidature « ${title} » est renouvelé.`,
+    en: (title) => `The label granted to the application “${title}” is renewed.`,
+  },
   revoked: {
     fr: (title) => `Le label de la candidature « ${title} » est retiré à compter de ce jour.`,
     en: (title) => `The label granted to the application “${title}” is withdrawn with effect from today.`,
@@ -148,6 +152,7 @@ export interface ActFacts {
 export function decisionDocument(lang: Lang, facts: ActFacts): PdfDocument {
   const w = inLang(actWords, lang);
   const { candidature, at } = facts;
+  const reasons = reasonBlocks(lang, facts);
   const heading = (text: string): PdfBlock => ({ kind: 'heading', level: 1, text });
   return {
     standard: 'a-2a',
@@ -164,8 +169,7 @@ export function decisionDocument(lang: Lang, facts: ActFacts): PdfDocument {
       ...(candidature.standing === 'rehearsal' ? [{ kind: 'note', text: w.rehearsal } as const] : []),
       heading(w.seen),
       { kind: 'list', items: regards(lang, facts) },
-      heading(w.reasons),
-      ...reasonBlocks(lang, facts),
+      ...(reasons.length === 0 ? [] : [heading(w.reasons), ...reasons]),
       heading(w.decides),
       ...articles(lang, facts),
       heading(inLang(noticeWords, lang).appeals),
@@ -228,8 +232,14 @@ function reasonBlocks(lang: Lang, { candidature, text }: ActFacts): PdfBlock[] {
     w[one.weighs],
     one.text,
   ]);
+  const table: PdfBlock = {
+    kind: 'table',
+    caption: w.byCriterion,
+    head: [w.criterion, w.weighs, w.reason],
+    rows,
+  };
   return [
-    { kind: 'table', caption: w.byCriterion, head: [w.criterion, w.weighs, w.reason], rows },
+    ...(rows.length === 0 ? [] : [table]),
     ...(text.considerations === '' ? [] : [{ kind: 'paragraph', text: text.considerations } as const]),
   ];
 }

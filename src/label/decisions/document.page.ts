@@ -41,7 +41,7 @@ export const downloadDecision: Screen = async (visit) => {
 
 /** Draws the act that this reader is about to sign, in both languages, and keeps its bytes: what is signed is what is served. */
 export function keepAct({ ctx, viewer, site }: Visit): KeepAct {
-  return async (file, decision) => {
+  return async (file, decision, application = file.candidature) => {
     const { candidature } = file;
     const at = ctx.now();
     const text = presentText(decision);
@@ -60,9 +60,10 @@ export function keepAct({ ctx, viewer, site }: Visit): KeepAct {
       givesLabel(candidature.call.content.variants, (await findAim(ctx, candidature.id)).variant);
     const number = await nextActNumber(ctx);
     const facts: ActFacts = {
-      ...{ candidature, number, text: { ...text, outcome }, at, until },
-      record: await decisionRecord(ctx, candidature),
-      atSubmission: await callAtSubmission(ctx, candidature),
+      candidature: { ...candidature, call: application.call },
+      ...{ number, text: { ...text, outcome }, at, until },
+      record: await decisionRecord(ctx, application),
+      atSubmission: await callAtSubmission(ctx, application),
       notice: decision.notices.at(-1) ?? null,
       report: file.reports.at(-1) ?? null,
       author: viewer.name ?? '',

@@ -4,6 +4,7 @@ import { languages, type Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { listDeposits } from '../candidatures/deposits.queries.ts';
 import { callSummaries } from '../candidatures/progress.queries.ts';
+import { renewalsOf } from '../candidatures/renewal.queries.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
 import { actSlot, actSubject } from './decision.rules.ts';
 import { type GrantStep, givesLabel, grantsOf, type LabelGrant } from './grants.rules.ts';
@@ -73,8 +74,15 @@ export async function grantHashes(
   const [decision] = rows;
   if (!decision || at === null) return { acts: [], dossier: null };
   const pieces = await piecesOf(ctx, actSubject(decision.id));
+  const request = phase === 'renewed' ? await grantedRequest(ctx, label.id, at) : null;
   return {
     acts: languages.flatMap((lang) => pieces.find((one) => one.slot === actSlot(lang))?.sha256 ?? []),
-    dossier: (await listDeposits(ctx, label.id)).findLast((one) => one.at <= at)?.sha256 ?? null,
+    dossier: (await listDeposits(ctx, request ?? label.id)).findLast((one) => one.at <= at)?.sha256 ?? null,
   };
+}
+
+/** The id of the request that the renewal of this moment granted. */
+async function grantedRequest(ctx: Pick<Ctx, 'db'>, labelId: string, at: Date): Promise<string | null> {
+  const requests = await renewalsOf(ctx, labelId);
+  return requests.find((one) => one.granted && one.at <= at)?.id ?? null;
 }

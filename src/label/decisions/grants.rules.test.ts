@@ -1,5 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import fc from 'fast-check';
+import { addDays } from '#kit/dates/calendar.ts';
+import type { CandidatureState, Step } from '../model/candidature-states.rules.ts';
+import { candidatureSteps, transition } from '../model/candidature-steps.rules.ts';
+import { type DatedStep, isMember, labelOn } from '../model/label-on.rules.ts';
 import { type GrantStep, grantsOf } from './grants.rules.ts';
 
 const call = { validityYears: 1, confirmationYears: 3, validUntil: null };
@@ -35,4 +40,48 @@ test('an expiry revokes only a period that would outlast it', () => {
   assert.deepEqual(periods([decided, past('not_renewed', '2027')], noTerm), [
     'labelled 2026-11-23 null true',
   ]);
+});
+
+test('after any steps, on any later day, the last credential is in force exactly when the list has the label', () => {
+  const days = fc.constantFrom(0, 1, 30, 181, 182, 365, 547, 1096, 8000);
+  fc.assert(
+    fc.property(fc.array(fc.tuple(fc.nat(), days, days), { maxLength: 12 }), days, (turns, later) => {
+      const steps: (GrantStep & DatedStep)[] = [{ ...decided, to: 'labelled_trial' }];
+      let [day, state, before]: [string, CandidatureState, CandidatureState] = [
+        '2026-11-23',
+        'labelled_trial',
+        'labelled_trial',
+      ];
+      for (const [pick, wait, term] of turns) {
+        const possible: Step[] = candidatureSteps.filter(
+          (one) => one.from.includes(state) && one.id !== 'T23b',
+        );
+        const row: Step | undefined = possible[pick % possible.length];
+        if (!row) break;
+        const taken: ReturnType<typeof transition> = transition(
+          state,
+          row.event,
+          row.actors.at(-1) ?? 'state',
+          before,
+        );
+        assert.ok(taken.ok);
+        if (row.event === 'suspended') before = state;
+        [day, state] = [addDays(day, wait), taken.value.to];
+        const until = row.event === 'put_back_in_play' ? addDays(day, term) : null;
+        steps.push({
+          ...past(row.event, null, until),
+          number: steps.length + 1,
+          at: new Date(`${day}T09:00:00Z`),
+          to: state,
+        });
+      }
+      const today = addDays(day, later);
+      const last = grantsOf(steps, call).findLast((one) => one.needsCredential);
+      assert.equal(
+        last?.revoked === false && today <= (last.until ?? today),
+        isMember(labelOn(steps, today, call)),
+      );
+    }),
+    { numRuns: 500 },
+  );
 });

@@ -1,9 +1,12 @@
 import { lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
-import type { CandidatureEvent } from '../model/candidature-states.rules.ts';
-import { periodEnd } from '../model/label-deadlines.rules.ts';
+import {
+  type DatedStep,
+  type LabelPeriod,
+  labelPeriods,
+  type TermParameters,
+} from '../model/label-on.rules.ts';
 
 /** False where the call declares the variant « not a label » (LBL-18); without a variant, where it gives no label at all. */
 export function givesLabel(variants: CallContent['variants'], variant: string | null): boolean {
@@ -21,52 +24,50 @@ export function labelCredentialPath(slug: string): string {
   return `/attestations/${labelHolder(slug)}`;
 }
 
-export interface GrantStep {
+export interface GrantStep extends Omit<DatedStep, 'to'> {
   readonly number: number;
-  readonly event: CandidatureEvent;
-  /** Null for a past fact, recorded from sources. */
-  readonly at: Date | null;
-  readonly knownDate: PartialDate | null;
-  readonly until: PartialDate | null;
 }
 
 /** One period for which a step gives the label. */
 export interface LabelGrant {
   readonly step: number;
-  readonly phase: 'labelled' | 'confirmed' | 'extended' | 'renewed';
+  readonly phase: LabelPeriod<GrantStep>['phase'];
   readonly at: Date | null;
   /** The first day on which it is certainly held, and the last one; null where the act sets no end. */
   readonly from: string;
   readonly until: string | null;
   /** The label was withdrawn, or ended before this period says it would. Both are final states. */
   readonly revoked: boolean;
+  /** False for the extension of an audit that has been decided: one that has no credential yet gets none. */
+  readonly needsCredential: boolean;
 }
 
-const phases: Partial<Record<CandidatureEvent, LabelGrant['phase']>> = {
-  labelled: 'labelled',
-  confirmed: 'confirmed',
-  put_back_in_play: 'extended',
-  renewed: 'renewed',
-};
-
 /** A past fact whose date or term is not known gives none: it would read as valid for ever. */
-export function grantsOf(
-  steps: readonly GrantStep[],
-  parameters: Parameters<typeof periodEnd>[0],
-): LabelGrant[] {
-  const dayOf = (step: GrantStep): PartialDate | null => (step.at ? civilDay(step.at) : step.knownDate);
+export function grantsOf(steps: readonly GrantStep[], parameters: TermParameters): LabelGrant[] {
   const withdrawn = steps.some((one) => one.event === 'revoked' || one.event === 'not_confirmed');
   const expiry = steps.find((one) => one.event === 'not_renewed');
-  const ended = expiry && (expiry.until ?? dayOf(expiry));
-  return steps.flatMap((step): LabelGrant[] => {
-    const [phase, given] = [phases[step.event], dayOf(step)];
-    if (!phase || given === null || (phase === 'extended' && step.until === null)) return [];
-    const end = step.until ?? periodEnd(parameters, phase === 'labelled' ? 'first' : 'then', given);
+  const isAuditOver = withdrawn || steps.some((one) => one.event === 'confirmed');
+  return labelPeriods(steps, parameters).flatMap(({ step, phase, from, until: end }): LabelGrant[] => {
     if (end === null && step.at === null) return [];
     const until = end === null ? null : lastDay(end);
-    const cutShort = expiry !== undefined && (until === null || (ended ? lastDay(ended) < until : false));
     return [
-      { step: step.number, phase, at: step.at, from: lastDay(given), until, revoked: withdrawn || cutShort },
+      {
+        step: step.number,
+        phase,
+        at: step.at,
+        from: lastDay(from),
+        until,
+        revoked: withdrawn || (expiry !== undefined && cutsShort(expiry, until)),
+        needsCredential: step.event !== 'audit_opened' || !isAuditOver,
+      },
     ];
   });
+}
+
+function cutsShort(expiry: GrantStep, until: string | null): boolean {
+  if (until === null) return true;
+  // The authority's refusal ends the label at once, even on its last day.
+  if (expiry.until === null && expiry.at !== null) return civilDay(expiry.at) <= until;
+  const ended = expiry.until ?? expiry.knownDate;
+  return ended !== null && lastDay(ended) < until;
 }

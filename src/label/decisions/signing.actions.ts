@@ -10,6 +10,7 @@ import { hidden } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { tellTeam } from '../candidatures/notifications.queries.ts';
+import type { Candidature } from '../candidatures/queries.ts';
 import { storeRecommendations } from '../candidatures/request-storage.actions.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
 import { officePermissions } from '../core/office.permissions.ts';
@@ -48,7 +49,12 @@ export type SignRefusal = SignFault | 'LABEL_LIMIT' | 'TEXT_CHANGED' | 'SIGNED_A
 type Signed = { readonly decisionId: string; readonly taken: readonly KeptAct[] | null };
 
 /** Writes the act down as files, kept, before it exists: a screen lends it, since paper is markup. */
-export type KeepAct = (file: DecisionFile, decision: Decision) => Promise<DraftedAct>;
+export type KeepAct = (
+  file: DecisionFile,
+  decision: Decision,
+  /** The application that the act cites, where it is not the label's own: a renewal request. */
+  application?: Candidature,
+) => Promise<DraftedAct>;
 
 /**
  * Answers a draft decision at the step of the chain that waits: approved, or back to its writer. The last approval takes the
@@ -179,7 +185,7 @@ async function take(tx: Tx, ctx: Ctx, viewer: Viewer, taking: Taking): Promise<b
   const { file, draft, drafted, place } = taking;
   const { candidature } = file;
   const text = presentText(draft) as SavedText & { outcome: DecisionOutcome };
-  const { number, at, until, capacity, appealUntil } = drafted;
+  const { number, at, until, appealUntil } = drafted;
   const name = outcomeNames[text.outcome];
   const step = await takeStep(tx, at, viewer, {
     candidatureId: candidature.id,
@@ -194,12 +200,27 @@ async function take(tx: Tx, ctx: Ctx, viewer: Viewer, taking: Taking): Promise<b
   // The next deposit answers each (LBL-10).
   if (text.outcome === 'sent_back')
     await storeRecommendations(tx, at, viewer, candidature.id, text.recommendations);
+  await storeAct(tx, viewer, draft, drafted);
+  const mail = takenMail(place, candidature.call.content, text, { at, until, appealUntil });
+  await tellTeam(tx, ctx.now(), candidature, mail);
+  return true;
+}
+
+/** Marks the decision as taken, and keeps its act with both files. */
+export async function storeAct(tx: Tx, viewer: Viewer, draft: Decision, drafted: DraftedAct): Promise<void> {
+  const { number, at, until, capacity, appealUntil } = drafted;
   const db = tx.withTables<DecisionTables>();
   await db.updateTable('label.decision').set({ state: 'taken' }).where('id', '=', draft.id).execute();
   await db
     .insertInto('label.decision_act')
     .values({
-      ...{ decision_id: draft.id, number, version: text.version, until, appeal_until: appealUntil },
+      ...{
+        decision_id: draft.id,
+        number,
+        version: presentText(draft).version,
+        until,
+        appeal_until: appealUntil,
+      },
       ...{ capacity_fr: capacity.fr, capacity_en: capacity.en, ...signature(viewer, at) },
     })
     .execute();
@@ -209,7 +230,4 @@ async function take(tx: Tx, ctx: Ctx, viewer: Viewer, taking: Taking): Promise<b
       ...{ id: newId(at), subject: actSubject(draft.id), slot: actSlot(lang), mediaType: mediaTypes.pdf },
       ...{ ...kept, at, addedBy },
     });
-  const mail = takenMail(place, candidature.call.content, text, { at, until, appealUntil });
-  await tellTeam(tx, ctx.now(), candidature, mail);
-  return true;
 }

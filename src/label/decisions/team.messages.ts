@@ -131,6 +131,7 @@ export const outcomeNames: Readonly<Record<DecisionOutcome, Said>> = {
   sent_back: { fr: 'renvoi à l’équipe, avec recommandations', en: 'sent back, with recommendations' },
   refused: { fr: 'label refusé', en: 'label refused' },
   confirmed: { fr: 'label confirmé', en: 'label confirmed' },
+  renewed: { fr: 'label renouvelé', en: 'label renewed' },
   revoked: { fr: 'label retiré', en: 'label withdrawn' },
   not_confirmed: { fr: 'label retiré', en: 'label withdrawn' },
 };
@@ -148,6 +149,10 @@ export const noticeWords = {
   until: {
     fr: (day: string) => `Le label est valable jusqu’au ${day}.`,
     en: (day: string) => `The label is valid until ${day}.`,
+  },
+  untilSince: {
+    fr: (day: string) => `Depuis cette décision, sa date de fin a changé : ${day}.`,
+    en: (day: string) => `Since this decision, its end date has changed to ${day}.`,
   },
   untilUnknown: {
     fr: 'La durée du label n’est pas fixée par l’appel.',

@@ -4,19 +4,16 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb, PageOptions } from '#kit/ui/page.tsx';
 import { PageHead, type Tab, Tabs } from '#kit/ui/page-head.tsx';
 import type { FileNow } from '../candidatures/progress.queries.ts';
-import { ExpectedLine } from '../candidatures/status.component.tsx';
-import { labelWords, stateNames, stateTones } from '../core/messages.ts';
+import { ExpectedLine, StateBadge } from '../candidatures/status.component.tsx';
+import { labelWords } from '../core/messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { type DeskRoom, roomsOf } from './desk-tabs.rules.ts';
 
 /** Where a file stands in one word, and whether it is a rehearsal. */
 export function FileBadges({ visit, file }: { visit: Visit; file: FileNow }) {
-  const name = stateNames[file.state][visit.lang];
   return (
     <>
-      <span class="badge" data-tone={stateTones[file.state]}>
-        {name.charAt(0).toUpperCase() + name.slice(1)}
-      </span>
+      <StateBadge visit={visit} candidature={file} />
       {file.standing === 'rehearsal' && (
         <>
           {' '}

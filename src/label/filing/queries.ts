@@ -7,11 +7,13 @@ import {
   type IndicatorFigures,
 } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { findScope } from '#people/public.ts';
 import { withLateFiling } from '../calls/late-filing.queries.ts';
 import { type CallDoor, depositDoor } from '../calls/opening-period.rules.ts';
 import { lastEdition } from '../calls/queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
+import { renewalDeadline } from '../candidatures/renewal.queries.ts';
 import { readDraft, type SavedDraft } from '../dossier/draft.queries.ts';
 import { countedFigures } from '../dossier/figures/queries.ts';
 import { findGovernance } from '../dossier/governance/queries.ts';
@@ -149,5 +151,11 @@ export async function filingDoor(
 ): Promise<CallDoor> {
   const { slug } = candidature.call;
   const door = depositDoor(candidature, at, await lastEdition(ctx, slug));
+  // Opening a label's renewal lets its request in until the day that the office set, whatever the call's dates.
+  const until =
+    door.kind === 'open' || candidature.renews === null
+      ? null
+      : await renewalDeadline(ctx, candidature.renews);
+  if (until !== null && civilDay(at) <= until) return { kind: 'open', until };
   return withLateFiling(ctx, door, { slug, organisationId: candidature.organisationId, at });
 }

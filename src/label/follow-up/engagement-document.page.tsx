@@ -18,7 +18,7 @@ import { StandingNotice } from '../candidatures/status.component.tsx';
 import { Empty } from '../core/empty.component.tsx';
 import { labelPermissions } from '../core/permissions.ts';
 import { publishEngagements } from './actions.ts';
-import { publicationRefusals } from './engagement-document.rules.ts';
+import { isFollowed } from './follow-up-form.rules.ts';
 import { engagementRefusals, engagementWords } from './messages.ts';
 
 type Props = {
@@ -170,17 +170,18 @@ function Preview({
   const waiting = all.filter((one) => one.publishedAt === null);
   const own = candidature.organisationId;
   if (!may(visit.viewer, labelPermissions, 'candidature.edit', own)) return null;
-  const refusals = publicationRefusals(candidature.state, all);
-  const closed = refusals.some((one) => one.code === 'NOT_FROM_THIS_STATE' || one.code === 'NOTHING_NEW');
-  if (closed && waiting.length === 0) return null;
+  const write = (
+    <p class="no-print">
+      <a href={visit.href(`/candidatures/${candidature.slug}/dossier/engagements`)}>{w.write}</a>
+    </p>
+  );
+  if (waiting.length === 0) return isFollowed(candidature) ? write : null;
   return (
     <section class="stack no-print">
       <h2 id="apercu">{w.preview}</h2>
       <p>{w.previewHint}</p>
-      {waiting.length > 0 && <EngagementTable visit={visit} commitments={waiting} caption={w.preview} />}
-      <p>
-        <a href={visit.href(`/candidatures/${candidature.slug}/dossier/engagements`)}>{w.write}</a>
-      </p>
+      <EngagementTable visit={visit} commitments={waiting} caption={w.preview} />
+      {write}
       {may(visit.viewer, labelPermissions, 'candidature.file', own) ? (
         <publication.Form visit={visit} thing={candidature.slug} />
       ) : (

@@ -11,12 +11,12 @@ const promise = (fr: string, owner = 'Métropole', publishedAt: Date | null = nu
 const codes = (...args: Parameters<typeof publicationRefusals>) =>
   publicationRefusals(...args).map((one) => one.code);
 
-test('published in the first year of the label, with at least one commitment and nobody missing', () => {
+test('published during the label, with at least one commitment and nobody missing', () => {
   assert.deepEqual(codes('labelled_trial', [promise('a'), promise('b')]), []);
 });
 
 test('every fault at once: the state, and each commitment without an owner by its words', () => {
-  const refusals = publicationRefusals('in_audit', [promise('a', ' '), promise('b'), promise('c', '')]);
+  const refusals = publicationRefusals('expired', [promise('a', ' '), promise('b'), promise('c', '')]);
   assert.deepEqual(refusals, [
     { code: 'NOT_FROM_THIS_STATE' },
     { code: 'NO_OWNER', commitment: 'a', wording: 'a' },

@@ -10,7 +10,7 @@ export interface PublishableCommitment {
 }
 
 export type PublicationRefusal =
-  /** The label is not in its first year: the document belongs to it (F1.14). */
+  /** There is no label, or it has been ended. */
   | { readonly code: 'NOT_FROM_THIS_STATE' }
   | { readonly code: 'NO_COMMITMENT' }
   /** Everything is public already. */

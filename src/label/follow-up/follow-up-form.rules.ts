@@ -4,14 +4,7 @@ import { earliestDay, isPartialDate, type PartialDate } from '#kit/dates/partial
 import { dateFields, dateOf } from '../commitments/commitment-form.rules.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import { type Outcome, outcomes } from '../model/commitment-standing.rules.ts';
-
-const followedStates: readonly CandidatureState[] = [
-  'labelled_trial',
-  'in_audit',
-  'confirmed',
-  'back_in_play',
-  'suspended',
-];
+import { labelStates } from '../model/label-on.rules.ts';
 
 /** Is there a follow-up to write? While the label lasts, suspended or not; the past is told by its sources, not by us. */
 export function isFollowed(file: {
@@ -20,7 +13,7 @@ export function isFollowed(file: {
   readonly isExternal?: boolean;
 }): boolean {
   if (file.isExternal) return true;
-  return file.standing !== 'historical' && followedStates.includes(file.state);
+  return file.standing !== 'historical' && labelStates.includes(file.state);
 }
 
 const text = (most: number) => z.string().trim().max(most, 'TOO_LONG').prefault('');

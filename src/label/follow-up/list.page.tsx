@@ -1,6 +1,7 @@
 import { CorrectionLink, Corrections, MarksKey } from '#evidence/parts.tsx';
 import { correctionsOn } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
@@ -8,18 +9,22 @@ import { readForm } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import type { PageAction } from '#kit/ui/page-head.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { candidatureHistory } from '../candidatures/history.queries.ts';
 import { dossierFrame, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
+import { standingOn } from '../candidatures/shown-state.rules.ts';
 import { StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
-import { followedCandidature, mayFollowUp } from '../core/permissions.ts';
+import { commitmentsPath } from '../commitments/forms.page.ts';
+import { followedCandidature, labelPermissions, mayFollowUp } from '../core/permissions.ts';
 import { commitmentStandings } from '../model/commitment-standing.rules.ts';
+import { isMember } from '../model/label-on.rules.ts';
 import { noteMeeting } from './actions.ts';
 import { FollowedCard, StandingOf } from './commitment.component.tsx';
 import { isFollowed, type Meeting, meetingForm, meetingOverdue } from './follow-up-form.rules.ts';
-import { followUpRefusals, followUpWords } from './messages.ts';
+import { engagementWords, followUpRefusals, followUpWords } from './messages.ts';
 import { type Followed, listMeetings, readFollowUp } from './queries.ts';
 
 /** The meetings of a label: when, who by role, what was said. */
@@ -100,7 +105,12 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
   const labelled = (await candidatureHistory(ctx, candidature.id)).flatMap((one) =>
     one.kind === 'known' && one.step.event === 'labelled' && one.step.at ? [civilDay(one.step.at)] : [],
   );
-  const overdue = meetingOverdue([...labelled, ...meetings.map((one) => one.heldOn)], civilDay(ctx.now()));
+  const today = civilDay(ctx.now());
+  const isHeld = isFollowed(candidature) && isMember(standingOn(candidature, today));
+  const meetsMonthly = isHeld && candidature.call.content.parameters.monthlyMeetings === true;
+  const overdue = meetsMonthly
+    ? meetingOverdue([...labelled, ...meetings.map((one) => one.heldOn)], today)
+    : null;
   const mayEdit = mayFollowUp(visit.viewer, candidature.organisationId);
   const writes = isFollowed(candidature) && mayEdit;
   return page(visit, {
@@ -116,6 +126,7 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
         </p>
       ),
     },
+    actions: teamActions(visit, candidature),
     body: (
       <>
         <StandingNotice visit={visit} candidature={candidature} />
@@ -125,8 +136,8 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
         </section>
         <section aria-labelledby="reunions">
           <h2 id="reunions">{w.meetings}</h2>
-          <p class="muted">{w.meetingsHint}</p>
-          {overdue !== null && isFollowed(candidature) && (
+          {meetsMonthly && <p class="muted">{w.meetingsHint}</p>}
+          {overdue !== null && (
             <Notice kind="warning" text={w.meetingOverdue(formatPartialDate(overdue, lang))} />
           )}
           {meetings.length === 0 && (
@@ -148,6 +159,16 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
       </>
     ),
   });
+}
+
+function teamActions({ viewer, lang }: Visit, candidature: Candidature): PageAction[] {
+  const { slug, organisationId } = candidature;
+  if (!isFollowed(candidature) || !may(viewer, labelPermissions, 'candidature.edit', organisationId))
+    return [];
+  return [
+    { path: commitmentsPath(slug), label: followUpWords.addCommitment[lang] },
+    { path: `/candidatures/${slug}/engagements`, label: engagementWords.title[lang] },
+  ];
 }
 
 async function showExternalFollowUp(visit: Visit, candidature: Candidature): Promise<Response> {

@@ -222,8 +222,8 @@ export const engagementWords = {
 
 export const engagementRefusals: Readonly<Record<string, Said>> = {
   NOT_FROM_THIS_STATE: {
-    fr: 'Le document ne peut être publié que pendant la première période du label.',
-    en: 'The document can only be published during the label’s first period.',
+    fr: 'Le document ne peut être publié que pendant la durée du label.',
+    en: 'The document can only be published while the label is held.',
   },
   NO_COMMITMENT: {
     fr: 'Ajoutez au moins un engagement.',

@@ -163,7 +163,8 @@ export const decisionOutcomes = [
   'revoked',
 ] as const;
 
-export type DecisionOutcome = (typeof decisionOutcomes)[number];
+/** A renewal has an act too, but no draft: the authority signs it on the label's own page. */
+export type DecisionOutcome = (typeof decisionOutcomes)[number] | 'renewed';
 
 /** What one criterion of the call says for or against the candidature, in the words and the language of whoever wrote it. */
 export interface CriterionReason {

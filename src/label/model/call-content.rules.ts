@@ -208,6 +208,8 @@ export interface CallParameters {
   readonly outsideAdvice?: boolean | null | undefined;
   /** A territory without an account may create one while the call is open. */
   readonly selfSignUp?: boolean | null | undefined;
+  /** The territory and the office meet every month while the label is held. */
+  readonly monthlyMeetings?: boolean | null | undefined;
   /** For how many days an audit’s report may be replaced (JRY-24); see `auditDelays`. */
   readonly auditReportDays?: number | null;
   /** How long a team may answer the draft report of a site visit, in days; absent where the edition says nothing. */

@@ -36,6 +36,9 @@ const allowed: readonly string[] = [
   'advised sent_back state co_construction',
   'advised refused state refused',
   'labelled_trial commitments_published carrier labelled_trial',
+  ...['in_audit', 'confirmed', 'back_in_play', 'suspended'].map(
+    (state) => `${state} commitments_published carrier ${state}`,
+  ),
   'labelled_trial audit_opened mission in_audit',
   'in_audit confirmed state confirmed',
   'in_audit not_confirmed state not_confirmed',

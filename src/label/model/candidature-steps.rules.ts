@@ -133,6 +133,17 @@ export const candidatureSteps: readonly Step[] = [
     ['F1.14'],
     'S',
   ),
+  // Ours: commitments made later are published the same way.
+  step(
+    'T17b',
+    ['in_audit', 'confirmed', 'back_in_play', 'suspended'],
+    'commitments_published',
+    'same',
+    ['carrier'],
+    'COMMITMENTS_PUBLIC',
+    [],
+    'I',
+  ),
   step('T18', ['labelled_trial'], 'audit_opened', 'in_audit', ['mission'], 'PERIOD_ENDED', ['F1.14'], 'S'),
   step('T19', ['in_audit'], 'confirmed', 'confirmed', ['state'], 'ACT_DATED', ['F1.14', 'F2.1'], 'S'),
   step(

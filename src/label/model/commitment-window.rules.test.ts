@@ -11,7 +11,10 @@ test('a commitment is added while the file is open and during the label, never t
     'to_complete',
     'co_construction',
     'labelled_trial',
+    'in_audit',
     'confirmed',
+    'back_in_play',
+    'suspended',
   ]);
   assert.deepEqual(
     candidatureStates.filter((state) => mayAddCommitment({ state, standing: 'historical' })),

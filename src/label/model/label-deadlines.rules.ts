@@ -91,6 +91,14 @@ export const deadlineRules: Readonly<Record<DeadlineKind, DeadlineRule>> = {
   },
 };
 
+/** Where each acts on a deadline. Tasks and reminders link there. */
+export const deadlinePages: Readonly<Record<DeadlineKind, Partial<Record<Audience, string>>>> = {
+  trial_end: { office: '/instruction/:slug/audit' },
+  period_end: { office: '/instruction/:slug/label', team: '/candidatures/:slug/renouvellement' },
+  renewal_end: { team: '/candidatures/:slug/renouvellement', authority: '/instruction/:slug/label' },
+  reply_end: { team: '/candidatures/:slug/dossier/observations' },
+};
+
 export interface NewDeadline {
   readonly kind: DeadlineKind;
   /** The last civil day. */
@@ -123,7 +131,14 @@ export function remindersOf({ kind, due }: NewDeadline, today: string) {
     .filter(({ on }) => on >= today);
 }
 
+const noticeMonths = 6;
+
+/** The audit can be opened as soon as the end of the first period is a task, so that it is decided in time. */
+export function firstAuditDay(trialEnd: string): string {
+  return addMonths(trialEnd, -noticeMonths);
+}
+
 /** A deadline becomes a task six months before its day. Until then it is only on the list of deadlines. */
 export function isDeadlineNear(due: string, today: string): boolean {
-  return due <= addMonths(today, 6);
+  return due <= addMonths(today, noticeMonths);
 }

@@ -1,5 +1,6 @@
 import { type CandidatureState, candidatureStates } from './candidature-states.rules.ts';
 import { stepsFrom } from './candidature-steps.rules.ts';
+import { labelStates } from './label-on.rules.ts';
 
 /**
  * May pieces, letters and commitments still change? As long as the carrier can still file a version (T4, T7, T7b):
@@ -41,7 +42,7 @@ interface File {
  */
 export function mayAddCommitment(file: File): boolean {
   if (file.standing === 'historical') return false;
-  return mayStillChange(file.state) || ['labelled_trial', 'confirmed'].includes(file.state);
+  return mayStillChange(file.state) || labelStates.includes(file.state);
 }
 
 /** May the team add what happened to a commitment? As long as the candidature was not withdrawn (GRE-13: an amount may come late). */

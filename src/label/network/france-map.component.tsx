@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { franceLayout, outlinesCredit } from '#register/public.ts';
-import { isMember } from './label-on.rules.ts';
+import { isMember } from '../model/label-on.rules.ts';
 import type { NetworkRow } from './labels.queries.ts';
 import { networkWords } from './messages.ts';
 

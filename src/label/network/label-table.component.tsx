@@ -1,9 +1,10 @@
-import { inLang } from '#kit/base/i18n.ts';
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { shownStateNames } from '../candidatures/shown-state.messages.ts';
 import { Cited } from '../core/citation.component.tsx';
 import { Day } from '../core/day.component.tsx';
-import { stateNames } from '../core/messages.ts';
 import type { LabelRow } from './labels.queries.ts';
 import { labelsWords } from './messages.ts';
 
@@ -22,6 +23,15 @@ export const labelTones = {
   undated: 'blank',
   without: 'todo',
 } as const;
+
+/** Whether it has the label, in a few words. */
+export function standingName(
+  { standing, historical }: Pick<LabelRow, 'standing' | 'historical'>,
+  lang: Lang,
+): string {
+  if (standing.kind !== 'past_term') return labelsWords[standing.kind][lang];
+  return shownStateNames[historical ? 'expired_historical' : 'expired'][lang];
+}
 
 /** Candidatures as they stood on a day. */
 export function LabelTable({ visit, rows, caption }: Props) {
@@ -50,18 +60,47 @@ export function LabelTable({ visit, rows, caption }: Props) {
         },
         {
           head: w.standing,
-          cell: ({ standing }) => (
+          cell: ({ standing, historical }) => (
             <>
               <span class="badge" data-tone={labelTones[standing.kind]}>
-                {w[standing.kind]}
+                {standingName({ standing, historical }, lang)}
               </span>
-              {standing.state !== null && <p class="muted">{stateNames[standing.state][lang]}</p>}
+              {standing.state !== null &&
+                (standing.kind !== 'past_term' || standing.state === 'in_audit') && (
+                  <p class="muted">{shownStateNames[standing.state][lang]}</p>
+                )}
             </>
           ),
         },
         { head: w.since, cell: dayCell('since') },
         { head: w.until, cell: dayCell('until') },
         { head: w.source, cell: (row) => <Cited visit={visit} sources={row.sources} /> },
+      ]}
+    />
+  );
+}
+
+type RenewalTableProps = Omit<Props, 'caption'> & { readonly labels: readonly LabelRow[] };
+
+/** Renewal requests, each with the label that it is for. */
+export function RenewalTable({ visit, rows, labels }: RenewalTableProps): VNode {
+  const { lang } = visit;
+  const w = inLang(labelsWords, lang);
+  const link = (row: LabelRow | undefined): VNode | undefined =>
+    row && <a href={visit.href(`/candidatures/${row.slug}`)}>{row.title[lang]}</a>;
+  return (
+    <DataTable
+      caption={w.renewals}
+      hideCaption
+      rows={rows}
+      columns={[
+        { head: w.request, cell: link },
+        { head: w.renewed, cell: (row) => link(labels.find((one) => one.slug === row.renewal?.of)) },
+        {
+          head: w.standing,
+          cell: ({ renewal, standing: { state } }) =>
+            state && shownStateNames[renewal?.granted ? 'renewal_granted' : state][lang],
+        },
       ]}
     />
   );

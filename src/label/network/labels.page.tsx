@@ -5,8 +5,8 @@ import { json } from '#kit/http/answers.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { DayChoice, dayAsked } from './day-choice.component.tsx';
-import { LabelTable } from './label-table.component.tsx';
-import { type LabelRow, labelsOn } from './labels.queries.ts';
+import { LabelTable, RenewalTable } from './label-table.component.tsx';
+import { type LabelRow, labelsOn, mayHoldLabel } from './labels.queries.ts';
 import { labelsWords, networkWords } from './messages.ts';
 
 /** GET /labels?au=2015-06-30: who held the label on a day. */
@@ -15,8 +15,9 @@ export const showLabels: Screen = async (visit) => {
   const w = inLang(labelsWords, lang);
   const asked = dayAsked(visit);
   const day = asked ?? civilDay(visit.ctx.now());
-  const rows = await labelsOn(visit.ctx, day);
-  const standing = (one: LabelRow): boolean => one.standing.kind !== 'without';
+  const all = await labelsOn(visit.ctx, day);
+  const rows = all.filter((one) => one.renewal === null);
+  const requests = all.filter((one) => one.renewal !== null && one.standing.state !== null);
   const count = (...kinds: LabelRow['standing']['kind'][]): number =>
     rows.filter((one) => kinds.includes(one.standing.kind)).length;
   return page(visit, {
@@ -29,10 +30,10 @@ export const showLabels: Screen = async (visit) => {
         <DayChoice visit={visit} path="/labels" asked={asked} />
         <h2 id="labels-on">{w.on(formatPartialDate(day, lang))}</h2>
         <p>{w.count(count('held', 'suspended'), count('perhaps', 'undated'))}</p>
-        {rows.some(standing) ? (
+        {rows.some(mayHoldLabel) ? (
           <LabelTable
             visit={visit}
-            rows={rows.filter(standing)}
+            rows={rows.filter(mayHoldLabel)}
             caption={w.on(formatPartialDate(day, lang))}
           />
         ) : (
@@ -40,10 +41,16 @@ export const showLabels: Screen = async (visit) => {
             <p>{w.none}</p>
           </div>
         )}
-        {rows.some((one) => !standing(one)) && (
+        {requests.length > 0 && (
+          <>
+            <h2 id="labels-renewals">{w.renewals}</h2>
+            <RenewalTable visit={visit} rows={requests} labels={rows} />
+          </>
+        )}
+        {rows.some((one) => !mayHoldLabel(one)) && (
           <>
             <h2 id="labels-without">{w.others}</h2>
-            <LabelTable visit={visit} rows={rows.filter((one) => !standing(one))} caption={w.others} />
+            <LabelTable visit={visit} rows={rows.filter((one) => !mayHoldLabel(one))} caption={w.others} />
           </>
         )}
         <p class="no-print">

@@ -3,13 +3,20 @@ import { isWithdrawn } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { departmentOf } from '#register/public.ts';
+import { isGrantedRenewal } from '../candidatures/label-facts.queries.ts';
 import { callSummaries } from '../candidatures/progress.queries.ts';
 import type { CallContent, SourceRef } from '../model/call-content.rules.ts';
 import type { TransitionDetails } from '../model/candidature-states.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
+import {
+  type DatedStep,
+  effectDays,
+  isMember,
+  type LabelStanding,
+  labelOn,
+} from '../model/label-on.rules.ts';
 import type { CandidatureTables, LabelTables } from '../model/tables.ts';
 import { communesOf, type PlaceAbroad } from '../model/territory.rules.ts';
-import { type DatedStep, effectDays, isMember, type LabelStanding, labelOn } from './label-on.rules.ts';
 import { type CarrierEpci, carrierEpci } from './map.rules.ts';
 
 /** One label, or candidature to one, as it stood on a day. */
@@ -18,6 +25,10 @@ export interface LabelRow {
   readonly title: Said;
   readonly call: { readonly slug: string; readonly name: Said };
   readonly standing: LabelStanding;
+  /** Recorded from sources: what followed its term may not be known. */
+  readonly historical: boolean;
+  /** For a renewal request: the slug of its label, and whether it was granted by that day. */
+  readonly renewal: { readonly of: string; readonly granted: boolean } | null;
   /** Given outside the call (LBL-12): out of the statistics of selection. */
   readonly outsideCall: boolean;
   readonly thematic: boolean;
@@ -33,6 +44,9 @@ interface Row {
   readonly call_slug: string;
   readonly name_fr: string;
   readonly name_en: string;
+  readonly historical: boolean;
+  readonly renews: string | null;
+  readonly granted: boolean;
   readonly abroad: PlaceAbroad | null;
   readonly parameters: CallContent['parameters'];
   readonly steps: readonly (Omit<DatedStep, 'at' | 'until'> & {
@@ -56,6 +70,9 @@ export async function labelsOn(ctx: Pick<Ctx, 'db'>, day: string): Promise<reado
       title: { fr: row.title_fr, en: row.title_en },
       call: { slug: row.call_slug, name: { fr: row.name_fr, en: row.name_en } },
       standing,
+      historical: row.historical,
+      renewal:
+        row.renews === null ? null : { of: row.renews, granted: row.granted && standing.state === 'closed' },
       outsideCall: row.steps.some((step) => step.details.outsideCall === true),
       thematic: row.steps.some((step) => step.details.thematic === true),
       abroad: row.abroad,
@@ -70,6 +87,9 @@ async function readCandidatures(
   const { rows } = await sql<Row>`
     with e as materialized (${callSummaries})
     select c.slug, c.title_fr, c.title_en, e.slug as call_slug, e.name_fr, e.name_en, e.parameters,
+      c.standing = 'historical' as historical, c.state = 'closed' and ${isGrantedRenewal('c')} as granted,
+      (select renewed.slug from label.renewal join label.candidature as renewed on renewed.id = renewal.renews
+        where renewal.candidature_id = c.id) as renews,
       case when c.city is not null then jsonb_build_object('city', c.city, 'country', c.country) end as abroad,
       coalesce((select jsonb_agg(jsonb_build_object('event', t.event, 'to', t.to_state, 'at', t.at, 'knownDate', t.known_date,
         'details', t.details, 'sources', t.sources) order by t.number)
@@ -92,17 +112,25 @@ async function readCandidatures(
   }));
 }
 
-/** Today if the network has a member, or never had one. Otherwise the past day on which it had the most. */
+/** Today, unless the network has no member and all its labels are from before the instance: then the day on which it had the most. */
 export async function openingDay(ctx: Pick<Ctx, 'db'>, today: string): Promise<string> {
   const rows = await readCandidatures(ctx);
   const membersOn = (day: string): number =>
     rows.filter((row) => isMember(labelOn(row.dated, day, row.parameters))).length;
-  if (membersOn(today) > 0) return today;
+  const isGivenHere = rows.some(
+    (row) => !row.historical && row.steps.some((one) => one.event === 'labelled'),
+  );
+  if (isGivenHere || membersOn(today) > 0) return today;
   const [fullest] = [...new Set(rows.flatMap((row) => effectDays(row.dated)))]
     .filter((day) => day < today)
     .map((day) => ({ day, members: membersOn(day) }))
     .sort((a, b) => b.members - a.members || b.day.localeCompare(a.day));
   return fullest && fullest.members > 0 ? fullest.day : today;
+}
+
+/** False where it certainly has no label that day. Only a label recorded from sources may have outlived its term unrecorded. */
+export function mayHoldLabel({ standing, historical }: LabelRow): boolean {
+  return standing.kind !== 'without' && (standing.kind !== 'past_term' || historical);
 }
 
 /** A territory of the network on a day, and where it is: unknown when neither a record nor its carrier's name says it. */
@@ -113,7 +141,7 @@ export interface NetworkRow extends LabelRow {
 
 /** Every territory that has, or may have, the label on a day: the « équipe de France » (F0.5). Public. */
 export async function listNetwork(ctx: Pick<Ctx, 'db'>, day: string): Promise<NetworkRow[]> {
-  const rows = (await labelsOn(ctx, day)).filter((one) => one.standing.kind !== 'without');
+  const rows = (await labelsOn(ctx, day)).filter(mayHoldLabel);
   const db = ctx.db.withTables<LabelTables & LifeTables & CandidatureTables>();
   const carriers = new Map(
     (await db.selectFrom('label.candidature').select(['slug', 'carrier']).execute()).map((one) => [

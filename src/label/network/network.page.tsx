@@ -10,7 +10,7 @@ import { Cited } from '../core/citation.component.tsx';
 import { Day } from '../core/day.component.tsx';
 import { DayChoice, dayAsked } from './day-choice.component.tsx';
 import { FranceMap } from './france-map.component.tsx';
-import { labelTones } from './label-table.component.tsx';
+import { labelTones, standingName } from './label-table.component.tsx';
 import { listNetwork, type NetworkRow, openingDay } from './labels.queries.ts';
 import { labelsWords, networkWords } from './messages.ts';
 
@@ -35,7 +35,7 @@ export function NetworkTable({ visit, network }: { visit: Visit; network: readon
           cell: (row) => (
             <>
               <span class="badge" data-tone={labelTones[row.standing.kind]}>
-                {words[row.standing.kind]}
+                {standingName(row, lang)}
               </span>
               <Cited visit={visit} sources={row.sources} />
             </>

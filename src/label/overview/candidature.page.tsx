@@ -28,6 +28,7 @@ import { openingWords } from '../candidatures/messages.ts';
 import { fileNow } from '../candidatures/progress.queries.ts';
 import {
   type Candidature,
+  findCandidature,
   findKnownCandidature,
   listCandidatures,
   pastSources,
@@ -66,6 +67,7 @@ import type { HistoryItem } from '../model/known-history.rules.ts';
 import { labelYears } from '../model/label-deadlines.rules.ts';
 import { noCallSlug } from '../model/no-call.rules.ts';
 import { pastMoves } from '../model/past-step.rules.ts';
+import { LabelToday } from '../network/label-today.component.tsx';
 import { labelsWords } from '../network/messages.ts';
 import { correctionPath } from '../past/paths.rules.ts';
 
@@ -251,6 +253,7 @@ export const showCandidature: Screen = async (visit) => {
   const commitments = await commitmentsOf(ctx, subject);
   const decisions = await readDecisions(ctx, [candidature.id]);
   const labelled = await grantedLabels(ctx, candidature.slug);
+  const renewed = candidature.renews === null ? null : await findCandidature(ctx, candidature.renews);
   const ours = may(visit.viewer, labelPermissions, 'candidature.edit', candidature.organisationId);
   const hasSources = mayInstruct(visit.viewer) && (await pastSources(ctx, candidature)).length > 0;
   return page(visit, {
@@ -283,6 +286,7 @@ export const showCandidature: Screen = async (visit) => {
         {candidature.about[lang] !== '' && (
           <p lang={untranslated(candidature.about, lang)}>{candidature.about[lang]}</p>
         )}
+        {(labelled.length > 0 || renewed !== null) && <LabelToday {...{ visit, candidature, renewed }} />}
         <WhereItApplies visit={visit} map={map} />
         {file && candidature.standing !== 'historical' && (
           <ExpectedLine visit={visit} expected={file.expected} />

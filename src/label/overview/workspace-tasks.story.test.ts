@@ -6,6 +6,7 @@ import { addJury, gridOf } from '../../../test/harness/jury-rows.ts';
 import { session } from '../../../test/harness/jury-steps.ts';
 import { addLabelled, stepOn } from '../../../test/harness/life-steps.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { renewalWords } from '../audits/renewal.messages.ts';
 import { deadlineNames } from '../deadlines/messages.ts';
 import { workspace } from './workspace.page.ts';
 
@@ -86,11 +87,11 @@ story('the deadlines of a label are tasks of those who must act on them', async 
   ]);
   world.at('2030-11-24T09:00:00Z');
   await stepOn(world, 'essai', 'put_back_in_play', { until: '2031-05-24' });
-  assert.deepEqual(await tasksOf(world, 'essai-lead', renewal.fr), [
+  assert.deepEqual(await tasksOf(world, 'essai-lead', renewalWords.title.fr), [
     ['/candidatures/essai/renouvellement', '2031-05-24'],
   ]);
   assert.deepEqual(await tasksOf(world, 'deciding-authority', renewal.fr), [
     ['/instruction/essai/label', '2031-05-24'],
   ]);
-  assert.deepEqual(await tasksOf(world, 'territory-lead', renewal.fr), []);
+  assert.deepEqual(await tasksOf(world, 'territory-lead', renewalWords.title.fr), []);
 });

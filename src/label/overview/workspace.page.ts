@@ -29,23 +29,22 @@ import { candidatureConflicts, isTeamRole } from '../candidatures/membership.que
 import { openingWords } from '../candidatures/messages.ts';
 import { type FileNow, fileNow, filesInProgress } from '../candidatures/progress.queries.ts';
 import { findCandidature } from '../candidatures/queries.ts';
+import { renewalDeadline } from '../candidatures/renewal.queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { pastWords } from '../core/past.messages.ts';
-import { deadlineNames } from '../deadlines/messages.ts';
-import { listDeadlines } from '../deadlines/queries.ts';
 import { silenceDay } from '../decisions/appeal-clock.rules.ts';
 import { chainWords } from '../decisions/messages.ts';
-import { reportsOf, signaturesBy } from '../decisions/queries.ts';
+import { signaturesBy } from '../decisions/queries.ts';
 import { type DecisionLine, listDecisionFiles } from '../decisions/record.queries.ts';
 import { outcomeNames } from '../decisions/team.messages.ts';
 import { externalTasks, externalTools } from '../external/workspace.page.ts';
 import { juryWords } from '../jury/messages.ts';
 import { answersFor } from '../model/approval-chain.rules.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
-import { type DeadlineKind, isDeadlineNear } from '../model/label-deadlines.rules.ts';
 import { entrustedTo, invitationsOf } from '../scoring/expertise.queries.ts';
 import { findReview } from '../scoring/reviews.queries.ts';
 import { siteVisitsOf } from '../site-visits/queries.ts';
+import { labelTasks } from './label-tasks.page.ts';
 import { lastDecisionsOf } from './last-decisions.queries.ts';
 
 export const workspaceWords = {
@@ -80,7 +79,6 @@ export const workspaceWords = {
   go_on: { fr: 'Poursuivre l’instruction', en: 'Continue the review' },
   choose_session: { fr: 'Recueillir l’avis du comité', en: 'Get the committee’s opinion' },
   give_advice: { fr: 'Rédiger l’avis du comité', en: 'Write the committee’s opinion' },
-  keep_commitments: { fr: 'Suivre les engagements', en: 'Track the commitments' },
   lift_or_end: {
     fr: 'Lever la suspension ou retirer le label',
     en: 'Lift the suspension or withdraw the label',
@@ -88,7 +86,6 @@ export const workspaceWords = {
   writer: { fr: 'Rédiger la décision', en: 'Write the decision' },
   signature: { fr: 'Approuver ou signer la décision', en: 'Approve or sign the decision' },
   telling: { fr: 'Prévenir le candidat', en: 'Notify the applicant' },
-  report: { fr: 'Envoyer le rapport du bilan', en: 'Send the audit report' },
   candidate: { fr: 'Répondre à la décision envisagée', en: 'Reply to the proposed decision' },
   appeal: { fr: 'Répondre au recours', en: 'Reply to the appeal' },
   visit: { fr: 'Répondre au compte rendu de visite', en: 'Reply to the visit report' },
@@ -154,7 +151,6 @@ const actPages: readonly (readonly [ExpectedAct & keyof typeof workspaceWords, r
   ['finish_draft', team, '/candidatures/:slug/dossier'],
   ['complete_file', team, '/candidatures/:slug/dossier/echanges'],
   ['answer_requests', ['territory_lead'], '/candidatures/:slug/dossier/echanges'],
-  ['keep_commitments', team, '/candidatures/:slug/suivi'],
   ['read_summary', office, '/candidatures/:slug/synthese'],
   ['check_completeness', office, '/instruction/:slug/completude'],
   ['read_answers', office, '/instruction/:slug/demandes'],
@@ -163,16 +159,6 @@ const actPages: readonly (readonly [ExpectedAct & keyof typeof workspaceWords, r
   ['give_advice', office, '/jury'],
   ['lift_or_end', ['deciding_authority'], '/decisions/:slug'],
 ];
-
-const deadlinePages: Readonly<Record<DeadlineKind, Partial<Record<Role, string>>>> = {
-  trial_end: { programme_office: '/instruction/:slug/audit' },
-  period_end: { programme_office: '/instruction/:slug/label' },
-  renewal_end: {
-    territory_lead: '/candidatures/:slug/renouvellement',
-    deciding_authority: '/instruction/:slug/label',
-  },
-  reply_end: { territory_lead: '/candidatures/:slug/dossier/observations' },
-};
 
 export const workspace: WorkspaceSource = {
   dependsOn: ['label', 'council/deliberation'],
@@ -229,11 +215,8 @@ export const workspace: WorkspaceSource = {
     for (const file of files) tasks.push(...(await fileTasks(ctx, role, file)));
     for (const line of await listDecisionFiles(ctx))
       if (slugs.has(line.candidature.slug)) tasks.push(...decisionTasks(viewer, line));
-    for (const one of await listDeadlines(ctx)) {
-      const path = deadlinePages[one.kind][role];
-      if (path && slugs.has(one.slug) && isDeadlineNear(one.due, civilDay(ctx.now())))
-        tasks.push(task(deadlineNames[one.kind], one, path, one.due));
-    }
+    for (const { what, file, path, due } of await labelTasks(ctx, role, files))
+      tasks.push(task(what, file, path, due));
     return tasks;
   },
 };
@@ -320,8 +303,6 @@ async function fileTasks(ctx: Ctx, role: Role, file: FileNow): Promise<Task[]> {
       .filter(([one, roles]) => one === act && roles.includes(role))
       .map(([one, , path]) => task(workspaceWords[one], file, path, due ?? closes)),
   );
-  if (file.state === 'in_audit' && role === 'programme_office' && (await reportsOf(ctx, file)).length === 0)
-    tasks.push(task(workspaceWords.report, file, '/instruction/:slug/audit'));
   const visits =
     file.state === 'co_construction' && role === 'territory_lead' ? await siteVisitsOf(ctx, file.id) : [];
   for (const { id, awaits } of visits)
@@ -332,7 +313,9 @@ async function fileTasks(ctx: Ctx, role: Role, file: FileNow): Promise<Task[]> {
 
 /** The last day to file a draft: an erratum may give more time, never less. */
 async function filingDay(ctx: Ctx, { slug }: FileNow): Promise<string | null> {
-  const { call } = present(await findCandidature(ctx, slug), 'a listed file exists');
+  const { call, renews } = present(await findCandidature(ctx, slug), 'a listed file exists');
+  const renewalEnd = renews === null ? null : await renewalDeadline(ctx, renews);
+  if (renewalEnd !== null) return renewalEnd;
   const last = (await lastEdition(ctx, call.slug)) ?? call;
   if (call.closes === null || last.closes === null) return null;
   return [lastDay(call.closes), lastDay(last.closes)].sort().at(-1) ?? null;

@@ -73,12 +73,14 @@ function previousOf(held: readonly CredentialRow[], step: number, origin: string
 
 async function everyClaim(ctx: Ctx, origin: string): Promise<Due[]> {
   const claims = (await grantedLabels(ctx)).flatMap((label) =>
-    label.grants.map(
-      (grant): Due => ({
-        ...{ holder: labelHolder(label.slug), kind: 'label', source: label.slug, step: grant.step },
-        claim: async () => labelClaim(origin, label, grant, await grantHashes(ctx, label, grant)),
-      }),
-    ),
+    label.grants
+      .filter((grant) => grant.needsCredential)
+      .map(
+        (grant): Due => ({
+          ...{ holder: labelHolder(label.slug), kind: 'label', source: label.slug, step: grant.step },
+          claim: async () => labelClaim(origin, label, grant, await grantHashes(ctx, label, grant)),
+        }),
+      ),
   );
   for (const cohort of await listCohorts({ db: ctx.db }))
     for (const member of (await findCohort(ctx, cohort.slug))?.members ?? [])

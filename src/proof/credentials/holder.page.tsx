@@ -77,7 +77,8 @@ async function isPending({ ctx }: Visit, name: string, issued: readonly Issued[]
   const holder = found(readHolder(name));
   if (holder.kind === 'label') {
     const [label] = await grantedLabels(ctx, holder.source);
-    return label !== undefined && label.grants.at(-1)?.step !== issued.at(-1)?.step;
+    const last = label?.grants.findLast((grant) => grant.needsCredential);
+    return last !== undefined && !issued.some((one) => one.step === last.step);
   }
   const member = (await findCohort(ctx, holder.source))?.members.find((one) => one.slug === holder.actor);
   return member !== undefined && (member.joined?.number ?? 0) !== issued.at(-1)?.step;

@@ -88,8 +88,30 @@ test('the whole life of a label, told of each of its days: held during its audit
     return [standing.kind, standing.state, 'until' in standing ? standing.until : null];
   };
   assert.deepEqual(on('2027-11-23'), ['held', 'labelled_trial', '2027-11-23']);
-  assert.deepEqual(on('2028-01-09'), ['held', 'in_audit', '2027-11-23']);
+  assert.deepEqual(on('2028-01-09'), ['held', 'in_audit', '2028-05-23']);
   assert.deepEqual(on('2031-01-10'), ['held', 'confirmed', '2031-01-10']);
   assert.deepEqual(on('2031-07-11'), ['held', 'back_in_play', '2031-07-11']);
   assert.deepEqual(on('2031-07-12'), ['without', 'expired', null]);
+});
+
+test('neither an audit nor a suspension keeps a label without limit', () => {
+  const after = (event: DatedStep['event'], to: DatedStep['to'], taken: string, day: string) =>
+    labelOn([step('labelled', 'labelled_trial', '2026-11-23'), step(event, to, taken)], day, parameters);
+  const ended = { kind: 'past_term', since: '2026-11-23' };
+  assert.equal(after('audit_opened', 'in_audit', '2027-06-01', '2028-05-23').kind, 'held');
+  assert.deepEqual(after('audit_opened', 'in_audit', '2027-06-01', '2028-05-24'), {
+    ...ended,
+    state: 'in_audit',
+    until: '2028-05-23',
+  });
+  assert.deepEqual(after('audit_opened', 'in_audit', '2030-01-01', '2030-01-01'), {
+    ...ended,
+    state: 'in_audit',
+    until: '2027-11-23',
+  });
+  assert.deepEqual(after('suspended', 'suspended', '2027-12-01', '2049-01-01'), {
+    ...ended,
+    state: 'suspended',
+    until: '2027-11-23',
+  });
 });

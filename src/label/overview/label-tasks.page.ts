@@ -1,0 +1,124 @@
+// The tasks that a label gives after its award. Each is listed only while its page has something to do.
+
+import { commitmentsOf } from '#evidence/public.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Role } from '#kit/context/viewer.ts';
+import { lastDay } from '#kit/dates/calendar.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { firstRenewalDay } from '../audits/label-act.rules.ts';
+import { renewalWords } from '../audits/renewal.messages.ts';
+import { openEditions } from '../calls/queries.ts';
+import { isTeamRole } from '../candidatures/membership.queries.ts';
+import type { FileNow } from '../candidatures/progress.queries.ts';
+import { renewalsOf } from '../candidatures/renewal.queries.ts';
+import { lastLabelDay, standingOn } from '../candidatures/shown-state.rules.ts';
+import { deadlineNames } from '../deadlines/messages.ts';
+import { listDeadlines, type OpenDeadline } from '../deadlines/queries.ts';
+import { reportsOf } from '../decisions/queries.ts';
+import { type Audience, deadlinePages, isDeadlineNear } from '../model/label-deadlines.rules.ts';
+
+export const labelTaskWords = {
+  addCommitments: { fr: 'Ajouter les engagements', en: 'Add the commitments' },
+  publishCommitments: { fr: 'Publier les engagements', en: 'Publish the commitments' },
+  trackCommitments: { fr: 'Suivre les engagements', en: 'Track the commitments' },
+  report: { fr: 'Envoyer le rapport du bilan', en: 'Send the audit report' },
+  prepareCall: { fr: 'Prévoir un appel pour le renouvellement', en: 'Plan a call for the renewal' },
+} as const;
+
+export interface LabelTask {
+  readonly what: Said;
+  readonly file: FileNow;
+  /** With `:slug` for the label's. */
+  readonly path: string;
+  readonly due: string | null;
+}
+
+const audiences: Partial<Readonly<Record<Role, Audience>>> = {
+  territory_lead: 'team',
+  programme_office: 'office',
+  deciding_authority: 'authority',
+};
+
+export async function labelTasks(ctx: Ctx, role: Role, files: readonly FileNow[]): Promise<LabelTask[]> {
+  const today = civilDay(ctx.now());
+  const tasks: LabelTask[] = [];
+  for (const file of files) {
+    if (isTeamRole(role) && standingOn(file, today).kind === 'held')
+      tasks.push(...(await commitmentTasks(ctx, role, file)));
+    if (
+      file.state === 'in_audit' &&
+      role === 'programme_office' &&
+      (await reportsOf(ctx, file)).length === 0
+    ) {
+      const end = lastLabelDay(file, today);
+      tasks.push({
+        what: labelTaskWords.report,
+        file,
+        path: '/instruction/:slug/audit',
+        due: end && lastDay(end),
+      });
+    }
+  }
+  const audience = audiences[role];
+  if (audience === undefined) return tasks;
+  const bySlug = new Map(files.map((one) => [one.slug, one]));
+  // An open renewal is a task at once, however far its deadline.
+  const near = (await listDeadlines(ctx)).filter(
+    (one) => bySlug.has(one.slug) && (one.kind === 'renewal_end' || isDeadlineNear(one.due, today)),
+  );
+  const hasCall = near.some((one) => one.kind === 'period_end') && (await openEditions(ctx)).length > 0;
+  for (const deadline of near) {
+    const [file, path] = [bySlug.get(deadline.slug), deadlinePages[deadline.kind][audience]];
+    if (!file || !path) continue;
+    const what = await deadlineTask(ctx, { deadline, file, audience, hasCall });
+    if (what !== null) tasks.push({ what, file, path, due: deadline.due });
+  }
+  return tasks;
+}
+
+async function commitmentTasks(ctx: Ctx, role: Role, file: FileNow): Promise<LabelTask[]> {
+  const commitments = await commitmentsOf(ctx, `label/candidature/${file.id}`);
+  const isFirstPeriod = file.state === 'labelled_trial' || file.state === 'in_audit';
+  const task = (what: Said, page: string): LabelTask => ({
+    what,
+    file,
+    path: `/candidatures/:slug/${page}`,
+    due: null,
+  });
+  const tasks: LabelTask[] = [];
+  if (isFirstPeriod && commitments.length === 0)
+    tasks.push(task(labelTaskWords.addCommitments, 'dossier/engagements'));
+  if (role === 'territory_lead' && commitments.some((one) => one.publishedAt === null))
+    tasks.push(task(labelTaskWords.publishCommitments, 'engagements'));
+  if (isFirstPeriod && commitments.some((one) => one.publishedAt !== null))
+    tasks.push(task(labelTaskWords.trackCommitments, 'suivi'));
+  return tasks;
+}
+
+interface NearDeadline {
+  readonly deadline: OpenDeadline;
+  readonly file: FileNow;
+  readonly audience: Audience;
+  readonly hasCall: boolean;
+}
+
+/** What a deadline asks of this audience now; null when they can do nothing about it. */
+async function deadlineTask(
+  ctx: Ctx,
+  { deadline, file, audience, hasCall }: NearDeadline,
+): Promise<Said | null> {
+  const { kind, due } = deadline;
+  const today = civilDay(ctx.now());
+  if (file.state === 'suspended') return null;
+  if (kind === 'reply_end') return due < today ? null : deadlineNames[kind];
+  if (kind === 'trial_end' || audience === 'authority') return deadlineNames[kind];
+  const requests = (await renewalsOf(ctx, file.id)).filter((one) => !one.spent);
+  if (audience === 'office') {
+    // A draft is its team's own: the office's task must not tell that there is one.
+    const isAsked = requests.some((one) => one.filed === 'yes');
+    const needsCall = !hasCall && !isAsked && today < firstRenewalDay(due);
+    return needsCall ? labelTaskWords.prepareCall : deadlineNames[kind];
+  }
+  return requests.length === 0 && (hasCall || kind === 'renewal_end') ? renewalWords.title : null;
+}
