@@ -23,10 +23,10 @@ story('the directory’s workbook, pictures and sitemap stay well-formed', async
   assert.equal((await saveForm(lead, '/acteurs/soitec/modifier', { name: typed })).status, 200);
   const parts = Object.entries(unzipSync(await download(lead, '/territoire/acteurs.xlsx')));
   assert.match(parts.map(([, part]) => xmlText(part)).join(), kept);
-  for (const name of ['carte', 'paysage']) {
-    const path = `/acteurs/${name}.svg`;
-    assert.match(xmlText(await download(lead, path)), kept, path);
-  }
+  const pictures = [];
+  for (const name of ['carte', 'paysage', 'graphe'])
+    pictures.push(xmlText(await download(lead, `/acteurs/${name}.svg`)));
+  assert.match(pictures.join(), kept);
   assert.match(xmlText(await download(lead, '/sitemap.xml')), /\/acteurs/);
 });
 

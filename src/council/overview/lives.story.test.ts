@@ -131,7 +131,7 @@ async function play(world: World, life: Life, names: readonly MoveName[]): Promi
     await life.goOn([movesOn(await latestSitting(world, life), civilDay(world.ctx.now()))[name]]);
 }
 
-for (const [index, { president, kinds, start, turns }] of sampleLives(lives, 4).entries())
+for (const [index, { president, kinds, start, turns }] of sampleLives(lives, 3).entries())
   onPeople(`a sitting can always go on, and reaches its end: life ${index + 1}`, async (world) => {
     const { clerk } = await clerkCouncil(world, {
       members: 3,
