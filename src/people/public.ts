@@ -29,7 +29,12 @@ export {
   type PublicRole,
 } from './functions/queries.ts';
 export type { HandoverSource } from './handover/queries.ts';
-export { letterheadOf, programmeLetterhead, savedLetterhead } from './letterhead/queries.ts';
+export {
+  letterheadOf,
+  organisationNameAt,
+  programmeLetterhead,
+  savedLetterhead,
+} from './letterhead/queries.ts';
 export { letterheadPath } from './letterhead/rules.ts';
 export type { HandoverFile } from './mandates/handover.rules.ts';
 export {

@@ -43,7 +43,7 @@ test('selections and changes of account from two programs pay each order once, t
         awards.map((one) => one.id),
       ),
     );
-  const paying = { day: manager.today, bankReference: 'REMISE' };
+  const paying = { day: manager.today, bankReference: 'REMISE', checksAccount: 'yes' };
   /** Half of the changes leave before the selection, and half a moment after it. */
   const changeAll = (awards: readonly Application[], first: number) =>
     codesOf(

@@ -30,6 +30,8 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
   const { envelope } = award.call;
   const [w, names] = [inLang(documentWords, lang), inLang(fundingWords, lang)];
   const reference = certificateReference(order);
+  const kind = paymentKind(content, order.cents);
+  const numbering = worded(documentWords.numbering, { text: reference }, lang);
   const causes = (content.accountWarnings ?? (['unknown'] as const)).map((one) => accountCauses[one][lang]);
   const notes = [
     ...(envelope.standing === 'rehearsal' ? [names.rehearsal] : []),
@@ -44,7 +46,7 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
     standard: 'a-2a',
     lang,
     title: `${w.title} ${reference}`,
-    subtitle: w[paymentKind(content, order.cents)],
+    subtitle: w[kind === 'last' && isFirstLayout(certificate) ? 'later' : kind],
     meta: [
       { label: w.funder, value: `${envelope.funder.name}, SIRET ${formatSiret(envelope.funder.siret)}` },
       { label: names.envelope, value: envelope.name[lang] },
@@ -71,7 +73,7 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
           ...pieces.map((one, index) => pieceName(certificate, one, index, lang)),
         ],
       },
-      { kind: 'paragraph', text: `${w.law} ${worded(documentWords.numbering, { text: reference }, lang)}` },
+      { kind: 'paragraph', text: isFirstLayout(certificate) ? w.law : `${w.law} ${numbering}` },
       {
         kind: 'signatures',
         text: worded(documentWords.certifies, { amount: order.cents, text: content.beneficiary, day }, lang),
@@ -81,6 +83,11 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
     footer: `${w.title} ${reference}`,
     at,
   };
+}
+
+/** Issued by release 27228120, which stored no version of the costs. It keeps the lines that it had. */
+function isFirstLayout({ content }: IssuedCertificate): boolean {
+  return content.costVersion === undefined;
 }
 
 export function documentName({ kind, number }: IssuedDocument, lang: Lang): string {
@@ -128,8 +135,8 @@ function awardFacts(certificate: IssuedCertificate, lang: Lang): PdfFact[] {
     { label: w.purpose, value: `${award.title} (${instrumentNames[award.instrument][lang]})` },
     { label: w.acceptedOn, value: formatPartialDate(award.agreedOn, lang) },
     { label: w.condition, value: content.condition },
-    ...(report
-      ? [{ label: w.reportAcceptedOn, value: formatPartialDate(report.review?.day ?? null, lang) }]
+    ...(report || isFirstLayout(certificate)
+      ? [{ label: w.reportAcceptedOn, value: formatPartialDate(report?.review?.day ?? null, lang) }]
       : []),
     ...(costs && content.costVersion
       ? (['claimed', 'rejected'] as const).map((name) => ({
@@ -157,7 +164,7 @@ function certifiedCosts({ order, content }: IssuedCertificate): Costs | null {
 
 function costLines(certificate: IssuedCertificate, lang: Lang): PdfBlock[] {
   const costs = certifiedCosts(certificate);
-  if (!costs) return [];
+  if (!costs || isFirstLayout(certificate)) return [];
   const reasons = rejectionReasons(costs, lang);
   const table: PdfBlock = { kind: 'table', caption: costWords.table[lang], ...costTable(costs, lang) };
   const rejections: PdfBlock[] = [

@@ -68,7 +68,6 @@ export const registerWords = {
   sector: { fr: 'Secteur (code NACE)', en: 'Sector (NACE code)' },
   sectorVersion: { fr: 'Version de la NACE', en: 'NACE version' },
   regulation: { fr: 'Règlement', en: 'Regulation' },
-  regulationName: { fr: '(UE) {text}', en: '(EU) {text}' },
   deadline: { fr: 'À déclarer au plus tard le', en: 'Declare by' },
   declaredOn: { fr: 'Date de la déclaration', en: 'Date declared' },
   aidNumber: { fr: 'Numéro de l’aide', en: 'Aid number' },

@@ -1,4 +1,3 @@
-import { documentWords } from '#intake/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { download } from '#kit/http/answers.ts';
@@ -7,18 +6,17 @@ import type { Screen } from '#kit/http/visit.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { documentSlots } from '#kit/questionnaire/files.ts';
 import { answerBlocks } from '#kit/questionnaire/reading/shown.ts';
-import { draftWords, filingWords } from '../applications/drafts.messages.ts';
 import { receivedSaid } from '../applications/filing.component.tsx';
 import { renderIssued } from '../applications/issued.queries.ts';
 import type { Reading } from '../applications/list.component.tsx';
-import { callWords } from '../calls/messages.ts';
-import { fundingWords } from '../core/messages.ts';
 import { isImported, type Request, revivedStatements } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { privateReading } from './exchanges.page.tsx';
 import { correctionsOf } from './queries.ts';
+import { receiptWords } from './receipt.messages.ts';
+import { ranReleaseAt } from '#kit/db/releases.ts';
 
 /** GET /financements/dossiers/:id/recepisse.pdf */
 export const downloadReceipt: Screen = async (visit) => {
@@ -30,7 +28,7 @@ export const downloadReceipt: Screen = async (visit) => {
 /** The application as it was submitted, before any correction. */
 export async function receiptPdf({ visit, application, pieces }: Reading): Promise<Uint8Array> {
   const { ctx, lang } = visit;
-  const w = inLang(filingWords, lang);
+  const w = inLang(receiptWords, lang);
   const { id, call, filedAt } = application;
   const earlier = (await correctionsOf(ctx, id)).toReversed().map((one) => revivedStatements(one.previous));
   const filed: Request = Object.assign({}, application, ...earlier);
@@ -41,16 +39,16 @@ export async function receiptPdf({ visit, application, pieces }: Reading): Promi
       .map((one) => [text[lang], one.filename, one.sha256]),
   );
   const blocks: PdfBlock[] = [{ kind: 'paragraph', text: w.receiptNote }];
-  if (call.envelope.standing === 'rehearsal')
-    blocks.push({ kind: 'note', text: fundingWords.rehearsal[lang] });
+  if (call.envelope.standing === 'rehearsal') blocks.push({ kind: 'note', text: w.rehearsal });
   if (rows.length > 0)
     blocks.push({
       kind: 'table',
-      caption: draftWords.documents[lang],
-      head: [documentWords.document[lang], documentWords.files[lang], w.checksum],
+      caption: w.documents,
+      head: [w.document, w.files, w.checksum],
       rows,
     });
-  const answers = answerBlocks(questionnaireOf(call.rules), filed.replies, lang);
+  const isWithoutAnswers = await ranReleaseAt(ctx, '27228120', filedAt);
+  const answers = isWithoutAnswers ? [] : answerBlocks(questionnaireOf(call.rules), filed.replies, lang);
   if (answers.length > 0) blocks.push({ kind: 'heading', level: 1, text: w.answers }, ...answers);
   const document: PdfDocument = {
     standard: 'ua-1',
@@ -61,10 +59,10 @@ export async function receiptPdf({ visit, application, pieces }: Reading): Promi
     meta: [
       { label: w.reference, value: id },
       { label: w.received, value: receivedSaid(application, lang) },
-      { label: callWords.organisation[lang], value: `${beneficiary}, ${formatIdentity(filed, lang)}` },
-      { label: callWords.asked[lang], value: formatAmount(filed.askedCents, lang) },
+      { label: w.organisation, value: `${beneficiary}, ${formatIdentity(filed, lang)}` },
+      { label: w.asked, value: formatAmount(filed.askedCents, lang) },
       { label: w.callVersion, value: callCitation(call, lang) },
-      ...(call.rules.contact ? [{ label: callWords.contact[lang], value: call.rules.contact }] : []),
+      ...(call.rules.contact ? [{ label: w.contact, value: call.rules.contact }] : []),
     ],
     blocks,
     footer: w.receipt,

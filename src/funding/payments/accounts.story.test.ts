@@ -6,7 +6,7 @@ import { smallPdf } from '../../../test/browser/walk.ts';
 import { payableLoans } from '../../../test/harness/bank-steps.ts';
 import { fictitiousIban } from '../../../test/harness/fictitious-numbers.ts';
 import { events, fileOf } from '../../../test/harness/funding-steps.ts';
-import { outbox, storedRows } from '../../../test/harness/stored.ts';
+import { lastEntries, outbox, storedRows } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { stepTitles } from '../applications/messages.ts';
@@ -77,9 +77,6 @@ onPeople('a shared or changed account is paid only after a second person says wh
     accountReason: 'REQUIRED',
   });
   refused.shows(filled(accountWords.shared, { text: `${neighbour.beneficiary} (Salon voisin)` }));
-  const { seen = '' } = ordinary.form(paymentWords.approve).fields;
-  const older = await operator.post(ordinary.path, { seen, checked: 'yes' });
-  assert.deepEqual(older.refusals(), { accountReason: 'REQUIRED' });
   await operator.send(refused.form(paymentWords.approve), { checked: true, accountReason: 'Même groupe.' });
   (await manager.get(file)).shows('Même groupe.');
   (await holder.get(file)).lacks('Même groupe.');
@@ -101,7 +98,7 @@ onPeople('a shared or changed account is paid only after a second person says wh
 
   // Its next award names a third account: the one that was paid is recalled.
   const again = { key: 'again', by: 1, call: award.call.slug, title: 'Suite', instrument: 'loan' } as const;
-  await rehearseProject(stage, {
+  const secondAward = await rehearseProject(stage, {
     ...again,
     tranches: [700],
     days: -40,
@@ -120,4 +117,23 @@ onPeople('a shared or changed account is paid only after a second person says wh
     approvals.map((one) => one['account_reason']),
     ['Même groupe.'],
   );
+  const uncheckedEvents = async () =>
+    (await lastEntries(world, 200))
+      .filter((one) => one.data['accountChecked'] === false)
+      .map((one) => one.event);
+  assert.deepEqual(await uncheckedEvents(), []);
+
+  // A program posts without the page's markers: it passes, and the journal says that nobody checked.
+  const { seen = '' } = unexplained.form(paymentWords.approve).fields;
+  assert.equal((await operator.post(unexplained.path, { seen })).status, 200);
+  assert.deepEqual(await uncheckedEvents(), ['order.approved']);
+  const secondFile = `/financements/dossiers/${secondAward}`;
+  world.at('2026-11-23T09:10:00Z');
+  assert.equal((await holder.post(`${secondFile}/compte`, { iban: fictitiousIban(79) })).status, 200);
+  const payment = { bankReference: 'V2', day: '2026-11-23' };
+  assert.equal(
+    (await manager.post(unexplained.path.replace(/approbation.*/, 'confirmation'), payment)).status,
+    200,
+  );
+  assert.deepEqual(await uncheckedEvents(), ['order.approved', 'payment.confirmed']);
 });

@@ -79,17 +79,24 @@ async function lockedOrder(held: Held, id: string): Promise<Order> {
   );
 }
 
-/** A shared or changed account is confirmed with the box `checked` and a reason. */
+/** In the journal's entry, when a post without the page's marker passed a warning about the account. */
+const unchecked = { accountChecked: false } as const;
+
+/**
+ * On the page, which sends `warnings`, a shared or changed account is confirmed with the box `checked` and a reason. Null when
+ * none is needed, and for a program that was never shown the warning.
+ */
 function readAccountReason(
   read: FormReader<BankRefusal>,
   { warnings, needsReason }: AccountCheck,
 ): string | null {
   if (!needsReason) return null;
-  if (!read.has('checked')) read.object('checked', 'NOT_ATTESTED');
-  // Programs written before the reason existed tick the box for a change of account: its sentence is then the reason.
   const isOlderForm = !read.has('warnings') && !read.has('accountReason');
-  if (isOlderForm && warnings.every((one) => one.kind === 'changed')) return paymentWords.checked.fr;
-  return read.text('accountReason', 500);
+  const changes = warnings.filter((one) => one.kind === 'changed');
+  if ((!isOlderForm || changes.length > 0) && !read.has('checked')) read.object('checked', 'NOT_ATTESTED');
+  if (!isOlderForm) return read.text('accountReason', 500);
+  // The older form had the box for a change of account only: its sentence is then the reason.
+  return changes.length === warnings.length ? paymentWords.checked.fr : null;
 }
 
 /** The second pair of eyes, on the very account that the page showed. The approval also confirms that account. */
@@ -118,13 +125,17 @@ export async function approveOrder(hand: ActionContext, { id, award }: OrderRef,
       outcomeOf(hand, award, sent, {
         event: 'order.approved',
         subject: `funding/entry/${id}`,
+        ...(check.needsReason && approval.account_reason === null && { data: unchecked }),
         rows: { approval: [approval] },
       }),
     );
   });
 }
 
-/** Also, with the box `toFormer`, when the account has changed since: a transfer that was made is a fact, and hiding it would have it made again. */
+/**
+ * Also when the account has changed since: a transfer that was made is a fact, and hiding it would have it made again. The page,
+ * which sends `checksAccount`, then asks for the box `toFormer`.
+ */
 export async function confirmPayment(hand: ActionContext, { id, award }: OrderRef, sent: Sent) {
   stopUnlessMayPay(hand, award);
   return enqueueForApplication<BankRefusal>(hand, award, sent, async (held) => {
@@ -132,7 +143,8 @@ export async function confirmPayment(hand: ActionContext, { id, award }: OrderRe
     const code = orderObstacle(hand, order, 'confirm');
     if (code) return refuse({ field: null, code });
     const read = new FormReader<BankRefusal>(sent.form);
-    if (hasAccountChanged(order) && !read.has('toFormer')) read.object('toFormer', 'ACCOUNT_REPLACED');
+    const isUnchecked = hasAccountChanged(order) && !read.has('toFormer');
+    if (isUnchecked && read.has('checksAccount')) read.object('toFormer', 'ACCOUNT_REPLACED');
     if (!read.has('bankReference')) read.object('bankReference', 'BANK_REFERENCE_REQUIRED');
     const [reference, day] = [read.text('bankReference', 140), read.day('day', hand.today)];
     if (day < order.since) read.object('day', 'DAY_BEFORE', { day: order.since });
@@ -140,6 +152,7 @@ export async function confirmPayment(hand: ActionContext, { id, award }: OrderRe
       outcomeOf(hand, award, sent, {
         event: 'payment.confirmed',
         subject: `funding/entry/${id}`,
+        ...(isUnchecked && { data: unchecked }),
         ...paymentOf(order, day, reference),
       }),
     );

@@ -243,6 +243,7 @@ export const approveForm = orderForm('approve', approveOrder, ({ lang }, { award
 });
 
 export const confirmForm = orderForm('confirm', confirmPayment, (visit, order) => ({
+  hidden: { checksAccount: 'yes' },
   values: { day: actionContextOf(visit).today },
   questions: [
     { kind: 'text', name: 'bankReference', label: fundingWords.bankReference[visit.lang] },

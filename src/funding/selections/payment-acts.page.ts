@@ -122,5 +122,6 @@ export const confirmAct: SelectionAct = {
   fields: (read, own, _plan, { today }) => ({
     bankReference: read.text(read.has(own('reference')) ? own('reference') : 'bankReference', 140),
     day: read.day('day', today),
+    checksAccount: 'yes',
   }),
 };

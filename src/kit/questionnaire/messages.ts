@@ -152,7 +152,6 @@ export const fillingWords = {
   resources: { fr: 'Ressources', en: 'Resources' },
   side: { fr: 'Nature', en: 'Type' },
   line: { fr: 'Poste', en: 'Item' },
-  rowNumber: { fr: 'Ligne', en: 'Row' },
   amount: { fr: 'Montant', en: 'Amount' },
   inEurosOf: { fr: (side: string) => `${side}, en euros`, en: (side: string) => `${side}, in euros` },
   addLine: {

@@ -1,18 +1,21 @@
 import { documentCheckpoint, withCheckpoint } from '#journal/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { roleNames } from '#kit/context/viewer.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
+import { ranReleaseAt } from '#kit/db/releases.ts';
 import { download } from '#kit/http/answers.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PageHead, PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
-import { findMandate, type MandateHeld, personName, programmeLetterhead } from '#people/public.ts';
+import { findMandate, organisationNameAt, personName, programmeLetterhead } from '#people/public.ts';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { annexSlot } from '../model/completeness.rules.ts';
 import { readableDeposit } from './deposit.page.tsx';
 import { firstReceiptWords, legacyReceiptWords } from './legacy-receipt.messages.ts';
 import { receiptWords } from './messages.ts';
+import { firstReceiptRoles, receiptRoles } from './receipt-roles.messages.ts';
 
 /** Everything a receipt is made of. Nothing else enters it: the same deposit gives the same paper. */
 export interface ReceiptFacts {
@@ -20,7 +23,8 @@ export interface ReceiptFacts {
   readonly deposit: Deposit;
   /** Null once the person's name was erased. */
   readonly filedBy: string | null;
-  readonly mandate: MandateHeld | null;
+  /** The depositor's role and organisation, under their names of that day. */
+  readonly mandate: string | null;
   readonly head: PageHead;
 }
 
@@ -50,10 +54,7 @@ export function receiptDocument(lang: Lang, facts: ReceiptFacts): PdfDocument {
       { label: w.number, value: `${content.candidature} / ${deposit.number}` },
       { label: w.at, value: w.time(formatInstant(deposit.at, lang), deposit.at.toISOString()) },
       { label: w.by, value: facts.filedBy ?? w.erased },
-      {
-        label: w.mandate,
-        value: mandate ? `${roleNames[mandate.role][lang]}, ${mandate.organisationName}` : w.unknown,
-      },
+      { label: w.mandate, value: mandate ?? w.unknown },
       { label: w.call, value: w.callVersion(candidature.call.name[lang], content.call.version) },
       { label: w.carrier, value: content.carrier },
     ],
@@ -107,6 +108,14 @@ function letterBlocks(lang: Lang, { deposit, head }: ReceiptFacts): PdfBlock[] {
   ];
 }
 
+async function mandateAsFiled(ctx: Ctx, { mandateId, at }: Deposit, lang: Lang): Promise<string | null> {
+  const mandate = await findMandate(ctx, mandateId);
+  if (!mandate) return null;
+  const names = (await ranReleaseAt(ctx, '27228120', at)) ? firstReceiptRoles : receiptRoles;
+  const role = names[mandate.role] ?? roleNames[mandate.role];
+  return `${role[lang]}, ${await organisationNameAt(ctx, mandate.organisationId, at)}`;
+}
+
 /**
  * GET /candidatures/:slug/depots/:number/recepisse.pdf: the receipt of a deposit, in the reader's language, for the team and
  * for those who examine. Drawn from what was frozen, so the same bytes whenever it is asked for.
@@ -122,7 +131,7 @@ export const downloadReceipt: Screen = async (visit) => {
     candidature,
     deposit,
     filedBy: names.get(deposit.personId) ?? null,
-    mandate: await findMandate(ctx, deposit.mandateId),
+    mandate: await mandateAsFiled(ctx, deposit, lang),
   });
   const checkpoint = await documentCheckpoint(
     ctx,

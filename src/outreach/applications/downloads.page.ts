@@ -10,12 +10,11 @@ import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { answerBlocks } from '#kit/questionnaire/reading/shown.ts';
 import { letterheadOf } from '#people/public.ts';
 import { questionsOf } from '../calls/call.rules.ts';
-import { callWords, stateNames } from '../calls/messages.ts';
 import type { Reading } from './access.page.ts';
 import type { Held } from './actions.ts';
 import { filedFilesOf } from './files.component.ts';
-import { applicationWords } from './messages.ts';
 import { filesOf } from './queries.ts';
+import { receiptStates, receiptWords } from './receipt.messages.ts';
 
 export async function downloadFile(
   { ctx }: Visit,
@@ -27,7 +26,7 @@ export async function downloadFile(
 }
 
 export async function downloadReceipt({ ctx, lang }: Visit, { call, application }: Held): Promise<Response> {
-  const w = inLang({ ...callWords, ...applicationWords }, lang);
+  const w = inLang(receiptWords, lang);
   const { name, siret, number, version, answers, filedAt } = application;
   const files = (await filedFilesOf(ctx, call, application)).map(
     (one) => `${one.filename} (SHA-256 ${one.sha256})`,
@@ -44,7 +43,7 @@ export async function downloadReceipt({ ctx, lang }: Visit, { call, application 
       { label: w.number, value: String(number) },
       { label: w.filedAt, value: formatInstant(found(filedAt), lang) },
       { label: w.company, value: siret ? `${name}, SIRET ${formatSiret(siret)}` : name },
-      { label: w.state, value: stateNames[application.state][lang] },
+      { label: w.state, value: receiptStates[application.state][lang] },
     ],
     blocks: [
       { kind: 'paragraph', text: w.receiptNote },

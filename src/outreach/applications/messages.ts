@@ -34,12 +34,7 @@ export const applicationWords = {
     fr: 'La candidature est déposée. Vous pouvez télécharger son récépissé.',
     en: 'The application is submitted. You can download its receipt.',
   },
-  receipt: { fr: 'Récépissé', en: 'Receipt' },
   receiptPdf: { fr: 'Récépissé (PDF)', en: 'Receipt (PDF)' },
-  receiptNote: {
-    fr: 'Ce document atteste le dépôt de la candidature, avec ses dernières corrections. Il ne vaut pas décision.',
-    en: 'This document confirms that the application was submitted, with its latest corrections. It is not a decision.',
-  },
   number: { fr: 'Numéro', en: 'Number' },
   filedAt: { fr: 'Déposée le', en: 'Submitted on' },
   filedByTeam: { fr: 'Déposée par l’équipe', en: 'Submitted by the team' },

@@ -55,7 +55,7 @@ export async function readLetterhead(ctx: Reader, organisationId: string, at?: D
   return {
     ...texts,
     logo: stream && (await buffer(stream)),
-    name: title || (await nameAt(ctx, organisationId, at)),
+    name: title || (await organisationNameAt(ctx, organisationId, at)),
   };
 }
 
@@ -65,7 +65,7 @@ async function predatesLetterheads(ctx: Reader, at: Date): Promise<boolean> {
   return start !== undefined && at <= start.at;
 }
 
-async function nameAt(ctx: Reader, organisationId: string, at?: Date): Promise<string> {
+export async function organisationNameAt(ctx: Reader, organisationId: string, at?: Date): Promise<string> {
   const db = ctx.db.withTables<LetterheadTables>();
   const former =
     at &&

@@ -29,6 +29,7 @@ import { activityName } from './activities.rules.ts';
 import { findingsPath as path } from './finding.rules.ts';
 import { advanceDiscovery } from './job.actions.ts';
 import {
+  discoveryWords,
   failureWords,
   fileWords,
   findingWords,
@@ -326,7 +327,9 @@ onPeople(
     assert.deepEqual(await waiting(world, 'turnover'), []);
     await lead.post(`${path}/annulation`, { decision: /decision=([\w-]+)/.exec(released.path)?.[1] ?? '' });
     assert.equal((await waiting(world, 'turnover')).length, 1);
-    await lead.post(`${path}/selection/decision`, { list: 'selection=tout', act: 'dismiss' });
+    await lead.send(
+      (await lead.get(`${path}/selection/decision?selection=tout`)).form(discoveryWords.dismiss),
+    );
     (await decideItem(lead, stale, 'accept')).shows(inboxRefusals.SELECTION_CHANGED);
     assert.ok(String(await send(file)).includes(fileWords.done.fr(2, 0, 1)));
     await decideItem(lead, await openItem(lead, 'donnees-ouvertes', 'vue=de-cote'), 'accept');

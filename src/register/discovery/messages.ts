@@ -15,8 +15,6 @@ export const discoveryWords = {
     fr: (n: number): string => counted(n, 'fr', 'proposition'),
     en: (n: number): string => counted(n, 'en', 'proposal'),
   },
-  waiting: { fr: 'À examiner', en: 'To review' },
-  dismissedList: { fr: 'Écartées', en: 'Dismissed' },
   empty: { fr: 'Aucune proposition', en: 'No proposals' },
   emptyHint: {
     fr: 'Les résultats de la recherche automatique et des fichiers importés s’affichent ici.',
@@ -34,6 +32,9 @@ export const discoveryWords = {
   source: { fr: 'Source', en: 'Source' },
   readOn: { fr: 'Date de consultation', en: 'Date retrieved' },
   state: { fr: 'État', en: 'Status' },
+  decide: { fr: 'Accepter ou écarter', en: 'Accept or dismiss' },
+  accept: { fr: 'Accepter', en: 'Accept' },
+  dismiss: { fr: 'Écarter', en: 'Dismiss' },
   decideLead: {
     fr: 'Si vous acceptez, chaque nouvelle entreprise est ajoutée à l’annuaire. Les chiffres d’affaires et les fermetures sont ajoutés à l’organisation existante. Les décisions de justice sont enregistrées dans une note privée.',
     en: 'New companies are added to the directory. Turnover figures and closures are added to the existing organisation. Court decisions are saved as a private note.',

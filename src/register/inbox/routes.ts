@@ -32,7 +32,7 @@ export function inboxRoutes(online: OnlineRegister | null): Route[] {
   ];
 }
 
-/** The addresses of the queues that the inbox replaced. A page leads to the inbox; a form still runs its origin's action. */
+/** The addresses of the queues that the inbox replaced. A queue's page leads to the inbox; a form still runs its origin's action. */
 function releasedRoutes(show: Route['screen']): Route[] {
   const [sirene, corrections, found] = [
     inInbox(show, 'sirene'),
@@ -56,22 +56,14 @@ function releasedRoutes(show: Route['screen']): Route[] {
     at('GET', findingsPath, edit, toInbox('donnees-ouvertes')),
     at('POST', findingsPath, edit, findings.rowForm.postOn(found)),
     at('POST', `${findingsPath}/annulation`, edit, findings.undoForm.postOn(found)),
-    at('GET', `${findingsPath}/selection/decision`, edit, toInbox('donnees-ouvertes')),
-    at('POST', `${findingsPath}/selection/decision`, edit, findings.selectionForm.postOn(found)),
+    ...form(`${findingsPath}/selection/decision`, edit, findings.selectionForm),
     at('GET', submissionsPath, edit, toInbox('ajouts')),
     at('GET', `${submissionsPath}/:id`, edit, toInbox('ajouts')),
     at('POST', `${submissionsPath}/:id`, edit, correctionForm.post),
     at('POST', `${submissionsPath}/annulation`, edit, submissions.undoForm.postOn(added)),
-    at('GET', `${submissionsPath}/selection/decision`, edit, toInbox('ajouts')),
-    at('POST', `${submissionsPath}/selection/decision`, edit, submissions.decisionForm.postOn(added)),
+    ...form(`${submissionsPath}/selection/decision`, edit, submissions.decisionForm),
     at('GET', introductions.queuePath, edit, toInbox('mises-en-relation')),
     at('POST', `${introductions.queuePath}/annulation`, edit, introductions.undoForm.postOn(introduced)),
-    at('GET', `${introductions.queuePath}/selection/decision`, edit, toInbox('mises-en-relation')),
-    at(
-      'POST',
-      `${introductions.queuePath}/selection/decision`,
-      edit,
-      introductions.decisionForm.postOn(introduced),
-    ),
+    ...form(`${introductions.queuePath}/selection/decision`, edit, introductions.decisionForm),
   ];
 }

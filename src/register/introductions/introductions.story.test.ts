@@ -79,6 +79,10 @@ onPeople(
     assert.deepEqual(await states(), ['algolab forwarded', 'bioxa declined']);
     await lead.post(`${queue}/annulation`, { decision: /decision=([\w-]+)/.exec(released.path)?.[1] ?? '' });
     assert.deepEqual(await states(), ['algolab forwarded', 'bioxa waiting']);
+    const form = await lead.get(`${queue}/selection/decision?selection=tout`);
+    const sent = await lead.send(form.form(w.decline), { silent: true });
+    assert.deepEqual(await states(), ['algolab forwarded', 'bioxa declined']);
+    await lead.post(`${queue}/annulation`, { decision: /decision=([\w-]+)/.exec(sent.path)?.[1] ?? '' });
     assert.match((await lead.get(`${queue}.csv`)).body, /May we talk/);
 
     const statuses = [];

@@ -36,6 +36,13 @@ export const introductionWords = {
   addContact: { fr: 'Ajouter un contact avec une adresse', en: 'Add a contact with an email address' },
   notListed: { fr: 'N’est plus dans l’annuaire', en: 'No longer in the directory' },
   silent: { fr: 'Ne pas écrire au demandeur', en: 'Do not email the requester' },
+  decide: { fr: 'Transmettre ou refuser', en: 'Forward or decline' },
+  forward: { fr: 'Transmettre', en: 'Forward' },
+  decline: { fr: 'Refuser', en: 'Decline' },
+  noMail: {
+    fr: 'Ce site n’envoie pas de courriel. Écrivez vous-même au destinataire et au demandeur.',
+    en: 'This site does not send email. Write to the recipient and the requester yourself.',
+  },
   notSent: {
     fr: 'Aucun courriel n’est parti : ce site n’en envoie pas. Transmettez vous-même chaque message ci-dessous à son destinataire.',
     en: 'No email was sent because this site does not send email. Forward each message below to its recipient yourself.',

@@ -2,12 +2,15 @@ import { inLang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
-import { choicesOf } from '#kit/forms/questions.tsx';
+import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import type { List } from '#kit/lists/list.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { TypedText } from '#kit/ui/typed-text.tsx';
 import { signatureOf } from '#people/parts.tsx';
 import { contactWords } from '../contacts/messages.ts';
 import { submissionWords } from '../submissions/messages.ts';
@@ -17,7 +20,7 @@ import { decideIntroductions, reopenIntroductions } from './actions.ts';
 import { introductionExportNames } from './export-names.rules.ts';
 import { refusals } from './form.page.ts';
 import { introductionStates, introductionWords } from './messages.ts';
-import { type Introduction, readIntroductions, recipientsOf } from './queries.ts';
+import { type Introduction, type Recipient, readIntroductions, recipientsOf } from './queries.ts';
 
 export const queuePath = '/territoire/mises-en-relation';
 
@@ -79,12 +82,49 @@ export const undoForm: DeclaredForm<string> = declareForm({
 
 interface Selection {
   readonly rows: readonly Introduction[];
+  readonly recipients: ReadonlyMap<string, readonly Recipient[]>;
   /** Changes with the requests or their recipients. */
   readonly version: string;
+  readonly query: string;
 }
 
-/** POST /territoire/mises-en-relation/selection/decision */
-export const decisionForm: DeclaredForm<Selection> = declareForm<
+function decisionPage({ lang, site }: Visit, { rows, recipients, version, query }: Selection): ActPage {
+  const w = inLang(introductionWords, lang);
+  const canMail = site.mail !== 'none';
+  const all = [...recipients.values()].flat();
+  const choices = all.map((one) => ({ value: one.id, label: one.email }));
+  const contact: Question = { kind: 'choice', name: 'contact', label: w.recipient, prompt: false, choices };
+  const isChosen = canMail && rows.length === 1 && all.length > 1;
+  const reply: Question[] = [
+    { kind: 'long', name: 'note', label: submissionWords.reason[lang], optional: true, maxlength: 2000 },
+    { kind: 'tick', name: 'silent', label: w.silent, optional: true },
+  ];
+  const recipient = (row: Introduction): string => recipients.get(row.actorId)?.[0]?.email ?? '–';
+  return {
+    title: w.decide,
+    lead: canMail ? w.decideLead : w.noMail,
+    crumbs: [{ path: queuePath, label: w.title }],
+    closed: rows.length === 0 ? refusals.NOTHING_TO_DECIDE[lang] : null,
+    before: rows.length > 0 && (
+      <DataTable
+        caption={submissionWords.count[lang](rows.length)}
+        rows={rows}
+        columns={[
+          { head: contactWords.organisation[lang], cell: (row) => row.company },
+          { head: submissionWords.author[lang], cell: (row) => `${row.name} (${row.email})`, text: true },
+          { head: w.message, cell: (row) => <TypedText text={row.message} />, text: true },
+          !isChosen && { head: w.recipient, cell: recipient, text: true },
+        ]}
+      />
+    ),
+    hidden: { list: query, seen: version },
+    questions: [...(isChosen ? [contact] : []), ...(canMail ? reply : [])],
+    button: [{ label: w.forward }, { label: w.decline, kind: 'secondary', name: 'act', value: 'decline' }],
+  };
+}
+
+/** /territoire/mises-en-relation/selection/decision, a released form. The team's pages use the inbox. */
+export const decisionForm: ActScreens = actScreens<
   Selection,
   keyof typeof refusals,
   { id: string; hasSkipped: boolean }
@@ -94,14 +134,12 @@ export const decisionForm: DeclaredForm<Selection> = declareForm<
     const rows = (await selectedRows(visit, await introductionList(visit))).filter(
       (row) => row.state === 'waiting',
     );
-    const all = [...(await recipientsOf(visit.ctx, rows)).values()].flat();
-    return { rows, version: sha256([...rows.map((row) => row.id), ...all.map((one) => one.email)].join()) };
+    const recipients = await recipientsOf(visit.ctx, rows);
+    const addresses = [...recipients.values()].flat().map((one) => one.email);
+    const version = sha256([...rows.map((row) => row.id), ...addresses].join());
+    return { rows, recipients, version, query: visit.url.search };
   },
-  form: ({ lang, path }) => ({
-    path,
-    questions: [{ kind: 'long', name: 'note', label: submissionWords.reason[lang] }],
-    button: [],
-  }),
+  page: decisionPage,
   act: async (visit, { rows, version }, { form, once }) => {
     const read = new FormReader(form);
     const note = read.result(read.has('note') ? read.text('note', 2000) : '');
@@ -119,6 +157,6 @@ export const decisionForm: DeclaredForm<Selection> = declareForm<
     });
   },
   refusals,
-  back: () => queuePath,
+  reloads: true,
   next: ({ id, hasSkipped }) => `${queuePath}?decision=${id}${hasSkipped ? '&sans-contact' : ''}`,
 });

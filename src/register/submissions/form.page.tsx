@@ -134,7 +134,7 @@ export const correction: Act<Correction, keyof typeof refusals, null> = {
     return correctSubmission(visit.ctx, submission.id, typed.value, actor?.id ?? null);
   },
   refusals,
-  next: (_done, _visit, { submission }) => `${queuePath}/selection/decision?ligne=${submission.id}`,
+  next: (_done, _visit, { submission }) => `${queuePath}/${submission.id}`,
 };
 
 /** POST /territoire/demandes/:id */

@@ -1,12 +1,14 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { exportedText } from '#kit/fields/export-names.ts';
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import type { DataColumn, List } from '#kit/lists/list.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
 import { signatureOf } from '#people/parts.tsx';
 import { contactWords } from '../contacts/messages.ts';
 import { territoryUrl } from '../core/territory.page.ts';
@@ -78,18 +80,37 @@ export const undoForm: DeclaredForm<string> = declareForm({
   back: () => `${queuePath}?annule`,
 });
 
-/** POST /territoire/demandes/selection/decision */
-export const decisionForm: DeclaredForm<readonly Submission[]> = declareForm({
-  load: async (request: Visit): Promise<readonly Submission[]> => {
+/** /territoire/demandes/selection/decision, a released form. The team's pages use the inbox. */
+export const decisionForm: ActScreens = actScreens({
+  load: async (request: Visit) => {
     const visit = await withSelection(request);
-    return (await selectedRows(visit, await submissionList(visit))).filter((row) => row.state === 'waiting');
+    const selected = await selectedRows(visit, await submissionList(visit));
+    return { rows: selected.filter((row) => row.state === 'waiting'), query: visit.url.search };
   },
-  form: ({ lang, path }) => ({
-    path,
-    questions: [{ kind: 'long', name: 'message', label: submissionWords.reason[lang] }],
-    button: [],
-  }),
-  act: async (visit, rows, { form, once }) => {
+  page: ({ lang }, { rows, query }) => {
+    const w = inLang(submissionWords, lang);
+    const { decide, accept, refuse } = inLang(answerWords, lang);
+    return {
+      title: decide,
+      lead: w.decideLead,
+      crumbs: [{ path: queuePath, label: w.title }],
+      closed: rows.length === 0 ? refusals.NOTHING_TO_DECIDE[lang] : null,
+      before: rows.length > 0 && (
+        <DataTable
+          caption={w.count(rows.length)}
+          rows={rows}
+          columns={[
+            { head: contactWords.organisation[lang], cell: (row) => row.company },
+            { head: w.author, cell: (row) => `${row.name} (${row.email})`, text: true },
+          ]}
+        />
+      ),
+      hidden: { list: query, seen: versionOf(rows) },
+      questions: [{ kind: 'long', name: 'message', label: w.reason, optional: true, maxlength: 2000 }],
+      button: [{ label: accept }, { label: refuse, kind: 'secondary', name: 'act', value: 'refuse' }],
+    };
+  },
+  act: async (visit, { rows }, { form, once }) => {
     const reader = new FormReader(form);
     const message = reader.result(reader.has('message') ? reader.text('message', 2000) : '');
     if (!message.ok) return message;
@@ -105,5 +126,5 @@ export const decisionForm: DeclaredForm<readonly Submission[]> = declareForm({
   },
   refusals,
   next: ({ id, skippedIds }) => `${queuePath}?decision=${id}${skippedIds.length > 0 ? '&doublons' : ''}`,
-  back: () => queuePath,
+  reloads: true,
 });

@@ -2,12 +2,13 @@ import assert from 'node:assert/strict';
 import { listedNames } from '../../../test/harness/actor-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { decide, decideAll, openItem, undo } from '../../../test/harness/inbox-steps.ts';
-import { mailedTo } from '../../../test/harness/list-steps.ts';
+import { mailedTo, rowsIn } from '../../../test/harness/list-steps.ts';
 import { askToBeListed, respondent } from '../../../test/harness/survey-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { editWords } from '../editing/messages.ts';
 import { originTasks } from '../inbox/messages.ts';
+import { answerWords } from '../survey/messages.ts';
 import { eraseExpiredSubmissions } from './actions.ts';
 import { replyWords, submissionWords as w } from './messages.ts';
 import { readSubmissions } from './queries.ts';
@@ -50,7 +51,17 @@ onPeople(
       lead.post('/territoire/demandes/selection/decision', { list: 'selection=tout', act: 'refuse' });
     const decision = /decision=([\w-]+)/.exec((await refuse()).path)?.[1] ?? '';
     (await lead.post('/territoire/demandes/annulation', { decision })).shows('Bioxa 2');
-    await refuse();
+    const [headings = [], ...rows] = await rowsIn(
+      new TextEncoder().encode((await lead.get('/territoire/demandes.csv')).body),
+    );
+    const kinds = ['Type d’organisation', 'Type d’acteur'].map((one) =>
+      rows.map((row) => row[headings.indexOf(one)]),
+    );
+    assert.ok(kinds[0]?.includes('PME'));
+    assert.deepEqual(kinds[1], kinds[0]);
+    const form = await lead.get('/territoire/demandes/selection/decision?selection=tout');
+    await lead.send(form.form(answerWords.refuse));
+    assert.ok((await readSubmissions(world.ctx)).every((one) => one.state !== 'waiting'));
     assert.deepEqual([await listedNames(visitor), await contacts()], [['Algolab'], ['Algolab']]);
     const statuses = [];
     for (const name of 'ABCDEF')

@@ -48,7 +48,12 @@ export function readCampaign(form: Form, context: Context): Result<Campaign, Cam
       read.object(`${prefix}column`, 'COLUMN_TWICE');
     questions.push(question);
   }
-  const own = withRows(stored ?? startingQuestions(context.copied, year), questions);
+  const held = stored ?? startingQuestions(context.copied, year);
+  // Blank rows count: that is how a program removes its questions.
+  const hasRows = Object.keys(form.values).some((name) => /^question-\d+-/.test(name));
+  const own = hasRows
+    ? withRows(held, questions)
+    : { questionnaire: held.questionnaire, questions: held.questions };
   if (
     stored &&
     context.hasAnswers &&
@@ -74,7 +79,6 @@ function startingQuestions(copied: Campaign | undefined, year: number): Asked {
 
 /** The form no longer shows rows of questions, but programs may send them. They replace the questions that came from rows. */
 function withRows({ questionnaire, questions }: Asked, rows: readonly (QuestionRow & ColumnLink)[]): Asked {
-  if (rows.length === 0) return { questionnaire, questions };
   const others = questionnaire.items.filter((one) => Number(one.key) > rowsMax);
   return {
     questionnaire: { ...questionnaire, items: [...rows.map(rowItem), ...others] },

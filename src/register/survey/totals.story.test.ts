@@ -196,3 +196,14 @@ onPeople('an old file brings back neither a corrected figure nor a confidential 
   assert.match((await lead.get('/acteurs/algolab/chiffres')).text, old);
   assert.deepEqual(await pathsShowing(world, /\b(?:7\s319|654\s?321|7\s325)\b|zqprojet/), []);
 });
+
+onPeople('a program removes a survey’s questions by blanking their rows', async (world) => {
+  const { lead, survey } = await start(world);
+  const questions = async () =>
+    (await storedRow(world, 'register.campaign'))['questionnaire'] as { items: unknown[] };
+  assert.equal((await saveForm(lead, `${survey}/modifier`, { title: 'Sans les lignes' })).status, 200);
+  assert.equal((await questions()).items.length, 1);
+  const blank = { 'question-1-label': '', 'question-1-type': '', 'question-1-column': '' };
+  assert.equal((await saveForm(lead, `${survey}/modifier`, blank)).status, 200);
+  assert.equal((await questions()).items.length, 0);
+});

@@ -1,0 +1,23 @@
+// Which release was running when something was written, for documents that are drawn again at each download.
+import { sql } from 'kysely';
+import type { Ctx } from '../context/ctx.ts';
+
+/** The number of each release's last migration. */
+const lastMigration = { '27228120': 730, b8768ae6: 980 } as const;
+
+/** Whether this instance ran that release, or an earlier one, at that moment. Never true on an instance that began later. */
+export async function ranReleaseAt(
+  { db }: Pick<Ctx, 'db'>,
+  release: keyof typeof lastMigration,
+  at: Date,
+): Promise<boolean> {
+  // One start gives all its migrations the same date.
+  const { rows } = await sql`
+    select from (
+      select applied_at from totem.migration where left(name, 4)::int > ${lastMigration[release]} order by name limit 1
+    ) as upgrade
+    where applied_at > ${at} and applied_at <> (select applied_at from totem.migration order by name limit 1)`.execute(
+    db,
+  );
+  return rows.length > 0;
+}
