@@ -1,13 +1,16 @@
+import { sql } from 'kysely';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import { sizeBands } from '#sirene/public.ts';
-import type { Reader } from '../core/territory.queries.ts';
+import { keptDuringEdits } from '../core/cache.queries.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
 import type { StoredActor } from '../fields/field.rules.ts';
-import { readFigures } from '../figure-data/figures.queries.ts';
-import type { ActorFigures } from '../figure-data/figures.rules.ts';
+import { indicatorType, readFigures } from '../figure-data/figures.queries.ts';
+import type { ActorFigures, YearlyType } from '../figure-data/figures.rules.ts';
 import { latestOf } from '../figure-data/summary.rules.ts';
 import { turnoverKey } from './columns.rules.ts';
 import { bracketsField, bracketsOf, headcountValue, sireneBrackets, sireneKey } from './headcount.rules.ts';
-import type { TableYears } from './years.rules.ts';
+import type { EnteredFigures, TableYears, YearCount } from './years.rules.ts';
 
 function figureValues({ facts, years }: ActorFigures, columns: TableYears): Record<string, CellValue> {
   const values: Record<string, CellValue> = {};
@@ -54,3 +57,34 @@ export async function withFigures(
     return brackets === null ? actor : { ...actor, values: { ...values, [bracketsField.key]: brackets } };
   });
 }
+
+interface YearRow extends YearCount {
+  readonly type: YearlyType;
+  readonly firstEnteredAt: Date;
+  readonly lastEnteredAt: Date;
+}
+
+/** The years of the territory's headcounts and turnovers, confidential ones included. */
+export const enteredFigures: (ctx: Reader) => Promise<EnteredFigures> = keptDuringEdits(async (ctx) => {
+  const { rows } = await sql<YearRow>`
+    select type, year::int, count(distinct actor_id)::int as count,
+      min(entered_at) as "firstEnteredAt", max(entered_at) as "lastEnteredAt" from (
+      select f.type, left(f.date, 4) as year, f.actor_id, f.entered_at
+      from register.standing_company_fact as f join register.actor as a on a.id = f.actor_id
+      where f.type in ('headcount', 'turnover') and ${owned(ctx, 'a')}
+      union all
+      select ${indicatorType('a.territory_id')}, left(f.period, 4), f.actor_id, f.entered_at
+      from register.actor_figure as f join register.actor as a on a.id = f.actor_id
+      join register.indicator as i on i.id = f.indicator_id
+      where f.unknown_reason is null and ${owned(ctx, 'a')}
+        and not exists (select from register.figure_withdrawal as w where w.figure_id = f.id)
+    ) as figure where type is not null group by type, year`.execute(ctx.db);
+  const enteredIn = rows
+    .flatMap((row) => [row.firstEnteredAt, row.lastEnteredAt])
+    .map((at) => Number(civilDay(at).slice(0, 4)));
+  return {
+    headcount: rows.filter((row) => row.type === 'headcount'),
+    turnover: rows.filter((row) => row.type === 'turnover'),
+    enteredIn: rows.length === 0 ? null : { first: Math.min(...enteredIn), last: Math.max(...enteredIn) },
+  };
+});

@@ -21,9 +21,8 @@ import { membershipRows, membershipYears, withMemberships } from '../memberships
 import { isShippedKey } from '../model/shipped-fields.rules.ts';
 import { listClaimants } from '../updates/claimants.queries.ts';
 import { isFigure, tableFields } from './columns.rules.ts';
-import { withFigures } from './figures.queries.ts';
+import { enteredFigures, withFigures } from './figures.queries.ts';
 import { headcountYear, sireneKey } from './headcount.rules.ts';
-import { enteredFigures } from './years.queries.ts';
 import { type TableYears, tableYears } from './years.rules.ts';
 
 export interface TableReader extends Reader {
