@@ -1,5 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { ranReleaseAt } from '#kit/db/releases.ts';
 import { download } from '#kit/http/answers.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
@@ -16,7 +17,6 @@ import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { privateReading } from './exchanges.page.tsx';
 import { correctionsOf } from './queries.ts';
 import { receiptWords } from './receipt.messages.ts';
-import { ranReleaseAt } from '#kit/db/releases.ts';
 
 /** GET /financements/dossiers/:id/recepisse.pdf */
 export const downloadReceipt: Screen = async (visit) => {

@@ -1,0 +1,3 @@
+import { testRequests } from './requests/replay.ts';
+
+testRequests('b8768ae6');

@@ -1,0 +1,35 @@
+// The addresses of a snapshot's issued documents, which a few pages of each route seldom lead to.
+import type { Snapshot } from '../snapshot.ts';
+import type { Address } from './recording.ts';
+
+export function storedDocuments({ tables }: Snapshot): Address[] {
+  const rows = (name: string): Record<string, string | null | undefined>[] => {
+    const { columns = [], rows: all = [] } = tables.find((table) => table.name === name) ?? {};
+    return all.map((row) => Object.fromEntries(columns.map((column, rank) => [column.name, row[rank]])));
+  };
+  const as = (who: string, paths: readonly string[]): Address[] => paths.map((path) => ({ who, path }));
+  const slugs = new Map(rows('label.candidature').map(({ id, slug }) => [id, slug]));
+  const receipts = rows('label.deposit').map(
+    ({ candidature_id: id, number }) => `/candidatures/${slugs.get(id)}/depots/${number}/recepisse.pdf`,
+  );
+  const editions = rows('label.edition').map(
+    ({ slug, version }) => `/appels/${slug}/edition.pdf?version=${version}`,
+  );
+  const sittings = rows('council.sitting').flatMap(({ slug }) =>
+    ['convocation', 'deliberations-examinees'].map((name) => `/conseil/seances/${slug}/${name}.pdf`),
+  );
+  const applications = rows('funding.application').map(
+    ({ id }) => `/financements/dossiers/${id}/recepisse.pdf`,
+  );
+  const notices = rows('funding.recovery').map(
+    ({ application_id: id, number }) => `/financements/dossiers/${id}/recouvrements/courrier-${number}.pdf`,
+  );
+  const certificates = rows('funding.certificate').map(
+    ({ order_id: id }) => `/financements/paiements/certificats/${id}/certificat.pdf`,
+  );
+  return [
+    ...as('territory-lead', [...receipts.slice(0, 2), ...editions.slice(0, 1)]),
+    ...as('council-secretariat', sittings.slice(0, 4)),
+    ...as('operator', [...applications.slice(-2), ...notices.slice(0, 1), ...certificates.slice(0, 2)]),
+  ];
+}
