@@ -204,6 +204,7 @@ onPeople(
     const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
     await add(lead, 'Zqalpha', 'public');
     await add(lead, 'Zqbeta', 'team');
+    await add(lead, 'Gamma', 'public');
     await importFacts(lead, 'Nom;CA 2025\nZqalpha;9000 M€\nZqbeta;9000 M€\n', { confidential: '' });
     await publishCohort(
       lead,
