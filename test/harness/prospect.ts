@@ -1,7 +1,7 @@
 // A team-only company that has everything a public one can have.
 import assert from 'node:assert/strict';
 import { saveForm } from './actor-steps.ts';
-import { type ApiClient, apiAs } from './api-client.ts';
+import { apiAs } from './api-client.ts';
 import { importFacts } from './fact-steps.ts';
 import { storedRow } from './stored.ts';
 import type { Visitor } from './visitor.ts';
@@ -39,7 +39,6 @@ async function addLogo(world: World, lead: Visitor, id: string, slug: string): P
 export interface AddedProspect {
   readonly id: string;
   readonly logo: string;
-  readonly api: ApiClient;
 }
 
 /** With figures, a logo, a position in a town where nobody else is, and links to and from public actors. */
@@ -61,5 +60,5 @@ export async function addProspect(world: World, lead: Visitor): Promise<AddedPro
   await addLink(lead, prospect.slug, 'member_of', 'minalogic');
   await addLink(lead, 'kalray', 'member_of', prospect.slug);
   await saveForm(lead, `/acteurs/${prospect.slug}/contacts/nouveau`, { name: 'Ana Zqprospect' });
-  return { id, api, logo: await addLogo(world, lead, id, prospect.slug) };
+  return { id, logo: await addLogo(world, lead, id, prospect.slug) };
 }

@@ -52,7 +52,7 @@ const aimed = [
 ];
 
 /** These also tell that the journal grew, or show the mail that was sent. */
-const showsJournal = /^\/(journal|api\/(v1\/)?journal|boite-locale|financements\/verification)/;
+const showsJournal = /^\/(journal|api\/(v1\/)?journal|boite-locale|financements\/(verification|rapport))/;
 const named = /zqprospect|\b7.?919\b/i;
 
 async function readAll(read: Reading, who: string, paths: readonly string[]): Promise<Map<string, string>> {
