@@ -58,7 +58,10 @@ function wordings(): Promise<object[]> {
 }
 
 /** Columns whose cells are sentences written for the reader, by file and French heading. */
-const sentences: Readonly<Record<string, readonly string[]>> = {};
+const sentences: Readonly<Record<string, readonly string[]>> = {
+  dossiers: ['Prochaine étape'],
+  aides: ['Prochaine étape'],
+};
 
 type Texts = Record<string, unknown>;
 
