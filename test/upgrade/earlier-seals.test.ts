@@ -6,12 +6,12 @@ import { verifyBooks } from '#funding/public.ts';
 import { openDatabase, readOnly } from '#kit/db/database.ts';
 import { migrate } from '#kit/db/migrate.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
-import { blankArchive } from '../harness/test-database.ts';
 import { readSnapshot, restore } from './snapshot.ts';
+import { releasedTables } from './upgraded.ts';
 
 test('the upgrade does not cover up what the release’s own seals would have shown', async (t) => {
   const snapshot = readSnapshot(new URL('fixtures/2431bf4-own.json.br', import.meta.url));
-  const source = await openPglite({ folder: null, template: await blankArchive() });
+  const source = await openPglite({ folder: null, template: await releasedTables(snapshot) });
   t.after(() => source.close());
   await restore(source, snapshot);
   const connection = await source.acquire();

@@ -18,42 +18,21 @@ import { otherSteps } from './other-steps.ts';
 import { dump, fixture, readSnapshot, select } from './snapshot.ts';
 import { collected, type Story } from './stand-ins.ts';
 
-const [previous, release] = ['bd009a60', '27228120'];
+const [previous, release] = ['27228120', 'b8768ae6'];
 
 /**
  * Story files under src/, and after `#` the rank of one story. Stories that would use the same names go to different
  * instances.
  */
 const storiesOf = {
-  example: `label/past/corrections#3 label/past/corrections#2 funding/decisions/bulk#3
-    funding/refusal-withdrawals/refusal-withdrawals#1 funding/agreements/agreements#2
-    label/external/external#3 label/team/outside-vote label/team/candidature-team#2
-    council/names/names council/past-votes/withdrawal#2 council/desks/clerk#3 register/survey/survey#1 register/logos/batch
-    register/submissions/submissions register/introductions/introductions
-    register/updates/claim#1 champions/selection/shared-sirens#1 reports/reports#1
-    outreach/corrections outreach/press/press site/pages/home#3 site/organisations/organisations
-    people/letterhead/letterhead
-    people/privacy/privacy#2`,
-  'people-1': `funding/certificates/certificates#1 funding/recoveries/recoveries#2
-    funding/applicants/applying#1 council/corrections/corrections#2
-    council/publication/register#1 register/discovery/discovery register/contacts/contacts#3
-    register/columns/columns#1 register/survey/survey#3 events/events#1 people/tokens/tokens#1
-    people/webhooks/webhooks#1`,
-  'people-2': `funding/certificates/certificates#4 funding/recoveries/recoveries#1 funding/past/past
-    council/members/renewal#1 register/columns/columns#3 register/contacts/contacts#1
-    register/memberships/memberships#2`,
-  'people-3': `app/api/v1/actors#1
-    funding/de-minimis/de-minimis funding/applicants/applying#3 council/desks/clerk#4
-    register/survey/survey#2 register/contacts/contacts#2
-    register/imports/import-choices#3 people/privacy/privacy#2`,
-  'people-4': `reports/reports#1 funding/applicants/applying#1 register/submissions/submissions
-    register/introductions/introductions outreach/press/press register/download/download#1
-    people/letterhead/letterhead#2`,
-  'people-5': `register/survey/survey#2 funding/applicants/applying#4 register/memberships/memberships#2
-    funding/certificates/certificates#3 outreach/corrections#2 people/privacy/privacy#5`,
-  'people-6': `other-steps#1 other-steps#2 funding/applicants/applying#4 app/api/v1/actors#3`,
-  'people-7': `funding/applicants/applying#1 champions/selection/shared-sirens#2`,
-  'people-8': `other-steps#3 other-steps#4 other-steps#5 other-steps#6`,
+  example: `label/call-editor/publish-call#3 outreach/review/calls#3 council/minutes/signing register/survey/totals#1
+    events/events#2 register/memberships/memberships#1 register/discovery/discovery#5`,
+  'people-1': `people/outbox/senders#2 jury/setup/grant-jury#1 funding/agreements/parties
+    council/publication/transmission register/introductions/introductions#1`,
+  'people-2': `outreach/review/calls#2 register/inbox/inbox#1 events/events#4 funding/calls/drafts#2 funding/payments/accounts`,
+  'people-3': `register/contacts/mailing outreach/review/calls#1 funding/recoveries/overpayment`,
+  'people-4': `outreach/review/calls#3 funding/past/later-files funding/awards/report-files`,
+  'people-5': `register/table/views jury/setup/grant-jury#2 funding/awards/costs#1 site/settings/areas#2`,
 };
 
 export type StoryInstance = keyof typeof storiesOf;

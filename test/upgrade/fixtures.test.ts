@@ -4,7 +4,9 @@ import { test } from 'node:test';
 import { columnsOf, emptyColumns } from './new-columns.ts';
 import { fixture, readSnapshot } from './snapshot.ts';
 
-const [previous, latest] = ['bd009a60', '27228120'];
+const [previous, latest] = ['27228120', 'b8768ae6'];
+/** Only a migration writes there, from the survey answers of format 3. */
+const filledByMigration = ['register.earlier_year_total'];
 
 test('the latest release’s fixtures have data in each table and column that it added', () => {
   const before = readSnapshot(fixture(`${previous}-own.json.br`)).tables;
@@ -17,7 +19,7 @@ test('the latest release’s fixtures have data in each table and column that it
     if (known.has(name)) return emptyColumns([table]).filter((column) => !known.has(column));
     return table.rows.length === 0 ? [name] : [];
   });
-  assert.deepEqual(empty, []);
+  assert.deepEqual(empty, filledByMigration);
 });
 
 test('each fixture has its test file', () => {

@@ -34,7 +34,7 @@ const publicPaths =
   /acteurs/faits-entreprises.csv /champions /champions.csv /champions/cohortes /champions/cohortes.json /champions/cohortes.csv
   /.well-known/did.json /journal/cles.json`.split(/\s+/);
 const examplePaths =
-  '/ /en /territoire /programme /engagements /labels /international /agenda /rapports-annuels /territoire/presse /financements/appels'.split(
+  '/ /en /territoire /programme /engagements /labels /international /agenda /rapports-annuels /territoire/presse /financements/appels /places'.split(
     ' ',
   );
 const teamPaths = ['contacts', 'adherents', 'enquetes', 'colonnes', 'evenements'].map(
@@ -63,12 +63,14 @@ const followed = [
   /^\/agenda\/[\w-]+$/,
   /^\/rapports-annuels\/\d+$/,
   /^\/financements\/appels\/[\w-]+$/,
+  /^\/places\/(?!nouve)[\w-]+$/,
 ];
 
 const [release, ...only] = process.argv.slice(2);
 assert.ok(release, 'usage: make-fixtures.ts <release> [instance…]');
 for (const content of ['own', ...storyInstances] as const) {
-  if (only.length > 0 && !only.includes(content)) continue;
+  // The own instance is made only on request: the `-texts` fixture is one that went through every release.
+  if (only.length > 0 ? !only.includes(content) : content === 'own') continue;
   const dataFolder = filesFolder();
   const name = `fixtures/${release}-${content}`;
   writeSnapshot(new URL(`${name}.json.br`, import.meta.url), await make(content, dataFolder));
@@ -145,7 +147,7 @@ async function make(instance: Instance, dataFolder: string): Promise<Snapshot> {
     const checkpoint = await visitor().raw('/journal/point-de-controle.json');
     assert.equal(checkpoint.status, 200);
     return {
-      format: 3,
+      format: 4,
       content,
       takenAt: parts.now().toISOString(),
       // Again, since opening a personal link is recorded.

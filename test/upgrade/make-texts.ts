@@ -16,6 +16,7 @@ const steps = [
   { release: '2431bf4', from: '2431bf4-own', day: '2026-12-01', question: 'masse-critique' },
   { release: 'bd009a60', from: '2431bf4-texts', day: '2026-12-02', question: 'variete-densite', format: 2 },
   { release: '27228120', from: 'bd009a60-texts', day: '2026-12-03', question: 'projet', format: 3 },
+  { release: 'b8768ae6', from: '27228120-texts', day: '2026-12-04', question: null, format: 4 },
 ] as const;
 
 const [release = '', dataFolder = ''] = process.argv.slice(2);
@@ -36,7 +37,7 @@ const clerk = await signIn(world, 'council-secretariat@exemple.invalid');
 if (release === '27228120') await reuseEarlierTexts();
 await writePost(`Texte ${release}`);
 await writeNote('note');
-await writeAnswer(world);
+if (question) await writeAnswer(world);
 if (release !== '2431bf4') await writeSection();
 if (release === 'bd009a60') {
   await writePost('Titre corrigé');

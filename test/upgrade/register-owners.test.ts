@@ -4,9 +4,9 @@ import { exampleId } from '#kit/base/ids.ts';
 import { migrate } from '#kit/db/migrate.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
 import { listedNames } from '../harness/actor-steps.ts';
-import { blankArchive } from '../harness/test-database.ts';
 import { worldOn } from '../harness/world.ts';
 import { readSnapshot, restore, select } from './snapshot.ts';
+import { releasedTables } from './upgraded.ts';
 
 // In the released schema: a second team's actor, which uses an indicator and a subdomain of the first team.
 const secondTerritory = `do $$
@@ -30,7 +30,7 @@ end $$`;
 
 test('a register that two territories shared is split between them, and old addresses still lead to the actors', async (t) => {
   const snapshot = readSnapshot(new URL('fixtures/2431bf4-example.json.br', import.meta.url));
-  const source = await openPglite({ folder: null, template: await blankArchive() });
+  const source = await openPglite({ folder: null, template: await releasedTables(snapshot) });
   t.after(() => source.close());
   await restore(source, snapshot);
   const connection = await source.acquire();

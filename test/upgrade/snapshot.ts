@@ -17,7 +17,7 @@ export interface Table {
 /** All that a released version stored for one instance, and what it answered from it. */
 export interface Snapshot {
   /** Absent in format 1, which has no seals, checkpoint or backup. */
-  readonly format?: 2 | 3;
+  readonly format?: 2 | 3 | 4;
   readonly content: 'example' | 'own';
   readonly takenAt: string;
   readonly postgres: string;
@@ -122,17 +122,34 @@ export async function dump(
   return { postgres: await postgresMajor(source), tables, sequences };
 }
 
-/**
- * Rebuilds the released database in an empty one: the migrations it had applied, then its rows with triggers off, as
- * pg_restore does. The rows include each migration's hash, so the next start refuses one that was edited since.
- */
-export async function restore(source: ConnectionSource, snapshot: Snapshot): Promise<void> {
+/** The migrations that the release had applied. */
+export function migrationsOf({ tables }: Snapshot): string[] {
+  return (tables.find(({ name }) => name === 'totem.migration')?.rows ?? []).map(([name]) =>
+    readFileSync(new URL(`../../migrations/${name}`, import.meta.url), 'utf8'),
+  );
+}
+
+/** Creates the release's tables in an empty database. */
+export async function createTables(source: ConnectionSource, snapshot: Snapshot): Promise<void> {
   const connection = await source.acquire();
   try {
     await connection.exec(`create schema totem;
       create table totem.migration (name text primary key, sha256 text not null, applied_at timestamptz not null)`);
-    for (const [name] of snapshot.tables.find((table) => table.name === 'totem.migration')?.rows ?? [])
-      await connection.exec(readFileSync(new URL(`../../migrations/${name}`, import.meta.url), 'utf8'));
+    for (const text of migrationsOf(snapshot)) await connection.exec(text);
+  } finally {
+    source.release(connection);
+  }
+}
+
+/**
+ * Rebuilds the released database: its tables unless they are there, then its rows with triggers off, as
+ * pg_restore does. The rows include each migration's hash, so the next start refuses one that was edited since.
+ */
+export async function restore(source: ConnectionSource, snapshot: Snapshot): Promise<void> {
+  const created = await select(source, `select 1 where to_regclass('totem.migration') is not null`);
+  if (created.length === 0) await createTables(source, snapshot);
+  const connection = await source.acquire();
+  try {
     await connection.exec('begin; set local session_replication_role = replica');
     for (const { name, columns, rows } of snapshot.tables) {
       const stored = columns.map((column, rank) => ({ ...column, rank })).filter((one) => !one.generated);

@@ -19,7 +19,7 @@ import { fixture, lostRows, readSnapshot, type Snapshot } from './snapshot.ts';
 import { pageText, type TypedText, typedText } from './typed-texts.ts';
 import { upgraded } from './upgraded.ts';
 
-const markdownRelease = '27228120';
+const markdownReleases = ['27228120', 'b8768ae6'];
 const firstLine = 'Calcul : 2*3*4 et 5*6, _brut_ et **sans gras**';
 
 function linesOf(text: string): string[] {
@@ -50,7 +50,7 @@ async function proseOf(reader: Visitor, { kind, path, part, release }: TypedText
 async function assertShown(reader: Visitor, text: TypedText): Promise<void> {
   const prose = await proseOf(reader, text);
   const where = JSON.stringify(text);
-  if (text.release === markdownRelease)
+  if (markdownReleases.includes(text.release))
     return assert.match(prose.innerHTML, /2<em>3<\/em>4.*<strong>sans gras.*\n<h\d>1 des ventes/, where);
   assert.deepEqual(linesOf(prose.text), expectedLines(text), where);
   assert.equal(prose.querySelectorAll('li').length, text.kind === 'section' ? 3 : 0, where);
@@ -78,7 +78,7 @@ function timesIn(document: string): number {
 }
 
 async function assertExcerpts(visitor: Visitor, posts: readonly TypedText[]): Promise<void> {
-  const plain = posts.filter(({ release }) => release !== markdownRelease);
+  const plain = posts.filter(({ release }) => !markdownReleases.includes(release));
   for (const path of ['/actualites', '/recherche?q=calcul'])
     assert.equal((await visitor.get(path)).text.split(firstLine).length - 1, plain.length, path);
   for (const { path } of plain) {
@@ -119,7 +119,7 @@ function lastDeposit(texts: readonly TypedText[]): string {
   return texts.findLast(({ kind }) => kind === 'answer')?.path ?? '';
 }
 
-for (const release of ['2431bf4', 'bd009a60', '27228120'])
+for (const release of ['2431bf4', 'bd009a60', '27228120', 'b8768ae6'])
   test(`after ${release}, texts read as typed on pages, in documents and once saved again`, async (t) => {
     const snapshot = readSnapshot(fixture(`${release}-texts.json.br`));
     const { texts = [] } = snapshot;
@@ -135,7 +135,7 @@ for (const release of ['2431bf4', 'bd009a60', '27228120'])
     const clerk = await signIn(world, 'council-secretariat@exemple.invalid');
     const deposit = lastDeposit(texts);
     const plainAnswers = texts.filter(
-      (one) => one.path === deposit && one.release !== markdownRelease,
+      (one) => one.path === deposit && !markdownReleases.includes(one.release),
     ).length;
     const docx = unzipSync(await bytesOf(lead, `${deposit}/dossier.docx`))['word/document.xml'];
     assert.equal(timesIn(parse(strFromU8(docx ?? new Uint8Array())).text), plainAnswers);
@@ -145,7 +145,7 @@ for (const release of ['2431bf4', 'bd009a60', '27228120'])
       assert.ok(timesIn(pdfText(await bytesOf(lead, `${deposit}/dossier.pdf`))) > 0);
       for (const { path, release } of texts.filter(({ kind }) => kind === 'note')) {
         const times = timesIn(pdfText(await bytesOf(clerk, `${path}/convocation.pdf`)));
-        assert.equal(times, release === markdownRelease ? 0 : 1, path);
+        assert.equal(times, markdownReleases.includes(release) ? 0 : 1, path);
       }
     }
 
@@ -156,3 +156,4 @@ for (const release of ['2431bf4', 'bd009a60', '27228120'])
 
 testBackup('bd009a60-texts', 'embedded', assertAllShown);
 testBackup('27228120-texts', 'server', assertAllShown);
+testBackup('b8768ae6-texts', 'server', assertAllShown);

@@ -1,23 +1,30 @@
 import { join } from 'node:path';
 import { type AppParts, contextOf, createApp } from '#app/app.ts';
+import { sha256 } from '#kit/base/ids.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import type { ConnectionSource } from '#kit/db/connection.ts';
 import { migrate } from '#kit/db/migrate.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
-import { blankArchive } from '../harness/test-database.ts';
+import { blankArchive, cachedArchive } from '../harness/test-database.ts';
 import { Visitor } from '../harness/visitor.ts';
 import { type World, worldOn } from '../harness/world.ts';
-import { restore, type Snapshot, writeFiles } from './snapshot.ts';
+import { createTables, migrationsOf, restore, type Snapshot, writeFiles } from './snapshot.ts';
 
 /** Rebuilds the release's data folder, and opens it with today's code. The caller closes `source`. */
 export async function upgraded(snapshot: Snapshot, dataFolder: string): Promise<World> {
   writeFiles(join(dataFolder, 'files'), snapshot);
-  const template = await blankArchive();
+  const template = await releasedTables(snapshot);
   const source = await openPglite({ folder: join(dataFolder, 'database'), template, unsynced: true });
   await restore(source, snapshot);
   await migrate(source, new Date(snapshot.takenAt));
   return worldAt(snapshot, source, dataFolder);
+}
+
+/** The archive of the release's empty database, made once for all its fixtures. */
+export async function releasedTables(snapshot: Snapshot): Promise<string> {
+  const key = sha256([await blankArchive(), ...migrationsOf(snapshot)].join('\n')).slice(0, 16);
+  return cachedArchive(`released-${key}`, blankArchive, (source) => createTables(source, snapshot));
 }
 
 /** On the clock of the snapshot, so that no deadline has passed and its sessions are still open. */
