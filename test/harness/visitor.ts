@@ -5,21 +5,41 @@ import type { Answers, SeenForm } from './seen-form.ts';
 import { type PageFacts, Searchable } from './seen-part.ts';
 import type { Wording } from './wording.ts';
 
-/** What a person sees after a request: the page at the end of the redirects. */
+/** Refused forms, which come back with their page. */
+const refusedFormStatuses = [400, 409, 422];
+
+/**
+ * What a person sees after a request: the page at the end of the redirects. An error page cannot be read until the test has looked at
+ * its status, since it lacks every text that a test may look for.
+ */
 export class SeenPage extends Searchable {
-  readonly status: number;
   readonly path: string;
-  readonly body: string;
   readonly headers: Headers;
+  readonly #status: number;
+  readonly #body: string;
+  #isReadable: boolean;
   #root: HTMLElement | undefined;
   #text: string | undefined;
 
   constructor(status: number, path: string, body: string, headers: Headers) {
     super();
-    this.status = status;
+    this.#status = status;
+    this.#isReadable = status < 400 || refusedFormStatuses.includes(status);
     this.path = path;
-    this.body = body;
+    this.#body = body;
     this.headers = headers;
+  }
+
+  get status(): number {
+    this.#isReadable = true;
+    return this.#status;
+  }
+
+  get body(): string {
+    if (this.#isReadable) return this.#body;
+    throw new Error(
+      `${this.path} answered ${this.#status}. If that is expected, assert its status before reading it.`,
+    );
   }
 
   get root(): HTMLElement {
@@ -40,7 +60,7 @@ export class SeenPage extends Searchable {
   }
 
   protected get facts(): PageFacts {
-    return { lang: this.lang, path: this.path, status: this.status };
+    return { lang: this.lang, path: this.path, status: this.#status };
   }
 
   /** The refused fields, each with its key in `messages` or in `fieldRefusals`. Fails if nothing was refused. */

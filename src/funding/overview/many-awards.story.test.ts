@@ -63,7 +63,9 @@ story('long lists of awards come in pages that miss none, with whole totals and 
   assert.equal(table.body.match(/Foule/g)?.length, 30);
 
   const other = await world.enter('mandate/beneficiary-2');
-  assert.doesNotMatch((await other.get('/financements/dossiers')).text, /Foule/);
+  const own = await other.get('/financements/dossiers');
+  assert.equal(own.status, 200);
+  assert.doesNotMatch(own.text, /Foule/);
 });
 
 story('the cache of applications equals the tables after every kind of write', async (world) => {

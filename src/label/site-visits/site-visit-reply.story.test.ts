@@ -3,6 +3,7 @@ import { exampleId } from '#kit/base/ids.ts';
 import { rehearsalDesk, rehearsalFile } from '../../../test/harness/filed-candidature.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { siteVisits, withDraft, withVisit } from '../../../test/harness/site-visit-steps.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 
 const candidature = exampleId('candidature/digital-grenoble-repetition');
@@ -41,6 +42,27 @@ story(
     assert.equal(rows.length, 1);
   },
 );
+
+for (const [sentAt, lastDay] of [
+  ['2026-12-20T22:59:00Z', '2027-01-04'],
+  ['2026-12-20T23:00:00Z', '2027-01-05'],
+])
+  story(
+    `the fifteen days to reply begin the day after the sending, in the site’s time zone: ${sentAt}`,
+    async (world) => {
+      const { page } = await withVisit(world);
+      world.at(sentAt);
+      const office = await world.enter('mandate/programme-office');
+      const saved = await office.submit(await office.get(page.path), 'Enregistrer le compte rendu', {
+        'C1.': 'Douze entreprises visitées.',
+      });
+      await office.submit(saved, 'Envoyer à l’équipe');
+      const report = await storedRow(world, 'label.site_visit_report', {
+        visit_id: page.path.split('/').at(-1),
+      });
+      assert.equal(report.reply_until, lastDay);
+    },
+  );
 
 story('the team replies once, by its lead, with words', async (world) => {
   const { lead, team } = await withDraft(world);

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { addDays } from '#kit/dates/calendar.ts';
 import { attendeeLines, attendeesOf, closingRefusals, replyRefusals, stillAhead } from './planning.rules.ts';
 
 test('one role a line, in both languages where a bar says so, and back', () => {
@@ -20,11 +19,6 @@ test('one role a line, in both languages where a bar says so, and back', () => {
 test('a plan changes until the eve; the report opens on the day', () => {
   assert.equal(stillAhead('2026-12-03', '2026-12-02'), true);
   assert.equal(stillAhead('2026-12-03', '2026-12-03'), false);
-});
-
-test('the period to reply begins the day after, over months and years', () => {
-  assert.equal(addDays('2026-12-03', 15), '2026-12-18');
-  assert.equal(addDays('2026-12-20', 15), '2027-01-04');
 });
 
 test('a report closes once the team replied, or the day after its last day (JRY-21)', () => {
