@@ -1,3 +1,5 @@
+// The directory's pages and queries among generated actors, inside the process and without the page cache.
+// Options: ACTORS (100000,1000000), HOMES (PostgreSQL,embedded), ROUNDS (40). With few rounds, garbage collection dominates p95.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,3 +1,5 @@
+// The team's table on PostgreSQL: a saved cell and a paste as ratios to the actor list, and the memory of exports above idle.
+// Options: ACTORS (2000,20000), ROUNDS (9).
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,3 +1,5 @@
+// A manager's list of grant applications, with 40 answers and a jury, against the team's list of as many organisations (target: 3).
+// Options: APPLICATIONS (2000), ROUNDS (15), HOMES (PostgreSQL,embedded).
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// How much ordinary pages slow down while a survey's mail is queued (target: 5). Option: CONTACTS (2000).
 import assert from 'node:assert/strict';
 import { invitationWords } from '#register/survey/messages.ts';
 import { startApp } from '../test/browser/start-app.ts';

@@ -1,3 +1,4 @@
+// A selection among generated companies (targets: 1 s for 20,000, and 15 times that for ten times more). Option: COMPANIES (20000).
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

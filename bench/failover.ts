@@ -1,3 +1,4 @@
+// Kills one of two processes, then the primary database, during a vote. Option: TOTEM_BENCH_MEMBERS, the number of voters.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';

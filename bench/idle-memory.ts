@@ -1,3 +1,4 @@
+// Resident memory with the example, after a first start and a later one. Option: TOTEM_BENCH_NODE, another Node to run Totem on.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';

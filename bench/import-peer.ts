@@ -1,3 +1,4 @@
+// The same import in Totem and Directus, on one PostgreSQL server. Options: ROWS (2000,20000), and those of peer.ts for Directus.
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

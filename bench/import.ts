@@ -1,3 +1,4 @@
+// An import of companies on the embedded database, against their export. Option: ROWS (2000,20000).
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

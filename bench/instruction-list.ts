@@ -1,3 +1,4 @@
+// Seven views of the office's list of candidatures (target: p95 under 30 ms). Options: CANDIDATURES (2000), ROUNDS (40).
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

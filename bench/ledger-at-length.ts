@@ -1,3 +1,4 @@
+// The ledger's long runs. Options: HOMES; KILLS (100) for crashes; HISTORIES (2000) and SEED (1000); ENTRIES (1000000) for balances.
 import assert from 'node:assert/strict';
 import { balancesOn } from '#funding/ledger/entries.queries.ts';
 import { moves } from '#funding/model/entry.rules.ts';

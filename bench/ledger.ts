@@ -1,3 +1,5 @@
+// Postings and funding actions on one envelope, against pgbench, which must be on the PATH.
+// Options: CLIENTS (8,32), LEDGER_SECONDS (4), ROUNDS (3), ACTS (2000).
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { applicationsById } from '#funding/applications/queries.ts';

@@ -1,3 +1,5 @@
+// An unsupervised Fellegi–Sunter model on public sets of fictitious persons, beside the figures of Splink 4's notebooks.
+// Fields and blocking rules were chosen on these sets. The register's duplicate finder does not use this model.
 import { existsSync, readFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
 import {

@@ -1,3 +1,5 @@
+// Precision and recall of names matched to SIREN numbers, and the speed of matching.
+// Options: MATCH_UNITS (1000000), MATCH_SIDE (one half of the data only).
 import { existsSync, readFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
 import type { NameQuery } from '#sirene/matching/match-name.rules.ts';

@@ -1,3 +1,6 @@
+// Totem beside Directus 11, which is installed from npm in a temporary folder: about seven minutes, with a C++ compiler.
+// Options: TOTEM_BENCH_PEER (a folder that keeps the installation), TOTEM_BENCH_NODE (Node 22; else the PATH's or conda-forge's),
+// ACTORS (20000), ROUNDS (60), WORKS (a pattern of the rows to measure).
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

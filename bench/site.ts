@@ -1,4 +1,6 @@
-// Lighthouse's mobile scores for the public pages, on the example and on a territory's own site. See docs/TESTING.md for its options.
+// Lighthouse's mobile scores for the public pages, on the example and on a territory's own site.
+// Lighthouse is installed in the temporary folder on first use. Options: PAGES (home,directory,profile), and SCREENSHOTS, a folder
+// that gets each page at 390 and 1440 px, light and dark.
 
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';

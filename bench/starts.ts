@@ -1,3 +1,4 @@
+// The time to the first page, from a checkout and installed. Option: TOTEM_BENCH_BASELINE, another checkout to time too.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// Time and peak memory of importing one department from the Sirene stock. Option: FILTER_ROWS (1000000).
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createWriteStream, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

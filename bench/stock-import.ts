@@ -1,3 +1,4 @@
+// An import of legal units against a bare COPY of the same rows (target: 4). Options: STOCK_ROWS (1000000), STOCK_PAIRS (3).
 import { createHash } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

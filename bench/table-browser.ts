@@ -1,3 +1,5 @@
+// The team's table in Chromium at 1440 × 900, with 20 companies and with many, also after a write and just after a start.
+// Options: ACTORS (20000), ROUNDS (5), HOMES=PostgreSQL for a server, TABLE_DATA (a folder that keeps the embedded data).
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,3 +1,5 @@
+// A search with its facets among generated legal units (target: p95 under 50 ms at a million).
+// Options: SEARCH_UNITS (1000000), HOMES (PostgreSQL,embedded).
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// Time and memory of verifying a journal with one sealed record for each row. Options: ROWS (1000000), HOMES (embedded,PostgreSQL).
 import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
