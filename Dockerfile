@@ -4,7 +4,6 @@ ARG NODE_IMAGE=node:24-bookworm-slim
 FROM ${NODE_IMAGE} AS build
 WORKDIR /build
 COPY package.json package-lock.json ./
-COPY test/node test/node
 RUN npm ci --omit=dev --ignore-scripts
 COPY . .
 RUN npm pack --loglevel=warn && tar -xzf totem-*.tgz && mv node_modules package/

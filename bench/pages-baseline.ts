@@ -1,5 +1,7 @@
+// The pages that two versions share, in turns, on copies of the same data. TOTEM_BENCH_BASELINE names the other installed checkout.
+// Options, as in pages.ts: ACTORS, AWARDS, PAGES, ROUNDS, LINES, PAGES_DATA.
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type RunningApp, startApp } from '../test/browser/start-app.ts';
@@ -54,8 +56,14 @@ export async function benchPagesBaseline(say: Say): Promise<void> {
 function fill(baseline: string, folder: string): void {
   mkdirSync(folder, { recursive: true });
   const given = JSON.stringify([{ folder, databaseUrl: null }, { actors: 0, awards: 0 }, size]);
-  const script = `import('./bench/pages-data.ts').then(({ grow }) => grow(...${given})).then(() => process.exit(0))`;
-  execFileSync(process.execPath, ['--import', './bin/types.mjs', '--eval', script], { cwd: baseline });
+  const script = `import('./pages-data.ts').then(({ grow }) => grow(...${given})).then(() => process.exit(0))`;
+  const file = join(baseline, 'bench/fill-baseline.ts');
+  writeFileSync(file, script);
+  try {
+    execFileSync(process.execPath, ['bin/with-types.mjs', file], { cwd: baseline });
+  } finally {
+    rmSync(file);
+  }
 }
 
 async function commonPages(before: Site, now: Site, say: Say): Promise<Page[]> {

@@ -5,7 +5,7 @@ export async function startBare(
   program: string,
   argument: string,
 ): Promise<{ url: string; stop: () => Promise<void> }> {
-  const child = spawn(process.execPath, ['--import', './bin/types.mjs', program, argument], {
+  const child = spawn(process.execPath, ['bin/with-types.mjs', program, argument], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));

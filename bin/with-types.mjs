@@ -1,13 +1,14 @@
 #!/usr/bin/env node
+// Runs one of the project's TypeScript scripts: `node bin/with-types.mjs FILE [ARG …]`.
+// With `node --enable-source-maps`, stack traces name the lines of the sources.
 import { resolve } from 'node:path';
-// Runs one of the project's TypeScript entry points on a Node that can read it:
-// `node bin/with-types.mjs FILE [ARG …]`.
 import { pathToFileURL } from 'node:url';
-import { onCapableNode } from './node-version.mjs';
+import { stop } from 'esbuild';
+import { buildScript } from './build-scripts.mjs';
+import './script-start.mjs';
 
-if (await onCapableNode()) {
-  await import('./types.mjs');
-  const [entry, ...rest] = process.argv.slice(2);
-  process.argv.splice(1, process.argv.length - 1, resolve(entry), ...rest);
-  await import(pathToFileURL(resolve(entry)).href);
-}
+const [entry, ...rest] = process.argv.slice(2);
+process.argv.splice(1, process.argv.length - 1, resolve(entry), ...rest);
+const script = await buildScript(resolve(entry));
+await stop();
+await import(pathToFileURL(script).href);

@@ -1,5 +1,5 @@
 // A reporter of node's test runner that writes one JSON line of real counts and failures: leaves only, suites not counted.
-import { leftOutMark } from './current-test.ts';
+import { loadingMark } from './current-test.ts';
 
 interface TestEvent {
   readonly type: string;
@@ -8,37 +8,26 @@ interface TestEvent {
     readonly todo?: unknown;
     readonly details?: { readonly type?: string; readonly error?: { readonly cause?: unknown } };
     readonly name?: string;
-    readonly file?: string;
   };
 }
 
 export interface Reported {
   passed: number;
   skipped: number;
-  /** Each test that did not run whole, with what it left out. */
-  readonly leftOut: string[];
-  /** `where` is the file that called `test` (a harness, for a story), then the error's stack. */
-  readonly failures: { readonly name: string; readonly where: string; readonly reason: string }[];
+  readonly failures: { readonly name: string; readonly file: string; readonly reason: string }[];
 }
 
 export default async function* countReporter(source: AsyncIterable<TestEvent>): AsyncGenerator<string> {
-  const reported: Reported = { passed: 0, skipped: 0, leftOut: [], failures: [] };
+  const reported: Reported = { passed: 0, skipped: 0, failures: [] };
+  let file = '';
   for await (const { type, data } of source) {
-    if (data?.details?.type === 'suite') continue;
-    if (type === 'test:fail') {
-      const cause = data.details?.error?.cause;
-      const frames = cause instanceof Error ? (cause.stack?.match(/^ +at .*/gm) ?? []) : [];
-      reported.failures.push({
-        name: data.name ?? '',
-        where: [data.file, ...frames].join('\n'),
-        reason: shortReason(cause),
-      });
-    } else if (type === 'test:pass') {
-      if (typeof data.skip === 'string' && data.skip.startsWith(leftOutMark))
-        reported.leftOut.push(data.skip.slice(leftOutMark.length));
-      else if (data.skip !== undefined || data.todo !== undefined) reported.skipped += 1;
-      else reported.passed += 1;
-    }
+    if (data?.details?.type === 'suite' || !['test:fail', 'test:pass'].includes(type)) continue;
+    const { name = '' } = data;
+    if (name.startsWith(loadingMark)) file = name.slice(loadingMark.length);
+    if (type === 'test:fail')
+      reported.failures.push({ name, file, reason: shortReason(data.details?.error?.cause) });
+    else if (data.skip !== undefined || data.todo !== undefined) reported.skipped += 1;
+    else if (!name.startsWith(loadingMark)) reported.passed += 1;
   }
   yield JSON.stringify(reported);
 }

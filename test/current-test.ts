@@ -1,33 +1,22 @@
-// What the harness tells the runner about the test under way: time spent on set-up, and checks that it left out.
-import { relative } from 'node:path';
-import type { TestContext } from 'node:test';
-import { fileURLToPath } from 'node:url';
+// What the harness and the runner tell each other: the file being loaded, and the time that the test under way spent on set-up.
 
-/** Starts the reason of a skip that the run chose, as opposed to one that a missing file or program forces. */
-export const leftOutMark = 'left out: ';
+/** Starts the name of the test that stands for loading a file. It is counted only when it fails. */
+export const loadingMark = 'load file ';
 
-const root = fileURLToPath(new URL('../', import.meta.url));
-let notes = { setUpMs: 0, leftOut: [] as string[] };
+/** `file` is the test file whose tests are being declared, from the root. */
+export const loading = { file: '' };
 
-/** The test file, from the root, even where a harness declares the test. */
-export function fileOf(t: Pick<TestContext, 'filePath'>): string {
-  return relative(root, t.filePath ?? '');
-}
+let setUpMs = 0;
 
 export async function asSetUp<T>(work: () => Promise<T>): Promise<T> {
   const started = performance.now();
   return work().finally(() => {
-    notes.setUpMs += performance.now() - started;
+    setUpMs += performance.now() - started;
   });
 }
 
-/** The test can still fail, but is not counted as passed. */
-export function leaveOut(check: string): void {
-  notes.leftOut.push(check);
-}
-
-export function takeNotes(): typeof notes {
-  const taken = notes;
-  notes = { setUpMs: 0, leftOut: [] };
+export function takeSetUpMs(): number {
+  const taken = setUpMs;
+  setUpMs = 0;
   return taken;
 }

@@ -1,7 +1,7 @@
 // The kinds of tests, and which of their files the arguments of `npm test` select.
-import { globSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { globSync } from 'tinyglobby';
 
 export interface Kind {
   readonly name: string;
@@ -20,7 +20,11 @@ export interface Kind {
   readonly browser?: boolean;
   /** Records or reads the write probes (test/write-leaks/README.md). */
   readonly probes?: boolean;
-  /** The files and folders of it that `npm test` runs without arguments. None if absent. */
+  /** Its files are divided among the processes. */
+  readonly split?: boolean;
+  /** In `.ci/run`, its files wait in the queue, and are left out after the deadline. */
+  readonly queued?: boolean;
+  /** The files and folders of it that `npm test` runs without arguments, with their first story only. None if absent. */
   readonly quick?: true | readonly string[];
 }
 
@@ -29,6 +33,7 @@ export const root = fileURLToPath(new URL('../', import.meta.url));
 export const stories: Kind = {
   name: 'stories',
   files: ['src/**/*.story.test.ts', 'test/stories/*.test.ts'],
+  split: true,
   quick: ['src'],
 };
 
@@ -37,32 +42,55 @@ export const serverStories: Kind = {
   label: 'stories (PostgreSQL server)',
   files: stories.files,
   server: 'required',
+  split: true,
   probes: true,
 };
 
-/** The generated tests are long, and check rights and parameters, not drivers: one database is enough. */
-const onOneDatabase = /(leaks|bad-numbers|french-fallback|server-statements)\.test\.ts$/;
+/** These tests are long, and check rights, parameters and limits, not drivers: one database is enough. */
+const onOneDatabase = /(leaks|bad-numbers|french-fallback|mail-quota|server-statements)\.test\.ts$/;
+
+export function isOnOneDatabase(file: string): boolean {
+  return onOneDatabase.test(file);
+}
+
+export function labelOf({ name, label = name }: Kind): string {
+  return label;
+}
 
 const kinds: readonly Kind[] = [
   serverStories,
   stories,
-  { name: 'journey', files: ['test/journey/*.test.ts'], apart: true, browser: true },
+  { name: 'journey', files: ['test/journey/*.test.ts'], apart: true, browser: true, queued: true },
   { name: 'browser', files: ['test/browser/journey.test.ts'], apart: true, browser: true, quick: true },
   {
     name: 'browser',
     label: 'browser (other files)',
-    files: ['test/browser/!(journey).test.ts'],
+    files: ['test/browser/*.test.ts', '!test/browser/journey.test.ts'],
     server: 'optional',
     apart: true,
     prepared: true,
     preparedOnServer: true,
     browser: true,
+    queued: true,
   },
   { name: 'races', files: ['test/races/*.test.ts'], server: 'required' },
-  { name: 'upgrade', files: ['test/upgrade/*.test.ts'] },
-  { name: 'crash', files: ['test/crash/*.test.ts'], server: 'optional', apart: true, prepared: true },
+  { name: 'upgrade', files: ['test/upgrade/*.test.ts'], split: true },
+  {
+    name: 'crash',
+    files: ['test/crash/*.test.ts'],
+    server: 'optional',
+    apart: true,
+    prepared: true,
+    queued: true,
+  },
   { name: 'rules', files: ['src/**/*.test.ts'], quick: true },
-  { name: 'commands', files: ['test/{commands,postgres}/*.test.ts'], apart: true, prepared: true },
+  {
+    name: 'commands',
+    files: ['test/{commands,postgres}/*.test.ts'],
+    apart: true,
+    prepared: true,
+    queued: true,
+  },
   { name: 'house', files: ['test/house/*.test.ts'], quick: true },
 ];
 
@@ -87,7 +115,7 @@ export interface Selection {
 
 /**
  * Each argument is a kind, or a file or folder named from `cwd`. No argument selects the quick part, `--rest` what that
- * leaves out, and `--all` both. Without either, a path's stories run on the embedded database alone where they can.
+ * leaves out (a part of every story file), and `--all` both. Without either, a path's stories run on the embedded database alone where they can.
  */
 export function select(args: readonly string[], cwd: string): Selection {
   const names = args.filter((arg) => !['--all', '--rest', '--share'].includes(arg));
@@ -96,7 +124,10 @@ export function select(args: readonly string[], cwd: string): Selection {
   if (args.includes('--all') && !args.includes('--rest')) return named;
   if (!quick && !args.includes('--rest')) return { ...named, files: onceEach(named.files) };
   const files = [...named.files]
-    .map(([kind, own]) => [kind, own.filter((file) => isQuick(kind, file) === quick)] as const)
+    .map(
+      ([kind, own]) =>
+        [kind, own.filter((file) => isQuick(kind, file) === quick || (!quick && kind === stories))] as const,
+    )
     .filter(([, own]) => own.length > 0);
   return { ...named, checks: quick, files: new Map(files) };
 }

@@ -1,30 +1,53 @@
-// What the runner tells a test process to leave out. Without a plan, everything runs.
+// What the runner tells a test process about its stories. Without a plan, they all run.
 import { readFileSync } from 'node:fs';
+import { type TestContext, type TestOptions, test } from 'node:test';
+import { loading } from './current-test.ts';
 
 export interface Plan {
-  /** Stories, by `storyId`, and whole files of stories. */
-  readonly leftOut?: readonly string[];
+  /** Whether the first story of each `*.story.test.ts` file is the only one to run, or the only one not to. */
+  readonly first?: 'only' | 'except';
+  /** The only stories to run, by `storyId` or by file. */
+  readonly only?: readonly string[];
+  /** Stories that another process runs, by `storyId`. */
+  readonly except?: readonly string[];
   /** For each form, the story during which the write-leak tests try it. Any story may try a form that is not listed. */
   readonly probedBy?: Readonly<Record<string, string>>;
-  readonly axe?: {
-    /** Address patterns, and whether the pages at and below each are checked. */
-    readonly pages: Readonly<Record<string, boolean>>;
-    /** Test files in which every page is checked. */
-    readonly files: readonly string[];
-    /** Where the processes of a run list the colour rules that axe has seen. */
-    readonly seenRules: string;
-  };
 }
 
-const file = process.env['TOTEM_TEST_PLAN'];
+export interface Story {
+  readonly file: string;
+  readonly name: string;
+  readonly isFirst: boolean;
+}
 
-export const plan: Plan = file ? (JSON.parse(readFileSync(file, 'utf8')) as Plan) : {};
+const planFile = process.env['TOTEM_TEST_PLAN'];
 
-/** The longest pattern that the path starts with; a segment that starts with `:` matches any. `/` matches the home page only. */
-export function patternOf(path: string, patterns: readonly string[]): string | undefined {
-  const segments = path.split('/');
-  const starts = (pattern: string): boolean =>
-    pattern.split('/').every((one, index) => (one[0] === ':' ? segments[index] : one === segments[index]));
-  const weight = (pattern: string): number => pattern.split('/').length * 100 - pattern.split(':').length;
-  return patterns.filter(starts).sort((a, b) => weight(b) - weight(a))[0];
+export const plan: Plan = planFile ? (JSON.parse(readFileSync(planFile, 'utf8')) as Plan) : {};
+
+export function storyId({ file, name }: Pick<Story, 'file' | 'name'>): string {
+  return `${file}: ${name}`;
+}
+
+export function isPlanned({ first, only, except }: Plan, story: Story): boolean {
+  if (first && story.isFirst !== (first === 'only')) return false;
+  if (only && !only.includes(story.file) && !only.includes(storyId(story))) return false;
+  return !except?.includes(storyId(story));
+}
+
+const filesWithStory = new Set<string>();
+
+/** Declares the story as a test, if the plan has it. */
+export function declareStory(name: string, work: (t: TestContext, story: Story) => Promise<void>): void {
+  const { file } = loading;
+  const story = { file, name, isFirst: file.endsWith('.story.test.ts') && !filesWithStory.has(file) };
+  filesWithStory.add(file);
+  if (isPlanned(plan, story)) void test(name, (t) => work(t, story));
+}
+
+type Work = (t: TestContext) => unknown;
+
+/** node:test's `test`, for a test of a story file that needs no world: it runs once, with the file's later stories. */
+export function testAmongStories(name: string, ...rest: [Work] | [TestOptions, Work?]): void {
+  if (isPlanned(plan, { file: loading.file, name, isFirst: false }))
+    Reflect.apply(test, null, [name, ...rest]);
 }

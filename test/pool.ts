@@ -1,32 +1,45 @@
-// Runs the jobs of a test run, two at a time.
+// Runs the jobs of a test run, one for each core.
+import { availableParallelism, totalmem } from 'node:os';
+
 export interface Job {
   readonly browser?: boolean;
   /** How long it is expected to take. */
   readonly seconds: number;
+  /** Jobs of the same pool that must end before it starts. */
+  readonly needs?: readonly Job[];
   run(): Promise<void>;
 }
 
-export const processesAtOnce = 2;
+/** A process of stories, with its embedded databases. */
+const bytesPerProcess = 2.5 * 2 ** 30;
+
+export const processesAtOnce = Math.max(
+  1,
+  Math.min(availableParallelism(), Math.floor(totalmem() / bytesPerProcess)),
+);
+
+export function longestFirst(jobs: readonly Job[]): Job[] {
+  return jobs.toSorted((a, b) => b.seconds - a.seconds);
+}
 
 /**
- * Starts the longest jobs first, but keeps browsers apart while other jobs remain. A browser can use more than one core, and
- * takes the time that the other job spends waiting for a disk or a timer.
+ * Starts the jobs in their order, but gives browsers half of the processes at most while other jobs remain. A browser can use more
+ * than one core, and takes the time that another job spends waiting for a disk or a timer.
  */
-export async function inPool(jobs: readonly Job[]): Promise<void> {
-  const waiting = jobs.toSorted((a, b) => b.seconds - a.seconds);
-  const running = new Set<Job>();
-  const next = (): Job | undefined => {
-    const hasBrowser = [...running].some((job) => job.browser);
-    const index = waiting.findIndex((job) => !(hasBrowser && job.browser));
-    return waiting.splice(Math.max(index, 0), 1)[0];
-  };
-  await Promise.all(
-    Array.from({ length: processesAtOnce }, async () => {
-      for (let job = next(); job; job = next()) {
-        running.add(job);
-        await job.run();
-        running.delete(job);
-      }
-    }),
-  );
+export async function inPool(jobs: readonly Job[], size = processesAtOnce): Promise<void> {
+  const waiting = [...jobs];
+  const running = new Map<Job, Promise<void>>();
+  const isReady = (job: Job): boolean => !job.needs?.some((one) => waiting.includes(one) || running.has(one));
+  while (waiting.length > 0 || running.size > 0) {
+    const ready = running.size < size ? waiting.filter(isReady) : [];
+    const hasEnoughBrowsers = [...running.keys()].filter((job) => job.browser).length >= size / 2;
+    const next = ready.find((job) => !(hasEnoughBrowsers && job.browser)) ?? ready[0];
+    if (next) {
+      waiting.splice(waiting.indexOf(next), 1);
+      running.set(
+        next,
+        next.run().finally(() => running.delete(next)),
+      );
+    } else await Promise.race(running.values());
+  }
 }

@@ -1,11 +1,11 @@
 // Prints one line per file's worth of success (a dot each) and every failure whole.
-import { leftOutMark } from './current-test.ts';
+import { loadingMark } from './current-test.ts';
+import { withSourceLines } from './source-lines.ts';
 
 interface TestEvent {
   readonly type: string;
   readonly data: {
     readonly name?: string;
-    readonly file?: string;
     readonly message?: string;
     readonly skip?: unknown;
     readonly details?: {
@@ -16,15 +16,18 @@ interface TestEvent {
 }
 
 export default async function* quietReporter(source: AsyncIterable<TestEvent>): AsyncGenerator<string> {
+  let file = '';
   for await (const { type, data } of source) {
     if (data?.details?.type === 'suite') continue;
-    if (type === 'test:pass' && String(data.skip).startsWith(leftOutMark)) continue;
+    const isLoading = data?.name?.startsWith(loadingMark);
+    if (type === 'test:start' && isLoading) file = data.name?.slice(loadingMark.length) ?? '';
+    if (type === 'test:pass' && isLoading) continue;
     if (type === 'test:pass')
       yield data.skip === undefined ? '.' : `\nskipped: ${data.name} (${String(data.skip)})\n`;
     else if (type === 'test:fail') {
       const cause = data.details?.error?.cause ?? data.details?.error;
       const text = cause instanceof Error ? (cause.stack ?? cause.message) : String(cause);
-      yield `\n✖ ${data.name} — ${data.file ?? ''}\n${text}\n`;
+      yield `\n✖ ${data.name} — ${file}\n${withSourceLines(text)}\n`;
     } else if (type === 'test:stderr' && data.message) yield data.message;
     else if (type === 'test:diagnostic' && data.message?.startsWith('Error')) yield `\n✖ ${data.message}\n`;
   }

@@ -2,12 +2,18 @@
 import { spawn } from 'node:child_process';
 import { root } from './kinds.ts';
 
+export interface Ended {
+  readonly code: number;
+  readonly seconds: number;
+}
+
 /** Prints the process's output at its end, so that two of them never mix their lines. */
 export async function runNode(
   title: string,
   args: readonly string[],
   env: Record<string, string>,
-): Promise<{ code: number; seconds: number }> {
+  print: (text: string) => void = (text) => process.stdout.write(text),
+): Promise<Ended> {
   const started = performance.now();
   const child = spawn(process.execPath, args, {
     cwd: root,
@@ -16,10 +22,10 @@ export async function runNode(
   });
   const output: Buffer[] = [];
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => output.push(chunk));
-  const progress = setInterval(() => process.stdout.write(`still running: ${title}\n`), 60_000);
+  const progress = setInterval(() => print(`still running: ${title}\n`), 60_000);
   const code = await new Promise<number>((resolve) => child.on('close', (status) => resolve(status ?? 1)));
   clearInterval(progress);
   const seconds = (performance.now() - started) / 1000;
-  process.stdout.write(`── ${title} (${seconds.toFixed(1)} s) ──\n${Buffer.concat(output)}`);
+  print(`── ${title} (${seconds.toFixed(1)} s) ──\n${Buffer.concat(output)}`);
   return { code, seconds };
 }

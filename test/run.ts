@@ -1,16 +1,17 @@
-// `run.ts [--all|--rest [--share]] [KIND|PATH...]`: runs the selected checks and tests, two processes at a time, then prints the real counts.
+// `run.ts [--all|--rest [--share]] [--shard i/n] [KIND|PATH...]`: runs the selected checks and tests, then prints the real counts.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chromiumPath } from './browser/chromium-path.ts';
-import { startApp } from './browser/start-app.ts';
+import { chromiumPath, installHeadlessShell } from './browser/chromium-path.ts';
 import { readChanges } from './changes.ts';
 import { withoutPdftotext } from './harness/pdf-text.ts';
 import {
   filesOf,
+  isOnOneDatabase,
   isQuick,
   type Kind,
   kindNames,
+  labelOf,
   root,
   select,
   serverStories,
@@ -18,16 +19,19 @@ import {
   withoutServer,
   writeLeaks,
 } from './kinds.ts';
-import type { Plan } from './plan.ts';
-import { inPool, type Job, processesAtOnce } from './pool.ts';
-import { analyze, freshDatabase, type PostgresServer, postgresServer } from './postgres/server.ts';
+import { type Plan, storyId } from './plan.ts';
+import { inPool, type Job, longestFirst, processesAtOnce } from './pool.ts';
+import { postgresServer } from './postgres/server.ts';
+import { variablesFor } from './prepared.ts';
 import { installDebian } from './programs.ts';
+import { gathered, inQueueOrder } from './queue.ts';
 import { runNode } from './run-node.ts';
-import { slowPlans } from './slow-plans.ts';
-import { readStoryLog, saveStoryLog, sourcesVersion } from './story-log.ts';
-import { leftOutList, type Run, readResult, summary } from './summary.ts';
-import { readTimes, recordedSeconds, split, type Timings, writeTimings } from './timings.ts';
-import { fewerCollections, keepFreedMemory, withoutWasmInlining } from './v8-flags.ts';
+import { readShard, shardOf } from './shards.ts';
+import { firstSenders, type LoggedStory, readStoryLog, saveStoryLog, sourcesVersion } from './story-log.ts';
+import { leftOutList, type Run, summary } from './summary.ts';
+import { runTestFiles, testNodeOptions } from './test-process.ts';
+import { recordedSeconds, split, type Timings, writeTimings } from './timings.ts';
+import { fewerCollections, keepFreedMemory } from './v8-flags.ts';
 
 /**
  * Each counts as one test. Scripts are named from `node_modules`. Types go first, while the example is cached. One checker takes a quarter
@@ -46,20 +50,27 @@ const checks = [
 
 /** Each process of stories loads the program and its own databases. */
 const secondsWorthSplitting = 8;
-const args = process.argv.slice(2);
+/** In the queue, repeats on the server share a process up to this length: each process loads the example. */
+const secondsOfRepeats = 150;
+const minutesOfQueue = 60;
+
+const [args, shardText] = withoutShard(process.argv.slice(2));
+const shard =
+  shardText === null
+    ? null
+    : (readShard(shardText) ?? refuse('Give a shard as i/n, such as --shard 2/3.', 1));
 // npm runs scripts from the root, and tells where it was called.
-const selection = select(args, process.env['INIT_CWD'] ?? process.cwd());
-if (selection.unmatched.length > 0) {
-  process.stderr.write(
-    `No test matches ${selection.unmatched.join(', ')}. Give a test file, a folder, or one of: ${kindNames.join(', ')}.\n`,
+const named = select(args, process.env['INIT_CWD'] ?? process.cwd());
+if (named.unmatched.length > 0)
+  refuse(
+    `No test matches ${named.unmatched.join(', ')}. Give a test file, a folder, or one of: ${kindNames.join(', ')}.`,
+    named.unmatched.length,
   );
-  process.stdout.write(`0 passed, ${selection.unmatched.length} failed\n`);
-  process.exit(2);
-}
+const selection = shard ? shardOf(named, shard) : named;
 const changes = args.includes('--share') ? readChanges(root, process.env['TOTEM_TEST_BASE']) : null;
+const deadline = Number(process.env['TOTEM_TEST_DEADLINE']) * 1000 || Date.now() + minutesOfQueue * 60_000;
 const kinds = [...selection.files.keys()];
 const scratch = mkdtempSync(join(tmpdir(), 'totem-test-'));
-const prepared = new Map<boolean, Promise<Record<string, string>>>();
 const runs: Run[] = [];
 const timings: Timings = {};
 
@@ -72,9 +83,7 @@ if (needsServer)
   process.stdout.write(`PostgreSQL server for the tests: ${server?.version.split(' on ')[0] ?? 'none'}\n`);
 const selected = server ? selection.files : withoutServer(selection.files);
 try {
-  await runQuickTests();
-  await runSlowTests();
-  await inPool(jobsOf(writeLeaks, selected.get(writeLeaks) ?? []));
+  await runLaterTests(await runFirstTests());
 } finally {
   await server?.stop();
   rmSync(scratch, { recursive: true, force: true });
@@ -84,39 +93,101 @@ const { text, succeeded } = summary(runs);
 process.stdout.write(text);
 process.exitCode = succeeded ? 0 : 1;
 
-/** What is selected of each kind, in `npm test` or outside it. Stories that record the write probes are slow ones. */
-function selectedFiles(quick: boolean): (readonly [Kind, string[]])[] {
-  return [...selected]
-    .filter(([kind]) => kind !== writeLeaks)
-    .map(([kind, files]) => [
-      kind,
-      files.filter((file) => (isQuick(kind, file) && !usesProbes(kind)) === quick),
-    ]);
+function withoutShard(all: readonly string[]): [others: string[], shard: string | null] {
+  const words = all.flatMap((arg) => (arg.startsWith('--shard=') ? arg.split('=') : arg));
+  const at = words.indexOf('--shard');
+  return at < 0 ? [words, null] : [words.toSpliced(at, 2), words[at + 1] ?? ''];
 }
 
-async function runQuickTests(): Promise<void> {
-  const files = new Map(selectedFiles(true));
-  const everyStory =
-    files.get(stories)?.length === filesOf(stories).filter((file) => isQuick(stories, file)).length;
-  const log = everyStory ? { lines: join(scratch, 'stories.jsonl'), sources: sourcesVersion() } : null;
-  const jobs = [...files].flatMap(([kind, own]) =>
-    jobsOf(kind, own, {}, log && kind === stories ? { TOTEM_TEST_STORY_LOG: log.lines } : {}),
-  );
+function refuse(reason: string, failures: number): never {
+  process.stderr.write(`${reason}\n`);
+  process.stdout.write(`0 passed, ${failures} failed\n`);
+  process.exit(2);
+}
+
+/** The checks, the stories on the embedded database, and the kinds that never wait in the queue. Answers the stories' log, if whole. */
+async function runFirstTests(): Promise<readonly LoggedStory[] | null> {
+  const storyFiles = selected.get(stories) ?? [];
+  const isQuickRun = args.length === 0;
+  const isLogged =
+    !usesProbes(stories) &&
+    filesOf(stories).every((file) => storyFiles.includes(file) || (isQuickRun && !isQuick(stories, file)));
+  const done =
+    isLogged && args.includes('--rest') ? readStoryLog()?.filter((story) => story.isFirst) : undefined;
+  const plan: Plan = isQuickRun ? { first: 'only' } : done ? { first: 'except' } : {};
+  const [lines, sources] = [join(scratch, 'stories.jsonl'), isLogged ? sourcesVersion() : ''];
+  const storyJobs = jobsOf(stories, storyFiles, plan, isLogged ? { TOTEM_TEST_STORY_LOG: lines } : {});
+  const example = storyJobs.length > 1 && isLogged ? [exampleJob()] : [];
   const checkJobs = checks.map((check): Job => ({ seconds: check.seconds, run: () => runCheck(check) }));
-  await inPool([...(everyStory ? [exampleJob()] : []), ...(selection.checks ? checkJobs : []), ...jobs]);
-  if (log) saveStoryLog(log.lines, log.sources);
+  const others = [...selected].filter(([kind]) => kind.name !== 'stories' && !kind.queued);
+  await inPool(
+    longestFirst([
+      ...example,
+      ...storyJobs.map((job) => ({ ...job, needs: example })),
+      ...(selection.checks ? checkJobs : []),
+      ...others.flatMap(([kind, files]) => jobsOf(kind, files)),
+    ]),
+  );
+  return isLogged ? saveStoryLog(lines, sources, done ?? []) : null;
 }
 
-async function runSlowTests(): Promise<void> {
-  const log = server && selected.has(writeLeaks) ? readStoryLog() : null;
-  if (changes && !log)
-    process.stdout.write('Every story runs: choosing needs a server, and `npm test` on the same files.\n');
-  if (changes)
-    process.stdout.write(
-      `Repeats are chosen for ${changes.files.length} changed files and commit ${changes.commit}.\n`,
+/** The stories on the server with the leak tests, then the queue. */
+async function runLaterTests(log: readonly LoggedStory[] | null): Promise<void> {
+  const probedBy = log ? firstSenders(log) : undefined;
+  const onServer = selected.get(serverStories) ?? [];
+  const queued = [...selected].filter(([kind]) => kind.queued);
+  if (!changes) {
+    const probing = jobsOf(serverStories, onServer, { probedBy });
+    const others = queued.flatMap(([kind, files]) => jobsOf(kind, files));
+    return inPool(longestFirst([...probing, ...writeLeakJobs(probing), ...others]));
+  }
+  // Without a log, nothing tells which stories the write-leak tests need, so they all run.
+  const senders = [...new Set(Object.values(probedBy ?? {}))];
+  const whole = onServer.filter((file) => !log || isOnOneDatabase(file));
+  const filesWith = (isSender: boolean): string[] =>
+    onServer.filter((file) =>
+      log?.some((one) => one.file === file && senders.includes(storyId(one)) === isSender),
     );
-  const planOf = slowPlans({ log, changes, seenRules: join(scratch, 'colour-rules.txt') });
-  await inPool(selectedFiles(false).flatMap(([kind, own]) => jobsOf(kind, own, planOf(kind))));
+  const probing = jobsOf(serverStories, [...whole, ...filesWith(true)].sort(), {
+    probedBy,
+    only: [...whole, ...senders],
+  });
+  const items = [...queued, [serverStories, filesWith(false)] as const].flatMap(([kind, files]) =>
+    files.map((file) => ({ kind, file })),
+  );
+  process.stdout.write(
+    `The queue is ordered for ${changes.files.length} changed files and commit ${changes.commit}.\n`,
+  );
+  const queue = gathered(
+    inQueueOrder(items, changes),
+    ({ kind }) => kind === serverStories,
+    ({ kind, file }) => secondsOf(kind, [file]),
+    secondsOfRepeats,
+  );
+  await inPool([
+    ...probing,
+    ...writeLeakJobs(probing),
+    ...queue.flatMap((group) => queuedJob(group, senders)),
+  ]);
+}
+
+function writeLeakJobs(needs: readonly Job[]): Job[] {
+  return jobsOf(writeLeaks, selected.get(writeLeaks) ?? []).map((job) => ({ ...job, needs }));
+}
+
+/** Runs the files if the deadline has not passed when their turn comes. */
+function queuedJob(group: readonly { kind: Kind; file: string }[], senders: readonly string[]): Job[] {
+  const [first] = group;
+  if (!first) return [];
+  const files = group.map(({ file }) => file).sort();
+  const kind = { ...first.kind, probes: false };
+  const job = processJob(kind, kind.apart ? first.file : `${labelOf(kind)}, repeats`, files, {
+    except: senders,
+  });
+  const leaveOut = async (): Promise<void> => {
+    runs.push({ label: labelOf(kind), seconds: 0, passed: 0, skipped: 0, failures: [], leftOut: files });
+  };
+  return [{ ...job, run: () => (Date.now() < deadline ? job.run() : leaveOut()) }];
 }
 
 function writeResults(): void {
@@ -130,10 +201,15 @@ function writeResults(): void {
 /** Without a browser, the files that need one fail and the others still run. */
 function findChromium(): string {
   try {
+    installHeadlessShell();
     return chromiumPath();
   } catch (error) {
     return String(error);
   }
+}
+
+function secondsOf(kind: Kind, files: readonly string[]): number {
+  return files.reduce((sum, file) => sum + recordedSeconds(labelOf(kind), file, kind.apart), 0);
 }
 
 function jobsOf(
@@ -145,31 +221,39 @@ function jobsOf(
   if (files.length === 0) return [];
   if (kind.server === 'required' && !server)
     return [{ seconds: 0, run: async () => skipFiles(kind, files.length) }];
-  const label = kind.label ?? kind.name;
-  const secondsOf = (file: string): number => recordedSeconds(label, file, kind.apart);
-  const total = (group: readonly string[]): number => group.reduce((sum, file) => sum + secondsOf(file), 0);
-  const job = (title: string, group: readonly string[]): Job => ({
+  if (kind.apart) return files.map((file) => processJob(kind, file, [file], plan, env));
+  // Unless the plan shares out the forms, one process records the probes, so that each form is tried once.
+  const canSplit = kind.split && (!usesProbes(kind) || plan.probedBy);
+  const groups =
+    canSplit && secondsOf(kind, files) >= secondsWorthSplitting
+      ? split(files, processesAtOnce, (file) => secondsOf(kind, [file]))
+      : [files];
+  const titleOf = (index: number): string =>
+    groups.length > 1 ? `${labelOf(kind)} ${index + 1} of ${groups.length}` : labelOf(kind);
+  return groups.map((group, index) => processJob(kind, titleOf(index), group, plan, env));
+}
+
+function processJob(
+  kind: Kind,
+  title: string,
+  files: readonly string[],
+  plan: Plan,
+  env: Record<string, string> = {},
+): Job {
+  return {
     browser: kind.browser === true,
-    seconds: total(group),
-    // The example may fail to start: the other kinds still run, and the summary names the cause.
+    seconds: secondsOf(kind, files),
+    // The build or the example may fail: the other kinds still run, and the summary names the cause.
     run: () =>
-      runTests(kind, title, group, plan, env).catch((error: unknown) => {
+      runTests(kind, title, files, plan, env).catch((error: unknown) => {
         const failure = {
           file: title,
           name: 'could not be prepared',
           reason: String(error).replace(/\s+/g, ' ').slice(-400),
         };
-        runs.push({ label, seconds: 0, passed: 0, skipped: 0, failures: [failure] });
+        runs.push({ label: labelOf(kind), seconds: 0, passed: 0, skipped: 0, failures: [failure] });
       }),
-  });
-  if (kind.apart) return files.map((file) => job(file, [file]));
-  // Unless the plan shares out the forms, one process records the probes, so that each form is tried once.
-  const canSplit = (kind === stories || kind === serverStories) && (!usesProbes(kind) || plan.probedBy);
-  const groups =
-    canSplit && total(files) >= secondsWorthSplitting ? split(files, processesAtOnce, secondsOf) : [files];
-  return groups.map((group, index) =>
-    job(groups.length > 1 ? `${label} ${index + 1} of ${groups.length}` : label, group),
-  );
+  };
 }
 
 /** Probes are quicker on a server; the embedded database takes them when there is none. */
@@ -177,39 +261,9 @@ function usesProbes(kind: Kind): boolean {
   return selected.has(writeLeaks) && (kind.probes === true || (kind === stories && !server));
 }
 
-function skipFiles({ name, label = name }: Kind, skipped: number): void {
-  process.stdout.write(`skipped: ${skipped} files of ${label} (no PostgreSQL server)\n`);
-  runs.push({ label, seconds: 0, passed: 0, skipped, failures: [] });
-}
-
-async function serverVariables(kind: Kind): Promise<Record<string, string>> {
-  if (needsServer && !server) return { TOTEM_TEST_NO_SERVER: '1' };
-  if (!server || !kind.server) return {};
-  return {
-    TEST_DATABASE_URL: server.url,
-    ...(kind.server === 'required' ? { TOTEM_TEST_SERVER: await freshDatabase(server) } : {}),
-  };
-}
-
-/** Names a data folder, and perhaps a database, on which the program was started once with its example, and asked to end. */
-function preparedVariables(kind: Kind): Promise<Record<string, string>> {
-  const on = kind.preparedOnServer ? server : null;
-  const variables = prepared.get(on !== null) ?? prepare(on);
-  prepared.set(on !== null, variables);
-  return variables;
-}
-
-async function prepare(on: PostgresServer | null): Promise<Record<string, string>> {
-  const dataFolder = mkdtempSync(join(scratch, 'prepared-'));
-  const database = on && (await freshDatabase(on));
-  const app = await startApp({ dataFolder, env: database ? { DATABASE_URL: database } : {} });
-  await app.stop();
-  if (!database) return { TOTEM_TEST_PREPARED: dataFolder };
-  await analyze(database);
-  return {
-    TOTEM_TEST_PREPARED: dataFolder,
-    TOTEM_TEST_PREPARED_DATABASE: new URL(database).pathname.slice(1),
-  };
+function skipFiles(kind: Kind, skipped: number): void {
+  process.stdout.write(`skipped: ${skipped} files of ${labelOf(kind)} (no PostgreSQL server)\n`);
+  runs.push({ label: labelOf(kind), seconds: 0, passed: 0, skipped, failures: [] });
 }
 
 /** Caches the example before the stories start, or each of their processes would load it. They report a failure to load. */
@@ -217,7 +271,7 @@ function exampleJob(): Job {
   return {
     seconds: Infinity,
     run: async () => {
-      await runNode('the example', [...nodeOptions(), 'test/cache-example.ts'], {});
+      await runNode('the example', [...testNodeOptions, 'bin/with-types.mjs', 'test/cache-example.ts'], {});
     },
   };
 }
@@ -233,11 +287,6 @@ async function runCheck({ label, script, args }: (typeof checks)[number]): Promi
   });
 }
 
-function nodeOptions(): string[] {
-  // Pages are short-lived garbage: a larger young generation means fewer collections.
-  return ['--max-semi-space-size=128', ...withoutWasmInlining, '--import', './bin/types.mjs'];
-}
-
 async function runTests(
   kind: Kind,
   title: string,
@@ -245,23 +294,24 @@ async function runTests(
   plan: Plan,
   env: Record<string, string>,
 ): Promise<void> {
-  const folder = mkdtempSync(join(scratch, 'process-'));
-  const [counted, planFile] = [join(folder, 'counts.json'), join(folder, 'plan.json')];
-  writeFileSync(planFile, JSON.stringify(plan));
   const isLong = kind.name === 'stories';
-  const options = [...nodeOptions(), ...(isLong ? fewerCollections : [])];
-  const { code, seconds } = await runNode(title, [...options, 'test/run-untracked.ts', counted, ...files], {
-    ...(isLong ? keepFreedMemory : {}),
-    ...env,
-    ...(await serverVariables(kind)),
-    ...(kind.prepared ? await preparedVariables(kind) : {}),
-    ...(usesProbes(kind) ? { TOTEM_TEST_PROBES: join(scratch, 'probes.jsonl') } : {}),
-    TOTEM_TEST_PLAN: planFile,
+  const { seconds, times, result } = await runTestFiles(title, files, {
+    plan,
+    nodeOptions: isLong ? fewerCollections : [],
+    env: {
+      ...(isLong ? keepFreedMemory : {}),
+      ...env,
+      ...(needsServer && !server ? { TOTEM_TEST_NO_SERVER: '1' } : {}),
+      ...(await variablesFor(kind, server, scratch)),
+      ...(usesProbes(kind) ? { TOTEM_TEST_PROBES: join(scratch, 'probes.jsonl') } : {}),
+    },
   });
-  const label = kind.label ?? kind.name;
-  const times = Object.entries(readTimes(counted));
-  const setUpSeconds = times.reduce((rest, [, own]) => rest - own, seconds);
-  const own = times.map(([file, spent]) => [file, kind.apart ? [spent, setUpSeconds] : [spent]]);
+  const label = labelOf(kind);
+  const setUpSeconds = Object.values(times).reduce((rest, own) => rest - own, seconds);
+  const own = Object.entries(times).map(([file, spent]) => [
+    file,
+    kind.apart ? [spent, setUpSeconds] : [spent],
+  ]);
   timings[label] = { ...timings[label], ...Object.fromEntries(own) };
-  runs.push({ label, seconds, setUpSeconds, ...readResult(counted, { title, files, code }) });
+  runs.push({ label, seconds, setUpSeconds, ...result });
 }

@@ -1,12 +1,12 @@
-// What each story did on the embedded database during `npm test`. The slow tests are planned from it.
+// What each story did on the embedded database. The stories that run on the server are planned from it.
 import { createHash } from 'node:crypto';
-import { existsSync, globSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { globSync } from 'tinyglobby';
 import { root } from './kinds.ts';
+import { type Story, storyId } from './plan.ts';
 
-export interface LoggedStory {
-  readonly file: string;
-  readonly name: string;
+export interface LoggedStory extends Story {
   readonly seconds: number;
   /** The forms that it sent and that wrote something, as `formKey` names them. */
   readonly forms: readonly string[];
@@ -18,23 +18,19 @@ export interface LoggedStory {
 
 const saved = join(root, 'test-results/stories.json');
 
-export function storyId({ file, name }: Pick<LoggedStory, 'file' | 'name'>): string {
-  return `${file}: ${name}`;
-}
-
-/** Keeps the JSON lines that the story processes appended to `lines`, in the order of their files. */
-export function saveStoryLog(lines: string, sources: string): void {
-  if (!existsSync(lines)) return;
-  const stories = readFileSync(lines, 'utf8')
-    .trim()
+/** Keeps `earlier`, and the JSON lines that the story processes appended to `lines`, in the order of their files. */
+export function saveStoryLog(lines: string, sources: string, earlier: readonly LoggedStory[]): LoggedStory[] {
+  const added = (existsSync(lines) ? readFileSync(lines, 'utf8') : '')
     .split('\n')
-    .map((line) => JSON.parse(line) as LoggedStory)
-    .sort((a, b) => (a.file < b.file ? -1 : Number(a.file > b.file)));
+    .filter(Boolean)
+    .map((line) => JSON.parse(line) as LoggedStory);
+  const stories = [...earlier, ...added].sort((a, b) => (a.file < b.file ? -1 : Number(a.file > b.file)));
   mkdirSync(dirname(saved), { recursive: true });
   writeFileSync(saved, JSON.stringify({ sources, stories }));
+  return stories;
 }
 
-/** Null unless `npm test` has run on the files as they are now. */
+/** Null unless the stories have run on the files as they are now. */
 export function readStoryLog(): readonly LoggedStory[] | null {
   if (!existsSync(saved)) return null;
   const { sources, stories } = JSON.parse(readFileSync(saved, 'utf8')) as {
@@ -50,4 +46,12 @@ export function sourcesVersion(): string {
   for (const path of globSync('{src,test,migrations,example,templates}/**/*.*', { cwd: root }).sort())
     hash.update(`${path} ${statSync(join(root, path)).mtimeMs}\n`);
   return hash.digest('hex');
+}
+
+/** For each form, the first story that surely writes with it. The write-leak tests try the form during that story. */
+export function firstSenders(log: readonly LoggedStory[]): Record<string, string> {
+  const senders: Record<string, string> = {};
+  for (const list of ['journalled', 'forms'] as const)
+    for (const story of log) for (const form of story[list]) senders[form] ??= storyId(story);
+  return senders;
 }

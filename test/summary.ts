@@ -1,13 +1,12 @@
 // What a test run prints last: counts and time by kind, each failure with its file, and the total.
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { basename, dirname } from 'node:path';
 import type { Reported } from './count-reporter.ts';
-import { root } from './kinds.ts';
 
-interface Result {
+export interface Result {
   readonly passed: number;
   readonly skipped: number;
-  /** Tests that did not run whole, by the run's own choice. They are not among those passed. */
+  /** Files that were not started before the deadline. Their tests are not among those passed. */
   readonly leftOut?: readonly string[];
   readonly failures: readonly { readonly file: string; readonly name: string; readonly reason?: string }[];
 }
@@ -21,28 +20,20 @@ export interface Run extends Result {
 
 interface TestProcess {
   readonly title: string;
-  readonly files: readonly string[];
   readonly code: number;
 }
 
 /** Reads what `count-reporter.ts` wrote. A process that failed without naming a test, or wrote nothing, is one failure. */
-export function readResult(path: string, { title, files, code }: TestProcess): Result {
+export function readResult(path: string, { title, code }: TestProcess): Result {
   let reported: Reported;
   try {
     reported = JSON.parse(readFileSync(path, 'utf8')) as Reported;
   } catch {
     return { passed: 0, skipped: 0, failures: [{ file: title, name: `no result, exit code ${code}` }] };
   }
-  const failures = reported.failures.map(({ name, where, reason }) => ({
-    reason,
-    name,
-    file:
-      files.find((file) => where.includes(file)) ??
-      files.find((file) => readFileSync(resolve(root, file), 'utf8').includes(name)) ??
-      title,
-  }));
+  const failures: Result['failures'][number][] = reported.failures;
   if (code !== 0 && failures.length === 0) failures.push({ file: title, name: `exit code ${code}` });
-  return { passed: reported.passed, skipped: reported.skipped, leftOut: reported.leftOut, failures };
+  return { passed: reported.passed, skipped: reported.skipped, failures };
 }
 
 export const leftOutList = 'test-results/left-out.txt';
@@ -56,8 +47,8 @@ export function summary(runs: readonly Run[]): { text: string; succeeded: boolea
     return `${label.padEnd(30)} ${columns.join('')} ${time}`;
   });
   const leftOut = [...Map.groupBy(runs, (run) => run.label)].flatMap(([label, own]) => {
-    const count = own.flatMap((run) => run.leftOut ?? []).length;
-    return count > 0 ? [`LEFT OUT ${count} tests of ${label}, whole or in part: see ${leftOutList}`] : [];
+    const files = own.flatMap((run) => run.leftOut ?? []);
+    return files.length > 0 ? [`LEFT OUT ${files.length} files of ${label}: ${shortNames(files)}`] : [];
   });
   const failures = runs.flatMap((run) =>
     run.failures.map(
@@ -74,6 +65,14 @@ export function summary(runs: readonly Run[]): { text: string; succeeded: boolea
     `${passed} passed, ${failed} failed`,
   ];
   return { text: `${lines.join('\n')}\n`, succeeded: failed === 0 && passed > 0 };
+}
+
+/** Stories are named by their feature; `leftOutList` has every path. */
+function shortNames(files: readonly string[]): string {
+  const names = files.map((file) =>
+    file.startsWith('src/') ? dirname(file).slice(4) : basename(file, '.test.ts'),
+  );
+  return [...new Set(names)].sort().join(', ');
 }
 
 function totalOf(runs: readonly Run[]): Record<'passed' | 'failed' | 'skipped' | 'seconds', number> {

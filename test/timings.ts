@@ -15,9 +15,9 @@ export function recordedSeconds(label: string, file: string, apart = false): num
 }
 
 /** What `run-untracked.ts` measured; nothing if the process died. */
-export function readTimes(counts: string): Record<string, number> {
+export function readTimes(file: string): Record<string, number> {
   try {
-    return JSON.parse(readFileSync(`${counts}.times`, 'utf8')) as Record<string, number>;
+    return JSON.parse(readFileSync(file, 'utf8')) as Record<string, number>;
   } catch {
     return {};
   }

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { type AppParts, createApp } from '#app/app.ts';
 import { setUpKeys } from '#journal/checkpoints/keys.actions.ts';
 import { fileOwners } from '#journal/stored-files.queries.ts';
@@ -11,6 +10,7 @@ import { setUpWith } from '../../test/harness/site-steps.ts';
 import { Visitor } from '../../test/harness/visitor.ts';
 import { onEmpty, onPeople } from '../../test/harness/world.ts';
 import { logo } from '../../test/journey/site.ts';
+import { testAmongStories as test } from '../../test/plan.ts';
 import { fileKindNames, hostingWords, sayFileKinds } from './hosting.messages.ts';
 import { createHostingCheck } from './hosting-checks.ts';
 import { readCall } from './read-call.ts';

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { headlineWords } from '#register/public.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';
@@ -8,6 +7,7 @@ import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
 import { draftReport, publishReport, reportCard } from '../../test/harness/report-steps.ts';
 import { storedRow } from '../../test/harness/stored.ts';
 import { onPeople } from '../../test/harness/world.ts';
+import { testAmongStories as test } from '../../test/plan.ts';
 import { cohortBefore, cohortOfYear } from './content/cohorts.rules.ts';
 import { measureNames } from './content/messages.ts';
 

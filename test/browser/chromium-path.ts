@@ -15,10 +15,18 @@ function installed(): string | undefined {
   return [...onPath, ...macApplications].find(existsSync);
 }
 
+const debianPackages = ['chromium-headless-shell', 'fonts-dejavu-core', 'fonts-liberation'];
+
+/** Also where the whole browser is installed: the shell takes a third less processor time. */
+export function installHeadlessShell(): void {
+  if (!process.env['CHROMIUM_PATH'] && !installed()?.endsWith('headless-shell'))
+    installDebian(debianPackages);
+}
+
 export function chromiumPath(): string {
   const named = process.env['CHROMIUM_PATH'] || installed();
   if (named) return named;
-  installDebian(['chromium-headless-shell', 'fonts-dejavu-core', 'fonts-liberation']);
+  installDebian(debianPackages);
   const path = installed();
   if (path) return path;
   throw new Error('No Chromium was found or could be installed. Install it, or name it in CHROMIUM_PATH.');

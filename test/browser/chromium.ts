@@ -3,7 +3,6 @@ import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { memoize } from '#kit/base/memoize.ts';
-import { isUnderAxe } from './axe-share.ts';
 import { chromiumPath } from './chromium-path.ts';
 
 const axeSource = readFileSync(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8');
@@ -63,11 +62,15 @@ function endTransitions(): void {
   document.adoptedStyleSheets = [sheet];
 }
 
+/** What surrounds the content of most pages. */
+const frameParts = ':is(header, nav, footer):not(main *, dialog *)';
+
 /**
- * The page without its words and addresses, which is the same in both languages: elements, attributes, where there is text, and
- * the window's width and colours. Runs in the page.
+ * The page and its frame without their words and addresses, which is the same in both languages: elements, attributes, where there
+ * is text, and the window's width and colours. The frame's shape also names every landmark, since some rules compare them.
+ * Runs in the page.
  */
-function shapeOfPage(): string {
+function shapesOfPage(frame: string): { page: string; frame: string } {
   const wording = /^(href|action|src|alt|title|value|placeholder|lang|hreflang|.*-label|data-suggestions)$/;
   const shape = (node: Node): string => {
     if (!(node instanceof Element)) return node.textContent?.trim() ? 'text' : '';
@@ -77,10 +80,18 @@ function shapeOfPage(): string {
     const children = [...node.childNodes].map(shape).join('');
     return `<${node.localName} ${attributes} ${node.matches(':popover-open')}>${children}</>`;
   };
-  return `${innerWidth} ${matchMedia('(prefers-color-scheme: dark)').matches} ${shape(document.body)}`;
+  const view = `${innerWidth} ${matchMedia('(prefers-color-scheme: dark)').matches}`;
+  const landmarks = [
+    ...document.querySelectorAll('main, nav, aside, search, [role=search], [role=navigation]'),
+  ];
+  const names = landmarks.map((one) => `${one.localName} ${one.getAttribute('aria-label')}`);
+  return {
+    page: `${view} ${shape(document.body)}`,
+    frame: `${view} ${names} ${[...document.querySelectorAll(frame)].map(shape)}`,
+  };
 }
 
-/** Axe takes half a second a page, so it does not read again a shape in which it found nothing. */
+/** Axe takes half a second a page, so it does not read again a page or a frame in whose shape it found nothing. */
 const soundShapes = new Set<string>();
 
 const sessionOf = memoize((page: Page) => page.context().newCDPSession(page));
@@ -92,14 +103,15 @@ async function loadAxe(page: Page): Promise<void> {
 
 /** What axe-core finds wrong on the page by WCAG 2.2 AA and its best practices: one readable line per element, none is []. */
 export async function axeViolations(page: Page): Promise<string[]> {
-  const shape = await page.evaluate(shapeOfPage);
-  if (soundShapes.has(shape) || !(await isUnderAxe(page))) return [];
+  const shapes = await page.evaluate(shapesOfPage, frameParts);
+  if (soundShapes.has(shapes.page)) return [];
+  const context = soundShapes.has(shapes.frame) ? JSON.stringify({ exclude: [[frameParts]] }) : 'document';
   if (!(await page.evaluate('window.axe?.version'))) await loadAxe(page);
   await page.evaluate(endTransitions);
   const outcome = await page.evaluate<AxeOutcome>(
-    `axe.run(document, ${JSON.stringify(axeOptions)}).then(({ violations }) => ({ violations }))`,
+    `axe.run(${context}, ${JSON.stringify(axeOptions)}).then(({ violations }) => ({ violations }))`,
   );
-  if (outcome.violations.length === 0) soundShapes.add(shape);
+  if (outcome.violations.length === 0) soundShapes.add(shapes.page).add(shapes.frame);
   return outcome.violations.flatMap((found) =>
     found.nodes.map(
       (node) =>

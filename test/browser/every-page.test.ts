@@ -5,8 +5,8 @@ import { routes } from '#app/routes.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { roles } from '#kit/context/viewer.ts';
 import { roleMandates as mandates } from '../harness/role-mandates.ts';
-import { isRepeated } from './axe-share.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
+import { openPage } from './open-page.ts';
 import { samplePaths } from './sample-paths.ts';
 import { startApp } from './start-app.ts';
 
@@ -21,9 +21,9 @@ after(async () => {
 
 const windows = new Map<string, Promise<Page>>();
 
-/** A browser window of somebody with this role, or of nobody; kept, since opening one takes longer than reading a page. */
-function windowOf(role: keyof typeof mandates | null): Promise<Page> {
-  const known = windows.get(role ?? '');
+/** A browser window of somebody with this role, or of nobody, for one language; kept, since opening one takes longer than reading a page. */
+function windowOf(role: keyof typeof mandates | null, prefix = ''): Promise<Page> {
+  const known = windows.get(`${role}${prefix}`);
   if (known) return known;
   const opened = (async () => {
     const context = await browser.newContext({ viewport: { width: 320, height: 720 } });
@@ -36,7 +36,7 @@ function windowOf(role: keyof typeof mandates | null): Promise<Page> {
     }
     return context.newPage();
   })();
-  windows.set(role ?? '', opened);
+  windows.set(`${role}${prefix}`, opened);
   return opened;
 }
 
@@ -73,11 +73,9 @@ for (const route of routes.filter((one) => one.method === 'GET')) {
           ? signedInReader(sample)
           : (usualRoles(route.path).find((one) => gate.admits(actingAs(one))) ?? null);
     for (const prefix of ['', '/en']) {
-      if (prefix !== '' && !isRepeated(app.url + sample, 'English')) continue;
-      const page = await windowOf(role);
+      const page = await windowOf(role, prefix);
       const path: string = prefix !== '' && sample === '/' ? '/en' : prefix + sample;
-      const response = await page.goto(app.url + path);
-      assert.equal(response?.status(), 200, path);
+      assert.equal(await openPage(page, app.url + path), 200, path);
       // Not with locators: Playwright would load their code into each page.
       const { lang, headings, wide } = await page.evaluate(() => ({
         lang: document.documentElement.lang,

@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { after, test } from 'node:test';
-import { zstdCompressSync } from 'node:zlib';
-import { parquetWriteBuffer } from 'hyparquet-writer';
 import { readCall } from '#cli/read-call.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { migrationFiles } from '#kit/db/migrate.ts';
@@ -18,7 +16,6 @@ import { filesFolder } from '../harness/files-folder.ts';
 import { visitorAt } from '../harness/http-visitor.ts';
 import { asUser, installPackage } from '../harness/installed-package.ts';
 import { until } from '../harness/local-servers.ts';
-import { manyUnits, unitColumns } from '../harness/stock-files.ts';
 import { freshDatabase, postgresServer } from '../postgres/server.ts';
 
 const installed = await installPackage();
@@ -85,17 +82,8 @@ test('the installed package serves the example with its assets, map and PDFs, an
 });
 
 test('the installed package imports Parquet compressed with Zstandard, which Node 20 cannot read by itself', async () => {
-  const units = [...manyUnits(37)];
-  const columnData = unitColumns.map((name) => ({
-    name,
-    type: 'STRING' as const,
-    data: units.map((unit) => unit[name] ?? ''),
-  }));
-  const compressors = { ZSTD: (bytes: Uint8Array) => zstdCompressSync(bytes) };
-  writeFileSync(
-    at('units.parquet'),
-    new Uint8Array(parquetWriteBuffer({ columnData, codec: 'ZSTD', compressors })),
-  );
+  // The first 37 fictitious units of `manyUnits`.
+  copyFileSync(new URL('../fixtures/units-zstd.parquet', import.meta.url), at('units.parquet'));
   assert.match(await totem('register import --legal-units units.parquet --published 2026-01-01'), /\b37\b/);
 });
 
@@ -104,7 +92,6 @@ test('the commands of the Procfile and of the Dockerfile build and start an empt
   if (!server) return t.skip('no PostgreSQL server here');
   t.after(() => server.stop());
   const folder = await buildContext(installed);
-  // The image's Node is 24, as is that of the tests.
   const PATH = `${dirname(process.execPath)}${delimiter}${process.env['PATH']}`;
   const shell = (command: string): unknown =>
     execFileSync('sh', ['-c', command], { cwd: folder, env: { ...cleanEnvironment(), PATH }, stdio: 'pipe' });

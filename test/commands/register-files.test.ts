@@ -9,6 +9,7 @@ import { promisify } from 'node:util';
 import { registerDiff } from '#cli/commands/register-diff.ts';
 import { registerMatch } from '#cli/commands/register-match.ts';
 import type { ExitCode, Io } from '#cli/io.ts';
+import { beforeScript, builtUrl } from '../harness/built.ts';
 import { casePath } from '../harness/cases.ts';
 import { odsOf, xlsxOf } from '../harness/table-forms.ts';
 import { packedZip } from '../harness/workbook.ts';
@@ -160,10 +161,11 @@ test('small archives that would fill the memory are refused by a process with 96
     SHEET_CELL_TOO_LONG: [xlsxOf(`<row><c><v>${'1'.repeat(4_000_000)}</v></c></row>`)],
     SHEET_WORKBOOK_DAMAGED: [xlsxOf('<a>'.repeat(1_000_000))],
   };
-  const reader = new URL('../../src/kit/tables/read-sheets.ts', import.meta.url);
+  const reader = await builtUrl(new URL('../../src/kit/tables/read-sheets.ts', import.meta.url));
   const script = `import { readFileSync } from 'node:fs'; import { lookAtSheets } from '${reader}';
     for (const path of process.argv.slice(1)) console.log(await lookAtSheets(readFileSync(path)).catch((fault) => fault.code));`;
   const { stdout } = await promisify(execFile)(process.execPath, [
+    ...beforeScript,
     '--max-old-space-size=96',
     '--input-type=module',
     '--eval',

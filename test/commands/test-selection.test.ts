@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
+import { globSync } from 'tinyglobby';
 import { root, select, serverStories, stories, withoutServer, writeLeaks } from '../kinds.ts';
-import { inPool } from '../pool.ts';
+import { isPlanned } from '../plan.ts';
+import { inPool, longestFirst } from '../pool.ts';
+import { readShard, shardOf } from '../shards.ts';
 import { split } from '../timings.ts';
 
 test('a folder selects its own tests, from wherever it is named, and its stories on the server with --all', () => {
@@ -32,14 +34,25 @@ test('an argument that matches nothing fails the run, even beside one that match
   assert.match(stderr, /No test matches src\/kit\/d\./);
 });
 
-const runsOf = (args: string[]) => {
-  const { checks, files } = select(args, root);
+const runsOf = (args: string[]) => runsIn(select(args, root));
+
+const runsIn = ({ checks, files }) => {
   const runs = [...files].flatMap(([kind, own]) => own.map((file) => `${kind.label ?? kind.name}: ${file}`));
   return checks ? ['checks', ...runs] : runs;
 };
 
 test('npm test and the rest are together the whole suite, with nothing run twice', () => {
-  assert.deepEqual([...runsOf([]), ...runsOf(['--rest'])].sort(), runsOf(['--all']).sort());
+  const [quick, rest] = [runsOf([]), runsOf(['--rest'])];
+  assert.deepEqual([...new Set([...quick, ...rest])].sort(), runsOf(['--all']).sort());
+  const inBoth = quick.filter((run) => rest.includes(run));
+  assert.ok(inBoth.length > 100 && inBoth.every((run) => /^stories: src.*\.story\.test\.ts$/.test(run)));
+  for (const isFirst of [true, false]) {
+    const story = { file: 'a', name: 'b', isFirst };
+    assert.deepEqual(
+      [isPlanned({ first: 'only' }, story), isPlanned({ first: 'except' }, story)],
+      [isFirst, !isFirst],
+    );
+  }
   const selected = new Set([...select(['--all'], root).files.values()].flat());
   assert.deepEqual([...selected].sort(), globSync('{src,test}/**/*.test.ts', { cwd: root }).sort());
 });
@@ -69,6 +82,23 @@ test('the generated tests and the write probes run on the server, or on the embe
   assert.deepEqual(withoutServer(select([], root).files), select([], root).files);
 });
 
+test('shards hold every test once, and the write-leak tests stay with the stories that feed them', () => {
+  const all = select(['--all'], root);
+  const shards = [1, 2, 3].map((index) => shardOf(all, { index, count: 3 }));
+  assert.deepEqual(shards.flatMap(runsIn).sort(), runsIn(all).sort());
+  assert.deepEqual(
+    shards.find(({ files }) => files.has(writeLeaks))?.files.get(serverStories),
+    all.files.get(serverStories),
+  );
+  assert.deepEqual(['2/3', '0/3', '4/3', '2', ''].map(readShard), [
+    { index: 2, count: 3 },
+    null,
+    null,
+    null,
+    null,
+  ]);
+});
+
 test('files are split by their time, and none is lost', () => {
   const seconds = { a: 1, b: 9, c: 2, d: 3, e: 4 };
   assert.deepEqual(
@@ -94,12 +124,16 @@ test('every job runs once, the longest first, and two browsers run together only
       for (let turn = 0; turn < turns; turn += 1) await setImmediate();
     },
   });
-  await inPool([
+  const jobs = longestFirst([
     job('house', 1, 1),
     job('stories', 1, 5),
     job('browser 1', 9, 4),
     job('browser 2', 1, 3),
     job('crash', 1, 2),
   ]);
-  assert.deepEqual(started, ['stories', 'browser 1', 'crash', 'house', 'browser 2']);
+  await inPool(jobs, 2);
+  assert.deepEqual(started.splice(0), ['stories', 'browser 1', 'crash', 'house', 'browser 2']);
+  const example = job('example', 5, 9);
+  await inPool([example, { ...job('stories', 1, 5), needs: [example] }, job('house', 1, 1)], 2);
+  assert.deepEqual(started, ['example', 'house', 'stories']);
 });

@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { after, test } from 'node:test';
-import { cleanEnvironment } from '../browser/start-app.ts';
 import { root } from '../kinds.ts';
 import { readResult, summary } from '../summary.ts';
+import { runTestFiles } from '../test-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'totem-summary-'));
 after(() => rmSync(folder, { recursive: true }));
@@ -16,7 +16,7 @@ function write(name: string, text: string) {
   return join(folder, name);
 }
 
-test('the summary names the file of a failed story, although a harness declares the test', () => {
+test('the summary names the file of a failed story, although a harness declares the test', async () => {
   write(
     'harness.mjs',
     `import { test } from 'node:test'; export const story = (name, work) => test(name, work);`,
@@ -29,43 +29,53 @@ test('the summary names the file of a failed story, although a harness declares 
       `${head} story('with ' + 'a stack', () => { throw new Error('first line\\n  second line'); });`,
     ),
     write('c.test.mjs', `${head} story('without a stack', () => Promise.reject('no'));`),
+    write('d.test.mjs', `throw new Error('broken');`),
   ];
-  const counts = join(folder, 'counts.json');
-  const args = ['--import', './bin/types.mjs', 'test/run-untracked.ts', counts, ...files];
-  const { status } = spawnSync(process.execPath, args, { cwd: root, env: cleanEnvironment() });
-  const result = readResult(counts, { title: 'stories', files, code: status ?? 1 });
+  const { result } = await runTestFiles('stories', files, { print: () => {} });
   const { text, succeeded } = summary([{ label: 'stories', seconds: 1, ...result }]);
   assert.equal(succeeded, false);
-  assert.deepEqual(text.trimEnd().split('\n').slice(-4), [
+  assert.deepEqual(text.trimEnd().split('\n').slice(-5), [
     `FAILED ${files[1]} [stories] with a stack: first line second line`,
     `FAILED ${files[2]} [stories] without a stack: no`,
+    `FAILED ${files[3]} [stories] load file ${files[3]}: broken`,
     '0 skipped',
-    '1 passed, 2 failed',
+    '1 passed, 3 failed',
   ]);
 });
 
-test('a test with a check left out is not counted as passed, and can still fail', () => {
+test('the plan chooses among a file’s stories, and a test that needs no world runs with the later ones', async () => {
   const file = write(
-    'd.test.mjs',
-    `import { test } from 'node:test';
-    import { leaveOut } from ${JSON.stringify(join(root, 'test/current-test.ts'))};
-    test('whole', () => {});
-    test('in part', () => leaveOut('axe'));
-    test('fails', () => { leaveOut('axe'); throw new Error('no'); });
-    test('lacks a program', (t) => t.skip('absent'));`,
+    'e.story.test.ts',
+    `import { declareStory, testAmongStories } from ${JSON.stringify(join(root, 'test/plan.ts'))};
+    testAmongStories('plain', () => Promise.reject('no'));
+    for (const name of ['one', 'two']) declareStory(name, () => Promise.reject('no'));`,
   );
-  const counts = join(folder, 'left-out.json');
-  const args = ['--import', './bin/types.mjs', 'test/run-untracked.ts', counts, file];
-  const { status } = spawnSync(process.execPath, args, { cwd: root, env: cleanEnvironment() });
-  const result = readResult(counts, { title: 'browser', files: [file], code: status ?? 1 });
-  assert.equal(status, 1);
-  assert.match(result.leftOut.join(), /d\.test\.mjs: in part \(axe\)$/);
-  const { text } = summary([{ label: 'browser', seconds: 1, ...result }]);
-  assert.match(text, /\nLEFT OUT 1 tests of browser.*\n.*fails: no\n1 skipped\n1 passed, 1 failed\n$/);
+  const namesWith = async (plan) =>
+    (await runTestFiles('stories', [file], { plan, print: () => {} })).result.failures.map(
+      ({ name }) => name,
+    );
+  assert.deepEqual(await namesWith({ first: 'only' }), ['one']);
+  assert.deepEqual(await namesWith({ first: 'except' }), ['plain', 'two']);
+  assert.deepEqual(await namesWith({ only: [`${file}: two`] }), ['two']);
+});
+
+test('after its deadline the queue starts nothing, names what it left out, and counts none of it as passed', () => {
+  const files = ['test/commands/token.test.ts', 'test/house/released-migrations.test.ts'];
+  const { status, stdout } = spawnSync(
+    process.execPath,
+    ['bin/with-types.mjs', 'test/run.ts', '--share', ...files],
+    {
+      cwd: root,
+      env: { ...process.env, INIT_CWD: root, TOTEM_TEST_DEADLINE: '1' },
+      encoding: 'utf8',
+    },
+  );
+  assert.equal(status, 0);
+  assert.match(stdout, /\nLEFT OUT 1 files of commands: token\n0 skipped\n1 passed, 0 failed\n$/);
 });
 
 test('a process that fails without naming a test is one failure', () => {
-  const died = { title: 'races', files: [], code: 1 };
+  const died = { title: 'races', code: 1 };
   const silent = write('silent.json', JSON.stringify({ passed: 3, skipped: 0, failures: [] }));
   assert.deepEqual(readResult(silent, died).failures, [{ file: 'races', name: 'exit code 1' }]);
   assert.equal(readResult(join(folder, 'absent.json'), died).failures.length, 1);

@@ -1,7 +1,17 @@
 // Keeps the embedded database and the files that loading the example gives, until something that the loading reads changes.
 import { createHash } from 'node:crypto';
-import { cpSync, existsSync, globSync, mkdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
+import { globSync } from 'tinyglobby';
 import { readSource, root } from '../house/read-imports.ts';
 
 /** A folder where the example is kept whatever code changes, for quick runs while editing. */
@@ -73,7 +83,9 @@ function inputsHash(): string {
 
 function dropOldVersions(): void {
   const made = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  const versions = globSync('example-*', { cwd: cache }).map((name) => join(cache, name));
+  const versions = readdirSync(cache)
+    .filter((name) => name.startsWith('example-'))
+    .map((name) => join(cache, name));
   for (const path of versions.sort((a, b) => made(b) - made(a)).slice(versionsKept))
     rmSync(path, { recursive: true, force: true });
 }

@@ -17,7 +17,7 @@ interface StartOptions {
 
 export interface InstalledPackage {
   readonly folder: string;
-  /** The machine's own Node, rather than the one that runs the tests. */
+  /** The Node of the user's `PATH`. */
   readonly node: string;
   /** The installed bin/totem.mjs. */
   readonly program: string;
@@ -71,7 +71,7 @@ function copyDependencies(folder: string): void {
   }
 }
 
-/** Runs a program with the PATH of a user's shell: `npm test` puts the checkout's own Node in front of it. */
+/** Runs a program with the PATH of a user's shell, without the checkout's `node_modules`. */
 export async function asUser(
   cwd: string,
   command: string,

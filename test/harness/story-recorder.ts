@@ -1,6 +1,7 @@
 // Records a story's forms and SQL for `test/story-log.ts`.
 import { appendFileSync } from 'node:fs';
 import type { Connection } from '#kit/db/connection.ts';
+import type { Story } from '../plan.ts';
 import type { LoggedStory } from '../story-log.ts';
 import { formKey } from '../write-leaks/probe.ts';
 import type { SentForm } from './visitor.ts';
@@ -66,7 +67,7 @@ export class StoryRecorder {
     };
   }
 
-  appendTo(log: string, story: Pick<LoggedStory, 'file' | 'name'>): void {
+  appendTo(log: string, story: Story): void {
     const line: LoggedStory = {
       ...story,
       seconds: Math.round(performance.now() - this.#started) / 1000,

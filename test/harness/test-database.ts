@@ -13,6 +13,8 @@ import { analyzeFilled, freshDatabase, postgresServer } from '../postgres/server
 
 const cache = fileURLToPath(new URL('../../node_modules/.cache/totem/', import.meta.url));
 const migrations = new URL('../../migrations/', import.meta.url);
+/** A database of the server that the runner has migrated. */
+const migratedTemplate = process.env['TOTEM_TEST_MIGRATED_DATABASE'];
 
 type Load = (source: ConnectionSource) => Promise<void>;
 
@@ -77,7 +79,7 @@ export async function analyzeFilledTables(source: ConnectionSource): Promise<voi
 async function openOnServer(): Promise<ConnectionSource> {
   const server = await postgresServer();
   if (!server) throw new Error('the PostgreSQL server of the tests does not answer');
-  const pool = openServer(await freshDatabase(server), { max: 1 });
+  const pool = openServer(await freshDatabase(server, migratedTemplate), { max: 1 });
   await migrate(pool, new Date());
   // Held to the end: the pool would close an idle connection, and its plans with it.
   const connection = await pool.acquire();
@@ -98,7 +100,7 @@ async function openOnServer(): Promise<ConnectionSource> {
 export async function openForServing(): Promise<ConnectionSource> {
   const server = process.env['TOTEM_TEST_PREPARED_DATABASE'] ? await postgresServer() : null;
   if (!server) return openInThread(await preparedArchive());
-  const pool = openServer(await freshDatabase(server));
+  const pool = openServer(await freshDatabase(server, migratedTemplate));
   await migrate(pool, new Date());
   return { ...pool, close: () => pool.close().then(server.stop) };
 }
@@ -137,7 +139,8 @@ export async function blankArchive(): Promise<string> {
   return cachedArchive(`blank-${version}`, async () => null);
 }
 
-async function cachedArchive(
+/** The archive that `fill` makes of `template`, kept under this name. */
+export async function cachedArchive(
   name: string,
   template: () => Promise<string | null>,
   fill?: (source: ConnectionSource) => Promise<unknown>,

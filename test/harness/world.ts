@@ -1,4 +1,4 @@
-import { after, type TestContext, test } from 'node:test';
+import { after, type TestContext } from 'node:test';
 import { type AppParts, contextOf, createApp } from '#app/app.ts';
 import { loadExample } from '#app/example.ts';
 import { exampleId } from '#kit/base/ids.ts';
@@ -9,10 +9,8 @@ import { createDiskStore } from '#kit/files/disk-store.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
 import { createLive } from '#kit/live/live.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
-import { fileOf, leaveOut } from '../current-test.ts';
-import { plan } from '../plan.ts';
+import { declareStory, type Story, storyId, testAmongStories } from '../plan.ts';
 import { MissingProgram } from '../programs.ts';
-import { storyId } from '../story-log.ts';
 import { probe } from '../write-leaks/probe.ts';
 import { cachedExample, copyFiles } from './example-cache.ts';
 import { filesFolder } from './files-folder.ts';
@@ -27,7 +25,6 @@ const folder = filesFolder();
 const landed = new Set<string>();
 const probesFile = process.env['TOTEM_TEST_PROBES'];
 const logFile = process.env['TOTEM_TEST_STORY_LOG'];
-const leftOut = new Set(plan.leftOut);
 let current: { readonly id: string; readonly recorder: StoryRecorder | null } = { id: '', recorder: null };
 
 /** What a story plays in: the whole program on a real database, a clock it can move, and people who visit. */
@@ -56,17 +53,17 @@ const loaders = {
 
 /** A test on a migrated, empty database, rolled back at its end. */
 export function onEmpty(name: string, work: Work): void {
-  test(name, (t) => play(t, 'empty', work));
+  declareStory(name, (t, story) => play(t, story, 'empty', work));
 }
 
 /** A test where the people of the example begin with nothing, rolled back at its end. */
 export function onPeople(name: string, work: Work): void {
-  test(name, (t) => play(t, 'people', work));
+  declareStory(name, (t, story) => play(t, story, 'people', work));
 }
 
 /** A test on the Grenoble example, rolled back at its end. */
 export function story(name: string, work: Work): void {
-  test(name, (t) => play(t, 'example', work));
+  declareStory(name, (t, story) => play(t, story, 'example', work));
 }
 
 /** A story that is given the path of a file of ../shared/data, and is skipped where that file is absent. */
@@ -76,14 +73,11 @@ export function storyWithData(
   work: (world: World, path: string) => Promise<void>,
 ): void {
   const path = sharedData(file);
-  if (path === null) test(name, { skip: `../shared/data/${file} is not here` });
+  if (path === null) testAmongStories(name, { skip: `../shared/data/${file} is not here` });
   else story(name, (world) => work(world, path));
 }
 
-async function play(t: TestContext, content: keyof typeof loaders, work: Work): Promise<void> {
-  const story = { file: fileOf(t), name: t.name };
-  if (leftOut.has(story.file) || leftOut.has(storyId(story)))
-    return leaveOut(process.env['TOTEM_TEST_SERVER'] ? 'on the server' : 'on the embedded database');
+async function play(t: TestContext, story: Story, content: keyof typeof loaders, work: Work): Promise<void> {
   const example = content === 'example';
   const base = await testDatabase(
     content,

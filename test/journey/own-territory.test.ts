@@ -83,7 +83,7 @@ const journey: Journey = {
     await app.stop();
     app = await installed.start({
       args: ['--port', port],
-      nodeArgs: ['--import', import.meta.resolve('./later-clock.mjs')],
+      nodeArgs: ['--import', new URL('./later-clock.mjs', import.meta.url).href],
       env: { DAYS_LATER: String(daysLater) },
     });
   },
@@ -147,7 +147,7 @@ test('a visitor follows that label from source to euro, and checks it away from 
   // The command takes the server's clock: on today's, the credential would not be valid yet.
   const clock = [
     `data:text/javascript,process.env.DAYS_LATER=${daysLater}`,
-    import.meta.resolve('./later-clock.mjs'),
+    new URL('./later-clock.mjs', import.meta.url).href,
   ];
   const program = [...clock.flatMap((module) => ['--import', module]), installed.program];
   await checkProofs(journey, (args) => asUser(installed.folder, installed.node, [...program, ...args]));

@@ -2,13 +2,14 @@ import assert from 'node:assert/strict';
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import type { Posting } from '#funding/model/entry.rules.ts';
+import { beforeScript, builtUrl } from '../harness/built.ts';
 import type { Way } from './ways.ts';
 
 /** Another process, with its own connections. What it dies without answering is `NO_ANSWER`. */
 export async function startPoster(home: string) {
-  const child = fork(new URL('poster.ts', import.meta.url), [home], {
+  const child = fork(new URL(await builtUrl(new URL('poster.ts', import.meta.url))), [home], {
     // It will not live long enough to gain from optimising the embedded database's code.
-    execArgv: ['--liftoff-only', '--import', import.meta.resolve('../../bin/types.mjs')],
+    execArgv: ['--liftoff-only', ...beforeScript],
     serialization: 'advanced',
   });
   const ended = once(child, 'close').then(() => 'NO_ANSWER');

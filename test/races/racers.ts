@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { beforeScript, builtUrl } from '../harness/built.ts';
 
 /** What one press of a button sends. `on` is what it acts on: a vote, a sitting. */
 export interface Submission {
@@ -30,7 +31,8 @@ export async function raceProcesses(
 }
 
 async function startRacer(act: string, url: string, share: readonly Submission[]) {
-  const child = spawn(process.execPath, ['--import', './bin/types.mjs', 'test/races/racer.ts', act, url], {
+  const racer = fileURLToPath(await builtUrl(new URL('racer.ts', import.meta.url)));
+  const child = spawn(process.execPath, [...beforeScript, racer, act, url], {
     cwd: root,
     stdio: ['pipe', 'pipe', 'inherit'],
   });

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { addressIn, languages } from '#kit/base/i18n.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { mailWords, signInWords } from '#people/core/messages.ts';
@@ -8,6 +7,7 @@ import { lastEntries, outbox, storedMail, storedRow, storedRows } from '../harne
 import { SeenPage, Visitor } from '../harness/visitor.ts';
 import { filled } from '../harness/wording.ts';
 import { onPeople } from '../harness/world.ts';
+import { testAmongStories as test } from '../plan.ts';
 
 for (const lang of languages) {
   const page = new SeenPage(422, '/sample', samplePage(lang), new Headers());
@@ -115,3 +115,13 @@ onPeople(
     });
   },
 );
+
+test('an error page cannot be read until its status has been', () => {
+  for (const status of [403, 404, 500]) {
+    const page = new SeenPage(status, '/sample', samplePage('fr'), new Headers());
+    for (const read of [() => page.text, () => page.body, () => page.root, () => page.lacks('Cork')])
+      assert.throws(read, new RegExp(`/sample answered ${status}`));
+    assert.equal(page.status, status);
+    page.shows('Cork');
+  }
+});

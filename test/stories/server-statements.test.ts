@@ -1,7 +1,7 @@
 // `.ci/run` repeats only some stories on the server. The SQL of all the others must at least be accepted there.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { onEmpty } from '../harness/world.ts';
+import { testAmongStories as test } from '../plan.ts';
 import { readStoryLog } from '../story-log.ts';
 
 const name = 'the server accepts every statement that the stories sent to the embedded database';

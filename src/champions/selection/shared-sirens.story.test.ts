@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { listEntries } from '#journal/public.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { criteriaFields, follow, publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
@@ -8,6 +7,7 @@ import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts'
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
+import { testAmongStories as test } from '../../../test/plan.ts';
 import { answerTo } from '../evaluator/answer.rules.ts';
 import { readDocument } from '../evaluator/document.rules.ts';
 

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { createApp } from '#app/app.ts';
 import { documentWords } from '#intake/parts.tsx';
 import { deleteExpiredSignUps } from '#intake/sign-up/actions.ts';
@@ -20,6 +19,7 @@ import { sqlOn } from '../../../test/harness/other-file.ts';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
+import { testAmongStories as test } from '../../../test/plan.ts';
 import { draftWords } from '../applications/drafts.messages.ts';
 import { applicantRefusals, applicantWords } from './messages.ts';
 

@@ -7,6 +7,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { builtUrl } from '../../../test/harness/built.ts';
 import { FolderInUse, lockFolder } from './folder-lock.ts';
 
 for (const platform of new Set([process.platform, 'darwin'] as const)) {
@@ -18,7 +19,7 @@ for (const platform of new Set([process.platform, 'darwin'] as const)) {
     const { signal } = spawnSync(process.execPath, [
       '-e',
       holder,
-      import.meta.resolve('./folder-lock.ts'),
+      await builtUrl(new URL('./folder-lock.ts', import.meta.url)),
       folder,
       platform,
     ]);

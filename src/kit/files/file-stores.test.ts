@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { buffer as readWhole } from 'node:stream/consumers';
 import { after, test } from 'node:test';
 import { AwsV4Signer } from 'aws4fetch';
+import { builtUrl } from '../../../test/harness/built.ts';
 import { sha256 } from '../base/ids.ts';
 import { createDiskStore } from './disk-store.ts';
 import { type FileStore, fileAddress } from './file-store.ts';
@@ -55,7 +56,7 @@ test('on disk: bytes and streams come back, twice the same is once, the wrong ha
 test('on disk: a process killed in the middle leaves nothing under the final name, and the next deposit succeeds', async () => {
   const folder = join(root, 'crash');
   const slowly = `
-    import { createDiskStore } from ${JSON.stringify(new URL('./disk-store.ts', import.meta.url).href)};
+    import { createDiskStore } from ${JSON.stringify(await builtUrl(new URL('./disk-store.ts', import.meta.url)))};
     const bytes = Buffer.from('Élan numérique\\n'.repeat(20_000));
     const half = new ReadableStream({
       start(controller) { controller.enqueue(bytes.subarray(0, bytes.length / 2)); setInterval(() => {}, 1000); },

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
+import { beforeScript, builtUrl } from '../../../test/harness/built.ts';
 import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { sha256 } from '../base/ids.ts';
 import { renderPdf } from './pdf.ts';
@@ -108,12 +109,12 @@ test('the same document is the same bytes, in another process and another time z
   assert.deepEqual(await renderPdf(document, head), here);
   const script = `
     import { createHash } from 'node:crypto';
-    import { renderPdf } from ${JSON.stringify(new URL('./pdf.ts', import.meta.url).href)};
+    import { renderPdf } from ${JSON.stringify(await builtUrl(new URL('./pdf.ts', import.meta.url)))};
     const document = ${JSON.stringify(document)};
     const pdf = await renderPdf({ ...document, at: new Date(document.at) }, ${JSON.stringify(head)});
     process.stdout.write(createHash('sha256').update(pdf).digest('hex'));`;
   const env = { ...process.env, TZ: 'Pacific/Auckland', NODE_TEST_CONTEXT: '' };
-  const there = execFileSync(process.execPath, ['--input-type=module', '--eval', script], {
+  const there = execFileSync(process.execPath, [...beforeScript, '--input-type=module', '--eval', script], {
     encoding: 'utf8',
     env,
   });

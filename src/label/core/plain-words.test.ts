@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { globSync } from 'tinyglobby';
 
 test('no text of the label or of a guide has a word that stopped newcomers', () => {
   // Legacy texts are those of documents already issued, which keep their bytes.

@@ -4,11 +4,13 @@ import { execFile, execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, mock, test } from 'node:test';
+import { after, mock } from 'node:test';
 import tls, { type SecureContext } from 'node:tls';
 import { promisify } from 'node:util';
+import { beforeScript, builtUrl } from '../../../test/harness/built.ts';
 import { addEndpoint, startReceiver, verified } from '../../../test/harness/webhook-receiver.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { testAmongStories as test } from '../../../test/plan.ts';
 import { deliverWebhooks } from './delivery.actions.ts';
 import { type Failure, failedWith, type PostWebhook } from './delivery.rules.ts';
 import { failureWords, webhookWords } from './messages.ts';
@@ -141,14 +143,18 @@ else {
     presented = certificates.valid;
     assert.deepEqual(await poster()({ url, headers: {}, body: '{}' }), failedWith('certificate_untrusted'));
     const script = `
-      const { webhookPoster } = await import(${JSON.stringify(import.meta.resolve('./post.gateway.ts'))});
+      const { webhookPoster } = await import(${JSON.stringify(await builtUrl(new URL('./post.gateway.ts', import.meta.url)))});
       const resolve = async () => [{ address: '127.0.0.1', family: 4 }];
       const post = webhookPoster({ allowed: ['127.0.0.1'], stopped: new AbortController().signal, resolve });
       console.log(JSON.stringify(await post({ url: '${url}', headers: {}, body: '{}' })));`;
     const env = { NODE_EXTRA_CA_CERTS: join(folder, 'trusted.pem') };
-    const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '-e', script], {
-      env,
-    });
+    const { stdout } = await promisify(execFile)(
+      process.execPath,
+      [...beforeScript, '--input-type=module', '-e', script],
+      {
+        env,
+      },
+    );
     assert.equal(JSON.parse(stdout).status, 204);
     assert.deepEqual([receiver.requests.splice(0).length, names.splice(0)], [1, [host, host]]);
   });

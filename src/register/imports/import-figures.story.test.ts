@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { beginImport, checkColumns, confirmImport } from '../../../test/harness/import-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
+import { testAmongStories as test } from '../../../test/plan.ts';
 import { yearsOfHeading } from './column-values.rules.ts';
 
 const list = [

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { test } from 'node:test';
 import { zipSync } from 'fflate';
 import sharp from 'sharp';
 import { resizeImage } from '#kit/files/images.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { testAmongStories as test } from '../../../test/plan.ts';
 import { batchWords as w } from './messages.ts';
 import { actorLogos } from './queries.ts';
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { globSync } from 'tinyglobby';
 import { lateWords } from '#council/convocations/late.messages.ts';
 import { sittingStates } from '#council/model/sitting-state.rules.ts';
 import { deskWords } from '#council/sittings/desk.messages.ts';
