@@ -1,7 +1,8 @@
 import { cohortPath, cohortsOfActors } from '#champions/public.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
-import { editionPath, editionsNaming, reportWords } from '#reports/public.ts';
+import { reportWords } from '#reports/parts.tsx';
+import { editionPath, editionsNaming } from '#reports/public.ts';
 
 /** The cohorts and the annual reports that name one of these organisations. */
 export const publicationsNaming: NonNullable<SiteFrame['publicationsNaming']> = async (

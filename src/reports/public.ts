@@ -1,4 +1,3 @@
-export { reportWords } from './core/messages.ts';
 export { editionsNaming } from './core/naming.queries.ts';
 export { territoriesWithReports } from './core/queries.ts';
 export { editionPath, reportsTopic } from './core/rules.ts';

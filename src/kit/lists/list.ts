@@ -259,6 +259,8 @@ export interface List<Row> {
   readonly pageSize?: number;
   /** The page's own query parameters, which the list's links and forms carry along. */
   readonly keptParameters?: readonly string[];
+  /** Each as `name=value`: parameters of an action's address that have a column's name, and are no filter. */
+  readonly actionParameters?: readonly string[];
   /** For those of them that choose the rows. Another value gives none; without one, links and saved views carry the `implied` one. */
   readonly keptValues?: Readonly<Record<string, KeptValue>>;
   /** Matches the ids of the filters that may be gone. Without it, `?<id>=` looks like any other parameter of the page. */

@@ -80,7 +80,8 @@ function askedFilters<Row>(list: List<Row>, ids: readonly string[], parameters: 
     const value = typed.trim();
     // `groupe` names the column to group by, unless the list has a column of that name.
     const isGrouping = name === 'groupe' && (!ids.includes(name) || ids.includes(value));
-    if (value === '' || isGrouping || !isFilterName(list, name)) continue;
+    const isForAction = list.actionParameters?.includes(`${name}=${value}`);
+    if (value === '' || isGrouping || isForAction || !isFilterName(list, name)) continue;
     const parts = splitName(list, ids, name, parameters);
     if (parts) asked.set(`${name}=${value}`, { ...parts, name, value });
   }

@@ -13,8 +13,8 @@ export const editWords = {
   },
   edit: { fr: 'Modifier l’organisation', en: 'Edit the organisation' },
   editLead: {
-    fr: 'Les modifications d’une fiche publique sont visibles par tous dès leur enregistrement.',
-    en: 'Everybody sees the changes to a public profile as soon as they are saved.',
+    fr: 'Les modifications d’une organisation publique sont visibles par tous dès leur enregistrement.',
+    en: 'Everybody sees the changes to a public organisation as soon as they are saved.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   place: { fr: 'Localisation précise', en: 'Exact location' },

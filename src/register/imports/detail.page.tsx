@@ -16,6 +16,7 @@ import { importWords } from '../sources/messages.ts';
 import { progressPage } from './batches/progress.page.tsx';
 import { isContactColumn } from './changes/contacts.rules.ts';
 import { isExport } from './changes/edits.queries.ts';
+import { remarkHeadings } from './changes/export-names.rules.ts';
 import { departures } from './changes/same-list.queries.ts';
 import { Changes, Dropped, Left } from './changes/summary.component.tsx';
 import { summaryWords } from './changes/summary.messages.ts';
@@ -30,7 +31,6 @@ import {
   undoForm,
   unseenRows,
 } from './detail-forms.page.ts';
-import { remarkHeadings } from './export-names.rules.ts';
 import { FileLeftOut, SameFile } from './file-notes.component.tsx';
 import { factsImportPath, importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import {

@@ -57,6 +57,7 @@ export async function invitationList(visit: Visit): Promise<InvitationList> {
     title: w.title,
     fileName: `invitations-${campaign.year}`,
     exportNames: invitationExportNames,
+    actionParameters: ['envoi=premier'],
     count: (count) => counted(count, lang, 'invitation'),
     rows: await withStates(visit, await readInvitations(ctx, campaign.id)),
     key: (row) => row.id,

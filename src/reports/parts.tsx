@@ -1,0 +1,1 @@
+export { reportWords } from './core/messages.ts';
