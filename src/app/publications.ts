@@ -1,7 +1,6 @@
 import { cohortPath, cohortsOfActors } from '#champions/public.ts';
-import { formatDay } from '#kit/dates/instant.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
-import { reportWords } from '#reports/parts.tsx';
+import { editionName } from '#reports/parts.tsx';
 import { editionPath, editionsNaming } from '#reports/public.ts';
 
 /** The cohorts and the annual reports that name one of these organisations. */
@@ -21,7 +20,7 @@ export const publicationsNaming: NonNullable<SiteFrame['publicationsNaming']> = 
     ...cohorts.map((one) => ({ path: cohortPath(one), label: one.title[lang] })),
     ...reports.map((one) => ({
       path: editionPath(one),
-      label: `${reportWords.title[lang](one.year)} (${reportWords.edition[lang](one.number, formatDay(one.publishedAt, lang))})`,
+      label: editionName(one, lang),
     })),
   ];
 };

@@ -1,1 +1,1 @@
-export { reportWords } from './core/messages.ts';
+export { editionName } from './core/edition-name.component.ts';

@@ -1,6 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { ranReleaseAt } from '#kit/db/releases.ts';
+import { ranReleaseAt } from '#kit/context/releases.ts';
 import { download } from '#kit/http/answers.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';

@@ -1,9 +1,9 @@
 import { documentCheckpoint, withCheckpoint } from '#journal/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { ranReleaseAt } from '#kit/context/releases.ts';
 import { roleNames } from '#kit/context/viewer.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
-import { ranReleaseAt } from '#kit/db/releases.ts';
 import { download } from '#kit/http/answers.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';

@@ -1,6 +1,6 @@
 // Which release was running when something was written, for documents that are drawn again at each download.
 import { sql } from 'kysely';
-import type { Ctx } from '../context/ctx.ts';
+import type { Ctx } from './ctx.ts';
 
 /** The number of each release's last migration. */
 const lastMigration = { '27228120': 730, b8768ae6: 980 } as const;
