@@ -5,8 +5,8 @@ import type { Answers, SeenForm } from './seen-form.ts';
 import { type PageFacts, Searchable } from './seen-part.ts';
 import type { Wording } from './wording.ts';
 
-/** Refused forms, which come back with their page. */
-const refusedFormStatuses = [400, 409, 422];
+/** Refused forms, which come back with their page or ask for a passkey. */
+const refusedFormStatuses = [400, 409, 422, 428];
 
 /**
  * What a person sees after a request: the page at the end of the redirects. An error page cannot be read until the test has looked at

@@ -29,7 +29,7 @@ const csv = [
   'Bêta;;Étude;5 000;14/02/2025;;;Subvention;;',
   'Bêta;;Étude;5 000;14/02/2025;;;Subvention;;',
   'Gamma;;Usine;90 000;14/02/2025;;;Subvention;;',
-  'Delta;;Essai;100;2025;;;;;',
+  'Delta;;Essai;100;;;;;;',
 ].join('\n');
 const assertIati = schemaAssertion('iati/iati-activities-schema.xsd', 'imported awards', (_, file: string) =>
   xsdFaults('iati/iati-activities-schema.xsd', Buffer.from(file)),

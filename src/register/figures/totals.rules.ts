@@ -66,6 +66,8 @@ const compact = {
   style: 'currency',
   currency: 'EUR',
   notation: 'compact',
+  // Node 20 would take the currency's minimum.
+  minimumFractionDigits: 0,
   maximumFractionDigits: 1,
 } as const;
 const shortEuros = {
