@@ -23,15 +23,23 @@ export const statusOf: Readonly<Record<StopReason, number>> = {
   FAILED: 500,
 };
 
+/** Replaces a refusal page's usual title and its link to the home page. */
+export interface StopPage {
+  readonly title: Said;
+  readonly back: { readonly path: string; readonly label: Said };
+}
+
 /** Ends a visit with a plain refusal page. What belongs to somebody else is NOT_FOUND: its existence is not told. */
 export class Stop extends Error {
   readonly reason: StopReason;
   /** Replaces the reason's usual sentence. */
   readonly explanation: Said | undefined;
-  constructor(reason: StopReason, explanation?: Said) {
+  readonly page: StopPage | undefined;
+  constructor(reason: StopReason, explanation?: Said, page?: StopPage) {
     super(reason);
     this.reason = reason;
     this.explanation = explanation;
+    this.page = page;
   }
 }
 

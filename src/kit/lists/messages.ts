@@ -41,6 +41,9 @@ export const listWords = {
     fr: 'Aucune ligne n’est affichée, car un filtre ne peut pas être appliqué.',
     en: 'No rows are shown because a filter cannot be applied.',
   },
+  blockedTitle: { fr: 'Filtre impossible à appliquer', en: 'Filter cannot be applied' },
+  noneSelectedTitle: { fr: 'Sélection vide', en: 'Empty selection' },
+  returnToList: { fr: 'Revenir à la liste', en: 'Back to the list' },
   blockedAction: {
     fr: 'Ce filtre ne peut pas être appliqué. Revenez à la liste pour le corriger ou le retirer.',
     en: 'This filter cannot be applied. Go back to the list to change or remove it.',

@@ -2,14 +2,14 @@
 
 import type { Lang } from '../base/i18n.ts';
 import { isResuming, keptForm } from '../http/expired-sign-in.ts';
-import { Stop } from '../http/stop.ts';
+import { Stop, type StopPage } from '../http/stop.ts';
 import type { Visit } from '../http/visit.ts';
 import { askedPage } from '../ui/paged.tsx';
 import { type Condition, combinedTest, conditionTest, foldedText } from './filters.ts';
 import { groupRows, summedColumns } from './groups.ts';
 import { dataColumns, type Group, type List, type RowReader, type Section, type Slice } from './list.ts';
 import { listWords } from './messages.ts';
-import { type ListQuery, readQuery } from './query.ts';
+import { type ListQuery, queryParameters, readQuery, withParameters } from './query.ts';
 import { faultText, filterFaults, isBlocked } from './unapplied.ts';
 import { sortedRows, textOf } from './values.ts';
 
@@ -192,10 +192,14 @@ export async function exportedRows<Row>(
   list: List<Row>,
 ): Promise<AsyncIterable<readonly Row[]> | Iterable<readonly Row[]>> {
   const scope = selectionScope(visit) ?? 'tout';
-  checkedQuery(visit, list);
+  const query = checkedQuery(visit, list);
   if (scope === 'tout' && list.batches) return list.batches(null);
   const rows = await (scope === 'tout' ? matchingRows(visit, list) : selectedRows(visit, list));
-  if (rows.length === 0 && scope === 'lignes') throw new Stop('BODY_UNREADABLE', listWords.noneSelected);
+  if (rows.length === 0 && scope === 'lignes')
+    throw new Stop('BODY_UNREADABLE', listWords.noneSelected, {
+      title: listWords.noneSelectedTitle,
+      back: backTo(list, query),
+    });
   return [rows];
 }
 
@@ -215,7 +219,15 @@ function checkedQuery<Row>(visit: Visit, list: List<Row>): ListQuery<Row> {
   if (faults.length === 0) return query;
   const why = (lang: Lang): string =>
     [...faults.map((one) => faultText(one, lang)), listWords.blockedAction[lang]].join(' ');
-  throw new Stop('BODY_UNREADABLE', { fr: why('fr'), en: why('en') });
+  throw new Stop(
+    'BODY_UNREADABLE',
+    { fr: why('fr'), en: why('en') },
+    { title: listWords.blockedTitle, back: backTo(list, query) },
+  );
+}
+
+function backTo<Row>(list: List<Row>, query: ListQuery<Row>): StopPage['back'] {
+  return { path: withParameters(list.path, queryParameters(query)), label: listWords.returnToList };
 }
 
 function filteredRows<Row>(

@@ -71,7 +71,7 @@ export async function runScreen(route: Route, visit: Visit, log: Log): Promise<R
     if (error instanceof Stop) {
       return error.reason === 'SIGN_IN_FIRST'
         ? signInFirst(route, visit)
-        : refusal(visit, error.reason, undefined, error.explanation);
+        : refusal(visit, error.reason, undefined, error.explanation, error.page);
     }
     return answerFailure(route, visit, error, log);
   }

@@ -1,6 +1,6 @@
 import { inLang, type Said } from '../base/i18n.ts';
 import { frameWords, stopTitles } from '../http/messages.ts';
-import { type StopReason, statusOf } from '../http/stop.ts';
+import { type StopPage, type StopReason, statusOf } from '../http/stop.ts';
 import type { Visit } from '../http/visit.ts';
 import { page } from './page.tsx';
 
@@ -10,14 +10,16 @@ export function refusalPage(
   reason: StopReason,
   reference?: string,
   explanation?: Said,
+  own?: StopPage,
 ): Response {
   const w = inLang(frameWords, visit.lang);
+  const title = (own?.title ?? stopTitles[reason])[visit.lang];
   return page(visit, {
-    title: stopTitles[reason][visit.lang],
+    title,
     status: statusOf[reason],
     body: (
       <div class="notice" data-kind="error" role="alert">
-        <h1>{stopTitles[reason][visit.lang]}</h1>
+        <h1>{title}</h1>
         <p>{explanation?.[visit.lang] ?? w[reason]}</p>
         {reference && (
           <p>
@@ -25,7 +27,7 @@ export function refusalPage(
           </p>
         )}
         <p>
-          <a href={visit.href('/')}>{w.backHome}</a>
+          <a href={visit.href(own?.back.path ?? '/')}>{own?.back.label[visit.lang] ?? w.backHome}</a>
         </p>
       </div>
     ),

@@ -37,3 +37,8 @@ export function createdIn(spans: readonly Span[], year: number): CreatedCount {
     spans.reduce((total, one) => (one.from === from ? total + one.count : total), 0);
   return { created: sum(year), unknown: sum(null) };
 }
+
+/** Whether the dates of no actor tell, so that a count of zero would mean nothing. */
+export function isCountUnknown({ unknown }: ActiveCount | CreatedCount, total: number): boolean {
+  return total > 0 && unknown === total;
+}

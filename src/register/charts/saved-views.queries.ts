@@ -12,6 +12,8 @@ export interface SavedView {
   readonly name: Said;
   readonly picture: Picture;
   readonly query: string;
+  /** It was saved with a filter on a column that is now private or removed. */
+  readonly hasLostFilter: boolean;
   readonly savedAt: Date;
   readonly withdrawnAt: Date | null;
 }
@@ -49,9 +51,21 @@ type Row = Awaited<ReturnType<ReturnType<typeof views>['execute']>>[number];
 async function readViews(ctx: Reader, rows: readonly Row[]): Promise<SavedView[]> {
   const fields = rows.some((row) => row.query.includes('col_')) ? await ownFields(ctx) : [];
   const keys = fields.filter((field) => field.public).map((field) => field.key);
-  return rows.map((row) => readView({ ...row, query: withColumnsOnly(row.query, keys) }));
+  return rows.map((row) => readView(row, withColumnsOnly(row.query, keys)));
 }
 
-function readView({ id, slug, name_fr, name_en, picture, query, saved_at, at }: Row): SavedView {
-  return { id, slug, name: { fr: name_fr, en: name_en }, picture, query, savedAt: saved_at, withdrawnAt: at };
+function readView(
+  { id, slug, name_fr, name_en, picture, query: saved, saved_at, at }: Row,
+  query: string,
+): SavedView {
+  return {
+    id,
+    slug,
+    name: { fr: name_fr, en: name_en },
+    picture,
+    query,
+    hasLostFilter: query !== saved,
+    savedAt: saved_at,
+    withdrawnAt: at,
+  };
 }

@@ -8,7 +8,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { activeIn, createdIn } from '../actors/active-years.rules.ts';
+import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rules.ts';
 import { lookingWords } from '../charts/messages.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
@@ -147,13 +147,15 @@ async function drawActors(visit: Visit, board: Board, what: 'actives' | 'creatio
   const created = createdIn(spans, board.year);
   const [count, unknown] =
     what === 'actives' ? [active.active, active.unknown] : [created.created, created.unknown];
+  const isUnknown = isCountUnknown(what === 'actives' ? active : created, total);
+  const value = isUnknown ? d.countUnknown : `${number(count)} ${d.organisations}`;
   const lines = await actorsBehind(visit.ctx, board.filters, what, board.year);
   const date = (one: string | null) =>
     one === null ? <span class="unknown">{w.notKnown}</span> : formatPartialDate(one, lang);
   return drawPage(visit, board, {
     name: what === 'actives' ? d.active : d.created,
     period: String(board.year),
-    said: `${number(count)} ${d.organisations}, ${d.activeCoverage(number(total - unknown), number(total))}.`,
+    said: `${value}, ${d.activeCoverage(number(total - unknown), number(total))}.`,
     definition: what === 'actives' ? d.activeDefinition : d.createdDefinition,
     count,
     body: (

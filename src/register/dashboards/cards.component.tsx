@@ -5,7 +5,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
-import { activeIn, createdIn } from '../actors/active-years.rules.ts';
+import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { ageText, carriesOver, latestWords } from '../figures/latest.rules.ts';
 import { type FigureTotal, sumSaid, sumShort } from '../figures/totals.rules.ts';
@@ -41,7 +41,7 @@ export function DashboardCards({ visit, board }: Props) {
         <OwnCard
           {...{ visit, board, unit }}
           label={w.active}
-          value={number(active.active)}
+          value={isCountUnknown(active, numbers.total) ? null : number(active.active)}
           coverage={w.activeCoverage(number(numbers.total - active.unknown), number(numbers.total))}
           definition={w.activeDefinition}
           path={behindAddress(board, 'actives', year)}
@@ -49,7 +49,7 @@ export function DashboardCards({ visit, board }: Props) {
         <OwnCard
           {...{ visit, board, unit }}
           label={w.created}
-          value={number(created.created)}
+          value={isCountUnknown(created, numbers.total) ? null : number(created.created)}
           coverage={w.activeCoverage(number(numbers.total - created.unknown), number(numbers.total))}
           definition={w.createdDefinition}
           path={behindAddress(board, 'creations', year)}
@@ -64,7 +64,8 @@ export function DashboardCards({ visit, board }: Props) {
 
 type OwnProps = Props & {
   label: string;
-  value: string;
+  /** Null when it is not known. */
+  value: string | null;
   unit: string;
   coverage: string | null;
   definition: string;
@@ -81,7 +82,13 @@ function OwnCard({ visit, board, label, value, unit, coverage, definition, path 
         <a href={visit.href(path)}>{label}</a>
       </p>
       <p class="figure-value">
-        <span class="figure-number">{value}</span> <span class="figure-unit">{unit}</span>
+        {value === null ? (
+          <span class="figure-number unknown">{w.countUnknown}</span>
+        ) : (
+          <>
+            <span class="figure-number">{value}</span> <span class="figure-unit">{unit}</span>
+          </>
+        )}
       </p>
       {coverage !== null && <p class="figure-perimeter">{coverage}</p>}
       <CardProof visit={visit} name={label}>

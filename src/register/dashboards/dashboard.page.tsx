@@ -1,10 +1,11 @@
+import type { VNode } from 'preact';
 import { RivalFigures } from '#evidence/parts.tsx';
 import { figuresOf, type IndicatorFigures } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { activeIn, createdIn } from '../actors/active-years.rules.ts';
+import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rules.ts';
 import { type Drawing, type Href, PictureKey } from '../charts/drawing.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
 import { readDescription } from '../core/description.queries.ts';
@@ -64,18 +65,19 @@ export function YearsTable({ visit, board }: DashboardTablesProps) {
           </thead>
           <tbody>
             {tableYears(board).map((year) => {
-              const active = activeIn(numbers.spans, year).active;
-              const created = createdIn(numbers.spans, year).created;
+              const [activity, creations] = [activeIn(numbers.spans, year), createdIn(numbers.spans, year)];
+              const [{ active }, { created }] = [activity, creations];
+              const unknown = <span class="unknown">{w.countUnknown}</span>;
               return (
                 <tr key={year} aria-current={year === board.year ? 'true' : undefined}>
                   <th scope="row">{year}</th>
                   <NumberCell path={active === 0 ? null : visit.href(behindAddress(board, 'actives', year))}>
-                    {number(active)}
+                    {isCountUnknown(activity, numbers.total) ? unknown : number(active)}
                   </NumberCell>
                   <NumberCell
                     path={created === 0 ? null : visit.href(behindAddress(board, 'creations', year))}
                   >
-                    {number(created)}
+                    {isCountUnknown(creations, numbers.total) ? unknown : number(created)}
                   </NumberCell>
                   {told.map((one) => (
                     <TotalCell key={one.code} {...{ visit, board, year }} indicator={one} />
@@ -99,7 +101,7 @@ function tableYears({ numbers, year }: Board): number[] {
   return years.includes(year) ? years : [...years, year];
 }
 
-function NumberCell({ path, children }: { path: string | null; children: string }) {
+function NumberCell({ path, children }: { path: string | null; children: string | VNode }) {
   return <td class="num">{path === null ? children : <a href={path}>{children}</a>}</td>;
 }
 

@@ -29,6 +29,7 @@ export const dashboardWords = {
   },
   organisations: { fr: 'organisations', en: 'organisations' },
   active: { fr: 'Organisations en activité', en: 'Active organisations' },
+  countUnknown: { fr: 'non connu', en: 'not known' },
   activeDefinition: {
     fr: 'Organisations créées cette année-là ou avant, sauf celles dont on sait qu’elles ont fermé avant cette année-là.',
     en: 'Organisations that started in or before that year and are not known to have closed before it.',

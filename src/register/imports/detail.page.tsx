@@ -9,13 +9,12 @@ import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { askedPage, PageLinks } from '#kit/ui/paged.tsx';
 import { type ImportProgress, importProgress } from '../core/progress.actions.ts';
-import { actorFields } from '../fields/queries.ts';
 import { type Outcome, outcomes } from '../model/import-plan.rules.ts';
 import { isAlert, isFault } from '../model/import-row.rules.ts';
 import { importWords } from '../sources/messages.ts';
 import { progressPage } from './batches/progress.page.tsx';
 import { isContactColumn } from './changes/contacts.rules.ts';
-import { isExport } from './changes/edits.queries.ts';
+import { appliedHeadings, isExport } from './changes/edits.queries.ts';
 import { remarkHeadings } from './changes/export-names.rules.ts';
 import { departures } from './changes/same-list.queries.ts';
 import { Changes, Dropped, Left } from './changes/summary.component.tsx';
@@ -44,6 +43,7 @@ import {
 import { remarkText } from './remarks.component.tsx';
 import { importRefusals, importStepsWords } from './steps.messages.ts';
 import { ListPublication } from './visibility/publication.component.tsx';
+import { readPublication } from './visibility/published.queries.ts';
 
 const pageSize = 50;
 
@@ -138,10 +138,13 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged) {
   // The other columns of an export repeat or describe those that are read.
   const isDescriptive = (heading: string): boolean =>
     isExport(one, judged.columns) && /_|^(?:mark|profile|source|Fonds levés|Funds raised)$/.test(heading);
+  const applied = isExport(one, judged.columns) ? await appliedHeadings(visit.ctx, judged.columns) : [];
   const made = await draftChoices(visit.ctx.db, one);
   const choices = made && {
     ...made,
-    columns: made.columns.filter(({ field, heading }) => field !== null || !isDescriptive(heading)),
+    columns: made.columns.filter(
+      ({ field, heading }) => field !== null || !(isDescriptive(heading) || applied.includes(heading)),
+    ),
   };
   return (
     <>
@@ -150,9 +153,9 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged) {
         {draft && (
           <ListPublication
             lang={visit.lang}
+            one={one}
             judged={judged}
-            remarks={remarks}
-            fields={await actorFields(visit.ctx)}
+            publication={await readPublication(visit.ctx, one.id, judged, remarks)}
           />
         )}
         <OutcomeLinks

@@ -251,7 +251,12 @@ export const previewForm: ActScreens = actScreens({
       before: (
         <>
           {draft.state === 'draft' && (
-            <FactsPublication lang={visit.lang} facts={draft.plan.facts} teamOnly={draft.teamOnly} />
+            <FactsPublication
+              lang={visit.lang}
+              facts={draft.plan.facts}
+              teamOnly={draft.teamOnly}
+              upload={draft.upload}
+            />
           )}
           <FileLeftOut lang={visit.lang} one={draft.upload} choices={draft.choices} />
           <Preview visit={visit} draft={draft} />

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
-import { listedNames } from '../../../test/harness/actor-steps.ts';
+import { parse } from 'csv-parse/sync';
+import { toCsv } from '#kit/formats/csv.ts';
+import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
 import { airtableExport, airtableWithProspects } from '../../../test/harness/airtable-export.ts';
 import { caseBytes } from '../../../test/harness/cases.ts';
 import { sendFacts } from '../../../test/harness/fact-steps.ts';
@@ -14,6 +16,7 @@ import { storedRows } from '../../../test/harness/stored.ts';
 import { rowsOf } from '../../../test/harness/table-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { readContacts } from '../contacts/queries.ts';
+import { visibilities } from '../core/visibility.rules.ts';
 import { factImportWords } from './facts.messages.ts';
 import { remarkWords } from './rows.messages.ts';
 import { importStepsWords } from './steps.messages.ts';
@@ -46,6 +49,7 @@ onPeople('an Airtable export imported as proposed publishes no prospect and no t
   for (const part of [publicationWords.organisations.fr(4), 'Effectif 2025'])
     assert.ok(published.includes(part), published);
   for (const part of [publicationWords.organisations.fr(4), 'CA 2025']) assert.ok(kept.includes(part), kept);
+  assert.ok(kept.includes('Entreprises-Grid view.csv'), kept);
   await confirmImport(lead, preview);
 
   const visitor = world.visitor();
@@ -77,6 +81,37 @@ onPeople('an Airtable export imported as proposed publishes no prospect and no t
   assert.match((await visitor.get('/acteurs/orvalys/chiffres')).text, /10 emplois/);
   const rows = await rowsOf(lead);
   assert.equal(rows.filter((row) => Object.values(row.cells).some((cell) => /7\s654/.test(cell))).length, 8);
+  const padlocks = (await lead.get('/territoire/acteurs')).root.querySelectorAll('.list-name .padlock');
+  assert.deepEqual(
+    padlocks.map((one) => one.attributes['aria-label']),
+    Array(4).fill(visibilities.team.fr),
+  );
+
+  await saveForm(lead, '/territoire/adherents/nouvelle', { organisation: 'Orvalys' });
+  const exported = parse((await lead.get('/territoire/acteurs.csv')).body, {
+    columns: true,
+    bom: true,
+    delimiter: [',', ';'],
+  });
+  const head = Object.keys(exported[0]);
+  const dues = head.find((one) => /^Cotisation \d{4}$/.test(one)) ?? assert.fail(String(head));
+  const reimport = async (edits) => {
+    const lines = exported.map((row) => Object.values({ ...row, ...edits[row.Nom] }));
+    return checkColumns(lead, await sendOwnFile(lead, toCsv(head, lines, { raw: true }), 'export.csv'));
+  };
+  const unpublished = await reimport({ Orvalys: { [dues]: '300' }, Talvelys: { Site: 'neuf.example' } });
+  assert.equal(unpublished.root.querySelectorAll('table:has(#changes) tbody tr').length, 2);
+  assert.equal(sentenceOf(unpublished), `${publicationWords.nothing.fr}.`);
+  assert.doesNotMatch(
+    unpublished.root.querySelector('.import-notes')?.text ?? '',
+    /Cotisation|Paiement|Visibilité/,
+  );
+  const opened = await reimport({
+    Orvalys: { Site: 'neuf.example', 'Effectif 2025': '99' },
+    Talvelys: { 'Visibilité de la fiche': 'Publique' },
+  });
+  assert.deepEqual(sentenceOf(opened).match(/(?<=«\s).*?(?=\s»)/g), ['Site', 'Effectif 2025']);
+  assert.ok(sentenceOf(opened).includes(publicationWords.madePublic.fr(1)));
 });
 
 onPeople(
@@ -138,6 +173,9 @@ onPeople(
     await confirmImport(lead, await checkColumns(lead, cited));
     await importOwn(lead, list('Kavetel', 7654003), { visibility: 'public' });
     await released(list('Kavetel', 7654003));
+    const update = await sendOwnFile(lead, 'Nom;Site;Effectif 2022\nKavetel;kavetel.example;5', 'suite.csv');
+    const named = sentenceOf(await checkColumns(lead, update)).match(/(?<=«\s).*?(?=\s»)/g);
+    assert.deepEqual(named, ['Effectif 2022', 'suite.csv']);
     assert.deepEqual(await publicTurnovers(world), ['7654001', '7654002']);
 
     const facts = async (text, fields) => {

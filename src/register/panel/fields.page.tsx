@@ -6,6 +6,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { websiteStanding } from '../core/website.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { cellText } from '../table/columns.rules.ts';
+import { isConfidential } from '../table/visibility/audience.rules.ts';
 import { Block, type Level } from './block.component.tsx';
 import { cellForm } from './forms.page.ts';
 import { panelWords } from './messages.ts';
@@ -60,6 +61,7 @@ function Values({ visit, stored, fields, isEditable }: Props): VNode {
             <p class="record-value">
               <span class="muted">
                 {field.label[lang]} {!field.public && <span class="record-mark">{w.private}</span>}
+                {isConfidential(field.key, stored) && <span class="record-mark">{w.confidential}</span>}
               </span>{' '}
               {link ? (
                 <a href={link} rel={field.type === 'link' ? 'external noreferrer' : undefined}>

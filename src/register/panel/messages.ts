@@ -16,6 +16,7 @@ export const panelWords = {
     en: (count: number) => `Fill in (${count})`,
   },
   private: { fr: 'privé', en: 'private' },
+  confidential: { fr: 'confidentiel', en: 'confidential' },
   noteOptions: { fr: 'Date et contact', en: 'Date and contact' },
   saved: { fr: 'Modification enregistrée.', en: 'Change saved.' },
   unchanged: { fr: 'Rien n’a changé.', en: 'Nothing changed.' },

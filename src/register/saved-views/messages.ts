@@ -14,6 +14,10 @@ export const viewWords = {
   savedOn: { fr: (date: string) => `enregistrée le ${date}`, en: (date: string) => `saved on ${date}` },
   filters: { fr: (text: string) => `Filtres : ${text}`, en: (text: string) => `Filters: ${text}` },
   noFilter: { fr: 'aucun', en: 'none' },
+  lostFilter: {
+    fr: 'Un filtre de cette vue ne s’applique plus, car sa colonne a été supprimée ou n’est plus publique. La vue peut donc montrer plus d’organisations que prévu.',
+    en: 'One of this view’s filters no longer applies, because its column was deleted or is no longer public. The view may show more organisations than intended.',
+  },
   open: { fr: 'Ouvrir cette vue', en: 'Open this view' },
   same: { fr: 'Autres affichages', en: 'Other ways to view' },
   saveTitle: { fr: 'Enregistrer une vue', en: 'Save a view' },

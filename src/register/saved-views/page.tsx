@@ -63,6 +63,7 @@ export const showSavedViews: Screen = async (visit) => {
                 <p>
                   {lookingWords[view.picture][lang]}. {w.filters(said(view.query) || w.noFilter)}
                 </p>
+                {view.hasLostFilter && <p>{w.lostFilter}</p>}
                 <p class="card-meta">{w.savedOn(formatDay(view.savedAt, lang))}</p>
               </li>
             ))}
@@ -110,7 +111,10 @@ export const showSavedView: Screen = async (visit) => {
         <ListNotices
           notices={notices}
           lang={lang}
-          more={ignored.map((one) => ownFilterText(one, own, lang))}
+          more={[
+            ...ignored.map((one) => ownFilterText(one, own, lang)),
+            ...(view.hasLostFilter ? [w.lostFilter] : []),
+          ]}
         />
         <section class="stack" data-gap="small" aria-labelledby="same">
           <h2 id="same">{w.same}</h2>

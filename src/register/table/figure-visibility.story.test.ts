@@ -9,8 +9,10 @@ import { territoryLead } from '../../../test/harness/territories.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { readConfidentiality } from '../company-facts/facts.queries.ts';
 import { factFormWords } from '../company-facts/messages.ts';
+import { dashboardWords } from '../dashboards/messages.ts';
 import { registerYear } from '../dashboards/year.queries.ts';
 import { figureFormWords } from '../figures/messages.ts';
+import { panelWords } from '../panel/messages.ts';
 import { answerWords } from '../survey/messages.ts';
 import { selectedFigureRefusals, selectedFigureWords } from './visibility/figures.messages.ts';
 
@@ -68,6 +70,27 @@ onPeople('figures imported earlier become confidential or public for a selection
     role: 'territory_lead',
   });
   assert.equal((await audiences(lead))[turnover], 'mixed');
+  const [first, second] = await rowsOf(lead);
+  assert.deepEqual([first?.confidential?.includes('turnover'), second?.confidential], [true, undefined]);
+  const { root } = await lead.get(`/territoire/acteurs?fiche=${first?.key}`);
+  const marked = root.querySelectorAll('.list tbody tr').filter((row) => row.querySelector('td .padlock'));
+  assert.deepEqual(
+    marked.map((row) => row.querySelector('th a')?.text),
+    ['Orvalys'],
+  );
+  const inPanel = root
+    .querySelectorAll('.record-value')
+    .filter((one) => one.text.includes(panelWords.confidential.fr));
+  assert.deepEqual(
+    inPanel.map((one) => one.text.includes(turnover)),
+    [true],
+  );
+  const dashboard = await visitor.get('/acteurs/tableau');
+  const counts = dashboard.root.querySelectorAll('.figure-number').slice(0, 3);
+  assert.deepEqual(
+    counts.map((one) => one.text),
+    ['2', dashboardWords.countUnknown.fr, dashboardWords.countUnknown.fr],
+  );
   await choose(lead, { figures: ['accounts', 'funding'] });
   assert.deepEqual(await amountsSeen(visitor), []);
   assert.equal((await audiences(lead))[turnover], 'team');
@@ -87,7 +110,8 @@ onPeople('figures imported earlier become confidential or public for a selection
   assert.deepEqual(await amountsSeen(visitor), [1, 2, 3, 4]);
 
   await choose(lead, { figures: ['headcount'] });
-  await save(lead, [(await rowsOf(lead))[0], { headcount_2025: '4321' }]);
+  const edited = await save(lead, [(await rowsOf(lead))[0], { headcount_2025: '4321' }]);
+  assert.deepEqual(edited.rows[0]?.row?.confidential, ['headcount_2025']);
   assert.equal(
     (await storedRow(world, 'register.company_fact', { type: 'headcount' }))['confidential'],
     true,

@@ -9,20 +9,37 @@ import { indicatorType, readFigures } from '../figure-data/figures.queries.ts';
 import type { ActorFigures, YearlyType } from '../figure-data/figures.rules.ts';
 import { latestOf } from '../figure-data/summary.rules.ts';
 import { turnoverKey } from './columns.rules.ts';
-import { bracketsField, bracketsOf, headcountValue, sireneBrackets, sireneKey } from './headcount.rules.ts';
+import {
+  bracketsField,
+  bracketsOf,
+  headcountValue,
+  isExact,
+  sireneBrackets,
+  sireneKey,
+} from './headcount.rules.ts';
+import { confidentialKey, isConfidential } from './visibility/audience.rules.ts';
 import type { EnteredFigures, TableYears, YearCount } from './years.rules.ts';
 
 function figureValues({ facts, years }: ActorFigures, columns: TableYears): Record<string, CellValue> {
   const values: Record<string, CellValue> = {};
+  const set = (key: string, value: CellValue, confidential: boolean): void => {
+    values[key] = value;
+    values[confidentialKey(key)] = confidential && value !== null ? 'yes' : null;
+  };
   for (const one of years) {
-    const content = one.shown[0]?.content;
-    if (one.type === 'headcount' && content?.is === 'words')
-      values[`headcount_${one.year}`] = headcountValue(content.words);
+    const [figure] = one.shown;
+    if (one.type === 'headcount' && figure?.content.is === 'words')
+      set(`headcount_${one.year}`, headcountValue(figure.content.words), figure.confidential);
   }
-  for (const { date, number } of facts.headcount) values[`headcount_${date}`] = number?.toString() ?? null;
-  for (const { date, euroCents } of facts.turnover)
-    values[turnoverKey(Number(date), columns)] = euroCents?.toString() ?? null;
-  values['funds_raised'] = latestOf(facts).raised.euroCents?.toString() ?? null;
+  for (const { date, number, confidential } of facts.headcount)
+    set(`headcount_${date}`, number?.toString() ?? null, confidential);
+  for (const { date, euroCents, confidential } of facts.turnover)
+    set(turnoverKey(Number(date), columns), euroCents?.toString() ?? null, confidential);
+  const hasConfidentialRound = facts.round.some((one) => one.confidential && one.euroCents !== null);
+  set('funds_raised', latestOf(facts).raised.euroCents?.toString() ?? null, hasConfidentialRound);
+  const headcounts = columns.headcount.all.map((year) => `headcount_${year}`);
+  if (headcounts.some((key) => isConfidential(key, { values }) && !isExact(values[key] ?? null)))
+    values[confidentialKey(bracketsField.key)] = 'yes';
   return values;
 }
 

@@ -78,6 +78,10 @@ function hiddenText(text: string): HTMLElement {
   return element('span', { className: 'visually-hidden' }, text);
 }
 
+function padlock(label: string): HTMLElement {
+  return element('span', { className: 'padlock', role: 'img', ariaLabel: label, title: label });
+}
+
 function shownText(text: string, column: GridColumn): (Node | string)[] {
   if (column.isNumber) return [groupedText(text, column, document.documentElement.lang)];
   if (!column.choices) return [text.replace(/^https?:\/\/(www\.)?/, '')];
@@ -105,7 +109,8 @@ function cellContent(row: SheetRow, column: GridColumn, { words, panelAddress }:
   );
   if (entry?.fault) content.append(hiddenText(` ${entry.fault}`));
   if (id === 'name' && row.saved?.cells['visibility'] === words.teamOnly)
-    content.append(choiceTag({ label: words.teamOnly, colour: 'grey' }));
+    content.append(padlock(words.teamOnly));
+  if (row.saved?.confidential?.includes(id)) content.prepend(padlock(words.confidential));
   if (id === 'name' && row.saved)
     content.append(cellLink(panelAddress(row.saved.key), fill(words.open, { name: text }), 'panel'));
   else if (id === 'name' && text === '') content.prepend(element('i', {}, words.newRow));

@@ -23,7 +23,7 @@ import type { YearVisibility } from '../company-facts/visibility.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { tablePath } from './change.rules.ts';
-import { cellText, isEditable, listChoices, listColumn } from './columns.rules.ts';
+import { cellText, isEditable, isFigure, listChoices, listColumn } from './columns.rules.ts';
 import {
   type GridBlock,
   type GridColumn,
@@ -33,7 +33,8 @@ import {
   groupedText,
 } from './grid.rules.ts';
 import { fill, type GridWords, gridWords } from './grid-words.rules.ts';
-import { columnAudience } from './visibility/audience.rules.ts';
+import { columnAudience, isConfidential } from './visibility/audience.rules.ts';
+import { Padlock } from './visibility/padlock.component.tsx';
 import type { TableYears } from './years.rules.ts';
 
 export interface GridSource<Row extends StoredActor> {
@@ -50,22 +51,39 @@ export function gridRow(
   visit: Visit,
   { id, slug, rank }: Omit<StoredActor, 'values'>,
   cells: Iterable<readonly [string, string]>,
+  confidential: readonly string[] = [],
 ): GridRow {
-  return { id, key: String(rank), href: visit.href(`/acteurs/${slug}`), cells: Object.fromEntries(cells) };
+  return {
+    id,
+    key: String(rank),
+    href: visit.href(`/acteurs/${slug}`),
+    cells: Object.fromEntries(cells),
+    ...(confidential.length > 0 && { confidential }),
+  };
 }
 
 export function rowWith(visit: Visit, actor: StoredActor, fields: readonly Field[]): GridRow {
   const cells = fields.map((field) => [field.key, cellText(field, actor, visit.lang)] as const);
   const editable = fields.filter((field) => isEditable(field, actor)).map((field) => field.key);
-  return { ...gridRow(visit, actor, cells), ...(actor.slug === '' && { editable }) };
+  const confidential = fields.map((field) => field.key).filter((key) => isConfidential(key, actor));
+  return { ...gridRow(visit, actor, cells, confidential), ...(actor.slug === '' && { editable }) };
 }
 
 /** A column of the plain table, whose choices look as they do in the grid. */
 export function pageColumn(field: Field, lang: Lang, years: TableYears): DataColumn<StoredActor> {
   const column = listColumn(field, lang, years);
   const quantities = quantitiesOf(field, lang);
-  if (quantities !== 'none')
-    return { ...column, cell: (actor) => groupedText(cellText(field, actor, lang), { quantities }, lang) };
+  const cell = (actor: StoredActor): VNode | string => {
+    const text = groupedText(cellText(field, actor, lang), { quantities }, lang);
+    if (!isConfidential(field.key, actor)) return text;
+    return (
+      <>
+        <Padlock label={gridWords.confidential[lang]} />
+        {text}
+      </>
+    );
+  };
+  if (quantities !== 'none' || isFigure(field.key)) return { ...column, cell };
   if (field.choices.length === 0) return column;
   const [choices, value] = [listChoices(field, lang), (actor: StoredActor) => valueList(field.read(actor))];
   return {

@@ -12,6 +12,7 @@ export const gridWords = {
   open: { fr: 'Ouvrir {name}', en: 'Open {name}' },
   private: { fr: 'privé', en: 'private' },
   teamOnly: visibilities.team,
+  confidential: { fr: 'confidentiel', en: 'confidential' },
   public: { fr: 'public', en: 'public' },
   mixed: { fr: 'en partie confidentiel', en: 'partly confidential' },
   publicColumns: { fr: 'Colonnes publiques : {names}.', en: 'Public columns: {names}.' },

@@ -114,7 +114,14 @@ export const saveGridCells: Screen = async (visit) => {
     message: sentences.filter(Boolean).join(' '),
     undo: changeId && undoAddress(visit, changeId),
     rows: rows.map(({ actor, shown, faults }) => ({
-      row: actor && gridRow(visit, actor, [...shown, ...Object.entries(linked.get(actor.id)?.cells ?? {})]),
+      row:
+        actor &&
+        gridRow(
+          visit,
+          actor,
+          [...shown, ...Object.entries(linked.get(actor.id)?.cells ?? {})],
+          linked.get(actor.id)?.confidential,
+        ),
       faults: Object.fromEntries(faults),
     })),
     ...(ask && { questions: openQuestions(questions, lang) }),

@@ -49,6 +49,8 @@ export interface GridRow {
   readonly key: string;
   readonly href: string;
   readonly cells: Readonly<Record<string, string>>;
+  /** Those of `cells` that hold a confidential figure. */
+  readonly confidential?: readonly string[];
   /** The only columns that can be edited, for a member outside the directory. */
   readonly editable?: readonly string[];
   /** The key of its group. */

@@ -29,6 +29,7 @@ import { type TableOrder, tableOrder } from './matching.queries.ts';
 import { tableWords } from './messages.ts';
 import { actorBatches, actorRecipients, listedIds, readActors, readTableYears } from './rows.queries.ts';
 import { selectedFigureWords } from './visibility/figures.messages.ts';
+import { Padlock } from './visibility/padlock.component.tsx';
 import type { TableYears } from './years.rules.ts';
 
 export interface ActorTable extends List<StoredActor> {
@@ -48,9 +49,10 @@ function NameCell({ visit, actor }: { visit: Visit; actor: StoredActor }): VNode
   const link = <a href={visit.href(`/acteurs/${actor.slug}`)}>{nameOf(actor)}</a>;
   if (actor.values[visibilityKey] !== 'team') return link;
   return (
-    <>
-      {link} <span class="tag">{visibilities.team[visit.lang]}</span>
-    </>
+    <span class="name-with-padlock">
+      {link}
+      <Padlock label={visibilities.team[visit.lang]} />
+    </span>
   );
 }
 

@@ -31,7 +31,8 @@ async function assertRefused(lead: Visitor, address: string, reason: Wording): P
   for (const other of [...all, page.link(listWords.exportXlsx)]) {
     const refused = await lead.get(other);
     assert.equal(refused.status, 400, other);
-    refused.shows(reason);
+    refused.shows(reason, listWords.blockedTitle);
+    assert.equal(refused.link(listWords.returnToList).split('?')[0], path);
   }
   return page;
 }
@@ -111,6 +112,9 @@ onPeople('a public view says which of its filters it ignores', async (world) => 
   before.lacks('col_1');
   (await saveForm(lead, '/territoire/colonnes/1', { choice_1: '' })).notice('warning').shows('Or');
   (await world.visitor().get('/vues/or')).notice('warning').shows('col_1');
+  before.lacks(viewWords.lostFilter);
+  await lead.submit(await lead.get('/territoire/colonnes/1/visibilite'), columnWords.makePrivate.fr);
+  (await world.visitor().get('/vues/or')).notice('warning').shows(viewWords.lostFilter);
 });
 
 story('no working list ignores a filter', async (world) => {

@@ -307,7 +307,10 @@ export class Sheet {
 
   /** Only the cells concerned come back, so another cell never changes under the person who is editing it. */
   #merge(row: SheetRow, latest: GridRow | null): void {
-    if (latest) row.saved = { ...latest, ...row.saved, cells: { ...row.saved?.cells, ...latest.cells } };
+    if (!latest) return;
+    const kept = row.saved?.confidential?.filter((column) => !(column in latest.cells)) ?? [];
+    const confidential = [...kept, ...(latest.confidential ?? [])];
+    row.saved = { ...latest, ...row.saved, cells: { ...row.saved?.cells, ...latest.cells }, confidential };
   }
 
   async #post(address: string, fields: Readonly<Record<string, string>>): Promise<GridAnswer> {

@@ -21,7 +21,7 @@ import { filledColumns } from '../own-columns.rules.ts';
 import { chosenTerms } from '../own-terms.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import type { ImportNow } from '../queries.ts';
-import { cellRemarks, editRemark, exportedFields } from './export-cells.rules.ts';
+import { cellRemarks, editRemark, exportedFields, isReadByHeading } from './export-cells.rules.ts';
 
 export function isOwnFile({ source, fileName }: ImportNow): boolean {
   return source.title === fileName && source.url === null;
@@ -48,6 +48,13 @@ function withExportedYears(fields: readonly Field[], columns: readonly MappedCol
   const years = new Set(columns.map(({ heading }) => heading.slice(-4)).filter(isYear));
   const dated = [...years].flatMap((year) => membershipColumns(Number(year)));
   return [...fields, ...dated.filter(({ key }) => !fields.some((field) => field.key === key))];
+}
+
+/** The headings of an export whose edits are applied although no field was chosen for them. */
+export async function appliedHeadings(ctx: TableReader, columns: readonly MappedColumn[]): Promise<string[]> {
+  return withExportedYears(await readTableFields(ctx), columns)
+    .filter(({ key, editable }) => editable && isReadByHeading(key))
+    .flatMap(({ label }) => [label.fr, label.en]);
 }
 
 export interface ExportRow {

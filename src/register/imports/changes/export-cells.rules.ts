@@ -30,6 +30,11 @@ const otherColumns: Readonly<Record<string, readonly [readonly string[], readonl
   layer: [[], ['layer_fr']],
 };
 
+/** These fields are not offered for a file's columns. An export's column is matched to them by its heading. */
+export function isReadByHeading(key: string): boolean {
+  return isContactKey(key) || membershipKeyYear(key) !== null || key === visibilityKey;
+}
+
 export function exportedFields(
   columns: readonly MappedColumn[],
   fields: readonly Field[],
@@ -46,7 +51,7 @@ export function exportedFields(
     (headedBy(heading, headingKey) ?? headedBy(heading, yearless))?.key;
   const groupsOf = ({ key, editable, label }: Field): MappedColumn[][] => {
     if (!editable) return [columns.filter((one) => !one.own && readOnlyKey(one) === key)];
-    if (isContactKey(key) || membershipKeyYear(key) !== null || key === visibilityKey)
+    if (isReadByHeading(key))
       return [columns.filter((one) => !one.own && [label.fr, label.en].includes(one.heading))];
     if (!isShippedKey(key)) return [];
     const [more, french] = otherColumns[key] ?? [];

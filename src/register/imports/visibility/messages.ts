@@ -16,6 +16,20 @@ export const publicationWords = {
     fr: (n: number) => counted(n, 'fr', 'nouvelle organisation', 'nouvelles organisations'),
     en: (n: number) => counted(n, 'en', 'new organisation'),
   },
+  madePublic: {
+    fr: (n: number) => `${counted(n, 'fr', 'organisation')} que seule l’équipe voyait`,
+    en: (n: number) => `${counted(n, 'en', 'organisation')} that only the team could see`,
+  },
+  source: {
+    fr: (title: string) => `Les pages publiques citeront la source « ${title} ».`,
+    en: (title: string) => `Public pages will cite the source “${title}”.`,
+  },
+  fileAsSource: {
+    fr: (name: string) =>
+      `Les pages publiques citeront le nom du fichier, « ${name} », comme source. Pour la renommer, abandonnez ce brouillon et renvoyez le fichier sous un autre nom.`,
+    en: (name: string) =>
+      `Public pages will cite the file’s name, “${name}”, as the source. To rename it, discard this draft and upload the file under another name.`,
+  },
   columns: {
     fr: (names: readonly string[]) =>
       `${names.length > 1 ? 'les colonnes' : 'la colonne'} ${quoted(names, 'fr')}`,

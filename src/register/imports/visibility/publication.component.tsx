@@ -3,62 +3,65 @@ import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { columnLetters } from '#kit/tables/sheet.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import type { Field } from '../../fields/field.rules.ts';
 import { factTypes } from '../../figure-data/fact.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import type { RemarkCount } from '../changes/summary.queries.ts';
+import { isExport, isOwnFile } from '../changes/edits.queries.ts';
 import type { PlannedFact } from '../facts-plan.rules.ts';
-import type { Judged } from '../queries.ts';
+import type { ImportNow, Judged } from '../queries.ts';
 import { publicationWords } from './messages.ts';
+import type { Publication } from './published.queries.ts';
 
 type Parts = readonly (string | false)[];
 
-function Sentence({ lang, published, kept }: { lang: Lang; published: Parts; kept: Parts }): VNode {
+interface SentenceProps {
+  readonly lang: Lang;
+  readonly published: Parts;
+  readonly kept: Parts;
+  /** The import, if public pages will cite its source. */
+  readonly cited: ImportNow | null;
+}
+
+function Sentence({ lang, published, kept, cited }: SentenceProps): VNode {
   const w = inLang(publicationWords, lang);
   const [open, hidden] = [published, kept].map((parts) =>
     new Intl.ListFormat(lang).format(parts.filter((part) => part !== false)),
   );
   const text = `${open ? w.published(open) : w.nothing}${hidden ? w.kept(hidden) : ''}.`;
-  return <Notice kind="info" text={<span id="publication">{text}</span>} />;
-}
-
-/** These columns only help to read or find a row, or go to its contacts. */
-const unpublishedFields = /^(?:contact_|address$|postcode$|department$|slug$|version$)/;
-
-function isPublic({ field, figure, own }: MappedColumn, fields: readonly Field[]): boolean {
-  if (figure) return !figure.confidential;
-  if (own) return fields.some((one) => one.key === own.key && one.public);
-  return field !== null && !unpublishedFields.test(field);
+  const source = cited && (isOwnFile(cited) ? w.fileAsSource : w.source)(cited.source.title);
+  return <Notice kind="info" text={<span id="publication">{source ? `${text} ${source}` : text}</span>} />;
 }
 
 interface ListProps {
   readonly lang: Lang;
+  readonly one: ImportNow;
   readonly judged: Judged;
-  readonly remarks: readonly RemarkCount[];
-  readonly fields: readonly Field[];
+  readonly publication: Publication;
 }
 
-export function ListPublication({ lang, judged: { columns, counts }, remarks, fields }: ListProps): VNode {
+export function ListPublication({ lang, one, judged, publication }: ListProps): VNode {
   const w = inLang(publicationWords, lang);
-  const teamOnly = remarks.find(({ code }) => code === 'TEAM_ONLY')?.rows ?? 0;
-  const listed = counts.created - teamOnly;
-  const open = columns.filter((one) => isPublic(one, fields));
-  const confidential = columns.filter((one) => one.figure?.confidential);
-  const others = columns.filter(
-    (one) => (one.own || one.field?.startsWith('contact_')) && !open.includes(one),
+  const { listed, teamOnly, madePublic, publicColumns, columns, fields, citesSource } = publication;
+  const names = new Set([...columns.map(headingOf), ...fields.map((name) => name[lang])]);
+  // An export repeats the private columns, and its accounts are only read for new organisations.
+  const brought = isExport(one, judged.columns) && judged.counts.created === 0 ? [] : judged.columns;
+  const confidential = brought.filter((column) => column.figure?.confidential);
+  const others = brought.filter(
+    (column) => (column.own || column.field?.startsWith('contact_')) && !publicColumns.includes(column),
   );
   return (
     <Sentence
       lang={lang}
       published={[
         listed > 0 && w.organisations(listed),
-        listed + counts.updated > 0 && open.length > 0 && w.columns(open.map(headingOf)),
+        madePublic > 0 && w.madePublic(madePublic),
+        names.size > 0 && w.columns([...names]),
       ]}
       kept={[
         teamOnly > 0 && w.organisations(teamOnly),
         confidential.length > 0 && w.columns(confidential.map(headingOf)),
         others.length > 0 && w.otherColumns(others.length),
       ]}
+      cited={citesSource ? one : null}
     />
   );
 }
@@ -72,9 +75,10 @@ interface FactsProps {
   readonly facts: readonly PlannedFact[];
   /** The ids of the actors that only the team sees. */
   readonly teamOnly: ReadonlySet<string>;
+  readonly upload: ImportNow | null;
 }
 
-export function FactsPublication({ lang, facts, teamOnly }: FactsProps): VNode {
+export function FactsPublication({ lang, facts, teamOnly, upload }: FactsProps): VNode {
   const stored = facts.filter(({ outcome }) => ['new', 'repeat', 'hidden'].includes(outcome));
   const part = (confidential: boolean): string | false => {
     const own = stored.filter(
@@ -83,5 +87,7 @@ export function FactsPublication({ lang, facts, teamOnly }: FactsProps): VNode {
     const types = new Set(own.map(({ content }) => factTypes[content.type][lang].toLowerCase()));
     return own.length > 0 && publicationWords.facts[lang](own.length, [...types].join(', '));
   };
-  return <Sentence lang={lang} published={[part(false)]} kept={[part(true)]} />;
+  return (
+    <Sentence lang={lang} published={[part(false)]} kept={[part(true)]} cited={part(false) ? upload : null} />
+  );
 }

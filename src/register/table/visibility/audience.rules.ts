@@ -1,5 +1,5 @@
 import type { YearVisibility } from '../../company-facts/visibility.rules.ts';
-import type { Field } from '../../fields/field.rules.ts';
+import type { Field, StoredActor } from '../../fields/field.rules.ts';
 import type { ColumnAudience } from '../grid.rules.ts';
 import { bracketsField, headcountYear } from '../headcount.rules.ts';
 
@@ -20,4 +20,13 @@ export function columnAudience(field: Field, held: readonly YearVisibility[]): C
   if (own.length === 0) return facts.type === 'turnover' ? 'team' : 'public';
   if (own.every((one) => one.confidential)) return 'team';
   return own.some((one) => one.confidential) ? 'mixed' : 'public';
+}
+
+/** Where an actor's values say that its figure in this column is confidential. */
+export function confidentialKey(key: string): string {
+  return `${key}_confidential`;
+}
+
+export function isConfidential(key: string, { values }: Pick<StoredActor, 'values'>): boolean {
+  return values[confidentialKey(key)] === 'yes';
 }
