@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -16,19 +17,23 @@ interface Props {
   readonly linked?: boolean;
   /** Another heading than the wording, on a page that bears the wording already. */
   readonly heading?: string;
+  /** Replaces the badge, for a caller that follows the commitment and knows more of where it stands. */
+  readonly badge?: VNode;
 }
 
 /** One commitment: what was said, by whom, for how much (unknown is said), for when, and where it stands. */
-export function CommitmentCard({ visit, commitment, level = 3, linked = true, heading }: Props) {
+export function CommitmentCard({ visit, commitment, level = 3, linked = true, heading, badge }: Props) {
   const w = inLang(evidenceWords, visit.lang);
   const Heading = `h${level}` as const;
   return (
     <article class="commitment" data-state={commitment.now.state === 'fulfilled' ? 'kept' : 'pledged'}>
       <div class="commitment-head">
         <Heading>{heading ?? <Title visit={visit} commitment={commitment} linked={linked} />}</Heading>
-        <span class="badge" data-tone={commitment.now.state === 'fulfilled' ? 'success' : 'info'}>
-          {commitment.now.state === 'fulfilled' ? w.fulfilled : w.pledged}
-        </span>
+        {badge ?? (
+          <span class="badge" data-tone={commitment.now.state === 'fulfilled' ? 'success' : 'info'}>
+            {commitment.now.state === 'fulfilled' ? w.fulfilled : w.pledged}
+          </span>
+        )}
       </div>
       <Amount visit={visit} commitment={commitment} />
       <dl class="facts">

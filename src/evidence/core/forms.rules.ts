@@ -9,7 +9,7 @@ import {
   type Precision,
   type Source,
 } from './figure.rules.ts';
-import { type Measured, percentageFault } from './percentage.rules.ts';
+import { isPercentage, type Measured, percentageFault } from './percentage.rules.ts';
 
 type Dated = Readonly<Record<'at' | 'notBefore' | 'notAfter', string | null>>;
 
@@ -109,8 +109,8 @@ export function describesSource(read: EntryReader): boolean {
 
 /** `indicator` is undefined when the form names none that exists. */
 export function readFigure(read: EntryReader, indicator: Measured | undefined): FigureEntry {
-  const says = readValue(read);
   const unit = optionalSaid(read, 'ownUnit');
+  const says = readValue(read, indicator !== undefined && isPercentage(indicator, unit));
   const fault = indicator && 'value' in says ? percentageFault(indicator, says.value, unit) : null;
   // Only the page asks for a confirmation: a program's post has no `checksPercentage`.
   if (fault === 'SHARE_OUT_OF_RANGE' || (fault && read.has('checksPercentage') && !read.has('aboveHundred')))
@@ -146,14 +146,15 @@ export function readEvent(read: EntryReader): EventEntry {
   };
 }
 
-function readValue(read: EntryReader): FigureEntry['says'] {
+function readValue(read: EntryReader, allowsPercentSign: boolean): FigureEntry['says'] {
   const text = optionalSaid(read, 'valueText', 500);
   const unknownReason = optionalSaid(read, 'unknownReason', longText);
   if ([read.has('value'), text, unknownReason].filter(Boolean).length !== 1)
     read.object('value', 'ONE_VALUE');
   if (text) return { text };
   if (unknownReason) return { unknownReason };
-  const typed = read.text('value').replace(/\s/g, '').replace(',', '.');
+  const written = read.text('value').replace(/\s/g, '').replace(',', '.');
+  const typed = allowsPercentSign ? written.replace(/%$/, '') : written;
   if (!/^-?\d+(\.\d{1,6})?$/.test(typed) || typed.replace(/\D/g, '').length > 15)
     read.object('value', 'NUMBER_INVALID');
   // « 1,250 » is a thousand times larger in English than in French.

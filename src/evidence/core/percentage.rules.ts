@@ -17,17 +17,21 @@ function kindIn(text: string): 'share' | 'change' | null {
   return change >= 0 && change < share ? 'change' : 'share';
 }
 
+export function isPercentage({ name, unit }: Measured, ownUnit: Said | null): boolean {
+  return percentSign.test((ownUnit ?? unit).fr || name.fr);
+}
+
 /**
  * What is wrong with a percentage. A share of a whole is from 0 to 100, and a change has no limit. Where the indicator's words
  * say neither, a value above 100 needs the person's confirmation.
  */
 export function percentageFault(
-  { name, definition, unit }: Measured,
+  indicator: Measured,
   value: number,
   ownUnit: Said | null,
 ): 'SHARE_OUT_OF_RANGE' | 'PERCENTAGE_UNCONFIRMED' | null {
-  const isPercentage = percentSign.test((ownUnit ?? unit).fr || name.fr);
-  if (!isPercentage || (value >= 0 && value <= 100)) return null;
+  const { name, definition } = indicator;
+  if (!isPercentage(indicator, ownUnit) || (value >= 0 && value <= 100)) return null;
   const kind = [name.fr, name.en, definition.fr, definition.en].map(kindIn).find((one) => one !== null);
   if (kind === 'share') return 'SHARE_OUT_OF_RANGE';
   return kind === undefined && value > 100 ? 'PERCENTAGE_UNCONFIRMED' : null;

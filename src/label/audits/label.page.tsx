@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { addMonths, lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -12,6 +13,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { renewalCalls, renewalsOf } from '../candidatures/renewal.queries.ts';
 import { mayAskRenewal } from '../candidatures/renewal.rules.ts';
 import { asAuthority } from '../candidatures/route-guards.page.ts';
@@ -21,8 +23,11 @@ import { Empty } from '../core/empty.component.tsx';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { readNotices } from '../decisions/audit.queries.ts';
 import { keepAct } from '../decisions/document.page.ts';
+import { hintWithTerm } from '../decisions/next-term.messages.ts';
+import { type NextTerm, nextTerm } from '../decisions/next-term.rules.ts';
 import { deskTabs } from '../examination/desk.component.tsx';
 import { programmeEvents } from '../model/candidature-steps.rules.ts';
+import { renewalEnd } from '../model/label-deadlines.rules.ts';
 import { actOnLabel } from './label.actions.ts';
 import { decidedActs, firstRenewalDay, labelActs } from './label-act.rules.ts';
 import { announceNonRenewal } from './notices.actions.ts';
@@ -39,12 +44,24 @@ const teamPages = { put_back_in_play: '/renouvellement', renewed: '/decision', n
 
 const actPath = (slug: string) => `/instruction/${slug}/label`;
 
+/** By the call that the submitted request answers; null without one. */
+async function renewalTerm(ctx: Ctx, label: Candidature): Promise<NextTerm | null> {
+  const asked = (await renewalsOf(ctx, label.id)).find((one) => one.filed === 'yes' && !one.spent);
+  const request = asked ? await findCandidature(ctx, asked.slug) : null;
+  if (!request) return null;
+  return nextTerm(label.label, civilDay(ctx.now()), (day) =>
+    renewalEnd(request.call.content.parameters, day),
+  );
+}
+
 export const decision = declareForm({
   load: async (visit) => {
     const sent = (await visit.form()).text('act');
-    return { act: found(labelActs.find((one) => one === sent)), candidature: await knownCandidature(visit) };
+    const act = found(labelActs.find((one) => one === sent));
+    const candidature = await knownCandidature(visit);
+    return { act, candidature, term: await renewalTerm(visit.ctx, candidature) };
   },
-  form: ({ ctx, lang }, { act, candidature }) => {
+  form: ({ ctx, lang }, { act, candidature, term }) => {
     const w = inLang(labelActWords, lang);
     const reasons: Question = {
       kind: 'long',
@@ -53,11 +70,13 @@ export const decision = declareForm({
       hint: w.reasonsHint,
       maxlength: 5000,
     };
-    const hint = act === 'put_back_in_play' ? w.untilPlay : w.untilPeriod;
+    const renewalHint = term ? hintWithTerm(w.untilPeriod, term, lang) : w.untilPeriod;
+    const hint = act === 'put_back_in_play' ? w.untilPlay : renewalHint;
+    const proposed = act === 'renewed' ? (term?.proposed ?? null) : null;
     const end = act === 'put_back_in_play' ? lastLabelDay(candidature, civilDay(ctx.now())) : null;
     return {
       path: actPath(candidature.slug),
-      values: { until: end && addMonths(lastDay(end), usualRenewalMonths) },
+      values: { until: end ? addMonths(lastDay(end), usualRenewalMonths) : proposed },
       hidden: { act },
       questions:
         act === 'not_renewed' ? [reasons] : [reasons, { kind: 'day', name: 'until', label: w.until, hint }],
@@ -122,6 +141,7 @@ export async function showLabelActs(visit: Visit): Promise<Response> {
   const notices = await readNotices(ctx, id);
   const renewals = (await renewalsOf(ctx, id)).filter((one) => one.filed === 'yes' && !one.spent);
   const lacksCall = renewals.length === 0 && (await renewalCalls(ctx, candidature)).length === 0;
+  const term = acts.includes('renewed') ? await renewalTerm(ctx, candidature) : null;
   const announces = acts.includes('not_renewed');
   return page(visit, {
     title: w.title,
@@ -129,7 +149,7 @@ export async function showLabelActs(visit: Visit): Promise<Response> {
     tabs: deskTabs({ visit, file: candidature }),
     heading: {
       kicker: candidature.title[lang],
-      lead: w.lead,
+      lead: acts.length > 0 ? w.lead : undefined,
       details: (
         <p>
           <StateBadge visit={visit} candidature={candidature} />
@@ -150,7 +170,7 @@ export async function showLabelActs(visit: Visit): Promise<Response> {
         {acts.map((act) => (
           <section key={act} class="panel" aria-labelledby={`acte-${act}`}>
             <h2 id={`acte-${act}`}>{actNames[act][lang]}</h2>
-            <decision.Form visit={visit} thing={{ act, candidature }} />
+            <decision.Form visit={visit} thing={{ act, candidature, term }} />
           </section>
         ))}
         {announces && (

@@ -85,7 +85,7 @@ story(
     await send();
     const given = await send();
     assert.equal(given.status, 200);
-    assert.match(given.text, /Vous pouvez répondre jusqu’au 16 décembre 2027 compris/);
+    assert.match(given.text, /L’équipe peut répondre jusqu’au 16 décembre 2027 compris/);
     assert.equal((await mailTo(world, 'essai-lead@exemple.invalid')).length, 1);
     assert.match((await correct(office, finding, 'withdraw')).text, /a été envoyé au territoire/);
 

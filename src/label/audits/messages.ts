@@ -193,13 +193,17 @@ export const noticeWords = {
     fr: (day: string) => `Vous pouvez répondre jusqu’au ${day} compris.`,
     en: (day: string) => `You can reply until the end of ${day}.`,
   },
+  teamReplyBy: {
+    fr: (day: string) => `L’équipe peut répondre jusqu’au ${day} compris.`,
+    en: (day: string) => `The team can reply until the end of ${day}.`,
+  },
   replaced: { fr: 'Remplacé par une version plus récente', en: 'Replaced by a later version' },
   reply: { fr: 'Réponse de l’équipe', en: 'Team’s reply' },
   noReply: { fr: 'Sans réponse dans le délai.', en: 'No reply before the deadline.' },
   yours: { fr: 'Votre réponse', en: 'Your reply' },
   yoursHint: {
-    fr: 'Vous ne pouvez répondre qu’une fois à chaque version du document. Votre réponse est conservée et citée dans la décision.',
-    en: 'You can reply once to each version of the document. Your reply is kept and cited in the decision.',
+    fr: 'Vous ne pouvez répondre qu’une fois à chaque version du document. Votre réponse est conservée et transmise à l’autorité qui décide.',
+    en: 'You can reply once to each version of the document. Your reply is kept and passed to the deciding authority.',
   },
   send: { fr: 'Envoyer la réponse', en: 'Send the reply' },
   leadOnly: {

@@ -6,12 +6,18 @@ import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { Notice } from '../decisions/audit.queries.ts';
 import { noticeWords } from './messages.ts';
 
-type Props = { readonly visit: Visit; readonly notices: readonly Notice[]; readonly today: string };
+type Props = {
+  readonly visit: Visit;
+  readonly notices: readonly Notice[];
+  readonly today: string;
+  readonly isForTeam?: boolean;
+};
 
 /** What a territory was told before a decision, each version with its answer; the last one first. */
-export function Notices({ visit, notices, today }: Props) {
+export function Notices({ visit, notices, today, isForTeam = false }: Props) {
   const { lang } = visit;
   const w = inLang(noticeWords, lang);
+  const replyBy = isForTeam ? w.replyBy : w.teamReplyBy;
   return (
     <div class="stack">
       {notices.toReversed().map((one, rank) => (
@@ -36,9 +42,7 @@ export function Notices({ visit, notices, today }: Props) {
             </>
           ) : (
             <p>
-              {today > one.replyBy
-                ? w.noReply
-                : rank === 0 && w.replyBy(formatPartialDate(one.replyBy, lang))}
+              {today > one.replyBy ? w.noReply : rank === 0 && replyBy(formatPartialDate(one.replyBy, lang))}
             </p>
           )}
         </article>

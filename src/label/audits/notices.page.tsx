@@ -70,7 +70,7 @@ export async function showNotices(visit: Visit): Promise<Response> {
         {notices.length > 0 && (
           <section aria-labelledby="dit">
             <h2 id="dit">{w.saidToYou}</h2>
-            <Notices visit={visit} notices={notices} today={today} />
+            <Notices visit={visit} notices={notices} today={today} isForTeam />
           </section>
         )}
         {waits && (leads ? <reply.Form visit={visit} thing={candidature} /> : <p>{w.leadOnly}</p>)}

@@ -31,6 +31,8 @@ export interface OnTheMap {
 
 interface Row {
   readonly id: string;
+  /** The label that it asks to renew, or else its own id. */
+  readonly label_id: string;
   readonly slug: string;
   readonly title_fr: string;
   readonly title_en: string;
@@ -45,7 +47,7 @@ interface Row {
 
 /**
  * Where a candidature applies, and who else asks for the same call there (LBL-13): shown on both sides, neither is blocked (F1.18).
- * Every version of a call is the same call; a rehearsal only meets rehearsals.
+ * Every version of a call is the same call; a rehearsal only meets rehearsals. A label does not compete with its renewal requests.
  */
 export async function onTheMap(
   ctx: Pick<Ctx, 'db' | 'now'>,
@@ -56,6 +58,7 @@ export async function onTheMap(
     with e as materialized (${callSummaries})
     select candidature.id, candidature.slug, title_fr, title_en, carrier, state, variant,
       ${selectLabelFacts('candidature')} as facts, e.parameters,
+      coalesce((select renews from label.renewal where candidature_id = candidature.id), candidature.id) as label_id,
       array_remove(array_agg(t.code order by t.kind, t.code), null) as codes,
       case when city is not null then jsonb_build_object('city', city, 'country', country) end as abroad
     from label.candidature as candidature
@@ -63,13 +66,18 @@ export async function onTheMap(
     left join label.standing_territory as t on t.candidature_id = candidature.id
     where candidature.id = ${id} or (e.slug = ${call.slug} and standing = ${standing} and state not in ('abandoned', 'closed') and ${isKnownTo(eyes)})
     group by candidature.id, e.parameters order by title_fr, candidature.slug`.execute(ctx.db);
-  const { codes: own = [], abroad = null, variant } = rows.find((row) => row.id === id) ?? {};
+  const {
+    codes: own = [],
+    abroad = null,
+    variant,
+    label_id: labelId,
+  } = rows.find((row) => row.id === id) ?? {};
   return {
     territories: own.flatMap((code) => findTerritory(code) ?? []),
     abroad,
     variant: call.content.variants.find((one) => one.key === variant)?.name ?? null,
     competing: rows
-      .filter((row) => row.id !== id && (abroad === null || isSameCity(abroad, row.abroad)))
+      .filter((row) => row.label_id !== labelId && (abroad === null || isSameCity(abroad, row.abroad)))
       .map(({ title_fr: fr, title_en: en, codes, slug, carrier, state, facts, parameters }) => ({
         ...{ slug, carrier, title: { fr, en } },
         state: shownState({ state, standing, label: labelFactsOf(facts, parameters) }, civilDay(ctx.now())),

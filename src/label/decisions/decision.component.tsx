@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
+import { lastDay } from '#kit/dates/calendar.ts';
 import { civilDay, formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -16,7 +17,7 @@ import { appealClock } from './appeal-clock.rules.ts';
 import { type DecisionText, periodOf, wayAfter } from './decision.rules.ts';
 import { labelCredentialPath } from './grants.rules.ts';
 import { decisionWords } from './messages.ts';
-import type { Appeal, Decision, DecisionAct } from './queries.ts';
+import { type Appeal, type Decision, type DecisionAct, presentText } from './queries.ts';
 import { noticeWords, outcomeNames, teamDecisionWords } from './team.messages.ts';
 
 interface AppealListProps {
@@ -152,14 +153,16 @@ export function DecisionNotified({ visit, candidature, decision }: DecisionNotif
   );
   const outcome = present(text.outcome, 'a decision has an outcome');
   const name = outcomeNames[outcome][lang];
-  const end = periodOf(outcome) === null ? null : lastLabelDay(candidature, civilDay(visit.ctx.now()));
+  const today = civilDay(visit.ctx.now());
+  const end = periodOf(outcome) === null ? null : lastLabelDay(candidature, today);
+  const valid = act.until !== null && lastDay(act.until) < today ? said.untilPast : said.until;
   return (
     <>
       <p class="lead">{`${name.charAt(0).toUpperCase()}${name.slice(1)}.`}</p>
       <p>
         {w.takenOn(formatDay(act.at, lang), act.capacity[lang])}{' '}
         {periodOf(outcome) !== null &&
-          (act.until === null ? said.untilUnknown : said.until(formatPartialDate(act.until, lang)))}
+          (act.until === null ? said.untilUnknown : valid(formatPartialDate(act.until, lang)))}
         {end !== null && end !== act.until && ` ${said.untilSince(formatPartialDate(end, lang))}`}
       </p>
       <DecisionSaid visit={visit} call={candidature.call.content} text={text} />
@@ -180,15 +183,22 @@ interface PublicDecisionsProps {
   readonly ours: boolean;
 }
 
-/** On a candidature's public page: the last decision, its date, its author's capacity and its reasons. Nothing before one is taken. */
+/** On a candidature's public page: the last decision, its date, its author's capacity and its reasons, then the reasons of earlier ones. */
 export function PublicDecisions({ visit, candidature, decisions, ours }: PublicDecisionsProps) {
   const w = inLang(teamDecisionWords, visit.lang);
-  const [last] = notified(decisions);
+  const [last, ...earlier] = notified(decisions);
   if (!last) return null;
   return (
     <section aria-labelledby="decision">
       <h2 id="decision">{w.publicTitle}</h2>
       <DecisionNotified visit={visit} candidature={candidature} decision={last} />
+      {earlier.map((one) => (
+        <details key={one.id}>
+          <summary>{w.earlierReasons(one.act.number)}</summary>
+          <p>{w.takenOn(formatDay(one.act.at, visit.lang), one.act.capacity[visit.lang])}</p>
+          <DecisionSaid visit={visit} call={candidature.call.content} text={presentText(one)} />
+        </details>
+      ))}
       {ours && (
         <p>
           <a href={visit.href(`/candidatures/${candidature.slug}/decision`)}>{w.more}</a>

@@ -27,6 +27,11 @@ export function periodOf(outcome: DecisionOutcome): 'first' | 'then' | null {
   return outcome === 'confirmed' || outcome === 'renewed' ? 'then' : null;
 }
 
+/** The committee advises on an application, not on what later becomes of its label. */
+export function followsAdvice(outcome: DecisionOutcome | null): boolean {
+  return outcome === 'labelled' || outcome === 'sent_back' || outcome === 'refused';
+}
+
 /** What may be decided from here: read in the table of steps and nowhere else. */
 export function outcomesFrom(state: CandidatureState): DecisionOutcome[] {
   const events = eventsFor('deciding_authority', state);

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
@@ -16,7 +17,9 @@ import { DeskRooms } from '../examination/desk.component.tsx';
 import type { AdviceContent } from '../model/advice.rules.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import { programmeEvents } from '../model/candidature-steps.rules.ts';
+import { labelStates } from '../model/label-on.rules.ts';
 import { type DossierScore, dossierScore } from '../scoring/results.queries.ts';
+import type { Notice } from './audit.queries.ts';
 import { ActLink, AppealList, DecisionNotified, notified } from './decision.component.tsx';
 import { outcomesFrom } from './decision.rules.ts';
 import { DecisionDraft } from './draft.page.tsx';
@@ -69,10 +72,35 @@ type DecisionFactsProps = {
   readonly slug: string;
   readonly record: DecisionRecord;
   readonly score: DossierScore | null;
+  /** The last report of the open audit. */
+  readonly report: Notice | null;
+  /** The label was granted, so the advice is not on what is decided now. */
+  readonly isLabel: boolean;
 };
 
+/** Links to an audit's report and to the team's reply. */
+function ReportFacts({ visit, slug, report }: { visit: Visit; slug: string; report: Notice }): VNode {
+  const { lang } = visit;
+  const w = inLang(decisionWords, lang);
+  const href = `${visit.href(`/instruction/${slug}/audit`)}#rapport`;
+  return (
+    <>
+      <Fact term={w.report}>
+        <a href={href}>{w.reportLink(report.version, formatDay(report.at, lang))}</a>
+      </Fact>
+      <Fact term={w.reportReply}>
+        {report.reply ? (
+          <a href={href}>{w.reportReplyLink(formatDay(report.reply.at, lang))}</a>
+        ) : (
+          w.reportReplyNone
+        )}
+      </Fact>
+    </>
+  );
+}
+
 /** What the decision rests on: the filed version, the advice, what is still open. */
-export function DecisionFacts({ visit, slug, record, score }: DecisionFactsProps) {
+export function DecisionFacts({ visit, slug, record, score, report, isLabel }: DecisionFactsProps) {
   const { lang } = visit;
   const w = inLang(decisionWords, lang);
   const { deposit, advice, written, open } = record;
@@ -89,8 +117,9 @@ export function DecisionFacts({ visit, slug, record, score }: DecisionFactsProps
             <span class="unknown">{w.depositNone}</span>
           )}
         </Fact>
+        {report && <ReportFacts visit={visit} slug={slug} report={report} />}
         {score && <ScoreFact visit={visit} score={score} />}
-        <Fact term={w.advice}>
+        <Fact term={isLabel ? w.firstAdvice : w.advice}>
           {advice ? (
             <>
               {!written && `${advice.basis[lang]} `}
@@ -206,6 +235,8 @@ export async function showDecision(visit: Visit): Promise<Response> {
           slug={slug}
           record={await decisionRecord(ctx, candidature)}
           score={await dossierScore(ctx, candidature.id)}
+          report={file.reports.at(-1) ?? null}
+          isLabel={labelStates.includes(state)}
         />
         {deciding && (
           <DecisionDraft visit={visit} path={path} file={file} steps={steps} names={names} limits={limits} />

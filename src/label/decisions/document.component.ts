@@ -53,6 +53,10 @@ export const actWords = {
     en: (version: number, day: string) =>
       `the label audit report, version ${version}, sent to the applicant on ${day};`,
   },
+  reportReply: {
+    fr: (day: string) => `la réponse du candidat à ce rapport, donnée le ${day} ;`,
+    en: (day: string) => `the applicant’s reply to that report, given on ${day};`,
+  },
   replied: {
     fr: (told: string, day: string) => `la réponse que le candidat, prévenu le ${told}, a donnée le ${day} ;`,
     en: (told: string, day: string) =>
@@ -137,7 +141,7 @@ export interface ActFacts {
   /** The last time the candidate was told of an unfavourable intention; null for a decision that needed none. */
   readonly notice: ReplyNotice | null;
   /** The report of the audit that the decision ends; null for one that ends none. */
-  readonly report: Pick<Notice, 'version' | 'at'> | null;
+  readonly report: Pick<Notice, 'version' | 'at' | 'reply'> | null;
   readonly at: Date;
   /** First name and name; the capacity is said beside them (L212-1 CRPA). */
   readonly author: string;
@@ -168,7 +172,7 @@ export function decisionDocument(lang: Lang, facts: ActFacts): PdfDocument {
     blocks: [
       ...(candidature.standing === 'rehearsal' ? [{ kind: 'note', text: w.rehearsal } as const] : []),
       heading(w.seen),
-      { kind: 'list', items: regards(lang, facts) },
+      { kind: 'list', items: withFullStop(regards(lang, facts)) },
       ...(reasons.length === 0 ? [] : [heading(w.reasons), ...reasons]),
       heading(w.decides),
       ...articles(lang, facts),
@@ -184,6 +188,11 @@ function proofBlocks(lang: Lang, { candidature, credentialSite }: ActFacts): Pdf
   if (credentialSite === null) return [];
   const value = credentialSite + addressIn(lang, labelCredentialPath(candidature.slug));
   return [{ kind: 'hash', label: actWords.credential[lang], value, qr: true }];
+}
+
+/** The last item of a list ends the sentence. */
+function withFullStop(items: readonly string[]): string[] {
+  return items.map((item, rank) => (rank === items.length - 1 ? item.replace(/\s?;$/, '.') : item));
 }
 
 function regards(lang: Lang, { candidature, record, atSubmission, notice, report }: ActFacts): string[] {
@@ -208,6 +217,7 @@ function regards(lang: Lang, { candidature, record, atSubmission, notice, report
       : []),
     ...(deposit ? [w.deposit(deposit.number, day(deposit.at), deposit.sha256)] : []),
     ...(report ? [w.report(report.version, day(report.at))] : []),
+    ...(report?.reply ? [w.reportReply(day(report.reply.at))] : []),
     ...(notice?.reply ? [w.replied(day(notice.at), day(notice.reply.at))] : []),
     ...(notice && !notice.reply
       ? [w.unreplied(day(notice.at), formatPartialDate(notice.lastDay, lang))]

@@ -1,6 +1,7 @@
+import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { mayWithAny, roleNames } from '#kit/context/viewer.ts';
-import { formatDay, formatInstant } from '#kit/dates/instant.ts';
+import { civilDay, formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { sentenceOf } from '#kit/forms/fields.tsx';
 import type { Button } from '#kit/forms/form-spec.ts';
@@ -10,13 +11,16 @@ import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { type ChainStep, mandateFor, stepWaited } from '../model/approval-chain.rules.ts';
+import { periodEnd } from '../model/label-deadlines.rules.ts';
 import { replyPeriod, usualReplyDays } from '../model/reply-period.rules.ts';
 import { DecisionSaid } from './decision.component.tsx';
-import { isAdverse, outcomesFrom } from './decision.rules.ts';
+import { type DecisionText, isAdverse, outcomesFrom, periodOf } from './decision.rules.ts';
 import { type DraftStanding, isLast, isProposed, signFaults } from './decision-signing.rules.ts';
 import { draftAnswer, intention, withdrawalDrop } from './forms.page.ts';
 import { isExceeded, LabelLimits, type ShownLimit } from './label-limit.page.tsx';
 import { decisionRefusals, decisionWords, withdrawalWords } from './messages.ts';
+import { nextTermWords } from './next-term.messages.ts';
+import { nextTerm } from './next-term.rules.ts';
 import {
   type Decision,
   type DecisionFile,
@@ -220,6 +224,29 @@ export function DecisionSignForm({ visit, standing, version, own, exceedsLimit }
   );
 }
 
+type DraftTermProps = {
+  readonly visit: Visit;
+  readonly candidature: Candidature;
+  readonly text: DecisionText;
+};
+
+/** The end date that signing today would give, beside the present one. */
+function DraftTerm({ visit: { ctx, lang }, candidature, text }: DraftTermProps): VNode | null {
+  const period = text.outcome && periodOf(text.outcome);
+  if (!period) return null;
+  const w = inLang(nextTermWords, lang);
+  const { current, fromToday } = nextTerm(candidature.label, civilDay(ctx.now()), (day) =>
+    periodEnd(candidature.call.content.parameters, period, day),
+  );
+  const end = text.until ?? fromToday;
+  return (
+    <p>
+      {current !== null && `${w.current(formatPartialDate(current, lang))} `}
+      {end === null ? noticeWords.untilUnknown[lang] : w.ifSigned(formatPartialDate(end, lang))}
+    </p>
+  );
+}
+
 export interface DraftProps {
   readonly visit: Visit;
   readonly path: string;
@@ -260,7 +287,7 @@ export function DecisionDraft({ visit, path, file, steps, names, limits }: Draft
           <strong>{text.outcome === null ? w.outcomeNone : outcomeNames[text.outcome][lang]}</strong>
         </p>
       )}
-      {text?.until && <p>{noticeWords.until[lang](formatPartialDate(text.until, lang))}</p>}
+      {text && <DraftTerm visit={visit} candidature={candidature} text={text} />}
       {text && <DecisionSaid visit={visit} call={candidature.call.content} text={text} />}
       {mandateFor(first, viewer) && steps.slice(1).some((step) => mandateFor(step, viewer)) && (
         <Notice kind="info">

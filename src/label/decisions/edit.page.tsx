@@ -1,5 +1,6 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { formWords } from '#kit/forms/messages.ts';
 import type { Question } from '#kit/forms/questions.tsx';
@@ -7,10 +8,12 @@ import { Stop } from '#kit/http/stop.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { forStep } from '../candidatures/route-guards.page.ts';
 import { type ChainStep, mandateFor } from '../model/approval-chain.rules.ts';
+import { periodEnd } from '../model/label-deadlines.rules.ts';
 import {
   type FirstReason,
   firstReasons,
   outcomesFor,
+  periodOf,
   readDecisionForm,
   reasonMax,
 } from './decision.rules.ts';
@@ -20,6 +23,8 @@ import { decisionPath, fileOfVisit } from './forms.page.ts';
 import { LabelLimits, limitsOf, type ShownLimit } from './label-limit.page.tsx';
 import { decisionPlace, signerNotice } from './mail-link.page.ts';
 import { decisionWords, writeDecisionRefusals, writeDecisionWords } from './messages.ts';
+import { hintWithTerm } from './next-term.messages.ts';
+import { type NextTerm, nextTerm } from './next-term.rules.ts';
 import { chainFor, type DecisionFile, presentText, stepsToWrite, writtenChains } from './queries.ts';
 import { decisionRecord } from './record.queries.ts';
 import { signDecision } from './signing.actions.ts';
@@ -63,9 +68,15 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
       [`side-${one.criterion}`, one.weighs],
       [`reason-${one.criterion}`, one.text],
     ]);
+    const period = outcomesFor(candidature).map(periodOf).find(Boolean) ?? null;
+    const term =
+      period &&
+      nextTerm(candidature.label, civilDay(visit.ctx.now()), (day) =>
+        periodEnd(candidature.call.content.parameters, period, day),
+      );
     const stored = {
       outcome: text?.outcome,
-      until: text?.until,
+      until: text ? text.until : (term?.proposed ?? undefined),
       recommendations: text?.recommendations,
       considerations: text?.considerations,
       ...Object.fromEntries(reasons),
@@ -80,7 +91,7 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
       before: <LabelLimits visit={visit} limits={limits} />,
       hidden: { seen: String(text?.version ?? 0) },
       saved: isGone ? undefined : stored,
-      questions: decisionQuestions(lang, candidature),
+      questions: decisionQuestions(lang, candidature, term),
       button: [
         { label: steps.length === 1 ? w.handOnAlone : w.handOn, name: 'act', value: 'hand-on' },
         { label: w.save, name: 'act', value: 'save', kind: 'secondary' },
@@ -108,8 +119,13 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
   },
 });
 
-export function decisionQuestions(lang: Lang, candidature: Candidature): Question[] {
+export function decisionQuestions(
+  lang: Lang,
+  candidature: Candidature,
+  term: NextTerm | null = null,
+): Question[] {
   const w = inLang(writeDecisionWords, lang);
+  const untilHint = term ? hintWithTerm(w.untilHint, term, lang) : w.untilHint;
   const outcomes = outcomesFor(candidature).map((value) => ({
     value,
     label: outcomeNames[value][lang].replace(/^./, (first) => first.toUpperCase()),
@@ -131,7 +147,7 @@ export function decisionQuestions(lang: Lang, candidature: Candidature): Questio
   );
   return [
     { kind: 'radio', name: 'outcome', label: w.outcome, choices: outcomes },
-    { kind: 'day', name: 'until', label: w.until, hint: w.untilHint, optional: true },
+    { kind: 'day', name: 'until', label: w.until, hint: untilHint, optional: true },
     { kind: 'section', name: 'criteria', label: w.criteria, hint: w.criteriaHint, questions: criteria },
     { kind: 'long', name: 'recommendations', label: w.recommendations, hint: w.recommendationsHint },
     {

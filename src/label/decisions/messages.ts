@@ -1,6 +1,21 @@
 import { counted } from '#kit/base/grammar.ts';
 /** What the pages of those who prepare and take decisions say. What the candidate reads is in `team.messages.ts`. */
 export const decisionWords = {
+  firstAdvice: {
+    fr: 'Avis du comité sur la candidature initiale',
+    en: 'Committee’s opinion on the original application',
+  },
+  report: { fr: 'Rapport du bilan', en: 'Audit report' },
+  reportLink: {
+    fr: (version: number, day: string) => `Rapport envoyé le ${day}, version ${version}`,
+    en: (version: number, day: string) => `Report sent on ${day}, version ${version}`,
+  },
+  reportReply: { fr: 'Réponse au rapport', en: 'Reply to the report' },
+  reportReplyLink: {
+    fr: (day: string) => `Réponse de l’équipe du ${day}`,
+    en: (day: string) => `Team’s reply of ${day}`,
+  },
+  reportReplyNone: { fr: 'Aucune réponse reçue.', en: 'No reply received.' },
   noSecondLabel: {
     fr: 'Ce dossier est une demande de renouvellement. Accordez-le depuis la page du label existant.',
     en: 'This is a renewal application. Grant the renewal from the existing label’s page.',

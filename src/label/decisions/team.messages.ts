@@ -10,6 +10,12 @@ export const teamDecisionWords = {
     fr: 'La décision s’affichera ici. Si une décision défavorable est envisagée, vous serez prévenus avant.',
     en: 'The decision will appear here. If an unfavourable decision is being considered, you will be notified first.',
   },
+  renewalGranted: { fr: 'Le renouvellement est accordé', en: 'The renewal was granted' },
+  renewalClosed: { fr: 'Cette demande est close', en: 'This request is closed' },
+  earlierReasons: {
+    fr: (number: number) => `Motifs de la décision n° ${number}`,
+    en: (number: number) => `Reasons for decision no. ${number}`,
+  },
   decision: {
     fr: (number: number) => `Décision n° ${number}`,
     en: (number: number) => `Decision no. ${number}`,
@@ -149,6 +155,10 @@ export const noticeWords = {
   until: {
     fr: (day: string) => `Le label est valable jusqu’au ${day}.`,
     en: (day: string) => `The label is valid until ${day}.`,
+  },
+  untilPast: {
+    fr: (day: string) => `Le label était valable jusqu’au ${day}.`,
+    en: (day: string) => `The label was valid until ${day}.`,
   },
   untilSince: {
     fr: (day: string) => `Depuis cette décision, sa date de fin a changé : ${day}.`,

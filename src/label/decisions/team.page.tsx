@@ -22,11 +22,12 @@ import type { AdviceContent } from '../model/advice.rules.ts';
 import { replyPeriod, writtenMax } from '../model/reply-period.rules.ts';
 import { fileAppeal } from './appeals.actions.ts';
 import { ActLink, AppealList, DecisionNotified, DecisionSaid, notified } from './decision.component.tsx';
-import { outcomesFrom } from './decision.rules.ts';
+import { followsAdvice, outcomesFrom } from './decision.rules.ts';
 import { answerIntention } from './intention.actions.ts';
 import { appealLines } from './mail.messages.ts';
 import { decisionPlace } from './mail-link.page.ts';
-import { type Decision, type DecisionAct, readDecisions } from './queries.ts';
+import { type Decision, type DecisionAct, presentText, readDecisions } from './queries.ts';
+import { renewalOutcome } from './renewal-outcome.page.tsx';
 import { noticeWords, outcomeNames, teamDecisionRefusals, teamDecisionWords } from './team.messages.ts';
 
 interface TeamDecisionProps {
@@ -45,7 +46,8 @@ export function TeamDecision({ visit, candidature, decision, advice, outside, is
   const { lang } = visit;
   const w = inLang(teamDecisionWords, lang);
   const { act, appeals, number } = decision;
-  const isOutside = outside !== undefined && outside.at.toISOString() >= (advice?.at ?? '');
+  const isAdvised = followsAdvice(presentText(decision).outcome);
+  const isOutside = isAdvised && outside !== undefined && outside.at.toISOString() >= (advice?.at ?? '');
   const appealed = appeals.some((one) => one.standing === 'in_time');
   const late = civilDay(visit.ctx.now()) > act.appealUntil && (
     <Notice kind="warning" text={w.late(formatPartialDate(act.appealUntil, lang))} />
@@ -61,7 +63,7 @@ export function TeamDecision({ visit, candidature, decision, advice, outside, is
           <OutsideAdviceText lang={lang} advice={outside} />
         </>
       )}
-      {advice && !isOutside && (
+      {isAdvised && advice && !isOutside && (
         <p>
           <AreaLink visit={visit} path={`/jury/${advice.session.slug}/avis/${candidature.slug}`}>
             {w.advice}
@@ -216,6 +218,7 @@ async function draw(visit: Visit, status: number): Promise<Response> {
   const outside = taken.length === 0 ? [] : await outsideAdvices(ctx, candidature.id);
   const open = outcomesFrom(candidature.state).length > 0;
   const intended = open && decisions.find((one) => one.state !== 'taken' && one.notices.length > 0);
+  const renewal = await renewalOutcome(visit, candidature);
   return page(visit, {
     title: w.title,
     status,
@@ -224,7 +227,8 @@ async function draw(visit: Visit, status: number): Promise<Response> {
     body: (
       <>
         <DossierNav visit={visit} slug={slug} />
-        {taken.length === 0 && !intended && <Empty title={w.none} hint={w.noneHint} />}
+        {renewal}
+        {taken.length === 0 && !intended && !renewal && <Empty title={w.none} hint={w.noneHint} />}
         {intended && <TeamIntention visit={visit} candidature={candidature} decision={intended} />}
         {taken.map((decision, rank) => (
           <TeamDecision

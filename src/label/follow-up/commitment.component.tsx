@@ -1,5 +1,4 @@
 import { CommitmentCard, Mark, SourceLine, Worded } from '#evidence/parts.tsx';
-import type { Commitment } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
@@ -146,19 +145,23 @@ function Happened({ visit, slug, fact }: { visit: Visit; slug: string; fact: Com
   );
 }
 
-type PublicCommitmentsProps = { readonly visit: Visit; readonly commitments: readonly Commitment[] };
+type PublicCommitmentsProps = { readonly visit: Visit; readonly published: readonly Followed[] };
 
 /** The commitments of a candidature that are everybody's; those of a draft are not shown, nor counted. */
-export function PublicCommitments({ visit, commitments }: PublicCommitmentsProps) {
+export function PublicCommitments({ visit, published }: PublicCommitmentsProps) {
   const w = inLang(labelWords, visit.lang);
-  const published = commitments.filter((one) => one.publishedAt !== null);
   return (
     <section aria-labelledby="commitments">
       <h2 id="commitments">{w.commitments}</h2>
       {published.length === 0 && <p>{w.commitmentsNone}</p>}
       <div class="columns">
-        {published.map((one) => (
-          <CommitmentCard key={one.id} visit={visit} commitment={one} />
+        {published.map(({ commitment, standing }) => (
+          <CommitmentCard
+            key={commitment.id}
+            visit={visit}
+            commitment={commitment}
+            badge={<StandingOf visit={visit} standing={standing} />}
+          />
         ))}
       </div>
     </section>

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type DatedStep, labelOn } from './label-on.rules.ts';
+import { type DatedStep, endedPeriod, labelOn } from './label-on.rules.ts';
 
 const parameters = { validityYears: 1, confirmationYears: 3, validUntil: null };
 function step(
@@ -33,6 +33,16 @@ for (const [day, kind, until] of onDays)
     assert.equal(standing.kind, kind);
     assert.equal('until' in standing ? standing.until : null, until);
   });
+
+test('an ended label keeps its dates: up to its term, or to its withdrawal', () => {
+  const first = step('labelled', 'labelled_trial', '2014-11-12');
+  const ended = (last: DatedStep, day: string) => endedPeriod([first, last], day, parameters);
+  const withdrawn = step('revoked', 'not_confirmed', '2015-03-01');
+  assert.equal(ended(withdrawn, '2015-02-28'), null);
+  assert.deepEqual(ended(withdrawn, '2016-01-01'), { since: '2014-11-12', until: '2015-03-01' });
+  assert.equal(ended(step('not_renewed', 'expired', '2016-01-01'), '2016-01-01')?.until, '2015-11-12');
+  assert.equal(endedPeriod([step('deposited', 'filed', '2014-06')], '2016-01-01', parameters), null);
+});
 
 test('a first step known by its year alone: perhaps, within that year; sure after it', () => {
   const steps = [step('labelled', 'labelled_trial', '2015')];

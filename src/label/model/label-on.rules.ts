@@ -107,6 +107,27 @@ export function labelOn(steps: readonly DatedStep[], day: string, parameters: Te
   return { kind: step.to === 'suspended' ? 'suspended' : 'held', ...said };
 }
 
+export interface EndedPeriod {
+  readonly since: PartialDate;
+  readonly until: PartialDate;
+}
+
+/** The last period of a label that a step had ended by this day: up to its term, or to that step if it came first. */
+export function endedPeriod(
+  steps: readonly DatedStep[],
+  day: string,
+  parameters: TermParameters,
+): EndedPeriod | null {
+  const rank = steps.findLastIndex((step) => labelStates.includes(step.to)) + 1;
+  const ending = steps[rank];
+  const date = ending ? effectOf(ending) : null;
+  if (date === null || earliestDay(date) > day) return null;
+  const before = labelOn(steps.slice(0, rank), day, parameters);
+  if (!('since' in before)) return null;
+  const { since, until } = before;
+  return { since, until: until !== null && lastDay(until) < lastDay(date) ? until : date };
+}
+
 /** Whether the territory is certainly in the network. */
 export function isMember({ kind }: LabelStanding): boolean {
   return kind === 'held' || kind === 'suspended';

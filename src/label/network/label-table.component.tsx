@@ -33,14 +33,24 @@ export function standingName(
   return shownStateNames[historical ? 'expired_historical' : 'expired'][lang];
 }
 
+/** Whether the state's name neither repeats nor contradicts the badge. */
+function addsToBadge({ kind, state }: LabelRow['standing']): boolean {
+  if (kind === 'past_term') return state === 'in_audit';
+  return state !== 'labelled_trial' || kind === 'perhaps';
+}
+
 /** Candidatures as they stood on a day. */
 export function LabelTable({ visit, rows, caption }: Props) {
   const { lang } = visit;
   const w = inLang(labelsWords, lang);
   const dayCell =
     (end: 'since' | 'until') =>
-    ({ standing }: LabelRow) =>
-      standing.kind !== 'without' && <Day visit={visit} date={'since' in standing ? standing[end] : null} />;
+    ({ standing, ended }: LabelRow) =>
+      standing.kind === 'without' ? (
+        ended && <Day visit={visit} date={ended[end]} />
+      ) : (
+        <Day visit={visit} date={'since' in standing ? standing[end] : null} />
+      );
   return (
     <DataTable
       caption={caption}
@@ -65,10 +75,9 @@ export function LabelTable({ visit, rows, caption }: Props) {
               <span class="badge" data-tone={labelTones[standing.kind]}>
                 {standingName({ standing, historical }, lang)}
               </span>
-              {standing.state !== null &&
-                (standing.kind !== 'past_term' || standing.state === 'in_audit') && (
-                  <p class="muted">{shownStateNames[standing.state][lang]}</p>
-                )}
+              {standing.state !== null && addsToBadge(standing) && (
+                <p class="muted">{shownStateNames[standing.state][lang]}</p>
+              )}
             </>
           ),
         },

@@ -74,5 +74,6 @@ export const showLabels: Screen = async (visit) => {
 export const showLabelsJson: Screen = async (visit) => {
   const day = dayAsked(visit);
   if (day === null) return json({ code: 'DAY_INVALID', why: labelsWords.dayInvalid }, 400);
-  return json({ day, labels: await labelsOn(visit.ctx, day) });
+  const labels = (await labelsOn(visit.ctx, day)).map(({ ended: _, ...row }) => row);
+  return json({ day, labels });
 };

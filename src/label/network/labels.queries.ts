@@ -10,7 +10,9 @@ import type { TransitionDetails } from '../model/candidature-states.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
 import {
   type DatedStep,
+  type EndedPeriod,
   effectDays,
+  endedPeriod,
   isMember,
   type LabelStanding,
   labelOn,
@@ -25,6 +27,8 @@ export interface LabelRow {
   readonly title: Said;
   readonly call: { readonly slug: string; readonly name: Said };
   readonly standing: LabelStanding;
+  /** For the page: the dates of a label that has ended, which `standing` does not give. */
+  readonly ended: EndedPeriod | null;
   /** Recorded from sources: what followed its term may not be known. */
   readonly historical: boolean;
   /** For a renewal request: the slug of its label, and whether it was granted by that day. */
@@ -70,6 +74,7 @@ export async function labelsOn(ctx: Pick<Ctx, 'db'>, day: string): Promise<reado
       title: { fr: row.title_fr, en: row.title_en },
       call: { slug: row.call_slug, name: { fr: row.name_fr, en: row.name_en } },
       standing,
+      ended: endedPeriod(row.dated, day, row.parameters),
       historical: row.historical,
       renewal:
         row.renews === null ? null : { of: row.renews, granted: row.granted && standing.state === 'closed' },

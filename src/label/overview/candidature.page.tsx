@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { DeliberationCard } from '#council/parts.tsx';
 import { type CitedDeliberation, citedDeliberations } from '#council/public.ts';
 import { Corrections, Mark } from '#evidence/parts.tsx';
-import { commitmentsOf, correctionsOn } from '#evidence/public.ts';
+import { correctionsOn } from '#evidence/public.ts';
 import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
 import { hasArea, offered } from '#kit/context/areas.ts';
 import { may } from '#kit/context/viewer.ts';
@@ -61,6 +61,7 @@ import { readDecisions } from '../decisions/queries.ts';
 import { PublicCommitments } from '../follow-up/commitment.component.tsx';
 import { isFollowed } from '../follow-up/follow-up-form.rules.ts';
 import { engagementWords, followUpWords } from '../follow-up/messages.ts';
+import { readFollowUp } from '../follow-up/queries.ts';
 import type { CallParameters } from '../model/call-content.rules.ts';
 import type { Step } from '../model/candidature-states.rules.ts';
 import type { HistoryItem } from '../model/known-history.rules.ts';
@@ -250,7 +251,7 @@ export const showCandidature: Screen = async (visit) => {
   const deposits = await listDeposits(ctx, candidature.id);
   const subject = `label/candidature/${candidature.id}`;
   const deliberations = await citedDeliberations(ctx, subject);
-  const commitments = await commitmentsOf(ctx, subject);
+  const commitments = await readFollowUp(ctx, candidature.id);
   const decisions = await readDecisions(ctx, [candidature.id]);
   const labelled = await grantedLabels(ctx, candidature.slug);
   const renewed = candidature.renews === null ? null : await findCandidature(ctx, candidature.renews);
@@ -301,7 +302,7 @@ export const showCandidature: Screen = async (visit) => {
           <History visit={visit} history={history} parameters={candidature.call.content.parameters} />
         </section>
         <CouncilSupport visit={visit} deliberations={deliberations} />
-        <PublicCommitments visit={visit} commitments={commitments} />
+        <PublicCommitments visit={visit} published={commitments} />
         <LifeLinks hasSources={hasSources} visit={visit} candidature={candidature} />
         <p>
           <a href={visit.href(`/candidatures/${candidature.slug}/lettres`)}>{w.letters}</a>

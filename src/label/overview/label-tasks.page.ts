@@ -7,7 +7,7 @@ import type { Role } from '#kit/context/viewer.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { firstRenewalDay } from '../audits/label-act.rules.ts';
-import { renewalWords } from '../audits/renewal.messages.ts';
+import { labelActWords, renewalWords } from '../audits/renewal.messages.ts';
 import { openEditions } from '../calls/queries.ts';
 import { isTeamRole } from '../candidatures/membership.queries.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
@@ -112,13 +112,14 @@ async function deadlineTask(
   const today = civilDay(ctx.now());
   if (file.state === 'suspended') return null;
   if (kind === 'reply_end') return due < today ? null : deadlineNames[kind];
-  if (kind === 'trial_end' || audience === 'authority') return deadlineNames[kind];
+  if (kind === 'trial_end') return deadlineNames[kind];
+  if (audience === 'authority') return labelActWords.title;
   const requests = (await renewalsOf(ctx, file.id)).filter((one) => !one.spent);
   if (audience === 'office') {
+    if (today >= firstRenewalDay(due)) return deadlineNames[kind];
     // A draft is its team's own: the office's task must not tell that there is one.
     const isAsked = requests.some((one) => one.filed === 'yes');
-    const needsCall = !hasCall && !isAsked && today < firstRenewalDay(due);
-    return needsCall ? labelTaskWords.prepareCall : deadlineNames[kind];
+    return hasCall || isAsked ? null : labelTaskWords.prepareCall;
   }
   return requests.length === 0 && (hasCall || kind === 'renewal_end') ? renewalWords.title : null;
 }

@@ -10,18 +10,25 @@ import {
   type Person,
 } from '../../../test/harness/label-life.ts';
 import { stepOn } from '../../../test/harness/life-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
+import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { lastEntries, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { waysOn } from '../../../test/harness/ways-forward.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
-import { auditRefusals, auditWords } from '../audits/messages.ts';
+import { auditRefusals, auditWords, noticeWords as reportWords } from '../audits/messages.ts';
 import { labelActWords, renewalWords } from '../audits/renewal.messages.ts';
+import { openingWords } from '../candidatures/messages.ts';
 import { shownStateNames } from '../candidatures/shown-state.messages.ts';
 import { deadlineNames, deadlineWords, noOpenCall } from '../deadlines/messages.ts';
-import { noticeWords } from '../decisions/team.messages.ts';
-import { followUpWords } from '../follow-up/messages.ts';
+import { actWords } from '../decisions/document.component.ts';
+import { decisionWords } from '../decisions/messages.ts';
+import { nextTermWords } from '../decisions/next-term.messages.ts';
+import { noticeWords, teamDecisionWords } from '../decisions/team.messages.ts';
+import { followUpWords, standingNames } from '../follow-up/messages.ts';
 import { labelsWords } from '../network/messages.ts';
 import { labelTaskWords } from './label-tasks.page.ts';
+import { workspaceWords } from './workspace.page.ts';
 
 const audit = '/instruction/essai/audit';
 
@@ -102,12 +109,17 @@ onPeople(
     const before = await workspaceOf(life, 'lead');
     before.shows(labelTaskWords.addCommitments);
     before.lacks(labelTaskWords.trackCommitments);
-    await life.take(moves.addCommitment);
+    await life.take({ ...moves.addCommitment, answers: { ...moves.addCommitment.answers, due: '2027-12' } });
     (await workspaceOf(life, 'lead')).shows(labelTaskWords.publishCommitments);
     await life.take(moves.publishCommitments);
     (await workspaceOf(life, 'lead')).shows(labelTaskWords.trackCommitments);
     const { id } = await storedRow(world, 'evidence.commitment');
     assert.ok((await life.take(findingOn(String(id)))).has('heading', 'Ouvrir un lieu'));
+    await life.on('2028-01-01');
+    for (const path of [labelPage, `${labelPage}/suivi`]) {
+      const badge = (await world.visitor().get(path)).root.querySelector('main article .badge');
+      assert.equal(badge?.text.toLowerCase(), standingNames.late.fr, path);
+    }
   },
 );
 
@@ -144,7 +156,9 @@ onPeople(
       [true],
     );
     (await workspaceOf(life, 'office')).shows(labelTaskWords.prepareCall);
-    (await (await life.as('office')).get('/instruction/essai/label')).shows(labelActWords.noCall);
+    const early = await (await life.as('office')).get('/instruction/essai/label');
+    early.shows(labelActWords.noCall);
+    early.lacks(labelActWords.lead);
     (await workspaceOf(life, 'lead')).lacks(renewalWords.title);
     const closed = await (await life.as('lead')).get(`${labelPage}/renouvellement`);
     closed.shows(renewalWords.noCall);
@@ -178,37 +192,64 @@ onPeople(
   'a renewal has its own act, which states the new end and which the credential cites',
   async (world) => {
     const life = await LabelLife.start(world, { permanent: true });
+    await sqlOn(
+      world,
+      `insert into label.candidature_territory (candidature_id, kind, code) values ($1, 'epci', '200040715')`,
+      [labelId],
+    );
+    (await world.visitor().get('/labels')).lacks(shownStateNames.labelled_trial);
     await life.on('2027-06-01');
-    for (const move of [
-      moves.openAudit,
-      moves.report,
-      moves.replyToReport,
-      moves.draftConfirmation,
-      moves.sign,
-    ])
-      await life.take(move);
+    await life.take(moves.openAudit);
+    (await life.take(moves.report)).shows(filled(reportWords.teamReplyBy, '16 juin 2027'));
+    await life.take(moves.replyToReport);
+    const firstEnd = filled(nextTermWords.current, '23 novembre 2027');
+    const form = await (await life.as('office')).get('/decisions/essai/projet');
+    form.shows(firstEnd, filled(nextTermWords.ifBlank, '1er juin 2030'));
+    await life.take(moves.draftConfirmation);
+    const signing = await (await life.as('authority')).get('/decisions/essai');
+    signing.shows(firstEnd, filled(nextTermWords.ifSigned, '23 novembre 2030'), decisionWords.firstAdvice);
+    assert.equal(signing.root.querySelectorAll(`main a[href="${audit}#rapport"]`).length, 2);
+    await life.take(moves.sign);
     const actOf = async (rank: number) => {
       const answer = await (await life.as('lead')).raw(`${labelPage}/decisions/${rank}/acte.pdf`);
       assert.equal(answer.status, 200);
-      return sha256(new Uint8Array(await answer.arrayBuffer()));
+      return new Uint8Array(await answer.arrayBuffer());
     };
     const confirmation = await actOf(1);
-    await life.on('2030-05-15');
+    const cited = actWords.reportReply.fr('1er juin 2027').replace(/\s;$/, '');
+    assert.ok(pdfText(confirmation).includes(cited), pdfText(confirmation));
+    await life.on('2030-10-23');
+    (await workspaceOf(life, 'office')).lacks(deadlineNames.period_end, labelTaskWords.prepareCall);
+    await life.on('2030-11-01');
     for (const move of [moves.askRenewal, moves.submitRenewal]) await life.take(move);
+    (await workspaceOf(life, 'office')).shows(workspaceWords.check_completeness);
+    const asking = await world.visitor().get(labelPage);
+    asking.shows(openingWords.applies);
+    asking.lacks(openingWords.competingLead);
     await life.take({
       ...moves.draftWithdrawal,
       answers: { ...moves.draftWithdrawal.answers, outcome: 'revoked' },
     });
-    (await life.take(moves.openRenewal)).shows(filled(noticeWords.untilSince, '1er décembre 2030'));
+    (await life.take(moves.openRenewal)).shows(filled(noticeWords.untilSince, '23 mai 2031'));
+    (await (await life.as('authority')).get('/instruction/essai/label')).shows(
+      filled(nextTermWords.ifBlank, '1er novembre 2033'),
+    );
 
     const page = await life.take(moves.renew);
-    page.shows(filled(noticeWords.until, '15 mai 2033'));
-    page.lacks(filled(noticeWords.until, '1er juin 2030'));
+    page.shows(filled(noticeWords.until, '23 novembre 2033'));
+    page.lacks(filled(noticeWords.until, '23 novembre 2030'));
+    page.shows(filled(teamDecisionWords.earlierReasons, 1), 'Au vu du bilan.');
+    (await workspaceOf(life, 'office')).lacks(workspaceWords.check_completeness);
+    const tab = await (await life.as('lead')).get('/candidatures/essai-label-2027-2030/decision');
+    tab.shows(teamDecisionWords.renewalGranted, filled(noticeWords.until, '23 novembre 2033'));
+    tab.lacks(teamDecisionWords.none);
+    assert.equal(tab.link(decisionWords.actPdf.fr), `${labelPage}/decisions/2/acte.pdf`);
     assert.partialDeepStrictEqual(await storedRow(world, 'label.decision_act', { number: 2 }), {
-      until: '2033-05-15',
+      until: '2033-11-23',
     });
-    const renewal = await actOf(2);
-    assert.equal(await actOf(1), confirmation);
+    const renewal = sha256(await actOf(2));
+    assert.match(pdfText(await actOf(2)), /SHA-256 [^;]+ Décide/);
+    assert.equal(sha256(await actOf(1)), sha256(confirmation));
     assert.partialDeepStrictEqual(await lastEntries(world, 2), [
       { event: 'decision.taken', role: 'deciding_authority', data: { sha256: { fr: renewal } } },
       { event: 'label.renewed' },
@@ -217,5 +258,11 @@ onPeople(
     const { document } = await storedRow(world, 'proof.credential', { number: 4 });
     const { sha256: request } = await storedRow(world, 'label.deposit');
     for (const hash of [renewal, request]) assert.ok(String(document).includes(String(hash)));
+
+    await life.on('2033-11-24');
+    (await world.visitor().get(labelPage)).shows(filled(noticeWords.untilPast, '23 novembre 2033'));
+    const row = (await world.visitor().get('/labels')).row(labelsWords.others, labelTitle);
+    row.cell(labelsWords.since).is('1er novembre 2030');
+    row.cell(labelsWords.until).is('23 novembre 2033');
   },
 );

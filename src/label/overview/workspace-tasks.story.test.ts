@@ -6,7 +6,7 @@ import { addJury, gridOf } from '../../../test/harness/jury-rows.ts';
 import { session } from '../../../test/harness/jury-steps.ts';
 import { addLabelled, stepOn } from '../../../test/harness/life-steps.ts';
 import { story, type World } from '../../../test/harness/world.ts';
-import { renewalWords } from '../audits/renewal.messages.ts';
+import { labelActWords, renewalWords } from '../audits/renewal.messages.ts';
 import { deadlineNames } from '../deadlines/messages.ts';
 import { workspace } from './workspace.page.ts';
 
@@ -68,7 +68,7 @@ story('an appeal is the authority’s task, due when silence would reject it', a
 });
 
 story('the deadlines of a label are tasks of those who must act on them', async (world) => {
-  const { trial_end: trial, period_end: period, renewal_end: renewal } = deadlineNames;
+  const { trial_end: trial, period_end: period } = deadlineNames;
   await addLabelled(world, 'essai');
   world.at('2027-05-22T09:00:00Z');
   assert.deepEqual(await tasksOf(world, 'programme-office', trial.fr), []);
@@ -81,7 +81,9 @@ story('the deadlines of a label are tasks of those who must act on them', async 
   await stepOn(world, 'essai', 'confirmed', { until: '2030-11-23' });
   assert.deepEqual(await tasksOf(world, 'programme-office', trial.fr), []);
   assert.deepEqual(await tasksOf(world, 'programme-office', period.fr), []);
-  world.at('2030-06-01T09:00:00Z');
+  world.at('2030-10-23T09:00:00Z');
+  assert.deepEqual(await tasksOf(world, 'programme-office', period.fr), []);
+  world.at('2030-10-24T09:00:00Z');
   assert.deepEqual(await tasksOf(world, 'programme-office', period.fr), [
     ['/instruction/essai/label', '2030-11-23'],
   ]);
@@ -90,7 +92,7 @@ story('the deadlines of a label are tasks of those who must act on them', async 
   assert.deepEqual(await tasksOf(world, 'essai-lead', renewalWords.title.fr), [
     ['/candidatures/essai/renouvellement', '2031-05-24'],
   ]);
-  assert.deepEqual(await tasksOf(world, 'deciding-authority', renewal.fr), [
+  assert.deepEqual(await tasksOf(world, 'deciding-authority', labelActWords.title.fr), [
     ['/instruction/essai/label', '2031-05-24'],
   ]);
   assert.deepEqual(await tasksOf(world, 'territory-lead', renewalWords.title.fr), []);

@@ -87,12 +87,12 @@ story(
 story('a share above 100 % is refused, and another percentage is asked about', async (world) => {
   const team = await world.enter('mandate/territory-lead');
   const refused = await enter(team, 'evenements-internationaux', {
-    value: '150',
+    value: '150 %',
     ...source,
     aboveHundred: true,
   });
   assert.deepEqual(refused.refusals(refusals), { value: 'SHARE_OUT_OF_RANGE' });
-  await team.send(refused.form(privateFigureWords.saveFigure), { value: '100' });
+  await team.send(refused.form(privateFigureWords.saveFigure), { value: '100 %' });
   assert.equal((await figureToFile(world, 'evenements-internationaux')).given.value, 100);
 
   const record = async (nameFr, more = {}) =>
