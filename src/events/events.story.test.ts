@@ -74,7 +74,7 @@ onPeople('visitors register, wait, cancel by link, and are told of changes', asy
   );
   assert.deepEqual(rowNames(left), ['Café des start-up']);
   world.at('2026-12-12T09:00:00Z');
-  assert.ok((await visitor.get(cleo.path)).text.includes('Ce lien a expiré'));
+  assert.ok((await visitor.get(cleo.path)).withStatus(404).text.includes('Ce lien a expiré'));
 });
 
 onPeople(

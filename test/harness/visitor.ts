@@ -35,6 +35,12 @@ export class SeenPage extends Searchable {
     return this.#status;
   }
 
+  /** Fails unless the status is one of these. */
+  withStatus(...expected: readonly number[]): this {
+    if (expected.includes(this.status)) return this;
+    throw this.failure(`The status is not ${expected.join(' or ')}`);
+  }
+
   get body(): string {
     if (this.#isReadable) return this.#body;
     throw new Error(

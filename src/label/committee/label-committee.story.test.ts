@@ -167,8 +167,8 @@ story(
         assert.doesNotMatch(answer.text, /Angers/);
       }
     assert.equal(
-      (await kept.get(adviceOf('angers'))).text,
-      nothing.text,
+      (await kept.get(adviceOf('angers'))).withStatus(404).text,
+      nothing.withStatus(404).text,
       'the same page as what does not exist',
     );
     assert.equal((await kept.get('/conseil/deliberations/seance-1-point-4')).status, 404);

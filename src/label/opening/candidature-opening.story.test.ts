@@ -62,7 +62,7 @@ story('a lead opens a candidature: the template is recorded, and nobody else lea
   for (const other of others) {
     for (const room of ['', '/dossier', '/synthese', '/lettres'])
       assert.doesNotMatch(
-        (await other.get(`/candidatures/digital-grenoble-2026${room}`)).text,
+        (await other.get(`/candidatures/digital-grenoble-2026${room}`)).withStatus(200, 404).text,
         /2026|brouillon/i,
       );
     assert.doesNotMatch((await other.get('/candidatures')).text, /Digital Grenoble 2026/);
