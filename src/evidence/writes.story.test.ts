@@ -4,6 +4,7 @@ import { exampleId, newId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { onEmpty, onPeople, story, type World } from '../../test/harness/world.ts';
 import { commitmentsOf, findCommitment } from './commitments/queries.ts';
+import { figurePageWords } from './core/messages.ts';
 import { listEvents } from './events/queries.ts';
 import { loadEvidenceExample } from './example/example.ts';
 import { findIndicator } from './figures/queries.ts';
@@ -105,7 +106,7 @@ story(
 );
 
 story(
-  'a correction is another row: the old value stays readable, with the one that replaces it',
+  'a correction is another row: its team still reads the old value, with the one that replaces it',
   async (world) => {
     const old = exampleId('figure/startups-du-tarmac/2014');
     const at = world.ctx.now();
@@ -138,7 +139,9 @@ story(
       [21],
     );
     const page = await world.visitor().get('/chiffres/startups-du-tarmac');
-    assert.match(page.text, /Anciennes valeurs, corrigées.*21/s);
+    page.withStatus(200).lacks(figurePageWords.replaced);
+    const own = await (await world.enter('mandate/territory-lead')).get(page.path);
+    assert.match(own.text, /Anciennes valeurs, corrigées.*21/s);
   },
 );
 

@@ -33,7 +33,7 @@ export interface SecretJury {
 /** The address answers as one that leads nowhere. */
 export async function assertAbsent(visitor: Visitor, path: string, nowhere: string): Promise<void> {
   const [seen, absent] = [await visitor.get(path), await visitor.get(nowhere)];
-  assert.deepEqual([seen.status, seen.text], [404, absent.text], path);
+  assert.deepEqual([seen.status, seen.text], [404, absent.withStatus(404).text], path);
 }
 
 /** No juror, applicant or other manager reads what is not theirs, in pages, exports, mail, the journal or the API. */

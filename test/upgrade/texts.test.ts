@@ -79,7 +79,7 @@ function timesIn(document: string): number {
 
 async function assertExcerpts(visitor: Visitor, posts: readonly TypedText[]): Promise<void> {
   const plain = posts.filter(({ release }) => !markdownReleases.includes(release));
-  for (const path of ['/actualites', '/recherche?q=calcul'])
+  for (const path of ['/actualites', '/recherche?q=calcul&type=actualites'])
     assert.equal((await visitor.get(path)).text.split(firstLine).length - 1, plain.length, path);
   for (const { path } of plain) {
     const description = (await visitor.get(path)).root.querySelector('meta[name=description]');

@@ -61,7 +61,11 @@ story(
       for (const path of [base, `${base}/ecran`, `${base}.ics`, `${base}/ordre-du-jour.json`])
         assert.equal((await reader.get(path)).status, 404, path);
       for (const path of [`${base}/preparation`, `${base}/convocation`, item.path])
-        assert.doesNotMatch((await reader.get(path)).text, /Point secret|Conseil de décembre/, path);
+        assert.doesNotMatch(
+          (await reader.get(path)).withStatus(200, 403).text,
+          /Point secret|Conseil de décembre/,
+          path,
+        );
       for (const path of ['/conseil/seances', '/conseil/seances.ics', '/conseil/seances.atom', '/journal'])
         assert.doesNotMatch((await reader.get(path)).body, /Point secret|Conseil de décembre/, path);
     }

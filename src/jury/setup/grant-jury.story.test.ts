@@ -164,7 +164,7 @@ onEmpty(
     assert.equal((await ranking(manager))[0], 'Projet 1 1 3 1 0');
 
     await manager.post(jury, { act: 'remove', juror: anaId, jurors: cyd });
-    (await a.visitor.get(a.path)).shows(scoringWords.linkGone);
+    (await a.visitor.get(a.path)).withStatus(404).shows(scoringWords.linkGone);
     assert.equal((await ranking(manager))[0], 'Projet 1 - - 0 -');
     await press(manager, juryWords.invite, { jurors: ana });
     assert.equal((await ranking(manager))[0], 'Projet 1 1 3 1 0');
@@ -189,9 +189,11 @@ onEmpty(
     const gone = await b.visitor.get(b.path);
     const before = await linksOf(world, bob);
     for (const email of [bob, 'personne@jury.invalid'])
-      (await b.visitor.send((await b.visitor.get(b.path)).form(scoringWords.sendLink), { email })).shows(
-        scoringWords.linkSent,
-      );
+      (
+        await b.visitor.send((await b.visitor.get(b.path)).withStatus(404).form(scoringWords.sendLink), {
+          email,
+        })
+      ).shows(scoringWords.linkSent);
     const fresh = (await linksOf(world, bob)).filter((link) => !before.includes(link));
     assert.deepEqual(
       [gone.status, fresh.length, (await b.visitor.get(fresh[0] ?? '')).status],

@@ -207,7 +207,11 @@ story(
         '/conseil/membres?assemblee=comite-experts',
         '/conseil/regles',
       ])
-        assert.doesNotMatch((await reader.get(path)).body, /seance-1|Angers|printemps|Comité d’exp/, path);
+        assert.doesNotMatch(
+          (await reader.get(path)).withStatus(200, 404).body,
+          /seance-1|Angers|printemps|Comité d’exp/,
+          path,
+        );
     }
     const told = await journalled(world);
     assert.ok(told.includes('item.noted'));

@@ -118,12 +118,17 @@ story('in the example, the ids and addresses of people stand in declared columns
       const [schema = '', table = '', column = ''] = name.split('.');
       return sql`select ${sql.lit(name)} as name, ${sql.id(column)}::text as text from ${sql.id(schema, table)}`;
     });
-  const { rows } = await sql<{ name: string }>`
-    select distinct name from (${sql.join(texts, sql` union all `)}) as cells,
-      regexp_matches(text, '[0-9a-f-]{36}|[\\w.-]+@[\\w.-]+', 'g') as found
-    where found[1] in (select id::text from people.person union all select email from people.person
-      union all select id::text from people.mandate)
-    order by name`.execute(world.parts.database);
+  const rows = [];
+  // One union of all the columns would exhaust the embedded database's stack.
+  for (let start = 0; start < texts.length; start += 200) {
+    const found = await sql<{ name: string }>`
+      select distinct name from (${sql.join(texts.slice(start, start + 200), sql` union all `)}) as cells,
+        regexp_matches(text, '[0-9a-f-]{36}|[\\w.-]+@[\\w.-]+', 'g') as found
+      where found[1] in (select id::text from people.person union all select email from people.person
+        union all select id::text from people.mandate)
+      order by name`.execute(world.parts.database);
+    rows.push(...found.rows);
+  }
   // The journal names people and mandates by id, and is kept.
   assert.deepEqual(
     rows.map((row) => row.name).filter((name) => !/^journal\.|^people\.mandate\.id$/.test(name)),

@@ -210,13 +210,13 @@ onPeople(
       lead,
       await writeRules(lead, 'Promotion figée', criteriaFields('turnover >= 8000 M€')),
     );
-    await publishReport(lead, await draftReport(lead, 2025));
+    await publishReport(lead, await draftReport(lead, 2026));
     const publishVersion = async () =>
       lead.submit(await lead.get('/donnees/registre'), 'Publier la version du jour');
     await publishVersion();
     const frozen = [
       '/champions/cohortes/promotion-figee',
-      '/rapports-annuels/2025',
+      '/rapports-annuels/2026',
       '/donnees/registre/1/acteurs.csv',
     ];
     const showcase = '/champions?cohort=promotion-figee';
@@ -234,7 +234,7 @@ onPeople(
 
     const told = await setForSelection(lead, 'q=zqalpha', 'team');
     for (const page of [told, await lead.get('/acteurs/zqalpha')])
-      for (const path of ['/donnees/registre/1', frozen[0], '/rapports-annuels/2025?edition=1'])
+      for (const path of ['/donnees/registre/1', frozen[0], '/rapports-annuels/2026?edition=1'])
         assert.ok(page.root.querySelector(`.notice a[href="${path}"]`), `${page.path} ${path}`);
     (await lead.get('/acteurs/zqbeta')).lacks(publishedWords.stillName);
     await lead.send(told.form(tableWords.undo), {});
@@ -245,6 +245,6 @@ onPeople(
     const live = [showcase, '/champions.csv?cohort=promotion-figee', '/', '/donnees/registre/2/acteurs.csv'];
     assert.deepEqual(await naming([...frozen, ...live]), frozen);
     (await visitor.get(showcase)).shows(filled(showcaseWords.notShown, 1));
-    assert.doesNotMatch((await lead.get('/territoire/rapports/2025')).text, /Zqalpha/);
+    assert.doesNotMatch((await lead.get('/territoire/rapports/2026')).text, /Zqalpha/);
   },
 );
