@@ -63,7 +63,7 @@ story('an applicant exports their own applications only, and an auditor writes t
   assert.equal((await applicant.get(`${payments}.csv`)).status, 403);
   for (const reader of [applicant, await world.enter('mandate/auditor')])
     for (const path of [applications, awards, payments]) {
-      assert.doesNotMatch((await reader.get(path)).text, /Écrire à la sélection/);
+      assert.doesNotMatch((await reader.get(path)).withStatus(200, 403).text, /Écrire à la sélection/);
       assert.equal((await reader.get(`${path}/selection/courriel?selection=tout`)).status, 403);
     }
 });

@@ -203,7 +203,7 @@ story('a draft does not exist for anybody but the programme office', async ({ en
     for (const path of [drafts, draft, `${draft}/C1`, `${draft}/fichier`]) {
       const [hidden, none] = [await other.get(path), await other.get(path.replace('2027', '2031'))];
       assert.equal(hidden.status, 404, `${mandate} ${path}`);
-      assert.equal(hidden.text, none.text, 'exactly as one that does not exist');
+      assert.equal(hidden.text, none.withStatus(404).text, 'exactly as one that does not exist');
       assert.equal((await other.post(path, { act: 'publish', version: '1' })).status, 404);
     }
   }

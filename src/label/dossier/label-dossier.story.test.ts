@@ -206,7 +206,11 @@ story('whoever is not of the team finds nothing at any address of the file', asy
       const page = await outsider.get(file + address);
       assert.equal(page.status, 404, `${mandate} ${address}`);
       const unknown = await outsider.get(`/candidatures/nulle-part${address}`);
-      assert.equal(unknown.text, page.text, 'the same page as for a file that does not exist');
+      assert.equal(
+        unknown.withStatus(404).text,
+        page.text,
+        'the same page as for a file that does not exist',
+      );
       if (address === '/dossier' || address.endsWith('/verification') || address.includes('/depots'))
         continue;
       const posted = await outsider.post(file + address, {

@@ -142,7 +142,11 @@ story('who may do what: the office acts, the State reads, everybody else finds n
     for (const path of reads) assert.equal((await stranger.get(path)).status, 404, path);
     for (const path of everyAct) assert.equal((await stranger.post(path, {})).status, 404, path);
     const nowhere = await stranger.get('/instruction/personne');
-    assert.equal((await stranger.get(rehearsalDesk)).text, nowhere.text, 'as an address that does not exist');
+    assert.equal(
+      (await stranger.get(rehearsalDesk)).withStatus(404).text,
+      nowhere.withStatus(404).text,
+      'as an address that does not exist',
+    );
   }
   assert.equal((await office.get(request)).text, before);
 });

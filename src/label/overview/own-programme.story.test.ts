@@ -189,7 +189,7 @@ onEmpty(
       exampleId('Anna/territory_lead'),
     ]);
     for (const path of [desk, `/jury/hiver/avis/${slug}`, `/candidatures/${slug}/depots/1`])
-      assert.match((await anna.get(path)).text, /Conflit d’intérêts/, path);
+      assert.match((await anna.get(path)).withStatus(403).text, /Conflit d’intérêts/, path);
   },
 );
 

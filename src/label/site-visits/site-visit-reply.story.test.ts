@@ -110,7 +110,11 @@ story(
     const nowhere = `${rehearsalFile}/dossier/visites/${exampleId('visit/none')}`;
     for (const mandate of ['council-member-3', 'administrator', 'expert']) {
       const stranger = await world.enter(`mandate/${mandate}`);
-      assert.equal((await stranger.get(team)).text, (await stranger.get(nowhere)).text, mandate);
+      assert.equal(
+        (await stranger.get(team)).withStatus(404).text,
+        (await stranger.get(nowhere)).withStatus(404).text,
+        mandate,
+      );
       assert.equal((await stranger.post(team, { said: 'Non', once: `stranger-${mandate}` })).status, 404);
       for (const path of [siteVisits, page.path]) assert.equal((await stranger.get(path)).status, 404);
       for (const act of [

@@ -74,7 +74,7 @@ story('a guest reads the draft by a personal link, until it expires or is closed
   assert.equal(gone.status, 404);
   assert.equal(
     gone.text,
-    (await guest.get(`/lectures/${'x'.repeat(43)}`)).text,
+    (await guest.get(`/lectures/${'x'.repeat(43)}`)).withStatus(404).text,
     'expired and unknown say the same',
   );
   world.at('2026-11-23T10:00:00Z');

@@ -60,7 +60,7 @@ story('a link opens one session: the second time it says so and offers a new one
   assert.match(late.text, /Ce lien a déjà été utilisé/);
   assert.match(late.text, /Demander un nouveau lien/);
   assert.equal(await count(world, 'people.session'), 1);
-  assert.match((await second.get(link)).text, /Ce lien a déjà été utilisé/);
+  assert.match((await second.get(link)).withStatus(410).text, /Ce lien a déjà été utilisé/);
 });
 
 story('after a quarter of an hour the link opens nothing', async (world) => {
@@ -72,14 +72,17 @@ story('after a quarter of an hour the link opens nothing', async (world) => {
   const late = await visitor.submit(page, 'Me connecter');
   assert.equal(late.status, 410);
   assert.match(late.text, /Ce lien a expiré/);
-  assert.match((await visitor.get(link)).text, /Ce lien a expiré/);
+  assert.match((await visitor.get(link)).withStatus(410).text, /Ce lien a expiré/);
 });
 
 story('a link that nobody sent is unknown, in both languages', async (world) => {
   const page = await world.visitor().get('/connexion/abcdef');
   assert.equal(page.status, 404);
   assert.match(page.text, /Ce lien n’est pas reconnu/);
-  assert.match((await world.visitor().post('/en/connexion/abcdef', {})).text, /This link is not recognised/);
+  assert.match(
+    (await world.visitor().post('/en/connexion/abcdef', {})).withStatus(404).text,
+    /This link is not recognised/,
+  );
 });
 
 story('an unknown address reads the same page and leaves no message', async (world) => {
