@@ -60,7 +60,8 @@ function Values({ visit, stored, fields, isEditable }: Props): VNode {
           <li key={field.key}>
             <p class="record-value">
               <span class="muted">
-                {field.label[lang]} {!field.public && <span class="record-mark">{w.private}</span>}
+                {field.label[lang]}{' '}
+                {!field.public && field.key !== 'visibility' && <span class="record-mark">{w.private}</span>}
                 {isConfidential(field.key, stored) && <span class="record-mark">{w.confidential}</span>}
               </span>{' '}
               {link ? (
