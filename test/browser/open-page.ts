@@ -13,15 +13,16 @@ export async function openPage(page: Page, url: string): Promise<number | undefi
   return status ?? (await page.goto(url))?.status();
 }
 
-/** Null where there is no Turbo, or the visit does not end. Runs in the page. */
+/** Null where there is no Turbo, the visit does not end, or it is redirected, after which Turbo visits again. Runs in the page. */
 function visit(url: string): Promise<number | null> {
   const { Turbo } = window as { Turbo?: { visit(url: string): void; cache: { clear(): void } } };
   if (!Turbo) return Promise.resolve(null);
   return new Promise((resolve) => {
     let status: number | null = null;
     const noteStatus = (event: Event): void => {
-      if (event.target === document.documentElement)
-        status = (event as CustomEvent).detail.fetchResponse.statusCode;
+      const { fetchResponse } = (event as CustomEvent).detail;
+      if (event.target === document.documentElement && !fetchResponse.redirected)
+        status = fetchResponse.statusCode;
     };
     const end = (answer: number | null): void => {
       document.removeEventListener('turbo:before-fetch-response', noteStatus);
