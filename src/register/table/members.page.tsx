@@ -14,6 +14,7 @@ import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { membershipColumns, membershipRow, reminderColumn } from '../memberships/cells.rules.ts';
 import {
   askedRows,
+  askedYear,
   isLapsedView,
   listedYear,
   listOf,
@@ -211,14 +212,16 @@ export async function showMembers(visit: Visit, open?: OpenPanel): Promise<Respo
   const w = inLang(memberWords, visit.lang);
   const table = await memberTable(visit);
   const year = listedYear(visit, table.all);
+  // The list may open on an earlier year, but new memberships are for the current one unless the reader chose.
+  const entryYear = askedYear(visit);
   const panel = async (key: string): Promise<Panel | null> => memberPanel(visit, await table.find(key), open);
   return page(visit, {
     title: `${w.title} ${year}`,
     actions: [
       newColumnAction(visit, withParameters(membersPath, queryParameters(table.query))),
-      { path: `${membersPath}/import?annee=${year}`, label: w.import },
+      { path: `${membersPath}/import?annee=${entryYear}`, label: w.import },
       { path: `${membersPath}/affichage`, label: w.display },
-      { path: `${membersPath}/nouvelle?annee=${year}`, label: w.add, main: true },
+      { path: `${membersPath}/nouvelle?annee=${entryYear}`, label: w.add, main: true },
     ],
     tabs: tableTabs(visit, membersPath),
     notice: await noticeOf(visit, year),
