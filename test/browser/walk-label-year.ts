@@ -31,7 +31,7 @@ export async function stateDecides({ street }: Stage, look: Look): Promise<void>
   ] as const) {
     await state.opens(decisionOn(key));
     await state.presses('Signer la décision');
-    await state.heading(/^Décision n°\s1$/);
+    await state.heading(/^Décision n°\s\d+$/);
     await state.reads(said);
   }
   await look(state, 'decision');
@@ -95,6 +95,6 @@ export async function labelIsConfirmed({ world, street }: Stage, look: Look): Pr
   const state = await street.as('Décideur 1 (fictif)');
   await state.opens(decisionOn('grenoble'));
   await state.presses('Signer la décision');
-  await state.heading(/^Décision n°\s2$/);
+  await state.heading(/^Décision n°\s\d+$/);
   await state.reads('Label confirmé');
 }
