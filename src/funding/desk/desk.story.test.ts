@@ -217,11 +217,16 @@ onEmpty('a manager sorts, exports, checks, annotates and writes, and nobody else
     '/journal',
   ];
   for (const reader of [lea, ana.visitor, operator, stranger])
-    for (const path of pages) assert.ok(!(await reader.get(path)).withStatus(200, 403, 404).body.includes(secret), path);
+    for (const path of pages)
+      assert.ok(!(await reader.get(path)).withStatus(200, 403, 404).body.includes(secret), path);
   for (const reader of [lea, ana.visitor, stranger]) {
     assert.notEqual((await reader.raw(`${list}.zip`)).status, 200);
     for (const path of [panel, `${list}.csv`, `${list}?fiche=${two}`, `${examination}?selection=tout`])
-      assert.doesNotMatch((await reader.get(path)).withStatus(200, 403).body, /Projet 2|Secteur2|À vérifier|Incomplet</, path);
+      assert.doesNotMatch(
+        (await reader.get(path)).withStatus(200, 403).body,
+        /Projet 2|Secteur2|À vérifier|Incomplet</,
+        path,
+      );
     await reader.post(`${list}/${one}/notes`, { note: 'Intrus' });
   }
   assert.deepEqual(await storedRows(world, 'intake.note', { said: 'Intrus' }), []);
