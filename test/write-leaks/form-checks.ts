@@ -40,9 +40,14 @@ export async function checkForm(
   }
 }
 
+/** Any status is expected here: a form may remove its own page, or use up its link. */
+async function seen(response: Response, url: URL): Promise<SeenPage> {
+  const { status, headers } = response;
+  return new SeenPage(status, url.pathname, await response.text(), headers).withStatus(status);
+}
+
 async function read(app: App, url: URL, cookie: string): Promise<SeenPage> {
-  const response = await app(new Request(url, { headers: { cookie } }));
-  return new SeenPage(response.status, url.pathname, await response.text(), response.headers);
+  return seen(await app(new Request(url, { headers: { cookie } })), url);
 }
 
 function formsAt(page: SeenPage, { url }: SentForm): HTMLElement[] {
@@ -132,8 +137,7 @@ async function post(
   const multipart = new FormData();
   for (const [name, value] of fields) multipart.append(name, value);
   const body = form.hasAttribute('enctype') ? multipart : fields;
-  const response = await app(new Request(url, { method: 'POST', body, headers: { cookie } }));
-  return new SeenPage(response.status, url.pathname, await response.text(), response.headers);
+  return seen(await app(new Request(url, { method: 'POST', body, headers: { cookie } })), url);
 }
 
 async function editTwice(app: App, sent: SentForm, page: URL): Promise<FormChecks['firstEdit']> {
