@@ -3,6 +3,7 @@ import { bodyLimit } from 'hono/body-limit';
 import { TrieRouter } from 'hono/router/trie-router';
 import { secureHeaders } from 'hono/secure-headers';
 import { getPath } from 'hono/utils/url';
+import { wasSubmitted } from '#journal/once.ts';
 import { journalHead } from '#journal/public.ts';
 import { addressIn, type Lang, languages } from '#kit/base/i18n.ts';
 import { readTogether, shareNext } from '#kit/base/shared-reads.ts';
@@ -317,6 +318,7 @@ function visitWith(
     example: parts.example,
     publicUrl: parts.publicUrl,
     PageForms,
+    wasSubmitted,
     listViews: teamViews,
     publicationsNaming,
     styleHref: parts.assets.styleHref,

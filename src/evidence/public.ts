@@ -48,6 +48,7 @@ export {
   type Correction,
   type CorrectionRequest,
   saidFields,
+  type UntypedCorrectionRequest,
   withContent,
 } from './corrections/rules.ts';
 export { listEvents, type TimelineEvent } from './events/queries.ts';

@@ -6,7 +6,12 @@ import type { CommitmentEventKind, CommitmentKind, Wording } from './core/commit
 import type { Mark, Precision, Standing } from './core/figure.rules.ts';
 import type { EvidenceTables } from './core/tables.ts';
 
-export { addCorrection, type CorrectionResult, correctRecord } from './corrections/writes.ts';
+export {
+  addCorrection,
+  type CorrectionResult,
+  correctRecord,
+  untypedCorrectRecord,
+} from './corrections/writes.ts';
 export { enterIndicator, enterOwnIndicator, withdrawFigureIfInForce } from './figures/writes.ts';
 export { addSource } from './sources/writes.ts';
 

@@ -1,4 +1,3 @@
-import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { shareConnection, type Tx } from '#kit/db/database.ts';
@@ -6,6 +5,9 @@ import { admits, type Gate } from '#kit/http/route.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { claimEachOnce, claimOnce, keysOf, onceConstraint, servedAnotherForm } from './once.ts';
 import { type Events, record, recordAsOne } from './record.ts';
+
+// biome-ignore lint/performance/noBarrelFile: actions take their keys from the file that runs them.
+export { contentHash, keyWithContent } from '#kit/forms/submission-keys.ts';
 
 /** The refusal of a submission whose idempotency key was already used. */
 export interface Repeated<Code extends string = 'ALREADY_DONE'> {
@@ -33,22 +35,6 @@ export interface StrictAction<Done, Refusal, Locked> extends Action<Done, Refusa
   readonly once: string;
   /** From `contentHash`. */
   readonly content: string;
-}
-
-interface Submission {
-  readonly once: string;
-  readonly form: { readonly values: Readonly<Record<string, string>> };
-  readonly files: readonly { readonly sha256: string }[];
-}
-
-/** The hash of what a submission says. */
-export function contentHash({ form, files }: Submission): string {
-  return sha256(JSON.stringify([form.values, files.map((one) => one.sha256)]));
-}
-
-/** A key under which the same form with other answers, sent after the Back button, is a new submission. */
-export function keyWithContent({ once, form }: Submission): string {
-  return `${once}/${sha256(JSON.stringify(form.values))}`;
 }
 
 /**

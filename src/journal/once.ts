@@ -1,7 +1,9 @@
 import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { Tx } from '#kit/db/database.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 
 /** The constraint that a repeated submission violates: map it to the refusal `ALREADY_DONE` in `record`. */
 export const onceConstraint = 'once_pkey';
@@ -40,6 +42,27 @@ export async function claimOnce(tx: Tx, key: string, at: Date): Promise<void> {
 /** Whether this stored key came with another form than that of this transaction. */
 export async function servedAnotherForm(tx: Tx, key: string): Promise<boolean> {
   return areDifferentForms((await formsOfKeys(tx, [key])).get(key), formOf(tx));
+}
+
+/** Whether the form that this request posts was already accepted, under any of the keys that an action may claim for it. */
+export async function wasSubmitted(
+  ctx: Ctx,
+  { once, key, content }: Omit<Submitted<never>, 'values'>,
+): Promise<boolean> {
+  const form = formHash(ctx.formAddress);
+  const withContent = [key, `${once}/${content}`];
+  const derived = [once, key].map((one) => sha256(`${form} ${one}`));
+  const { rows } = await sql<{ key: string; form: string | null }>`
+    select key, form from journal.once where key in (${sql.join([once, ...withContent, ...derived])})`.execute(
+    ctx.db,
+  );
+  const own = rows.filter((row) => !areDifferentForms(row.form, form)).map((row) => row.key);
+  if (own.length !== 1 || own[0] !== once) return own.length > 0;
+  // An action that compares the content stored a second key: this post has other answers.
+  const other = await sql`select from journal.once where starts_with(key, ${`${once}/`}) limit 1`.execute(
+    ctx.db,
+  );
+  return other.rows.length === 0;
 }
 
 /** Keys stored by earlier versions, and those of commands, have no form: they match every form. */

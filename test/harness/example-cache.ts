@@ -15,9 +15,9 @@ import { globSync } from 'tinyglobby';
 import { readSource, root } from '../house/read-imports.ts';
 
 /** A folder where the example is kept whatever code changes, for quick runs while editing. */
-const keptIn = process.env['TOTEM_TEST_KEEP_EXAMPLE'];
+export const keptIn = process.env['TOTEM_TEST_KEEP_EXAMPLE'];
 const cache = keptIn || join(root, 'node_modules/.cache/totem');
-const versionsKept = keptIn ? 12 : 3;
+const versionsKept = 3;
 
 export interface CachedExample {
   /** The database, for `openInThread`. */
@@ -28,7 +28,7 @@ export interface CachedExample {
 
 /** `write` fills the two paths that it is given. Processes that start together may each call it; the first to end is kept. */
 export async function cachedExample(write: (into: CachedExample) => Promise<void>): Promise<CachedExample> {
-  const folder = join(cache, `example-${inputsHash()}`);
+  const folder = join(cache, `example-${keptIn ? 'kept' : inputsHash()}`);
   if (existsSync(folder)) return pathsIn(folder);
   const unfinished = join(cache, `unfinished-${process.pid}`);
   try {
@@ -74,10 +74,7 @@ export function exampleInputs(): string[] {
 
 function inputsHash(): string {
   const hash = createHash('sha1');
-  const inputs = keptIn
-    ? globSync(['{example,migrations}/**/*.*', 'src/**/example/*.ts'], { cwd: root }).sort()
-    : exampleInputs();
-  for (const path of inputs) hash.update(`\0${path}\0`).update(readFileSync(join(root, path)));
+  for (const path of exampleInputs()) hash.update(`\0${path}\0`).update(readFileSync(join(root, path)));
   return hash.digest('hex').slice(0, 16);
 }
 

@@ -1,7 +1,7 @@
 // Reads back the codes of a refused form. The page holds only their sentences.
 import type { HTMLElement } from 'node-html-parser';
 import type { Lang, Said } from '#kit/base/i18n.ts';
-import { fieldRefusals } from '#kit/forms/messages.ts';
+import { valueRefusals } from '#kit/forms/messages.ts';
 import { controls, textOf } from './elements.ts';
 import { patternOf } from './wording.ts';
 
@@ -10,7 +10,7 @@ export type Messages = Readonly<Record<string, Said<unknown>>>;
 
 /** Each refused field's keys, joined by ", ". `_form` stands for no field. A sentence that has no key is kept as it is. */
 export function refusalsIn(root: HTMLElement, lang: Lang, messages: Messages): Record<string, string> {
-  const known = Object.entries({ ...messages, ...fieldRefusals, ...messages })
+  const known = Object.entries({ ...messages, ...valueRefusals, ...messages })
     .flatMap(([key, { [lang]: text }]) => (typeof text === 'string' && text ? [{ key, text }] : []))
     // Longest first, since a sentence that is mostly a placeholder matches many.
     .sort((a, b) => b.text.length - a.text.length)

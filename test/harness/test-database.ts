@@ -10,6 +10,7 @@ import { openPglite, type PgliteSource, pgliteSource } from '#kit/db/pglite-sour
 import { openServer } from '#kit/db/server-source.ts';
 import { asSetUp } from '../current-test.ts';
 import { analyzeFilled, freshDatabase, postgresServer } from '../postgres/server.ts';
+import { keptIn } from './example-cache.ts';
 
 const cache = fileURLToPath(new URL('../../node_modules/.cache/totem/', import.meta.url));
 const migrations = new URL('../../migrations/', import.meta.url);
@@ -39,6 +40,7 @@ async function open(load: Load, loaded?: () => Promise<string>): Promise<Connect
   const onServer = process.env['TOTEM_TEST_SERVER'];
   const source = onServer ? await openOnServer() : await openInThread(await (loaded ?? preparedArchive)());
   sources.push(source);
+  if (keptIn) await migrate(source, new Date());
   await useGenericPlans(source);
   if (onServer || !loaded) await fill(source, load);
   return source;

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { sql } from 'kysely';
-import type { CorrectionRequest } from '#evidence/public.ts';
-import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
+import type { UntypedCorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -25,7 +25,7 @@ export async function correctLegalProfile(
   ctx: Ctx,
   viewer: Viewer,
   { saved, isRenewed }: { readonly saved: NewAssembly; readonly isRenewed: boolean },
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
 ): CorrectionResult<Refusal> {
   const { form, record } = request;
   const typed = readNewAssembly((field) => {
@@ -35,7 +35,7 @@ export async function correctLegalProfile(
   });
   if (!typed.ok) return typed;
   const { seats, profile, statutes, source } = typed.value;
-  return correctRecord<Refusal>(ctx, request, {
+  return untypedCorrectRecord<Refusal>(ctx, request, {
     allowed: those(memberPermissions, 'members.keep'),
     subject: `council/assembly/${record.id}`,
     read: () => ({ seats, profile, statutes, source }),

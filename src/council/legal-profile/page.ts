@@ -1,4 +1,4 @@
-import { correctionScreens } from '#evidence/parts.tsx';
+import { untypedCorrectionScreens } from '#evidence/parts.tsx';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { legalProfileKind, readLegalProfile } from '../assemblies/profile.queries.ts';
 import { readRenewals } from '../assemblies/renewals.queries.ts';
@@ -12,7 +12,7 @@ import { correctLegalProfile } from './actions.ts';
 import { legalProfileRefusals, legalProfileWords } from './messages.ts';
 
 /** /conseil/assemblee/correction. Once the assembly is renewed, its number of seats is corrected with the renewal. */
-export const legalProfileCorrection: ActScreens = correctionScreens({
+export const legalProfileCorrection: ActScreens = untypedCorrectionScreens({
   load: async (visit) => {
     const { id } = await ownPublicAssembly(visit);
     const db = visit.ctx.db.withTables<ProfileTables>();

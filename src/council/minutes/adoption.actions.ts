@@ -1,5 +1,5 @@
-import type { CorrectionRequest } from '#evidence/public.ts';
-import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
+import type { UntypedCorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -193,12 +193,12 @@ export function correctAdoption(
   ctx: Ctx,
   viewer: Viewer,
   shown: AdoptionShown,
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
 ): CorrectionResult<AdoptionCorrectionRefusal> {
   const { sitting } = shown;
   const at = ctx.now();
   const { subject, data } = sittingEvent(sitting, 'minutes-adoption.corrected');
-  return correctRecord<AdoptionCorrectionRefusal, AdoptionCorrection>(ctx, request, {
+  return untypedCorrectRecord<AdoptionCorrectionRefusal, AdoptionCorrection>(ctx, request, {
     allowed: those(recordPermissions, 'minutes.adopt'),
     subject,
     data,

@@ -1,4 +1,4 @@
-import { correctionScreens } from '#evidence/parts.tsx';
+import { untypedCorrectionScreens } from '#evidence/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
@@ -77,7 +77,7 @@ function adoptionQuestions(lang: Lang, later: readonly LaterSitting[]): Question
 }
 
 /** /conseil/seances/:slug/proces-verbal/correction: the adoption and the dates of the signatures, until publication. */
-export const adoptionCorrection: ActScreens = correctionScreens({
+export const adoptionCorrection: ActScreens = untypedCorrectionScreens({
   load: async (visit) => {
     const sitting = await keptSittingOf(visit, 'minutes.adopt');
     const minutes = await findMinutes(visit.ctx, sitting);

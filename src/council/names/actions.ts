@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
-import type { CorrectionRequest } from '#evidence/public.ts';
-import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
+import type { UntypedCorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { those } from '#kit/http/route-line.ts';
@@ -16,11 +16,11 @@ export function correctName(
   ctx: Ctx,
   viewer: Viewer,
   assembly: AssemblyNow,
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
 ): CorrectionResult<Refusal> {
   const { id } = request.record;
   const isGroup = id !== assembly.id;
-  return correctRecord<Refusal, { name: string }>(ctx, request, {
+  return untypedCorrectRecord<Refusal, { name: string }>(ctx, request, {
     allowed: those(memberPermissions, 'members.keep'),
     subject: `council/assembly/${assembly.id}`,
     read: (read) => {

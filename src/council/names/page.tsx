@@ -1,4 +1,4 @@
-import { CorrectionLink, correctionScreens } from '#evidence/parts.tsx';
+import { CorrectionLink, untypedCorrectionScreens } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
@@ -45,7 +45,7 @@ export const showNames: Screen = async (visit) => {
   });
 };
 
-export const nameCorrection = correctionScreens({
+export const nameCorrection = untypedCorrectionScreens({
   load: async (visit) => {
     const { assembly } = await ownMembersOf(visit);
     const { id, name } = found([assembly, ...assembly.groups].find((one) => one.id === visit.params['id']));

@@ -1,9 +1,10 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
+import { ask } from '#kit/fields/ask.ts';
 import { PublicFacts } from '#kit/fields/facts.tsx';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import { applyChanges } from '#kit/fields/record.ts';
-import { fieldForm } from '#kit/fields/record-form.ts';
 import { firstParagraph, markdownHtml } from '#kit/formats/markdown.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { Stop } from '#kit/http/stop.ts';
@@ -34,13 +35,13 @@ interface Props {
 }
 
 export const publicForm: DeclaredForm<TerritoryEvent> = fieldForm({
-  fields: visitorFields,
+  fields: ask.record(visitorFields),
   load: visibleEvent,
   form: ({ lang }, event) => ({
     path: `/agenda/${event.id}`,
     button: agendaWords[seatsLeft(event) === 0 ? 'wait' : 'register'][lang],
   }),
-  act: async (visit, event, { changes, once }) => {
+  act: async (visit, event, { values: changes, once }) => {
     const person = applyChanges(visitorFields, null, changes);
     return person.ok ? register(visit, event.id, { ...person.value, lang: visit.lang }, once) : person;
   },

@@ -2,7 +2,8 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { plainWords } from '#kit/base/text.ts';
-import { fieldForm } from '#kit/fields/record-form.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -58,14 +59,14 @@ export const tickForm: DeclaredForm<{ event: TerritoryEvent; id: string; attende
 });
 
 export const walkInForm: DeclaredForm<TerritoryEvent> = fieldForm({
-  fields: personFields,
+  fields: ask.record(personFields),
   load: ownEvent,
   form: ({ lang }, event) => ({
     path: `${checkInPath(event)}/ajout`,
     folded: attendanceWords.walkIn[lang],
     button: attendanceWords.addPresent[lang],
   }),
-  act: (visit, event, { changes: { values, faults }, once }) =>
+  act: (visit, event, { values: { values, faults }, once }) =>
     saveRegistration(
       visit,
       { eventId: event.id, id: newId(visit.ctx.now()), lang: visit.lang },

@@ -1,7 +1,8 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { timeZoneName } from '#kit/dates/instant.ts';
-import { fieldScreens } from '#kit/fields/record-form.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
@@ -16,7 +17,10 @@ import { mayTake, type Step } from './rules.ts';
 
 /** /territoire/evenements/nouveau, which copies the event in `?depuis=`, and /territoire/evenements/:id/modifier */
 export const eventForm: ActScreens = fieldScreens({
-  fields: eventFormFields,
+  fields: ({ lang }) =>
+    ask.record(eventFormFields, {
+      hour: { label: `${eventFormFields.hour.label[lang]} (${timeZoneName(lang)})` },
+    }),
   load: async (visit) => {
     requireTeam(visit);
     const all = await readEvents(visit.ctx);
@@ -37,7 +41,6 @@ export const eventForm: ActScreens = fieldScreens({
           ? { path: registrationsPath(event), label: event.title }
           : { path: eventsPath, label: e.events },
       ],
-      adjust: { hour: { label: `${eventFormFields.hour.label[lang]} (${timeZoneName(lang)})` } },
       saved: event && formValuesOf(event),
       values: model
         ? {
@@ -50,7 +53,7 @@ export const eventForm: ActScreens = fieldScreens({
       button: e.save,
     };
   },
-  act: async (visit, { event }, { changes, once }) => {
+  act: async (visit, { event }, { values: changes, once }) => {
     const done = await saveEvent(visit, event?.id ?? null, eventChanges(event, changes), once);
     if (done.ok) return done;
     // A start is missing only when its day or hour has a fault of its own.

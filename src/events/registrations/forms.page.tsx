@@ -1,7 +1,8 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { refuse } from '#kit/base/result.ts';
-import { fieldScreens } from '#kit/fields/record-form.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -25,25 +26,26 @@ import {
 
 /** …/inscrits/nouvelle and …/inscrits/:registration */
 export const registrationForm: ActScreens = fieldScreens({
-  fields: registrationFields,
+  fields: ({ lang, site }) =>
+    ask.record(registrationFields, {
+      state: { hint: (site.mail === 'none' ? eventWords.noMail : registrationWords.stateHint)[lang] },
+    }),
   load: async (visit) => {
     const [event, id] = [await ownEvent(visit), visit.params['registration']];
     const held = id === undefined ? null : await readRegistrations(visit.ctx, event.id);
     return { event, row: held && found(held.find((one) => one.id === id && one.state !== 'removed')) };
   },
-  page: ({ lang, site }, { event, row }) => {
+  page: ({ lang }, { event, row }) => {
     const w = inLang(registrationWords, lang);
-    const hint = site.mail === 'none' ? eventWords.noMail[lang] : w.stateHint;
     return {
       title: row ? w.edit : w.add,
       crumbs: [{ path: registrationsPath(event), label: event.title }],
-      adjust: { state: { hint } },
       values: { state: 'registered' as const },
       saved: row && enteredValues(row),
       button: eventWords.save[lang],
     };
   },
-  act: (visit, { event, row }, { changes, once }) => {
+  act: (visit, { event, row }, { values: changes, once }) => {
     const id = row?.id ?? newId(visit.ctx.now());
     return saveRegistration(visit, { eventId: event.id, id, lang: visit.lang }, changes, once);
   },

@@ -2,6 +2,10 @@ import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { type FieldsFor, fieldFor, fieldScreens, formContent, type Shown } from '#kit/fields/field-form.ts';
+import { FormField } from '#kit/fields/form-field.ts';
+import type { FieldOrFields, ValueOf } from '#kit/fields/grouped-fields.ts';
 import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import type { FieldRefusal } from '#kit/forms/form-reader.ts';
@@ -20,6 +24,7 @@ import type {
   CorrectionAction,
   CorrectionRefusal,
   CorrectionRequest,
+  UntypedCorrectionRequest,
 } from './rules.ts';
 
 export interface CorrectionPage {
@@ -45,11 +50,11 @@ interface Declaration<Thing, Code extends string> {
   /** Finds the record, withdrawn or not. Throws `Stop` for whoever may not correct it. */
   load(visit: Visit): Promise<Thing>;
   page(visit: Visit, thing: Thing): CorrectionPage;
-  /** Calls `correctRecord`. */
+  /** Calls `untypedCorrectRecord`. */
   act(
     visit: Visit,
     thing: Thing,
-    request: CorrectionRequest,
+    request: UntypedCorrectionRequest,
   ): Promise<Result<CorrectionAction, FormRefusal<NoInfer<Code> | CorrectionRefusal | FieldRefusal>>>;
   readonly refusals: Readonly<Record<Code, Said>>;
 }
@@ -60,8 +65,85 @@ interface Loaded<Thing> {
   readonly history: readonly Correction[];
 }
 
+interface TypedDeclaration<Thing, Code extends string, F> {
+  /** Finds the record, withdrawn or not. Throws `Stop` for whoever may not correct it. */
+  load(visit: Visit): Promise<Thing>;
+  /** Without fields, the record can only be withdrawn. */
+  readonly fields?: FieldsFor<F, Thing>;
+  page(
+    visit: Visit,
+    thing: Thing,
+  ): Omit<CorrectionPage, 'questions' | 'saved'> & { readonly saved?: Shown<ValueOf<NoInfer<F>>> };
+  /** Calls `correctRecord`. */
+  act(
+    visit: Visit,
+    thing: Thing,
+    request: CorrectionRequest<ValueOf<NoInfer<F>>>,
+  ): Promise<Result<CorrectionAction, FormRefusal<NoInfer<Code> | CorrectionRefusal | FieldRefusal>>>;
+  readonly refusals: Readonly<Record<Code, Said>>;
+}
+
+type Change<Values> = Pick<CorrectionRequest<Values>, 'action' | 'values' | 'former'>;
+
 /** The page on which a record is corrected, withdrawn or restored, with its earlier corrections. */
-export function correctionScreens<Thing, Code extends string>(
+export function correctionScreens<Thing, Code extends string, F extends FieldOrFields = Record<never, never>>(
+  declaration: TypedDeclaration<Thing, Code, F>,
+): ActScreens {
+  return fieldScreens({
+    load: async (visit) => {
+      const thing = await declaration.load(visit);
+      const field = fieldFor(declaration.fields, visit, thing);
+      const page = declaration.page(visit, thing);
+      const { questions, saved } = formContent(field, page, visit.lang);
+      const shown = { ...page, questions: questions.length > 0 ? questions : undefined, saved };
+      const history = await correctionsOf(visit.ctx, page.record.kind, page.record.id);
+      return { thing, field, shown, history };
+    },
+    fields: ({ lang }, loaded) => ({
+      change: changeField(loaded.field, loaded),
+      reason: reasonField(loaded.shown, lang),
+    }),
+    page: ({ lang }, loaded) => {
+      const { saved, questions: _, values: __, ...page } = pageOf(loaded, lang);
+      return { ...page, saved: saved && { change: { action: null, values: null, former: {} } } };
+    },
+    act: (visit, { thing, shown: { record } }, { values: { change, reason }, key }) =>
+      declaration.act(visit, thing, { ...change, record, reason, formPath: visit.path, key }),
+    refusals: { ...declaration.refusals, ...correctionRefusals },
+    // A withdrawal stays on this page, which confirms it and offers to undo it.
+    next: (done, visit, { shown }) =>
+      done === 'withdrawn' ? visit.path : (shown.crumbs.at(-1)?.path ?? '/'),
+  });
+}
+
+/** The button that was pressed. The record's fields are read only for a correction. */
+function changeField<Values>(
+  { parts }: FormField<Values>,
+  loaded: Loaded<unknown>,
+): FormField<Change<Values>> {
+  const { shown } = loaded;
+  const offered = offeredActions(loaded);
+  return new FormField<Change<Values>>({
+    ...parts,
+    questions: () => (offered.includes('corrected') ? (shown.questions ?? []) : []),
+    read: async (name, reading) => {
+      const { form, lang } = reading;
+      const action = offered.find((one) => one === (form.text('act') || offered[0])) ?? null;
+      if (action !== 'corrected') return { action, values: null, former: {} };
+      return { action, values: await parts.read(name, reading), former: formerValues(shown, form, lang) };
+    },
+    texts: () => shown.saved ?? {},
+    isRecord: true,
+  });
+}
+
+function reasonField({ isPrivate, isDraft }: CorrectionPage, lang: Lang): FormField<string> {
+  const w = inLang({ ...correctionWords, ...(isDraft && draftCorrectionWords) }, lang);
+  const reason = ask.text(w.reason, { hint: isPrivate ? w.privateReason : w.publicReason, max: 500 });
+  return isDraft ? reason.or(w.draftReason) : reason;
+}
+
+export function untypedCorrectionScreens<Thing, Code extends string>(
   declaration: Declaration<Thing, Code>,
 ): ActScreens {
   return actScreens<Loaded<Thing>, Code | CorrectionRefusal, CorrectionAction>({

@@ -24,8 +24,22 @@ export interface Correction extends CorrectedRecord {
   readonly at: Date;
 }
 
+/** A correction form that was read without a fault. */
+export interface CorrectionRequest<Values = unknown> {
+  readonly record: CorrectedRecord;
+  /** Null if the form no longer offers what was asked, because somebody else acted meanwhile. */
+  readonly action: CorrectionAction | null;
+  /** Null for a withdrawal or a restoration. */
+  readonly values: Values | null;
+  readonly former: Correction['former'];
+  readonly reason: string;
+  readonly formPath: string;
+  /** The idempotency key, with the answers. */
+  readonly key: string;
+}
+
 /** A correction form, as it was sent. */
-export interface CorrectionRequest {
+export interface UntypedCorrectionRequest {
   readonly record: CorrectedRecord;
   /** What the form offered. */
   readonly offered: readonly CorrectionAction[];

@@ -13,13 +13,14 @@ import {
   type CorrectionRefusal,
   type CorrectionRequest,
   storedContent,
+  type UntypedCorrectionRequest,
 } from './rules.ts';
 
-export interface NewCorrection extends Pick<CorrectionRequest, 'formPath'> {
+export interface NewCorrection extends Pick<UntypedCorrectionRequest, 'formPath'> {
   readonly record: CorrectedRecord;
   readonly action: CorrectionAction;
   readonly content?: object | null;
-  readonly former?: CorrectionRequest['former'];
+  readonly former?: UntypedCorrectionRequest['former'];
   readonly reason: string;
   readonly at: Date;
 }
@@ -57,33 +58,23 @@ interface CorrectionRules<Code extends string, Content> {
   readonly topic?: string;
   /** The entry's data, such as the salt that hides its author. */
   readonly data?: JournalEvent['data'];
-  /** Reads the new values, under the names of the row that they replace. */
-  read?(read: FormReader<Code>): Content;
   /** Runs first in the transaction: takes locks, updates a mutable table, or refuses. */
   apply?(tx: Tx, change: CorrectionChange<Content>): Promise<Objection<Code | CorrectionRefusal> | undefined>;
   readonly constraints?: Readonly<Record<string, Objection<Code>>>;
 }
 
-/** The action behind `correctionScreens`: corrects, withdraws or restores a record, with a reason. */
-export async function correctRecord<Code extends string = never, Content extends object = object>(
+/** The action behind `correctionScreens`: corrects, withdraws or restores a record. The values replace the row's own of the same names. */
+export function correctRecord<Code extends string = never, Content extends object = object>(
   ctx: Ctx,
-  request: CorrectionRequest,
+  { record, action, values: content, former, reason, formPath, key }: CorrectionRequest<Content>,
   rules: CorrectionRules<Code, Content>,
 ): CorrectionResult<Code> {
-  const { record, offered, form, formPath } = request;
-  const read = new FormReader<Code>(form);
-  const action = offered.find((one) => one === (form.text('act') || offered[0]));
-  const content = action === 'corrected' ? (rules.read?.(read) ?? null) : null;
-  const former = content ? request.former : {};
-  const reason = (!read.has('reason') && request.defaultReason) || read.text('reason', 500);
   const meanwhile = { field: null, code: 'CORRECTED_MEANWHILE' } as const;
   return runAction<CorrectionAction, Refused<Code>>(ctx, {
     allowed: rules.allowed,
-    once: keyWithContent({ once: request.once, form, files: [] }),
+    once: key,
     work: async (tx) => {
       if (!action) return refuse(meanwhile);
-      const typed = read.result(action);
-      if (!typed.ok) return typed;
       if (content && Object.keys(former).length === 0)
         return refuse({ field: null, code: 'NOTHING_CHANGED' });
       const refusal = await rules.apply?.(tx, { action, content, reason });
@@ -99,4 +90,27 @@ export async function correctRecord<Code extends string = never, Content extends
     }),
     constraints: { correction_number: meanwhile, ...rules.constraints },
   });
+}
+
+export async function untypedCorrectRecord<Code extends string = never, Content extends object = object>(
+  ctx: Ctx,
+  request: UntypedCorrectionRequest,
+  rules: CorrectionRules<Code, Content> & { read?(read: FormReader<Code>): Content },
+): CorrectionResult<Code> {
+  const { record, offered, form, formPath } = request;
+  const read = new FormReader<Code>(form);
+  const action = offered.find((one) => one === (form.text('act') || offered[0])) ?? null;
+  const values = action === 'corrected' ? (rules.read?.(read) ?? null) : null;
+  const reason = (!read.has('reason') && request.defaultReason) || read.text('reason', 500);
+  const key = keyWithContent({ once: request.once, form, files: [] });
+  const typed = read.result({
+    record,
+    action,
+    values,
+    former: values ? request.former : {},
+    reason,
+    formPath,
+    key,
+  });
+  return typed.ok ? correctRecord(ctx, typed.value, rules) : typed;
 }

@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
-import type { CorrectionRequest } from '#evidence/public.ts';
-import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
+import type { UntypedCorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readSiret } from '#kit/forms/read-siret.ts';
 import { those } from '#kit/http/route-line.ts';
@@ -15,11 +15,11 @@ type Refusal = IdentifierRefusal | 'FIXED_BY_AWARD';
 export function correctEnvelope(
   hand: ActionContext,
   envelope: Envelope,
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
 ): CorrectionResult<Refusal> {
   const { id } = envelope;
   const isNewSiret = 'siret' in request.former;
-  return correctRecord<Refusal>(hand.ctx, request, {
+  return untypedCorrectRecord<Refusal>(hand.ctx, request, {
     allowed: those(fundingPermissions, 'books.keep'),
     subject: `funding/envelope/${id}`,
     read: (read) => ({

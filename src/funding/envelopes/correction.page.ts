@@ -1,4 +1,4 @@
-import { correctionScreens } from '#evidence/parts.tsx';
+import { untypedCorrectionScreens } from '#evidence/parts.tsx';
 import { saidFields } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
@@ -28,7 +28,7 @@ const refusals = {
 };
 
 /** /financements/enveloppes/:slug/correction */
-export const envelopeCorrection = correctionScreens({
+export const envelopeCorrection = untypedCorrectionScreens({
   load: async ({ ctx, params }) => found(await findEnvelope(ctx, params['slug'])),
   page: ({ lang }, envelope) => {
     const { id, name, axis, year, funder, promised } = envelope;

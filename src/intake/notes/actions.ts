@@ -1,7 +1,7 @@
 // The journal is public: it says that a note was written or corrected, and not about which application.
 import { sql } from 'kysely';
-import type { CorrectionRequest } from '#evidence/public.ts';
-import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
+import type { UntypedCorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
 import { keyWithContent, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
@@ -40,8 +40,8 @@ export async function addNote(
   });
 }
 
-export function correctNote(ctx: Ctx, allowed: Gate, request: CorrectionRequest): CorrectionResult {
-  return correctRecord(ctx, request, {
+export function correctNote(ctx: Ctx, allowed: Gate, request: UntypedCorrectionRequest): CorrectionResult {
+  return untypedCorrectRecord(ctx, request, {
     allowed,
     subject: `${request.record.kind}/${request.record.id}`,
     read: (read) => ({ said: read.text('said', noteMax) }),

@@ -1,4 +1,4 @@
-import { correctionScreens } from '#evidence/parts.tsx';
+import { untypedCorrectionScreens } from '#evidence/parts.tsx';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Gate } from '#kit/http/route.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
@@ -37,7 +37,7 @@ export function noteAddition(allowed: Gate, load: Load): Screen {
 
 /** `parameter` names the note in the address. */
 export function noteCorrection(allowed: Gate, load: Load, parameter: string): ActScreens {
-  return correctionScreens({
+  return untypedCorrectionScreens({
     load: async (visit) => {
       const application = await load(visit);
       const notes = await listNotes(visit.ctx, application, { withdrawn: true });

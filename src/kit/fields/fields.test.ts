@@ -9,8 +9,9 @@ import { targetField } from '../imports/field-target.ts';
 import { headingField } from '../imports/target.ts';
 import { fieldColumns } from '../lists/field-column.ts';
 import type { Notation } from './field.ts';
+import { formContent } from './field-form.ts';
 import { applyChanges, cellChanges, cellOf, declareFields, type ValuesOf } from './record.ts';
-import { formChanges, formContent } from './record-form.ts';
+import { formChanges, recordField } from './record-form.ts';
 import { columnsOf } from './sql.ts';
 
 const label = { fr: 'Champ', en: 'Field' };
@@ -69,7 +70,7 @@ const codesOf = (faults: readonly { field: string | null; code: string }[]) =>
 test('every type comes back the same from its form, its shown text and the API', () => {
   const whole = { values: full, faults: [] };
   for (const lang of languages) {
-    const form = new URLSearchParams(asTexts(formContent(fields, { saved: full }, lang).saved));
+    const form = new URLSearchParams(asTexts(formContent(recordField(fields), { saved: full }, lang).saved));
     form.set('colours', 'red');
     form.append('colours', 'blue');
     assert.deepEqual(formChanges(fields, formOf(form), lang), whole);

@@ -73,7 +73,7 @@ export interface FormHandling<Thing, Code extends string, Done> {
   /** It can also be posted without `multipart/form-data`, as it was before it took files. */
   readonly takesPlainPost?: boolean;
   /** More file questions, which take the same files. */
-  readonly otherFileFields?: ((thing: Thing) => readonly string[]) | undefined;
+  readonly otherFileFields?: ((thing: Thing, visit: Visit) => readonly string[]) | undefined;
 }
 
 export interface FormDeclaration<Thing, Code extends string, Done> extends FormHandling<Thing, Code, Done> {
@@ -113,7 +113,7 @@ export function declareForm<Thing, Code extends string, Done>(
       if (revision) return answerRevised({ ...submission, posted: await visit.form() }, revision, []);
       if (!files) return answer({ ...submission, posted: await visit.form() }, []);
       const texts = new URLSearchParams();
-      const others = declaration.otherFileFields?.(thing) ?? [];
+      const others = declaration.otherFileFields?.(thing, visit) ?? [];
       const fields = Object.fromEntries([fileField, ...others].map((name) => [name, files]));
       const isPlain =
         declaration.takesPlainPost && !/^multipart/i.test(visit.request.headers.get('content-type') ?? '');

@@ -3,7 +3,7 @@ import { inLang, type Lang, type Said } from '../base/i18n.ts';
 import type { Fault } from '../http/form.ts';
 import { type Particulars, worded } from '../http/objection.ts';
 import type { Conflict } from './form-version.ts';
-import { fieldRefusals, formWords } from './messages.ts';
+import { formWords, valueRefusals } from './messages.ts';
 import type { Question } from './questions.tsx';
 import { isAmbiguousDate } from './typed-answers.ts';
 
@@ -44,7 +44,7 @@ export function faultsOf(
   sentences: Readonly<Record<string, Said>>,
   { lang, fields, values }: Answered,
 ): Fault[] {
-  const known: Readonly<Record<string, Said>> = { ...fieldRefusals, ...sentences };
+  const known: Readonly<Record<string, Said>> = { ...valueRefusals, ...sentences };
   return refusals.map((given) => {
     const refusal = typeof given === 'string' ? { code: given, field: null } : given;
     const field = fields.find((one) => one.name === refusal.field);

@@ -4,6 +4,12 @@ export const formWords = {
   inFrench: { fr: 'en français', en: 'in French' },
   inEnglish: { fr: 'en anglais', en: 'in English' },
   back: { fr: 'Retour', en: 'Back' },
+  source: { fr: 'Source', en: 'Source' },
+  sourceHint: {
+    fr: 'Citez la décision, le bilan ou l’article. Ce texte est public.',
+    en: 'Cite the decision, report or article. This text is public.',
+  },
+  sourceUrl: { fr: 'Lien vers la source', en: 'Link to the source' },
   ambiguousDate: {
     fr: 'Écrivez le mois en lettres, par exemple 3 avril 2026.',
     en: 'This date can be read two ways. Write the name of the month, for example 3 April 2026.',
@@ -152,5 +158,54 @@ export const fieldRefusals = {
   KEY_REUSED: {
     fr: 'Ce formulaire a déjà été enregistré, avec un autre contenu. Renvoyez-le seulement s’il s’agit d’une seconde opération.',
     en: 'This form was already saved with different content. Submit it again only if you want to make a second entry.',
+  },
+} as const;
+
+/** What can be wrong with a value of any type. */
+export const valueRefusals = {
+  ...fieldRefusals,
+  NUMBER_INVALID: {
+    fr: 'Saisissez un nombre, par exemple 1 234,5.',
+    en: 'Enter a number, for example 1,234.5.',
+  },
+  NUMBER_AMBIGUOUS: {
+    fr: 'Ce nombre peut se lire de deux façons. Écrivez par exemple 1234 ou 1,2340.',
+    en: 'This number is ambiguous. Enter it as 1234 or 1.2340, for example.',
+  },
+  TOO_SMALL: { fr: 'Saisissez {text} ou plus.', en: 'Enter {text} or more.' },
+  TOO_LARGE: { fr: 'Saisissez {text} ou moins.', en: 'Enter {text} or less.' },
+  DATE_INVALID: fieldRefusals.DAY_INVALID,
+  INSTANT_INVALID: {
+    fr: 'Saisissez une date et une heure, par exemple 31/12/2026 18:30.',
+    en: 'Enter a date and a time, for example 31/12/2026 18:30.',
+  },
+  BOOLEAN_INVALID: { fr: 'Saisissez « oui » ou « non ».', en: 'Enter “yes” or “no”.' },
+  WEBSITE_INVALID: {
+    fr: 'Saisissez une adresse web, par exemple www.exemple.fr.',
+    en: 'Enter a web address, for example www.example.com.',
+  },
+  ADDRESS_INVALID: {
+    fr: 'Saisissez une adresse e-mail, par exemple nom@exemple.fr.',
+    en: 'Enter an e-mail address, for example name@example.com.',
+  },
+  PHONE_INVALID: {
+    fr: 'Saisissez un numéro de téléphone, par exemple 01 99 00 12 34.',
+    en: 'Enter a phone number, for example +33 1 99 00 12 34.',
+  },
+  SIREN_INVALID: {
+    fr: 'Saisissez un SIREN valide, de 9 chiffres.',
+    en: 'Enter a valid SIREN, with 9 digits.',
+  },
+  SIRET_INVALID: {
+    fr: 'Saisissez un SIRET valide, de 14 chiffres.',
+    en: 'Enter a valid SIRET, with 14 digits.',
+  },
+  URL_INVALID: {
+    fr: 'Saisissez une adresse qui commence par https://.',
+    en: 'Enter a link that starts with https://.',
+  },
+  IBAN_INVALID: {
+    fr: 'Saisissez un IBAN valide, tel qu’il figure sur le relevé d’identité bancaire.',
+    en: 'Enter a valid IBAN, as it appears on your bank statement.',
   },
 } as const;

@@ -68,6 +68,11 @@ export interface SiteFrame {
   readonly publicUrl: string;
   /** Wraps a page's body, for the forms in it. They are a layer above the page. */
   readonly PageForms: (props: { visit: Visit; children: ComponentChildren }) => VNode;
+  /** Whether the posted form was already accepted. The journal, which knows it, is a layer above the forms. */
+  readonly wasSubmitted: (
+    ctx: Ctx,
+    keys: { readonly once: string; readonly key: string; readonly content: string },
+  ) => Promise<boolean>;
   /** The published documents of the modules above the register that name one of these organisations. */
   readonly publicationsNaming?: (
     visit: Visit,

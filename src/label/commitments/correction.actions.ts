@@ -1,5 +1,5 @@
-import { type Commitment, type CorrectionRequest, findCommitment } from '#evidence/public.ts';
-import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
+import { type Commitment, findCommitment, type UntypedCorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly } from '#kit/db/database.ts';
 import { readForm } from '#kit/http/form.ts';
@@ -21,9 +21,9 @@ export interface CorrectedCommitment {
 export function correctCommitment(
   ctx: Ctx,
   { candidatureId, commitment, stage }: CorrectedCommitment,
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
 ): CorrectionResult<string> {
-  return correctRecord<string>(ctx, request, {
+  return untypedCorrectRecord<string>(ctx, request, {
     allowed: those(supportPermissions, 'commitment.manage'),
     subject: `label/${stage === 'published' ? 'candidature' : 'draft'}/${candidatureId}`,
     read: (read) => {

@@ -1,4 +1,4 @@
-import { correctionScreens } from '#evidence/parts.tsx';
+import { untypedCorrectionScreens } from '#evidence/parts.tsx';
 import { findCommitment } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
@@ -14,7 +14,7 @@ import { commitmentQuestions, commitmentsPath } from './forms.page.ts';
 import { commitmentCorrectionWords, commitmentRefusals, commitmentWords } from './messages.ts';
 
 /** /candidatures/:slug/dossier/engagements/:id/correction */
-export const commitmentCorrection: ActScreens = correctionScreens({
+export const commitmentCorrection: ActScreens = untypedCorrectionScreens({
   load: async ({ ctx, viewer, params: { slug = '', id = '' } }) => {
     const own = await candidatureFor(ctx, viewer, 'commitment.manage', slug);
     const asked = await findCommitment(ctx, id, { withdrawn: true });

@@ -1,5 +1,5 @@
-import type { CorrectionRequest } from '#evidence/public.ts';
-import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
+import type { UntypedCorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly } from '#kit/db/database.ts';
@@ -27,10 +27,10 @@ type Places = {
 export function correctTitle(
   ctx: Ctx,
   id: string,
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
   aim: Aim | null,
 ): CorrectionResult<'ALREADY_SUBMITTED'> {
-  return correctRecord<'ALREADY_SUBMITTED', Titles & Places>(ctx, request, {
+  return untypedCorrectRecord<'ALREADY_SUBMITTED', Titles & Places>(ctx, request, {
     allowed: those(labelPermissions, 'candidature.file'),
     subject: `label/candidature/${id}`,
     read: (read) => {
@@ -74,9 +74,9 @@ export function correctTitle(
 export function correctWaiver(
   ctx: Ctx,
   id: string,
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
 ): CorrectionResult<'REVIEW_OVER'> {
-  return correctRecord<'REVIEW_OVER'>(ctx, request, {
+  return untypedCorrectRecord<'REVIEW_OVER'>(ctx, request, {
     allowed: office,
     subject: `label/candidature/${id}`,
     read: (read) => {
@@ -94,8 +94,8 @@ export function correctWaiver(
   });
 }
 
-export function correctMeeting(ctx: Ctx, id: string, request: CorrectionRequest): CorrectionResult {
-  return correctRecord(ctx, request, {
+export function correctMeeting(ctx: Ctx, id: string, request: UntypedCorrectionRequest): CorrectionResult {
+  return untypedCorrectRecord(ctx, request, {
     allowed: those(lifePermissions, 'follow-up.write'),
     subject: `label/candidature/${id}`,
     read: (read) => ({
@@ -109,9 +109,9 @@ export function correctMeeting(ctx: Ctx, id: string, request: CorrectionRequest)
 export function correctFinding(
   ctx: Ctx,
   id: string,
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
 ): CorrectionResult<'ALREADY_REPORTED'> {
-  return correctRecord<'ALREADY_REPORTED'>(ctx, request, {
+  return untypedCorrectRecord<'ALREADY_REPORTED'>(ctx, request, {
     allowed: office,
     subject: `label/candidature/${id}`,
     read: (read) => ({ said: read.text('said', 5000) }),
@@ -126,30 +126,38 @@ export function correctFinding(
   });
 }
 
-export function correctSession(ctx: Ctx, request: CorrectionRequest): CorrectionResult {
+export function correctSession(ctx: Ctx, request: UntypedCorrectionRequest): CorrectionResult {
   const { id } = request.record;
-  return correctRecord<never, { title_fr: string; title_en: string; sits_on: string | null }>(ctx, request, {
-    allowed: jury,
-    subject: `label/session/${id}`,
-    read: (read) => {
-      const title = read.said('title', 150);
-      return { title_fr: title.fr, title_en: title.en, sits_on: read.optional('day', 'sitsOn') };
+  return untypedCorrectRecord<never, { title_fr: string; title_en: string; sits_on: string | null }>(
+    ctx,
+    request,
+    {
+      allowed: jury,
+      subject: `label/session/${id}`,
+      read: (read) => {
+        const title = read.said('title', 150);
+        return { title_fr: title.fr, title_en: title.en, sits_on: read.optional('day', 'sitsOn') };
+      },
+      apply: async (tx, { content }) => {
+        if (content)
+          await tx
+            .withTables<JuryTables>()
+            .updateTable('label.session')
+            .set(content)
+            .where('id', '=', id)
+            .execute();
+        return undefined;
+      },
     },
-    apply: async (tx, { content }) => {
-      if (content)
-        await tx
-          .withTables<JuryTables>()
-          .updateTable('label.session')
-          .set(content)
-          .where('id', '=', id)
-          .execute();
-      return undefined;
-    },
-  });
+  );
 }
 
-export function correctWhatIf(ctx: Ctx, sessionId: string, request: CorrectionRequest): CorrectionResult {
-  return correctRecord(ctx, request, {
+export function correctWhatIf(
+  ctx: Ctx,
+  sessionId: string,
+  request: UntypedCorrectionRequest,
+): CorrectionResult {
+  return untypedCorrectRecord(ctx, request, {
     allowed: jury,
     subject: `label/session/${sessionId}`,
     read: (read) => ({ name: read.text('name', 120) }),

@@ -1,4 +1,4 @@
-import { correctionScreens } from '#evidence/parts.tsx';
+import { untypedCorrectionScreens } from '#evidence/parts.tsx';
 import { saidFields } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { inLang } from '#kit/base/i18n.ts';
@@ -63,7 +63,7 @@ async function savedAim(ctx: Ctx, id: string): Promise<{ variant: string; territ
 // The faults of a place come with their own sentence.
 const titleRefusals: Readonly<Record<string, Said>> = refusals;
 
-export const titleCorrection = correctionScreens({
+export const titleCorrection = untypedCorrectionScreens({
   load: async ({ ctx, viewer, params: { slug = '' } }) => {
     const one = found(await findCandidature(ctx, slug));
     const isLead = may(viewer, labelPermissions, 'candidature.file', one.organisationId);
@@ -102,7 +102,7 @@ export const titleCorrection = correctionScreens({
   refusals: titleRefusals,
 });
 
-export const waiverCorrection = correctionScreens({
+export const waiverCorrection = untypedCorrectionScreens({
   load: async (visit) => {
     const file = await onDesk(visit);
     const waivers = await listWaivers(visit.ctx, file.id, all);
@@ -132,7 +132,7 @@ export const waiverCorrection = correctionScreens({
   refusals,
 });
 
-export const meetingCorrection = correctionScreens({
+export const meetingCorrection = untypedCorrectionScreens({
   load: async (visit) => {
     const { slug } = await knownCandidature(visit);
     const { id } = await followedCandidature(visit.ctx, visit.viewer, slug);
@@ -163,7 +163,7 @@ export const meetingCorrection = correctionScreens({
   refusals,
 });
 
-export const findingCorrection = correctionScreens({
+export const findingCorrection = untypedCorrectionScreens({
   load: async (visit) => {
     const file = await onDesk(visit);
     return { file, finding: named(visit, (await readAudit(visit.ctx, file.id, all))?.findings) };
@@ -184,7 +184,7 @@ export const findingCorrection = correctionScreens({
   refusals,
 });
 
-export const sessionCorrection = correctionScreens({
+export const sessionCorrection = untypedCorrectionScreens({
   load: async ({ ctx, params }) => found(await findSession(ctx, params['session'] ?? '')),
   page: ({ lang }, { id, slug, title, sitsOn }) => ({
     record: { kind: 'label/session', id, title, listedOn: `/jury/${slug}` },
@@ -201,7 +201,7 @@ export const sessionCorrection = correctionScreens({
   refusals,
 });
 
-export const whatIfCorrection = correctionScreens({
+export const whatIfCorrection = untypedCorrectionScreens({
   load: async (visit) => {
     const session = found(await findSession(visit.ctx, visit.params['session'] ?? ''));
     return { session, kept: named(visit, await keptWhatIfs(visit.ctx, session.id, all)) };

@@ -1,5 +1,5 @@
-import type { CorrectionRequest } from '#evidence/public.ts';
-import { addCorrection, type CorrectionResult, correctRecord } from '#evidence/writes.ts';
+import type { UntypedCorrectionRequest } from '#evidence/public.ts';
+import { addCorrection, type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
@@ -32,10 +32,10 @@ export async function correctPastLabel(
   ctx: Ctx,
   viewer: Viewer,
   past: Candidature,
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
 ): CorrectionResult<PastFault> {
   const choices = await identityChoices(ctx);
-  return correctRecord<PastFault, PastIdentity>(ctx, request, {
+  return untypedCorrectRecord<PastFault, PastIdentity>(ctx, request, {
     allowed,
     subject: `label/candidature/${past.id}`,
     read: (read) => readIdentity(read, viewer, choices),
@@ -118,10 +118,10 @@ function orderFault(
 export function correctPastStep(
   ctx: Ctx,
   step: StepRow,
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
 ): CorrectionResult<PastFault> {
   const { candidature_id: id, number } = step;
-  return correctRecord<PastFault, StepColumns>(ctx, request, {
+  return untypedCorrectRecord<PastFault, StepColumns>(ctx, request, {
     allowed,
     subject: `label/candidature/${id}`,
     read: (read) => readStep(read, step, civilDay(ctx.now())),
@@ -164,10 +164,10 @@ export function correctPastStep(
 export async function correctPastCommitment(
   ctx: Ctx,
   past: Candidature,
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
 ): CorrectionResult<PastFault> {
   const sourceIds = (await pastSources(ctx, past)).map((one) => one.id);
-  return correctRecord<PastFault>(ctx, request, {
+  return untypedCorrectRecord<PastFault>(ctx, request, {
     allowed,
     subject: `label/candidature/${past.id}`,
     read: (read) => {

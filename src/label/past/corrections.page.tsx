@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { CorrectionLink, Corrections, correctionScreens } from '#evidence/parts.tsx';
+import { CorrectionLink, Corrections, untypedCorrectionScreens } from '#evidence/parts.tsx';
 import {
   type Commitment,
   commitmentsOf,
@@ -27,7 +27,7 @@ import { departmentsOf, readSteps, type StepRow, stepId } from './queries.ts';
 import { commitmentQuestions, identityQuestions, offeredChoices, stepQuestions } from './record.page.tsx';
 
 /** /labels/anterieurs/:slug/correction */
-export const pastLabelCorrection = correctionScreens({
+export const pastLabelCorrection = untypedCorrectionScreens({
   load: async (visit) => {
     const { ctx, viewer, params } = visit;
     const past = await pastCandidature(ctx, viewer, params['slug'] ?? '', { withdrawn: true });
@@ -148,7 +148,7 @@ function stepFields(step: StepRow): FormValues {
 }
 
 /** /labels/anterieurs/:slug/etapes/:number */
-export const pastStepCorrection = correctionScreens({
+export const pastStepCorrection = untypedCorrectionScreens({
   load: async ({ ctx, viewer, params }) => {
     const past = await pastCandidature(ctx, viewer, params['slug'] ?? '');
     const steps = await readSteps(ctx, past.id, { withdrawn: true });
@@ -170,7 +170,7 @@ export const pastStepCorrection = correctionScreens({
 });
 
 /** /labels/anterieurs/:slug/engagements/:id */
-export const pastCommitmentCorrection = correctionScreens({
+export const pastCommitmentCorrection = untypedCorrectionScreens({
   load: async ({ ctx, viewer, params }) => {
     const past = await pastCandidature(ctx, viewer, params['slug'] ?? '');
     const commitment = await findCommitment(ctx, params['id'] ?? '', { withdrawn: true });

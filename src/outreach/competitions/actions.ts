@@ -1,5 +1,5 @@
-import type { CorrectionRequest } from '#evidence/public.ts';
-import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
+import type { UntypedCorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -57,9 +57,9 @@ export function countStage(
 export function correctCompetition(
   { ctx }: ActionContext,
   { competition, ties }: { competition: Competition; ties: readonly Tie[] },
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
 ): CorrectionResult<Refusal | FieldRefusal> {
-  return correctRecord(ctx, request, {
+  return untypedCorrectRecord(ctx, request, {
     allowed: those(outreachPermissions, 'outreach.write'),
     subject: `outreach/competition/${competition.slug}`,
     read: (read) => {
@@ -73,9 +73,9 @@ export function correctCompetition(
 export function withdrawCount(
   { ctx }: ActionContext,
   { slug }: Competition,
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
 ): CorrectionResult<Refusal | FieldRefusal> {
-  return correctRecord(ctx, request, {
+  return untypedCorrectRecord(ctx, request, {
     allowed: those(outreachPermissions, 'outreach.write'),
     subject: `outreach/competition/${slug}`,
     constraints,

@@ -1,4 +1,4 @@
-import { CorrectionLink, Corrections, correctionScreens } from '#evidence/parts.tsx';
+import { CorrectionLink, Corrections, untypedCorrectionScreens } from '#evidence/parts.tsx';
 import { correctionsOn, saidFields } from '#evidence/public.ts';
 import { rehearsalNotice } from '#funding/parts.tsx';
 import { callPath, measuresOf } from '#funding/public.ts';
@@ -197,7 +197,7 @@ async function writable(visit: Visit): Promise<Competition> {
   return found(writes(actionContextOf(visit), competition?.call) ? competition : null);
 }
 
-export const competitionCorrection = correctionScreens({
+export const competitionCorrection = untypedCorrectionScreens({
   load: async (visit) => ({
     competition: await writable(visit),
     ties: await competitionTies(actionContextOf(visit)),
@@ -222,7 +222,7 @@ export const competitionCorrection = correctionScreens({
   refusals,
 });
 
-export const countWithdrawal = correctionScreens({
+export const countWithdrawal = untypedCorrectionScreens({
   load: async (visit) => {
     const competition = await writable(visit);
     return {

@@ -1,13 +1,26 @@
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { PartialDate } from '#kit/dates/partial-date.ts';
+import { ask } from '#kit/fields/ask.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { withMandate } from '#kit/http/with-mandate.ts';
+import { type PlaceAbroad, placeSaid, readPlaceAbroad } from '#label/public.ts';
 import { outreachPermissions, writes } from './access.rules.ts';
 import { type Source, type Tie, tieKey } from './fields.rules.ts';
 import { refusals, words } from './messages.ts';
+
+export const placeField: FormField<PlaceAbroad> = ask
+  .text(words.place, { hint: words.placeHint })
+  .parse(readPlaceAbroad, 'PLACE_INVALID', placeSaid);
+
+/** A year, a month or a day. With `past`, one that has begun. */
+export function partialDateField(label: Said, options: { past?: boolean } = {}): FormField<PartialDate> {
+  return ask.date(label, { ...options, hint: refusals.DATE_INVALID });
+}
 
 export function sourceQuestions(lang: Lang): Question[] {
   const w = inLang(words, lang);

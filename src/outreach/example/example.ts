@@ -8,6 +8,7 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { addDays } from '#kit/dates/calendar.ts';
+import { submitted } from '#kit/fields/submitted.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { formOf } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
@@ -16,12 +17,14 @@ import { findCompetition } from '../competitions/queries.ts';
 import type { Source } from '../core/fields.rules.ts';
 import type { Count, HubAct } from '../core/model.rules.ts';
 import { isAbroad } from '../core/outcome.rules.ts';
-import { recordHubCount, recordReportedLabel } from '../hubs/actions.ts';
+import { recordHubCount, recordHubStatus } from '../hubs/actions.ts';
 import { readHubCounts } from '../hubs/queries.ts';
 import { planMission, recordResults } from '../missions/actions.ts';
 import { findMission } from '../missions/queries.ts';
 
 type Fields = Record<string, string>;
+
+const once = 'outreach-example';
 
 interface Facts {
   missions: { slug: string; award: string; plan: Fields; results: Fields }[];
@@ -43,21 +46,15 @@ export async function loadOutreachExample(ctx: Ctx): Promise<number> {
   );
   // Forms refuse facts dated in the future, but the example must also load on a clock set back to replay it.
   const hand: ActionContext = { ctx, viewer: nobody, today: '9999-12-31', publicUrl: null };
-  for (const { city, country, since, until, source } of facts.hubs)
-    check(
-      await recordReportedLabel(
-        hand,
-        sent({ place: `${city}, ${country}`, since, until: until ?? '', ...cite(facts, source) }),
-      ),
-    );
+  for (const { city, country, since, until, source } of facts.hubs) {
+    const label = { place: { city, country }, since, until, source: sourceOf(facts, source) };
+    check(await recordHubStatus(ctx, submitted({ ...label, status: 'reported' }, once)));
+  }
   await loadCompetitions(hand, facts);
   const missions = await loadMissions(hand, facts);
-  for (const { what, value, as_of: asOf, source } of facts.hubCounts)
+  for (const { what, value, as_of, source } of facts.hubCounts)
     check(
-      await recordHubCount(
-        hand,
-        sent({ whatFr: what.fr, whatEn: what.en, value: `${value}`, asOf, ...cite(facts, source) }),
-      ),
+      await recordHubCount(ctx, submitted({ what, value, as_of, source: sourceOf(facts, source) }, once)),
     );
   return facts.hubs.length + facts.competitions.length + missions;
 }
@@ -101,6 +98,11 @@ async function loadMissions(hand: ActionContext, { missions }: Facts): Promise<n
     loaded += 1;
   }
   return loaded;
+}
+
+function sourceOf({ sources }: Facts, key: string): Source {
+  const { name, url } = present(sources[key], `the source ${key} is listed`);
+  return { name, url: url ?? null };
 }
 
 function cite({ sources }: Facts, key: string): Fields {

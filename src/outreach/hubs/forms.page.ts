@@ -1,102 +1,115 @@
 import { correctionScreens } from '#evidence/parts.tsx';
-import { saidFields } from '#evidence/public.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { actionContextOf } from '#kit/context/action-context.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
-import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import type { Lang } from '#kit/base/i18n.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
-import { placeSaid } from '#label/public.ts';
+import { isSameCity, placeSaid } from '#label/public.ts';
 import { hubsPath } from '../core/access.rules.ts';
 import { crumbsOf } from '../core/display.component.tsx';
-import { partialDateQuestion, placeQuestion, sourceFields, sourceQuestions } from '../core/forms.page.ts';
+import { partialDateField, placeField } from '../core/forms.page.ts';
 import { refusals, words } from '../core/messages.ts';
+import { type HubAct, hubsOn } from '../core/model.rules.ts';
 import {
   correctHubCount,
   correctHubStatus,
+  type NewHubCount,
+  type NewHubStatus,
   recordHubCount,
   recordHubStatus,
-  recordReportedLabel,
 } from './actions.ts';
 import { hubWords, statusNames } from './messages.ts';
 import { readHubActs, readHubCounts } from './queries.ts';
 
-const texts = { ...words, ...hubWords };
+const w = { ...words, ...hubWords };
 
 function crumbs(lang: Lang): Crumb[] {
-  return crumbsOf(lang, { path: hubsPath, label: texts.title[lang] });
+  return crumbsOf(lang, { path: hubsPath, label: w.title[lang] });
 }
 
-function statusQuestions(lang: Lang): Question[] {
-  const w = inLang(texts, lang);
-  const choices = choicesOf(inLang(statusNames, lang), ['project', 'ended']);
-  return [
-    placeQuestion(lang),
-    { kind: 'choice', name: 'status', label: w.status, choices },
-    { kind: 'day', name: 'since', label: w.since },
-    { kind: 'day', name: 'until', label: w.until, hint: w.untilHint, optional: true },
-    ...sourceQuestions(lang),
-  ];
-}
+const countFields: FormField<NewHubCount> = ask.group({
+  what: ask.said(w.counted),
+  value: ask.integer(w.number),
+  as_of: partialDateField(w.date, { past: true }).named('asOf'),
+  source: ask.source(),
+});
 
-function labelQuestions(lang: Lang): Question[] {
-  return [
-    placeQuestion(lang),
-    partialDateQuestion('since', texts.since, lang),
-    partialDateQuestion('until', texts.until, lang),
-    ...sourceQuestions(lang),
-  ];
-}
-
-function countQuestions(lang: Lang): Question[] {
-  return [
-    { kind: 'said', name: 'what', label: texts.counted[lang] },
-    { kind: 'number', name: 'value', label: texts.number[lang] },
-    partialDateQuestion('asOf', texts.date, lang),
-    ...sourceQuestions(lang),
-  ];
-}
-
-export const hubStatusForm = actScreens({
-  load: async () => null,
-  page: ({ lang }) => ({
-    title: texts.record[lang],
-    lead: texts.lead[lang],
-    crumbs: crumbs(lang),
-    questions: statusQuestions(lang),
-  }),
-  act: (visit, _, sent) => recordHubStatus(actionContextOf(visit), sent),
+export const hubCountForm: ActScreens = fieldScreens({
+  load: () => null,
+  fields: countFields,
+  page: ({ lang }) => ({ title: w.count[lang], lead: w.countsNote[lang], crumbs: crumbs(lang) }),
+  act: ({ ctx }, _, sent) => recordHubCount(ctx, sent),
   refusals,
 });
 
-export const reportedLabelForm = actScreens({
-  load: async () => null,
-  page: ({ lang }) => ({
-    title: texts.report[lang],
-    lead: texts.reportLead[lang],
-    crumbs: crumbs(lang),
-    questions: labelQuestions(lang),
-  }),
-  act: (visit, _, sent) => recordReportedLabel(actionContextOf(visit), sent),
-  refusals,
-});
-
-export const hubCountForm = actScreens({
-  load: async () => null,
-  page: ({ lang }) => ({
-    title: texts.count[lang],
-    lead: texts.countsNote[lang],
-    crumbs: crumbs(lang),
-    questions: countQuestions(lang),
-  }),
-  act: (visit, _, sent) => recordHubCount(actionContextOf(visit), sent),
-  refusals,
-});
-
-export const hubStatusCorrection = correctionScreens({
+export const hubCountCorrection: ActScreens = correctionScreens({
   load: async ({ ctx, params }) =>
-    found((await readHubActs(ctx, { withdrawn: true })).find((one) => one.id === params['id'])),
-  page: ({ lang }, act) => ({
+    found((await readHubCounts(ctx, { withdrawn: true })).find((one) => one.id === params['id'])),
+  fields: countFields,
+  page: ({ lang }, count) => ({
+    record: { kind: 'outreach/hub_count', id: count.id, title: count.what, listedOn: hubsPath },
+    crumbs: crumbs(lang),
+    saved: count,
+  }),
+  act: ({ ctx }, _, request) => correctHubCount(ctx, request),
+  refusals,
+});
+
+function statusFields(others: readonly HubAct[]): FormField<NewHubStatus> {
+  const isProject = ({ place, since }: NewHubStatus): boolean =>
+    hubsOn([], others, since).find((one) => isSameCity(one, place))?.status === 'project';
+  return ask
+    .group<NewHubStatus>({
+      place: placeField,
+      status: ask.choice(w.status, statusNames, { among: ['project', 'ended'] }),
+      since: ask.day(w.since, { past: true }),
+      until: ask.day(w.until, { hint: w.untilHint }).optional().onlyWith('status', ['project']),
+      source: ask.source(),
+    })
+    .check(({ since, until }) => until && until < since && { field: 'until', code: 'TOO_EARLY', day: since })
+    .check(
+      (hub) =>
+        hub.status === 'ended' &&
+        !isProject(hub) && { field: 'status', code: 'NOT_A_PROJECT', day: hub.since },
+    );
+}
+
+export const hubStatusForm: ActScreens = fieldScreens({
+  load: ({ ctx }) => readHubActs(ctx),
+  fields: (_, others) => statusFields(others),
+  page: ({ lang }) => ({ title: w.record[lang], lead: w.lead[lang], crumbs: crumbs(lang) }),
+  act: ({ ctx }, _, sent) => recordHubStatus(ctx, sent),
+  refusals,
+});
+
+/** Its end date is required, as no form ends it. */
+const labelFields: FormField<NewHubStatus> = ask
+  .group<NewHubStatus>({
+    place: placeField,
+    status: ask.fixed('reported'),
+    since: partialDateField(w.since, { past: true }),
+    until: partialDateField(w.until),
+    source: ask.source(),
+  })
+  .check(({ since, until }) => until && until < since && { field: 'until', code: 'TOO_EARLY', day: since });
+
+export const reportedLabelForm: ActScreens = fieldScreens({
+  load: () => null,
+  fields: labelFields,
+  page: ({ lang }) => ({ title: w.report[lang], lead: w.reportLead[lang], crumbs: crumbs(lang) }),
+  act: ({ ctx }, _, sent) => recordHubStatus(ctx, sent),
+  refusals,
+});
+
+export const hubStatusCorrection: ActScreens = correctionScreens({
+  load: async ({ ctx, params }) => ({
+    act: found((await readHubActs(ctx, { withdrawn: true })).find((one) => one.id === params['id'])),
+    others: (await readHubActs(ctx)).filter((one) => one.id !== params['id']),
+  }),
+  fields: (_, { act, others }) => (act.status === 'reported' ? labelFields : statusFields(others)),
+  page: ({ lang }, { act }) => ({
     record: {
       kind: 'outreach/hub_status',
       id: act.id,
@@ -104,28 +117,8 @@ export const hubStatusCorrection = correctionScreens({
       listedOn: hubsPath,
     },
     crumbs: crumbs(lang),
-    questions: act.status === 'reported' ? labelQuestions(lang) : statusQuestions(lang),
-    saved: {
-      place: placeSaid(act, lang),
-      status: act.status,
-      since: act.since,
-      until: act.until,
-      ...sourceFields(act.source),
-    },
+    saved: { ...act, place: act },
   }),
-  act: (visit, act, request) => correctHubStatus(actionContextOf(visit), act, request),
-  refusals,
-});
-
-export const hubCountCorrection = correctionScreens({
-  load: async ({ ctx, params }) =>
-    found((await readHubCounts(ctx, { withdrawn: true })).find((one) => one.id === params['id'])),
-  page: ({ lang }, { id, what, value, as_of: asOf, source }) => ({
-    record: { kind: 'outreach/hub_count', id, title: what, listedOn: hubsPath },
-    crumbs: crumbs(lang),
-    questions: countQuestions(lang),
-    saved: { ...saidFields('what', what), value: `${value}`, asOf, ...sourceFields(source) },
-  }),
-  act: (visit, _, request) => correctHubCount(actionContextOf(visit), request),
+  act: ({ ctx }, { act }, request) => correctHubStatus(ctx, act, request),
   refusals,
 });

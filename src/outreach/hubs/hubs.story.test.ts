@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { Stage } from '#funding/example/example.ts';
+import { submitted } from '#kit/fields/submitted.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
 import { lastEntry, storedRow, storedRows } from '../../../test/harness/stored.ts';
@@ -7,7 +8,7 @@ import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { filled, type Wording } from '../../../test/harness/wording.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
 import { refusals, words } from '../core/messages.ts';
-import { recordHubCount, recordHubStatus, recordReportedLabel } from './actions.ts';
+import { recordHubCount, recordHubStatus } from './actions.ts';
 import { hubWords, statusNames } from './messages.ts';
 import { readHubActs, readHubCounts } from './queries.ts';
 
@@ -80,17 +81,18 @@ story('each action refuses somebody without the permission, even when no route c
   const stage = new Stage(world.ctx);
   const requestBy = async (mandate: string) => {
     const context = await stage.hand(mandate);
-    return { ...context, ctx: { ...context.ctx, requester: context.viewer } };
+    return { ...context.ctx, requester: context.viewer };
   };
   const manager = await requestBy('fund-manager');
   const office = await requestBy('programme-office');
   const rows = async () => (await readHubActs(world.ctx)).length + (await readHubCounts(world.ctx)).length;
-  for (const [action, fields] of [
-    [recordHubCount, { whatFr: 'Relais ouverts', value: '4', asOf: '2020' }],
-    [recordHubStatus, { place: 'Cork, Irlande', status: 'project', since: '2020-01-01' }],
-    [recordReportedLabel, { place: 'Oslo, Norvège', since: '2020', until: '2023' }],
+  const source = { name: 'Bilan', url: null };
+  const place = { city: 'Cork', country: 'IE' };
+  for (const [action, values] of [
+    [recordHubCount, { what: { fr: 'Relais', en: 'Relays' }, value: 4, as_of: '2020', source }],
+    [recordHubStatus, { place, status: 'project', since: '2020-01-01', until: null, source }],
   ] as const) {
-    const sent = stage.sent({ ...fields, source: 'Bilan' });
+    const sent = submitted(values, 'hubs-test');
     const before = await rows();
     await assert.rejects(action(manager, sent), { reason: 'FORBIDDEN' });
     assert.equal(await rows(), before);

@@ -1,6 +1,6 @@
 import type { CohortWithMembers } from '#champions/public.ts';
-import type { CorrectionRequest } from '#evidence/public.ts';
-import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
+import type { UntypedCorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
 import { measuresOf } from '#funding/public.ts';
 import { parseSiren } from '#kit/base/siren.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
@@ -185,9 +185,9 @@ export function correctResult(
   { ctx, today }: ActionContext,
   { slug, startsOn }: Mission,
   measure: MissionMeasure,
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
 ): CorrectionResult<Refusal> {
-  return correctRecord<Refusal>(ctx, request, {
+  return untypedCorrectRecord<Refusal>(ctx, request, {
     allowed: those(outreachPermissions, 'mission.write'),
     subject: `outreach/mission/${slug}`,
     read: (read) => {
@@ -202,9 +202,9 @@ export function correctResult(
 export function withdrawMission(
   { ctx }: ActionContext,
   { slug }: Mission,
-  request: CorrectionRequest,
+  request: UntypedCorrectionRequest,
 ): CorrectionResult {
-  return correctRecord(ctx, request, {
+  return untypedCorrectRecord(ctx, request, {
     allowed: those(outreachPermissions, 'mission.write'),
     subject: `outreach/mission/${slug}`,
   });

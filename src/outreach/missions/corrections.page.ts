@@ -1,4 +1,4 @@
-import { correctionScreens } from '#evidence/parts.tsx';
+import { untypedCorrectionScreens } from '#evidence/parts.tsx';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -17,7 +17,7 @@ async function writable(visit: Visit): Promise<Mission> {
   return found(mission && runsMission(actionContextOf(visit), mission) ? mission : null);
 }
 
-export const missionWithdrawal = correctionScreens({
+export const missionWithdrawal = untypedCorrectionScreens({
   load: writable,
   page: ({ lang }, mission) => ({
     record: {
@@ -34,7 +34,7 @@ export const missionWithdrawal = correctionScreens({
   refusals,
 });
 
-export const resultCorrection = correctionScreens({
+export const resultCorrection = untypedCorrectionScreens({
   load: async (visit) => {
     const mission = await writable(visit);
     const results = await readResults(visit.ctx, mission.slug, { withdrawn: true });

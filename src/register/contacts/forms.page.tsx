@@ -3,7 +3,8 @@ import { newId } from '#kit/base/ids.ts';
 import type { Result } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { fieldScreens } from '#kit/fields/record-form.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
 import { type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
@@ -36,7 +37,7 @@ function edited<Row extends { readonly id: string }>({ params }: Visit, rows: re
 
 /** /acteurs/:slug/contacts/nouveau and /acteurs/:slug/contacts/:id */
 export const contactForm: ActScreens = fieldScreens({
-  fields: contactFields,
+  fields: ask.record(contactFields),
   load: async (visit) => {
     const { actor, contacts } = await loadProfile(visit);
     return { actor, contact: edited(visit, contacts), isFirst: contacts.length === 0 };
@@ -60,7 +61,7 @@ export const contactForm: ActScreens = fieldScreens({
       ),
     };
   },
-  act: ({ ctx }, { actor, contact }, { changes, once }) =>
+  act: ({ ctx }, { actor, contact }, { values: changes, once }) =>
     saveContact(ctx, { id: contact?.id ?? null, actorId: actor.id }, changes, once),
   refusals: contactRefusals,
   next: ({ changeId }, _, { actor }) => withChange(`/acteurs/${actor.slug}`, changeId),

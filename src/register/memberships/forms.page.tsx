@@ -1,5 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { fieldScreens } from '#kit/fields/record-form.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { found } from '#kit/http/stop.ts';
@@ -21,7 +22,7 @@ export const refusals = {
 
 /** /territoire/adherents/nouvelle and /territoire/adherents/:id */
 export const membershipForm: ActScreens = fieldScreens({
-  fields: memberFields,
+  fields: (visit) => ask.record(memberFields, { organisation: { data: actorSuggestions(visit) } }),
   load: async (visit) => {
     const [year, id] = [askedYear(visit), visit.params['id']];
     const row =
@@ -33,7 +34,6 @@ export const membershipForm: ActScreens = fieldScreens({
     return {
       title: row ? w.edit : w.add,
       crumbs: [{ path: yearPath(year), label: w.title }],
-      adjust: { organisation: { data: actorSuggestions(visit) } },
       values: { year },
       saved: row,
       button: w.save,
@@ -46,7 +46,8 @@ export const membershipForm: ActScreens = fieldScreens({
       ),
     };
   },
-  act: ({ ctx }, { row }, { changes, once }) => saveMembership(ctx, { id: row?.id ?? null }, changes, once),
+  act: ({ ctx }, { row }, { values: changes, once }) =>
+    saveMembership(ctx, { id: row?.id ?? null }, changes, once),
   refusals,
   next: ({ year }) => `${yearPath(year)}&fait=enregistrement`,
 });

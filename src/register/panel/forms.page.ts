@@ -2,9 +2,10 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { hasArea } from '#kit/context/areas.ts';
+import { ask } from '#kit/fields/ask.ts';
 import { isChoice } from '#kit/fields/field.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import { fieldQuestion, formValue, readAnswer } from '#kit/fields/form.ts';
-import { fieldForm } from '#kit/fields/record-form.ts';
 import { byField, type DeclaredForm, declareForm, type Sent } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import type { FieldRefusal } from '#kit/forms/form-reader.ts';
@@ -85,7 +86,7 @@ interface ContactOnActor extends OnActor {
 }
 
 export const contactForm: DeclaredForm<ContactOnActor> = fieldForm({
-  fields: contactFields,
+  fields: { contact: ask.record(contactFields), delete: ask.hidden() },
   load: async (visit): Promise<ContactOnActor> => {
     const { actor, id } = await posted(visit);
     const contacts = await readContacts(visit.ctx, [actor.id]);
@@ -93,13 +94,18 @@ export const contactForm: DeclaredForm<ContactOnActor> = fieldForm({
   },
   form: (visit, thing) => ({
     ...sentTo(visit, 'contact', thing, thing.contact?.id),
-    values: { main: thing.isFirst },
-    saved: thing.contact,
+    values: { contact: { main: thing.isFirst } },
+    saved: thing.contact && { contact: thing.contact },
     button: saveOrDelete(visit, thing.contact !== null),
   }),
-  act: async ({ ctx }, { actor, contact }, { form, changes, once }) => {
-    if (contact && form.text('delete') === 'yes') return deleteRows(ctx, 'contact', [contact.id], once);
-    const saved = await saveContact(ctx, { id: contact?.id ?? null, actorId: actor.id }, changes, once);
+  act: async ({ ctx }, { actor, contact }, { values, once }) => {
+    if (contact && values.delete === 'yes') return deleteRows(ctx, 'contact', [contact.id], once);
+    const saved = await saveContact(
+      ctx,
+      { id: contact?.id ?? null, actorId: actor.id },
+      values.contact,
+      once,
+    );
     return saved.ok ? ok<string | SavedRecord>(saved.value) : saved;
   },
   refusals: contactRefusals,
@@ -149,7 +155,7 @@ async function loadDues(visit: Visit): Promise<DuesOnActor> {
 const { year, category, duesCents, paid } = memberFields;
 
 export const duesForm: DeclaredForm<DuesOnActor> = fieldForm({
-  fields: { year, category, duesCents, paid },
+  fields: ask.record({ year, category, duesCents, paid }),
   load: loadDues,
   form: (visit, thing) => ({
     ...sentTo(visit, 'dues', thing, thing.membership?.id),
@@ -161,14 +167,13 @@ export const duesForm: DeclaredForm<DuesOnActor> = fieldForm({
     saved: thing.membership,
     button: saveOrDelete(visit, false),
   }),
-  act: ({ ctx }, { actor, membership }, { changes, once }) =>
+  act: ({ ctx }, { actor, membership }, { values: changes, once }) =>
     saveMembership(ctx, { id: membership?.id ?? null, profile: actor }, changes, once),
   refusals: memberRefusals,
   back: afterSave,
 });
 
 export const paymentForm: DeclaredForm<DuesOnActor> = fieldForm({
-  fields: {},
   load: loadDues,
   form: (visit, thing) => ({
     ...sentTo(visit, 'payment', thing, thing.membership?.id),

@@ -1,5 +1,5 @@
-import type { CorrectionRequest } from '#evidence/public.ts';
-import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
+import type { UntypedCorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { those } from '#kit/http/route-line.ts';
@@ -9,9 +9,12 @@ import type { organisationRefusals } from './messages.ts';
 
 type Refusal = keyof typeof organisationRefusals;
 
-export function correctOrganisationKind(ctx: Ctx, request: CorrectionRequest): CorrectionResult<Refusal> {
+export function correctOrganisationKind(
+  ctx: Ctx,
+  request: UntypedCorrectionRequest,
+): CorrectionResult<Refusal> {
   const { id } = request.record;
-  return correctRecord<Refusal, { kind: OrganisationKind }>(ctx, request, {
+  return untypedCorrectRecord<Refusal, { kind: OrganisationKind }>(ctx, request, {
     allowed: those(peoplePermissions, 'organisation.add'),
     subject: `people/organisation/${id}`,
     topic: 'people/organisations',

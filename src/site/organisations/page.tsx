@@ -1,4 +1,4 @@
-import { CorrectionLink, correctionScreens } from '#evidence/parts.tsx';
+import { CorrectionLink, untypedCorrectionScreens } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
@@ -41,7 +41,7 @@ export const showOrganisationKinds: Screen = async (visit) => {
 };
 
 /** /mandats/organisation/type/:id */
-export const organisationKindCorrection: ActScreens = correctionScreens({
+export const organisationKindCorrection: ActScreens = untypedCorrectionScreens({
   load: async ({ ctx, params }) =>
     found((await listOrganisations(ctx)).find(({ id }) => id === params['id'])),
   page: ({ ctx, lang, path }, { id, name, kind }) => ({

@@ -1,0 +1,88 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { asTexts } from '../forms/form-spec.ts';
+import { fieldsOf } from '../forms/questions.tsx';
+import { formOf } from '../http/form.ts';
+import { ask } from './ask.ts';
+import { formContent } from './field-form.ts';
+import { readValues } from './submitted.ts';
+
+const sizes = { small: 'Petit', large: 'Grand' };
+const fields = ask
+  .group({
+    title: ask.said('Titre', { max: 20 }),
+    ...ask.section('Dates', {
+      from: ask.day('Du', { past: true }).named('startsOn'),
+      to: ask.day('Au').optional(),
+    }),
+    size: ask.choice('Taille', sizes),
+    seats: ask.integer('Places', { min: 1 }).when('size', ['large']),
+    extras: ask.choices('Options', sizes).or([]),
+    isPublic: ask.tick('Public'),
+    rate: ask.share('Taux').ifAbsent(5000),
+    lines: ask.rows('Ligne', { name: ask.text('Nom'), cents: ask.amount('Montant') }, { more: 'Ajouter' }),
+    source: ask.source(),
+  })
+  .check(({ from, to }) => to !== null && to < from && { field: 'from', code: 'AFTER_END' })
+  .check(({ lines }) => lines.reduce((sum, one) => sum + one.cents, 0n) > 100_000n && 'TOO_DEAR');
+
+const values = {
+  title: { fr: 'Salon', en: 'Fair' },
+  from: '2026-03-01',
+  to: null,
+  size: 'large',
+  seats: 12,
+  extras: ['small'],
+  isPublic: true,
+  rate: 1250,
+  lines: [
+    { name: 'Stand', cents: 50_050n },
+    { name: 'Train', cents: 12_000n },
+  ],
+  source: { name: 'Bilan', url: 'https://exemple.fr' },
+};
+const posted = asTexts(formContent(fields, { saved: values }, 'fr').saved);
+
+function read(answers: Record<string, string>) {
+  return readValues(fields, { form: formOf(new URLSearchParams(answers)), lang: 'fr', today: '2026-06-01' });
+}
+
+async function faultsOf(changes: Record<string, string>) {
+  const result = await read({ ...posted, ...changes });
+  return result.ok ? [] : result.refusals.map(({ field, code }) => `${field} ${code}`);
+}
+
+test('a form reads back the values that it shows, under the names that it asks', async () => {
+  assert.deepEqual(await read(posted), { ok: true, value: values });
+  const { questions } = formContent(fields, {}, 'fr');
+  const asked = fieldsOf(questions, 'fr').map((one) => one.name);
+  assert.deepEqual(
+    Object.keys(posted).filter((name) => !asked.includes(name)),
+    [],
+  );
+  assert.equal(questions[1].questions.length, 2);
+});
+
+test('every fault comes at once, and a rule is skipped only if it reads a refused answer', async () => {
+  const changes = { titleFr: '', to: '2026-01-01', 'lines-2-cents': 'beaucoup', url: 'exemple' };
+  assert.deepEqual(await faultsOf(changes), [
+    'titleFr REQUIRED',
+    'lines-2-cents AMOUNT_INVALID',
+    'url URL_INVALID',
+    'startsOn AFTER_END',
+  ]);
+  assert.deepEqual(await faultsOf({ startsOn: '2027-01-01', to: '2026-01-01' }), ['startsOn DAY_TO_COME']);
+  assert.deepEqual(await faultsOf({ 'lines-5-name': 'Hôtel', 'lines-5-cents': '900' }), ['null TOO_DEAR']);
+  assert.deepEqual(await faultsOf({ size: 'huge', extras: 'none' }), [
+    'size NOT_OFFERED',
+    'extras NOT_OFFERED',
+  ]);
+});
+
+test('a hidden question is not read, and a later field may be absent but not blank', async () => {
+  const { rate: _, ...released } = posted;
+  assert.partialDeepStrictEqual(await read({ ...released, size: 'small', seats: 'x' }), {
+    value: { seats: null, rate: 5000 },
+  });
+  assert.deepEqual(await faultsOf({ rate: '' }), ['rate REQUIRED']);
+});

@@ -1,0 +1,157 @@
+// A form declared by its fields: they ask the questions, show the stored values, and give the action typed values.
+import type { Lang } from '../base/i18n.ts';
+import { type Result, refuse } from '../base/result.ts';
+import { civilDay } from '../dates/instant.ts';
+import type { IncomingFile } from '../files/incoming-file.ts';
+import { type Act, type ActPage, type ActScreens, actScreens } from '../forms/act-screens.tsx';
+import {
+  type DeclaredForm,
+  declareForm,
+  type FormDeclaration,
+  type FormHandling,
+  type Sent,
+} from '../forms/declare-form.tsx';
+import type { FormRefusal } from '../forms/faults.ts';
+import type { FieldRefusal } from '../forms/form-reader.ts';
+import type { FormSpec, FormValues } from '../forms/form-spec.ts';
+import { fieldsOf, type Question } from '../forms/questions.tsx';
+import { contentHash, keyWithContent } from '../forms/submission-keys.ts';
+import type { Visit } from '../http/visit.ts';
+import { type FormField, postedName } from './form-field.ts';
+import { asField, type FieldOrFields, type ValueOf } from './grouped-fields.ts';
+import type { Changes, FaultAt } from './record.ts';
+import { readValues, type Submitted } from './submitted.ts';
+
+type NoFields = Record<never, never>;
+
+/** What a form can show of these values: any of them, and a record where the action gets its changes. */
+export type Shown<Values> =
+  Values extends Changes<infer Stored>
+    ? Partial<Stored>
+    : {
+        readonly [Key in keyof Values]?:
+          | (Values[Key] extends Changes<infer Stored> ? Partial<Stored> : Values[Key])
+          | null
+          | undefined;
+      };
+
+interface Held<Values> {
+  /** The stored values that the form edits. If they change before it is sent, the person is told and nothing is lost. */
+  readonly saved?: Shown<Values> | null | undefined;
+  /** Suggestions, such as today's date. Not used where there is `saved`. */
+  readonly values?: Shown<Values> | null | undefined;
+}
+
+export type WithValues<Look, Values> = Omit<Look, 'questions' | 'saved' | 'values'> & Held<Values>;
+
+/** The fields, or a function for those that depend on the request or on what `load` read. */
+export type FieldsFor<F, Thing> = F | ((visit: Visit, thing: Thing) => F);
+
+interface Handling<F, Thing, Code extends string, Done> {
+  readonly fields?: FieldsFor<F, Thing>;
+  /** Runs only if every field was read and every rule holds. A refusal may name a field by its key. */
+  act(
+    visit: Visit,
+    thing: Thing,
+    sent: Submitted<ValueOf<NoInfer<F>>>,
+  ): Promise<Result<Done, FormRefusal<NoInfer<Code> | FieldRefusal> | FaultAt>>;
+}
+
+type Replaced = 'act' | 'fileField' | 'otherFileFields';
+
+/** A page that is one form. */
+export function fieldScreens<Thing, Code extends string, Done, F extends FieldOrFields = NoFields>(
+  declaration: Omit<Act<Thing, Code, Done>, 'page' | Replaced> &
+    Handling<F, Thing, Code, Done> & {
+      page(visit: Visit, thing: Thing): WithValues<ActPage, ValueOf<NoInfer<F>>>;
+    },
+): ActScreens {
+  return actScreens<Thing, Code, Done>({
+    ...declaration,
+    ...handlingOf<F, Thing, Code, Done>(declaration),
+    page: (visit, thing) => {
+      const shown = declaration.page(visit, thing);
+      return { ...shown, ...formContent(fieldFor(declaration.fields, visit, thing), shown, visit.lang) };
+    },
+  });
+}
+
+/** A form in a page that has other content or other forms, or a button on each row. */
+export function fieldForm<Thing, Code extends string, Done, F extends FieldOrFields = NoFields>(
+  declaration: Omit<FormDeclaration<Thing, Code, Done>, 'form' | Replaced> &
+    Handling<F, Thing, Code, Done> & {
+      form(visit: Visit, thing: Thing): WithValues<FormSpec, ValueOf<NoInfer<F>>>;
+    },
+): DeclaredForm<Thing> {
+  return declareForm<Thing, Code, Done>({
+    ...declaration,
+    ...handlingOf<F, Thing, Code, Done>(declaration),
+    form: (visit, thing) => {
+      const shown = declaration.form(visit, thing);
+      return { ...shown, ...formContent(fieldFor(declaration.fields, visit, thing), shown, visit.lang) };
+    },
+  });
+}
+
+/** In `load`, the hidden field that says which row a posted form is about. */
+export async function hiddenField(visit: Visit, name: string): Promise<string> {
+  return visit.request.method === 'POST' ? (await visit.form()).text(name) : '';
+}
+
+export function fieldFor<F extends FieldOrFields, Thing>(
+  fields: FieldsFor<F, Thing> | undefined,
+  visit: Visit,
+  thing: Thing,
+): FormField<ValueOf<F>> {
+  return asField((typeof fields === 'function' ? fields(visit, thing) : (fields ?? {})) as F);
+}
+
+export function formContent<Values>(
+  { parts }: FormField<Values>,
+  { saved, values }: Held<NoInfer<Values>>,
+  lang: Lang,
+): { questions: readonly Question[]; saved: FormValues | undefined; values: FormValues | undefined } {
+  return {
+    questions: parts.questions('', lang),
+    saved: saved ? parts.texts('', saved as Values, lang) : undefined,
+    values: values && !saved ? parts.texts('', values as Values, lang) : undefined,
+  };
+}
+
+function handlingOf<F extends FieldOrFields, Thing, Code extends string, Done>({
+  fields,
+  act,
+}: Handling<F, Thing, Code, Done>): Pick<FormHandling<Thing, Code, Done>, 'act' | 'otherFileFields'> {
+  return {
+    otherFileFields: (thing, visit) =>
+      fieldsOf(fieldFor(fields, visit, thing).parts.questions('', visit.lang), visit.lang)
+        .filter(({ kind, name }) => kind === 'files' && name !== 'files')
+        .map(({ name }) => name),
+    act: async (visit, thing, sent) => {
+      const { lang, ctx } = visit;
+      const field = fieldFor(fields, visit, thing);
+      const keys = keysOf(sent);
+      const files = (name: string): readonly IncomingFile[] =>
+        name === 'files' ? sent.files : (sent.otherFiles?.get(name) ?? []);
+      const read = await readValues(field, { form: sent.form, files, lang, today: civilDay(ctx.now()) });
+      // A form sent twice may be refused for its own effect, such as a choice that is no longer offered.
+      if (!read.ok && (await visit.site.wasSubmitted(ctx, keys))) return refuse('ALREADY_DONE' as const);
+      if (!read.ok) return refuse(...(read.refusals as readonly FormRefusal<Code>[]));
+      const done = await act(visit, thing, { ...keys, values: read.value as ValueOf<F> });
+      if (done.ok) return done;
+      const placed = done.refusals.map((refusal) => {
+        if (typeof refusal === 'string') return refusal;
+        const name = postedName(field.parts, refusal.field ?? null);
+        return 'message' in refusal
+          ? { code: refusal.code, field: name, sentence: refusal.message[lang] }
+          : { ...refusal, field: name };
+      });
+      return refuse(...placed);
+    },
+  };
+}
+
+function keysOf(sent: Sent): Omit<Submitted<never>, 'values'> {
+  const files = [...sent.files, ...[...(sent.otherFiles?.values() ?? [])].flat()];
+  return { once: sent.once, key: keyWithContent(sent), content: contentHash({ ...sent, files }) };
+}

@@ -1,0 +1,181 @@
+// The fields of a form in which one types, ticks or attaches something.
+import type { Lang, Said } from '../base/i18n.ts';
+import type { Cents } from '../base/money.ts';
+import { earliestDay, type PartialDate } from '../dates/partial-date.ts';
+import type { IncomingFile } from '../files/incoming-file.ts';
+import type { Question } from '../forms/questions.tsx';
+import { describeField, lengthMax } from './describe.ts';
+import type { Field, FieldType } from './field.ts';
+import { fieldQuestion, formValue } from './form.ts';
+import { FormField, type Label, labelIn, refuseField } from './form-field.ts';
+
+/** How a question looks. */
+export interface Look extends Pick<Question, 'width' | 'autocomplete' | 'lines' | 'data'> {
+  readonly hint?: Label | undefined;
+  /** A paragraph above the question. */
+  readonly note?: Label | undefined;
+}
+
+interface Bounds {
+  readonly min?: number;
+  /** For a text, its length. */
+  readonly max?: number;
+}
+
+type TextOptions = Look & Pick<Bounds, 'max'>;
+
+/** With `past`, a date after today is refused. */
+type DateOptions = Look & { readonly past?: boolean };
+
+/** The question with its look, after its note if it has one. */
+export function withLook(question: Question, { hint, note, ...look }: Look, lang: Lang): Question[] {
+  const given = Object.entries(look).filter(([key]) =>
+    ['width', 'autocomplete', 'lines', 'data'].includes(key),
+  );
+  const asked = { ...question, ...Object.fromEntries(given), hint: hint && labelIn(hint, lang) };
+  return note
+    ? [{ kind: 'note', name: `${question.name}-note`, label: labelIn(note, lang) }, asked]
+    : [asked];
+}
+
+/** Read by the parser that cells, imports and the API use for this type. Its value is the standard text. */
+function typed(type: FieldType, label: Label, options: Look & Bounds = {}): FormField<string> {
+  const { min, max } = options;
+  const said = typeof label === 'string' ? { fr: label, en: label } : label;
+  const field = describeField({ key: '', type, label: said, min, max, required: true });
+  return new FormField({
+    questions: (name, lang) => withLook({ ...fieldQuestion(field, lang), name }, options, lang),
+    read: (name, reading) => {
+      const read = field.parseAnswer(reading.form.text(name), reading.lang);
+      if (read.ok) return String(read.value);
+      const code = read.refusals[0]?.code ?? 'REQUIRED';
+      return refuseField(reading, name, code, { text: limitOf(field, code, reading.lang) });
+    },
+    texts: (name, value, lang) => ({ [name]: value === '' ? '' : formValue(field, value, lang) }),
+  });
+}
+
+/** The limit that this fault's sentence names. */
+function limitOf(field: Field, code: string, lang: Lang): string {
+  const [min, max] = field.type === 'year' ? [1900, 2199] : [0, 999_999_999];
+  if (code === 'COUNT_INVALID') return `${field.min ?? min}–${field.max ?? max}`;
+  if (code === 'TOO_SMALL') return field.show(String(field.min), lang);
+  return code === 'TOO_LARGE' ? field.show(String(field.max), lang) : String(lengthMax(field));
+}
+
+function textOf(type: FieldType): (label: Label, options?: TextOptions) => FormField<string> {
+  return (label, options) => typed(type, label, options);
+}
+
+function numberOf(type: FieldType): (label: Label, options?: Look & Bounds) => FormField<number> {
+  return (label, options) => typed(type, label, options).map(Number, String);
+}
+
+function dateOf(type: FieldType): (label: Label, options?: DateOptions) => FormField<PartialDate> {
+  return (label, options = {}) =>
+    typed(type, label, options).check(
+      (date, { today }) => options.past && earliestDay(date) > today && 'DAY_TO_COME',
+    );
+}
+
+/** In cents. Zero is refused, unless `min` is 0. */
+function amount(label: Label, options: Look & Bounds = {}): FormField<Cents> {
+  return typed('amount', label, options)
+    .map((cents) => BigInt(cents), String)
+    .check((cents) => cents === 0n && options.min !== 0 && 'AMOUNT_ZERO');
+}
+
+/** A percentage above 0 and up to 100, in hundredths of a per cent. */
+function share(label: Label, look: Look = {}): FormField<number> {
+  const hundredths = (text: string): number | null => {
+    const [, whole = '0', part = ''] = /^(\d{1,3})(?:[.,](\d{1,2}))?\s*%?$/.exec(text) ?? [];
+    const value = Number(whole) * 100 + Number(part.padEnd(2, '0'));
+    return value >= 1 && value <= 10_000 ? value : null;
+  };
+  return typed('text', label, { width: 'short', ...look }).parse(hundredths, 'SHARE_INVALID', (value, lang) =>
+    String(value / 100).replace('.', lang === 'fr' ? ',' : '.'),
+  );
+}
+
+/** A text in both languages, posted as `<name>Fr` and `<name>En`. English left blank falls back to French. */
+function said(label: Label, options: TextOptions & { readonly markdown?: boolean } = {}): FormField<Said> {
+  const { parts } = typed('text', label, options);
+  const { markdown, max: maxlength } = options;
+  return new FormField<Said>({
+    questions: (name, lang) =>
+      withLook({ kind: 'said', name, label: labelIn(label, lang), markdown, maxlength }, options, lang),
+    read: async (name, reading) => {
+      const fr = await parts.read(`${name}Fr`, reading);
+      return { fr, en: reading.form.text(`${name}En`) ? await parts.read(`${name}En`, reading) : fr };
+    },
+    texts: (name, { fr, en }) => ({ [`${name}Fr`]: fr, [`${name}En`]: en === fr ? '' : en }),
+    faultField: (name) => `${name}Fr`,
+  });
+}
+
+/** True when ticked. It sends `value`, or `yes`. */
+function tick(label: Label, options: Look & { readonly value?: string } = {}): FormField<boolean> {
+  const { value = 'yes' } = options;
+  return new FormField<boolean>({
+    questions: (name, lang) =>
+      withLook({ kind: 'tick', name, label: labelIn(label, lang), value }, options, lang),
+    read: (name, { form }) => form.text(name) !== '',
+    texts: (name, isTicked) => ({ [name]: isTicked ? value : '' }),
+  });
+}
+
+type FileOptions = Look & Pick<Question, 'accept'>;
+
+/** One or more files. The form's `files` says which types and sizes it takes. */
+function files(
+  label: Label,
+  options: FileOptions & { readonly multiple?: boolean } = {},
+): FormField<readonly IncomingFile[]> {
+  const { accept, multiple = true } = options;
+  return new FormField({
+    questions: (name, lang) =>
+      withLook({ kind: 'files', name, label: labelIn(label, lang), accept, multiple }, options, lang),
+    read: (name, reading) =>
+      reading.files(name).length > 0 ? reading.files(name) : refuseField(reading, name, 'REQUIRED'),
+    texts: () => ({}),
+  });
+}
+
+function file(label: Label, options: FileOptions = {}): FormField<IncomingFile> {
+  return files(label, { ...options, multiple: false }).parse(([first]) => first, 'REQUIRED');
+}
+
+/** A hidden field, or the button that was pressed. It asks nothing, and is `''` when absent. */
+function hidden(): FormField<string> {
+  return new FormField({ questions: () => [], read: (name, { form }) => form.text(name), texts: () => ({}) });
+}
+
+/** Asks nothing, and always gives this value: for a form that settles what another asks. */
+function fixed<const Value>(value: Value): FormField<Value> {
+  return new FormField<Value>({ questions: () => [], read: () => value, texts: () => ({}) });
+}
+
+export const typedFields = {
+  text: textOf('text'),
+  long: textOf('long'),
+  markdown: textOf('markdown'),
+  email: textOf('email'),
+  phone: textOf('phone'),
+  link: textOf('link'),
+  siren: textOf('siren'),
+  siret: textOf('siret'),
+  hour: textOf('hour'),
+  integer: numberOf('integer'),
+  number: numberOf('number'),
+  year: numberOf('year'),
+  day: dateOf('day'),
+  date: dateOf('date'),
+  amount,
+  share,
+  said,
+  tick,
+  file,
+  files,
+  hidden,
+  fixed,
+} as const;
